@@ -32,7 +32,7 @@ const long = [
   // Much is worked out twice: as the library does it, and by brute force; or for every answer that a student may give.
   'test/assignments/{acceptor,accepts,candidate,marker-rule,one-value}.test.ts',
   'test/data/**/*.test.ts',
-  'test/engines/explore/{against-plain,combined,liveness,minimize,mutants,plain-search,reductions,store,symmetry,threads}.test.ts',
+  'test/engines/explore/{against-plain,combined,liveness,met-late,minimize,mutants,plain-search,reductions,store,symmetry,threads}.test.ts',
   'test/engines/solve/{brute-force,endless,symmetry,unknowns-brute-force}.test.ts',
   'test/experiments/{byzantine,closed-forms,commit,reference-paxos,snapshot*,solved-lines}.test.ts',
   'test/experiments/candidates/**/*.test.ts',

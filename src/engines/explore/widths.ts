@@ -31,7 +31,8 @@ export function widened(layout: Layout, outgrown: Outgrown, behaviour: Behaviour
       return Math.max(had[i] ?? 1, isGrowing ? Math.min(WORD, bitsFor(2 * size - 1)) : bitsFor(size - 1));
     });
   const nodes = wider('nodes', bits(layout.nodes));
-  const pendingEvents = bits(layout.pendingEvents);
+  // A field that was kept for a message in a FIFO channel has no bits, and a timer may have taken it.
+  const pendingEvents = bits(layout.pendingEvents).map((had, pending) => had || widthOf(behaviour, pending));
   if ('pendingEvents' in outgrown)
     for (const pending of outgrown.pendingEvents)
       pendingEvents[pending] = (pendingEvents[pending] as number) + 1;
