@@ -53,6 +53,7 @@ export function plainDead(system: System, faults: Faults, most: number): ((state
       const [toss, ...rest] = tosses as Extract<Effect, { action: 'toss' }>[];
       if (toss === undefined) return [{ after: text(after), effects: [...effects] }];
       return Array.from({ length: toss.sides }, (_, face) => face).flatMap((face) => {
+        if (toss.chance === 1 - face) return [];
         const next = localStep(system, node, after, { event: 'toss', name: toss.name, face });
         const more = next.effects.filter(({ action }) => action === 'toss');
         return finish(next.after, [...effects, ...next.effects], [...rest, ...more]);
