@@ -3,16 +3,19 @@
  * one run: each is measured in a process of its own, in turn, several times over; the medians are compared. The
  * start of the process is not counted. All must find the same states and transitions.
  */
-import { execFileSync } from 'node:child_process';
+import { fail } from 'node:assert';
+import { execFileSync, spawnSync } from 'node:child_process';
 import { availableParallelism } from 'node:os';
 import { fileURLToPath } from 'node:url';
 import type { Timed } from './explore/child.ts';
 import type { Size } from './explore/handlers.ts';
+import { MODELS } from './explore/models.ts';
 import { spinVersion, withVerifier } from './explore/spin.ts';
 
 const ROUNDS = 5;
 /** The plain search takes its time. */
 const PLAIN_ROUNDS = 3;
+const MODEL_ROUNDS = 9;
 const WARM_UPS = 5;
 
 interface Case extends Size {
@@ -106,6 +109,30 @@ function report(size: Case, all: readonly Contender[]): void {
   }
 }
 
+/** Models of several kinds; beside the built library of another clone, where BESIDE names one. */
+export function benchModels(): void {
+  const { BESIDE } = process.env;
+  const clones = [fileURLToPath(new URL('..', import.meta.url)), ...(BESIDE ? [BESIDE] : [])];
+  console.log(`explore: one thread, medians of ${MODEL_ROUNDS} runs in turn; Node ${process.version}\n`);
+  row('', 'states', 'bytes/state', 'seconds', ...(BESIDE ? ['other clone', 'times as fast'] : []));
+  for (const [number, { name }] of MODELS.entries()) {
+    const rounds = Array.from({ length: MODEL_ROUNDS }, () => clones.map((clone) => modelIn(clone, number)));
+    const { states, transitions, bytes = 0 } = rounds[0]?.[0] ?? fail(`${name}: the search failed`);
+    if (rounds.flat().some((one) => one && (one.states !== states || one.transitions !== transitions)))
+      fail(`${name}: the searches found different numbers`);
+    const [ours = 0, theirs] = clones.map((_, i) => median(rounds.map((all) => all[i]?.seconds ?? 0)));
+    const beside = theirs ? [theirs.toFixed(3), (theirs / ours).toFixed(2)] : BESIDE ? ['fails'] : [];
+    row(name, grouped(states), (bytes / states).toFixed(1), ours.toFixed(3), ...beside);
+  }
+}
+
+/** Undefined where it fails: an older library may lack what a model uses. */
+function modelIn(clone: string, number: number): Timed | undefined {
+  const path = fileURLToPath(new URL('./explore/model.ts', import.meta.url));
+  const { status, stdout } = spawnSync(process.execPath, [path, clone, String(number)], { encoding: 'utf8' });
+  return status === 0 ? JSON.parse(stdout) : undefined;
+}
+
 /** What a second thread saves. */
 function reportThreads(): void {
   console.log(`\nThreads, on ${availableParallelism()} processors: seconds\n`);
@@ -152,7 +179,7 @@ export function benchLarge(): void {
 function reportWarm(): void {
   console.log(`\n${titleOf(SMALL)}, in a process that has done it ${WARM_UPS} times: milliseconds\n`);
   for (const [name, file] of [
-    ['explore (aim: 20)', 'ours.ts'],
+    ['explore (aim: 15)', 'ours.ts'],
     ['yardstick', 'yardstick.ts'],
   ] as const) {
     const runs = Array.from({ length: ROUNDS }, () => inChild(file, SMALL, WARM_UPS));

@@ -6,7 +6,7 @@
 import { benchKernel } from '../kernel/bench/kernel.ts';
 import { benchPython } from '../scripts/bench-environment.mjs';
 import { benchByzantine } from './byzantine.ts';
-import { benchExplore, benchLarge } from './explore.ts';
+import { benchExplore, benchLarge, benchModels } from './explore.ts';
 import { benchGrade } from './grade.ts';
 import { benchGrowing } from './growing.ts';
 import { benchSample } from './sample.ts';
@@ -27,6 +27,7 @@ const topics: Record<string, () => Promise<void>> = {
 /** Only where it is asked for: it takes minutes, or memory, or needs a site. */
 const onDemand: typeof topics = {
   'explore-large': async () => benchLarge(),
+  'explore-models': async () => benchModels(),
   grade: async () => benchGrade(),
   site: async () => benchSite(),
 };
