@@ -1,4 +1,4 @@
-// Compiles src/search.ts to WebAssembly, and writes the modules as texts to src/engines/explore/: npm ci && node build.mjs
+// Compiles src/search.ts to WebAssembly, and writes the modules to src/engines/explore/modules/: npm ci && node build.mjs
 //
 // There is a module for each of the smallest sizes of a state, where the size is a constant, and one for any size.
 import { createHash } from 'node:crypto';
@@ -16,40 +16,26 @@ export function sourceHash() {
   return hash.digest('hex').slice(0, 16);
 }
 
-/**
- * The text of src/engines/explore/modules.ts, which pages load too; or of modules.node.ts, with the modules for further sizes, and
- * those for threads that share their memory.
- * @param {boolean} isForNode
- */
-export async function modulesText(isForNode) {
+/** The files of src/engines/explore/modules/, by name: those that Node reads, and a small module as a text, for pages. */
+export async function modules() {
   const folder = mkdtempSync(join(here, '.build-'));
-  /** @param {string} about @param {string} name @param {number[]} sizes @param {boolean} isShared */
-  const list = async (about, name, sizes, isShared, optimize = '-O3') => {
-    // As hexadecimal digits, which servers compress better than base64.
-    const lines = [`/** ${about} */`, `export const ${name}: { readonly [size: number]: string } = {`];
-    for (const size of sizes) {
-      const module = await moduleOf(size, isShared, folder, optimize);
-      lines.push(`  ${size}: '${module.toString('hex')}',`);
-    }
-    return [...lines, '};', ''];
-  };
+  /** @type {Map<string, Buffer>} */
+  const files = new Map();
   try {
-    return [
-      `// Made by loop/build.mjs from loop/src/ ${sourceHash()}.`,
+    for (const kind of ['alone', 'shared']) {
+      for (const size of [...CONSTANT, 0])
+        files.set(`${kind}-${size || 'any'}.wasm`, await moduleOf(size, kind === 'shared', folder, '-O3'));
+    }
+    const small = await moduleOf(0, false, folder, '-Oz');
+    const lines = [
+      `// Made by loop/build.mjs from loop/src/ ${sourceHash()}, as are the files beside it.`,
       '',
-      ...(isForNode
-        ? [
-            ...(await list('Larger and faster ones, for the smallest sizes too.', 'moreModules', [...CONSTANT, 0], false)),
-            ...(await list('Modules for threads that share their memory.', 'sharedModules', [...CONSTANT, 0], true)),
-          ]
-        : await list(
-            'The WebAssembly modules of the loop, by how many bytes a state has; 0 is for any size.',
-            'modules',
-            [0],
-            false,
-            '-Oz',
-          )),
-    ].join('\n');
+      '/** The loop as hexadecimal digits, which servers compress better than base64. */',
+      'export const forAnySize: string =',
+      `  '${small.toString('hex')}';`,
+      '',
+    ];
+    return files.set('small.ts', Buffer.from(lines.join('\n')));
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }
@@ -80,7 +66,6 @@ async function moduleOf(size, isShared, folder, optimize) {
 }
 
 if (process.argv[1] === import.meta.filename) {
-  const folder = join(here, '..', 'src', 'engines', 'explore');
-  writeFileSync(join(folder, 'modules.ts'), await modulesText(false));
-  writeFileSync(join(folder, 'modules.node.ts'), await modulesText(true));
+  const folder = join(here, '..', 'src', 'engines', 'explore', 'modules');
+  for (const [name, bytes] of await modules()) writeFileSync(join(folder, name), bytes);
 }

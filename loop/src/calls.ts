@@ -2,6 +2,8 @@
 
 /** Works out the entry at an address; 0 where the search cannot go on like that. */
 @external('js', 'fill') export declare function fill(entry: u32): u32;
+/** Works out whether the event that a bit belongs to is asleep, for the sleep set at an address; false as 0 from `fill`. */
+@external('js', 'sleeps') export declare function sleeps(set: u32, bit: u32): bool;
 /** Is told which step, or which message, has no room in its fields. */
 @external('js', 'overflow') export declare function overflow(step: u32, bit: u32): void;
 /** Works out a turn of a channel; -1 where there is no room. */

@@ -3,7 +3,7 @@
 import { look } from './calls';
 import { alikeIn, bucketOf, buckets, following, mask, table, tagOf, takenIn } from './index';
 import { LOOKED, looked, next } from './own';
-import { hash, isStored, put, same, second, stored } from './state';
+import { hash, isStored, put, same, second, setBytes, stored } from './state';
 import { standing } from './tables';
 
 /** Where they begin, how many this thread has found, and the number that its next one gets. */
@@ -43,6 +43,7 @@ export function add(at: u32, h: u64): void {
     // Whole words reach into the next state, which may be another thread's.
     if (SHARED && used + 1 == usedEnd) memory.copy(states + used * stored, at, stored);
     else put(states + used * stored, a, b, at);
+    if (setBytes) store<u16>(states + (used + 1) * stored - 2, <u32>h >> 1);
     const place = bucket + (ctz(~taken) << 2), entry = tag | used;
     // Another thread may have been first, with this state or one like it.
     if (SHARED && atomic.cmpxchg<u32>(place, 0, entry)) continue;

@@ -23,6 +23,14 @@ export function use(index: u32, count: u32, most: u32): void {
 @inline export function tagOf(h: u64, numbers: u32): u32 { return (<u32>(h >> 6) & ~numbers) | TAKEN; }
 // @ts-ignore: decorator
 @inline export function following(bucket: u32): u32 { return bucket + BUCKET == table + buckets * BUCKET ? table : bucket + BUCKET; }
+/** Reads the buckets of so many hashes. Where no read depends on another, the processor fetches many at a time. */
+export function touch(hashes: u32, all: u32): void {
+  const index = table, count = buckets;
+  let sum: u32 = 0;
+  for (let i: u32 = 0; i < all; i++) sum += load<u32>(bucketOf(load<u64>(hashes + (i << 3)), index, count));
+  touched = sum;
+}
+let touched: u32 = 0;
 /** A bit for each entry that is taken; and for each one with this tag. */
 // @ts-ignore: decorator
 @inline export function takenIn(bucket: u32): u32 {

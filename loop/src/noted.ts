@@ -1,13 +1,13 @@
 // The successors that were found lately. Many are looked up at a time.
 
 import { leaveOut, represent } from './calls';
-import { add, numbers, SHARE, states, used } from './found';
-import { alikeIn, bucketOf, buckets, mask, room, table, tagOf } from './index';
+import { add, found, numbers, SHARE, states, used } from './found';
+import { alikeIn, bucketOf, buckets, mask, room, table, tagOf, touch } from './index';
 import { goal, hashes, LATELY, lately, left, next, noted, ROOM } from './own';
 import { grow } from './room';
 import { hash, isStored, put, same, second, stored } from './state';
 import { arrange } from './symmetry';
-import { asking, BY_STRIPS, COST, older, symmetric } from './tables';
+import { asking, BY_STRIPS, COST, older, SETS, symmetric } from './tables';
 
 export let pending: u32 = 0;
 /** How many transitions were made since `count` began. */
@@ -16,13 +16,14 @@ export function count(from: u32): void { made = from; }
 /** 1 where there are questions about the states that are noted now. */
 export let asks: u64 = 0;
 export function ask(wanted: u64): void { asks = wanted; }
-let touched: u32 = 0;
+/** The lowest bits of a hash, which nothing else needs, say whether there are questions, and which events are asleep (`sleeping`). */
+const MARKS: u64 = (1 << 17) - 1;
 
-/** Notes a state. */
+/** Notes a state, and which events are asleep in it. */
 // @ts-ignore: decorator
-@inline export function note(a: u64, b: u64): void {
+@inline export function note(a: u64, b: u64, asleep: u32): void {
   put(noted() + pending * STATE, a, b, next());
-  store<u64>(hashes() + (pending << 3), (hash(a, b, next()) & ~1) | asks);
+  store<u64>(hashes() + (pending << 3), (hash(a, b, next()) & ~MARKS) | asks | ((asleep < SETS ? asleep : 0) >> 2));
   pending++;
 }
 /** How many of the noted states are known not to have been noted lately. */
@@ -46,32 +47,31 @@ function sieve(): void {
 }
 /** Notes what is left, less the cost of a fault. */
 // @ts-ignore: decorator
-@inline function noteLess(budget: u32): void {
+@inline function noteLess(budget: u32, asleep: u32): void {
   if (STATE > 16) for (let k: u32 = 16; k < STATE; k += 8) store<u64>(next() + k, load<u64>(left() + k) - load<u64>(budget + k, COST));
-  note(load<u64>(left()) - load<u64>(budget, COST), STATE > 8 ? load<u64>(left(), 8) - load<u64>(budget + 8, COST) : 0);
+  note(load<u64>(left()) - load<u64>(budget, COST), STATE > 8 ? load<u64>(left(), 8) - load<u64>(budget + 8, COST) : 0, asleep);
 }
 
 /** The same, counted. */
-export function noteLeft(budget: u32): void { noteLess(budget); made++; }
+export function noteLeft(budget: u32, asleep: u32 = 0): void { noteLess(budget, asleep); made++; }
 
 /** Works out the hashes of some noted states. */
 function rehash(from: u32, until: u32): void {
   for (let i = from; i < until; i++) {
     const at = noted() + i * STATE, place = hashes() + (i << 3);
-    store<u64>(place, (hash(load<u64>(at), second(at), at) & ~1) | (load<u64>(place) & 1));
+    store<u64>(place, (hash(load<u64>(at), second(at), at) & ~MARKS) | (load<u64>(place) & MARKS));
   }
 }
 
 /**
- * Of so many noted states, drops those that are known, and says how many are left. It first touches the places of all in the index, so
- * that the processor loads many at a time. A few that are known stay: those that are not the first in their bucket that looks alike.
+ * Of so many noted states, drops those that are known, and says how many are left. A few that are known stay: those that are
+ * not the first in their bucket that looks alike.
  */
 function dropKnown(all: u32): u32 {
   // What no call changes here stands in local variables, which are faster.
   const index = table, size = buckets, low = mask, from = states, length = stored;
-  let sum: u32 = 0, open: u32 = 0;
-  for (let i: u32 = 0; i < all; i++) sum += load<u32>(bucketOf(load<u64>(hashes() + (i << 3)), index, size));
-  touched = sum;
+  let open: u32 = 0;
+  touch(hashes(), all);
   for (let i: u32 = 0; i < all; i++) {
     const at = noted() + i * STATE, a = load<u64>(at), b = second(at), h = load<u64>(hashes() + (i << 3));
     const bucket = bucketOf(h, index, size), alike = alikeIn(bucket, tagOf(h, low), low);
@@ -83,12 +83,13 @@ function dropKnown(all: u32): u32 {
   }
   return open;
 }
+/** Whether most of the states that were looked up last were known. Only then it pays to sort such states out first. */
+let areKnown = false;
 /** Looks up what was noted; false where there is no room for more states. */
 export function settle(): bool {
-  if (!seeking) sieve();
+  const all = pending, before = found;
+  if (!seeking && areKnown) sieve();
   if (symmetric) {
-    // What is known is a representative already.
-    if (!seeking) pending = dropKnown(pending);
     if (symmetric == BY_STRIPS) {
       for (let i: u32 = 0; i < pending; i++) if (arrange(noted() + i * STATE)) rehash(i, i + 1);
     } else {
@@ -102,22 +103,29 @@ export function settle(): bool {
     // Only one thread makes room, while the others wait.
     if (load<u32>(numbers) + pending + SHARE > room) return false;
   } else while (used + pending > room) if (!grow()) return false;
-  let open = dropKnown(pending);
+  let open = pending;
+  if (areKnown) open = dropKnown(open);
+  else touch(hashes(), open);
   if (older) {
     open = leaveOut(open);
-    rehash(0, open);
+    forget(open);
   }
   for (let i: u32 = 0; i < open; i++) add(noted() + i * STATE, load<u64>(hashes() + (i << 3)));
+  areKnown = found - before < all / 2;
   pending = sieved = 0;
   return true;
 }
 // @ts-ignore: decorator
 @inline export function hasRoom(): bool { return pending < ROOM - 8 || settle(); }
 
-/** Puts so many states that stand at `noted` among those found. */
-export function insert(all: u32): bool {
+/** Of so many noted states, forgets what led there: there may be questions about each, and no event is asleep. */
+function forget(all: u32): void {
   for (let i: u32 = 0; i < all; i++) store<u64>(hashes() + (i << 3), u64(asking > 0));
   rehash(0, all);
+}
+/** Puts so many states that stand at `noted` among those found. */
+export function insert(all: u32): bool {
+  forget(all);
   pending = sieved = all;
   return settle();
 }

@@ -3,8 +3,10 @@
 /** How many successors are noted before they are looked up, and how many there is room for. */
 export const BATCH: u32 = 384;
 export const ROOM: u32 = 1024;
+/** How many states are entered into a new index at a time. */
+export const ENTERING: u32 = 256;
 /** How many places there are for states that were noted lately, and for those that properties were asked about. */
-export const LATELY: u32 = 8192, LOOKED: u32 = 8192;
+export const LATELY: u32 = 16384, LOOKED: u32 = 8192;
 /** Where the things of a thread begin, if several share the memory. */
 export let own: u32 = 64;
 
@@ -35,6 +37,9 @@ export let own: u32 = 64;
 @inline export function lately(): u32 { return noted() + ROOM * STATE; }
 // @ts-ignore: decorator
 @inline export function looked(): u32 { return lately() + LATELY * STATE; }
+/** The hashes of states that are entered into a new index. */
+// @ts-ignore: decorator
+@inline export function entering(): u32 { return looked() + LOOKED * STATE; }
 /** The row in which each node is. The tables may begin behind it. */
 // @ts-ignore: decorator
-@inline export function rowOf(): u32 { return looked() + LOOKED * STATE; }
+@inline export function rowOf(): u32 { return entering() + 8 * ENTERING; }

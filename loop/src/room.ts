@@ -1,8 +1,8 @@
 // Room for more states, and a larger index.
 
 import { numbers, states, used } from './found';
-import { BUCKET, bucketOf, buckets, following, mask, room, table, tagOf, takenIn, use } from './index';
-import { live, next, ROOM } from './own';
+import { BUCKET, bucketOf, buckets, following, mask, room, table, tagOf, takenIn, touch, use } from './index';
+import { entering, ENTERING, live, next, ROOM } from './own';
 import { hash, keepStored, second, stored, unpack } from './state';
 
 /** With more buckets, the numbers of states would leave no bits for tags. */
@@ -12,6 +12,8 @@ const MOST: u32 = 1 << 25;
  * would save some more, but enter each state twice as often, and that takes a quarter of the time of a search of ten million states.
  */
 const LARGE: u32 = 1 << 18;
+/** An index of fewer buckets takes so little memory that it grows to four times its size. */
+const SMALL: u32 = 1 << 14;
 /** An empty index of so many buckets, as far behind the states as it has room for. */
 function reserve(count: u32): bool {
   // Fifteen of sixteen entries may be taken.
@@ -26,7 +28,10 @@ function reserve(count: u32): bool {
   return true;
 }
 /** Begins a larger index, which is empty. */
-function renew(): bool { return reserve(buckets + (buckets < LARGE ? buckets : 1 << (30 - clz(buckets)))); }
+function renew(): bool {
+  if (buckets < SMALL && reserve(4 * buckets)) return true;
+  return reserve(buckets + (buckets < LARGE ? buckets : 1 << (30 - clz(buckets))));
+}
 /** Makes the index larger. */
 export function grow(): bool {
   if (!renew()) return false;
@@ -38,17 +43,28 @@ export function grow(): bool {
   unpack(state, next());
   return hash(load<u64>(next()), second(next()), next());
 }
+/** Whether a thread has left this place over. */
+// @ts-ignore: decorator
+@inline function isGap(state: u32): bool {
+  unpack(state, next());
+  return !load<u64>(next());
+}
 /** Enters states into an index that does not have them, from one number to before another. */
 export function enter(from: u32, until: u32): void {
   const index = table, count = buckets, low = mask, length = stored;
-  for (let state = states + from * length; from < until; from++, state += length) {
-    const h = hashAt(state);
-    if (SHARED && !load<u64>(next())) continue;
-    for (let bucket = bucketOf(h, index, count); ; ) {
-      const taken = takenIn(bucket), place = bucket + (ctz(~taken) << 2), entry = tagOf(h, low) | from;
-      if (taken == 255) bucket = following(bucket);
-      else if (!SHARED) { store<u32>(place, entry); break; }
-      else if (!atomic.cmpxchg<u32>(place, 0, entry)) break;
+  while (from < until) {
+    const some = min(until - from, ENTERING), first = states + from * length;
+    for (let i: u32 = 0; i < some; i++) store<u64>(entering() + (i << 3), hashAt(first + i * length));
+    touch(entering(), some);
+    for (let i: u32 = 0; i < some; i++, from++) {
+      if (SHARED && isGap(first + i * length)) continue;
+      const h = load<u64>(entering() + (i << 3)), entry = tagOf(h, low) | from;
+      for (let bucket = bucketOf(h, index, count); ; ) {
+        const taken = takenIn(bucket), place = bucket + (ctz(~taken) << 2);
+        if (taken == 255) bucket = following(bucket);
+        else if (!SHARED) { store<u32>(place, entry); break; }
+        else if (!atomic.cmpxchg<u32>(place, 0, entry)) break;
+      }
     }
   }
 }

@@ -11,20 +11,21 @@
 import { isIn } from './found';
 import { BATCH, noted, present } from './own';
 import { count, isSeen, lookFor, made, pending, settle } from './noted';
-import { put, second, stored, unpack } from './state';
+import { put, second, setBytes, stored, unpack } from './state';
 import { successors } from './successors';
+import { older, sleeping } from './tables';
 
 export { found, leave, numbers, states, used } from './found';
 export { buckets, room, table } from './index';
 export { insert, pending } from './noted';
 export { goal, noted, own, rowOf } from './own';
 export { begin, enter, follow, makeRoom } from './room';
-export { stored } from './state';
-export { groups, groupsEnd, members, others, othersEnd, parts, partsEnd } from './symmetry';
+export { setBytes, stored } from './state';
+export { blocks, blocksEnd, members, others, othersEnd } from './symmetry';
 export { turns } from './channels';
 export {
   asking, channels, channelsEnd, crashes, crashesEnd, doubles, events, happening, lies, liesEnd, losses, masking, messages, nodes, nodesEnd,
-  nothing, older, reducing, standing, starts, startsEnd, symmetric,
+  nothing, older, reducing, single, sleeping, standing, starts, startsEnd, symmetric,
 } from './tables';
 
 export let transitions: f64 = 0;
@@ -37,7 +38,9 @@ export function expand(state: u32, all: u32): u32 {
     unpack(state, present());
     if (SHARED && !load<u64>(present())) continue;
     const before = made;
-    if (!successors(present()) || (pending > BATCH && !settle())) {
+    // A state of an older memory names a set of that memory.
+    const asleep = setBytes && !older ? <u32>load<u16>(state + stored - 2) << 3 : 0;
+    if (!successors(present(), sleeping + asleep) || (pending > BATCH && !settle())) {
       count(before);
       break;
     }
@@ -54,7 +57,7 @@ export function seek(state: u32, all: u32): u32 {
   let before: u32 = 0;
   for (; before < all; before++, state += stored) {
     unpack(state, present());
-    if (!successors(present())) { before = -1; break; }
+    if (!successors(present(), sleeping)) { before = -1; break; }
     settle();
     if (isSeen) break;
   }

@@ -1,7 +1,7 @@
 /*
  * A state is a few 64-bit words, which take STATE bytes. The first two are passed as values, and the others stand at an
- * address: `rest`, or `at`. Of a state that is stored only the bytes that have a meaning are kept, and the next state begins
- * right behind them.
+ * address: `rest`, or `at`. Of a state that is stored only the bytes that have a meaning are kept. Where there are sleep sets, two more
+ * say which is the state's. Then the next state begins.
  */
 
 export const GOLDEN: u64 = 0x9E3779B97F4A7C15;
@@ -32,10 +32,19 @@ export const GOLDEN: u64 = 0x9E3779B97F4A7C15;
   if (STATE > 16) for (let k: u32 = 16; k < STATE; k += 8) store<u64>(at + k, load<u64>(rest + k));
 }
 
-/** How many bytes of a state are stored, and the bits of its last word that these have. */
-export let stored: u32 = 8;
+/**
+ * Adds to a field, which is given by the address of its 32 bits. All 64 are written: a processor that reads a word has to wait where
+ * only a half was written just before.
+ */
+// @ts-ignore: decorator
+@inline export function addTo(at: u32, shift: u32, by: i64): void {
+  store<i64>(at & ~7, load<i64>(at & ~7) + (by << (shift + ((at & 4) << 3))));
+}
+
+/** How many bytes a stored state takes in all, how many of them name its sleep set, and the bits of its last word that are stored. */
+export let stored: u32 = 8, setBytes: u32 = 0;
 let kept: u64 = 0;
-export function keepStored(): void { kept = <u64>-1 >> ((STATE - stored) << 3); }
+export function keepStored(): void { kept = <u64>-1 >> ((STATE + setBytes - stored) << 3); }
 /** Whether a stored state is this one. */
 // @ts-ignore: decorator
 @inline export function isStored(at: u32, a: u64, b: u64, rest: u32): bool {

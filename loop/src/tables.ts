@@ -19,13 +19,23 @@ export const LIVE: u32 = 8;
  * channels.
  *
  * A step is what to add to a state; a mask of the bits that must be 0 before, so that no field overflows; the entry of the
- * next outcome, and the address of what it sends into channels. Where there are timers or reductions, masks of the bits
- * to keep and to set follow.
+ * next outcome, and the address of what it sends into channels; and the sleep set of the states that it leads to. Where there are
+ * timers or reductions, masks of the bits to keep and to set follow.
  */
 export const NEVER: u32 = 1, DECIDES: u32 = 1, SEVERAL: u32 = 2, SENDS: u32 = 4, FLAGS: u32 = 7;
 
 /** For each bit of a state, the pending event that it belongs to: its node's place in `rowOf`, its place in a row, its field. */
 export let events: u32 = 0;
+/**
+ * A sleep set says which pending events need not be tried in a state, as what they lead to has been found: they could happen before the
+ * event that led there first, were tried before it, and lead to the same state in either order. It has two masks, each as long as a
+ * state: of those events, and of those for which that is not known yet. A state has the place of its set behind this address, where
+ * there is one for each bit of a state first: for the loss of the event to which the bit belongs. The others stand in the steps.
+ */
+export let sleeping: u32 = 0;
+export const SETS: u32 = 1 << 19;
+/** The pending events that have one bit and, wherever they happened so far, one outcome: a mask as long as a state. */
+export let single: u32 = 0;
 /** Masks as long as a state: the fields of pending events, of messages, and of nodes. */
 export let happening: u32 = 0, messages: u32 = 0, standing: u32 = 0;
 /** Moves of a node by itself: its place in `rowOf`, the event's place in a row, a budget, 0; then the bits to keep. */

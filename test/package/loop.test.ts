@@ -1,5 +1,5 @@
 /** The modules that `explore` runs are committed. Whoever compiles their source gets the same bytes. */
-import { cpSync, readFileSync } from 'node:fs';
+import { cpSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, expect, test } from 'vitest';
@@ -14,11 +14,12 @@ test('the loop of explore is what its source compiles to', async () => {
     cpSync(join(repository, 'loop', file), join(folder, file), { recursive: true });
   }
   await npm(folder, 'ci', '--no-audit', '--no-fund');
-  const { modulesText } = (await import(
+  const { modules } = (await import(
     pathToFileURL(join(folder, 'build.mjs')).href
   )) as typeof import('../../loop/build.mjs');
-  const committed = (name: string) =>
-    readFileSync(join(repository, 'src', 'engines', 'explore', name), 'utf8');
-  expect((await modulesText(false)) === committed('modules.ts')).toBe(true);
-  expect((await modulesText(true)) === committed('modules.node.ts')).toBe(true);
+  const committed = join(repository, 'src', 'engines', 'explore', 'modules');
+  const made = await modules();
+  expect([...made.keys()].sort()).toEqual(readdirSync(committed).sort());
+  for (const [name, bytes] of made)
+    expect(bytes.equals(readFileSync(join(committed, name))), name).toBe(true);
 });

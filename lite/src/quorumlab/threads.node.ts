@@ -5,7 +5,6 @@ export function startThreads(count: number): Threads {
   return {
     count,
     control: new Int32Array(),
-    sharing: { modules: {} },
     areReady: () => false,
     tell: () => {},
     begin: () => {},

@@ -50,6 +50,8 @@ export class Behaviour {
   alike = true;
   /** For each node the timers seen so far. They stop when it crashes. */
   readonly timers: readonly number[][];
+  /** How many local states and pending events have a number. */
+  size = 0;
   private readonly localNumbers: readonly Map<string, number>[];
   private readonly pendingNumbers = new Map<string, number>();
   /** For each node and local state, what it does on each event seen so far. */
@@ -101,6 +103,9 @@ export class Behaviour {
     if (!canHappen(before, event)) return null;
     const what = OTHERS[event] ?? (this.pendingEvents[event] as PendingEvent).event;
     const { after, effects } = localStep(this.system, node, before, what);
+    // Most events are ignored, or only noted.
+    if (effects.length === 0)
+      return [{ next: this.local(node, after), sends: [], runs: [], stops: [], faces: [] }];
     return this.afterTosses(node, after, { waiting: effects, sends: [], timers: new Map(), faces: [] });
   }
 
@@ -141,7 +146,9 @@ export class Behaviour {
   /** The number of a node's local state. */
   local(node: number, local: Local): number {
     const numbers = this.localNumbers[node] as Map<string, number>;
-    const same = kept(local, 'local', FRAME);
+    const { decisions, started, state, up } = local;
+    // In the order in which they are kept.
+    const same = kept({ decisions, started, state, up }, 'local', FRAME);
     const text = JSON.stringify(same);
     let number = numbers.get(text);
     if (number === undefined) {
@@ -149,6 +156,7 @@ export class Behaviour {
       number = locals.length;
       locals.push(same as unknown as Local);
       numbers.set(text, number);
+      this.size += 1;
     }
     return number;
   }
@@ -162,6 +170,7 @@ export class Behaviour {
       number = this.pendingEvents.length;
       this.pendingEvents.push(same as unknown as PendingEvent);
       this.pendingNumbers.set(text, number);
+      this.size += 1;
       if (pending.event.event === 'timer') this.timers[pending.node]?.push(number);
     }
     return number;

@@ -17,6 +17,7 @@ export class Channels {
   /** The receiver of each channel. */
   readonly receivers: number[] = [];
   private readonly numbers = new Map<string, number>();
+  private readonly channelOf: number[] = [];
   private readonly pendingEvents: readonly PendingEvent[];
   /** For each channel its contents so far, by number; and the numbers, by content. */
   private readonly contents: (readonly number[])[][] = [];
@@ -31,6 +32,11 @@ export class Channels {
 
   /** The channel that a message goes through. */
   of(pending: number): number {
+    this.channelOf[pending] ??= this.between(pending);
+    return this.channelOf[pending];
+  }
+
+  private between(pending: number): number {
     const { node, event } = this.pendingEvents[pending] as PendingEvent & {
       event: { readonly from: number };
     };
@@ -95,13 +101,13 @@ export class Channels {
     after: (held: readonly number[], place: number) => readonly number[],
   ): readonly Fault[] {
     const held = this.content(channel, content);
-    const all = held.map((pending, place) => ({
-      pending,
-      place,
-      left: this.numberOf(channel, after(held, place)),
-    }));
-    // Of equal messages next to each other it does not matter which is lost or duplicated.
-    return all.filter(({ left }, i) => all.findIndex((other) => other.left === left) === i);
+    const faults: Fault[] = [];
+    held.forEach((pending, place) => {
+      // Of equal messages next to each other it does not matter which is lost or duplicated.
+      if (place > 0 && pending === held[place - 1]) return;
+      faults.push({ pending, place, left: this.numberOf(channel, after(held, place)) });
+    });
+    return faults;
   }
 
   /** How many different contents each channel has had. */

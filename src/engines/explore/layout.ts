@@ -133,10 +133,7 @@ export function valueAt(words: Int32Array, at: number, { word, shift, mask }: Fi
 }
 
 /** Copies packed states from one layout to a wider one. */
-export function repacker(
-  from: Layout,
-  to: Layout,
-): (words: Int32Array, at: number, into: Int32Array) => void {
+export function repacker(from: Layout, to: Layout): (states: Int32Array) => Int32Array {
   // Fields that go from one word to another by the same distance go together.
   const moves = new Map<string, { from: number; to: number; left: number; mask: number }>();
   for (const kind of ['nodes', 'budgets', 'channels', 'pendingEvents'] as const) {
@@ -149,12 +146,15 @@ export function repacker(
     }
   }
   const all = [...moves.values()];
-  return (words, at, into) => {
-    into.fill(0);
-    for (const { from, to, left, mask } of all) {
-      const part = (words[at + from] as number) & mask;
-      into[to] = (into[to] as number) | (left >= 0 ? part << left : part >>> -left);
+  return (states) => {
+    const into = new Int32Array((states.length / from.words) * to.words);
+    for (const { from: source, to: target, left, mask } of all) {
+      for (let i = source, k = target; i < states.length; i += from.words, k += to.words) {
+        const part = (states[i] as number) & mask;
+        into[k] = (into[k] as number) | (left >= 0 ? part << left : part >>> -left);
+      }
     }
+    return into;
   };
 }
 

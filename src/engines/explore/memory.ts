@@ -1,6 +1,5 @@
 import type { Layout } from './layout.js';
-import { modules } from './modules.js';
-import { modulesInNode } from './modules-in-node.js';
+import { moduleFor } from './module.js';
 
 /*
  * The loop of a search is a WebAssembly module, compiled ahead of time from `loop/src/`: one for each of the
@@ -14,6 +13,8 @@ export interface Calls {
   fill(entry: number): number;
   /** Is told which step (its address), or which pending event (a bit of a state), has no room in its fields. */
   overflow(step: number, bit: number): void;
+  /** Works out whether the event that a bit belongs to is asleep, for the sleep set at an address; false where the search has to stop. */
+  sleeps(set: number, bit: number): boolean;
   /** Works out what a turn makes of a channel's content; -1 where the search has to stop. */
   turn(what: number, content: number): number;
   /** Replaces so many noted states by their representatives. */
@@ -28,7 +29,8 @@ export interface Calls {
 
 /** The functions of the module. States are given by their addresses. */
 interface Functions {
-  setSize(bytes: number): void;
+  /** Only a module for any size has it. */
+  setSize?(bytes: number): void;
   begin(buckets: number): number;
   insert(count: number): number;
   expand(state: number, count: number): number;
@@ -64,10 +66,9 @@ interface WebAssemblyApi {
     readonly maximum: number;
     readonly shared: boolean;
   }) => WasmMemory;
-  readonly Module: new (bytes: Uint8Array) => object;
   readonly Instance: new (module: object, imports: object) => { readonly exports: object };
 }
-const { Memory, Module, Instance } = (globalThis as unknown as { WebAssembly: WebAssemblyApi }).WebAssembly;
+const { Memory, Instance } = (globalThis as unknown as { WebAssembly: WebAssemblyApi }).WebAssembly;
 
 const PAGE = 1 << 16;
 const ALL_PAGES = 1 << 16;
@@ -77,26 +78,15 @@ const ALL_PAGES = 1 << 16;
 const spare: WasmMemory[] = [];
 const LARGEST_SPARE = 1 << 20;
 
-const compiled = new Map<string, object>();
-
-/** A module from its text. */
-function moduleOf(text: string): object {
-  let module = compiled.get(text);
-  if (module === undefined) {
-    module = new Module(
-      Uint8Array.from({ length: text.length / 2 }, (_, i) =>
-        Number.parseInt(text.slice(2 * i, 2 * i + 2), 16),
-      ),
-    );
-    compiled.set(text, module);
-  }
-  return module;
+/** What a machine needs whose memory other threads share: the memory, unless it is to make one. */
+export interface Sharing {
+  readonly memory?: WasmMemory;
 }
 
-/** What a machine needs whose memory other threads share: modules for that, and the memory, unless it is to make one. */
-export interface Sharing {
-  readonly modules: { readonly [size: number]: string };
-  readonly memory?: WasmMemory;
+/** What a machine has to know of states. */
+interface Shape extends Pick<Layout, 'words' | 'bytes' | 'nodes'> {
+  /** How many more bytes of a stored state name its sleep set. */
+  readonly setBytes: number;
 }
 
 /** The memory of a loop, and the loop itself, for states of one layout. */
@@ -104,34 +94,32 @@ export class Machine {
   /** How many pages a memory may have: as many as 32-bit addresses reach. Tests set fewer. */
   static mostPages: number = ALL_PAGES;
   readonly loop: Functions;
-  /** How many bytes a state has where the loop works with it, and where it is stored. */
+  /** How many bytes a state has where the loop works with it; how many of them are stored; and what a stored state takes in all. */
   readonly size: number;
+  private readonly bytes: number;
   readonly stored: number;
   readonly memory: WasmMemory;
   private readonly globals: { readonly [name: string]: Global };
   private end = 0;
+  private octets = new Uint8Array();
   private words32 = new Int32Array();
   private words64 = new BigInt64Array();
 
-  constructor(
-    { words, bytes, nodes }: Pick<Layout, 'words' | 'bytes' | 'nodes'>,
-    calls: Calls,
-    sharing?: Sharing,
-  ) {
+  constructor({ words, bytes, setBytes, nodes }: Shape, calls: Calls, sharing?: Sharing) {
     this.size = 4 * words;
-    this.stored = bytes;
+    this.bytes = bytes;
+    this.stored = bytes + setBytes;
     this.memory =
       sharing?.memory ??
       (sharing === undefined && Machine.mostPages === ALL_PAGES ? spare.pop() : undefined) ??
       new Memory({ initial: 6, maximum: Machine.mostPages, shared: sharing !== undefined });
-    const texts = sharing?.modules ?? { ...modules, ...modulesInNode().moreModules };
-    // The module for any size has the number 0.
-    const module = moduleOf((texts[this.size] ?? texts[0]) as string);
+    const module = moduleFor(this.size, sharing !== undefined);
     const { exports } = new Instance(module, { js: calls, env: { memory: this.memory } });
     this.loop = exports as Functions;
     this.globals = exports as { readonly [name: string]: Global };
-    if (texts[this.size] === undefined) this.loop.setSize(this.size);
-    this.set('stored', bytes);
+    this.loop.setSize?.(this.size);
+    this.set('stored', this.stored);
+    this.set('setBytes', setBytes);
     if (!sharing?.memory) this.region(this.loop.rowOf() + 4 * nodes.length);
   }
 
@@ -163,9 +151,14 @@ export class Machine {
 
   /** The words of a stored state. */
   stateAt(number: number): Int32Array {
-    const state = new Uint8Array(this.size);
-    state.set(new Uint8Array(this.memory.buffer, this.addressOf(number), this.stored));
-    return new Int32Array(state.buffer);
+    const at = this.addressOf(number);
+    if (this.octets.length < at + this.bytes) this.octets = new Uint8Array(this.memory.buffer);
+    const { octets } = this;
+    // Byte by byte: to ask a small array for its buffer takes longer.
+    const state = new Int32Array(this.size / 4);
+    for (let i = 0; i < this.bytes; i++)
+      state[i >> 2] = (state[i >> 2] as number) | ((octets[at + i] as number) << (8 * (i & 3)));
+    return state;
   }
 
   /** How many transitions the loop has counted. */

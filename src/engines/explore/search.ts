@@ -96,6 +96,7 @@ export class Search {
       starting: behaviour.localStates(start.locals).flatMap(({ started }, node) => (started ? [] : node)),
       lies: liesOf(behaviour, rules),
       reduction,
+      hasSleepSets: !(reduction || constraint || this.symmetric || behaviour.channels),
       asking:
         properties.length === 0
           ? 'nothing'

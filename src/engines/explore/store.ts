@@ -7,7 +7,7 @@ import { type Subject, Tables } from './tables.js';
 /** How many states are copied from one memory to another at a time. */
 const PORTION = 512;
 /** How many buckets the index begins with. */
-const BUCKETS = 512;
+const BUCKETS = 1024;
 
 /** A memory with states, and the number of its first one. */
 interface Part {
@@ -100,7 +100,7 @@ export class Store {
 
   /** Adds a state that is new. */
   add(state: Int32Array): void {
-    this.insert(1, (words, at) => words.set(state, at));
+    this.insert(state);
   }
 
   /** Expands the states from one number to before another, and returns the number of the first that it could not expand. */
@@ -136,31 +136,24 @@ export class Store {
   takeOver(from: Store): void {
     this.counted = from.transitions;
     const repack = repacker(from.layout, this.layout);
-    const packed = new Int32Array(this.layout.words);
     const { states } = from;
     for (const { machine } of from.parts) {
       const end = machine.get('used');
       for (let done = 0; done < end; done += PORTION) {
         const count = Math.min(PORTION, end - done);
         machine.loop.read(machine.addressOf(done), count);
-        const { words } = machine;
-        let at = machine.loop.noted() / 4;
-        this.insert(count, (into, to) => {
-          repack(words, at, packed);
-          into.set(packed, to);
-          at += machine.size / 4;
-        });
+        const at = machine.loop.noted() / 4;
+        this.insert(repack(machine.words.subarray(at, at + count * from.layout.words)));
       }
     }
     if (this.states !== states) throw new Error('States were lost, or became alike, in a wider layout.');
   }
 
-  /** Puts states into the index, after a function has written the words of each. */
-  private insert(count: number, write: (words: Int32Array, at: number) => void): void {
+  /** Puts states into the index: their words, one state behind the other. */
+  private insert(states: Int32Array): void {
     const { machine } = this;
-    const noted = machine.loop.noted() / 4;
-    for (let i = 0; i < count; i++) write(machine.words, noted + (i * machine.size) / 4);
-    machine.loop.insert(count);
+    machine.words.set(states, machine.loop.noted() / 4);
+    machine.loop.insert(states.length / this.layout.words);
     this.settle();
   }
 
@@ -203,7 +196,7 @@ export class Store {
     const { machine } = tables;
     const isLater = this.full.length > 0;
     machine.set('older', Number(isLater));
-    this.guests = isLater ? machine.region(PORTION * machine.size) : 0;
+    this.guests = isLater ? machine.region(PORTION * machine.stored) : 0;
     machine.set('states', machine.region(0));
     if (!machine.loop.begin(BUCKETS)) throw new RangeError('There is no memory for the states of a search.');
     return tables;

@@ -6,6 +6,7 @@ import type { Outgrown } from './outgrown.js';
 import { isMessage, type PendingEvent } from './pending-event.js';
 import type { Reduction } from './reduce.js';
 import type { Rules } from './rules.js';
+import { SleepSets, type Step } from './sleep-sets.js';
 import { exchanging } from './symmetry/exchange.js';
 import { SymmetricBehaviour } from './symmetry/images.js';
 import { Turns } from './turns.js';
@@ -20,6 +21,8 @@ export interface Subject {
   readonly lies: readonly number[];
   /** What may be left out. */
   readonly reduction: Reduction | undefined;
+  /** They need a search that expands every state as it is, with all that can happen in it; and messages that have fields. */
+  readonly hasSleepSets: boolean;
   /** Which new states properties have to be asked about: none, those in which a node has decided, or all. */
   readonly asking: 'nothing' | 'decisions' | 'all';
 }
@@ -61,6 +64,7 @@ export class Tables {
   private readonly isMasking: boolean;
   private readonly steps: { readonly at: number; readonly node: number; readonly change: Change }[] = [];
   private readonly stepAt = new Map<number, Change>();
+  private readonly asleep: SleepSets | undefined;
   /** The memory for steps, and how much of it is taken. */
   private readonly free: number;
   private readonly room: number;
@@ -68,6 +72,8 @@ export class Tables {
   /** How many pending events are known, and how many local states of each node. */
   private known = 0;
   private readonly met: number[];
+  /** The size of the behaviour when all of it was last taken in. */
+  private size = 0;
   private readonly turns: Turns | undefined;
   /** Where nodes are interchangeable: takes in what is known of new local states. */
   private readonly learn: () => void = () => {};
@@ -77,7 +83,7 @@ export class Tables {
     subject: Subject,
     layout: Layout,
     room: number,
-    calls: Omit<Calls, 'fill' | 'overflow' | 'turn'>,
+    calls: Omit<Calls, 'fill' | 'overflow' | 'sleeps' | 'turn'>,
     sharing?: Sharing,
   ) {
     this.subject = subject;
@@ -87,9 +93,14 @@ export class Tables {
       ...calls,
       fill: (entry) => this.fill(entry >>> 0),
       overflow: (step, bit) => this.overflow(step >>> 0, bit),
+      sleeps: (set, bit) => {
+        this.asleep?.settle(set >>> 0, bit);
+        // That may have called handlers.
+        return this.meetNew();
+      },
       turn: (what, content) => (this.turns as Turns).turn(what, content),
     };
-    this.machine = new Machine(layout, own, sharing);
+    this.machine = new Machine({ ...layout, setBytes: subject.hasSleepSets ? 2 : 0 }, own, sharing);
     const { machine } = this;
     const { size } = machine;
     this.isMasking = reduction !== undefined || behaviour.timers.some((timers) => timers.length > 0);
@@ -118,6 +129,8 @@ export class Tables {
       machine.set('symmetric', hasStrips ? BY_STRIPS : OUTSIDE);
       if (hasStrips) this.learn = exchanging(behaviour, layout, machine);
     }
+    if (subject.hasSleepSets) this.asleep = new SleepSets(behaviour, layout, machine);
+    else machine.set('sleeping', machine.region(2 * size));
     this.free = machine.region(room);
     this.room = room;
     this.meetPendingEvents();
@@ -285,10 +298,11 @@ export class Tables {
       this.failed = { error };
       return 0;
     }
+    if (event >= 0 && changes?.length !== 1) this.asleep?.vary(event);
     let found = NEVER;
     // Each outcome leads to the next one.
     for (const change of changes?.toReversed() ?? []) {
-      found = this.add(node, local, change, found);
+      found = this.add({ node, local, event, change }, found);
       if (found === 0) return 0;
     }
     // Another thread that reads this entry also sees the steps that it leads to.
@@ -297,26 +311,19 @@ export class Tables {
   }
 
   /** Writes down a step, and returns its entry; 0 where something has no room. */
-  private add(node: number, local: number, change: Change, others: number): number {
+  private add(step: Step, others: number): number {
+    const { node, local, change } = step;
     const { machine, layout, subject, turns } = this;
     const { behaviour, reduction } = subject;
     const { size } = machine;
-    // All nodes are checked: where some are interchangeable, a new local state comes with its images at others.
-    const narrow = layout.nodes.findIndex(
-      ({ bits }, n) => (behaviour.locals[n] as unknown[]).length > 2 ** bits,
-    );
-    if (narrow >= 0) return this.refuse({ node: narrow });
-    // Strips need local states that name no other node of the group.
-    if (layout.strips.length > 0 && !behaviour.alike) return this.refuse({ more: true });
-    if (!this.knowsPending()) return this.refuse({ more: true });
+    if (!this.meetNew()) return 0;
     const copies = new Map<number, number>();
     if (!turns) for (const pending of change.sends) copies.set(pending, (copies.get(pending) ?? 0) + 1);
     const many = [...copies].filter(
       ([pending, times]) => times > 2 ** ((layout.pendingEvents[pending] as Field).bits - 1),
     );
     if (many.length > 0) return this.refuse({ pendingEvents: many.map(([pending]) => pending) });
-    this.meetAll();
-    const at = this.space(2 * size + 8 + (this.isMasking ? 2 * size : 0));
+    const at = this.space(4 * size + 8 + (this.isMasking ? 2 * size : 0));
     const sends = turns && change.sends.length > 0 ? turns.sending(change.sends) : 0;
     if (at === 0 || sends === undefined) return 0;
 
@@ -335,6 +342,7 @@ export class Tables {
       words[((at + size) >> 2) + field.word] = (words[((at + size) >> 2) + field.word] as number) | field.top;
     }
     words.set([others, sends], (at + 2 * size) >> 2);
+    this.asleep?.add(at + 2 * size + 8, step);
     if (this.isMasking) {
       words.fill(-1, this.keepOf(at), this.keepOf(at) + size / 4);
       for (const timer of change.stops) this.mend(at, timer, 0);
@@ -346,9 +354,29 @@ export class Tables {
     return at | decides | (others === NEVER ? 0 : SEVERAL) | (sends === 0 ? 0 : SENDS);
   }
 
+  /** Takes in the local states and pending events that are new; false where the layout has no room for them. */
+  private meetNew(): boolean {
+    const { behaviour } = this.subject;
+    const { strips, nodes } = this.layout;
+    // Strips need local states that name no other node of the group.
+    const stripsFit = strips.length === 0 || behaviour.alike;
+    if (stripsFit && behaviour.size === this.size) return true;
+    // All nodes are checked: where some are interchangeable, a new local state comes with its images at others.
+    const narrow = nodes.findIndex(
+      ({ bits }, node) => (behaviour.locals[node] as Local[]).length > 2 ** bits,
+    );
+    if (narrow >= 0 || !stripsFit || !this.knowsPending()) {
+      this.refuse(narrow >= 0 ? { node: narrow } : { more: true });
+      return false;
+    }
+    this.meetAll();
+    this.size = behaviour.size;
+    return true;
+  }
+
   /** Where a step's mask of bits to keep begins, in words; that of bits to set follows. */
   private keepOf(step: number): number {
-    return (step + 2 * this.machine.size + 8) >> 2;
+    return (step + 4 * this.machine.size + 8) >> 2;
   }
 
   /** Lets a step set a pending event to 0 or 1. */
@@ -377,8 +405,9 @@ export class Tables {
 
   /** Takes in the local states that are new. */
   private meetAll(): void {
-    for (const [node, locals] of this.subject.behaviour.locals.entries()) {
-      const end = Math.min(locals.length, 2 ** (this.layout.nodes[node] as Field).bits);
+    const { locals } = this.subject.behaviour;
+    for (let node = 0; node < locals.length; node++) {
+      const end = Math.min((locals[node] as Local[]).length, 2 ** (this.layout.nodes[node] as Field).bits);
       for (let local = this.met[node] as number; local < end; local++) this.meetLocal(node, local);
       this.met[node] = end;
     }
@@ -435,6 +464,7 @@ export class Tables {
         machine.words.set([4 * node, place], (this.events + EVENT * (32 * word + bit)) >> 2);
       }
       if (subject.reduction) this.meetPending(node, pending);
+      this.asleep?.meet(pending);
     }
   }
 

@@ -63,14 +63,14 @@ export class Team {
       leaveOut: (count: number) => count,
       look: (number: number) => this.toAsk.push(number),
     };
-    this.tables = new Tables(subject, layout, room, calls, threads.sharing);
+    this.tables = new Tables(subject, layout, room, calls, {});
     const { machine } = this.tables;
     machine.set('numbers', machine.region(4));
     const own = Array.from({ length: threads.count - 1 }, () =>
       machine.region(machine.loop.rowOf() + 4 * layout.nodes.length),
     );
     machine.set('states', machine.region(0));
-    machine.loop.begin(512);
+    machine.loop.begin(1024);
     const settings = machine.settings;
     threads.tell(
       own.map((at) => ({

@@ -1,7 +1,6 @@
 /* Runs in each thread of a search except the first: it sleeps until the first one begins a round, and takes part in that. */
 import { type MessagePort, receiveMessageOnPort, workerData } from 'node:worker_threads';
 import { Machine } from './memory.js';
-import { sharedModules } from './modules.node.js';
 import { CONTROL, OVER, type Report, takeParts } from './parts.js';
 import type { Plan } from './threads.node.js';
 
@@ -12,6 +11,7 @@ const toAsk: number[] = [];
 const calls = {
   fill: () => 0,
   overflow: () => undefined,
+  sleeps: () => true,
   turn: () => -1,
   represent: () => undefined,
   choose: () => undefined,
@@ -29,7 +29,8 @@ for (let round = 0; ; ) {
     if (machine === undefined) {
       const { memory, words, bytes, settings, own } = (receiveMessageOnPort(port) as { message: Plan })
         .message;
-      machine = new Machine({ words, bytes, nodes: [] }, calls, { modules: sharedModules, memory });
+      const shape = { words, bytes, setBytes: settings.setBytes as number, nodes: [] };
+      machine = new Machine(shape, calls, { memory });
       for (const [name, value] of Object.entries(settings)) machine.set(name, value);
       for (const name of ['found', 'used', 'pending', 'transitions']) machine.set(name, 0);
       machine.set('own', own);

@@ -1,6 +1,5 @@
 import { ArgumentError } from '../../model/errors.js';
-import type { Sharing, WasmMemory } from './memory.js';
-import { modulesInNode } from './modules-in-node.js';
+import type { WasmMemory } from './memory.js';
 import { CONTROL, OVER, type Report } from './parts.js';
 
 /** What another thread needs to begin: the memory, the words of a state and the bytes that are stored, the loop's settings, and where its own things begin. */
@@ -16,7 +15,6 @@ export interface Plan {
 export interface Threads {
   readonly count: number;
   readonly control: Int32Array;
-  readonly sharing: Sharing;
   /** Whether all have started up. */
   readonly areReady: () => boolean;
   readonly tell: (plans: readonly Plan[]) => void;
@@ -60,7 +58,6 @@ export function startThreads(count: number): Threads {
   return {
     count,
     control,
-    sharing: { modules: modulesInNode().sharedModules },
     areReady: () => Atomics.load(control, CONTROL.ready) === ports.length,
     tell: (plans) => {
       for (const [i, port] of ports.entries()) port.postMessage(plans[i]);

@@ -99,7 +99,13 @@ export class Turns {
   }
 
   private add(turn: (content: number) => number): number {
-    return this.turns.push(turn) - 1;
+    // The loop forgets an answer when another takes its place.
+    const answers: number[] = [];
+    const remembered = (content: number): number => {
+      answers[content] ??= turn(content);
+      return answers[content];
+    };
+    return this.turns.push(remembered) - 1;
   }
 
   /** A content, unless its number is too large for the channel's field. */

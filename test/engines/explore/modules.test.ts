@@ -4,10 +4,10 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { sourceHash } from '../../../loop/build.mjs';
 
-test.each(['modules.ts', 'modules.node.ts'])(
-  '%s is as old as loop/src/: if not, see loop/README.md',
-  (file) => {
-    const text = readFileSync(new URL(`../../../src/engines/explore/${file}`, import.meta.url), 'utf8');
-    expect(text).toContain(sourceHash());
-  },
-);
+test('the modules are as old as loop/src/: if not, see loop/README.md', () => {
+  const text = readFileSync(
+    new URL('../../../src/engines/explore/modules/small.ts', import.meta.url),
+    'utf8',
+  );
+  expect(text).toContain(sourceHash());
+});

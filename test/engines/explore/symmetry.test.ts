@@ -63,6 +63,21 @@ test.each([
   expect(explore(system, { faults, reduce: { symmetry: true } }).states).toBe(counted.orbits);
 });
 
+test.each([[[5]], [[6]], [[10]], [[6, 3]]])(
+  'counters in groups of %j: one state for each multiset',
+  (sizes) => {
+    const counter = role<number, never>({
+      start: () => [0, setTimer('up', 1)],
+      timer: { up: (count) => (count === 0 ? [1, setTimer('up', 1)] : 2) },
+    });
+    let nodes = 0;
+    const symmetry = sizes.map((size) => Array.from({ length: size }, () => nodes++));
+    const { states } = explore(system({ nodes, role: counter, symmetry }), { reduce: { symmetry: true } });
+    // Each has not started, or is at 0, 1 or 2: n + 3 choose 3.
+    expect(states).toBe(sizes.reduce((all, n) => (all * (n + 1) * (n + 2) * (n + 3)) / 6, 1));
+  },
+);
+
 /*
  * Two-phase commit, after J. Gray and L. Lamport, "Consensus on transaction commit" (2006), section 3: a transaction
  * manager, node 0, and resource managers. (In their model a message stays for ever once it is sent; here it is consumed,

@@ -2,8 +2,8 @@ import type { Field, Layout } from '../layout.js';
 import type { Machine } from '../memory.js';
 import type { SymmetricBehaviour } from './images.js';
 
-/** How many bits are compared at a time. */
-const CHUNK = 30;
+/** How many pairs of neighbours are compared at a time. */
+const PAIRS = 4;
 
 /**
  * The fast way to find representatives, for layouts with strips: the loop does it by itself (`arrange` in `loop/src/symmetry.ts`).
@@ -17,18 +17,23 @@ const CHUNK = 30;
 export function exchanging(behaviour: SymmetricBehaviour, layout: Layout, machine: Machine): () => void {
   const { groups, swaps, keys, localImages } = behaviour;
   const { size, firsts } = keys;
-  const write = (name: string, numbers: readonly number[]): void => {
+  /** Returns where they begin and end. */
+  const written = (numbers: readonly number[]): [number, number] => {
     const at = machine.region(4 * numbers.length);
     machine.words.set(numbers, at >> 2);
+    return [at, at + 4 * numbers.length];
+  };
+  const write = (name: string, numbers: readonly number[]): void => {
+    const [at, end] = written(numbers);
     machine.set(name, at);
-    machine.set(`${name}End`, at + 4 * numbers.length);
+    machine.set(`${name}End`, end);
   };
   const others = layout.nodes.flatMap((_, node) => (keys.members.includes(node) ? [] : node));
-  // For each its field, its keys for each local state and member, and its images for each swap and local state.
+  // For each its field, for each local state a key for each member and the swaps that change it, and its images by each swap.
   const tables = others.map((node) => {
     const { word, shift, bits } = layout.nodes[node] as Field;
     const room = 2 ** bits;
-    const keyOf = machine.region(4 * room * size);
+    const keyOf = machine.region(4 * room * (size + 1));
     const imageOf = machine.region(4 * room * swaps.length);
     return { node, room, keyOf, imageOf, field: [4 * word, shift, room - 1] };
   });
@@ -38,30 +43,22 @@ export function exchanging(behaviour: SymmetricBehaviour, layout: Layout, machin
   );
   machine.set('members', size);
 
-  const ranges: number[] = [];
-  const parts: number[] = [];
+  const blocks: number[] = [];
   let first = 0;
   for (const [group, nodes] of groups.entries()) {
-    // Of each node its key is compared, and then its bits in the strips, some at a time. Two are compared at once, as a 64-bit
-    // number: the first stands in its upper half.
-    let value = 1;
-    let from = 0;
-    const begin = 4 * parts.length;
-    for (const { word, shift, bits } of layout.strips.filter((strip) => strip.group === group)) {
-      if (from + bits > CHUNK) {
-        value += 1;
-        from = 0;
-      }
-      parts.push(4 * word, shift, bits, 4 * (value ^ 1), from);
-      from += bits;
+    const strips = layout.strips.filter((strip) => strip.group === group).reverse();
+    for (let from = 0; from < nodes.length - 1; from += PAIRS) {
+      const pairs = Math.min(PAIRS, nodes.length - 1 - from);
+      const places = strips.flatMap(({ word, shift, bits }) => [
+        4 * word,
+        bits,
+        ...Array.from({ length: PAIRS }, (_, pair) => (2 ** bits - 1) << (shift + (from + pair) * bits)),
+      ]);
+      blocks.push(first + from, firsts.indexOf(first + from), 2 ** pairs - 1, ...written(places));
     }
-    const width = 8 * Math.ceil((value + 1) / 2);
-    const values = machine.region(width * nodes.length);
-    ranges.push(nodes.length, first, firsts.indexOf(first), begin, 4 * parts.length, width, values);
     first += nodes.length;
   }
-  write('groups', ranges);
-  write('parts', parts);
+  write('blocks', blocks);
 
   const known = others.map(() => 1);
   return () => {
@@ -69,12 +66,15 @@ export function exchanging(behaviour: SymmetricBehaviour, layout: Layout, machin
     for (const [i, { node, room, keyOf, imageOf }] of tables.entries()) {
       const count = Math.min(behaviour.locals[node]?.length as number, room);
       for (let local = known[i] as number; local < count; local++) {
-        for (let m = 0; m < size; m++) {
-          words[(keyOf >> 2) + local * size + m] = keys.locals[node]?.[local * size + m] as number;
-        }
+        const row = (keyOf >> 2) + local * (size + 1);
+        for (let m = 0; m < size; m++) words[row + m] = keys.locals[node]?.[local * size + m] as number;
+        let changing = 0;
         for (const s of swaps.keys()) {
-          words[(imageOf >> 2) + s * room + local] = localImages[s]?.[node]?.[local] as number;
+          const image = localImages[s]?.[node]?.[local] as number;
+          words[(imageOf >> 2) + s * room + local] = image;
+          if (image !== local) changing |= 1 << s;
         }
+        words[row + size] = changing;
       }
       known[i] = count;
     }
