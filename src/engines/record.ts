@@ -78,6 +78,8 @@ export function aboutSystem({ name, parameters, nodes, faults }: System) {
   return { system: name, parameters, nodes, byzantine: Object.keys(faults.byzantine).map(Number) };
 }
 
+export type Writable<T> = { -readonly [key in keyof T]: T[key] };
+
 /** One handler call as an event of a run. `number` is that of the message that arrived, if one did. */
 export function eventOf(
   { event, before, after, effects }: HandlerCall,
@@ -86,25 +88,24 @@ export function eventOf(
   node: number,
   number: number | undefined,
 ): RunEvent {
-  const newly = after.decisions[before.decisions.length];
-  const timers = (action: 'setTimer' | 'cancelTimer') =>
-    effects.flatMap((effect) => (effect.action === action ? effect.name : []));
-  const [set, cancelled] = [timers('setTimer'), timers('cancelTimer')];
-  return {
-    index,
-    time,
-    node,
-    kind: event.event,
-    ...(event.event === 'message' ? { from: event.from, message: event.message } : {}),
-    ...(event.event === 'timer' || event.event === 'toss' ? { name: event.name } : {}),
-    ...(event.event === 'toss' ? { face: event.face } : {}),
-    ...(number === undefined ? {} : { number }),
-    before: before.state,
-    after: after.state,
-    ...(newly === undefined ? {} : { decided: newly }),
-    ...(set.length === 0 ? {} : { setTimers: set }),
-    ...(cancelled.length === 0 ? {} : { cancelTimers: cancelled }),
-  };
+  // Part by part: to spread the optional ones took half the time of a run.
+  const one = { index, time, node, kind: event.event } as Writable<RunEvent>;
+  if (event.event === 'message') {
+    one.from = event.from;
+    one.message = event.message;
+  }
+  if (event.event === 'timer' || event.event === 'toss') one.name = event.name;
+  if (event.event === 'toss') one.face = event.face;
+  if (number !== undefined) one.number = number;
+  one.before = before.state;
+  one.after = after.state;
+  if (after.decisions.length > before.decisions.length)
+    one.decided = after.decisions[before.decisions.length] as Value;
+  for (const effect of effects)
+    if (effect.action === 'setTimer') one.setTimers = [...(one.setTimers ?? []), effect.name];
+  for (const effect of effects)
+    if (effect.action === 'cancelTimer') one.cancelTimers = [...(one.cancelTimers ?? []), effect.name];
+  return one;
 }
 
 /** Refuses anything but a run; `what` is the function that takes it. */

@@ -9,7 +9,7 @@ import { endOf, outcomesOf } from './end.js';
 import { limitsOf, OLD_NAMES, type RunLimits } from './limits.js';
 import { isMemoryNearlyFull } from './memory.node.js';
 import { type Seed, trialStreams } from './random.js';
-import { aboutSystem, eventOf, type Run, type RunEvent, type RunMessage } from './record.js';
+import { aboutSystem, eventOf, type Run, type RunEvent, type RunMessage, type Writable } from './record.js';
 import { Simulation } from './simulation.js';
 import type { Watch } from './watch.js';
 
@@ -99,7 +99,7 @@ export function runner<Outcome extends string>(
     const step = isHeard ? localStep(system, node, before, event) : met;
     last = { before, event, step };
     // Steps that do not recur would fill the memory: each leads to the state that the next one begins with.
-    if (simulation.remembers) known.set(before, answers.set(event, step));
+    if (isHeard && simulation.remembers) known.set(before, answers.set(event, step));
     return step;
   };
   const simulation = new Simulation(
@@ -134,8 +134,6 @@ export function runner<Outcome extends string>(
     };
   };
 }
-
-type Writable<T> = { -readonly [key in keyof T]: T[key] };
 
 /** After so many steps a run looks whether there is memory for more. */
 const STEPS_BETWEEN_LOOKS = 1024;
@@ -177,8 +175,8 @@ class Trace implements Watch {
     if (arrived !== undefined) arrived.receivedBy = this.events.length;
     this.sentBy = [];
     for (const [i, call] of this.steps(node, before, event).calls.entries()) {
-      const toOthers = call.effects.filter((effect) => effect.action !== 'send' || effect.to !== node);
-      this.sentBy.push(...toOthers.map(() => this.events.length));
+      for (const effect of call.effects)
+        if (effect.action !== 'send' || effect.to !== node) this.sentBy.push(this.events.length);
       const number = i === 0 ? arrived?.number : undefined;
       this.events.push(eventOf(call, this.events.length, time, node, number));
     }
