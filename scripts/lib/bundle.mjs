@@ -14,7 +14,7 @@ import { filesAt } from './made-from.mjs';
 /** Each may import those before it. A file takes in what it imports, unless one before it has done so. */
 const rooms = [
   ...['model', 'stats', 'protocols', 'engines', 'adversaries', 'experiments', 'figures', 'play'],
-  ...['assignments', 'notebook', 'index', 'parallel', 'grading'],
+  ...['assignments', 'notebook', 'index', 'threads', 'parallel', 'grading'],
 ];
 
 /** Stands for the way from a file to `dist`, until it is known in which file a module is. */
@@ -72,6 +72,8 @@ export async function bundle(dist) {
  */
 function roomOf(file, module) {
   if (module === 'parallel.node.js') return 'parallel';
+  // `workers` in a cell needs these, and should not wait for all that `parallel` loads.
+  if (/^engines\/threads\/(by-name|captured|program)\.node\.js$/.test(module)) return 'threads';
   // What runs answers imports it as a whole, and would take it into its room.
   if (module === 'index.js') return 'index';
   if (module.endsWith('.node.js') || !/^export /m.test(readFileSync(file, 'utf8'))) return undefined;

@@ -89,16 +89,16 @@ export function* countInParts<Found>(
     done += part.trials;
   };
   const letOthersCount = (crew: Crew<Part<Found>['stretches'], readonly Found[]>): void => {
-    while (crew.hasRoom()) {
-      const part = next();
-      if (part === undefined) break;
-      crew.give(part.id, part.stretches);
-    }
     for (const { id, found } of crew.done()) {
       const part = parts[id - (parts[0]?.id ?? 0)];
       if (part === undefined || !isOpen(part)) continue;
       if (found === undefined) part.isLeft = true;
       else take(part, found);
+    }
+    while (crew.hasRoom()) {
+      const part = next();
+      if (part === undefined) break;
+      crew.give(part.id, part.stretches);
     }
   };
   const countHere = (part: Part<Found>): void => {

@@ -6,9 +6,15 @@ export type Scopes = readonly { readonly [name: string]: unknown }[];
 /** Where a value is held while V8 is asked about it, by the name of a global variable. */
 const HELD = 'quorumlab: the function asked about';
 
+/** As V8 keeps it. */
+interface Scope {
+  readonly description: string;
+  readonly object: Scopes[number];
+}
+
 interface Remote {
   readonly name: string;
-  readonly value: { readonly objectId: string; readonly description: string };
+  readonly value: { readonly objectId: string };
 }
 
 /**
@@ -30,10 +36,9 @@ export function withScopes<Answer>(ask: (scopesOf: (one: object) => Scopes) => A
   };
   const propertiesOf = (objectId: string) =>
     post('Runtime.getProperties', { objectId, ownProperties: true }) as {
-      readonly result: readonly Remote[];
       readonly internalProperties: readonly Remote[];
     };
-  const held: { one?: object; scope?: { readonly object: Scopes[number] } } = {};
+  const held: { one?: object; scopes: ArrayLike<Scope> } = { scopes: [] };
   Object.defineProperty(globalThis, HELD, { value: held, configurable: true });
   try {
     return ask((one) => {
@@ -42,13 +47,11 @@ export function withScopes<Answer>(ask: (scopesOf: (one: object) => Scopes) => A
       const { objectId } = result as Remote['value'];
       const scopes = propertiesOf(objectId).internalProperties.find(({ name }) => name === '[[Scopes]]');
       if (scopes === undefined) return [];
-      return propertiesOf(scopes.value.objectId)
-        .result.filter(({ name, value }) => /^\d+$/.test(name) && !value.description.startsWith('Global'))
-        .map(({ value }) => {
-          const functionDeclaration = `function () { globalThis['${HELD}'].scope = this; }`;
-          post('Runtime.callFunctionOn', { objectId: value.objectId, functionDeclaration });
-          return (held.scope as { readonly object: Scopes[number] }).object;
-        });
+      const functionDeclaration = `function () { globalThis['${HELD}'].scopes = this; }`;
+      post('Runtime.callFunctionOn', { objectId: scopes.value.objectId, functionDeclaration });
+      return Array.from(held.scopes).flatMap(({ description, object }) =>
+        description.startsWith('Global') ? [] : [object],
+      );
     });
   } finally {
     Reflect.deleteProperty(globalThis, HELD);
