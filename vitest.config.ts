@@ -7,7 +7,7 @@ import { PATIENCE } from './test/patience.ts';
 /** The files that take longest, in the order in which they are begun. Begun last, one would run on alone at the end. */
 const longest = [
   ...['test/notebooks/outputs', 'test/browser/live', 'test/package/from-source', 'test/site/site'],
-  ...['kernel/test/control', 'test/package/kernel', 'test/package/installed'],
+  ...['test/browser/vscode', 'kernel/test/control', 'test/package/kernel', 'test/package/installed'],
   ...['test/package/loop', 'kernel/test/growth', 'kernel/test/fuzz', 'test/cli/queue', 'test/examples/api'],
 ];
 

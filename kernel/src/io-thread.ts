@@ -70,6 +70,10 @@ parentPort?.on('message', (message: ToIo) => {
         wire.frames(message.identities.map(Buffer.from), 'input_request', message.content, message.parent),
       );
       return;
+    case 'debuggable':
+      return void debugRequests()
+        .then(({ socket }) => socket.open(message.cell))
+        .catch((error: Error) => tell({ kind: 'log', text: `VS Code cannot debug: ${error.message}` }));
     case 'interrupted':
       clearTimeout(nextStep);
       debugging?.watch();
@@ -176,7 +180,7 @@ async function listen(): Promise<void> {
     const cell = Atomics.load(shared, CELL);
     const message = parsed(frames);
     // The main thread may stand at a breakpoint, and is not asked.
-    if (message?.header.msg_type === 'debug_request') void debug(message);
+    if (message?.header.msg_type === 'debug_request') void debugRequests().then((all) => all.answer(message));
     else {
       act(message?.header.msg_type, cell);
       tell({ kind: 'message', frames, cell });
@@ -193,12 +197,12 @@ function parsed(frames: Buffer[]): Message | undefined {
   }
 }
 
-async function debug(request: Message): Promise<void> {
+async function debugRequests(): Promise<DebugRequests> {
   const { DebugRequests } = await import('./debugger/requests.js');
   debugging ??= new DebugRequests(publish, (type, content, { identities, header }) => {
     void control.send(wire.frames(identities, type, content, header));
   });
-  await debugging.answer(request);
+  return debugging;
 }
 
 /** What cannot wait for the main thread; all else, the answer included, is the main thread's. */

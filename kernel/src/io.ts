@@ -46,6 +46,7 @@ export type ToIo =
       readonly content: string;
       readonly parent: Header;
     }
+  | { readonly kind: 'debuggable'; readonly cell: string }
   | { readonly kind: 'interrupted' }
   | { readonly kind: 'close' };
 
@@ -122,6 +123,11 @@ export class IoThread {
     Atomics.wait(shared, INPUT, input.waiting);
     const answer = receiveMessageOnPort(this.#answers) as { message: string } | undefined;
     return Atomics.load(shared, INPUT) === input.answered ? (answer?.message ?? '') : null;
+  }
+
+  /** Lets VS Code debug the notebook of the cell with this address. */
+  offerDebugger(cell: string): void {
+    this.#worker.postMessage({ kind: 'debuggable', cell } satisfies ToIo);
   }
 
   /** Says that the main thread has heard of an interrupt. */

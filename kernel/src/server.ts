@@ -201,6 +201,9 @@ export class Server {
 
   async #execute(message: Message, aborted: boolean, reply: Reply): Promise<void> {
     if (aborted) return reply('execute_reply', this.#handler.aborted());
+    const { cellId } = message.metadata;
+    if (typeof cellId === 'string' && cellId.startsWith('vscode-notebook-cell:'))
+      this.#io.offerDebugger(cellId);
     const content = await this.#handler.execute(message.content, {
       publish: (...args) => this.#publish(message, ...args),
       input: (question) => this.#io.input(question, message),

@@ -157,7 +157,7 @@ export class Client {
   }
 
   /** Frames of a signed message. */
-  frames(id: string, type: string, content: Json): string[] {
+  frames(id: string, type: string, content: Json, metadata: Json = {}): string[] {
     const header = {
       msg_id: id,
       msg_type: type,
@@ -166,7 +166,7 @@ export class Client {
       date: new Date().toISOString(),
       version: '5.3',
     };
-    const parts = [header, {}, {}, content].map((part) => JSON.stringify(part));
+    const parts = [header, {}, metadata, content].map((part) => JSON.stringify(part));
     return signed(this.#key, parts);
   }
 
@@ -199,6 +199,13 @@ export class Client {
   /** Runs a cell. */
   async run(code: string, options: Json = {}): Promise<Answer> {
     return await this.answer(await this.begin(code, options));
+  }
+
+  /** Runs a cell as VS Code's Jupyter extension does: with its address. */
+  async runAt(cellId: string, code: string): Promise<Answer> {
+    const id = randomUUID();
+    await this.shell.send(this.frames(id, 'execute_request', cellContent(code), { cellId }));
+    return await this.answer(id);
   }
 
   async answer(id: string): Promise<Answer> {

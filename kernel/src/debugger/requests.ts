@@ -1,11 +1,17 @@
 /** Requests for the debugger, and what an interrupt means to it. */
 import type { Content, Header, Message } from '../wire.js';
 import { Adapter } from './adapter.js';
+import { DebugSocket } from './socket.js';
 
 export class DebugRequests {
   readonly #publish: (type: string, content: string, parent: Header | null) => void;
   readonly #reply: (type: string, content: Content, message: Message) => void;
-  readonly #adapter = new Adapter((event) => this.#publish('debug_event', JSON.stringify(event), this.#last));
+  readonly #adapter: Adapter = new Adapter((event) => {
+    this.#publish('debug_event', JSON.stringify(event), this.#last);
+    this.socket.publish(event);
+  });
+  /** The other way by which requests come. */
+  readonly socket = new DebugSocket(this.#adapter);
   /** The last request, which events are published under. */
   #last: Header | null = null;
 

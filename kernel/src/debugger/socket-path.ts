@@ -1,0 +1,22 @@
+/** Where VS Code finds the debugger of a notebook's kernel. The kernel and the extension both work it out from a cell's address. */
+import { createHash } from 'node:crypto';
+import { lstatSync, mkdirSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+
+/** @throws Error where other users could reach the socket: whoever debugs can run any code */
+export function socketPath(cell: string): string {
+  const user = process.getuid?.();
+  if (user === undefined) throw new Error('Cells can be debugged in VS Code on Linux, macOS and WSL only.');
+  const folder = join(tmpdir(), `quorumlab-debug-${user}`);
+  mkdirSync(folder, { recursive: true, mode: 0o700 });
+  const found = lstatSync(folder);
+  if (!found.isDirectory() || found.uid !== user || (found.mode & 0o077) !== 0) {
+    throw new Error(
+      `${folder} must be a folder that only you can open: remove it, or set TMPDIR to another place.`,
+    );
+  }
+  const [notebook = ''] = cell.split('#');
+  // The path of a socket may have about 100 characters.
+  return join(folder, createHash('sha256').update(notebook).digest('hex').slice(0, 16));
+}
