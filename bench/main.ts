@@ -19,7 +19,7 @@ const topics: Record<string, () => Promise<void>> = {
   solve: async () => benchSolve(),
   byzantine: async () => benchByzantine(),
   sample: async () => benchSample(await benchPython('sample', ['simpy==4.1.2'])),
-  workers: async () => benchWorkers(),
+  workers: async () => await benchWorkers(),
   growing: async () => benchGrowing(await benchPython('sample', ['simpy==4.1.2'])),
   kernel: async () => await benchKernel(await benchPython('kernel', ['ipykernel==7.4.0', 'deno==2.9.8'])),
 };

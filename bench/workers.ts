@@ -1,53 +1,66 @@
 /*
  * What other threads bring: the same work with one thread and with one for each processor, in a process of its own and in turn; the
  * medians are compared. Twice in each process: the first time threads have to start and to learn the protocol.
+ *
+ * The yardstick is a process for each processor with an equal share of the trials. Their start is not counted, and they tell each other
+ * nothing: so it shows what V8 and this machine allow.
  */
-import { execFileSync } from 'node:child_process';
+import { execFile } from 'node:child_process';
 import { availableParallelism } from 'node:os';
 import { fileURLToPath } from 'node:url';
+import { promisify } from 'node:util';
 
-const ROUNDS = 3;
+const ROUNDS = 5;
 
-/** Each takes about so long with one thread: the numbers of trials that a second and five seconds are enough for. */
+/** The numbers of trials that take one thread one to two seconds, and six to eight. */
 const CASES = [
-  { name: 'paxos-round', what: 'sample, paxos-round, 5 nodes', trials: [1_000_000, 5_000_000] },
-  { name: 'raft', what: 'sample, raft, 5 nodes', trials: [4_000, 20_000] },
-  { name: 'sweep', what: 'sweep, paxos-round, 44 points', trials: [25_000, 125_000] },
-  { name: 'measure', what: 'measure, paxos-round, 5 nodes', trials: [30_000, 150_000] },
+  { name: 'paxos-round', what: 'sample, paxos-round, 5 nodes', trials: [2_000_000, 10_000_000] },
+  { name: 'raft', what: 'sample, raft, 5 nodes', trials: [15_000, 120_000] },
+  { name: 'sweep', what: 'sweep, paxos-round, 44 points', trials: [50_000, 250_000] },
+  { name: 'measure', what: 'measure, paxos-round, 5 nodes', trials: [200_000, 1_000_000] },
 ] as const;
 
-export function benchWorkers(): void {
+export async function benchWorkers(): Promise<void> {
   const workers = availableParallelism();
   console.log(
     `workers: seconds with 1 thread and with ${workers}, medians of ${ROUNDS} runs in turn; Node ${process.version}\n`,
   );
-  console.log(`${'work'.padEnd(46)}   1 thread  ${workers} threads  times as fast, again`);
+  row('work', '1 thread', `${workers} threads`, 'times as fast', 'yardstick', 'again', 'yardstick');
   for (const { name, what, trials } of CASES) {
     for (const count of trials) {
-      const one: number[][] = [];
-      const all: number[][] = [];
+      const [one, all, apart]: [Calls[], Calls[], Calls[]] = [[], [], []];
       for (let round = 0; round < ROUNDS; round++) {
-        one.push(seconds(name, count, 1));
-        all.push(seconds(name, count, workers));
+        one.push(await seconds(name, count, 1));
+        all.push(await seconds(name, count, workers));
+        const share = () => seconds(name, Math.round(count / workers), 1);
+        apart.push(...(await Promise.all(Array.from({ length: workers }, share))));
       }
-      const [first = 0, again = 0] = [0, 1].map((i) => median(one.map((both) => both[i] as number)));
-      const [firstOfAll = 0, againOfAll = 0] = [0, 1].map((i) =>
-        median(all.map((both) => both[i] as number)),
+      const of = (runs: readonly Calls[], call: 0 | 1): number => median(runs.map((calls) => calls[call]));
+      const gains = ([0, 1] as const).flatMap((call) =>
+        [all, apart].map((runs) => of(one, call) / of(runs, call)),
       );
-      console.log(
-        `${`${what}, ${count.toLocaleString('en')} trials`.padEnd(46)} ${[first, firstOfAll].map((time) => time.toFixed(2).padStart(10)).join(' ')} ${(first / firstOfAll).toFixed(2).padStart(14)} ${(again / againOfAll).toFixed(2).padStart(6)}`,
-      );
+      const numbers = [of(one, 0), of(all, 0), ...gains].map((number) => number.toFixed(2));
+      row(`${what}, ${count.toLocaleString('en')} trials`, ...numbers);
     }
   }
 }
 
-const seconds = (name: string, trials: number, workers: number): number[] =>
-  JSON.parse(
-    execFileSync(
-      process.execPath,
-      [fileURLToPath(new URL('./workers-work.ts', import.meta.url)), name, String(trials), String(workers)],
-      { encoding: 'utf8' },
-    ),
-  ) as number[];
+function row(name: string, ...cells: string[]): void {
+  console.log(name.padEnd(50) + cells.map((cell) => cell.padStart(15)).join(''));
+}
+
+/** The seconds of the first call, and of the second. */
+type Calls = readonly [number, number];
+
+async function seconds(name: string, trials: number, workers: number): Promise<Calls> {
+  const work = fileURLToPath(new URL('./workers-work.ts', import.meta.url));
+  const { stdout } = await promisify(execFile)(process.execPath, [
+    work,
+    name,
+    String(trials),
+    String(workers),
+  ]);
+  return JSON.parse(stdout);
+}
 
 const median = (values: number[]): number => values.toSorted((x, y) => x - y)[values.length >> 1] as number;
