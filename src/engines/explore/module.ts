@@ -28,7 +28,8 @@ function fileOf(name: string): Uint8Array | undefined {
   const fs = globalThis.process?.getBuiltinModule?.('node:fs');
   // Not `new URL(…, import.meta.url)`, by which bundlers would put all the files into a page.
   const here: string | undefined = fs && import.meta.url;
-  if (here === undefined) return undefined;
+  // A page may have a stand-in for `fs`.
+  if (!here?.startsWith('file:')) return undefined;
   const file = new URL(`./modules/${name}.wasm`, here);
   return fs.existsSync(file) ? fs.readFileSync(file) : undefined;
 }
