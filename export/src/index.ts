@@ -74,8 +74,12 @@ async function drawn<File>(kind: Kind, drawing: Drawing, ...others: unknown[]): 
 }
 
 function begin(): Worker {
+  // A thread inherits `--input-type`, with which it may import a file but not begin with one.
+  const program = `import ${JSON.stringify(new URL('./thread.js', import.meta.url))};`;
   // The name keeps an interrupt of the cell from ending it (`contract.d.ts` of quorumlab).
-  const made = new Worker(new URL('./thread.js', import.meta.url), { name: 'outlives its cell' });
+  const made = new Worker(new URL(`data:text/javascript,${encodeURIComponent(program)}`), {
+    name: 'outlives its cell',
+  });
   const settle = ({ id, ...answer }: Answer): void => {
     waiting.get(id)?.(answer);
     waiting.delete(id);

@@ -2,6 +2,7 @@ import { availableParallelism } from 'node:os';
 import Tinypool from 'tinypool';
 import { MOST_WORKERS } from '../engines/in-parts.js';
 import type { Counts, SampleOptions } from '../engines/sample.js';
+import { execArgvOfThread } from '../engines/threads/exec-argv.node.js';
 import { wholeNumber } from '../model/check.js';
 import type { Checkpoint } from './counting/checkpoint.node.js';
 import { known, piecesOf, type Stretch, split } from './counting/stretches.js';
@@ -101,6 +102,7 @@ export async function countAll(
       filename: new URL('./parallel-worker.node.js', import.meta.url).href,
       minThreads: 1,
       maxThreads: threads,
+      ...execArgvOfThread(),
     });
     return (part) => (pool as Tinypool).run(part);
   };

@@ -1,4 +1,5 @@
 import { ArgumentError } from '../../model/errors.js';
+import { execArgvOfThread } from '../threads/exec-argv.node.js';
 import type { WasmMemory } from './memory.js';
 import { CONTROL, OVER, type Report } from './parts.js';
 
@@ -42,6 +43,7 @@ export function startThreads(count: number): Threads {
       name: 'outlives its cell',
       workerData: { control, port: port2 },
       transferList: [port2],
+      ...execArgvOfThread(),
     });
     worker.once('exit', () => {
       gone += 1;

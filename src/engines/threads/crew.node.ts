@@ -1,5 +1,6 @@
 import { MessageChannel, type MessagePort, receiveMessageOnPort, Worker } from 'node:worker_threads';
 import { knownToEngine } from './by-name.node.js';
+import { execArgvOfThread } from './exec-argv.node.js';
 import { NoProgram } from './no-program.js';
 import { programOf } from './program.node.js';
 
@@ -97,6 +98,7 @@ function started(): Thread {
     name: 'outlives its cell',
     workerData: port2,
     transferList: [port2],
+    ...execArgvOfThread(),
   });
   worker.unref();
   port1.unref();

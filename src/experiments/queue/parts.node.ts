@@ -1,4 +1,5 @@
 import Tinypool from 'tinypool';
+import { execArgvOfThread } from '../../engines/threads/exec-argv.node.js';
 import { ArgumentError } from '../../model/errors.js';
 import type { Found, Part } from '../parallel-worker.node.js';
 
@@ -19,7 +20,8 @@ export function partCounter(threads: number, foreign: URL | null): PartCounter {
   const poolOf = ({ href }: URL): Tinypool => {
     // Idle threads are kept: what they know of a protocol they need again.
     const pool =
-      pools.get(href) ?? new Tinypool({ filename: href, minThreads: threads, maxThreads: threads });
+      pools.get(href) ??
+      new Tinypool({ filename: href, minThreads: threads, maxThreads: threads, ...execArgvOfThread() });
     pools.set(href, pool);
     return pool;
   };
