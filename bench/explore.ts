@@ -33,6 +33,9 @@ const CASES: readonly Case[] = [
   SMALL,
 ];
 
+/** Large enough for a second thread to gain. */
+const LARGE: Size = { leaders: 2, acceptors: 4, lose: true };
+
 interface Contender {
   readonly name: string;
   readonly rounds: number;
@@ -137,12 +140,14 @@ function modelIn(clone: string, number: number): Timed | undefined {
 function reportThreads(): void {
   console.log(`\nThreads, on ${availableParallelism()} processors: seconds\n`);
   row('', '1 thread', '2 threads', 'times as fast');
-  for (const size of CASES.filter(({ states }) => states > 500_000)) {
+  for (const size of [...CASES.filter(({ states }) => states > 500_000), LARGE]) {
+    let states: number | undefined;
     const seconds: [number[], number[]] = [[], []];
     for (let round = 0; round < ROUNDS; round++) {
       for (const threads of [1, 2]) {
         const one = inChild('ours.ts', size, 0, threads);
-        if (one.states !== size.states) throw new Error(`${threads} threads found ${one.states} states`);
+        states ??= one.states;
+        if (one.states !== states) throw new Error(`${threads} threads found ${one.states} states`);
         seconds[threads - 1]?.push(one.seconds);
       }
     }
@@ -168,7 +173,7 @@ function reportMemoryOf(size: Size, most: number): void {
   row(title, ((resident - before) / states).toFixed(1), (resident / states).toFixed(1));
 }
 
-/** So many states as one would not keep in memory: it takes more than ten minutes, and 8 GB. */
+/** More states than one memory of WebAssembly holds. */
 export function benchLarge(): void {
   console.log('Memory, at most during the search: bytes a state found (aim: 28.6, 300 million in 8 GiB)\n');
   row('', 'search', 'whole process');

@@ -8,6 +8,7 @@ await child(({ leaders, acceptors, lose }, threads): Found => {
   const { states, transitions, bytes } = explore(referencePaxos({ leaders, acceptors }), {
     properties: [consistency],
     faults: { lose: lose ? 'any' : 0 },
+    limits: { states: 100_000_000 },
     threads,
   });
   return { states, transitions, bytes };

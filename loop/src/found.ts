@@ -65,8 +65,8 @@ function lookAt(state: u32, number: u32): void {
 }
 
 /** Whether a state is among those found. */
-export function isIn(at: u32): bool {
-  const a = load<u64>(at), b = second(at), h = hash(a, b, at), tag = tagOf(h, mask);
+export function isIn(at: u32, h: u64): bool {
+  const a = load<u64>(at), b = second(at), tag = tagOf(h, mask);
   for (let bucket = bucketOf(h, table, buckets); ; bucket = following(bucket)) {
     for (let alike = alikeIn(bucket, tag, mask); alike; alike &= alike - 1)
       if (isStored(stateAt(bucket + (ctz(alike) << 2)), a, b, at)) return true;

@@ -1,7 +1,7 @@
 // The successors that were found lately. Many are looked up at a time.
 
 import { leaveOut, represent } from './calls';
-import { add, found, numbers, SHARE, states, used } from './found';
+import { add, found, isIn, numbers, SHARE, states, used } from './found';
 import { alikeIn, bucketOf, buckets, mask, room, table, tagOf, touch } from './index';
 import { goal, hashes, LATELY, lately, left, next, noted, ROOM } from './own';
 import { grow } from './room';
@@ -83,6 +83,18 @@ function dropKnown(all: u32): u32 {
   }
   return open;
 }
+/** The same, exactly: for states that another memory has noted. */
+export function unknown(all: u32): u32 {
+  const most = dropKnown(all);
+  let open: u32 = 0;
+  for (let i: u32 = 0; i < most; i++) {
+    const at = noted() + i * STATE, h = load<u64>(hashes() + (i << 3));
+    if (isIn(at, h)) continue;
+    put(noted() + open * STATE, load<u64>(at), second(at), at);
+    store<u64>(hashes() + (open++ << 3), h);
+  }
+  return open;
+}
 /** Whether most of the states that were looked up last were known. Only then it pays to sort such states out first. */
 let areKnown = false;
 /** Looks up what was noted; false where there is no room for more states. */
@@ -106,10 +118,7 @@ export function settle(): bool {
   let open = pending;
   if (areKnown) open = dropKnown(open);
   else touch(hashes(), open);
-  if (older) {
-    open = leaveOut(open);
-    forget(open);
-  }
+  if (older) open = leaveOut(open);
   for (let i: u32 = 0; i < open; i++) add(noted() + i * STATE, load<u64>(hashes() + (i << 3)));
   areKnown = found - before < all / 2;
   pending = sieved = 0;
@@ -118,14 +127,10 @@ export function settle(): bool {
 // @ts-ignore: decorator
 @inline export function hasRoom(): bool { return pending < ROOM - 8 || settle(); }
 
-/** Of so many noted states, forgets what led there: there may be questions about each, and no event is asleep. */
-function forget(all: u32): void {
-  for (let i: u32 = 0; i < all; i++) store<u64>(hashes() + (i << 3), u64(asking > 0));
+/** Puts so many states that stand at `noted` among those found. No event is asleep in them. */
+export function insert(all: u32, hasQuestions: bool): bool {
+  for (let i: u32 = 0; i < all; i++) store<u64>(hashes() + (i << 3), u64(hasQuestions && asking > 0));
   rehash(0, all);
-}
-/** Puts so many states that stand at `noted` among those found. */
-export function insert(all: u32): bool {
-  forget(all);
   pending = sieved = all;
   return settle();
 }

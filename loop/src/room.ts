@@ -14,10 +14,15 @@ const MOST: u32 = 1 << 25;
 const LARGE: u32 = 1 << 18;
 /** An index of fewer buckets takes so little memory that it grows to four times its size. */
 const SMALL: u32 = 1 << 14;
+/**
+ * From so many buckets on a tag has four bits or fewer, and every few entries that are passed cost a look at a state. Such an index is
+ * kept emptier: that of a full memory is asked for each new state until the search ends.
+ */
+const HUGE: u32 = 1 << 24;
 /** An empty index of so many buckets, as far behind the states as it has room for. */
 function reserve(count: u32): bool {
-  // Fifteen of sixteen entries may be taken.
-  const most = (<u64>count * 15) / 2, length = <u64>count * BUCKET, end = <u64>1 << 32;
+  // So many of sixteen entries may be taken.
+  const most = (<u64>count * (count < HUGE ? 15 : 12)) / 2, length = <u64>count * BUCKET, end = <u64>1 << 32;
   let at = (<u64>states + (most + 8) * stored + 63) & ~63;
   if (at + length > end) at = end - length;
   if (count > MOST || at < <u64>states + <u64>(room + 2 * ROOM) * stored) return false;

@@ -8,17 +8,16 @@
  * further words is left out; so is what only threads need, unless they are SHARED.
  */
 
-import { isIn } from './found';
 import { BATCH, noted, present } from './own';
 import { count, isSeen, lookFor, made, pending, settle } from './noted';
-import { put, second, setBytes, stored, unpack } from './state';
+import { setBytes, stored, unpack } from './state';
 import { successors } from './successors';
-import { older, sleeping } from './tables';
+import { sleeping } from './tables';
 
 export { found, leave, numbers, states, used } from './found';
 export { buckets, room, table } from './index';
-export { insert, pending } from './noted';
-export { goal, noted, own, rowOf } from './own';
+export { insert, pending, unknown } from './noted';
+export { goal, hashes, noted, own, rowOf } from './own';
 export { begin, enter, follow, makeRoom } from './room';
 export { setBytes, stored } from './state';
 export { blocks, blocksEnd, members, others, othersEnd } from './symmetry';
@@ -38,8 +37,7 @@ export function expand(state: u32, all: u32): u32 {
     unpack(state, present());
     if (SHARED && !load<u64>(present())) continue;
     const before = made;
-    // A state of an older memory names a set of that memory.
-    const asleep = setBytes && !older ? <u32>load<u16>(state + stored - 2) << 3 : 0;
+    const asleep = setBytes ? <u32>load<u16>(state + stored - 2) << 3 : 0;
     if (!successors(present(), sleeping + asleep) || (pending > BATCH && !settle())) {
       count(before);
       break;
@@ -68,16 +66,4 @@ export function seek(state: u32, all: u32): u32 {
 /** Copies so many stored states to where successors are noted: for whoever needs all their words. */
 export function read(state: u32, all: u32): void {
   for (let i: u32 = 0; i < all; i++, state += stored) unpack(state, noted() + i * STATE);
-}
-
-/** Of so many noted states, keeps those that are not in this memory. */
-export function unknown(all: u32): u32 {
-  let open: u32 = 0;
-  for (let i: u32 = 0; i < all; i++) {
-    const at = noted() + i * STATE;
-    if (isIn(at)) continue;
-    put(noted() + open * STATE, load<u64>(at), second(at), at);
-    open++;
-  }
-  return open;
 }

@@ -32,7 +32,7 @@ interface Functions {
   /** Only a module for any size has it. */
   setSize?(bytes: number): void;
   begin(buckets: number): number;
-  insert(count: number): number;
+  insert(count: number, hasQuestions: boolean): number;
   expand(state: number, count: number): number;
   finish(): number;
   seek(state: number, count: number): number;
@@ -44,8 +44,9 @@ interface Functions {
   enter(from: number, until: number): void;
   follow(index: number, buckets: number, room: number): void;
   leave(): void;
-  /** Where states are noted; where the one stands that `seek` looks for; and where the loop writes the row of each node. */
+  /** Where states are noted, and their hashes; where the one stands that `seek` looks for; and where the loop writes the row of each node. */
   noted(): number;
+  hashes(): number;
   goal(): number;
   rowOf(): number;
 }
@@ -69,6 +70,9 @@ interface WebAssemblyApi {
   readonly Instance: new (module: object, imports: object) => { readonly exports: object };
 }
 const { Memory, Instance } = (globalThis as unknown as { WebAssembly: WebAssemblyApi }).WebAssembly;
+
+/** How many states are copied from one memory to another at a time. */
+export const PORTION = 512;
 
 const PAGE = 1 << 16;
 const ALL_PAGES = 1 << 16;
@@ -159,6 +163,28 @@ export class Machine {
     for (let i = 0; i < this.bytes; i++)
       state[i >> 2] = (state[i >> 2] as number) | ((octets[at + i] as number) << (8 * (i & 3)));
     return state;
+  }
+
+  /** The words of so many noted states, one behind the other. They are no copy. */
+  noted(count: number): Int32Array {
+    const at = this.loop.noted() / 4;
+    return this.words.subarray(at, at + (count * this.size) / 4);
+  }
+
+  /** The same for all stored states, some at a time. They take the place of what was noted. */
+  *portions(): Generator<Int32Array> {
+    const end = this.get('used');
+    for (let done = 0; done < end; done += PORTION) {
+      const count = Math.min(PORTION, end - done);
+      this.loop.read(this.addressOf(done), count);
+      yield this.noted(count);
+    }
+  }
+
+  /** Puts such words among the states found; false where there is no room. */
+  insert(states: Int32Array, hasQuestions: boolean): boolean {
+    this.words.set(states, this.loop.noted() / 4);
+    return this.loop.insert(states.byteLength / this.size, hasQuestions) !== 0;
   }
 
   /** How many transitions the loop has counted. */

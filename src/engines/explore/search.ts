@@ -44,9 +44,8 @@ export class Search {
   readonly reduction: Reduction | undefined;
   private readonly properties: readonly Property[];
   readonly subject: Subject;
-  /** The combinations of local states that properties were asked about, and up to which state. */
+  /** The combinations of local states that properties were asked about. */
   private readonly looked = new Set<number | string>();
-  private lookedUpTo = 0;
   /** The bits of nodes in each word that has some. */
   private nodeBits: readonly number[] = [];
   layout: Layout;
@@ -264,11 +263,7 @@ export class Search {
 
   /** Asks the properties about the states that were found since the last time, at a distance from the first. */
   private look(depth: number): void {
-    for (const number of this.store.toAsk.splice(0)) {
-      // A state that was packed again has had its answer.
-      if (number >= this.lookedUpTo) this.lookAt(this.store.stateAt(number), number, depth);
-    }
-    this.lookedUpTo = this.states;
+    for (const number of this.store.toAsk.splice(0)) this.lookAt(this.store.stateAt(number), number, depth);
   }
 
   /** Asks the properties without a verdict about a state, unless they were asked about the same local states before. */
@@ -355,7 +350,8 @@ export class Search {
   private relayout(): void {
     const { behaviour, store, layout } = this;
     if (!store.outgrown) throw new Error('The loop stopped without a reason.');
-    this.room = Math.max(this.room, 4 * store.steps);
+    // To pack many states again costs far more than room that is never used.
+    this.room = Math.max(this.room, 4 * store.steps, Math.floor(store.states / 4));
     this.layout = this.layoutFor(widened(layout, store.outgrown, behaviour, this.sizes));
     this.sizes = sizesOf(behaviour);
     this.store = this.storeFor();

@@ -1,11 +1,9 @@
 import { type Layout, repacker } from './layout.js';
-import type { Machine } from './memory.js';
+import { type Machine, PORTION } from './memory.js';
 import type { Outgrown } from './outgrown.js';
 import type { Representing } from './symmetry/packed.js';
 import { type Subject, Tables } from './tables.js';
 
-/** How many states are copied from one memory to another at a time. */
-const PORTION = 512;
 /** How many buckets the index begins with. */
 const BUCKETS = 1024;
 
@@ -87,6 +85,11 @@ export class Store {
     return { first: this.first, machine: this.machine };
   }
 
+  /** The words of the states that are found, and not yet looked up. */
+  private get noted(): Int32Array {
+    return this.machine.noted(this.machine.get('pending')).slice();
+  }
+
   /** The words of a state. */
   stateAt(number: number): Int32Array {
     const { machine, first } = this.partOf(number);
@@ -98,9 +101,9 @@ export class Store {
     this.machine.leave();
   }
 
-  /** Adds a state that is new. */
-  add(state: Int32Array): void {
-    this.insert(state);
+  /** Adds states, unless they are known: their words, one state behind the other. */
+  add(states: Int32Array): void {
+    while (!this.machine.insert(states, true)) this.open();
   }
 
   /** Expands the states from one number to before another, and returns the number of the first that it could not expand. */
@@ -111,7 +114,11 @@ export class Store {
 
   /** Looks up all that was found: the loop does so for many states at a time. */
   settle(): void {
-    while (!this.machine.loop.finish()) this.open();
+    // No new memory can be laid out where the layout is outgrown: the store that takes over adds what is noted.
+    if (this.machine.loop.finish() || this.outgrown) return;
+    const { noted } = this;
+    this.open();
+    this.add(noted);
   }
 
   /**
@@ -136,25 +143,20 @@ export class Store {
   takeOver(from: Store): void {
     this.counted = from.transitions;
     const repack = repacker(from.layout, this.layout);
-    const { states } = from;
+    const { states, noted } = from;
     for (const { machine } of from.parts) {
-      const end = machine.get('used');
-      for (let done = 0; done < end; done += PORTION) {
-        const count = Math.min(PORTION, end - done);
-        machine.loop.read(machine.addressOf(done), count);
-        const at = machine.loop.noted() / 4;
-        this.insert(repack(machine.words.subarray(at, at + count * from.layout.words)));
+      for (const portion of machine.portions()) {
+        while (!this.machine.insert(repack(portion), false)) {
+          this.open();
+          // They all differ, so no other memory is asked.
+          this.machine.set('older', 0);
+        }
       }
     }
     if (this.states !== states) throw new Error('States were lost, or became alike, in a wider layout.');
-  }
-
-  /** Puts states into the index: their words, one state behind the other. */
-  private insert(states: Int32Array): void {
-    const { machine } = this;
-    machine.words.set(states, machine.loop.noted() / 4);
-    machine.loop.insert(states.length / this.layout.words);
-    this.settle();
+    this.machine.set('older', Number(this.full.length > 0));
+    for (const number of from.toAsk) this.toAsk.push(number);
+    this.add(repack(noted));
   }
 
   private partOf(number: number): Part {
@@ -167,23 +169,22 @@ export class Store {
     const address = machine.addressOf(from - first);
     if (machine === this.machine) return { address, count: until - from };
     const count = Math.min(PORTION, until - from, first + machine.get('used') - from);
-    const guests = new Uint8Array(machine.memory.buffer, address, count * machine.stored);
-    new Uint8Array(this.machine.memory.buffer).set(guests, this.guests);
+    const { stored } = machine;
+    const guests = new Uint8Array(this.machine.memory.buffer, this.guests, count * stored);
+    guests.set(new Uint8Array(machine.memory.buffer, address, guests.length));
+    // The sleep sets that they name are those of the other memory.
+    for (let byte = this.layout.bytes; byte < stored; byte++)
+      for (let at = byte; at < guests.length; at += stored) guests[at] = 0;
     return { address: this.guests, count };
   }
 
-  /** Begins another memory, with what was noted last. */
+  /** Begins another memory. */
   private open(): void {
-    const { machine, first } = this;
-    const before = { first, states: this.states };
-    this.counted = this.transitions;
-    this.full.push({ first: before.first, machine });
-    this.first = before.states;
+    const { states, transitions } = this;
+    this.full.push(this.here);
+    this.first = states;
+    this.counted = transitions;
     this.tables = this.newTables();
-    const pending = machine.get('pending');
-    this.carry(machine, this.machine, pending);
-    this.machine.set('pending', pending);
-    this.machine.loop.insert(pending);
   }
 
   private newTables(): Tables {
@@ -225,9 +226,10 @@ export class Store {
     return left;
   }
 
-  /** Copies what one machine has noted to another. */
+  /** Copies what one machine has noted to another, with the hashes. */
   private carry(from: Machine, to: Machine, count: number): void {
-    const at = from.loop.noted() / 4;
-    to.words.set(from.words.subarray(at, at + (count * from.size) / 4), to.loop.noted() / 4);
+    to.noted(count).set(from.noted(count));
+    const at = from.loop.hashes() / 4;
+    to.words.set(from.words.subarray(at, at + 2 * count), to.loop.hashes() / 4);
   }
 }

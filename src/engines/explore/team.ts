@@ -9,8 +9,6 @@ const ENOUGH = 20_000;
 const ROOM = 1 << 17;
 /** What the loop answers where it has begun a new index. */
 const NEW_INDEX = 2;
-/** How many states are copied into the shared memory at a time. */
-const PORTION = 512;
 
 /** Thrown where several threads cannot go on but a single one can, from the beginning. */
 export class OneNeeded extends Error {}
@@ -214,20 +212,10 @@ export class Team {
   /** Copies the states that were found so far into the shared memory, in their order. */
   private takeStates(): void {
     const { machine } = this.tables;
-    const noted = machine.loop.noted() / 4;
     this.makeRoom(this.search.states + ROOM);
-    for (const { machine: from } of this.search.store.parts) {
-      const end = from.get('used');
-      for (let done = 0; done < end; done += PORTION) {
-        const count = Math.min(PORTION, end - done);
-        from.loop.read(from.addressOf(done), count);
-        const at = from.loop.noted() / 4;
-        machine.words.set(from.words.subarray(at, at + (count * from.size) / 4), noted);
-        machine.loop.insert(count);
-      }
-    }
+    for (const { machine: from } of this.search.store.parts)
+      for (const states of from.portions()) machine.insert(states, false);
     machine.loop.leave();
-    this.toAsk.splice(0);
   }
 }
 

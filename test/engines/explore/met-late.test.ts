@@ -5,11 +5,12 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { explore } from '../../../src/engines/explore/explore.js';
 import * as walks from '../../../src/engines/explore/scout.js';
+import { Store } from '../../../src/engines/explore/store.js';
 import { randomCase } from './random-protocols.js';
 
 const CASES = Number(process.env.CASES ?? 40);
 
-test(`what is met late changes no count and no verdict of ${CASES} random protocols`, () => {
+function expectAsPlainSearch(): void {
   const scout = vi.spyOn(walks, 'scout').mockReturnValue();
   onTestFinished(() => scout.mockRestore());
   for (let seed = 1; seed <= CASES; seed++) {
@@ -21,4 +22,20 @@ test(`what is met late changes no count and no verdict of ${CASES} random protoc
     });
   }
   expect(scout).toHaveBeenCalled();
+}
+
+test(`what is met late changes no count and no verdict of ${CASES} random protocols`, expectAsPlainSearch);
+
+test('nor where a memory is full at that moment, or at any other', () => {
+  const { settle } = Store.prototype;
+  let calls = 0;
+  const full = vi.spyOn(Store.prototype, 'settle').mockImplementation(function (this: Store) {
+    const { machine } = this.parts.at(-1)!;
+    const isFull = this.outgrown || ++calls % 3 === 0;
+    if (isFull) Object.assign(machine, { loop: { ...machine.loop, finish: () => 0 } });
+    settle.call(this);
+  });
+  onTestFinished(() => full.mockRestore());
+  expectAsPlainSearch();
+  expect(calls).toBeGreaterThan(CASES);
 });
