@@ -111,12 +111,12 @@ export class Compiler {
    * Asks tslab's converter. Where the compiler fails (at code that nests too deep, say), it is left with half
    * a program, and would fail at every cell from then on: the next question goes to a new one.
    */
-  #ask<T>(question: (inner: Converter) => T): T {
+  #ask<T>(question: (inner: Converter) => T, isRun = false): T {
     const { program } = this.#tslab;
     let answered = false;
     try {
       this.#inner ??= this.#renewed();
-      program.refresh();
+      program.refresh(isRun);
       const answer = question(this.#inner);
       answered = !program.failed;
       return answer;
@@ -184,7 +184,7 @@ export class Compiler {
 
   #compile(code: string): { result: ConvertResult; awaits: ReadonlySet<number> } {
     const whole = exportingAll(this.#tslab, code);
-    const result = this.#ask((inner) => inner.convert(this.#declared.for(code), whole));
+    const result = this.#ask((inner) => inner.convert(this.#declared.for(code), whole), true);
     const awaits = topLevelAwaits(this.#tslab.ts, parsed(this.#tslab, code));
     this.mistakes = this.#mistakes(this.#tslab.program.diagnostics, awaits);
     return { result, awaits };

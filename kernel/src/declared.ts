@@ -3,6 +3,7 @@
  * declares a name again, what others still refer to stays, under a name that no one types.
  */
 import type * as Ts from '@tslab/typescript-for-tslab';
+import { isAugmentation, mayAugment, withoutRepeated } from './augmentations.js';
 import type { Tslab } from './tslab.js';
 
 /** A letter that stands behind such a name, with a number. */
@@ -32,9 +33,10 @@ export class Declared {
   /** What a cell with this `code` finds. */
   for(code: string): string {
     const shapes = shapesIn(this.#tslab.ts, bound(this.#tslab, code));
-    const again = [...shapes.keys()].filter((name) => this.#text.split(name).length > 2);
-    if (again.length === 0) return this.#text;
-    const before = bound(this.#tslab, this.#text);
+    const text = this.#before(code);
+    const again = [...shapes.keys()].filter((name) => text.split(name).length > 2);
+    if (again.length === 0) return text;
+    const before = bound(this.#tslab, text);
     const statements = before.file.statements.map((node) => namesOf(this.#tslab.ts, before, node));
     const changed = new Set(again.filter((name) => shapes.get(name) !== this.#shapes.get(name)));
     // So has what is made of it.
@@ -52,13 +54,23 @@ export class Declared {
     const cell = bound(this.#tslab, code);
     const shapes = shapesIn(this.#tslab.ts, cell);
     for (const [name, shape] of shapes) this.#shapes.set(name, shape);
-    this.#text = text + this.#namespacesBut(shapes) + hoistedIn(this.#tslab.ts, cell);
+    this.#text = text + this.#namespacesBut(shapes, this.#before(code)) + hoistedIn(this.#tslab.ts, cell);
   }
 
-  /** tslab forgets the namespaces of earlier cells. */
-  #namespacesBut(again: ReadonlyMap<string, unknown>): string {
-    if (!this.#text.includes('namespace ')) return '';
-    return bound(this.#tslab, this.#text)
+  /** What is declared, but for what `code` adds again to what is global, or to a module. */
+  #before(code: string): string {
+    if (!mayAugment(code)) return this.#text;
+    return withoutRepeated(
+      this.#tslab.ts,
+      bound(this.#tslab, this.#text).file,
+      bound(this.#tslab, code).file,
+    );
+  }
+
+  /** tslab forgets the namespaces and the augmentations of earlier cells. */
+  #namespacesBut(again: ReadonlyMap<string, unknown>, earlier: string): string {
+    if (!earlier.includes('namespace ') && !mayAugment(earlier)) return '';
+    return bound(this.#tslab, earlier)
       .file.statements.filter(
         (node) => this.#tslab.ts.isModuleDeclaration(node) && !again.has(node.name.text),
       )
@@ -92,7 +104,12 @@ function keepingOld(
     return `${isImported ? `${name.text} as ` : ''}${name.text}${MARK}${number}`;
   };
   return statements
-    .filter((one) => needed.has(one) || !one.declares.every(({ text }) => tellsOfOld(text)))
+    .filter(
+      (one) =>
+        needed.has(one) ||
+        isAugmentation(ts, one.node) ||
+        !one.declares.every(({ text }) => tellsOfOld(text)),
+    )
     .map(({ node, declares, refers }) => {
       let text = '';
       let at = node.pos;
@@ -142,7 +159,10 @@ export function bound({ ts }: Pick<Tslab, 'ts'>, text: string): Bound {
   // Only a module has its names to itself.
   const file = ts.createSourceFile('declared.ts', `${text}\nexport {};`, ts.ScriptTarget.ESNext, true);
   bindSourceFile(file, {});
-  const { locals = new Map() } = file as unknown as Partial<Bound>;
+  const all = (file as unknown as Partial<Bound>).locals ?? [];
+  const locals = new Map(
+    [...all].filter(([, one]) => !one.declarations?.some((node) => isAugmentation(ts, node))),
+  );
   last = { text, bound: { file, locals } };
   return last.bound;
 }

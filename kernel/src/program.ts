@@ -6,13 +6,15 @@
  */
 import { pathToFileURL } from 'node:url';
 import type * as Ts from '@tslab/typescript-for-tslab';
-import { checkFile, createChecks, isPackaged, modulesOf, type Resolved } from './checks.js';
+import { hidingAugmented } from './augmentations.js';
+import { checkFile, createChecks, isPackaged, modulesOf } from './checks.js';
 import { leaveOutComments } from './comments.js';
 import { createWatch } from './files.js';
 import { joinDeclarations } from './joined.js';
 import { showLent } from './lent-packages.js';
 import { adjust } from './options.js';
 import { createResolver, type Resolver } from './resolver.js';
+import { isSelfContained, SameChecker } from './same-checker.js';
 import { isCellFile } from './script.js';
 import { answerForVariables } from './shorthand.js';
 import { withDeclarations } from './snapshot/found.js';
@@ -22,10 +24,18 @@ import { sharingVariables } from './variables.js';
 
 type Builder = Ts.BuilderProgram;
 
+/** A file that knows the names it declares. */
+type Bound = Ts.SourceFile & { readonly locals?: Map<Ts.__String, unknown> };
+
 /** What the kernel knows of the program. */
 export interface Program {
-  /** Hears of every change to the files; before each conversion. */
-  refresh(): void;
+  /**
+   * Hears of every change to the files; before each question.
+   *
+   * @param isRun whether it is about a cell that is run. Only these share a checker: the order in which it has met types shows in
+   * its messages, which must not depend on when somebody pressed Tab.
+   */
+  refresh(isRun: boolean): void;
   /** Whether the program could not be made since then. */
   readonly failed: boolean;
   /** The last one that was made. */
@@ -52,6 +62,8 @@ export function patchProgram(ts: typeof Ts): { patches: Partial<typeof Ts>; prog
   const parseNoComments = leaveOutComments(ts);
   const checkModules = createChecks();
   let resolver: Resolver | undefined;
+  let same: SameChecker | undefined;
+  let isShared = false;
   let failure: { readonly error: unknown } | undefined;
   let options: Ts.CompilerOptions = {};
   let current: Ts.Program | undefined;
@@ -82,36 +94,36 @@ export function patchProgram(ts: typeof Ts): { patches: Partial<typeof Ts>; prog
       const cell = roots.find(isCellFile) as string;
       resolver = createResolver(ts, options, host as never, cell);
       host.resolveModuleNameLiterals = resolver.resolveModuleNameLiterals;
-      const { hasInvalidatedResolutions } = resolver;
-      // What a cell imports may be another file by now. One without imports that is run again needs no new program.
-      host.hasInvalidatedResolutions = (path) =>
-        path === cell ? hasImports(current?.getSourceFile(cell)) : hasInvalidatedResolutions(path);
+      host.hasInvalidatedResolutions = resolver.hasInvalidatedResolutions;
       host.resolveTypeReferenceDirectiveReferences = resolver.resolveTypeReferenceDirectiveReferences;
-      // tslab is told to update by a timer of its own, which it keeps when the update fails, and then
-      // refuses every other: so it does not hear of the failure here, but when it asks what is wrong.
-      const { setTimeout } = host;
-      host.setTimeout = (update, ...rest) =>
-        setTimeout?.(
-          () => {
-            try {
-              update();
-            } catch (error) {
-              failure = { error };
-            }
-          },
-          ...rest,
-        );
       return host;
     },
     createWatchProgram: (host: Ts.WatchCompilerHost<Builder>) => {
       const created = host.afterProgramCreate;
+      const handOver = (builder: Builder): void => {
+        bindCell(ts, builder);
+        created?.call(host, builder);
+      };
+      same = new SameChecker(ts, host);
       host.afterProgramCreate = (made) => {
         current = made.getProgram();
         checkLate(ts, current);
         emitOnlyTheCell(ts, made);
-        nameFiles(made.getProgram());
-        created?.call(host, made);
+        nameFiles(current);
+        if (isShared) same?.keep(made);
+        handOver(made);
       };
+      onUpdate(host, (makeProgram) => {
+        // tslab keeps its timer when an update fails, and then refuses every other: so it does not hear of the failure
+        // here, but when it asks what is wrong.
+        try {
+          const kept = same?.next();
+          if (kept) handOver(kept);
+          else makeProgram();
+        } catch (error) {
+          failure = { error };
+        }
+      });
       return createProgram(host);
     },
     getPreEmitDiagnosticsOfFiles: (made: Ts.Program, [cell]: Ts.SourceFile[]) => {
@@ -135,10 +147,11 @@ export function patchProgram(ts: typeof Ts): { patches: Partial<typeof Ts>; prog
   return {
     patches: patches as unknown as Partial<typeof Ts>,
     program: {
-      refresh() {
+      refresh(isRun) {
+        isShared = isRun;
         failure = undefined;
         watch.poll();
-        resolver?.refresh();
+        if (resolver?.refresh() || !isRun) same?.forget();
       },
       get failed() {
         return failure !== undefined;
@@ -157,14 +170,34 @@ export function patchProgram(ts: typeof Ts): { patches: Partial<typeof Ts>; prog
   };
 }
 
+/** The compiler sets a timer to update its program, which tslab runs at once. `update` is called in its place. */
+function onUpdate(host: Ts.WatchCompilerHost<Builder>, update: (makeProgram: () => void) => void): void {
+  const { setTimeout } = host;
+  let timer: unknown;
+  host.setTimeout = (makeProgram, ms) => {
+    timer ??= setTimeout?.(() => {
+      timer = undefined;
+      update(makeProgram);
+    }, ms);
+    return timer;
+  };
+  // The compiler would clear a timer that has run without it, and tslab takes that for a mistake.
+  host.clearTimeout = () => {};
+}
+
 /** tslab asks for names before it asks for types. */
-function checkLate(ts: typeof Ts, program: Ts.Program): void {
+function bindCell(ts: typeof Ts, builder: Builder): void {
   const { bindSourceFile } = ts as unknown as {
     bindSourceFile(file: Ts.SourceFile, options: Ts.CompilerOptions): void;
   };
-  const cell = program.getSourceFiles().find(({ fileName }) => isCellFile(fileName));
-  if (cell) bindSourceFile(cell, program.getCompilerOptions());
-  if (cell) hideNames(cell);
+  const cell = builder.getSourceFile(builder.getProgram().getRootFileNames().find(isCellFile) as string);
+  if (!cell) return;
+  bindSourceFile(cell, builder.getCompilerOptions());
+  hideNames(cell);
+}
+
+/** The checker is made when it is first asked for. */
+function checkLate(ts: typeof Ts, program: Ts.Program): void {
   const { getTypeChecker } = program;
   program.getTypeChecker = () => {
     const checker = getTypeChecker();
@@ -178,18 +211,19 @@ function checkLate(ts: typeof Ts, program: Ts.Program): void {
  * (`compiler.ts`): to make a program takes a third of the time.
  */
 function hideNames(cell: Ts.SourceFile): void {
-  const { locals } = cell as { locals?: Map<Ts.__String, unknown> };
+  const { locals } = cell as Bound;
   if (locals) locals.forEach = () => {};
-}
-
-function hasImports(file: (Ts.SourceFile & Resolved) | undefined): boolean {
-  return file?.resolvedModules !== undefined;
 }
 
 /** The emit of programs, with what the compiler keeps to itself. */
 type Emit = (
   ...args: [...Parameters<Ts.Program['emit']>, forceDtsEmit?: boolean]
 ) => ReturnType<Ts.Program['emit']>;
+
+/** The compiler's `EmitOnly.Js`, which it takes in the place of `emitOnlyDtsFiles`. */
+const ONLY_JS = 0 as unknown as boolean;
+/** Where tslab expects them. */
+const CELL_DECLARATIONS = 'outDir/__tslab__.d.ts';
 
 /**
  * tslab has the cell and all its modules emitted: so it is told of no modules. And the cell's declarations
@@ -200,7 +234,11 @@ function emitOnlyTheCell(ts: typeof Ts, builder: Builder): void {
   const emit = program.emit as Emit;
   builder.emit = (file, write, token, onlyDts, given) => {
     const after = [...(given?.after ?? []), sharingVariables(ts)];
-    return emit(file, write, token, onlyDts, { ...given, after }, true);
+    const declaresNothing = file && (file as Bound).locals?.size === 0 && isSelfContained(file.text);
+    if (declaresNothing) write?.(CELL_DECLARATIONS, '', false);
+    return hidingAugmented(ts, program.getTypeChecker(), () =>
+      emit(file, write, token, declaresNothing ? ONLY_JS : onlyDts, { ...given, after }, true),
+    );
   };
   builder.getAllDependencies = (file) => [file.fileName];
 }

@@ -26,8 +26,8 @@ export interface Resolver {
     Ts.WatchCompilerHost<Ts.BuilderProgram>['resolveTypeReferenceDirectiveReferences']
   >;
   readonly hasInvalidatedResolutions: (path: string) => boolean;
-  /** Looks again, before a program is made. */
-  refresh(): void;
+  /** Looks again, before a program is made; says whether an import means another file now. */
+  refresh(): boolean;
   /** The files that were looked for when `specifier` was not found. */
   lookedFor(specifier: string, containingFile: string): readonly string[];
 }
@@ -114,7 +114,7 @@ export function createResolver(
         return found;
       }),
 
-    hasInvalidatedResolutions: (path) => invalid.has(path),
+    hasInvalidatedResolutions: (path) => path === cell || invalid.has(path),
 
     refresh() {
       cache = newCache();
@@ -141,6 +141,7 @@ export function createResolver(
           break;
         }
       }
+      return invalid.size > 0;
     },
 
     lookedFor: (specifier, containingFile) => lookups(find(specifier, containingFile)),

@@ -53,8 +53,8 @@ function strict(options: Ts.CompilerOptions = {}): Ts.CompilerOptions {
 
 /** Missing types, by the compiler's numbers. */
 const UNTYPED = new Set([
-  7005, 7006, 7008, 7009, 7010, 7011, 7013, 7018, 7019, 7020, 7022, 7023, 7024, 7025, 7031, 7032, 7033, 7034,
-  7055, 7057,
+  7005, 7006, 7008, 7009, 7010, 7011, 7013, 7017, 7018, 7019, 7020, 7022, 7023, 7024, 7025, 7031, 7032, 7033,
+  7034, 7055, 7057,
 ]);
 const UNTYPED_THIS = 2683;
 

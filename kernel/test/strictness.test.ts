@@ -21,6 +21,7 @@ test.each([
     "const counts = {};\nfor (const vote of ['yes', 'no', 'yes']) counts[vote] = (counts[vote] ?? 0) + 1;\ncounts",
     '{ yes: 2, no: 1 }',
   ],
+  ['globalThis.seed = 7;\nglobalThis.seed', '7'],
   ['const round = {};\nround.leader = 2;\nround.leader', '2'],
   [
     "let message;\ntry { JSON.parse('['); } catch (error) { message = error.message; }\nmessage.length > 0",
