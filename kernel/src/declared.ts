@@ -4,6 +4,7 @@
  */
 import type * as Ts from '@tslab/typescript-for-tslab';
 import { isAugmentation, mayAugment, withoutRepeated } from './augmentations.js';
+import { bindFile } from './source-files.js';
 import type { Tslab } from './tslab.js';
 
 /** A letter that stands behind such a name, with a number. */
@@ -153,12 +154,9 @@ let last: { readonly text: string; readonly bound: Bound } | undefined;
 /** What `text` declares. */
 export function bound({ ts }: Pick<Tslab, 'ts'>, text: string): Bound {
   if (last?.text === text) return last.bound;
-  const { bindSourceFile } = ts as unknown as {
-    bindSourceFile(file: Ts.SourceFile, options: Ts.CompilerOptions): void;
-  };
   // Only a module has its names to itself.
   const file = ts.createSourceFile('declared.ts', `${text}\nexport {};`, ts.ScriptTarget.ESNext, true);
-  bindSourceFile(file, {});
+  bindFile(ts, file, {});
   const all = (file as unknown as Partial<Bound>).locals ?? [];
   const locals = new Map(
     [...all].filter(([, one]) => !one.declarations?.some((node) => isAugmentation(ts, node))),

@@ -18,6 +18,7 @@ import { isSelfContained, SameChecker } from './same-checker.js';
 import { isCellFile } from './script.js';
 import { answerForVariables } from './shorthand.js';
 import { withDeclarations } from './snapshot/found.js';
+import { bindFile, rootFile } from './source-files.js';
 import { isUntyped } from './strictness.js';
 import { waitingLoops } from './top-level-await.js';
 import { sharingVariables } from './variables.js';
@@ -32,8 +33,8 @@ export interface Program {
   /**
    * Hears of every change to the files; before each question.
    *
-   * @param isRun whether it is about a cell that is run. Only these share a checker: the order in which it has met types shows in
-   * its messages, which must not depend on when somebody pressed Tab.
+   * @param isRun whether it is about a cell that is run. Only these share a checker; any other question gets a new one, and so
+   * does the cell after it. The order of a union in a message is that in which the checker has met its types.
    */
   refresh(isRun: boolean): void;
   /** Whether the program could not be made since then. */
@@ -187,12 +188,9 @@ function onUpdate(host: Ts.WatchCompilerHost<Builder>, update: (makeProgram: () 
 
 /** tslab asks for names before it asks for types. */
 function bindCell(ts: typeof Ts, builder: Builder): void {
-  const { bindSourceFile } = ts as unknown as {
-    bindSourceFile(file: Ts.SourceFile, options: Ts.CompilerOptions): void;
-  };
-  const cell = builder.getSourceFile(builder.getProgram().getRootFileNames().find(isCellFile) as string);
+  const cell = rootFile(builder, isCellFile);
   if (!cell) return;
-  bindSourceFile(cell, builder.getCompilerOptions());
+  bindFile(ts, cell, builder.getCompilerOptions());
   hideNames(cell);
 }
 

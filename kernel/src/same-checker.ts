@@ -8,6 +8,7 @@
 import type * as Ts from '@tslab/typescript-for-tslab';
 import type { Resolved } from './checks.js';
 import { isCellFile } from './script.js';
+import { bindFile, rootFile } from './source-files.js';
 
 type Builder = Ts.BuilderProgram;
 type Host = Ts.WatchCompilerHost<Builder>;
@@ -28,13 +29,10 @@ const isEarlier = (fileName: string): boolean => fileName.endsWith('/__prev__.d.
 const specifiersIn = (text: string): string => [...new Set(text.match(SPECIFIERS))].sort().join();
 
 /** What the compiler keeps to itself. */
-interface Inside {
-  bindSourceFile(file: Ts.SourceFile, options: Ts.CompilerOptions): void;
-}
 interface Checker {
   getDiagnostics(file: Ts.SourceFile): readonly Ts.Diagnostic[];
 }
-type File = Ts.SourceFile & Resolved & { readonly path: string };
+type File = Ts.SourceFile & Resolved;
 
 export class SameChecker {
   readonly #ts: typeof Ts;
@@ -71,9 +69,8 @@ export class SameChecker {
     const last = this.#last;
     if (!last || this.#cells >= MOST_CELLS) return undefined;
     const program = last.getProgram();
-    const fileOf = (is: (name: string) => boolean): File =>
-      last.getSourceFile(program.getRootFileNames().find(is) as string) as File;
-    const [cell, earlier] = [fileOf(isCellFile), fileOf(isEarlier)];
+    const cell = rootFile(last, isCellFile) as File;
+    const earlier = rootFile(last, isEarlier) as File;
     const code = this.#host.readFile(cell.fileName) ?? '';
     const declared = this.#host.readFile(earlier.fileName) ?? '';
     if (![cell.text, code].every(isSelfContained) || GLOBAL.test(earlier.text + declared)) return undefined;
@@ -101,7 +98,7 @@ export class SameChecker {
       moduleAugmentations: [],
       ...(resolvedModules && { resolvedModules }),
     });
-    (this.#ts as unknown as Inside).bindSourceFile(file, program.getCompilerOptions());
+    bindFile(this.#ts, file, program.getCompilerOptions());
     return file;
   }
 }
