@@ -141,7 +141,8 @@ function reportThreads(): void {
   console.log(`\nThreads, on ${availableParallelism()} processors: seconds\n`);
   row('', '1 thread', '2 threads', 'times as fast');
   for (const size of [...CASES.filter(({ states }) => states > 500_000), LARGE]) {
-    let states: number | undefined;
+    // No other checker has counted the large one.
+    let states = 'states' in size ? size.states : undefined;
     const seconds: [number[], number[]] = [[], []];
     for (let round = 0; round < ROUNDS; round++) {
       for (const threads of [1, 2]) {
