@@ -32,8 +32,8 @@ export interface ParallelOptions {
 
 export interface StoppableOptions extends ParallelOptions {
   /**
-   * Ends the counting early. The result is then of the trials counted so far, from the first on: the same as with fewer
-   * `trials`.
+   * Stops the simulation early. A sample then covers the trials finished so far, as if `trials` had been smaller. A sweep
+   * saves its checkpoint and rejects with the signal's reason.
    */
   readonly signal?: AbortSignal | undefined;
 }

@@ -34,7 +34,7 @@ export type Runnable = string | URL | { readonly experiment: string } | System |
 
 const OPTIONS = [
   ...['trials', 'seed', 'precision', 'confidence', 'until', 'maxEvents', 'maxCells'],
-  ...['workers', 'onProgress', 'checkpoint', 'queue', 'onWarning'],
+  ...['workers', 'onProgress', 'checkpoint', 'queue', 'onWarning', 'signal'],
 ];
 
 /**
@@ -53,7 +53,7 @@ export async function sampleInParallel(
   options: Omit<SampleOptions, 'from'> & StoppableOptions = {},
 ): Promise<Sample> {
   const asked = renamed('sampleInParallel', options, OLD_NAMES);
-  onlyOptions('sampleInParallel', asked, [...OPTIONS, 'point', 'signal']);
+  onlyOptions('sampleInParallel', asked, [...OPTIONS, 'point']);
   const { point = 0, signal } = asked;
   checkConfidence(asked.confidence ?? 0.95);
   signal?.throwIfAborted();
@@ -75,7 +75,7 @@ export async function sampleInParallel(
 export async function sweepInParallel(
   what: Runnable,
   grid: Grid,
-  options: SweepOptions & ParallelOptions = {},
+  options: SweepOptions & StoppableOptions = {},
 ): Promise<Sweep> {
   const asked = renamed('sweepInParallel', options, OLD_NAMES);
   onlyOptions('sweepInParallel', asked, OPTIONS);
@@ -86,6 +86,7 @@ export async function sweepInParallel(
   const systems = combinations.map((parameters) => build(parameters));
   const wanted = combinations.map((given, point) => ({ given, point }));
   const counts = await counted(source, wanted, grid, asked);
+  asked.signal?.throwIfAborted();
   const points = combinations.map((parameters, point) => {
     const system = systems[point] as System;
     const sample = sampleOf(system, counts[point] as Counts, { ...asked, point });
