@@ -3,6 +3,8 @@ import { resolve } from 'node:path';
 import { defineConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 import { PATIENCE } from './test/patience.ts';
+import { PROGRAM_TAGS, shouldSkip } from './test/support/programs.ts';
+import { SEED } from './test/support/seed.ts';
 
 /** The files that take longest, in the order in which they are begun. Begun last, one would run on alone at the end. */
 const longest = [
@@ -61,7 +63,10 @@ export default defineConfig({
     hookTimeout: 2 * PATIENCE,
     expect: { poll: { timeout: PATIENCE } },
     // For the programs that tests start.
-    env: { PATIENCE: String(PATIENCE / 1000) },
+    env: { PATIENCE: String(PATIENCE / 1000), QUORUMLAB_TEST_SEED: String(SEED) },
+    setupFiles: [resolve(import.meta.dirname, 'test/support/setup.ts')],
+    // `skip: false` is left out because it would override another tag of the same test.
+    tags: PROGRAM_TAGS.map((name) => (shouldSkip(name) ? { name, skip: true } : { name })),
     sequence: { sequencer: LongestFirst },
     // To load the library anew for each file would take longer than most files do.
     isolate: false,

@@ -68,8 +68,8 @@ async function vitest({ node, places, env }, program, rest) {
   const folder = mkdtempSync(join(tmpdir(), 'quorumlab-'));
   const file = join(folder, 'counts.json');
   try {
-    const reporter = join(places.root, 'scripts', 'lib', 'count-reporter.mjs');
-    const args = [program, 'run', '--reporter=default', `--reporter=${reporter}`, ...rest];
+    const reporters = ['default', './test/support/skip-reporter.ts', './scripts/lib/count-reporter.mjs'];
+    const args = [program, 'run', ...reporters.map((reporter) => `--reporter=${reporter}`), ...rest];
     const code = await foreground(node, args, { cwd: places.root, env: { ...env, QUORUMLAB_COUNTS: file } });
     return settle(code, read(file));
   } finally {

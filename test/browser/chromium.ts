@@ -1,21 +1,15 @@
-import { existsSync } from 'node:fs';
 import { type Browser, chromium } from 'playwright-core';
 import { PATIENCE } from '../patience.ts';
-
-const PLACES = ['/usr/bin/chromium', '/usr/bin/chromium-browser', '/usr/bin/google-chrome'];
+import { requireProgram } from '../support/programs.ts';
 
 /**
- * This machine's Chromium, without a window.
+ * Starts Chrome, Chromium or Edge in headless mode. A test that calls this needs the `browser` tag.
  *
- * @throws Error where there is none
+ * @throws Error if none is installed
  */
 export function openBrowser(): Promise<Browser> {
-  const executablePath = PLACES.find((path) => existsSync(path));
-  if (executablePath === undefined) {
-    throw new Error('The browser tests need Chromium; on Debian: apt-get install chromium.');
-  }
   return chromium.launch({
-    executablePath,
+    executablePath: requireProgram('browser'),
     timeout: PATIENCE,
     args: [
       // Chromium's sandbox does not work for root; the pages are our own.

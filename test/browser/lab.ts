@@ -31,6 +31,8 @@ export interface Lab {
  * @throws Error where there is no Chromium, or the server does not come up
  */
 export async function startLab(folder: string): Promise<Lab> {
+  // The browser starts first, so that no server is left running if it fails.
+  const browser = await openBrowser();
   const home = mkdtempSync(join(tmpdir(), 'quorumlab-lab-'));
   const server = spawn(
     join(venv, 'jupyter-lab'),
@@ -57,7 +59,6 @@ export async function startLab(folder: string): Promise<Lab> {
   );
   const address = await addressOf(server);
   await listening(address.href, server);
-  const browser = await openBrowser();
   const page = await browser.newPage({ viewport: { width: 1280, height: 900 } });
   page.setDefaultTimeout(PATIENCE);
   let last: Kernel | undefined;

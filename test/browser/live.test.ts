@@ -1,4 +1,5 @@
 /** What a reader does in JupyterLab: runs a notebook, touches pictures, answers questions, starts again. */
+// @module-tag browser
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';

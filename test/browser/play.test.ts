@@ -1,4 +1,5 @@
 /** A play in a page without a kernel: all that a reader can do there, by mouse and by keys. */
+// @module-tag browser
 import { join } from 'node:path';
 import { build } from 'esbuild';
 import type { Browser, BrowserContextOptions, Page } from 'playwright-core';

@@ -1,4 +1,5 @@
 /** Widgets that draw by themselves, in a page without a kernel: sliders, and generals whose traitors one plays. */
+// @module-tag browser
 import { join } from 'node:path';
 import { build } from 'esbuild';
 import type { Browser } from 'playwright-core';

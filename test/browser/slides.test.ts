@@ -1,4 +1,5 @@
 /** A notebook as slides and as a page, made by nbconvert, without a kernel and without the internet. */
+// @module-tag browser
 import { execFile } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -1,28 +1,30 @@
 /** VS Code's debugger on cells: the real VS Code in Chromium, the extension as it is installed, and the real kernel. */
+// @module-tag browser
+// @module-tag code-server
 import { execFile, spawn } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import { once } from 'node:events';
-import { cpSync, existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { tmpdir } from 'node:os';
-import { delimiter, join } from 'node:path';
+import { delimiter, dirname, join } from 'node:path';
 import { json } from 'node:stream/consumers';
 import { promisify } from 'node:util';
 import type { Page } from 'playwright-core';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { Client, repo } from '../../kernel/test/client.js';
 import { PATIENCE } from '../patience.ts';
+import { requireProgram } from '../support/programs.ts';
 import { openBrowser } from './chromium.js';
 
 const run = promisify(execFile);
-const tools = process.env.PATH?.split(delimiter).find((one) => existsSync(join(one, 'code-server')));
 
 const CELLS = [
   'function quorum(nodes: number): number {\n  const half = Math.floor(nodes / 2);\n  return half + 1;\n}',
   'const acceptors = 5;\nconst needed = quorum(acceptors);\nconsole.log(needed);',
 ];
 
-test.runIf(tools)('a breakpoint, a step into another cell, its variables, and on to the end', async () => {
+test('a breakpoint, a step into another cell, its variables, and on to the end', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'quorumlab-vscode-'));
   onTestFinished(() => rmSync(folder, { recursive: true, force: true, maxRetries: 10 }));
   const printed = await startKernel(folder);
@@ -123,7 +125,7 @@ async function openNotebook(folder: string): Promise<Page> {
 /** Installs the extension, starts VS Code on loopback, and returns its host and port. */
 async function startVsCode(folder: string, notebook: string, password: string): Promise<string> {
   const env = {
-    PATH: `${tools}${delimiter}${process.env.PATH}`,
+    PATH: `${dirname(requireProgram('code-server'))}${delimiter}${process.env.PATH}`,
     HOME: folder,
     TMPDIR: folder,
     PASSWORD: password,

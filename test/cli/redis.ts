@@ -1,38 +1,46 @@
-import { type ChildProcess, execFileSync, spawn, spawnSync } from 'node:child_process';
+import { type ChildProcess, execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { findProgram, requireProgram } from '../support/programs.ts';
 
-/** A Redis of a test's own: on loopback, with a password, and with its data in a folder that is gone afterwards. */
+/**
+ * A private Redis on loopback, with a password and a temporary data folder. A test that starts one needs the `redis`
+ * tag, and `redis-tls` to connect over TLS.
+ */
 export class Redis {
   static readonly PASSWORD = 'pass:w/rd';
   /** Whoever connects with TLS has to trust it: NODE_EXTRA_CA_CERTS. */
   readonly certificate: string;
+  private readonly executable = requireProgram('redis');
   private readonly folder = mkdtempSync(join(tmpdir(), 'quorumlab-redis-'));
   private readonly ports: readonly [number, number];
+  private readonly tlsArguments: readonly string[];
   private server: ChildProcess | undefined;
 
   private constructor(ports: readonly [number, number]) {
     this.ports = ports;
     this.certificate = join(this.folder, 'certificate.pem');
-    execFileSync(
-      'openssl',
-      `req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -days 2 -subj /CN=localhost
-        -addext subjectAltName=DNS:localhost -keyout ${join(this.folder, 'key.pem')} -out ${this.certificate}`.split(
-        /\s+/,
-      ),
-      { stdio: 'pipe' },
-    );
+    this.tlsArguments = findProgram('redis-tls') ? this.configureTls() : [];
+  }
+
+  /** Creates a self-signed certificate, and returns the server arguments that use it. */
+  private configureTls(): string[] {
+    const key = join(this.folder, 'key.pem');
+    // Without named_curve, the LibreSSL of macOS writes explicit curve parameters, which TLS 1.3 does not allow.
+    const request =
+      `req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -pkeyopt ec_param_enc:named_curve
+      -nodes -days 2 -subj /CN=localhost -addext subjectAltName=DNS:localhost`.split(/\s+/);
+    execFileSync('openssl', [...request, '-keyout', key, '-out', this.certificate], { stdio: 'pipe' });
+    return [
+      ...['--tls-port', String(this.ports[1]), '--tls-auth-clients', 'no'],
+      ...['--tls-cert-file', this.certificate, '--tls-key-file', key],
+    ];
   }
 
   static async started(): Promise<Redis> {
-    if (spawnSync('redis-server', ['--version']).error) {
-      throw new Error(
-        'These tests start a Redis of their own: install it (Debian: apt-get install redis-server).',
-      );
-    }
     const redis = new Redis([await freePort(), await freePort()]);
     await redis.start();
     return redis;
@@ -43,14 +51,16 @@ export class Redis {
   }
 
   get addressWithTls(): string {
+    requireProgram('redis-tls');
     return `rediss://:${encodeURIComponent(Redis.PASSWORD)}@localhost:${this.ports[1]}`;
   }
 
   async start(): Promise<void> {
-    const [port, tls] = this.ports;
-    const line = `--bind 127.0.0.1 -::1 --port ${port} --tls-port ${tls} --tls-auth-clients no --appendonly yes --dir ${this.folder}
-      --tls-cert-file ${this.certificate} --tls-key-file ${join(this.folder, 'key.pem')} --requirepass ${Redis.PASSWORD}`;
-    const server = spawn('redis-server', line.split(/\s+/), { stdio: ['ignore', 'pipe', 'inherit'] });
+    const args = [
+      ...['--bind', '127.0.0.1', '-::1', '--port', String(this.ports[0]), '--requirepass', Redis.PASSWORD],
+      ...['--appendonly', 'yes', '--dir', this.folder, ...this.tlsArguments],
+    ];
+    const server = spawn(this.executable, args, { stdio: ['ignore', 'pipe', 'inherit'] });
     this.server = server;
     let said = '';
     for await (const text of server.stdout) {

@@ -26,7 +26,9 @@ test('the core is under 60 kB, compressed as servers send it', async () => {
   expect(gzipSync(core, { level: 9 }).length).toBeLessThan(60_000);
 });
 
-test('the whole library works in a page, with the same numbers; what needs files says so', async () => {
+test('the whole library works in a page, with the same numbers; what needs files says so', {
+  tags: ['browser'],
+}, async () => {
   const script = await bundled(
     `import * as quorumlab from 'quorumlab';
     const { explore, lossCurve, range, recorded, referencePaxos, sample, sweep, twoGenerals } = quorumlab;

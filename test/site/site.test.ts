@@ -1,3 +1,4 @@
+// @module-tag browser
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
