@@ -34,8 +34,9 @@ only and asks for Jupyter's token, which is part of the address it prints. Ctrl-
 
   test: `Usage: npm test -- [filters and options for vitest]
 
-Sets up what is missing, then checks format, lint and import direction (biome) and types (tsc), and runs the
-tests (vitest). Ends with a line "N passed, N failed". Examples:
+Sets up what is missing, checks format, lint, import direction and types (biome, tsc, ruff, mypy), and runs the
+tests (vitest). Tests that need a missing program, such as a browser or Redis, are skipped and listed; see
+test/README.md. Ends with a line "N passed, N failed". Examples:
 
   npm test                         everything
   npm test -- quick                what a change of the library needs, in under a minute
@@ -55,7 +56,7 @@ notebooks are run on it, and compared with their committed outputs (some minutes
   nbgrader: `Usage: npm run nbgrader -- COURSE [arguments for nbgrader]
 
 Sets up what is missing, nbgrader too, in an environment of its own; then runs it in the folder COURSE, which
-npx quorumlab course new has made. Example:
+npx --no-install quorumlab course new has made. Example:
 
   npm run nbgrader -- ../agreement autograde 04-two-generals
   npm run nbgrader -- ../agreement lab                # JupyterLab, with nbgrader's pages for grading by hand`,

@@ -62,7 +62,7 @@ async function run(request) {
  */
 async function nbgrader({ course, rest }) {
   if (!existsSync(join(course, 'nbgrader_config.py')))
-    throw new Complaint(`${course} is no course: npx quorumlab course new makes one.`, 2);
+    throw new Complaint(`${course} is no course: npx --no-install quorumlab course new makes one.`, 2);
   const { places, env } = await setUp({ nbgrader: true });
   const { nbgraderVenv: venv } = places;
   // nbgrader calls its helpers by their names.

@@ -3,6 +3,14 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { capture, foreground } from './command.mjs';
+import { pythonOf } from './places.mjs';
+import { checkPython } from './python-checks.mjs';
+
+export const REPORTER_OPTIONS = [
+  '--reporter=default',
+  '--reporter=./test/support/skip-reporter.ts',
+  '--reporter=./scripts/lib/count-reporter.mjs',
+];
 
 /**
  * @typedef {{ passed: number, failed: number, skipped: number }} Counts
@@ -14,16 +22,20 @@ import { capture, foreground } from './command.mjs';
  * @returns {Promise<number>} 0 if nothing failed
  */
 export async function test(tools, rest) {
-  const { places } = tools;
+  const { node, places, env } = tools;
   const bin = (/** @type {string[]} */ ...path) => join(places.nodeModules, ...path);
+  const run = (/** @type {string[]} */ ...args) => capture(node, args, { cwd: places.root, env });
+  const biome = bin('@biomejs', 'biome', 'bin', 'biome');
   const checks = await Promise.all([
-    check(tools, 'Format, lint, import direction', [
-      bin('@biomejs', 'biome', 'bin', 'biome'),
-      'check',
-      '--error-on-warnings',
-    ]),
-    check(tools, 'Types', [bin('typescript', 'bin', 'tsc'), '-p', join(places.root, 'tsconfig.json')]),
+    report('Format, lint, import direction', run(biome, 'check', '--error-on-warnings')),
+    report('Types', run(bin('typescript', 'bin', 'tsc'), '-p', join(places.root, 'tsconfig.json'))),
   ]);
+  // A quick run does not install .venv-test, which has ruff and mypy.
+  if (rest[0] !== 'quick') {
+    checks.push(
+      await report('Python format, lint, types', checkPython(pythonOf(places.testVenv), places.root)),
+    );
+  }
   const tests = await vitest(tools, bin('vitest', 'vitest.mjs'), chosen(rest));
   const failed = checks.filter((passed) => !passed).length;
   const counts = {
@@ -47,12 +59,12 @@ export function countLine({ passed, failed, skipped }) {
 }
 
 /**
- * @param {import('./setup.mjs').Tools} tools
  * @param {string} name
- * @param {string[]} args
+ * @param {ReturnType<typeof capture>} check
+ * @returns {Promise<boolean>} whether it passed
  */
-async function check({ node, places, env }, name, args) {
-  const { code, output } = await capture(node, args, { cwd: places.root, env });
+async function report(name, check) {
+  const { code, output } = await check;
   if (code !== 0) console.log(output.trimEnd());
   console.log(`${code === 0 ? 'passed' : 'FAILED'}: ${name}`);
   return code === 0;
@@ -68,8 +80,7 @@ async function vitest({ node, places, env }, program, rest) {
   const folder = mkdtempSync(join(tmpdir(), 'quorumlab-'));
   const file = join(folder, 'counts.json');
   try {
-    const reporters = ['default', './test/support/skip-reporter.ts', './scripts/lib/count-reporter.mjs'];
-    const args = [program, 'run', ...reporters.map((reporter) => `--reporter=${reporter}`), ...rest];
+    const args = [program, 'run', ...REPORTER_OPTIONS, ...rest];
     const code = await foreground(node, args, { cwd: places.root, env: { ...env, QUORUMLAB_COUNTS: file } });
     return settle(code, read(file));
   } finally {

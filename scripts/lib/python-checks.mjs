@@ -1,0 +1,27 @@
+/** Format, lint and type checks of the Python files that ruff.toml selects. */
+import { dirname, relative, sep } from 'node:path';
+import { capture } from './command.mjs';
+
+/**
+ * @param {string} python an interpreter that has ruff and mypy
+ * @param {string} root the folder of ruff.toml and mypy.ini
+ * @returns {Promise<{ code: number, output: string }>} the output of the checks that failed
+ */
+export async function checkPython(python, root) {
+  const run = (/** @type {string[]} */ ...args) => capture(python, ['-m', ...args], { cwd: root });
+  const listing = await run('ruff', 'check', '--show-files');
+  if (listing.code !== 0) return listing;
+  const sources = listing.output
+    .split(/\r?\n/)
+    .filter((line) => line.endsWith('.py'))
+    .map((path) => relative(root, path))
+    .filter((path) => !path.split(sep).includes('test'));
+
+  const results = [await run('ruff', 'check'), await run('ruff', 'format', '--diff')];
+  // One folder at a time, because mypy refuses two scripts with the same name.
+  for (const folder of new Set(sources.map((path) => dirname(path)))) {
+    results.push(await run('mypy', ...sources.filter((path) => dirname(path) === folder)));
+  }
+  const failures = results.filter(({ code }) => code !== 0);
+  return { code: failures[0]?.code ?? 0, output: failures.map(({ output }) => output).join('\n') };
+}
