@@ -1,6 +1,10 @@
+import seedrandom from 'seedrandom';
 import { describe, expect, test } from 'vitest';
 import { bothAttack } from '../../src/assignments/both-attack.js';
 import { todo } from '../../src/assignments/feedback.js';
+import { SEED } from '../support/seed.ts';
+
+const random = seedrandom.alea(String(SEED));
 
 describe('4.1, the chance that both attack', () => {
   const check = (answer: unknown) => bothAttack(answer as never);
@@ -82,8 +86,7 @@ describe('4.1, the chance that both attack', () => {
       'simulated',
       (m, loss) => {
         let both = 0;
-        for (let i = 0; i < 1000; i++)
-          if (Array.from({ length: m }).every(() => Math.random() >= loss)) both++;
+        for (let i = 0; i < 1000; i++) if (Array.from({ length: m }).every(() => random() >= loss)) both++;
         return both / 1000;
       },
       /answers differently: it simulates/,

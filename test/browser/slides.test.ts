@@ -1,8 +1,7 @@
 /** A notebook as slides and as a page, made by nbconvert, without a kernel and without the internet. */
 // @module-tag browser
 import { execFile } from 'node:child_process';
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
@@ -18,7 +17,9 @@ const asked: string[] = [];
 const errors: string[] = [];
 
 beforeAll(async () => {
-  made = mkdtempSync(join(tmpdir(), 'quorumlab-slides-'));
+  // Not in /tmp, which a browser installed as a snap cannot read.
+  mkdirSync(join(root, 'artifacts'), { recursive: true });
+  made = mkdtempSync(join(root, 'artifacts', 'slides-'));
   const nbconvert = (to: string) =>
     promisify(execFile)(
       join(dirname(python), 'jupyter-nbconvert'),

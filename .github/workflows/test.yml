@@ -1,0 +1,49 @@
+name: Test
+on:
+  push:
+    branches: [main]
+  pull_request:
+  workflow_dispatch:
+permissions:
+  contents: read
+concurrency:
+  group: test-${{ github.ref }}
+  cancel-in-progress: ${{ github.event_name == 'pull_request' }}
+defaults:
+  run:
+    # PowerShell would drop the -- in npm commands.
+    shell: bash
+jobs:
+  full:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v6
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 24
+      # .ci/run uses it to install code-server.
+      - uses: mamba-org/setup-micromamba@v3
+        with:
+          init-shell: none
+      - run: bash .ci/run
+  quick:
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [windows-latest, macos-latest]
+        # Node 20 is too old for the kernel, so the set-up installs the Node wheel.
+        node: [20, 24]
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v6
+      - uses: actions/setup-node@v6
+        with:
+          node-version: ${{ matrix.node }}
+      - uses: actions/setup-python@v6
+        with:
+          python-version: '3.13'
+      - run: npm run setup
+      - run: npm test -- quick
+      - run: npm run notebooks -- --check notebooks/04-two-generals.ipynb
