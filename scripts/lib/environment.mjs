@@ -18,6 +18,8 @@ export function environment(folders = [], user = process.env) {
   const env = Object.fromEntries(Object.entries(user).filter(([name]) => !meddling.test(name)));
   const options = (user.NODE_OPTIONS ?? '').split(/\s+/).filter((option) => harmless.test(option));
   if (options.length > 0) env.NODE_OPTIONS = options.join(' ');
+  // We read Python's output as UTF-8. On Windows it would use the ANSI code page and garble C:\Users\Zoë.
+  env.PYTHONIOENCODING = 'utf-8';
   // On Windows the variable is often spelt Path, and a copy of the environment is case-sensitive.
   const path = Object.keys(env).find((name) => name.toUpperCase() === 'PATH') ?? 'PATH';
   env[path] = [...folders, env[path] ?? ''].join(process.platform === 'win32' ? ';' : ':');

@@ -63,8 +63,8 @@ export function commandsOf(venv) {
  * The folder of a virtual environment that holds its packages, or undefined while there is none.
  * @param {string} venv
  */
-export function sitePackagesOf(venv) {
-  if (windows) return join(venv, 'Lib', 'site-packages');
+export function sitePackagesOf(venv, platform = process.platform) {
+  if (platform === 'win32') return join(venv, 'Lib', 'site-packages');
   try {
     const python = readdirSync(join(venv, 'lib')).find((name) => name.startsWith('python'));
     return python && join(venv, 'lib', python, 'site-packages');

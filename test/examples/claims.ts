@@ -2,6 +2,7 @@
  * Examples in texts: what their comments say that lines are worth, and what they are.
  */
 import { createRequire } from 'node:module';
+import { normalize } from 'node:path';
 import { expect, vi } from 'vitest';
 
 // biome-ignore lint/suspicious/noExplicitAny: tslab's compiler is TypeScript 5.0.4, whose types are not the project's
@@ -94,9 +95,10 @@ export function problemsIn(examples: ReadonlyMap<string, string>): ReadonlyMap<s
   };
   const host = ts.createCompilerHost(options);
   const { getSourceFile, fileExists } = host;
-  host.fileExists = (path: string) => examples.has(path) || fileExists(path);
+  // The compiler uses forward slashes on Windows too.
+  host.fileExists = (path: string) => examples.has(normalize(path)) || fileExists(path);
   host.getSourceFile = (path: string, ...rest: unknown[]) => {
-    const text = examples.get(path);
+    const text = examples.get(normalize(path));
     return text === undefined ? getSourceFile(path, ...rest) : ts.createSourceFile(path, text, rest[0], true);
   };
   const program = ts.createProgram([...examples.keys()], options, host);

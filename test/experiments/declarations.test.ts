@@ -104,9 +104,10 @@ beforeAll(() => {
   };
   const host = ts.createCompilerHost(options);
   const { getSourceFile, fileExists } = host;
-  host.fileExists = (name: string) => name === path || fileExists(name);
+  // The compiler uses forward slashes on Windows too.
+  host.fileExists = (name: string) => resolve(name) === path || fileExists(name);
   host.getSourceFile = (name: string, ...rest: unknown[]) =>
-    name === path
+    resolve(name) === path
       ? ts.createSourceFile(name, cell, ts.ScriptTarget.ES2022, true)
       : getSourceFile(name, ...rest);
   const program = ts.createProgram([path], options, host);
@@ -123,7 +124,7 @@ beforeAll(() => {
   problems = new Map(told(source).map((one) => [lineOf(one.start), message(one)]));
   declarations = program
     .getSourceFiles()
-    .filter(({ fileName }: { fileName: string }) => fileName.startsWith(join(repository, 'dist')))
+    .filter(({ fileName }: { fileName: string }) => resolve(fileName).startsWith(join(repository, 'dist')))
     .flatMap((file: { fileName: string }) => told(file).map((one) => `${file.fileName}: ${message(one)}`));
   const types = new Map<number, string>();
   const visit = (node: { kind: number; name: { getStart(): number } }): void => {

@@ -34,6 +34,7 @@ test('what changes how programs work is left out of their environment; certifica
     HTTPS_PROXY: 'http://proxy.test:3128',
   };
   expect(environment(['/first'], user)).toEqual({
+    PYTHONIOENCODING: 'utf-8',
     PATH: ['/first', '/bin'].join(process.platform === 'win32' ? ';' : ':'),
     NODE_OPTIONS: '--max-old-space-size=8192 --use-system-ca',
     NODE_EXTRA_CA_CERTS: '/school.pem',
