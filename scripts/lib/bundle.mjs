@@ -34,7 +34,8 @@ export async function bundle(dist) {
     cwd: modules, // whose files are named in comments
     platform: 'node',
     // Of the signatures' library we use one curve, and it works out all that it has when it is loaded.
-    external: /^(?!@noble\/)[^./]/,
+    // Windows paths (C:\…, \\server\…) are not packages.
+    external: /^(?!@noble\/|[A-Za-z]:)[^./\\]/,
     preserveEntrySignatures: 'strict',
     plugins: [
       {
@@ -73,7 +74,8 @@ export async function bundle(dist) {
 function roomOf(file, module) {
   if (module === 'parallel.node.js') return 'parallel';
   // `workers` in a cell needs these, and should not wait for all that `parallel` loads.
-  if (/^engines\/threads\/(by-name|captured|program)\.node\.js$/.test(module)) return 'threads';
+  if (/^engines\/threads\/(builtins|by-name|captured|closure-serializer|shapes)\.node\.js$/.test(module))
+    return 'threads';
   // What runs answers imports it as a whole, and would take it into its room.
   if (module === 'index.js') return 'index';
   if (module.endsWith('.node.js') || !/^export /m.test(readFileSync(file, 'utf8'))) return undefined;

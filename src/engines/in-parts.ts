@@ -1,19 +1,25 @@
 import { wholeNumber } from '../model/check.js';
-import type { Crew } from './threads/crew.node.js';
+import type { SerializedClosure } from './threads/closure-serializer.node.js';
 import { threadsInNode } from './threads/in-node.js';
+import type { WorkerPool } from './threads/worker-pool.node.js';
+import {
+  createMismatch,
+  formatFallback,
+  splitHead,
+  type TrialRange,
+  WorkerAudit,
+  WorkerMismatch,
+} from './worker-audit.js';
 
 /** Trials of one point of a sweep. */
-export interface Stretch {
-  readonly point: number;
-  readonly from: number;
-  readonly trials: number;
-}
+export type Stretch = TrialRange;
 
 /** Counts what comes out of trials. What two stretches come to can be added up. */
 export interface Counter<Found> {
   /** Called once in each thread, so that what it returns can remember what it has learned. */
   readonly begin: () => (stretch: Stretch) => Found;
   readonly add: (a: Found, b: Found) => Found;
+  readonly isEqual: (a: Found, b: Found) => boolean;
 }
 
 /** How many of how many trials are counted, and how many of the stretches to their end. */
@@ -44,8 +50,72 @@ interface Part<Found> {
   readonly trials: number;
   found?: readonly Found[];
   error?: unknown;
-  /** Another thread could not do it. */
-  isLeft?: boolean;
+  /** The error that a worker ran into. The batch is simulated again here. */
+  workerError?: string | undefined;
+}
+
+export interface JobResult<Result> {
+  readonly result: Result;
+  /** Why the job fell back to one thread, if it did. */
+  readonly warning: string | undefined;
+}
+
+/** Simulates ranges of trials, and returns the result of each. */
+export type CountRanges<Found> = (ranges: readonly Stretch[]) => Generator<TrialsDone, Found[]>;
+
+/**
+ * Runs `job` with up to `workers` threads. If the protocol cannot be serialized, it runs on this thread alone. If a worker fails
+ * the audit, the whole job starts again on this thread, so that no count of any worker remains.
+ */
+export function* runWithWorkers<Found, Result>(
+  counter: Counter<Found>,
+  workers: number,
+  job: (count: CountRanges<Found>) => Generator<TrialsDone, Result>,
+): Generator<TrialsDone, JobResult<Result>> {
+  wholeNumber('workers', workers, 1, MOST_WORKERS);
+  let warning: string | undefined;
+  const fallBack = (text: string): void => {
+    warning = text;
+    console.warn(text);
+  };
+  const task = workers > 1 ? serializeCounter(counter) : undefined;
+  if (typeof task === 'string') fallBack(formatFallback(task));
+  else if (task !== undefined) {
+    let hasStarted = false;
+    const findChange = (): string | undefined => {
+      const change = task.findChange();
+      return change && formatFallback(change);
+    };
+    const startPool = (): Pool<Found> | null => {
+      // The trials simulated so far show whether the protocol modifies what it captures.
+      const change = hasStarted || warning !== undefined ? undefined : findChange();
+      if (change !== undefined) fallBack(change);
+      if (warning !== undefined) return null;
+      hasStarted = true;
+      return threadsInNode()?.startPool(task.program, workers - 1) ?? null;
+    };
+    try {
+      const result = yield* job((ranges) => countInParts(counter, ranges, workers, startPool));
+      const change = hasStarted ? findChange() : undefined;
+      if (change === undefined) return { result, warning };
+      fallBack(change);
+    } catch (error) {
+      if (!(error instanceof WorkerMismatch)) throw error;
+      fallBack(error.message);
+    }
+  }
+  return { result: yield* job((ranges) => countInParts(counter, ranges, 1, () => null)), warning };
+}
+
+/** A batch is a list of ranges, each split into its head and the rest. */
+type Pool<Found> = WorkerPool<readonly Stretch[][], readonly Found[][]>;
+
+/** Returns undefined in a web page, which has no threads. */
+function serializeCounter<Found>({ begin }: Counter<Found>): SerializedClosure | string | undefined {
+  return threadsInNode()?.serializeTask(() => {
+    const count = begin();
+    return (batch: readonly Stretch[][]) => batch.map((ranges) => ranges.map(count));
+  });
 }
 
 /**
@@ -56,22 +126,24 @@ interface Part<Found> {
  * counting, so that a thread that is slow or gone does no harm.
  *
  * @returns what was found, for each stretch
+ * @throws WorkerMismatch if a worker's result differs from this thread's
  */
-export function* countInParts<Found>(
+function* countInParts<Found>(
   counter: Counter<Found>,
   stretches: readonly Stretch[],
-  workers = 1,
+  workers: number,
+  startPool: () => Pool<Found> | null,
 ): Generator<TrialsDone, Found[]> {
-  wholeNumber('workers', workers, 1, MOST_WORKERS);
   const of = trialsOf(stretches);
   const began = performance.now();
-  const { begin, add } = counter;
+  const { begin, add, isEqual } = counter;
   const count = begin();
+  const audit = new WorkerAudit(count, isEqual);
   const cut = cutter(stretches);
   const sums: Found[] = [];
   /** In the order of their trials. Those that are added up are gone. */
   const parts: Part<Found>[] = [];
-  let crew: Crew<Part<Found>['stretches'], readonly Found[]> | null | undefined;
+  let pool: Pool<Found> | null | undefined;
   let size = FIRST;
   let id = 0;
   let done = 0;
@@ -88,17 +160,23 @@ export function* countInParts<Found>(
     part.found = found;
     done += part.trials;
   };
-  const letOthersCount = (crew: Crew<Part<Found>['stretches'], readonly Found[]>): void => {
-    for (const { id, found } of crew.done()) {
+  const exchangeBatches = (pool: Pool<Found>): void => {
+    for (const { id, worker, result, error } of pool.collect()) {
       const part = parts[id - (parts[0]?.id ?? 0)];
       if (part === undefined || !isOpen(part)) continue;
-      if (found === undefined) part.isLeft = true;
-      else take(part, found);
+      part.workerError = error;
+      if (result === undefined) continue;
+      for (const [i, range] of part.stretches.entries())
+        audit.checkResult(worker, splitHead(range)[0], result[i]?.[0] as Found);
+      take(
+        part,
+        result.map((pieces) => pieces.reduce((a, b) => add(a, b))),
+      );
     }
-    while (crew.hasRoom()) {
+    while (pool.hasCapacity()) {
       const part = next();
       if (part === undefined) break;
-      crew.give(part.id, part.stretches);
+      pool.submit(part.id, part.stretches.map(splitHead));
     }
   };
   const countHere = (part: Part<Found>): void => {
@@ -108,6 +186,8 @@ export function* countInParts<Found>(
     } catch (error) {
       part.error = error;
     }
+    if (part.workerError !== undefined && part.found !== undefined)
+      throw createMismatch(`only a worker failed (${part.workerError})`);
     // The first trials take much longer than later ones.
     size = Math.min(size * 4, (PART * part.trials) / (performance.now() - before));
   };
@@ -120,12 +200,14 @@ export function* countInParts<Found>(
   };
 
   for (;;) {
-    if (crew === undefined && workers > 1 && performance.now() - began > ALONE && of - done > 2 * size)
-      crew = hired(begin, workers - 1);
-    if (crew) letOthersCount(crew);
+    // Another job may have taken over the threads while this one was paused.
+    if (pool && !pool.isCurrent()) pool = undefined;
+    if (pool === undefined && workers > 1 && performance.now() - began > ALONE && of - done > 2 * size)
+      pool = startPool();
+    if (pool) exchangeBatches(pool);
     const own =
-      parts.find((part) => part.isLeft && isOpen(part)) ??
-      (parts.length < MOST_WAITING ? next() : undefined) ??
+      parts.find((part) => part.workerError !== undefined && isOpen(part)) ??
+      (parts.length < MOST_WAITING ? next() : parts.find(isOpen)) ??
       // Of those that others have, the one that they come to last.
       parts.findLast(isOpen);
     if (own !== undefined) countHere(own);
@@ -158,16 +240,4 @@ function cutter(stretches: readonly Stretch[]): (size: number) => Part<unknown>[
     }
     return some;
   };
-}
-
-/** Other threads; null where there are none, or none that can have the protocol. */
-function hired<Found>(
-  begin: Counter<Found>['begin'],
-  count: number,
-): Crew<Part<Found>['stretches'], readonly Found[]> | null {
-  const beginParts = () => {
-    const count = begin();
-    return (stretches: Part<Found>['stretches']) => stretches.map(count);
-  };
-  return threadsInNode()?.crewOf(beginParts, count) ?? null;
 }

@@ -3,8 +3,16 @@ import { ArgumentError } from '../model/errors.js';
 import { last } from '../model/last.js';
 import { renamed } from '../model/renamed.js';
 import { checkSystem, type System } from '../model/system.js';
-import { addTo, bothOf, type Histogram, type Measured, measuredOf, numberOf } from '../stats/measured.js';
-import { countInParts, type Stretch } from './in-parts.js';
+import {
+  addTo,
+  areHistogramsEqual,
+  bothOf,
+  type Histogram,
+  type Measured,
+  measuredOf,
+  numberOf,
+} from '../stats/measured.js';
+import { runWithWorkers, type Stretch } from './in-parts.js';
 import { limitsOf, OLD_NAMES, type RunLimits } from './limits.js';
 import type { Seed } from './random.js';
 import { type Run, runner } from './run.js';
@@ -49,13 +57,13 @@ export function measure<Name extends string>(
     functionOf(`The measure '${name}'`, formula, 'from a run to a number');
   const given = renamed('measure', options, OLD_NAMES);
   onlyOptions('measure', given, ['trials', 'seed', 'point', 'confidence', 'until', 'maxEvents', 'workers']);
-  const { seed = 1, point = 0, confidence = 0.95, workers } = given;
+  const { seed = 1, point = 0, confidence = 0.95, workers = 1 } = given;
   const trials = wholeNumber('trials', given.trials ?? 1_000, 1);
   const limits = limitsOf(system, given);
   const begin = () => measuring(system, measures, limits, { seed, point });
-  const [histograms] = last(
-    countInParts({ begin, add: addHistograms }, [{ point, from: 0, trials }], workers),
-  ) as [Histogram[]];
+  const counter = { begin, add: addHistograms, isEqual: areAllEqual };
+  const { result } = last(runWithWorkers(counter, workers, (count) => count([{ point, from: 0, trials }])));
+  const [histograms] = result as [Histogram[]];
   return Object.fromEntries(
     measures.map(([name], i) => [name, measuredOf(histograms[i] as Histogram, confidence)]),
   ) as { [name in Name]: Measured };
@@ -84,3 +92,6 @@ export function measuring(
 
 const addHistograms = (a: readonly Histogram[], b: readonly Histogram[]): Histogram[] =>
   a.map((one, i) => bothOf(one, b[i] as Histogram));
+
+const areAllEqual = (a: readonly Histogram[], b: readonly Histogram[]): boolean =>
+  a.every((one, i) => areHistogramsEqual(one, b[i] as Histogram));

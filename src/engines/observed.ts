@@ -1,3 +1,4 @@
+import { markAsCache } from '../model/cache.js';
 import { functionOf, list, onlyOptions, wholeNumber } from '../model/check.js';
 import { ArgumentError } from '../model/errors.js';
 import type { NetworkOptions } from '../model/network.js';
@@ -76,7 +77,7 @@ export function observed(
   );
 
   // In many states of the system, its clients are in the same.
-  const known = new WeakMap<object, boolean>();
+  const known = markAsCache(new WeakMap<object, boolean>());
   const isLinearizable = ({ nodes: ends }: End): boolean => {
     const state = ends[places[first] as number]?.state as Clients | null;
     if (state === null) return true;

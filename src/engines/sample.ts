@@ -8,11 +8,12 @@ import { impreciseText } from '../stats/precision.js';
 import { countOutcomes, type Learned, OPTIONS, type SampleOptions } from './count-outcomes.js';
 import { addCounts, type Counts } from './counts.js';
 import { cutOffText } from './cut-off.js';
-import { countInParts, type Stretch, type TrialsDone } from './in-parts.js';
+import { type JobResult, runWithWorkers, type Stretch, type TrialsDone } from './in-parts.js';
 import { limitsOf, OLD_NAMES } from './limits.js';
 import type { Seed } from './random.js';
 import type { Tally } from './simulation.js';
 import { addStage, stageOf } from './stages.js';
+import { areCountsEqual } from './worker-audit.js';
 
 export { addCounts, type Counts, countOutcomes, type SampleOptions };
 
@@ -26,7 +27,7 @@ export type Sample<Outcome extends string = string> = { readonly [name in Outcom
   readonly outcomes: { readonly [name in Outcome]: Estimate };
   /**
    * Says that trials were cut off, which makes the rates doubtful, and what to do; or that `trials` were too few for
-   * `precision`. Absent where neither is so.
+   * `precision`; or why one thread ran instead of the requested `workers`. Absent otherwise.
    */
   readonly warning?: string;
   readonly trials: number;
@@ -89,40 +90,58 @@ export function* sampleSteps<Outcome extends string>(
   const given = renamed('sample', options, OLD_NAMES);
   onlyOptions('sample', given, OPTIONS);
   const { point = 0 } = given;
-  const [counts] = yield* countSteps(() => system, [point], given);
-  return sampleOf(system, counts as Counts, given);
+  const { result, warning } = yield* countSteps(() => system, [point], given);
+  return sampleOf(system, result[0] as Counts, given, warning);
 }
 
 /** Counts each point of a sweep; with `precision`, in stages, until it is precise enough. */
 export function* countSteps(
   systemAt: (point: number) => System,
   points: readonly number[],
-  { trials, precision, confidence = 0.95, from = 0, workers, ...options }: SampleOptions,
-): Generator<TrialsDone, Counts[], undefined> {
+  { trials, precision, confidence = 0.95, from = 0, workers = 1, ...options }: SampleOptions,
+): Generator<TrialsDone, JobResult<Counts[]>, undefined> {
   checkConfidence(confidence);
   wholeNumber('from', from, 0);
   const asked = { precision, confidence, trials };
-  const begin = () => {
-    // Of the last point: the next stretch is mostly of the same.
-    let learned: Learned & { readonly point?: number } = {};
-    return ({ point, from, trials }: Stretch): Counts => {
-      if (learned.point !== point) learned = { point };
-      return countOutcomes(systemAt(point), { ...options, point, from, trials }, learned);
-    };
+  const begin = () => createRangeSimulator(systemAt, options);
+  return yield* runWithWorkers(
+    { begin, add: addCounts, isEqual: areCountsEqual },
+    workers,
+    function* (count) {
+      const sums: Counts[] = [];
+      for (;;) {
+        const stage = stageOf(points, sums, from, asked);
+        if (stage.length === 0) return sums;
+        const counting = count(stage);
+        let step = counting.next();
+        for (; !step.done; step = counting.next()) {
+          // A point may need more after this stage; those that are not in it are done.
+          const { stretches } = step.value;
+          yield {
+            ...step.value,
+            stretches: precision === undefined ? stretches : points.length - stage.length,
+          };
+        }
+        addStage(sums, stage, step.value);
+      }
+    },
+  );
+}
+
+/** Returns a function that simulates a range of trials. It caches the steps of the latest point, which the next range usually shares. */
+export function createRangeSimulator(
+  systemAt: (point: number) => System,
+  options: SampleOptions,
+): (range: Stretch) => Counts {
+  let learned: Learned & { readonly point?: number } = {};
+  return ({ point, from, trials }) => {
+    const current = learned.point === point ? learned : { point };
+    // A simulation that throws stops in the middle of a trial, and must not be reused.
+    learned = {};
+    const counts = countOutcomes(systemAt(point), { ...options, point, from, trials }, current);
+    learned = current;
+    return counts;
   };
-  const sums: Counts[] = [];
-  for (;;) {
-    const stage = stageOf(points, sums, from, asked);
-    if (stage.length === 0) return sums;
-    const counting = countInParts({ begin, add: addCounts }, stage, workers);
-    let step = counting.next();
-    for (; !step.done; step = counting.next()) {
-      // A point may need more after this stage; those that are not in it are done.
-      const { stretches } = step.value;
-      yield { ...step.value, stretches: precision === undefined ? stretches : points.length - stage.length };
-    }
-    addStage(sums, stage, step.value);
-  }
 }
 
 /** The estimates that counts give; the options are those with which they were counted. */
@@ -130,6 +149,7 @@ export function sampleOf<Outcome extends string>(
   system: System<Outcome>,
   counts: Counts,
   options: Pick<SampleOptions, 'seed' | 'point' | 'confidence' | 'until' | 'maxEvents' | 'precision'>,
+  fallbackWarning?: string,
 ): Sample<Outcome> {
   const { seed = 1, point = 0, confidence = 0.95, until = system.until, precision } = options;
   const names = Object.keys(system.outcomes) as Outcome[];
@@ -140,6 +160,7 @@ export function sampleOf<Outcome extends string>(
   const warning = [
     cutOffText(counts, limitsOf(system, options).maxEvents, 'until: 1000'),
     precision === undefined ? null : impreciseText(Object.values(outcomes), precision),
+    fallbackWarning ?? null,
   ].filter((text) => text !== null);
   const sample = {
     ...(warning.length === 0 ? {} : { warning: warning.join(' ') }),

@@ -1,3 +1,4 @@
+import { markAsCache } from '../model/cache.js';
 import { finiteNumber, onlyOptions, shown } from '../model/check.js';
 import { ArgumentError } from '../model/errors.js';
 import { last } from '../model/last.js';
@@ -24,6 +25,8 @@ export interface SweepPoint<Outcome extends string = string> {
 
 /** A sample at each point of a grid. */
 export interface Sweep<Outcome extends string = string> {
+  /** Why one thread ran instead of the requested `workers`. Each point's sample has its own warning about its trials. */
+  readonly warning?: string;
   /** The name of the system. */
   readonly name: string;
   /** The parameters that vary, in the order of the grid. */
@@ -93,7 +96,7 @@ export function* sweepSteps<Outcome extends string>(
   ]);
   const combinations = gridPoints(grid);
   // Each is built once, here and in every other thread.
-  const systems = new WeakMap<Parameters, System<Outcome>>();
+  const systems = markAsCache(new WeakMap<Parameters, System<Outcome>>());
   const systemAt = (point: number): System<Outcome> => {
     const parameters = combinations[point] as Parameters;
     const system = systems.get(parameters) ?? build(parameters);
@@ -112,12 +115,12 @@ export function* sweepSteps<Outcome extends string>(
     told = performance.now();
     yield { done, of };
   }
-  const counts = step.value;
+  const { result: counts, warning } = step.value;
   const points = combinations.map((parameters, point) => {
     const system = systemAt(point);
     return sweepPoint(system, parameters, sampleOf(system, counts[point] as Counts, { ...given, point }));
   });
-  return sweepOf(build, grid, systemAt(of - 1), points);
+  return sweepOf(build, grid, systemAt(of - 1), points, warning);
 }
 
 /** In ms. */
@@ -138,9 +141,11 @@ export function sweepOf<Outcome extends string>(
   grid: Grid,
   one: System<Outcome>,
   points: readonly SweepPoint<Outcome>[],
+  warning?: string,
 ): Sweep<Outcome> {
   const { seed, until } = (points[0] as SweepPoint<Outcome>).sample;
   return {
+    ...(warning === undefined ? {} : { warning }),
     name: one.name,
     varied: Object.keys(grid).filter((name) => Array.isArray(grid[name])),
     outcomes: Object.keys(one.outcomes) as Outcome[],

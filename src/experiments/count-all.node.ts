@@ -1,15 +1,23 @@
 import { availableParallelism } from 'node:os';
 import Tinypool from 'tinypool';
 import { MOST_WORKERS } from '../engines/in-parts.js';
-import type { Counts, SampleOptions } from '../engines/sample.js';
+import { addCounts, type Counts, type SampleOptions } from '../engines/sample.js';
 import { execArgvOfThread } from '../engines/threads/exec-argv.node.js';
+import {
+  areCountsEqual,
+  createMismatch,
+  splitHead,
+  type TrialRange,
+  WorkerAudit,
+} from '../engines/worker-audit.js';
 import { wholeNumber } from '../model/check.js';
+import { quietly } from '../model/quietly.js';
 import type { Checkpoint } from './counting/checkpoint.node.js';
 import { known, piecesOf, type Stretch, split } from './counting/stretches.js';
 import { Sums } from './counting/sums.js';
 import { errorOf } from './failure.js';
 import { isFileSource, type Source } from './files/source.node.js';
-import countPart, { type AnyGiven, type Before, type Found, type Part } from './parallel-worker.node.js';
+import type { AnyGiven, Found, Part } from './parallel-worker.node.js';
 
 export interface ParallelOptions {
   /** How many threads count. Default: one for each core, fewer where there is little to do. */
@@ -22,7 +30,7 @@ export interface ParallelOptions {
    */
   readonly checkpoint?: string | undefined;
   /**
-   * Where other machines count: the address of a Redis or Valkey, `redis://…`, on which workers wait (`npx quorumlab worker`), or the
+   * Where other machines count: the address of a Redis or Valkey, `redis://…`, on which workers wait (`quorumlab worker`), or the
    * name of an environment variable that has it. It needs the packages bullmq and ioredis.
    */
   readonly queue?: string | undefined;
@@ -56,7 +64,7 @@ const MOST_REMOTE = 256;
 /** And parts last so many ms at least, as each has to be carried there and back. */
 const SHORTEST_REMOTE = 200;
 
-/** Counts a part: in this thread, in another one, or elsewhere. */
+/** Simulates a batch in a worker thread or on another machine. */
 export type Counter = (part: Part) => Promise<Found>;
 
 /** Trials of a point, for the random numbers of the point with this number. */
@@ -68,6 +76,14 @@ export interface Asked {
   readonly trials?: number;
 }
 
+/** The protocol to simulate. */
+export interface Workload {
+  /** Runs the caller's own protocol on this thread. Workers are audited against it. */
+  readonly simulate: (range: TrialRange) => Counts;
+  /** What workers load. Without it, everything runs on this thread. */
+  readonly source: Source | undefined;
+}
+
 /** How it is counted. None of it changes what is found. */
 export interface Ways extends Pick<StoppableOptions, 'workers' | 'onProgress' | 'signal'> {
   /** Its parts are not counted again, and new ones are added to it. */
@@ -76,15 +92,19 @@ export interface Ways extends Pick<StoppableOptions, 'workers' | 'onProgress' | 
   readonly remote?: Counter | undefined;
 }
 
-/** The counts of each point, put together from parts; where it is stopped, of the first trials of each, or none. */
+/**
+ * The counts of each point, put together from parts; where it is stopped, of the first trials of each, or none.
+ *
+ * @throws WorkerMismatch if a worker's result differs from this thread's
+ */
 export async function countAll(
-  source: Source,
+  { simulate, source }: Workload,
   points: readonly Asked[],
   options: SampleOptions,
   { workers, onProgress, signal, checkpoint, remote }: Ways,
 ): Promise<Counts[]> {
   const byDefault = wholeNumber('trials', options.trials ?? 10_000, 1);
-  const asked = workers === undefined ? undefined : wholeNumber('workers', workers, 1, MOST_WORKERS);
+  const asked = source === undefined ? 1 : workers;
   const wanted = points.map(({ from = 0, trials = byDefault }, index) => ({ index, from, trials }));
   const sums = new Sums(wanted);
   const tell = () => onProgress?.(sums.total - sums.left, sums.total);
@@ -106,19 +126,32 @@ export async function countAll(
     });
     return (part) => (pool as Tinypool).run(part);
   };
-  const before: Before = {};
-  const here: Counter = async (part) => {
-    const found = await countPart(part, before);
-    await turn();
-    return found;
-  };
   // A handler of somebody's file may never return: then this thread would not hear that it is to stop.
-  const isApart = signal !== undefined && isFileSource(source);
-  const alone = isApart ? pooled(asked ?? availableParallelism()) : here;
+  const isApart = signal !== undefined && source !== undefined && isFileSource(source);
+  const alone = isApart ? pooled(asked ?? availableParallelism()) : undefined;
 
-  const count = async ({ index, from, trials }: Stretch, counter: Counter): Promise<void> => {
+  const audit = new WorkerAudit(simulate, areCountsEqual);
+  const accept = (found: Found, range: TrialRange): Counts => {
+    if ('counts' in found) {
+      audit.checkResult(found.worker, splitHead(range)[0], found.counts[0] as Counts);
+      return found.counts.reduce((a, b) => addCounts(a, b));
+    }
+    if (found.isSandboxError) throw errorOf(found.failure);
+    // An error of the protocol itself is thrown here too.
+    quietly(() => simulate(range));
+    throw createMismatch(`only a worker failed (${found.failure.message})`);
+  };
+  /** Set when this call ends, after which batches still in flight are dropped. */
+  let isClosed = false;
+  /** @param counter undefined for this thread */
+  const count = async ({ index, from, trials }: Stretch, counter: Counter | undefined): Promise<void> => {
     const { given, point } = points[index] as Asked;
-    const counts = countsOf(await counter({ source, given, options: { ...options, point, from, trials } }));
+    const range = { point, from, trials };
+    const found = await (counter && source
+      ? counter({ source, given, options: { ...options, ...range } })
+      : turn());
+    if (isClosed) return;
+    const counts = found ? accept(found, range) : simulate(range);
     checkpoint?.keep({ point, from, counts });
     sums.take(index, from, counts);
     tell();
@@ -156,7 +189,7 @@ export async function countAll(
     const parts = piecesOf(left, 2 ** Math.max(0, Math.ceil(Math.log2(isAlike ? before : size))));
     const counter = remote ?? (threads === 1 ? alone : pooled(threads));
     const countOn = async (): Promise<void> => {
-      for (let part = parts.next(); !part.done && !signal?.aborted; part = parts.next())
+      for (let part = parts.next(); !part.done && !isClosed && !signal?.aborted; part = parts.next())
         await count(part.value, counter);
     };
     await Promise.all(Array.from({ length: lanes }, countOn));
@@ -165,6 +198,7 @@ export async function countAll(
   try {
     await Promise.race([countThem(), ...(signal === undefined ? [] : [abortOf(signal)])]);
   } finally {
+    isClosed = true;
     checkpoint?.write();
     await pool?.destroy();
   }
@@ -179,8 +213,3 @@ const abortOf = (signal: AbortSignal) =>
     if (signal.aborted) done();
     else signal.addEventListener('abort', () => done(), { once: true });
   });
-
-function countsOf(found: Found): Counts {
-  if ('counts' in found) return found.counts;
-  throw errorOf(found.failure);
-}

@@ -1,7 +1,6 @@
 import type { Counts, SampleOptions } from '../engines/sample.js';
 import { addStage, stageOf } from '../engines/stages.js';
-import { countAll, type Ways } from './count-all.node.js';
-import type { Source } from './files/source.node.js';
+import { countAll, type Ways, type Workload } from './count-all.node.js';
 import type { AnyGiven } from './parallel-worker.node.js';
 
 /**
@@ -9,7 +8,7 @@ import type { AnyGiven } from './parallel-worker.node.js';
  * stages of `sample`, so that the result is the same.
  */
 export async function countEnough(
-  source: Source,
+  workload: Workload,
   points: readonly { given: AnyGiven; point: number }[],
   { precision, confidence = 0.95, ...options }: SampleOptions,
   { onProgress, ...parallel }: Ways,
@@ -25,7 +24,7 @@ export async function countEnough(
       ...one,
       given: (points[one.index] as { given: AnyGiven }).given,
     }));
-    const found = await countAll(source, stretches, options, {
+    const found = await countAll(workload, stretches, options, {
       ...parallel,
       onProgress: (done, of) => {
         counted = before + done;

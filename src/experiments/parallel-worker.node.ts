@@ -1,5 +1,7 @@
+import { randomUUID } from 'node:crypto';
 import { countOutcomes, type Learned, type SampleOptions } from '../engines/count-outcomes.js';
 import type { Counts } from '../engines/counts.js';
+import { splitHead, type TrialRange } from '../engines/worker-audit.js';
 import type { Delay } from '../model/network.js';
 import type { System } from '../model/system.js';
 import { type Failure, failureOf } from './failure.js';
@@ -12,23 +14,33 @@ export type AnyGiven = { readonly [parameter: string]: number | string | boolean
 export interface Part {
   readonly source: Source;
   readonly given: AnyGiven;
-  readonly options: SampleOptions;
+  readonly options: SampleOptions & TrialRange;
 }
 
 /** What a worker found, or why it could not. */
-export type Found = { readonly counts: Counts } | { readonly failure: Failure };
+export type Found =
+  /** The counts of the batch's head, which the caller may audit, and of the rest. */
+  | { readonly worker: string; readonly counts: readonly Counts[] }
+  /** `isSandboxError` marks a failure in a sandbox. The caller reports it, and does not retry the batch without one. */
+  | { readonly failure: Failure; readonly isSandboxError?: boolean };
+
+const WORKER_ID = randomUUID();
+
+export function simulateBatch(system: System, options: Part['options'], learned: Learned = {}): Found {
+  const counts = splitHead(options).map((range) => countOutcomes(system, range, learned));
+  return { worker: WORKER_ID, counts };
+}
 
 /** The system of the part before: the next one is mostly of the same, and need not learn it anew. */
-export interface Before {
+interface Before {
   point?: string;
   system?: System;
   learned?: Learned;
 }
 
-const before: Before = {};
+const last: Before = {};
 
-/** @param last what it keeps from part to part; by default, as long as the thread lives */
-export default async function countPart(part: Part, last: Before = before): Promise<Found> {
+export default async function countPart(part: Part): Promise<Found> {
   const { source, given, options } = part;
   try {
     const point = JSON.stringify([source, given]);
@@ -36,7 +48,7 @@ export default async function countPart(part: Part, last: Before = before): Prom
       const { protocol } = await protocolFrom(source);
       Object.assign(last, { point, system: protocol(given), learned: {} });
     }
-    return { counts: countOutcomes(last.system as System, options, last.learned) };
+    return simulateBatch(last.system as System, options, last.learned);
   } catch (error) {
     // It may have stopped in the middle of a trial.
     last.point = '';

@@ -9,20 +9,13 @@ import {
   sweepOf,
   sweepPoint,
 } from '../engines/sweep.js';
-import { onlyOptions, text } from '../model/check.js';
-import { ArgumentError } from '../model/errors.js';
+import { onlyOptions } from '../model/check.js';
 import { renamed } from '../model/renamed.js';
-import { isSystem, type System } from '../model/system.js';
+import type { System } from '../model/system.js';
 import { checkConfidence } from '../stats/interval.js';
-import type { Counter, ParallelOptions, StoppableOptions } from './count-all.node.js';
-import { countEnough } from './count-enough.node.js';
-import { basisOf } from './counting/basis.node.js';
-import { Checkpoint } from './counting/checkpoint.node.js';
-import { asProgram, portable } from './files/program.node.js';
-import { protocolFrom, type Source, sourceOf } from './files/source.node.js';
+import type { ParallelOptions, StoppableOptions } from './count-all.node.js';
+import { loadTarget, runJob } from './parallel-job.node.js';
 import type { AnyGiven } from './parallel-worker.node.js';
-import { remoteAt } from './queue/remote.node.js';
-import { experiments } from './registry.js';
 
 export type { ParallelOptions, StoppableOptions };
 
@@ -57,12 +50,13 @@ export async function sampleInParallel(
   const { point = 0, signal } = asked;
   checkConfidence(asked.confidence ?? 0.95);
   signal?.throwIfAborted();
-  const source = runnable(what);
-  const system = (await protocolFrom(source)).protocol(given);
-  const [counts] = await counted(source, [{ given, point }], { ...given, point }, asked);
+  const target = await loadTarget(what);
+  const system = target.protocol(given);
+  const { result, warning } = await runJob(target, [{ given, point, system }], { ...given, point }, asked);
+  const [counts] = result;
   // Not one was counted.
   if (counts === undefined) signal?.throwIfAborted();
-  return sampleOf(system, counts as Counts, asked);
+  return sampleOf(system, counts as Counts, asked, warning);
 }
 
 /**
@@ -80,55 +74,17 @@ export async function sweepInParallel(
   const asked = renamed('sweepInParallel', options, OLD_NAMES);
   onlyOptions('sweepInParallel', asked, OPTIONS);
   checkConfidence(asked.confidence ?? 0.95);
-  const source = runnable(what);
-  const { protocol: build } = await protocolFrom(source);
+  const target = await loadTarget(what);
+  const build = target.protocol;
   const combinations = gridPoints(grid);
   const systems = combinations.map((parameters) => build(parameters));
-  const wanted = combinations.map((given, point) => ({ given, point }));
-  const counts = await counted(source, wanted, grid, asked);
+  const wanted = combinations.map((given, point) => ({ given, point, system: systems[point] as System }));
+  const { result: counts, warning } = await runJob(target, wanted, grid, asked);
   asked.signal?.throwIfAborted();
   const points = combinations.map((parameters, point) => {
     const system = systems[point] as System;
     const sample = sampleOf(system, counts[point] as Counts, { ...asked, point });
     return sweepPoint(system, parameters, sample);
   });
-  return sweepOf(build, grid, systems[0] as System, points);
+  return sweepOf(build, grid, systems[0] as System, points, warning);
 }
-
-/** A protocol that was made here is told to others as a text; one of the library's, and a file, by its name. */
-function runnable(what: Runnable): Source {
-  const isMadeHere =
-    isSystem(what) || (typeof what === 'function' && !experiments.some((one) => one === what));
-  return isMadeHere ? asProgram(what, 'The protocol') : sourceOf(what);
-}
-
-/** Counts with the checkpoint and the queue that the options name. */
-async function counted(
-  source: Source,
-  points: readonly { given: AnyGiven; point: number }[],
-  parameters: object,
-  asked: SampleOptions & StoppableOptions,
-): Promise<Counts[]> {
-  const { workers, onProgress, signal, checkpoint: path, queue, onWarning = warn, ...options } = asked;
-  const checkpoint =
-    path === undefined
-      ? undefined
-      : new Checkpoint(text('checkpoint', path), basisOf(source, parameters, options), onWarning);
-  const ways = { workers, onProgress, signal, checkpoint };
-  if (queue === undefined) return countEnough(source, points, options, ways);
-  if (workers !== undefined) {
-    throw new ArgumentError(
-      'workers are threads of this machine, and with a queue other machines count: give one of the two.',
-    );
-  }
-  const sent = await portable(source);
-  const remote = await remoteAt(queue, onWarning);
-  const count: Counter = (part) => remote.ask('part', { ...part, source: sent });
-  try {
-    return await countEnough(source, points, options, { ...ways, remote: count });
-  } finally {
-    await remote.close();
-  }
-}
-
-const warn = (text: string): void => process.emitWarning(text);

@@ -1,9 +1,8 @@
-import { countOutcomes } from '../engines/sample.js';
 import { failureOf } from '../experiments/failure.js';
 import { literalsIn } from '../experiments/files/literals.js';
 import { type Protocol, protocolOf } from '../experiments/files/protocol.js';
 import { asCommonJs } from '../experiments/files/syntax.node.js';
-import type { Found, Part } from '../experiments/parallel-worker.node.js';
+import { type Found, type Part, simulateBatch } from '../experiments/parallel-worker.node.js';
 import { ArgumentError } from '../model/errors.js';
 import { type System, system } from '../model/system.js';
 import { type Box, openBox } from './box.node.js';
@@ -16,9 +15,7 @@ export default async function countBoxed({ source, given, options }: Part): Prom
   try {
     const box = await openBox(NAMES, true);
     try {
-      return {
-        counts: countOutcomes(protocolIn(box, (source as { program: string }).program)(given), options),
-      };
+      return simulateBatch(protocolIn(box, (source as { program: string }).program)(given), options);
     } catch (error) {
       const [limit, lacked] = [box.limit(), box.lacked()];
       if (limit !== null) throw new ArgumentError(`In the sandbox of a worker: ${limit}`);
@@ -26,7 +23,7 @@ export default async function countBoxed({ source, given, options }: Part): Prom
       throw error;
     }
   } catch (error) {
-    return { failure: failureOf(error) };
+    return { failure: failureOf(error), isSandboxError: true };
   }
 }
 

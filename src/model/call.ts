@@ -1,3 +1,4 @@
+import { markAsCache } from './cache.js';
 import { ProtocolError } from './errors.js';
 import type { NodeEvent } from './event.js';
 import type { AnyRole, Self } from './role.js';
@@ -70,7 +71,7 @@ export function boundHandler(
   return new BoundHandler(call, { state, message, self: selfOf(system, id) }, handler);
 }
 
-const selves = new WeakMap<System, Self[]>();
+const selves = markAsCache(new WeakMap<System, Self[]>());
 
 /** What node `id` knows of itself: the same frozen object each time. */
 export function selfOf(system: System, id: number): Self {

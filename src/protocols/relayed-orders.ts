@@ -1,3 +1,4 @@
+import { markAsCache } from '../model/cache.js';
 import { wholeNumber } from '../model/check.js';
 /*
  * The tree of relayed orders of the Byzantine generals. An order is known by all who have passed it on: [0, 1, 3] is "3
@@ -71,7 +72,7 @@ export function ordersSent(nodes: number, depth: number): number {
 
 /** The same function, which works each answer out once. */
 function remembered<Answer>(answer: (...given: number[]) => Answer) {
-  const known = new Map<string, Answer>();
+  const known = markAsCache(new Map<string, Answer>());
   return (...given: number[]): Answer => {
     const key = given.join();
     const found = known.get(key) ?? answer(...given);

@@ -1,3 +1,4 @@
+import { markAsCache } from '../model/cache.js';
 import { wordOf } from '../model/check.js';
 import { noteSignature } from '../model/signers.js';
 import { ed25519 } from './curve.js';
@@ -49,9 +50,9 @@ const secretKey = (node: number): Uint8Array => new Uint8Array(32).fill(node + 1
 const bytes = (text: string): Uint8Array => new TextEncoder().encode(text);
 
 /** A signature takes a millisecond, and the same ones come again and again: each is worked out once. */
-const signatures = new Map<string, string>();
-const verdicts = new Map<string, boolean>();
-const publicKeys = new Map<number, Uint8Array>();
+const signatures = markAsCache(new Map<string, string>());
+const verdicts = markAsCache(new Map<string, boolean>());
+const publicKeys = markAsCache(new Map<number, Uint8Array>());
 const MOST_REMEMBERED = 100_000;
 
 const REAL: Signing = {

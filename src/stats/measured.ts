@@ -59,6 +59,10 @@ export function bothOf(a: Histogram, b: Histogram): Histogram {
   return both;
 }
 
+/** Whether two histograms have the same counts, in any order. */
+export const areHistogramsEqual = (a: Histogram, b: Histogram): boolean =>
+  Object.keys({ ...a, ...b }).every((value) => a[value] === b[value]);
+
 /**
  * What somebody's formula measures.
  *

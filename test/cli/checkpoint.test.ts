@@ -1,11 +1,15 @@
 import { execFileSync } from 'node:child_process';
+import { createHash } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as passed } from 'node:timers/promises';
 import { pathToFileURL } from 'node:url';
+import seedrandom from 'seedrandom';
 import { describe, expect, it } from 'vitest';
+import { paxosRound, sample } from '../../dist/index.js';
 import { sweep } from '../../src/engines/sweep.js';
 import { paxos } from '../../src/experiments/paxos.js';
+import { SEED } from '../support/seed.js';
 import { folderWith, GREETING } from './folder.js';
 import { called, quorumlab, root } from './quorumlab.js';
 
@@ -105,7 +109,7 @@ describe('a checkpoint', () => {
     await expect(counted()).rejects.toThrow(/protocol was 'greet.ts \(\w+\)' and is now 'greet.ts \(\w+\)'/);
   });
 
-  it('on a full disk does not stop the counting', async () => {
+  it.skipIf(process.platform === 'win32')('on a full disk does not stop the counting', async () => {
     const folder = folderWith({
       'main.mjs': `import { sampleInParallel } from ${JSON.stringify(PARALLEL)};
         const warnings = [];
@@ -129,6 +133,63 @@ describe('a checkpoint', () => {
   });
 });
 
+describe('a checkpoint written by d3982ea', () => {
+  const readStored = (name: string) => readFileSync(join(root, 'test/stored/d3982ea', name), 'utf8');
+  const command = 'sweep paxos-round --nodes 3,5 --loss 0.2,0.4 --trials 1000000 --workers 1'.split(' ');
+  const resume = async (text: string, seed = '7') => {
+    const out = join(folderWith({ 'half.csv.part': text }), 'half.csv');
+    return { out, ...(await quorumlab([...command, '--seed', seed, '--out', out])) };
+  };
+
+  it('resumes to the file that d3982ea would have written', async () => {
+    const { out, code } = await resume(readStored('half.csv.part'));
+    expect(code).toBe(0);
+    expect(readFileSync(out, 'utf8')).toBe(readStored('half.expected.csv'));
+  });
+
+  it('is refused for another seed', async () => {
+    const { stderr } = await resume(readStored('half.csv.part'), '8');
+    expect(stderr).toContain('something else: seed was 7 and is now 8.');
+  });
+
+  it('is refused, and kept, if that version counted one point differently', async () => {
+    const lines = readStored('half.csv.part').trimEnd().split('\n');
+    const payload = (line: string) => line.slice(line.indexOf(' ') + 1);
+    const batch = JSON.parse(payload(lines.pop()!));
+    batch.counts.outcomes.success += 1;
+    const hash = createHash('sha256').update(`${payload(lines[0]!)}\n${JSON.stringify(batch)}`);
+    const text = [...lines, `${hash.digest('hex').slice(0, 16)} ${JSON.stringify(batch)}\n`].join('\n');
+    const { out, code, stderr } = await resume(text);
+    expect(code).toBe(2);
+    expect(stderr).toMatch(/of point 1 now give different counts.*quorumlab 0\.1\.0/);
+    expect(readFileSync(`${out}.part`, 'utf8')).toBe(text);
+  });
+
+  it.each(['\n', '\r\n'])('of a closure is reused and extended, with line ending %j', async (ending) => {
+    const folder = folderWith({ 'a.part': readStored('closure.part').replaceAll('\n', ending) });
+    const extend = async (trials: number, loss = 0.2) => {
+      const progress: number[] = [];
+      const warnings: string[] = [];
+      const round = paxosRound({ nodes: 3, loss });
+      const result = await sampleInParallel(
+        round,
+        {},
+        {
+          trials,
+          checkpoint: join(folder, 'a.part'),
+          onProgress: (done) => progress.push(done),
+          onWarning: (text) => warnings.push(text),
+        },
+      );
+      expect(result).toEqual(sample(round, { trials }));
+      expect(warnings).toEqual([expect.stringContaining('code could not be compared')]);
+      return progress[0];
+    };
+    expect([await extend(1500), await extend(2000)]).toEqual([1000, 1500]);
+    await expect(extend(2000, 0.21)).rejects.toThrow('now give different counts');
+  });
+});
+
 it('a sweep that is killed again and again ends with the same bytes', async () => {
   const line = 'sweep paxos --nodes 5,7 --loss 0.1,0.3 --trials 200000 --seed 2 --workers 1 --out';
   const folder = folderWith({});
@@ -141,7 +202,7 @@ it('a sweep that is killed again and again ends with the same bytes', async () =
         if (kills === 2) return;
         const size = () => (existsSync(`${part}.part`) ? readFileSync(`${part}.part`).length : 0);
         for (const before = size(); size() <= before && child.exitCode === null; ) await passed(20);
-        await passed(Math.random() * 100);
+        await passed(seedrandom.alea(`${SEED}/${kills}`)() * 100);
         child.kill('SIGKILL');
       },
     });

@@ -17,7 +17,7 @@ const { default: countBoxed } =
   await built<typeof import('../../src/grading/boxed-part.node.js')>('grading/boxed-part.node');
 
 const SYSTEM = 'system({ nodes, role: greeting, network: { loss }, outcomes })';
-const options = { trials: 500, seed: 4 };
+const options = { trials: 500, seed: 4, point: 0, from: 0 };
 
 describe('a protocol that is sent to another machine', () => {
   it.each([
@@ -35,7 +35,7 @@ describe('a protocol that is sent to another machine', () => {
     const sent = await portable(source);
     const given = { loss: 0.4 };
     const here = await countPart({ source, given, options });
-    expect(here).toMatchObject({ counts: { trials: 500 } });
+    expect('counts' in here && here.counts.reduce((sum, { trials }) => sum + trials, 0)).toBe(500);
     expect(await countPart({ source: sent, given, options })).toEqual(here);
     expect(await countBoxed({ source: sent, given, options })).toEqual(here);
   });
@@ -47,7 +47,7 @@ describe('a protocol that is sent to another machine', () => {
       'loss.ts': 'export const loss = 0.2;',
     });
     await expect(portable(pathToFileURL(join(folder, 'greet.ts')).href)).rejects.toThrow(
-      /greet.ts cannot be sent to other threads and machines: .*'calls'/,
+      /'calls' .* is modified/,
     );
   });
 });
@@ -68,6 +68,7 @@ describe('the sandbox', () => {
     ['no protocol', 'export default 5', 'The default export is 5, but must be a system'],
   ])('ends or refuses %s', async (_, program, message) => {
     expect(await countBoxed({ source: { program }, given: {}, options })).toEqual({
+      isSandboxError: true,
       failure: expect.objectContaining({ name: 'ArgumentError', message: expect.stringContaining(message) }),
     });
   });

@@ -28,12 +28,12 @@ test('a search has its threads', async () => {
 test('the threads of `workers` start, and load modules as the program does', async () => {
   expect(
     await printed(`
-      import { crewOf } from './dist/engines/threads/crew.node.js';
-      const crew = crewOf(() => () => process.execArgv.join(' '), 1);
-      crew.give(0, 0);
+      import { startPool } from './dist/engines/threads/worker-pool.node.js';
+      const pool = startPool("export default () => () => process.execArgv.join(' ')", 1);
+      pool.submit(0, 0);
       let done;
-      while (!([done] = crew.done()).length) await new Promise((go) => setTimeout(go, 10));
-      console.log(done.found);`),
+      while (!([done] = pool.collect()).length) await new Promise((go) => setTimeout(go, 10));
+      console.log(done.result);`),
   ).toBe('--conditions mine');
 });
 

@@ -1,5 +1,5 @@
 import { createRequire } from 'node:module';
-import { runInNewContext } from 'node:vm';
+import { isObject } from './builtins.node.js';
 import { ENGINE, LIBRARY } from './modules.js';
 
 /** Functions and objects by the name that a program finds them by; without a name, they cannot be in it. */
@@ -10,12 +10,11 @@ const require = createRequire(import.meta.url);
 let inLibrary: Names | undefined;
 let inEngine: Names | undefined;
 
-/** For any program: what the library exports, and all globals. */
+/** For any program: what the library exports. */
 export function knownByName(): Names {
   if (inLibrary !== undefined) return inLibrary;
   const names = new Map<object, string>();
   for (const [name, module] of Object.entries(LIBRARY)) note(names, require(module), `${name}$.`);
-  noteGlobals(names, Object.getOwnPropertyNames(globalThis));
   inLibrary = names;
   return names;
 }
@@ -29,8 +28,6 @@ export function knownToEngine(): Names {
   const names = new Map<object, string | undefined>();
   note(names, require(ENGINE), 'engine$.');
   note(names, require(LIBRARY.curves), 'curves$.');
-  // Node loads half of itself when its own globals are read, so only those of the language are.
-  noteGlobals(names, runInNewContext('Object.getOwnPropertyNames(globalThis)') as string[]);
   const { experimentNamed, experiments, recorded, ...others } = require(LIBRARY.quorumlab);
   const copied = new Set(
     ['quorumlab/protocols', 'quorumlab/experiments'].flatMap((room) => Object.values(require(room))),
@@ -43,22 +40,9 @@ export function knownToEngine(): Names {
   return names;
 }
 
-function noteGlobals(names: Map<object, string | undefined>, globals: readonly string[]): void {
-  for (const name of globals) {
-    const value = Object.getOwnPropertyDescriptor(globalThis, name)?.value;
-    // Some are made when they are first read, with a warning.
-    if (!isObject(value) || value === globalThis) continue;
-    if (!names.has(value)) names.set(value, name);
-    note(names, value, `${name}.`);
-  }
-}
-
 /** Notes the parts of an object. */
 function note(names: Map<object, string | undefined>, one: object, before: string): void {
   for (const [part, { value }] of Object.entries(Object.getOwnPropertyDescriptors(one))) {
     if (isObject(value) && !names.has(value)) names.set(value, before + part);
   }
 }
-
-const isObject = (value: unknown): value is object =>
-  typeof value === 'function' || (typeof value === 'object' && value !== null);

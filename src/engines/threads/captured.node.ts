@@ -1,4 +1,5 @@
 import { Session } from 'node:inspector';
+import { SerializationError } from './serialization-error.js';
 
 /** The variables around a function that it, or another one beside it, uses: of the innermost scope first. */
 export type Scopes = readonly { readonly [name: string]: unknown }[];
@@ -49,9 +50,11 @@ export function withScopes<Answer>(ask: (scopesOf: (one: object) => Scopes) => A
       if (scopes === undefined) return [];
       const functionDeclaration = `function () { globalThis['${HELD}'].scopes = this; }`;
       post('Runtime.callFunctionOn', { objectId: scopes.value.objectId, functionDeclaration });
-      return Array.from(held.scopes).flatMap(({ description, object }) =>
-        description.startsWith('Global') ? [] : [object],
-      );
+      return Array.from(held.scopes).flatMap(({ description, object }) => {
+        if (description.startsWith('With'))
+          throw new SerializationError("a function is defined inside a 'with' statement");
+        return description.startsWith('Global') ? [] : [object];
+      });
     });
   } finally {
     Reflect.deleteProperty(globalThis, HELD);

@@ -1,5 +1,5 @@
 import { parse } from 'acorn';
-import { NoProgram } from './no-program.js';
+import { type Location, refuse } from './serialization-error.js';
 import { type Tree, type Uses, usesOf } from './uses.js';
 
 /** The variables that occur in a piece of code. Rather too many than too few: a parameter counts, too. */
@@ -21,44 +21,80 @@ function* nodesIn(tree: unknown): Generator<Tree> {
   }
 }
 
-/** The code of a function or class, and what it uses. */
-export interface Code extends Uses {
-  /** An expression. */
+/** The source of a function or class, and what it refers to. */
+export interface Code {
+  /** An expression that evaluates to the function. */
   readonly text: string;
-  readonly isClass: boolean;
-  /** Of a class, the variable that names what it extends. */
-  readonly extended: string | undefined;
+  /** The name that the source declares. */
+  readonly name: string | undefined;
+  readonly references: Uses;
+  /** Every identifier and property name in the source, and possibly more. */
+  readonly words: ReadonlySet<string>;
+  /** The variable that a class extends. */
+  readonly superclass: string | undefined;
+  /** The names of a class's methods and accessors, by their source. */
+  readonly methods: ReadonlyMap<string, string>;
 }
 
-/** Equal texts are read once: a protocol has the same handlers each time it is made. */
-const codes = new Map<string, Code>();
+/** By source: a protocol has the same handlers each time it is built. */
+const cache = new Map<string, Code>();
+const MAX_CACHED = 10_000;
 
-/** @throws NoProgram where a text is no code by itself, such as that of a getter */
-export function codeOf(one: object, path: string): Code {
-  const source = Function.prototype.toString.call(one);
-  const code = codes.get(source) ?? read(source);
-  if (code === undefined) throw new NoProgram(`${path} has no code of its own`);
-  if (codes.size >= MOST_CODES) codes.clear();
-  codes.set(source, code);
+/** @throws SerializationError if evaluating the function's source would not reproduce it */
+export function parseFunction(value: object, at: Location): Code {
+  const source = Function.prototype.toString.call(value);
+  const code = cache.get(source) ?? analyse(source, at);
+  if (cache.size >= MAX_CACHED) cache.clear();
+  cache.set(source, code);
   return code;
 }
 
-const MOST_CODES = 10_000;
-
-function read(source: string): Code | undefined {
-  // A method has no `function` before its name.
-  for (const text of [`(${source})`, `Object.values({ ${source} })[0]`]) {
-    let tree: Tree;
-    try {
-      const { body } = parse(text, { ecmaVersion: 'latest', sourceType: 'module' });
-      tree = (body[0] as unknown as { expression: Tree }).expression;
-    } catch {
-      continue;
-    }
-    const isClass = tree.type === 'ClassExpression';
-    const above = isClass ? (tree.superClass as Tree | null) : null;
-    const extended = above?.type === 'Identifier' ? (above.name as string) : undefined;
-    return { text, isClass, extended, ...usesOf(tree) };
+function analyse(source: string, at: Location): Code {
+  if (source.endsWith('{ [native code] }')) refuse(at, 'is a native or bound function');
+  const text = `(${source})`;
+  const tree = parseExpression(text);
+  if (tree === undefined) return analyse(convertMethod(source, at), at);
+  const parent = tree.superClass as Tree | null | undefined;
+  if (parent && parent.type !== 'Identifier') refuse(at, 'is a class that extends an expression');
+  const members = tree.type === 'ClassExpression' ? ((tree.body as Tree).body as readonly Tree[]) : [];
+  const methods = new Map<string, string>();
+  for (const member of members) {
+    const isMethod = member.type === 'MethodDefinition';
+    if (member.computed || member.type === 'StaticBlock' || (member.static && !isMethod))
+      refuse(at, 'is a class with static state or computed keys');
+    const method = text.slice(member.start, member.end).replace(/^static\s+/, '');
+    if (isMethod) methods.set(method, (member.key as Tree).name as string);
   }
-  return undefined;
+  return {
+    text,
+    name: (tree.id as Tree | null)?.name as string | undefined,
+    // The serializer checks uses of the function's own name, and binds the superclass itself.
+    references: usesOf({ ...tree, id: null, superClass: null }),
+    words: new Set(source.match(/[\p{ID_Continue}$]+/gu)),
+    superclass: parent?.name as string | undefined,
+    methods,
+  };
+}
+
+/** Rewrites a method, `name(a) { … }`, as a function expression. */
+function convertMethod(source: string, at: Location): string {
+  const text = `({ ${source} })`;
+  const method = (parseExpression(text)?.properties as readonly Tree[] | undefined)?.[0]?.value as
+    | Tree
+    | undefined;
+  const converted =
+    method &&
+    `${method.async ? 'async ' : ''}function${method.generator ? '*' : ''} ${text.slice(method.start, method.end)}`;
+  if (converted === undefined || parseExpression(`(${converted})`) === undefined)
+    refuse(at, 'uses super, a private field or syntax that a module does not allow');
+  return converted;
+}
+
+function parseExpression(text: string): Tree | undefined {
+  try {
+    const [statement] = parse(text, { ecmaVersion: 'latest', sourceType: 'module' }).body;
+    return (statement as unknown as Tree).expression as Tree;
+  } catch {
+    return undefined;
+  }
 }

@@ -1,5 +1,5 @@
 /**
- * The value that a program exports; see `programOf`.
+ * The value that a program exports; see `serializeClosure`.
  *
  * @param placeOf where a module is that it names
  */

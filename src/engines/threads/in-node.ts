@@ -1,7 +1,7 @@
-import type { crewOf } from './crew.node.js';
+import type * as Pool from './worker-pool.node.js';
 
 /** Other threads, where there are any: in a page there are none. That is no import, since a page would load all of it. */
-export function threadsInNode(): { readonly crewOf: typeof crewOf } | undefined {
+export function threadsInNode(): typeof Pool | undefined {
   const node = globalThis.process?.getBuiltinModule?.('node:module');
-  return node?.createRequire(import.meta.url)('./crew.node.js');
+  return node?.createRequire(import.meta.url)('./worker-pool.node.js');
 }

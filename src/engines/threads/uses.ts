@@ -5,14 +5,17 @@ export interface Tree extends Node {
   readonly [part: string]: unknown;
 }
 
-/** What a piece of code uses from outside. */
-export interface Uses {
-  readonly names: Set<string>;
-  /** Variables to which it gives other values. */
-  readonly changed: Set<string>;
-  /** For variables whose parts are used by their names, `exports.votes`, these names. */
-  readonly parts: Map<string, Set<string>>;
+/** One use of a variable. `votes.byNode[id].push(1)` is a call with the members `['byNode', null, 'push']`. */
+export interface Reference {
+  readonly members: readonly (string | null)[];
+  readonly access: 'read' | 'write' | 'call';
 }
+
+/** The references to each free variable. */
+export type Uses = Map<string, Reference[]>;
+
+/** Keywords that depend on where code is written. They are reported like free variables. */
+export const LEXICAL_KEYWORDS: ReadonlySet<string> = new Set(['this', 'arguments', 'import']);
 
 /** The variables that are declared around a place in the code. */
 interface Scope {
@@ -22,7 +25,7 @@ interface Scope {
 
 /** The variables that a piece of code uses, but does not declare. */
 export function usesOf(tree: Tree): Uses {
-  const uses: Uses = { names: new Set(), changed: new Set(), parts: new Map() };
+  const uses: Uses = new Map();
   look(tree, undefined, uses);
   return uses;
 }
@@ -34,12 +37,26 @@ function look(tree: unknown, scope: Scope | undefined, uses: Uses): void {
   const within = (names: Iterable<string>): Scope => ({ names: new Set(names), outer: scope });
   switch (node.type) {
     case 'Identifier':
-      if (!isDeclared(node.name as string, scope)) uses.names.add(node.name as string);
+    case 'ThisExpression':
+    case 'MemberExpression':
+      noteReference(node, 'read', scope, uses);
+      return;
+    case 'CallExpression':
+      noteReference(node.callee as Tree, 'call', scope, uses);
+      look(node.arguments, scope, uses);
+      return;
+    case 'MetaProperty':
+    case 'ImportExpression':
+      if ((node.meta as Tree | undefined)?.name !== 'new') uses.set('import', []);
+      return;
+    case 'PropertyDefinition':
+      if (node.computed) look(node.key, scope, uses);
+      look(node.value, within(['this']), uses);
       return;
     case 'FunctionExpression':
     case 'FunctionDeclaration':
     case 'ArrowFunctionExpression': {
-      const own = node.type === 'ArrowFunctionExpression' ? [] : ['arguments', ...bound(node.id)];
+      const own = node.type === 'ArrowFunctionExpression' ? [] : ['this', 'arguments', ...bound(node.id)];
       const inside = within([...own, ...bound(node.params)]);
       look(defaultsIn(node.params), inside, uses);
       look(node.body, { names: new Set(hoisted(node.body)), outer: inside }, uses);
@@ -79,19 +96,9 @@ function look(tree: unknown, scope: Scope | undefined, uses: Uses): void {
     case 'UpdateExpression':
       noteChanged(node.argument, scope, uses);
       break;
-    case 'MemberExpression': {
-      const { object, property, computed } = node as unknown as {
-        object: Tree;
-        property: Tree;
-        computed: boolean;
-      };
-      if (computed) break;
-      const name = object.name as string;
-      if (object.type === 'Identifier' && !isDeclared(name, scope))
-        uses.parts.set(name, (uses.parts.get(name) ?? new Set()).add(property.name as string));
-      look(object, scope, uses);
-      return;
-    }
+    case 'UnaryExpression':
+      if (node.operator === 'delete') noteChanged(node.argument, scope, uses);
+      break;
   }
   lookInside(node, scope, uses);
 }
@@ -99,7 +106,7 @@ function look(tree: unknown, scope: Scope | undefined, uses: Uses): void {
 /** Looks at all parts of a node but labels: `a.b`, and `{ b: 1 }`, name no variable b. */
 function lookInside(node: Tree, scope: Scope | undefined, uses: Uses): void {
   for (const [key, inner] of Object.entries(node)) {
-    if (typeof inner !== 'object' || key === 'label' || key === 'meta') continue;
+    if (typeof inner !== 'object' || key === 'label') continue;
     if (key === 'key' && !node.computed) continue;
     look(inner, scope, uses);
   }
@@ -112,26 +119,43 @@ const isPattern = (left: unknown): boolean =>
   left !== undefined && (left as Tree).type !== 'VariableDeclaration';
 
 function noteChanged(target: unknown, scope: Scope | undefined, uses: Uses): void {
-  for (const name of bound(target)) if (!isDeclared(name, scope)) uses.changed.add(name);
+  for (const one of listTargets(target)) noteReference(one, 'write', scope, uses);
 }
 
-/** The variables that a pattern, or a list of them, gives values to. */
-function bound(pattern: unknown): string[] {
-  if (Array.isArray(pattern)) return pattern.flatMap(bound);
+/** Follows a chain of member accesses down to the variable that it starts from. */
+function noteReference(node: Tree, access: Reference['access'], scope: Scope | undefined, uses: Uses): void {
+  const members: (string | null)[] = [];
+  let root = node;
+  for (; root.type === 'MemberExpression'; root = root.object as Tree) {
+    members.unshift(root.computed ? null : ((root.property as Tree).name as string));
+    if (root.computed) look(root.property, scope, uses);
+  }
+  const name = root.type === 'ThisExpression' ? 'this' : (root.name as string | undefined);
+  if (name === undefined) look(root, scope, uses);
+  else if (!isDeclared(name, scope)) uses.set(name, [...(uses.get(name) ?? []), { members, access }]);
+}
+
+/** The variables that a pattern, or a list of them, declares. */
+const bound = (pattern: unknown): string[] => listTargets(pattern).map(({ name }) => name as string);
+
+/** Lists the variables and members that a pattern assigns to. */
+function listTargets(pattern: unknown): Tree[] {
+  if (Array.isArray(pattern)) return pattern.flatMap(listTargets);
   const node = pattern as Tree | null | undefined;
   switch (node?.type) {
     case 'Identifier':
-      return [node.name as string];
+    case 'MemberExpression':
+      return [node];
     case 'ObjectPattern':
-      return bound(node.properties);
+      return listTargets(node.properties);
     case 'Property':
-      return bound(node.value);
+      return listTargets(node.value);
     case 'ArrayPattern':
-      return bound(node.elements);
+      return listTargets(node.elements);
     case 'RestElement':
-      return bound(node.argument);
+      return listTargets(node.argument);
     case 'AssignmentPattern':
-      return bound(node.left);
+      return listTargets(node.left);
     default:
       return [];
   }

@@ -5,18 +5,19 @@ import { fileURLToPath } from 'node:url';
 import type { SampleOptions } from '../../engines/sample.js';
 import { needsOf } from '../files/needs.node.js';
 import { isFileSource, type Source } from '../files/source.node.js';
-import type { Basis } from './checkpoint.node.js';
+import { type Basis, UNSERIALIZABLE } from './checkpoint.node.js';
 
 /** All that the counts of one trial depend on, but for its own number and that of its point. */
 export function basisOf(
-  source: Source,
+  source: Source | undefined,
   parameters: object,
   { seed = 1, until, maxEvents }: SampleOptions,
 ): Basis {
   return { quorumlab: codeOfLibrary(), protocol: codeOf(source), parameters, seed, until, maxEvents };
 }
 
-function codeOf(source: Source): string {
+function codeOf(source: Source | undefined): string {
+  if (source === undefined) return UNSERIALIZABLE;
   if (typeof source !== 'string') return digestOf([source.program]);
   if (!isFileSource(source)) return source;
   const { files, packages } = needsOf(source);

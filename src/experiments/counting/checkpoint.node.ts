@@ -1,7 +1,11 @@
 import { createHash } from 'node:crypto';
 import { appendFileSync, readFileSync, statSync, truncateSync } from 'node:fs';
+import { setImmediate } from 'node:timers/promises';
+import type { Counts } from '../../engines/counts.js';
+import { areCountsEqual, formatRange, type TrialRange } from '../../engines/worker-audit.js';
 import { shown } from '../../model/check.js';
 import { ArgumentError } from '../../model/errors.js';
+import { quietly } from '../../model/quietly.js';
 import type { Counted } from './stretches.js';
 
 /** What counts depend on, by name: other counts are never mixed in. */
@@ -17,6 +21,13 @@ const OFTEN = 1000;
 
 const FORMAT = 'quorumlab checkpoint 1';
 
+/** The `protocol` of a basis whose closure has no digest. */
+export const UNSERIALIZABLE = 'a closure that cannot be serialized';
+
+/** Whether a basis names a closure. Its digest covers library code too, so it is comparable only within one version. */
+const isClosure = ({ protocol }: Basis): boolean =>
+  protocol === UNSERIALIZABLE || /^[0-9a-f]{32}$/.test(String(protocol));
+
 /**
  * A file of finished parts, which the next run goes on from. Its first line says what they depend on; each other one has a part.
  * Lines begin with a checksum, so a part of a line, a damaged one and one of another file are all found.
@@ -27,7 +38,13 @@ export class Checkpoint {
   /** How many trials its longest part has. */
   longest = 0;
   private readonly path: string;
-  private readonly head: string;
+  /** The first line. An existing file keeps its own, because every checksum depends on it. */
+  private head: string;
+  /** The version of the library that began the file, if it is not this one. */
+  private otherVersion: string | undefined;
+  /** Whether the first line proves that the protocol's code is unchanged. */
+  private isProtocolKnown = true;
+  private readonly initialSize: number;
   private readonly warn: (text: string) => void;
   private waiting = '';
   private written = performance.now();
@@ -44,6 +61,47 @@ export class Checkpoint {
       typeof value === 'number' && !Number.isFinite(value) ? String(value) : value,
     );
     this.counted = this.read();
+    this.initialSize = this.measureSize();
+  }
+
+  /**
+   * Re-simulates stored batches: the first one, and the largest of each point. With unchanged code only the environment can
+   * differ, so the largest of the last point stands for all.
+   *
+   * @throws ArgumentError if a batch gives other counts than the stored ones
+   */
+  async verify(simulate: (range: TrialRange) => Counts, signal: AbortSignal | undefined): Promise<void> {
+    const points = [...this.counted].map(([point, batches]) => batches.map((batch) => ({ ...batch, point })));
+    const first = points[0]?.[0];
+    if (first === undefined) return;
+    const isUnchanged = this.otherVersion === undefined && this.isProtocolKnown;
+    const largest = (isUnchanged ? points.slice(-1) : points).map((batches) =>
+      batches.reduce((a, b) => (b.counts.trials > a.counts.trials ? b : a)),
+    );
+    for (const { point, from, counts } of new Set([first, ...largest])) {
+      await setImmediate();
+      signal?.throwIfAborted();
+      const range = { point, from, trials: counts.trials };
+      if (areCountsEqual(quietly(() => simulate(range)).answer, counts)) continue;
+      const original = this.otherVersion === undefined ? 'environment' : `quorumlab ${this.otherVersion}`;
+      throw new ArgumentError(
+        `The checkpoint '${this.path}' cannot be resumed: ${formatRange(range)} now give different counts. Finish it with the original protocol and ${original}, or delete it to start again.`,
+      );
+    }
+    if (this.isProtocolKnown) return;
+    this.warn(
+      `Resuming the checkpoint '${this.path}': the batches that were re-simulated match, but the protocol's code could not be compared. If you have edited the protocol, delete the checkpoint and start again.`,
+    );
+  }
+
+  /** Removes the batches that were added since the file was opened. */
+  rollBack(): void {
+    this.waiting = '';
+    if (this.measureSize() > this.initialSize) truncateSync(this.path, this.initialSize);
+  }
+
+  private measureSize(): number {
+    return statSync(this.path, { throwIfNoEntry: false })?.size ?? 0;
   }
 
   keep(part: Kept): void {
@@ -57,7 +115,7 @@ export class Checkpoint {
     this.written = performance.now();
     if (this.waiting === '') return;
     const { path } = this;
-    const size = statSync(path, { throwIfNoEntry: false })?.size ?? 0;
+    const size = this.measureSize();
     try {
       appendFileSync(path, size === 0 ? `${this.firstLine()}${this.waiting}` : this.waiting);
       this.waiting = '';
@@ -90,7 +148,8 @@ export class Checkpoint {
     let number = 0;
     for (let at = 0; at < bytes.length; ) {
       const end = bytes.indexOf('\n', at);
-      const line = bytes.toString('utf8', at, end === -1 ? undefined : end);
+      // Trimming drops the carriage return or byte order mark that a copy through Windows adds.
+      const line = bytes.toString('utf8', at, end === -1 ? undefined : end).trim();
       number++;
       if (number === 1) this.checkHead(line, end !== -1);
       // The program was killed while it wrote this: what comes next must not stand behind it.
@@ -120,10 +179,10 @@ export class Checkpoint {
     return counted;
   }
 
-  /** @throws ArgumentError unless the first line is what this program would write */
+  /** @throws ArgumentError unless the first line asks the same question, with any version of the library */
   private checkHead(line: string, isWhole: boolean): void {
     const { path, head } = this;
-    if (isWhole ? `${line}\n` === this.firstLine() : this.firstLine().startsWith(line)) return;
+    if (!isWhole && this.firstLine().startsWith(line)) return;
     const text = line.slice(line.indexOf(' ') + 1);
     if (!isWhole || line !== `${checksum('', text)} ${text}`) {
       throw new ArgumentError(
@@ -131,9 +190,16 @@ export class Checkpoint {
       );
     }
     const [before, now] = [JSON.parse(text) as Basis, JSON.parse(head) as Basis];
+    if (before.quorumlab !== now.quorumlab) this.otherVersion = String(before.quorumlab);
+    const hasDigest = before.protocol !== UNSERIALIZABLE;
+    const isComparable = hasDigest && (this.otherVersion === undefined || before.protocol === now.protocol);
+    this.isProtocolKnown = isComparable || !isClosure(before) || !isClosure(now);
     const differences = Object.keys({ ...before, ...now })
+      .filter((name) => name !== 'quorumlab' && (name !== 'protocol' || this.isProtocolKnown))
       .filter((name) => JSON.stringify(before[name]) !== JSON.stringify(now[name]))
       .map((name) => `${name} was ${told(before[name])} and is now ${told(now[name])}`);
+    this.head = text;
+    if (differences.length === 0) return;
     throw new ArgumentError(
       `'${path}' is the checkpoint of something else: ${differences.join('; ')}. Ask for the same as before to go on from it, or delete it to begin anew.`,
     );

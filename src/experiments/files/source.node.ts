@@ -66,6 +66,9 @@ const PROGRAM = process.argv[1] === undefined ? undefined : pathToFileURL(proces
 export const isFileSource = (source: Source): source is string =>
   typeof source === 'string' && source.startsWith('file:');
 
+/** How results and errors name a protocol that has no file. */
+export const ANONYMOUS = { name: 'protocol', place: 'protocol.js' };
+
 /** What a thread has imported. */
 const imported = new Map<string, Promise<FromFile>>();
 
@@ -87,8 +90,7 @@ export async function protocolFrom(source: Source): Promise<FromFile> {
 
 async function fromProgram(text: string): Promise<FromFile> {
   const module = await quietly(() => importFile(`data:text/javascript,${encodeURIComponent(text)}`));
-  const from = { name: 'protocol', place: 'protocol.js' };
-  return { protocol: protocolOf(await module.default, from, module.parameters), properties: undefined };
+  return { protocol: protocolOf(await module.default, ANONYMOUS, module.parameters), properties: undefined };
 }
 
 async function fromFile(url: string): Promise<FromFile> {

@@ -1,8 +1,12 @@
 /** However many threads count, and in whatever parts, the same comes out. Threads are started from what was built. */
 import { expect, test, vi } from 'vitest';
-import { type Counter, countInParts, type Stretch } from '../../../dist/engines/in-parts.js';
+import { type Counter, runWithWorkers, type Stretch } from '../../../dist/engines/in-parts.js';
 import { broadcast, measure, paxosRound, role, sample, sweep, system } from '../../../dist/index.js';
 import { last } from '../../../dist/model/last.js';
+import { PATIENCE } from '../../patience.js';
+
+const countInParts = <Found>(counter: Counter<Found>, ranges: Stretch[], workers: number) =>
+  runWithWorkers(counter, workers, (count) => count(ranges));
 
 /** Adds up the numbers of the trials, slowly enough for other threads to join in. */
 const slowSum: Counter<{ sum: number; order: number[] }> = {
@@ -15,6 +19,7 @@ const slowSum: Counter<{ sum: number; order: number[] }> = {
     };
   },
   add: (a, b) => ({ sum: a.sum + b.sum, order: [...a.order, ...b.order] }),
+  isEqual: (a, b) => a.sum === b.sum,
 };
 
 test('sums of every stretch, in the order of the trials', () => {
@@ -23,7 +28,7 @@ test('sums of every stretch, in the order of the trials', () => {
     { point: 1, from: 10, trials: 1 },
     { point: 2, from: 0, trials: 3_000 },
   ];
-  const found = last(countInParts(slowSum, stretches, 3));
+  const found = last(countInParts(slowSum, stretches, 3)).result;
   expect(found.map(({ sum }) => sum)).toEqual([(30_000 * 29_999) / 2, 20, (3 * 3_000 * 2_999) / 2]);
   for (const { order } of found) expect(order).toEqual(order.toSorted((a, b) => a - b));
 });
@@ -39,6 +44,7 @@ test('the error of the first trial that fails, whoever has met it', () => {
       };
     },
     add: (a, b) => a + b,
+    isEqual: Object.is,
   };
   expect(() => last(countInParts(failing, [{ point: 0, from: 0, trials: 40_000 }], 2))).toThrow('trial 9000');
 });
@@ -56,10 +62,31 @@ test('where threads cannot have the protocol, one counts and says why', () => {
       return (s: Stretch) => ({ ...count(s), known: known.one() });
     },
   };
-  expect(last(countInParts(counter, [{ point: 0, from: 0, trials: 20_000 }], 2))).toMatchObject([
+  expect(last(countInParts(counter, [{ point: 0, from: 0, trials: 20_000 }], 2)).result).toMatchObject([
     { sum: 199_990_000 },
   ]);
-  expect(warn.mock.calls).toEqual([[expect.stringContaining('known is a Cache')]]);
+  expect(warn.mock.calls).toEqual([[expect.stringMatching(/'known' .* is an instance of Cache/)]]);
+  warn.mockRestore();
+});
+
+test.each([
+  ['return 2', 'a worker got a different result'],
+  ['throw 2', 'only a worker failed'],
+])('the audit catches what the serializer cannot see: %s', (inWorker, finding) => {
+  const warn = vi.spyOn(console, 'warn').mockImplementation(() => undefined);
+  const source = `if (process.getBuiltinModule('worker_threads').isMainThread) return 1; ${inWorker}`;
+  const counter: Counter<number> = {
+    begin: () => (range) => range.trials * Object.constructor(source)() + 0 * slowSum.begin()(range).sum,
+    add: (a, b) => a + b,
+    isEqual: Object.is,
+  };
+  // The first attempt is endless, so that it lasts until a worker has answered, however slow the machine.
+  const sizes = [2 ** 50, 100];
+  const job = runWithWorkers(counter, 2, (count) => count([{ point: 0, from: 0, trials: sizes.shift()! }]));
+  const deadline = Date.now() + PATIENCE;
+  let step = job.next();
+  while (!step.done && Date.now() < deadline) step = job.next();
+  expect(step.value).toEqual({ result: [100], warning: expect.stringContaining(finding) });
   warn.mockRestore();
 });
 

@@ -2,22 +2,29 @@
  * A protocol is a value, functions included: what another thread gets as a text is the same protocol. This is what was built, as
  * a program names the library by its package.
  */
+
 import { createServer } from 'node:net';
-import { expect, test } from 'vitest';
+import fc from 'fast-check';
+import { afterEach, expect, test } from 'vitest';
 import { knownToEngine } from '../../../dist/engines/threads/by-name.node.js';
+import { serializeClosure } from '../../../dist/engines/threads/closure-serializer.node.js';
 import { importProgram } from '../../../dist/engines/threads/import-program.js';
-import { programOf } from '../../../dist/engines/threads/program.node.js';
+import { SerializationError } from '../../../dist/engines/threads/serialization-error.js';
 import { experiments, recorded, sample, solve } from '../../../dist/index.js';
+import * as protocols from '../../../dist/protocols/index.js';
+import { buildClosure, COPYABLE, REFUSED, removeGlobals, shapeChains } from './closures.js';
+
+afterEach(removeGlobals);
 
 /** As the threads that count have it: protocols and experiments are copied, and no more of the library is loaded than counts them. */
 const copyForEngine = async <Value>(value: Value): Promise<Value> => {
-  const program = programOf(value, {}, knownToEngine());
+  const { program } = serializeClosure(value, {}, knownToEngine());
   expect(program).not.toContain("'quorumlab'");
   return (await importProgram(program)) as Value;
 };
 
 const copyOf = async <Value>(value: Value): Promise<Value> =>
-  (await importProgram(programOf(value))) as Value;
+  (await importProgram(serializeClosure(value).program)) as Value;
 
 test.each(experiments.map((one) => [one.experiment, one] as const))('%s: the same counts', async (_, one) => {
   const system = one();
@@ -28,6 +35,18 @@ test.each(experiments.map((one) => [one.experiment, one] as const))('%s: the sam
   expect(sample((await copyForEngine(one))(), { trials: 20, seed: 3 })).toEqual(counts);
 });
 
+test('every protocol of the library can be serialized, so none falls back to one thread', () => {
+  expect(() => serializeClosure({ ...protocols }, {}, knownToEngine())).not.toThrow();
+});
+
+test.each(['alternating-bit', 'gossip', 'mutual-exclusion', 'primary-backup', 'raft'])(
+  'the example %s copies exactly',
+  async (name) => {
+    const system = (await import(`../../../examples/${name}.ts`)).default();
+    expect(sample(await copyOf(system), { trials: 20 })).toEqual(sample(system, { trials: 20 }));
+  },
+);
+
 test('data of every kind', async () => {
   const shared = { votes: [1, -0, Number.NaN, 2n ** 70n, undefined] };
   const data = {
@@ -35,7 +54,7 @@ test('data of every kind', async () => {
     again: shared,
     map: new Map([['a', new Set([1])]]),
     bytes: new Uint16Array([7, 65_535]),
-    pattern: /vote\/(\d+)/gi,
+    pattern: /vote\/(\d+)/i,
     "it's": 'a `text` $5 \\ and 😀',
     ['__proto__']: 'no prototype',
   };
@@ -107,9 +126,13 @@ test('a variable is what its own function says, whatever is called alike outside
 });
 
 test('what needs more of the library than counts trials is told apart', () => {
-  expect(() => programOf(() => solve, {}, knownToEngine())).toThrow('solve is a part of the library');
-  expect(() => programOf(() => recorded, {}, knownToEngine())).toThrow('recorded is a part of the library');
-  expect(programOf(() => [solve, recorded])).toContain("from 'quorumlab'");
+  expect(() => serializeClosure(() => solve, {}, knownToEngine())).toThrow(
+    /solve' .* needs the whole library/,
+  );
+  expect(() => serializeClosure(() => recorded, {}, knownToEngine())).toThrow(
+    /recorded' .* needs the whole library/,
+  );
+  expect(serializeClosure(() => [solve, recorded]).program).toContain("from 'quorumlab'");
 });
 
 test('what cannot be copied is named, with the way there', () => {
@@ -119,7 +142,36 @@ test('what cannot be copied is named, with the way there', () => {
     calls += 1;
     return calls;
   };
-  expect(() => programOf({ on: { Hello: count } })).toThrow("it.on.Hello changes the variable 'calls'");
-  expect(() => programOf(() => server.listening)).toThrow('it, server is a Server');
-  expect(() => programOf([Symbol('mine')])).toThrow('it[0] is a symbol');
+  expect(() => serializeClosure({ on: { Hello: count } })).toThrow(
+    "'calls' (used by protocol.on.Hello) is modified",
+  );
+  expect(() => serializeClosure(() => server.listening)).toThrow(/'server' .* is an instance of Server/);
+  expect(() => serializeClosure([Symbol('mine')])).toThrow("'protocol[0]' is a symbol");
+});
+
+test.each(Object.entries(COPYABLE))('copies: %s', async (_, shape) => {
+  expect((await copyOf(buildClosure([shape], 3)))()).toBe(3);
+});
+
+test.each(Object.entries(REFUSED))('refuses, and names the variable: %s', (_, shape) => {
+  const closure = buildClosure([shape], 3);
+  expect(closure()).toBe(3);
+  expect(() => serializeClosure(closure)).toThrow(`'${shape[2]}'`);
+});
+
+test('a generated closure is either refused or copied exactly', async () => {
+  await fc.assert(
+    fc.asyncProperty(shapeChains, fc.integer({ min: 1, max: 99 }), async (shapes, value) => {
+      const copy = await copyOf(buildClosure(shapes, value)).catch((error: unknown) => error);
+      if (typeof copy === 'function') expect(copy()).toBe(value);
+      else expect(copy).toBeInstanceOf(SerializationError);
+    }),
+    { numRuns: 200 },
+  );
+});
+
+test('oversized data is refused', () => {
+  const list = Array.from({ length: 50_000 }).reduce((next) => ({ next }), null);
+  expect(() => serializeClosure(list)).toThrow('is nested too deeply');
+  expect(() => serializeClosure(new Uint8Array(50_000_000))).toThrow('is too large');
 });
