@@ -1,6 +1,5 @@
 /** Where a name that no one has declared could be imported from: a package that is lent, or one of Node's modules. */
 import { readFileSync } from 'node:fs';
-import { builtinModules } from 'node:module';
 import type * as Ts from '@tslab/typescript-for-tslab';
 import { lentTypes } from './lent-packages.js';
 
@@ -9,7 +8,7 @@ export function importsOf(ts: typeof Ts, name: string): readonly string[] {
   lent ??= new Map(lentTypes().map((types) => [types.name, exportedBy(ts, types.path)]));
   const lender = [...lent].find(([, names]) => names.has(name))?.[0];
   if (lender !== undefined) return [`import { ${name} } from '${lender}';`];
-  if (builtinModules.includes(name) && !UNLIKELY.test(name)) return [`import ${name} from 'node:${name}';`];
+  if (NODE_MODULES.includes(name)) return [`import ${name} from 'node:${name}';`];
   nodes ??= exportedByNode();
   return (nodes.get(name) ?? []).slice(0, 2).map((module) => `import { ${name} } from '${module}';`);
 }
@@ -30,19 +29,22 @@ function exportedBy(ts: typeof Ts, path: string): Set<string> {
   );
 }
 
-/** Modules of which no one misses a name, whose names are everyday words, or which say the same as another. */
-const UNLIKELY =
-  /^(_|(node:)?(cluster|console|constants|diagnostics_channel|domain|inspector|module|path\/|punycode|quic|repl|sea|sqlite|sys|test\/|trace_events|tty|v8|vm|wasi))/;
-/** Who has the same name in mind means these first. */
-const LIKELY = ['node:fs', 'node:path', 'node:util', 'node:events', 'node:fs/promises'];
+/**
+ * The built-in modules whose names are suggested, the likeliest first. The list is explicit because loading an
+ * experimental module prints a warning, and new versions of Node add such modules.
+ */
+const NODE_MODULES = [
+  ...['fs', 'path', 'util', 'events', 'fs/promises', 'assert', 'assert/strict', 'async_hooks', 'buffer'],
+  ...['child_process', 'crypto', 'dgram', 'dns', 'dns/promises', 'http', 'http2', 'https', 'net', 'os'],
+  ...['perf_hooks', 'process', 'querystring', 'readline', 'readline/promises', 'stream', 'stream/consumers'],
+  ...['stream/promises', 'stream/web', 'string_decoder', 'timers', 'timers/promises', 'tls', 'url'],
+  ...['util/types', 'worker_threads', 'zlib', 'test'],
+];
 
 /** Node's modules by the names they export, the likeliest first. */
 function exportedByNode(): Map<string, string[]> {
   const found = new Map<string, string[]>();
-  const rest = builtinModules
-    .filter((module) => !UNLIKELY.test(module))
-    .map((module) => (module.startsWith('node:') ? module : `node:${module}`));
-  for (const module of new Set([...LIKELY, ...rest])) {
+  for (const module of NODE_MODULES.map((name) => `node:${name}`)) {
     for (const name of Object.keys(process.getBuiltinModule(module) ?? {})) {
       const modules = found.get(name) ?? [];
       found.set(name, modules);
