@@ -86,7 +86,8 @@ export function showLent(sys: Ts.System, folder: string): void {
   sys.readFile = (path, encoding) => readFile.call(sys, real(path), encoding);
 }
 
-function isInstalled(name: string, folder: string): boolean {
+/** Whether a package is in the `node_modules` of `folder` or of a folder above it. */
+export function isInstalled(name: string, folder: string): boolean {
   if (existsSync(join(folder, 'node_modules', name))) return true;
   const above = dirname(folder);
   return above !== folder && isInstalled(name, above);

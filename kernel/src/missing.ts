@@ -2,9 +2,10 @@
 import { existsSync, statSync } from 'node:fs';
 import { builtinModules, isBuiltin } from 'node:module';
 import { basename, dirname, relative, resolve } from 'node:path';
-import { lentNameOf, lentNames } from './lent-packages.js';
+import { isInstalled, lentNameOf, lentNames } from './lent-packages.js';
 import { importable, projectOf } from './local-files.js';
 import { isRelative } from './resolver.js';
+import { adviseInstallFromClone } from './unpublished.js';
 
 export const NODE_TYPES = "Add Node's types: npm install --save-dev @types/node";
 
@@ -51,14 +52,19 @@ export function missing(specifier: string, importer: Importer): Advice {
       details: ['Import a package that is installed, or download the file and import that.'],
     };
   }
-  const lent = lentNameOf(specifier);
-  if (lent !== undefined) {
+  const name = packageOf(specifier);
+  const fromClone = adviseInstallFromClone(name);
+  const isUnknownSubpath = fromClone && specifier !== name && isInstalled(name, importer.folder);
+  if (lentNameOf(specifier) !== undefined || isUnknownSubpath) {
     return {
-      message: `The package '${lent}' has no part '${specifier}'.`,
-      details: [`Its names come from the whole: import { … } from '${lent}';`],
+      message: `The package '${name}' has no part '${specifier}'.`,
+      details: [`Its names come from the whole: import { … } from '${name}';`],
     };
   }
-  const name = packageOf(specifier);
+  if (fromClone) {
+    const spelling = name === name.toLowerCase() ? [] : didYouMean(name.toLowerCase());
+    return { message: `Cannot find the package '${name}'.`, details: [...fromClone, ...spelling] };
+  }
   const isBeside = importable(importer.folder).includes(specifier);
   return {
     message: `Cannot find the package '${name}'. Add it: npm install ${name}`,

@@ -3,9 +3,13 @@
  */
 import childProcess from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { delimiter, dirname, join } from 'node:path';
+import { findNpm } from './find-npm.js';
+import { adviseInstallFromClone } from './unpublished.js';
 
 const LINE = /^[ \t]*%npm(?:[ \t]+(.*))?$/gm;
+/** An argument; quotes allow spaces in a path. */
+const ARGUMENT = /"([^"]*)"|'([^']*)'|\S+/g;
 
 /** What follows %npm is one of npm's commands, or packages to install. */
 const COMMANDS = new Set([
@@ -27,7 +31,7 @@ export function npmLines(code: string): {
   readonly asked: readonly (readonly string[])[];
 } {
   const asked = [...code.matchAll(LINE)].map(([, words = '']) => {
-    const given = words.split(/\s+/).filter(Boolean);
+    const given = [...words.matchAll(ARGUMENT)].map(([bare, double, single]) => double ?? single ?? bare);
     return COMMANDS.has(given[0] ?? 'help') ? given : ['install', ...given];
   });
   return { code: code.replace(LINE, (line) => ' '.repeat(line.length)), asked };
@@ -39,7 +43,12 @@ export function npmLines(code: string): {
  * @throws Error where it fails; npm has printed why
  */
 export function npm(folder: string, asked: readonly string[]): void {
-  const program = npmBesideNode();
+  const isInstall = ['install', 'i', 'add'].includes(asked[0] as string);
+  if (isInstall) asked.slice(1).forEach(refuseUnpublished);
+  const { PATH = '' } = process.env;
+  const program = findNpm(process.execPath, PATH);
+  // Install scripts call `node`, and the kernel's may be the only one on the machine.
+  const env = { ...process.env, PATH: [dirname(process.execPath), PATH].join(delimiter) };
   const run = (args: readonly string[], stdio: 'inherit' | 'ignore') =>
     // Into this folder, not into that of a project around it.
     childProcess.execFileSync(
@@ -47,6 +56,7 @@ export function npm(folder: string, asked: readonly string[]): void {
       [program, ...args, '--prefix', '.', '--no-audit', '--no-fund'],
       {
         cwd: folder,
+        env,
         stdio,
       },
     );
@@ -55,7 +65,7 @@ export function npm(folder: string, asked: readonly string[]): void {
   } catch {
     throw new Error(`npm ${asked.join(' ')} failed.`);
   }
-  if (!['install', 'i', 'add'].includes(asked[0] as string)) return;
+  if (!isInstall) return;
   for (const types of asked.slice(1).flatMap((name) => typesMissing(folder, name))) {
     try {
       run(['install', types], 'ignore');
@@ -65,14 +75,11 @@ export function npm(folder: string, asked: readonly string[]): void {
   }
 }
 
-function npmBesideNode(): string {
-  const bin = dirname(process.execPath);
-  const [found] = [join(bin, '..', 'lib'), bin]
-    .map((folder) => join(folder, 'node_modules', 'npm', 'bin', 'npm-cli.js'))
-    .filter((path) => existsSync(path));
-  if (found === undefined)
-    throw new Error(`There is no npm beside ${process.execPath}: install the package in a terminal.`);
-  return found;
+/** Throws if `spec` asks the registry for one of our packages: by name, with a version, or under an alias. */
+function refuseUnpublished(spec: string): void {
+  const [, name = ''] = /^(?:.+@npm:)?([^@]+)(?:@[^:/\\]*)?$/.exec(spec) ?? [];
+  const advice = adviseInstallFromClone(name);
+  if (advice) throw new Error(advice.join('\n'));
 }
 
 /** The package of a package's types, where it has none itself. `given` may name a version. */

@@ -37,3 +37,14 @@ test('one that does not exist is told by npm, and the cell does not run', async 
   expect(printed).toContain('nowhere');
   expect(printed).not.toContain('ran');
 });
+
+test.each([
+  'quorumlab',
+  'install quorumlab-export@0.1.0',
+  'i is-odd quorumlab-kernel@latest',
+  'add lab@npm:quorumlab',
+])('our own packages are never requested from the registry: %s', async (words) => {
+  // Offline, so that nothing is downloaded even if this test fails.
+  const { reply } = await kernel.run(`%npm ${words} --offline --dry-run`);
+  expect(reply.evalue).toContain('is not on the npm registry: install it from a clone');
+});

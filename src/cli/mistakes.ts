@@ -84,7 +84,15 @@ function missingImport(message: string): string | undefined {
   );
   const isPackage = message.startsWith('Cannot find package');
   const said = isPackage
-    ? `there is no package '${what}' here: install it with \`npm install ${what}\`.`
+    ? `there is no package '${what}' here: ${adviseInstall(what)}.`
     : `there is no file '${placeText(pathToFileURL(what).href)}' to import.`;
   return at(url, String(line + 1), said);
+}
+
+/** Our own packages are on no registry: installing one by name would fetch somebody else's code. */
+function adviseInstall(name: string): string {
+  const own = /^quorumlab(?:-(export|kernel))?$/.exec(name.toLowerCase());
+  if (own === null) return `install it with \`npm install ${name}\``;
+  const folder = own[1] === undefined ? '/path/to/clone' : `/path/to/clone/${own[1]}`;
+  return `install '${own[0]}' from a clone that is set up, with \`npm install ${folder}\``;
 }

@@ -23,6 +23,12 @@ const mistakes: readonly [what: string, text: string, code: number, said: string
     ":1: there is no package 'no-such' here: install it with `npm install no-such`.",
   ],
   [
+    'an import of a package of ours that is not installed',
+    "import { svg } from 'quorumlab-export';\nexport default svg;",
+    1,
+    ":1: there is no package 'quorumlab-export' here: install 'quorumlab-export' from a clone that is set up, with `npm install /path/to/clone/export`.",
+  ],
+  [
     'an import of no export',
     "\nimport { raft } from 'quorumlab';\nexport default raft;",
     1,
