@@ -159,8 +159,10 @@ test('a result that would fill a book is cut, and the way to see it whole is the
   expect(String(result(await kernel.run('globalThis'))).length).toBeLessThan(101_000);
 });
 
-test('what a child process prints where the kernel prints is printed by its cell', async () => {
-  const { stdout, stderr, reply } = await kernel.run(`
+test.skipIf(process.platform === 'win32')(
+  'what a child process prints where the kernel prints is printed by its cell',
+  async () => {
+    const { stdout, stderr, reply } = await kernel.run(`
     import { execSync, spawn, spawnSync } from 'node:child_process';
     import { writeSync } from 'node:fs';
     import { once } from 'node:events';
@@ -171,11 +173,12 @@ test('what a child process prints where the kernel prints is printed by its cell
     writeSync(1, 'straight\\n');
     try { execSync('echo before it fails; exit 3', { stdio: 'inherit' }); } catch (error) { console.log((error as any).status); }
     const piped = String(execSync('echo mine'));`);
-  expect(reply.status).toBe('ok');
-  expect(stdout).toBe('first\nwaited for\noutput\nnot waited for\nstraight\nbefore it fails\n3\n');
-  expect(stderr).toBe('error\n');
-  expect(result(await kernel.run('piped'))).toBe("'mine\\n'");
-});
+    expect(reply.status).toBe('ok');
+    expect(stdout).toBe('first\nwaited for\noutput\nnot waited for\nstraight\nbefore it fails\n3\n');
+    expect(stderr).toBe('error\n');
+    expect(result(await kernel.run('piped'))).toBe("'mine\\n'");
+  },
+);
 
 test('an await where none can stand is told what to do', async () => {
   for (const code of ['class A extends (await Promise.resolve(Array)) {}', 'function f() { await null; }']) {

@@ -36,7 +36,7 @@ afterAll(async () => {
 });
 
 /** Few batches, and large ones: to look after the kernel takes longer than what was sent. */
-const runs = { seed: 10, numRuns: 10 };
+const runs = { numRuns: 10 };
 const onSocket = fc.constantFrom(...socketNames);
 
 /** Sends a batch by one socket, and looks after the kernel. */

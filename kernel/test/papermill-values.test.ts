@@ -69,7 +69,7 @@ test('any value of JSON', async () => {
       fc.array(fc.tuple(text, tie('value'))).map((entries) => Object.fromEntries(entries)),
     ),
   })).value;
-  const values = fc.sample(value, { numRuns: 300, seed: 7 });
+  const values = fc.sample(value, { numRuns: 300 });
   // JSON has no minus zero of its own, and neither side makes one of it.
   const written = await literals(values.map((each) => `json.loads(${JSON.stringify(JSON.stringify(each))})`));
   for (const [at, each] of values.entries()) {
