@@ -1,6 +1,6 @@
-import { cpSync, mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { homedir } from 'node:os';
-import { dirname, join, sep } from 'node:path';
+import { dirname, join, resolve, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { beside } from './beside.js';
 
@@ -8,17 +8,25 @@ import { beside } from './beside.js';
 const OPTIONS = ['--no-force-async-hooks-checks'];
 
 /**
- * Tells Jupyter of this kernel, so that its programs offer TypeScript.
+ * Registers this kernel with Jupyter as `typescript`, and as `quorumlab`, the name that the workbook's notebooks ask for.
  *
  * @param prefix that of a Python environment, whose Jupyter alone is to have it; default: every Jupyter of this user
- * @returns the folder of the kernelspec
+ * @returns the folder of the `typescript` kernelspec
  */
 export function install(prefix: string | undefined): string {
-  const data = prefix === undefined ? dataOfUser() : join(prefix, 'share', 'jupyter');
-  const folder = join(data, 'kernels', 'typescript');
+  const data = resolve(prefix === undefined ? dataOfUser() : join(prefix, 'share', 'jupyter'));
+  const argv = [process.execPath, ...OPTIONS, lasting(join(data, 'quorumlab-kernel')), '{connection_file}'];
+  const general = join(data, 'kernels', 'typescript');
+  const workbook = join(data, 'kernels', 'quorumlab');
+  writeKernelspec(general, 'TypeScript', argv);
+  if (!providesPackage(workbook)) writeKernelspec(workbook, 'TypeScript (Quorumlab)', argv);
+  return general;
+}
+
+function writeKernelspec(folder: string, displayName: string, argv: readonly string[]): void {
   const spec = {
-    argv: [process.execPath, ...OPTIONS, lasting(join(data, 'quorumlab-kernel')), '{connection_file}'],
-    display_name: 'TypeScript',
+    argv,
+    display_name: displayName,
     language: 'typescript',
     interrupt_mode: 'message',
     metadata: { debugger: true },
@@ -27,7 +35,16 @@ export function install(prefix: string | undefined): string {
   const made = beside(join(folder, 'kernel.json'));
   writeFileSync(made, `${JSON.stringify(spec, null, 2)}\n`);
   renameSync(made, join(folder, 'kernel.json'));
-  return folder;
+}
+
+/** Whether a kernelspec has a valid `--package`, as a clone's or a JupyterHub's does. Replacing it would break imports. */
+function providesPackage(folder: string): boolean {
+  try {
+    const { argv } = JSON.parse(readFileSync(join(folder, 'kernel.json'), 'utf8')) as { argv: string[] };
+    return argv.some((argument, index) => argv[index - 1] === '--package' && existsSync(argument));
+  } catch {
+    return false;
+  }
 }
 
 /** Where Jupyter looks for what belongs to its user: `jupyter --paths` lists it under data. */

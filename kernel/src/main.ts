@@ -13,7 +13,8 @@ const about = JSON.parse(readFileSync(new URL('../package.json', import.meta.url
 const needed = about.engines.node.replace('>=', '');
 if (asNumber(process.versions.node) < asNumber(needed)) {
   fail(
-    `quorumlab-kernel needs Node ${needed} or later; this is ${process.versions.node}, in ${process.execPath}.`,
+    `quorumlab-kernel needs Node ${needed} or later; this is ${process.versions.node}, in ${process.execPath}. ` +
+      'Upgrade Node, or install the kernel as a Python wheel, which includes Node (see docs/kernel.md).',
   );
 }
 const [command, ...rest] = process.argv.slice(2);

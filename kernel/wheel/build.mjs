@@ -3,7 +3,7 @@
 // What npm installs for the kernel goes into it as it is: zeromq has its binaries for all systems in its package, so that one
 // wheel serves them all.
 import { execFileSync } from 'node:child_process';
-import { cpSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -20,6 +20,11 @@ if (folder === undefined || npm === undefined) {
   );
   process.exit(2);
 }
+const python = pythonOf(join(kernel, '..', '.venv'));
+if (!existsSync(python) || !existsSync(join(kernel, 'dist'))) {
+  console.error(`The clone is not set up: run \`npm run setup\` in ${dirname(kernel)} first.`);
+  process.exit(2);
+}
 
 const made = mkdtempSync(join(tmpdir(), 'quorumlab-kernel-'));
 try {
@@ -28,9 +33,9 @@ try {
   mkdirSync(node);
   /** @param {string} cwd @param {string[]} args */
   const run = (cwd, ...args) => execFileSync(process.execPath, [npm, ...args], { cwd, encoding: 'utf8' });
-  const [{ filename }] = JSON.parse(
-    run(kernel, 'pack', '--ignore-scripts', '--json', '--pack-destination', made),
-  );
+  run(kernel, 'pack', '--ignore-scripts', '--pack-destination', made);
+  // The output of `npm pack --json` differs between versions of npm; the file's name does not.
+  const { name, version } = JSON.parse(readFileSync(join(kernel, 'package.json'), 'utf8'));
   run(
     node,
     'install',
@@ -40,11 +45,11 @@ try {
     '--ignore-scripts',
     '--no-audit',
     '--no-fund',
-    join(made, filename),
+    join(made, `${name}-${version}.tgz`),
   );
   execFileSync(
-    pythonOf(join(kernel, '..', '.venv')),
-    ['-m', 'uv', 'build', '--quiet', '--wheel', '--out-dir', resolve(folder), made],
+    python,
+    ['-m', 'uv', 'build', '--quiet', '--wheel', '--no-create-gitignore', '--out-dir', resolve(folder), made],
     { stdio: 'inherit' },
   );
 } finally {

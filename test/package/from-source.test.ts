@@ -1,13 +1,16 @@
 /** The library installed from where its source is: npm has to build it on the way. */
+// @module-tag git
 
 import { execFileSync } from 'node:child_process';
 import { cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { located } from '../../scripts/lib/step-npm.mjs';
+import { readCommands, Terminal } from './documented.js';
 import { npm, Project, repository } from './project.js';
 
 const clone = new Project();
+const terminal = new Terminal();
 
 /** What builds nothing need not be installed, nor copied. */
 const TESTING = ['@biomejs/biome', 'fast-check', 'katex', 'playwright-core', 'reveal.js', 'vitest'];
@@ -42,16 +45,20 @@ beforeAll(async () => {
   git(clone.folder, 'add', '--all');
   const somebody = ['-c', 'user.name=Somebody', '-c', 'user.email=somebody@example.org'];
   git(clone.folder, ...somebody, 'commit', '--quiet', '--message', 'As it is');
+  await terminal.open();
 });
-afterAll(() => clone.remove());
+afterAll(() => {
+  terminal.close();
+  clone.remove();
+});
 
 test.each([
-  ['git', () => `git+file://${clone.folder.replaceAll('\\', '/')}`],
-  ['its folder, which is linked', () => clone.folder],
-])('from %s', async (_, place) => {
+  ['docs/library.md', 'Install from git'],
+  ['README.md', 'In your own project'],
+])('%s: %s', async (page, heading) => {
   const project = new Project();
   try {
-    await project.install(place());
+    await terminal.run(readCommands(page, heading, clone.folder), project.folder);
     const file = project.write(
       'use.mjs',
       "import { majority } from 'quorumlab';\nconsole.log(majority(3, 5));",

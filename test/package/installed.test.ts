@@ -4,14 +4,21 @@ import { readFileSync } from 'node:fs';
 import { type AddressInfo, createServer } from 'node:net';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { nodes, Project, packed, repository } from './project.js';
+import { readCommands, Terminal } from './documented.js';
+import { nodes, Project, repository } from './project.js';
 
 const project = new Project();
+const terminal = new Terminal();
 beforeAll(async () => {
+  await terminal.open();
   // Beside a compiler of its own, the oldest that it allows, whose command must stay its own.
-  await project.install(await packed('.', project.folder), 'typescript@5.0.4');
+  await project.install('typescript@5.0.4');
+  await terminal.run(readCommands('docs/library.md', 'Install a copy'), project.folder);
 });
-afterAll(() => project.remove());
+afterAll(() => {
+  terminal.close();
+  project.remove();
+});
 
 /** The README's first lines, with their results in a list to be printed. */
 const lines = `
@@ -187,7 +194,7 @@ test('a figure is saved as numbers; a picture needs a package, which is named, a
     /^ArgumentError: 'figure.pdf' was not written: .*quorumlab-export/,
   );
 
-  await project.install(await packed('export', project.folder));
+  await terminal.run(readCommands('docs/library.md', 'Add figure export'), project.folder);
   expect((await project.node([file, 'pdf', 'svg'])).stdout).toBe('figure.pdf\nfigure.svg\n');
   expect(readFileSync(join(project.folder, 'figure.pdf'), 'latin1')).toMatch(/^%PDF-/);
   expect(readFileSync(join(project.folder, 'figure.svg'), 'utf8')).toMatch(/^<svg /);

@@ -1,94 +1,167 @@
-/** The kernel as others install it: by pip or by npx, for a Jupyter that knows nothing of this repository. */
+/** The kernel installed by the commands of docs/kernel.md, for a Jupyter that knows nothing of this repository. */
 import { execFile } from 'node:child_process';
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { delimiter, dirname, join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
-import { afterAll, beforeAll, expect, test } from 'vitest';
-import { machineNpm } from '../../scripts/lib/node-runtime.mjs';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { pythonOf } from '../../scripts/lib/places.mjs';
-import { packed, repository } from './project.js';
+import { readCommands, Terminal } from './documented.js';
+import { repository } from './project.js';
 
 const run = promisify(execFile);
 const folder = mkdtempSync(join(tmpdir(), 'quorumlab kernel ')); // with a space, as people have them
+const clone = join(folder, 'clone');
 const environment = join(folder, 'environment');
-const ours = pythonOf(join(repository, '.venv'));
-const uv = (...args: string[]) =>
-  run(ours, ['-m', 'uv', 'pip', 'install', '--python', pythonOf(environment), ...args]);
+const python = pythonOf(environment);
+const terminal = new Terminal();
+const data = join(folder, 'data');
+/** The environment is activated, and the kernels of whoever runs the tests are out of reach. */
+const variables = { PATH: dirname(python), JUPYTER_DATA_DIR: data };
+
+const FIGURE =
+  "import { run, show, spaceTime, twoGenerals } from 'quorumlab';\nshow(spaceTime(run(twoGenerals({ messages: 3 }))));";
 
 beforeAll(async () => {
-  await run(ours, ['-m', 'venv', '--without-pip', environment]);
-  await uv('nbconvert', '-c', join(repository, 'constraints.txt'));
-});
-afterAll(() => rmSync(folder, { recursive: true, force: true, maxRetries: 3 }));
+  // The commands write into the clone, so they get one of their own that shares the installed packages.
+  const copied = ['package.json', '.npmrc', 'tsconfig.json', 'tsconfig.build.json', 'src', 'dist', 'data'];
+  for (const path of [...copied, 'scripts', 'kernel', 'export']) {
+    const filter = (file: string) => !file.endsWith('.blob');
+    cpSync(join(repository, path), join(clone, path), { recursive: true, filter });
+  }
+  for (const path of ['node_modules', '.venv'])
+    symlinkSync(join(repository, path), join(clone, path), 'junction');
 
-/** What the cells of a notebook show, or what is wrong with them, run by that Jupyter in `where`. */
-async function shown(where: string, cells: readonly string[], env = {}): Promise<unknown[]> {
-  const kernelspec = { name: 'typescript', display_name: 'TypeScript', language: 'typescript' };
-  const code = { cell_type: 'code', metadata: {}, execution_count: null, outputs: [] };
-  const notebook = {
-    ...{ nbformat: 4, nbformat_minor: 5, metadata: { kernelspec } },
-    cells: cells.map((source, i) => ({ ...code, id: `cell-${i}`, source })),
-  };
-  writeFileSync(join(where, 'notebook.ipynb'), JSON.stringify(notebook));
-  const execute = [
-    '-m',
-    'nbconvert',
-    '--to',
-    'notebook',
-    '--execute',
-    '--allow-errors',
-    '--inplace',
-    'notebook.ipynb',
-  ];
-  await run(pythonOf(environment), execute, { cwd: where, env: { ...process.env, ...env } });
-  const done = JSON.parse(readFileSync(join(where, 'notebook.ipynb'), 'utf8')) as typeof notebook;
-  return done.cells.map(({ outputs }) => {
-    const [first] = outputs as { data?: object; evalue?: string }[];
-    return first?.data ?? first?.evalue;
-  });
+  const ours = pythonOf(join(repository, '.venv'));
+  const packages = ['pip', 'nbconvert', '-c', join(repository, 'constraints.txt')];
+  await run(ours, ['-m', 'venv', '--without-pip', environment]);
+  await run(ours, ['-m', 'uv', 'pip', 'install', '--python', python, ...packages]);
+  await terminal.open();
+});
+afterAll(() => {
+  terminal.close();
+  rmSync(folder, { recursive: true, force: true, maxRetries: 3 });
+});
+
+interface Output {
+  readonly data?: Record<string, unknown>;
+  readonly text?: string[];
+  readonly evalue?: string;
+  readonly traceback?: string[];
 }
 
-test('pip installs a wheel, and a notebook runs in a folder with nothing else', async () => {
-  await run(process.execPath, [join(repository, 'kernel', 'wheel', 'build.mjs'), folder]);
-  await uv(...readdirSync(folder).flatMap((name) => (name.endsWith('.whl') ? join(folder, name) : [])));
-  const empty = join(folder, 'empty');
-  mkdirSync(empty);
-  const cells = [
-    'const answer: number = 42;\nanswer',
-    "import { sep } from 'node:path';\nsep.length + answer",
-  ];
-  expect(await shown(empty, cells)).toEqual([{ 'text/plain': ['42'] }, { 'text/plain': ['43'] }]);
+function createFolder(...path: string[]): string {
+  mkdirSync(join(folder, ...path), { recursive: true });
+  return join(folder, ...path);
+}
+
+/** Runs a notebook in `cwd`, on the kernel that it names, and returns the outputs of each cell. */
+async function runNotebook(cwd: string, notebook: string): Promise<Output[][]> {
+  const file = join(cwd, 'notebook.ipynb');
+  writeFileSync(file, notebook);
+  const command = 'python -m nbconvert --to notebook --execute --allow-errors --inplace notebook.ipynb';
+  await terminal.run([command], cwd, variables);
+  const { cells } = JSON.parse(readFileSync(file, 'utf8')) as { cells: { outputs?: Output[] }[] };
+  return cells.map(({ outputs = [] }) => outputs);
+}
+
+function runCells(cwd: string, sources: readonly string[], name = 'typescript'): Promise<Output[][]> {
+  const metadata = { kernelspec: { name, display_name: name, language: 'typescript' } };
+  const code = { cell_type: 'code', metadata: {}, execution_count: null, outputs: [] };
+  const cells = sources.map((source, i) => ({ ...code, id: `cell-${i}`, source }));
+  return runNotebook(cwd, JSON.stringify({ nbformat: 4, nbformat_minor: 5, metadata, cells }));
+}
+
+async function expectWorkbookToRun(cwd: string): Promise<void> {
+  const notebook = readFileSync(join(repository, 'notebooks', '00-start-here.ipynb'), 'utf8');
+  const outputs = (await runNotebook(cwd, notebook)).flat();
+  expect(outputs.flatMap(({ evalue }) => evalue ?? [])).toEqual([]);
+  expect(readFileSync(join(cwd, 'out', 'start-here.svg'), 'utf8')).toMatch(/^<svg /);
+}
+
+describe('installed with pip', () => {
+  beforeAll(async () => {
+    await terminal.run(readCommands('docs/kernel.md', 'Install with pip'), clone, variables);
+  });
+  afterAll(() => terminal.run(['pip uninstall --yes quorumlab-kernel'], folder, variables));
+
+  test('it runs in an empty folder, and its advice on installing the library works', async () => {
+    const advice = '%npm install /path/to/clone';
+    const [answer, missing, , figure] = await runCells(createFolder('empty'), [
+      "import { sep } from 'node:path';\nconst answer: number = 41 + sep.length;\nanswer",
+      FIGURE,
+      advice.replace('/path/to/clone', `"${clone}"`),
+      FIGURE,
+    ]);
+    expect(answer).toMatchObject([{ data: { 'text/plain': ['42'] } }]);
+    expect(missing?.[0]?.traceback?.join('\n')).toContain(advice);
+    expect(figure).toMatchObject([{ data: { 'image/svg+xml': expect.anything() } }]);
+  });
+
+  test('it runs a notebook of the workbook inside the clone', () =>
+    expectWorkbookToRun(createFolder('clone', 'notebooks')));
+
+  test('it provides the command quorumlab-kernel', async () => {
+    await expect(terminal.run(['quorumlab-kernel'], folder, variables)).rejects.toThrow(
+      'Usage: quorumlab-kernel',
+    );
+  });
 });
 
-test('npx installs it for a user, and a notebook imports the packages beside it, with their types', async () => {
-  const env = {
-    JUPYTER_DATA_DIR: join(folder, 'data'),
-    npm_config_cache: join(folder, 'cache'),
-    // The machine's own Node may be too old for the kernel.
-    PATH: [dirname(process.execPath), process.env.PATH].join(delimiter),
-  };
-  const npx = join(machineNpm() as string, '..', 'npx-cli.js');
-  const from = `--package=${await packed('kernel', folder)}`;
-  await run(process.execPath, [npx, '--yes', from, 'quorumlab-kernel', 'install'], {
-    env: { ...process.env, ...env },
+describe('installed with npx', () => {
+  beforeAll(async () => {
+    const cache = join(folder, 'cache');
+    const commands = readCommands('docs/kernel.md', 'Install with npx');
+    await terminal.run(commands, clone, { ...variables, npm_config_cache: cache });
+    // The kernel must outlive npx's cache.
+    rmSync(cache, { recursive: true });
   });
-  // npx keeps nothing for ever.
-  rmSync(env.npm_config_cache, { recursive: true });
 
-  const project = join(folder, 'project');
-  const own = join(project, 'node_modules', 'greeting');
-  mkdirSync(own, { recursive: true });
-  writeFileSync(join(project, 'package.json'), '{ "name": "mine" }');
-  writeFileSync(
-    join(own, 'package.json'),
-    '{ "name": "greeting", "main": "index.js", "types": "index.d.ts" }',
+  test('a notebook imports the packages beside it, with their types', async () => {
+    const greeting = createFolder('project', 'node_modules', 'greeting');
+    writeFileSync(join(folder, 'project', 'package.json'), '{ "name": "mine" }');
+    writeFileSync(
+      join(greeting, 'package.json'),
+      '{ "name": "greeting", "main": "index.js", "types": "index.d.ts" }',
+    );
+    writeFileSync(join(greeting, 'index.js'), "exports.greet = (name) => 'Hello ' + name;");
+    writeFileSync(join(greeting, 'index.d.ts'), 'export function greet(name: string): string;');
+    const cells = ["import { greet } from 'greeting';\ngreet('you')", 'greet(5)'];
+    expect(await runCells(join(folder, 'project'), cells)).toMatchObject([
+      [{ data: { 'text/plain': ["'Hello you'"] } }],
+      [{ evalue: expect.stringContaining("'number' is not assignable") }],
+    ]);
+  });
+
+  test('it runs a notebook of the workbook in a folder that is linked to the clone', async () => {
+    const linked = createFolder('linked');
+    writeFileSync(join(linked, 'package.json'), '{}');
+    await terminal.run(readCommands('docs/library.md', 'Link to a clone', clone), linked);
+    await expectWorkbookToRun(linked);
+  });
+});
+
+test("installing it from the clone keeps a JupyterHub's kernelspec, which provides the library", async () => {
+  const spec = JSON.stringify({ argv: ['node', 'main.js', '--package', clone, '{connection_file}'] });
+  const file = join(createFolder('hub', 'kernels', 'quorumlab'), 'kernel.json');
+  writeFileSync(file, spec);
+  await terminal.run(readCommands('kernel/README.md', 'Commands'), clone, {
+    JUPYTER_DATA_DIR: join(folder, 'hub'),
+  });
+  expect(readFileSync(join(folder, 'hub', 'kernels', 'typescript', 'kernel.json'), 'utf8')).toContain(
+    'main.js',
   );
-  writeFileSync(join(own, 'index.js'), "exports.greet = (name) => 'Hello ' + name;");
-  writeFileSync(join(own, 'index.d.ts'), 'export function greet(name: string): string;');
-  const cells = ["import { greet } from 'greeting';\ngreet('you')", 'greet(5)'];
-  expect(await shown(project, cells, env)).toEqual([
-    { 'text/plain': ["'Hello you'"] },
-    expect.stringContaining("'number' is not assignable"),
-  ]);
+  expect(readFileSync(file, 'utf8')).toBe(spec);
+});
+
+test('on plain tslab, a figure says which kernel it needs', async () => {
+  const tslab = join(repository, 'node_modules', 'tslab', 'bin', 'tslab');
+  const argv = [process.execPath, tslab, 'kernel', '--config-path', '{connection_file}'];
+  const spec = JSON.stringify({ argv, display_name: 'tslab', language: 'typescript' });
+  writeFileSync(join(createFolder('data', 'kernels', 'tslab'), 'kernel.json'), spec);
+  symlinkSync(clone, join(createFolder('tslab', 'node_modules'), 'quorumlab'), 'junction');
+  const [outputs = []] = await runCells(join(folder, 'tslab'), [FIGURE], 'tslab');
+  expect(outputs.flatMap(({ text }) => text).join('')).toMatch(
+    /Space-time diagram.*need the kernel "TypeScript \(Quorumlab\)"/s,
+  );
 });

@@ -20,7 +20,7 @@ export interface Ran {
 export const nodes = [...new Set([process.execPath, process.env.npm_node_execpath ?? process.execPath])];
 
 /** npm as its user has it, but for what the npm that runs these tests tells its children. */
-const env = Object.fromEntries(
+export const userEnv = Object.fromEntries(
   Object.entries(process.env).filter(
     ([name]) => !/^(npm_(lifecycle|package|command|config_local)|NODE_ENV|VITEST|FORCE_COLOR)/.test(name),
   ),
@@ -28,9 +28,9 @@ const env = Object.fromEntries(
 
 /** Runs a program to its end, on `node`, which its own children find first as well. */
 function run(node: string, args: readonly string[], cwd: string): Promise<Ran> {
-  const PATH = [dirname(node), env.PATH].join(delimiter);
+  const PATH = [dirname(node), process.env.PATH].join(delimiter);
   return new Promise((done) => {
-    execFile(node, args, { cwd, env: { ...env, PATH }, maxBuffer: 1 << 28 }, (error, stdout, stderr) => {
+    execFile(node, args, { cwd, env: { ...userEnv, PATH }, maxBuffer: 1 << 28 }, (error, stdout, stderr) => {
       done({ code: typeof error?.code === 'number' ? error.code : error ? 127 : 0, stdout, stderr });
     });
   });
@@ -43,20 +43,6 @@ export async function npm(cwd: string, ...args: readonly string[]): Promise<stri
   const { code, stdout, stderr } = await run(process.execPath, [program, ...args], cwd);
   if (code !== 0) throw new Error(`npm ${args.join(' ')} ended with exit code ${code}.\n${stdout}${stderr}`);
   return stdout;
-}
-
-/** The package of a folder of this repository, as built, in a file to install; it lies in `target`. */
-export async function packed(folder: string, target: string): Promise<string> {
-  const made = await npm(
-    join(repository, folder),
-    'pack',
-    '--ignore-scripts',
-    '--json',
-    '--pack-destination',
-    target,
-  );
-  const [{ filename }] = JSON.parse(made) as [{ filename: string }];
-  return join(target, filename);
 }
 
 export class Project {
