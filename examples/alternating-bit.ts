@@ -2,9 +2,9 @@
  * The alternating bit protocol (K. Bartlett, R. Scantlebury and P. Wilkinson 1969). Its channels may lose and duplicate messages,
  * but none may overtake another.
  *
- * npx quorumlab explore alternating-bit.ts --lose any --duplicate 1
+ * npx --no-install quorumlab explore alternating-bit.ts --lose any --duplicate 1
  *   in order, once each holds in every state.
- * npx quorumlab explore alternating-bit.ts --unordered
+ * npx --no-install quorumlab explore alternating-bit.ts --unordered
  *   in order, once each is violated; a shortest way there takes 6 moves:
  */
 import { always, cancelTimer, type End, role, send, setTimer, system } from 'quorumlab';

@@ -2,11 +2,11 @@
  * Gossip: whoever hears a rumour for the first time tells it to three others, picked at random. Which share of the nodes does it come to?
  * Among very many the answer is r s, with r = 1 − e^(−3 (1 − loss) r) and s = 1 − (1 − (1 − loss) s)³: 0.940, 0.871 and 0.662 here.
  *
- * npx quorumlab sample gossip.ts --trials 2000
+ * npx --no-install quorumlab sample gossip.ts --trials 2000
  *   0.9423 reached a trial, on average
- * npx quorumlab sample gossip.ts --trials 2000 --loss 0.2
+ * npx --no-install quorumlab sample gossip.ts --trials 2000 --loss 0.2
  *   0.8778 reached a trial, on average
- * npx quorumlab sample gossip.ts --trials 2000 --loss 0.4
+ * npx --no-install quorumlab sample gossip.ts --trials 2000 --loss 0.4
  *   0.6501 reached a trial, on average
  */
 import { type End, role, type Self, send, system, toss } from 'quorumlab';

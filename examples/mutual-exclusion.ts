@@ -2,9 +2,9 @@
  * Mutual exclusion by logical clocks (L. Lamport 1978): each node asks once for a resource that one may use at a time. Messages
  * must not overtake each other.
  *
- * npx quorumlab explore mutual-exclusion.ts
+ * npx --no-install quorumlab explore mutual-exclusion.ts
  *   one at a time holds in every state.
- * npx quorumlab explore mutual-exclusion.ts --unordered
+ * npx --no-install quorumlab explore mutual-exclusion.ts --unordered
  *   one at a time is violated; a shortest way there takes 8 moves:
  */
 import { always, broadcast, role, type Self, send, setTimer, system } from 'quorumlab';

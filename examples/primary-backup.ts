@@ -4,11 +4,11 @@
  *
  * Not always, where the primary crashes; and less often where a slow answer is taken for a crash:
  *
- * npx quorumlab sample primary-backup.ts --trials 300 --crash
+ * npx --no-install quorumlab sample primary-backup.ts --trials 300 --crash
  *   linearizable    294  0.9800
- * npx quorumlab sample primary-backup.ts --trials 300 --timeout 4
+ * npx --no-install quorumlab sample primary-backup.ts --trials 300 --timeout 4
  *   linearizable    235  0.7833
- * npx quorumlab explore primary-backup.ts --clients 2 --operations 2
+ * npx --no-install quorumlab explore primary-backup.ts --clients 2 --operations 2
  *   linearizable is violated; a shortest way there takes 10 moves:
  */
 

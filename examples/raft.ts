@@ -1,18 +1,18 @@
 /*
  * The election of Raft (D. Ongaro and J. Ousterhout 2014, section 5.2), without its log.
  *
- * npx quorumlab explore raft.ts --max-term 1 --heartbeats false
+ * npx --no-install quorumlab explore raft.ts --max-term 1 --heartbeats false
  *   one leader a term holds in every state.
- * npx quorumlab explore raft.ts --max-term 1 --heartbeats false --votes-twice
+ * npx --no-install quorumlab explore raft.ts --max-term 1 --heartbeats false --votes-twice
  *   one leader a term is violated; a shortest way there takes 8 moves:
- * npx quorumlab explore raft.ts --max-term 1 --heartbeats false --nodes 5 --drop-dead --symmetry
+ * npx --no-install quorumlab explore raft.ts --max-term 1 --heartbeats false --nodes 5 --drop-dead --symmetry
  *   one leader a term holds in every state.
  *
  * Is there a leader within a second? With three nodes, and with five:
  *
- * npx quorumlab sample raft.ts --trials 1000 --loss 0.5
+ * npx --no-install quorumlab sample raft.ts --trials 1000 --loss 0.5
  *   leader     833  0.8330
- * npx quorumlab sample raft.ts --trials 1000 --loss 0.5 --nodes 5
+ * npx --no-install quorumlab sample raft.ts --trials 1000 --loss 0.5 --nodes 5
  *   leader     537  0.5370
  */
 import { always, broadcast, cancelTimer, type End, role, send, setTimer, system, uniform } from 'quorumlab';

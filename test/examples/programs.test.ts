@@ -9,7 +9,7 @@ const cwd = resolve(import.meta.dirname, '..', '..', 'examples');
 
 describe.each(globSync('*.ts', { cwd }))('%s', (file) => {
   const [head = ''] = readFileSync(join(cwd, file), 'utf8').split(' */');
-  const claims = [...head.matchAll(/^ \* npx quorumlab (.*)\n \* {3}(.*)$/gm)];
+  const claims = [...head.matchAll(/^ \* npx --no-install quorumlab (.*)\n \* {3}(.*)$/gm)];
 
   test('says in its head what comes of it', () => expect(claims.length).toBeGreaterThan(1));
 
