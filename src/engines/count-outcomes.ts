@@ -71,6 +71,8 @@ export function countOutcomes(system: System, options: SampleOptions = {}, learn
   learned.simulation ??= new Simulation(system, { ...limits, maxCells });
   const { simulation } = learned;
   Object.assign(simulation.tally, { sent: 0, lost: 0, delivered: 0 });
+  simulation.trialNumber = from;
+  simulation.keyOrder.clear();
 
   // Trials are counted by their end. Outcomes are asked only once for each different end.
   const ends = new Rows(system.nodes);
@@ -138,5 +140,6 @@ export function countOutcomes(system: System, options: SampleOptions = {}, learn
     traffic: { ...simulation.tally },
     violations,
     unfinished,
+    ...(simulation.keyOrder.size > 0 && { keyOrder: [...simulation.keyOrder].sort() }),
   };
 }

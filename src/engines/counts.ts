@@ -12,11 +12,14 @@ export interface Counts {
   readonly violations: number;
   /** Trials that were cut off. They count by the state that they had reached. */
   readonly unfinished: number;
+  /** The handlers that were found to depend on key order, sorted; absent if there are none. */
+  readonly keyOrder?: readonly string[];
 }
 
 /** The sum of two parts of a sample. */
 export function addCounts(a: Counts, b: Counts): Counts {
   const sums = Object.entries(a.outcomes).map(([name, count]) => [name, count + (b.outcomes[name] ?? 0)]);
+  const keyOrder = [...new Set([...(a.keyOrder ?? []), ...(b.keyOrder ?? [])])].sort();
   return {
     trials: a.trials + b.trials,
     outcomes: Object.fromEntries(sums),
@@ -33,5 +36,6 @@ export function addCounts(a: Counts, b: Counts): Counts {
     },
     violations: a.violations + b.violations,
     unfinished: a.unfinished + b.unfinished,
+    ...(keyOrder.length > 0 && { keyOrder }),
   };
 }

@@ -37,7 +37,7 @@ export class ForkedRun implements Watch {
   private readonly outcome: string;
   private readonly level: Level | undefined;
   private readonly streams: (number: number, state: StreamState) => void;
-  private readonly simulation: Simulation;
+  readonly simulation: Simulation;
   private readonly isLate: boolean;
   /** What was asked before, by the nodes' states. */
   private readonly met: Rows;

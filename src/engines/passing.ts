@@ -1,7 +1,7 @@
 import { DirectSteps, type Requests } from '../model/direct.js';
 import type { NodeEvent } from '../model/event.js';
 import type { RandomDelay } from '../model/network.js';
-import { type Local, localStep } from '../model/step.js';
+import { findKeyOrderHandlers, type Local, localStep } from '../model/step.js';
 import type { System } from '../model/system.js';
 import type { Value } from '../model/value.js';
 import type { Special, Tables } from './tables.js';
@@ -47,14 +47,20 @@ export class PassingSteps implements Requests {
     this.sent.length = 0;
   }
 
-  /** Lets an event happen to a node, and returns the number of the result. */
-  take(node: number, local: number, event: number): number {
+  /**
+   * Lets an event happen to a node, and returns the number of the result.
+   *
+   * @param keyOrder given if the step is to be spot-checked: collects the handlers that depend on key order
+   */
+  take(node: number, local: number, event: number, keyOrder: Set<string> | null): number {
     const { tables } = this;
     const before = tables.locals[local] as Local;
     const happened = tables.events[event] as NodeEvent;
     if (tables.isPassing(event)) this.free.push(event);
     this.begin();
-    const after = this.direct?.take(node, before, happened) ?? this.takeWithCare(node, before, happened);
+    const after =
+      this.direct?.take(node, before, happened, keyOrder) ??
+      this.takeWithCare(node, before, happened, keyOrder);
     if ((this.states[node] as number) < 0) this.states[node] = tables.newLocal(node, after);
     const number = this.states[node] as number;
     tables.locals[number] = after;
@@ -66,9 +72,11 @@ export class PassingSteps implements Requests {
     this.asked = 0;
   }
 
-  private takeWithCare(node: number, before: Local, event: NodeEvent): Local {
+  private takeWithCare(node: number, before: Local, event: NodeEvent, keyOrder: Set<string> | null): Local {
     this.begin();
-    const { effects, after } = this.step(this.system, node, before, event);
+    const step = this.step(this.system, node, before, event);
+    const { effects, after } = step;
+    if (keyOrder !== null) for (const handler of findKeyOrderHandlers(step)) keyOrder.add(handler);
     for (const effect of effects) {
       if (effect.action === 'send') this.send(node, effect.to, effect.message);
       else if (effect.action === 'setTimer') this.setTimer(node, effect.name, effect.delay);

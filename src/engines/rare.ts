@@ -1,4 +1,5 @@
 import { functionOf, onlyOptions, wholeNumber, wordOf } from '../model/check.js';
+import { formatKeyOrderWarning } from '../model/key-order.js';
 import { quietly } from '../model/quietly.js';
 import { checkSystem, type End, type System } from '../model/system.js';
 import { checkConfidence, studentQuantile, wilson } from '../stats/interval.js';
@@ -8,6 +9,7 @@ import { ForkedRun, type Level } from './forked-run.js';
 import { limitsOf, type RunLimits } from './limits.js';
 import { drawFrom, type Seed, trialStreams } from './random.js';
 import { splitting } from './splitting.js';
+import { warnInCell } from './warn-in-cell.js';
 
 export interface RareOptions<Outcome extends string = string, State = unknown> extends RunLimits {
   /** Which one is rare. Default: the only one there is. */
@@ -120,6 +122,7 @@ export function rare<Outcome extends string, State>(
     high: wilson(0, population * repetitions, confidence).high,
   };
   const warning = [
+    warnInCell(formatKeyOrderWarning(forked.simulation.keyOrder)),
     cutOffText({ unfinished: forked.unfinished, trials: forked.played }, limits.maxEvents, 'until: 1000'),
     doubtOf(interval, outcome),
   ].filter((text) => text !== null);

@@ -56,6 +56,8 @@ export interface RunMessage {
 
 /** One execution, from beginning to end. */
 export interface Run<Outcome extends string = string> {
+  /** Says that a handler depends on the order of object keys; absent otherwise. */
+  readonly warning?: string;
   readonly system: string;
   readonly parameters: Parameters;
   readonly nodes: number;

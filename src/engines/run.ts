@@ -1,6 +1,7 @@
 import { onlyOptions, wholeNumber } from '../model/check.js';
 import { ArgumentError } from '../model/errors.js';
 import type { NodeEvent } from '../model/event.js';
+import { formatKeyOrderWarning } from '../model/key-order.js';
 import { renamed } from '../model/renamed.js';
 import { type Local, type LocalStep, localStep } from '../model/step.js';
 import { checkSystem, type System } from '../model/system.js';
@@ -11,6 +12,7 @@ import { isMemoryNearlyFull } from './memory.node.js';
 import { type Seed, trialStreams } from './random.js';
 import { aboutSystem, eventOf, type Run, type RunEvent, type RunMessage, type Writable } from './record.js';
 import { Simulation } from './simulation.js';
+import { warnInCell } from './warn-in-cell.js';
 import type { Watch } from './watch.js';
 
 export type { Run, RunEvent, RunMessage };
@@ -120,7 +122,8 @@ export function runner<Outcome extends string>(
     trialStreams(seed, point)(trial, stream);
     const finished = simulation.trial(stream, trace);
     const end = endOf(system, simulation.locals());
-    return {
+    const warning = trace.keyOrder && warnInCell(formatKeyOrderWarning(trace.keyOrder));
+    const result = {
       ...aboutSystem(system),
       seed,
       point,
@@ -132,6 +135,7 @@ export function runner<Outcome extends string>(
       finished,
       ...(simulation.stopped ? { stoppedAt: until } : {}),
     };
+    return warning === null ? result : { warning, ...result };
   };
 }
 
@@ -142,6 +146,8 @@ const STEPS_BETWEEN_LOOKS = 1024;
 class Trace implements Watch {
   readonly events: RunEvent[] = [];
   readonly messages: Writable<RunMessage>[] = [];
+  /** The handlers that depend on key order; null as long as there are none. */
+  keyOrder: Set<string> | null = null;
   readonly randomTimer: NonNullable<Watch['randomTimer']>;
   private readonly steps: (node: number, before: Local, event: NodeEvent) => LocalStep;
   private readonly lose: ReadonlySet<number> | null;
@@ -177,6 +183,7 @@ class Trace implements Watch {
     for (const [i, call] of this.steps(node, before, event).calls.entries()) {
       for (const effect of call.effects)
         if (effect.action !== 'send' || effect.to !== node) this.sentBy.push(this.events.length);
+      if (call.dependsOnKeyOrder) this.keyOrder = new Set(this.keyOrder).add(call.handler as string);
       const number = i === 0 ? arrived?.number : undefined;
       this.events.push(eventOf(call, this.events.length, time, node, number));
     }

@@ -1,5 +1,6 @@
 import type { NodeEvent } from '../model/event.js';
 import { kept } from '../model/kept.js';
+import { isSpotChecked } from '../model/spot-check.js';
 import { type Local, localStep } from '../model/step.js';
 import type { System } from '../model/system.js';
 import { exp } from '../stats/stdlib/special.js';
@@ -58,6 +59,10 @@ export class Simulation {
    * False where steps seldom recur. Then the handlers are called each time, and a number in `now` says nothing in another trial.
    */
   remembers = true;
+  /** The number of the trial under way, or else of the next one. It selects the steps that are spot-checked. */
+  trialNumber = 0;
+  /** The handlers that depended on key order in a spot-checked step. */
+  readonly keyOrder = new Set<string>();
 
   private readonly system: System;
   private readonly options: SimulationOptions;
@@ -208,15 +213,16 @@ export class Simulation {
       if (message) delivered++;
       let result: number;
       if (!this.remembers) {
-        result = passing.take(node, local, event);
+        result = passing.take(node, local, event, this.selectSpotCheck(eventsToGo));
         ({ next, effects, effectsFrom, to: toOf } = tables);
       } else {
         result = memo[(row[local] as number) + (column[event] as number)] as number;
         if (result < 0) {
-          result = this.learn(node, event, this.eventsBefore + this.options.maxEvents - eventsToGo);
+          result = this.learn(node, event, eventsToGo);
           ({ tables, passing } = this);
           ({ memo, row, column, next, effects, effectsFrom, to: toOf } = tables);
         }
+        if (tables.keyOrder !== null) this.reportKeyOrder(result, eventsToGo);
       }
       now[node] = next[result] as number;
 
@@ -347,6 +353,7 @@ export class Simulation {
     }
     if (atOnce.length > 0) atOnce.length = 0;
     this.eventsBefore += this.options.maxEvents - eventsToGo;
+    this.trialNumber++;
     this.tally.sent += sent;
     this.tally.lost += lost;
     this.tally.delivered += delivered;
@@ -354,12 +361,25 @@ export class Simulation {
   }
 
   /** Takes a step that is not known yet; returns the number of its result. New tables may have replaced the old ones. */
-  private learn(node: number, event: number, events: number): number {
-    this.remembers = this.recurrence.isLikely(events);
+  private learn(node: number, event: number, eventsToGo: number): number {
+    this.remembers = this.recurrence.isLikely(this.eventsBefore + this.options.maxEvents - eventsToGo);
     // What was learned in vain would only make the tables larger.
     const number = this.tables.full || !this.remembers ? this.startAfresh(event) : event;
     const local = this.now[node] as number;
-    return this.remembers ? this.tables.fill(node, local, number) : this.passing.take(node, local, number);
+    return this.remembers
+      ? this.tables.fill(node, local, number)
+      : this.passing.take(node, local, number, this.selectSpotCheck(eventsToGo));
+  }
+
+  /** Where the findings of the current step go; null if it is not spot-checked. */
+  private selectSpotCheck(eventsToGo: number): Set<string> | null {
+    return isSpotChecked(this.trialNumber, this.options.maxEvents - eventsToGo) ? this.keyOrder : null;
+  }
+
+  /** Reports a cached step only where an uncached one would be checked: which steps are cached differs between workers. */
+  private reportKeyOrder(result: number, eventsToGo: number): void {
+    const found = this.selectSpotCheck(eventsToGo);
+    if (found !== null) for (const handler of this.tables.keyOrder?.get(result) ?? []) found.add(handler);
   }
 
   /** The nodes as the last trial left them, for users' functions, which may not change them. */

@@ -1,7 +1,7 @@
 import { delayText } from '../model/delay-text.js';
 import type { Effect, NodeEvent } from '../model/event.js';
 import type { RandomDelay } from '../model/network.js';
-import { type Local, localStep, UNSTARTED } from '../model/step.js';
+import { findKeyOrderHandlers, type Local, localStep, UNSTARTED } from '../model/step.js';
 import type { System } from '../model/system.js';
 
 /** An effect that is not a message, in numbers. */
@@ -49,6 +49,8 @@ export class Tables {
   next: Int32Array = new Int32Array(64);
   effectsFrom: Int32Array = new Int32Array(65);
   effects: Int32Array = new Int32Array(256);
+  /** By result, the handlers that depend on key order; null as long as there are none. */
+  keyOrder: Map<number, readonly string[]> | null = null;
 
   private readonly system: System;
   private readonly mostCells: number;
@@ -164,7 +166,8 @@ export class Tables {
   /** Works out what a local state does on an event, remembers it, and returns the number of the result. */
   fill(node: number, local: number, event: number): number {
     const before = this.locals[local] as Local;
-    const { effects, after } = this.step(this.system, node, before, this.events[event] as NodeEvent);
+    const step = this.step(this.system, node, before, this.events[event] as NodeEvent);
+    const { effects, after } = step;
     this.openResult();
     for (const effect of effects) {
       this.addEffect(
@@ -175,6 +178,8 @@ export class Tables {
     }
     const result = this.closeResult(this.local(node, after));
     this.memo[(this.row[local] as number) + (this.column[event] as number)] = result;
+    const handlers = findKeyOrderHandlers(step);
+    if (handlers.length > 0) this.keyOrder = (this.keyOrder ?? new Map()).set(result, handlers);
     this.results++;
     return result;
   }

@@ -1,12 +1,13 @@
 import { markAsCache } from './cache.js';
 import { ProtocolError } from './errors.js';
 import type { NodeEvent } from './event.js';
+import { reverseKeys } from './key-order.js';
 import type { AnyRole, Self } from './role.js';
 import type { System } from './system.js';
 import { copied, firstDifference, type Value } from './value.js';
 
 /**
- * A handler with its arguments, ready to be called. Both ways throw a ProtocolError where it throws. (A class, since three
+ * A handler with its arguments, ready to be called. All ways throw a ProtocolError where it throws. (A class, since three
  * closures for each call would take longer than most handlers.)
  */
 export class BoundHandler {
@@ -41,6 +42,16 @@ export class BoundHandler {
   /** Calls it with copies again, without the comparison. */
   again(): unknown {
     return this.callWith(this.lend());
+  }
+
+  /** Calls it with copies whose keys are in reverse order. */
+  reversed(): unknown {
+    const { state, message, self } = this.given;
+    return this.callWith({
+      state: reverseKeys(state),
+      message: reverseKeys(message),
+      self: { id: self.id, input: reverseKeys(self.input as Value), nodes: self.nodes },
+    });
   }
 
   private lend(): Given {

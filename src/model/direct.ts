@@ -1,7 +1,7 @@
 import type { Action } from './actions.js';
 import { isAction, isChance, isSides } from './answer.js';
 import { Copier } from './copier.js';
-import type { NodeEvent } from './event.js';
+import { handlerName, type NodeEvent } from './event.js';
 import { kept } from './kept.js';
 import { checkedDelay, type Delay, type RandomDelay } from './network.js';
 import { ask, type Player, playersOf, UNHEARD } from './player.js';
@@ -17,9 +17,6 @@ export interface Requests {
   cancelTimer(node: number, name: string): void;
   toss(node: number, name: string, sides: number, chance: number | undefined): void;
 }
-
-/** Of steps that are taken directly, one in so many is checked. */
-const CHECKED = 64;
 
 /**
  * Takes local steps as `localStep` does, for engines that take millions that never recur: it calls the handler once, with no
@@ -39,7 +36,6 @@ export class DirectSteps {
   private readonly requests: Requests;
   private readonly messages = new Map<string, Copier>();
   private readonly toItself: NodeEvent[] = [];
-  private steps = 0;
   /** The type of the last message, and who copies such messages; and the last random delay. Often the next is like it. */
   private type = '';
   private copier = new Copier();
@@ -52,23 +48,32 @@ export class DirectSteps {
   }
 
   /**
+   * @param keyOrder given if the step is to be spot-checked: collects the handlers that depend on key order
    * @returns the node after the step; null where `localStep` has to take it, and what was asked for does not count
    * @throws ProtocolError where a check finds that the handler breaks a rule
    */
-  take(node: number, before: Local, event: NodeEvent): Local | null {
+  take(node: number, before: Local, event: NodeEvent, keyOrder: Set<string> | null): Local | null {
     if (!before.up || event.event === 'crash' || event.event === 'recover') return null;
     const player = this.players[node] as Player;
-    if (++this.steps % CHECKED === 0) {
-      spotCheck(this.system, player, before, event);
-    }
     if (this.toItself.length > 0) this.toItself.length = 0;
+    let after = this.attempt(player, before, event, keyOrder);
+    // Messages to itself arrive in the same step, in order.
+    for (let i = 0; after !== null && i < this.toItself.length; i++) {
+      after =
+        i < MOST_TO_ITSELF ? this.attempt(player, after, this.toItself[i] as NodeEvent, keyOrder) : null;
+    }
+    return after;
+  }
+
+  private attempt(
+    player: Player,
+    before: Local,
+    event: NodeEvent,
+    keyOrder: Set<string> | null,
+  ): Local | null {
+    if (keyOrder !== null && spotCheck(this.system, player, before, event)) keyOrder.add(handlerName(event));
     try {
-      let after = this.call(player, before, event);
-      // Messages to itself arrive in the same step, in order.
-      for (let i = 0; after !== null && i < this.toItself.length; i++) {
-        after = i < MOST_TO_ITSELF ? this.call(player, after, this.toItself[i] as NodeEvent) : null;
-      }
-      return after;
+      return this.call(player, before, event);
     } catch {
       return null;
     }

@@ -1,38 +1,53 @@
 import { handlerName, type NodeEvent } from './event.js';
+import { reverseKeys } from './key-order.js';
 import { ask, messageOf, type Player } from './player.js';
 import { quietly } from './quietly.js';
 import { answeredDifferently, type Local, localStep } from './step.js';
 import type { System } from './system.js';
-import { copied, firstDifference, isSame } from './value.js';
-
-const AN_ERROR = 'an error';
+import { copied, firstDifference, isSame, type Value } from './value.js';
 
 /**
- * Whether a handler is a function of its arguments, and leaves them as they are: a quick look, in which it prints nothing.
- *
- * @throws ProtocolError where it is not
+ * Whether a step is spot-checked: the first steps of the first trials, and one in 64 of all others. The choice depends only
+ * on the step's position, so a sample reports the same however its trials are divided among workers.
  */
-export function spotCheck(system: System, player: Player, before: Local, event: NodeEvent): void {
+export const isSpotChecked = (trial: number, step: number): boolean =>
+  ((trial + step) & 63) === 0 || (trial < 32 && step < 128);
+
+/**
+ * Quickly checks that a handler is a function of its arguments and does not change them. The handler prints nothing.
+ *
+ * @returns whether the handler depends on key order
+ * @throws ProtocolError if the handler is not pure
+ */
+export function spotCheck(system: System, player: Player, before: Local, event: NodeEvent): boolean {
   const { state } = before;
   const message = messageOf(event);
-  const node = player.self.id;
-  const look = (): string | null => {
+  const { self } = player;
+  const reversed = { ...player, self: { ...self, input: reverseKeys(self.input as Value) } };
+  const askReversed = (): unknown => ask(reversed, event, reverseKeys(state), reverseKeys(message));
+  let impurity: string | null = null;
+  const passes = (): boolean => {
     // Copies, since the handler may change also what is frozen for it, or what it was given earlier.
     const [lent, lentMessage] = [copied(state), copied(message)];
     try {
       const first = ask(player, event, lent, lentMessage);
-      if (!isSame(state, lent) || !isSame(message, lentMessage)) return 'what it was given';
-      return firstDifference(first, ask(player, event, copied(state), copied(message)), 'its answer');
+      if (!isSame(state, lent) || !isSame(message, lentMessage)) {
+        impurity = 'what it was given';
+        return false;
+      }
+      const second = askReversed();
+      if (isSame(first, second)) return true;
+      impurity =
+        firstDifference(second, askReversed(), 'its answer') ??
+        firstDifference(first, ask(player, event, copied(state), copied(message)), 'its answer');
     } catch {
-      return AN_ERROR;
+      // The full check reports the error, unless it came from a harmless write to frozen data.
     }
+    return false;
   };
-  const found = quietly(look).answer;
-  if (found === null) return;
-  // The careful step says what is wrong, as it does in every engine.
-  localStep(system, node, before, event);
-  // It finds nothing where the handler wrote to frozen data that it was given earlier, which does no harm.
-  if (found === AN_ERROR) return;
-  // Or the handler answers differently only now and then.
-  throw answeredDifferently(node, handlerName(event), found);
+  if (quietly(passes).answer) return false;
+  const step = quietly(() => localStep(system, self.id, before, event)).answer;
+  // The full check can miss a handler that answers differently only now and then.
+  if (impurity !== null) throw answeredDifferently(self.id, handlerName(event), impurity);
+  return step.calls[0]?.dependsOnKeyOrder === true;
 }

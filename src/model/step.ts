@@ -2,9 +2,10 @@ import { type Answer, readAnswer } from './answer.js';
 import { type BoundHandler, boundHandler } from './call.js';
 import { ProtocolError } from './errors.js';
 import { type Effect, handlerName, type NodeEvent } from './event.js';
+import { areEquivalent } from './key-order.js';
 import { quietly } from './quietly.js';
 import type { System } from './system.js';
-import { canonicalText, FRAME, firstDifference, type Value } from './value.js';
+import { canonicalText, FRAME, firstDifference, isSame, type Value } from './value.js';
 
 /** All that an engine knows of one node: plain data, like the state in it. */
 export interface Local {
@@ -32,6 +33,10 @@ export interface HandlerCall {
   readonly effects: readonly Effect[];
   /** Whether the handler has printed something. */
   readonly prints: boolean;
+  /** The name of the handler that ran; null if none did. */
+  readonly handler: string | null;
+  /** Whether reversing the keys of its arguments changes the handler's answer. */
+  readonly dependsOnKeyOrder: boolean;
 }
 
 /**
@@ -60,6 +65,13 @@ export function localStep(system: System, id: number, before: Local, event: Node
   for (const effect of first.effects)
     if (effect.action === 'send' && effect.to === id) return withMessagesToItself(system, id, first);
   return { after: first.after, effects: first.effects, calls: [first] };
+}
+
+/** The handlers of a step that depend on key order. */
+export function findKeyOrderHandlers({ calls }: LocalStep): string[] {
+  const handlers: string[] = [];
+  for (const { handler, dependsOnKeyOrder } of calls) if (dependsOnKeyOrder) handlers.push(handler as string);
+  return handlers;
 }
 
 /** Goes on with the messages that the node sends itself, in the order in which it sends them. */
@@ -98,9 +110,11 @@ function handle(system: System, id: number, before: Local, event: NodeEvent): Ha
   const handler = handlerName(called);
   const bound = boundHandler(system, id, before.state, called, handler);
   if (bound === null) return without(event, before, before);
-  const { answer, prints } = checkedAnswer(system, id, before, event, bound, handler);
+  const { answer, prints, dependsOnKeyOrder } = checkedAnswer(system, id, before, event, bound, handler);
   const { state, decisions, effects } = answer;
-  return { event, before, after: { state, decisions, up: true, started: true }, effects, prints };
+  const after = { state, decisions, up: true, started: true };
+  const restarts = called.event === 'recover' && system.roles[id]?.recover === undefined;
+  return { event, before, after, effects, prints, handler: restarts ? 'start' : handler, dependsOnKeyOrder };
 }
 
 /** What happens to a node where no handler is called. */
@@ -110,11 +124,14 @@ const without = (event: NodeEvent, before: Local, after: Local): HandlerCall => 
   after,
   effects: [],
   prints: false,
+  handler: null,
+  dependsOnKeyOrder: false,
 });
 
 /**
  * Calls a handler twice: it must answer the same both times, or it is not a function of its arguments. Engines remember the
- * answer, so the second call costs little. What it prints is printed once.
+ * answer, so the second call costs little. What it prints is printed once. The second call gets its keys in reverse order;
+ * only if it answers differently do further calls tell impurity from a dependence on key order.
  */
 function checkedAnswer(
   system: System,
@@ -123,14 +140,36 @@ function checkedAnswer(
   event: NodeEvent,
   bound: BoundHandler,
   handler: string,
-): { readonly answer: Answer; readonly prints: boolean } {
+): { readonly answer: Answer; readonly prints: boolean; readonly dependsOnKeyOrder: boolean } {
   const ask = () => readAnswer(system, id, handler, bound.checked(), before.decisions);
-  const askAgain = () => readAnswer(system, id, handler, bound.again(), before.decisions, true);
-  const heard = quietly(ask, () => isNews(system, [id, before as unknown as Value, event]));
-  const different = firstDifference(heard.answer, quietly(askAgain).answer, 'its answer');
-  if (different === null) return heard;
-  throw answeredDifferently(id, handler, different);
+  const { answer, prints } = quietly(ask, () => isNews(system, [id, before as unknown as Value, event]));
+  const askReversed = (isKnown: boolean): Answer | null => {
+    try {
+      return readAnswer(system, id, handler, bound.reversed(), before.decisions, isKnown);
+    } catch (error) {
+      // If key order is not the cause, the next call in sorted order throws it again.
+      if (error instanceof ProtocolError) return null;
+      throw error;
+    }
+  };
+  const dependsOnKeyOrder = (): boolean => {
+    const second = askReversed(true);
+    if (isSame(answer, second)) return false;
+    for (let i = 0; i < CONFIRMATIONS; i++) {
+      const reversed = askReversed(false);
+      const sorted = readAnswer(system, id, handler, bound.again(), before.decisions, true);
+      const different =
+        firstDifference(answer, sorted, 'its answer') ?? firstDifference(second, reversed, 'its answer');
+      if (different !== null) throw answeredDifferently(id, handler, different);
+      if (reversed !== null && areEquivalent(answer, reversed, id, system.network.fifo)) return false;
+    }
+    return true;
+  };
+  return { answer, prints, dependsOnKeyOrder: quietly(dependsOnKeyOrder).answer };
 }
+
+/** How often both answers must repeat before key order is blamed, and not a random number. */
+const CONFIRMATIONS = 5;
 
 /** @param what what changed when the handler was called again */
 export const answeredDifferently = (id: number, handler: string, what: string): ProtocolError =>

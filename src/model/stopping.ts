@@ -77,7 +77,9 @@ export function stopping<Part extends AnyRole>(
     timer: handlers('timer'),
     toss: {
       ...handlers('toss'),
-      'stops after': (_: State, face: number, self: Self) => begin(face, self),
+      ...(after === undefined && {
+        'stops after': (_: State, face: number, self: Self) => begin(face, self),
+      }),
     },
     stable: (me: State): State =>
       me === null || me.left === 0 ? me : { ...me, state: role.stable?.(me.state) ?? null },

@@ -1,0 +1,15 @@
+/** Warnings printed since the cell last yielded, so that a loop or a sweep prints each once. */
+const printed = new Set<string>();
+
+/**
+ * Prints a warning under the running notebook cell, and returns it. A cell usually shows one verdict or a plot, so the
+ * result's `warning` alone would go unseen. Outside a notebook, nothing is printed.
+ */
+export function warnInCell(warning: string | null): string | null {
+  if (warning === null || !(Symbol.for('quorumlab.kernel') in globalThis) || printed.has(warning))
+    return warning;
+  printed.add(warning);
+  void Promise.resolve().then(() => printed.clear());
+  console.warn(`Warning: ${warning}`);
+  return warning;
+}
