@@ -25,8 +25,14 @@ export function explorationText(
     ...growthLines(exploration),
     ...reductionLines(exploration),
     ...properties.flatMap((verdict) => ['', ...verdictLines(verdict, exploration, reduce)]),
+    ...(exploration.warning === undefined ? [] : ['', `Warning: ${exploration.warning}`]),
   ];
   return `${lines.join('\n')}\n`;
+}
+
+/** Which handlers ran, to be printed after {@link explorationText}. */
+export function formatCoverage({ coverage: { ran, neverRan } }: Exploration): string {
+  return `\nHandlers that ran: ${ran.join('; ') || 'none'}\nHandlers that never ran: ${neverRan.join('; ') || 'none'}\n`;
 }
 
 /** What ended the search. */

@@ -42,6 +42,7 @@ export const exploring: Lens = {
       .option('--threads <number>', 'threads that search; what is found does not depend on it', '1')
       .option('--states <number>', 'stop at so many states (default: 10 million)')
       .option('--depth <number>', 'stop at so many moves from the first state (default: at none)')
+      .option('--coverage', 'list the handlers that ran, and those that never did')
       .option('--json', 'as one JSON object');
   },
   examples: [
@@ -72,7 +73,8 @@ The JSON object: model, parameters (defaults included), states, transitions, dep
 found is away from the first), complete (whether all states were visited), properties (for each its name, its
 verdict: holds, violated, found, never or open, and the steps of a shortest run that shows it, or with --partial-order
 of some run; for termination also cycle: after these steps so many moves go round for ever; 0 where the run ends),
-seconds.`,
+warning (if a verdict may be vacuous or hide a bug; the exit code stays 0), coverage (ran and neverRan; with --coverage
+or a warning), seconds.`,
   run: exploreCommand,
 };
 

@@ -13,7 +13,7 @@ import { protocolFrom } from '../experiments/files/source.node.js';
 import { referencePaxos, referencePaxosFaults } from '../experiments/reference-paxos.js';
 import { ArgumentError } from '../model/errors.js';
 import type { System } from '../model/system.js';
-import { explorationText, stopText } from './exploration-text.js';
+import { explorationText, formatCoverage, stopText } from './exploration-text.js';
 import { type Flags, numberOf } from './parameters.js';
 
 export interface ToExplore {
@@ -60,10 +60,11 @@ export async function explored(
   const isOpen = exploration.properties.some(({ verdict }) => verdict === 'open');
   const cutOff =
     exploration.stopped === null ? 'The search for a run against it was cut off' : stopText(exploration);
+  const showsCoverage = flags.coverage === true || exploration.warning !== undefined;
   return {
     text: flags.json
-      ? `${JSON.stringify(asJson(shown, seconds))}\n`
-      : explorationText(shown, faults, seconds, reduce),
+      ? `${JSON.stringify(asJson(shown, seconds, showsCoverage))}\n`
+      : explorationText(shown, faults, seconds, reduce) + (showsCoverage ? formatCoverage(shown) : ''),
     stopped: exploration.stopped === 'interrupted' ? stopText(exploration) : '',
     open: isOpen ? `${cutOff}; what lies beyond it is open.` : '',
   };
@@ -81,8 +82,9 @@ async function searched(
 }
 
 function asJson(
-  { system, parameters, states, transitions, depth, complete, properties }: Exploration,
+  { system, parameters, states, transitions, depth, complete, properties, warning, coverage }: Exploration,
   seconds: number,
+  showsCoverage: boolean,
 ) {
   return {
     model: system,
@@ -94,6 +96,8 @@ function asJson(
     properties: properties.map(({ name, kind, verdict, steps, cycle }) =>
       kind === 'eventually' ? { name, verdict, steps, cycle } : { name, verdict, steps },
     ),
+    ...(warning !== undefined && { warning }),
+    ...(showsCoverage && { coverage }),
     seconds: Number(seconds.toFixed(3)),
   };
 }

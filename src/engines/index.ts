@@ -6,6 +6,7 @@
 
 export { conflictIn } from './conflict.js';
 export { type EveryRun, type EveryRunOptions, everyRun } from './every-run.js';
+export type { Coverage } from './explore/coverage.js';
 export {
   type Exploration,
   type ExploreOptions,

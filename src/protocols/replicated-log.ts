@@ -168,6 +168,8 @@ export function replicatedLog(options: ReplicatedLogOptions): Role<ReplicatedLog
     start: () => ({ entries: [], open: [], waiting: [], asked: 0 }),
     on: {
       ...(Object.fromEntries(ofPaxos.map(([type, handler]) => [type, inSlot(type, handler)])) as object),
+      // Reading the log is optional for the node's other roles.
+      Entry: (me) => me,
       Append: (me, { command }, _, self) => {
         const mine = { by: self.id, number: me.asked, command };
         return readOn({ ...me, asked: me.asked + 1, waiting: [...me.waiting, mine] }, self);

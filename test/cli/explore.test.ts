@@ -317,3 +317,21 @@ describe('quorumlab explore', () => {
     },
   );
 });
+
+describe('warnings and coverage', () => {
+  it('prints a warning as text and as JSON', async () => {
+    const line = 'reference-paxos --leaders 1 --recover 1';
+    expect((await ended(line, 0)).stdout).toMatch(
+      /holds in every state\.\n\nWarning: The fault recover has no effect/,
+    );
+    expect(await printed(line)).toHaveProperty('warning', expect.stringContaining('recover has no effect'));
+  });
+
+  it('--coverage lists the handlers', async () => {
+    const line = 'reference-paxos --leaders 1 --coverage';
+    expect((await ended(line, 0)).stdout).toMatch(
+      /Handlers that ran: start; .*on Begin.*\nHandlers that never ran: recover\n/,
+    );
+    expect(await printed(line)).toHaveProperty('coverage.neverRan', ['recover']);
+  });
+});

@@ -1,9 +1,10 @@
 import { type Effect, mayShow, type NodeEvent, type Toss } from '../../model/event.js';
 import { kept } from '../../model/kept.js';
-import { type Local, localStep, UNSTARTED } from '../../model/step.js';
+import { type HandlerCall, type Local, localStep, UNSTARTED } from '../../model/step.js';
 import type { System } from '../../model/system.js';
 import { FRAME } from '../../model/value.js';
 import { checkFaces } from '../faces.js';
+import type { Activity } from './activity.js';
 import { beginningOf } from './beginning.js';
 import { Channels } from './channels.js';
 import type { PendingEvent } from './pending-event.js';
@@ -18,7 +19,11 @@ export interface Change {
   readonly stops: readonly number[];
   /** The faces that the tosses showed, in order. */
   readonly faces: readonly number[];
+  /** The handler calls that would have added to the activity when the change was computed; usually none. */
+  readonly calls: readonly HandlerCall[];
 }
+
+const NO_CALLS: readonly HandlerCall[] = [];
 
 /** The numbers of the events that are never pending; pending events have the numbers from 0 on. */
 export const START = -1;
@@ -52,19 +57,23 @@ export class Behaviour {
   readonly timers: readonly number[][];
   /** How many local states and pending events have a number. */
   size = 0;
+  /** What happened in the recorded changes, if that is wanted, and the pending events that they created. */
+  readonly activity: Activity | undefined;
+  readonly scheduled = new Set<number>();
   private readonly localNumbers: readonly Map<string, number>[];
   private readonly pendingNumbers = new Map<string, number>();
   /** For each node and local state, what it does on each event seen so far. */
   private readonly known: readonly Map<number, readonly Change[] | null>[][];
 
-  constructor(system: System) {
+  constructor(system: System, activity?: Activity) {
+    this.activity = activity;
     this.system = system;
     this.channels = system.network.fifo ? new Channels(this.pendingEvents) : undefined;
     this.locals = Array.from({ length: system.nodes }, () => [UNSTARTED]);
     this.timers = this.locals.map(() => []);
     this.localNumbers = this.locals.map(() => new Map());
     this.known = this.locals.map(() => []);
-    this.beginning = beginningOf(system).map((local, node) => this.local(node, local));
+    this.beginning = beginningOf(system, activity).map((local, node) => this.local(node, local));
   }
 
   /** The local states that have these numbers, one for each node. */
@@ -90,6 +99,27 @@ export class Behaviour {
     return changes;
   }
 
+  /** Records that a search took a change. Computing one is not enough: scouting also computes some that no search takes. */
+  record(node: number, { calls, sends, runs }: Change): void {
+    for (const call of calls) this.activity?.record(node, call);
+    for (const pending of sends) this.scheduled.add(pending);
+    for (const pending of runs) this.scheduled.add(pending);
+  }
+
+  /** Whether recording a change would add anything. */
+  isNew(node: number, { calls, sends, runs }: Change): boolean {
+    return (
+      this.keepNew(node, calls).length > 0 ||
+      [...sends, ...runs].some((pending) => !this.scheduled.has(pending))
+    );
+  }
+
+  /** Keeping every call would take much memory in a search with many local states. */
+  private keepNew(node: number, calls: readonly HandlerCall[]): readonly HandlerCall[] {
+    for (const call of calls) if (this.activity?.isNew(node, call)) return calls;
+    return NO_CALLS;
+  }
+
   /** All arguments that `changes` was called with so far. */
   *met(): Generator<{ readonly node: number; readonly local: number; readonly event: number }> {
     for (const [node, rows] of this.known.entries()) {
@@ -102,11 +132,19 @@ export class Behaviour {
   private work(node: number, before: Local, event: number): readonly Change[] | null {
     if (!canHappen(before, event)) return null;
     const what = OTHERS[event] ?? (this.pendingEvents[event] as PendingEvent).event;
-    const { after, effects } = localStep(this.system, node, before, what);
+    const step = localStep(this.system, node, before, what);
+    const { after, effects } = step;
+    const calls = this.keepNew(node, step.calls);
     // Most events are ignored, or only noted.
     if (effects.length === 0)
-      return [{ next: this.local(node, after), sends: [], runs: [], stops: [], faces: [] }];
-    return this.afterTosses(node, after, { waiting: effects, sends: [], timers: new Map(), faces: [] });
+      return [{ next: this.local(node, after), sends: [], runs: [], stops: [], faces: [], calls }];
+    return this.afterTosses(node, after, {
+      waiting: effects,
+      sends: [],
+      timers: new Map(),
+      faces: [],
+      calls,
+    });
   }
 
   /** Applies the effects in order, and branches at each toss into every face that it may show. */
@@ -130,7 +168,9 @@ export class Behaviour {
       const running = (wanted: boolean) =>
         [...timers].flatMap(([timer, runs]) => (runs === wanted ? timer : []));
       const next = this.local(node, after);
-      return [{ next, sends, runs: running(true), stops: running(false), faces: soFar.faces }];
+      return [
+        { next, sends, runs: running(true), stops: running(false), faces: soFar.faces, calls: soFar.calls },
+      ];
     }
     checkFaces('explore looks at every face of a toss', node, first);
     const faces = Array.from({ length: first.sides }, (_, face) => face);
@@ -139,7 +179,14 @@ export class Behaviour {
       .flatMap((face) => {
         const step = localStep(this.system, node, after, { event: 'toss', name: first.name, face });
         const waiting = [...others, ...step.effects];
-        return this.afterTosses(node, step.after, { waiting, sends, timers, faces: [...soFar.faces, face] });
+        const calls = this.keepNew(node, [...soFar.calls, ...step.calls]);
+        return this.afterTosses(node, step.after, {
+          waiting,
+          sends,
+          timers,
+          faces: [...soFar.faces, face],
+          calls,
+        });
       });
   }
 
@@ -182,6 +229,7 @@ interface SoFar {
   readonly sends: readonly number[];
   readonly timers: ReadonlyMap<number, boolean>;
   readonly faces: readonly number[];
+  readonly calls: readonly HandlerCall[];
 }
 
 function canHappen({ up, started }: Local, event: number): boolean {

@@ -1,22 +1,28 @@
 import { onlyOptions, wholeNumber } from '../../model/check.js';
 import { ArgumentError, ProtocolError } from '../../model/errors.js';
+import { formatKeyOrderWarning } from '../../model/key-order.js';
 import { last } from '../../model/last.js';
 import { heardOnce } from '../../model/step.js';
 import { checkSystem, type End, type Parameters, type System } from '../../model/system.js';
 import { growthIn } from '../growth.js';
+import { warnInCell } from '../warn-in-cell.js';
+import { Activity } from './activity.js';
 import { Behaviour } from './behaviour.js';
 import { advanceOrTell } from './broken-rule.js';
 import { checkedConstraint } from './constraint.js';
+import { type Coverage, computeCoverage, recordDeadEvents } from './coverage.js';
 import { remember } from './explored.js';
 import { checkedMoves } from './given-moves.js';
+import { MonitoredQuestion } from './monitor.js';
 import type { Move } from './move.js';
-import { checkedProperties, type Property } from './properties.js';
+import { checkedProperties, type Property, resolveSees } from './properties.js';
 import { type ReduceOptions, reduced } from './reduce.js';
 import { type ExploreFaults, rulesOf, withLiars } from './rules.js';
 import { rulesAfter } from './rules-after.js';
 import { Search } from './search.js';
 import { symmetricBehaviour } from './symmetry/interchangeable.js';
 import { OneNeeded, Team, WorkerPool } from './team.js';
+import { findVacuity } from './vacuity.js';
 import { type Verdict, verdictOnRuns, verdictsOf } from './verdicts.js';
 
 export type { Verdict };
@@ -87,6 +93,11 @@ export interface ExploreProgress {
 
 /** What a search has found. */
 export interface Exploration<Outcome extends string = string> extends ExploreProgress {
+  /**
+   * Why the verdicts may mean less than they seem to, and what to do: for example, a message that no role handles, a fault
+   * that cannot happen, or a handler that depends on the order of object keys. Absent if there is no such reason.
+   */
+  readonly warning?: string;
   readonly system: string;
   readonly parameters: Parameters;
   /** Whether every state was visited. */
@@ -106,6 +117,8 @@ export interface Exploration<Outcome extends string = string> extends ExplorePro
   /** The reductions that were made, in words. */
   readonly reductions: readonly string[];
   readonly properties: readonly Verdict<Outcome>[];
+  /** Which handlers ran, and which never did. */
+  readonly coverage: Coverage;
 }
 
 const MOST_STATES = 10_000_000;
@@ -128,7 +141,7 @@ const TALKATIVE = 1 << 12;
  *
  * A property of the kind `eventually` is checked separately, on the graph of all states: this is for small systems.
  *
- * @throws ArgumentError for an option that is unknown or out of range, or a property that does not answer
+ * @throws ArgumentError for an option that is unknown or out of range, or a property that does not answer or is not pure
  * @throws ProtocolError where a handler breaks a rule; the error lists the moves that lead there
  * @example
  * const { states, properties } = explore(twoGenerals({ messages: 2 }), {
@@ -170,10 +183,15 @@ function* searching<Outcome extends string>(
   checkSystem('explore', given);
   onlyOptions('explore', options, ['properties', 'faults', 'from', 'within', 'reduce', 'limits', 'threads']);
   onlyOptions('limits of explore', options.limits ?? {}, ['states', 'depth', 'copies']);
-  const properties = checkedProperties(options.properties ?? []);
-  const constraint = checkedConstraint(options.within, options.limits?.copies);
+  const givenProperties = checkedProperties(options.properties ?? []).map(resolveSees);
+  const givenConstraint = checkedConstraint(options.within, options.limits?.copies);
   const all = rulesOf(options.faults ?? {}, given);
   const system = heardOnce(withLiars(given, all) as System<Outcome>);
+  const propertyMonitors = givenProperties.map((property) => new MonitoredQuestion(property, system));
+  const withinMonitor = givenConstraint?.within && new MonitoredQuestion(givenConstraint.within, system);
+  const monitors = withinMonitor ? [...propertyMonitors, withinMonitor] : propertyMonitors;
+  const properties = propertyMonitors.map(({ monitored }) => monitored);
+  const constraint = givenConstraint && { ...givenConstraint, within: withinMonitor?.monitored };
   const before = checkedMoves(options.from ?? [], given, 'explore');
   if (before.length > 0 && (options.reduce?.symmetry || options.reduce?.partialOrder)) {
     throw new ArgumentError(
@@ -196,7 +214,10 @@ function* searching<Outcome extends string>(
   // A search that need not try losses need not count them either.
   const rules = { ...whole, lose: Math.min(whole.lose, kept.lose) };
   const isSymmetric = options.reduce?.symmetry === true;
-  const behaviour = isSymmetric ? symmetricBehaviour(system, rules, properties) : new Behaviour(system);
+  const activity = new Activity(system.nodes);
+  const behaviour = isSymmetric
+    ? symmetricBehaviour(system, rules, properties, activity)
+    : new Behaviour(system, activity);
   const alone = new Search(system, rules, ofStates, behaviour, reductionOf?.(behaviour), constraint);
   let search: Search | Team = alone;
   let stopped = reasonToStop(search, limits);
@@ -218,6 +239,8 @@ function* searching<Outcome extends string>(
   } finally {
     pool.end();
   }
+  // Before any path is rebuilt: that fails if the constraint has changed its mind.
+  for (const monitor of monitors) monitor.verify();
   // The order in which threads reach states is random. But which run or error is shown, and which states of the last level
   // were visited, should always be the same; so one thread repeats the search.
   if (search instanceof Team && (isOneNeeded || stopped === 'states' || search.found.size > 0)) {
@@ -227,8 +250,20 @@ function* searching<Outcome extends string>(
   const known = new Map(verdicts.map((verdict) => [verdict.name, verdict]));
   const verdictOn = (property: Property): Verdict<Outcome> =>
     known.get(property.name) ??
-    verdictOnRuns(system, whole, property, stopped === 'interrupted' ? 0 : limits.states, constraint, before);
-  const found: Exploration<Outcome> = {
+    verdictOnRuns(
+      system,
+      whole,
+      property,
+      stopped === 'interrupted' ? 0 : limits.states,
+      constraint,
+      before,
+      activity,
+    );
+  const allVerdicts = properties.map(verdictOn);
+  const checkedLiveness = ofStates.length < properties.length && stopped !== 'interrupted';
+  if (checkedLiveness) for (const monitor of monitors) monitor.verify();
+  recordDeadEvents(alone);
+  const result: Exploration<Outcome> = {
     system: system.name,
     parameters: system.parameters,
     ...progressOf(search),
@@ -237,11 +272,28 @@ function* searching<Outcome extends string>(
     outside: search.outside,
     growth: isCutOff(stopped, search) ? growthIn(behaviour.locals) : null,
     reductions,
-    properties: properties.map(verdictOn),
+    properties: allVerdicts,
+    coverage: computeCoverage(system, activity, isSymmetric ? system.symmetry : []),
   };
   alone.store.leave();
+  const warning = [
+    ...findVacuity({
+      system: given,
+      rules: all,
+      result,
+      activity,
+      properties: propertyMonitors,
+      isFromStart: before.length === 0,
+    }),
+    ...monitors.map((monitor) => monitor.findWarning()),
+    formatKeyOrderWarning(activity.keyOrder),
+  ]
+    .filter((text) => text !== null)
+    .map(warnInCell)
+    .join(' ');
+  const found = warning === '' ? result : { warning, ...result };
   const isWhole = !isSymmetric && options.reduce?.partialOrder !== true;
-  return remember(found, { system, rules, reductionOf, isWhole, constraint });
+  return remember(found, { system, rules, reductionOf, isWhole, constraint: givenConstraint });
 }
 
 /** Whether one thread has to repeat the search: an error of a handler or a property, or a state that needs it. */

@@ -1,6 +1,5 @@
-import type { System } from '../../model/system.js';
 import { endOf } from '../end.js';
-import { Behaviour } from './behaviour.js';
+import type { Behaviour } from './behaviour.js';
 import { components } from './components.js';
 import type { Constraint } from './constraint.js';
 import { type Edge, edgesFrom, type GlobalState, initialState, stateKey } from './graph.js';
@@ -45,19 +44,22 @@ interface Part {
  * Source: weak fairness and its check by strongly connected components, C. Baier and J.-P. Katoen, "Principles of
  * model checking" (2008), sections 3.5 and 6.5.
  *
+ * @param behaviour a fresh one: all its steps are recorded as taken
  * @param most with more states than this it gives up
  * @param constraint runs are not followed beyond it
  * @returns null where there is no such run; 'holds within' where there is none within the constraint; 'open' where it gave up
  */
 export function neverHappens(
-  system: System,
+  behaviour: Behaviour,
   rules: Rules,
   property: Property,
   most: number,
   constraint: Constraint | undefined = undefined,
 ): Lasso | null | 'open' | 'holds within' {
-  const behaviour = new Behaviour(system);
   const part = partWithout(behaviour, rules, property, most, insideOf(constraint, behaviour));
+  for (const { node, local, event } of behaviour.met()) {
+    for (const change of behaviour.changes(node, local, event) ?? []) behaviour.record(node, change);
+  }
   if (part === null) return 'open';
   if (part.end !== null) return { moves: movesAlong(behaviour, rules, pathTo(part, part.end)), cycle: 0 };
   for (const those of components(part.steps.map((steps) => steps.map(({ to }) => to)))) {

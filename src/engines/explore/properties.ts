@@ -16,6 +16,7 @@ export interface Property {
   /**
    * 'decisions': the property depends only on what the nodes that follow the protocol have decided, and once it is
    * violated, or found, further decisions do not change that. Then `partialOrder` of `reduce` can leave out more.
+   * A copy of a built-in property with another `holds` or `kind` does not inherit it.
    */
   readonly sees?: 'decisions';
 }
@@ -76,8 +77,23 @@ function property(
   return Object.freeze({ name, kind, holds: holds as Property['holds'] });
 }
 
-/** Marks a property that depends on decisions only, see `sees`. */
-const ofDecisions = (property: Property): Property => Object.freeze({ ...property, sees: 'decisions' });
+/** For each built-in predicate, the kind of property for which `sees: 'decisions'` is true of it. */
+const decisionPredicates = new WeakMap<Property['holds'], Property['kind']>();
+
+/** Marks a property that depends on decisions only. `sees` is not enumerable, so `{ ...consistency, holds }` drops it. */
+function ofDecisions(property: Property): Property {
+  decisionPredicates.set(property.holds, property.kind);
+  return Object.freeze(Object.defineProperty({ ...property }, 'sees', { value: 'decisions' }));
+}
+
+/** A plain copy, with `sees` if the property declares it or merely renames a built-in one. */
+export function resolveSees(property: Property): Property {
+  const { name, kind, holds } = property;
+  const seesDecisions = Object.hasOwn(property, 'sees')
+    ? property.sees === 'decisions'
+    : decisionPredicates.get(holds) === kind;
+  return seesDecisions ? { name, kind, holds, sees: 'decisions' } : { name, kind, holds };
+}
 
 /**
  * The different values that nodes have decided, each once, but for those of Byzantine nodes. For `outcomes` and properties.

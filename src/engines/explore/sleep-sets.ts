@@ -99,6 +99,8 @@ export class SleepSets {
       const first = after && this.only(node, local, other);
       const second = first && this.only(node, first.next, event);
       if (!after || !first || !second) return false;
+      // The transition is counted even if it sleeps.
+      this.behaviour.record(node, after);
       return second.next === after.next && sentBy(first, second) === sentBy(change, after);
     } catch (error) {
       // The loop gets there too, and tells of it then.

@@ -276,7 +276,10 @@ export class Tables {
 
   /** Works out all that the behaviour has been asked for before. */
   fillMet(): void {
-    for (const { node, local, event } of [...this.subject.behaviour.met()]) {
+    const { behaviour } = this.subject;
+    for (const { node, local, event } of [...behaviour.met()]) {
+      // A step counts for coverage only once the loop asks for it.
+      if (behaviour.changes(node, local, event)?.some((change) => behaviour.isNew(node, change))) continue;
       const place = event < 0 ? this.placeOf(event) : (this.places[event] as number);
       const entry = 4 * this.rowOf(node, local) + place;
       if (this.machine.words[entry >> 2] === 0) this.fill(entry);
@@ -302,6 +305,7 @@ export class Tables {
     let found = NEVER;
     // Each outcome leads to the next one.
     for (const change of changes?.toReversed() ?? []) {
+      this.subject.behaviour.record(node, change);
       found = this.add({ node, local, event, change }, found);
       if (found === 0) return 0;
     }

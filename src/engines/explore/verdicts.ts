@@ -1,5 +1,7 @@
 import type { System } from '../../model/system.js';
 import type { Run } from '../record.js';
+import type { Activity } from './activity.js';
+import { Behaviour } from './behaviour.js';
 import type { Constraint } from './constraint.js';
 import { neverHappens } from './liveness.js';
 import type { Move } from './move.js';
@@ -75,9 +77,10 @@ export function verdictOnRuns<Outcome extends string>(
   mostStates: number,
   constraint: Constraint | undefined,
   before: readonly Move[],
+  activity: Activity,
 ): Verdict<Outcome> {
   const { name, kind } = property;
-  const found = neverHappens(system, rules, property, mostStates, constraint);
+  const found = neverHappens(new Behaviour(system, activity), rules, property, mostStates, constraint);
   if (found === 'open' || found === 'holds within') return { name, kind, verdict: found, ...NOTHING_SHOWN };
   if (found === null) return { name, kind, verdict: 'holds', ...NOTHING_SHOWN };
   const { moves, cycle } = found;

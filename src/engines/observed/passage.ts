@@ -25,6 +25,9 @@ export const handlersOf = (role: AnyRole, kind: 'on' | 'timer' | 'toss'): [strin
 export const from = (type: string, client: number): string => `${type} from node ${client}`;
 export const to = (type: string, client: number): string => `${type} to node ${client}`;
 
+/** Undoes {@link from} and {@link to}. */
+export const stripClient = (type: string): string => type.replace(/ (from|to) node \d+$/, '');
+
 /** A message under another type; what is no message is left for the engine to refuse. */
 export const retyped = (message: unknown, typeOf: (type: string) => string): unknown => {
   const type: unknown = (message as { readonly type?: unknown } | null | undefined)?.type;

@@ -27,6 +27,8 @@ export function localCopies<State, Operation>(
     needs: { noDuplicates: 'a node does what an update says, and does it again for a copy' },
     start: () => ({ copy: first, calls: [] }),
     on: {
+      // Handling the answer is optional for the node's other roles.
+      Answer: (me) => me,
       Ask: (me, { operation }, _, { id }) => {
         const [copy, answer] = apply(me.copy, operation as Operation);
         const [after, told] = answered({ ...asked(me, operation), copy }, me.calls.length, answer, id);

@@ -33,6 +33,8 @@ export function oneServer<State, Operation>(
     needs: { noDuplicates: 'the server does what a request says, and does it again for a copy' },
     start: () => ({ copy: first, calls: [] }),
     on: {
+      // Handling the answer is optional for the node's other roles.
+      Answer: (me) => me,
       Ask: (me, { operation }) => [
         asked(me, operation),
         send(server, { type: 'Request', operation, call: me.calls.length }),

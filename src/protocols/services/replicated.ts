@@ -34,6 +34,8 @@ export function replicated<State, Operation>(
   return role<Service<State>, AskMessage | AnswerMessage | AppendMessage | EntryMessage>({
     start: () => ({ copy: first, calls: [] }),
     on: {
+      // Handling the answer is optional for the node's other roles.
+      Answer: (me) => me,
       Ask: (me, { operation }, _, { id }) => [
         asked(me, operation),
         send(id, Append({ operation, call: me.calls.length })),

@@ -1,10 +1,12 @@
 /**
  * However many threads search, they find the same. They run what was built: a thread is started from a file.
  */
+
 import { once } from 'node:events';
 import type { Worker } from 'node:worker_threads';
 import workers from 'node:worker_threads';
 import { expect, test } from 'vitest';
+import { Activity } from '../../../dist/engines/explore/activity.js';
 import { Behaviour } from '../../../dist/engines/explore/behaviour.js';
 import { rulesOf } from '../../../dist/engines/explore/rules.js';
 import { Search } from '../../../dist/engines/explore/search.js';
@@ -205,6 +207,19 @@ test('threads that leave many states to the first one take no more memory for th
   pool.end();
   expect(search.states).toBe(101_408);
   expect(search.bytes / search.states).toBeLessThan(45);
+});
+
+test('threads record the handlers that they reach, and not those that were only scouted', () => {
+  const model = referencePaxos({ leaders: 1, acceptors: 3 });
+  const activity = new Activity(model.nodes);
+  const pool = new WorkerPool(2, 1);
+  const search = withWorkers(pool, new Search(model, rulesOf({}, model), [], new Behaviour(model, activity)));
+  while (search.depth < 3) search.advance(50);
+  const early = new Set(activity.ran[0]);
+  while (!search.complete) search.advance(50);
+  pool.end();
+  expect(early).toEqual(new Set(['start', 'on Last']));
+  expect(activity.ran[0]).toEqual(new Set(['start', 'on Last', 'on Accept']));
 });
 
 test('where a thread is gone, one does it all', async () => {

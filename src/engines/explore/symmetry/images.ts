@@ -1,6 +1,7 @@
 import { ArgumentError } from '../../../model/errors.js';
 import type { Local } from '../../../model/step.js';
 import type { System } from '../../../model/system.js';
+import type { Activity } from '../activity.js';
 import { Behaviour, type Change } from '../behaviour.js';
 import type { PendingEvent } from '../pending-event.js';
 import { Keys } from './keys.js';
@@ -34,8 +35,8 @@ export class SymmetricBehaviour extends Behaviour implements Images {
   private readonly closed: readonly Set<number>[][];
 
   /** @throws ArgumentError where the nodes do not begin alike */
-  constructor(system: System) {
-    super(system);
+  constructor(system: System, activity?: Activity) {
+    super(system, activity);
     this.groups = system.symmetry;
     this.swaps = this.groups.flatMap((group) => group.slice(1).map((b, i) => ({ a: group[i] as number, b })));
     this.localImages = this.swaps.map(() => this.locals.map(() => []));

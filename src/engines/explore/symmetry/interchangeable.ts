@@ -1,5 +1,6 @@
 import { ArgumentError } from '../../../model/errors.js';
 import type { System } from '../../../model/system.js';
+import type { Activity } from '../activity.js';
 import { liesOf } from '../lies.js';
 import type { Property } from '../properties.js';
 import type { Rules } from '../rules.js';
@@ -15,6 +16,7 @@ export function symmetricBehaviour(
   system: System,
   rules: Rules,
   properties: readonly Property[],
+  activity?: Activity,
 ): SymmetricBehaviour {
   const { crash, crashing, byzantine } = rules;
   if (system.symmetry.length === 0) {
@@ -34,7 +36,7 @@ export function symmetricBehaviour(
       `The property '${onRuns.name}' is about whole runs (eventually), in which each node matters by itself: leave symmetry out of reduce.`,
     );
   }
-  const behaviour = new SymmetricBehaviour(system);
+  const behaviour = new SymmetricBehaviour(system, activity);
   for (const { a, b } of behaviour.swaps) {
     const apart = (why: string): never => {
       throw new ArgumentError(`symmetry says that nodes ${a} and ${b} are interchangeable, but ${why}.`);
