@@ -1,6 +1,8 @@
 import { stdout } from 'node:process';
 import type { Solution } from '../engines/solve/solution.js';
 import { type Solved, solve } from '../engines/solve/solve.js';
+import { DEFAULT_WORK_LIMIT, WorkLimitError } from '../engines/solve/work-limit.js';
+import { wholeNumber } from '../model/check.js';
 import { ArgumentError } from '../model/errors.js';
 import type { System } from '../model/system.js';
 import { alignedLines } from '../stats/table.js';
@@ -22,6 +24,10 @@ export const solving: Lens = {
   addOptions: (command) => {
     command
       .option('--states <number>', 'stop at so many states (default: 500 thousand)')
+      .option(
+        '--max-work <number>',
+        `refuse a system that needs more units of work (default: ${DEFAULT_WORK_LIMIT / 1e6} million)`,
+      )
       .option('--json', 'as one JSON object');
   },
   examples: ['paxos-round --nodes 5 --loss 0.2', 'two-generals --messages 5 --json', './raft.ts --nodes 3'],
@@ -35,16 +41,15 @@ of its denominator. Its value is null at a loss rate at which runs may never end
 
 Where the loss rate is not that of all messages, as in snapshot, it is no unknown: an outcome has its value at --loss alone.
 
-Where the limit stops it, an outcome has the bounds low and high of its value in place of coefficients, and the exit code
-is ${CUT_OFF}.`,
+Where --states stops it, an outcome has the bounds low and high of its value in place of coefficients, and the exit code
+is ${CUT_OFF}. A system that exceeds --max-work is refused, with exit code 2.`,
   run: solveCommand,
 };
 
 function solveCommand({ protocol }: Target, flags: Flags, leftOut: readonly string[]): void {
   const system = protocol(valuesGiven(protocol, flags, leftOut));
-  const limits = typeof flags.states === 'string' ? { states: numberOf('states', flags.states) } : {};
   const began = performance.now();
-  const solved = solve(system, { limits, ...unknownsOf(system) });
+  const solved = solveWithinLimits(system, flags);
   const seconds = (performance.now() - began) / 1000;
   stdout.write(
     flags.json ? `${JSON.stringify(asJson(system, solved, seconds))}\n` : asTable(system, solved, seconds),
@@ -53,6 +58,22 @@ function solveCommand({ protocol }: Target, flags: Flags, leftOut: readonly stri
     throw new Failure(
       `It was cut off at ${whole(solved.states)} states: what is shown are bounds of the probabilities.`,
       CUT_OFF,
+    );
+  }
+}
+
+function solveWithinLimits(system: System, { states, maxWork }: Flags): Solved {
+  const limits = {
+    ...(typeof states === 'string' && { states: numberOf('states', states) }),
+    ...(typeof maxWork === 'string' && { work: wholeNumber('--max-work', numberOf('max-work', maxWork), 1) }),
+  };
+  try {
+    return solve(system, { limits, ...unknownsOf(system) });
+  } catch (error) {
+    if (!(error instanceof WorkLimitError)) throw error;
+    throw new ArgumentError(
+      `${error.reason} Estimate the probabilities with quorumlab sample, solve a smaller system, or raise the limit ` +
+        `with --max-work ${10 * error.limit}.`,
     );
   }
 }

@@ -11,6 +11,7 @@ import { bounded, type Solution, solved } from './solution.js';
 import type { Steps } from './steps.js';
 import type { Symmetry } from './symmetry/symmetry.js';
 import type { Limits, Walked } from './walk.js';
+import { chargeWork } from './work-limit.js';
 
 /** What is asked of a system. */
 export interface Questions {
@@ -66,6 +67,7 @@ function outcomesOf(
   const sums = new Map<string, Ratio>();
   const sharesOf = symmetry.shares(questionOf(system, given));
   for (const { locals, weight } of ends) {
+    chargeWork(20 + 4 * locals.length);
     const end = endOf(
       system,
       locals.map((local) => tables.locals[local] as Local),

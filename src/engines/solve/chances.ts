@@ -35,17 +35,19 @@ const yesOrNo = (yes: Polynomial): Chance<number>[] =>
     { what: 1, chance: yes },
   ]);
 
-/** For each link how many copies of a message arrive, `[from * nodes + to]`. */
-export function arrivals({ loss }: Network, nodes: number, unknowns: Unknowns): readonly Chance<number>[][] {
+/** How many copies of a message arrive over a link. */
+export function arrivals(
+  { loss }: Network,
+  unknowns: Unknowns,
+): (from: number, to: number) => Chance<number>[] {
   const twice = unknowns.duplication();
   const byRate = new Map<number, Chance<number>[]>();
-  return Array.from({ length: nodes * nodes }, (_, link) => {
-    const rate =
-      typeof loss === 'number' ? loss : ((loss[Math.floor(link / nodes)] ?? [])[link % nodes] as number);
+  return (from, to) => {
+    const rate = typeof loss === 'number' ? loss : (loss[from]?.[to] as number);
     const known = byRate.get(rate) ?? copies(unknowns.loss(rate), twice);
     byRate.set(rate, known);
     return known;
-  });
+  };
 }
 
 /** Each copy is lost independently. */

@@ -1,4 +1,5 @@
 import type { Tables } from '../tables.js';
+import { chargeWork } from './work-limit.js';
 
 /**
  * The state of a system between two events, in numbers of its tables. Pending events are sorted by when they happen:
@@ -29,10 +30,24 @@ export const copyOf = ({ locals, items, dues, urgent, left }: Configuration): Co
 export const keyOf = ({ locals, items, dues, urgent, left }: Configuration): string =>
   `${locals.join()};${items.join()};${dues.join()};${urgent};${left.join()}`;
 
+/** A 53-bit hash, made of two multiplicative ones. */
+export function hashConfiguration({ locals, items, dues, urgent, left }: Configuration): number {
+  let low = urgent + 1;
+  let high = items.length;
+  for (const words of [locals, items, left, dues.map((due) => (due * 1_000_003) | 0)]) {
+    for (const word of words) {
+      low = Math.imul(low ^ (low >>> 15) ^ word, 0x9e3779b1) + 1;
+      high = Math.imul(high ^ (high >>> 13) ^ word, 0x85ebca6b) + 1;
+    }
+  }
+  return (high >>> 11) * 2 ** 32 + (low >>> 0);
+}
+
 /** Adds a pending event, behind all that are due no later. */
 export function put({ items, dues, urgent }: Configuration, item: number, due: number): void {
   let at = items.length;
   while (at > urgent && (dues[at - 1] as number) > due) at--;
+  chargeWork((items.length - at) / 32);
   items.splice(at, 0, item);
   dues.splice(at, 0, due);
 }

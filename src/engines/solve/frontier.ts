@@ -1,5 +1,6 @@
 import { add, type Polynomial } from './algebra/polynomial.js';
 import { type Configuration, keyOf } from './configuration.js';
+import { chargeWork } from './work-limit.js';
 
 /** A configuration, and the probability that a run passes through it. */
 export interface Weighted {
@@ -22,6 +23,9 @@ export class Frontier {
   private readonly waiting = new Map<number, Map<string, Weighted>[]>();
   /** The times, the latest first. */
   private readonly times: number[] = [];
+  /** One iterator for each level: a new one would scan all deleted entries again, which takes quadratic time. */
+  private readonly cursors = new WeakMap<object, Iterator<[string, Weighted], undefined>>();
+  private peakSize = 0;
   size = 0;
 
   add({ configuration, weight, likely, draws }: Weighted): void {
@@ -34,6 +38,11 @@ export class Frontier {
     if (known === undefined) {
       levels[due].set(key, { configuration, weight, likely, draws });
       this.size++;
+      if (this.size > this.peakSize) {
+        // Memory that stays in use is charged on top of the time.
+        this.peakSize = this.size;
+        chargeWork(80 + 2 * (configuration.locals.length + configuration.items.length + weight.terms.size));
+      }
     } else {
       known.weight = add(known.weight, weight);
       known.likely += likely;
@@ -46,6 +55,7 @@ export class Frontier {
     if (levels === undefined) {
       levels = [];
       this.waiting.set(time, levels);
+      chargeWork(this.times.length / 16);
       const at = this.times.findIndex((other) => other < time);
       this.times.splice(at < 0 ? this.times.length : at, 0, time);
     }
@@ -59,11 +69,14 @@ export class Frontier {
       if (time === undefined) return undefined;
       const levels = this.waiting.get(time) as Map<string, Weighted>[];
       while (levels.length > 0) {
-        const [first] = levels.at(-1) ?? [];
-        if (first !== undefined) {
-          levels.at(-1)?.delete(first[0]);
+        const level = levels.at(-1);
+        if (level !== undefined && level.size > 0) {
+          const cursor = this.cursors.get(level) ?? level.entries();
+          this.cursors.set(level, cursor);
+          const [key, first] = cursor.next().value as [string, Weighted];
+          level.delete(key);
           this.size--;
-          return first[1];
+          return first;
         }
         levels.pop();
       }

@@ -12,6 +12,7 @@ import { type Bounds, bySymmetry } from './solving.js';
 import { Steps } from './steps.js';
 import { unknownsOf } from './unknowns.js';
 import type { Pieces, SolveProgress } from './walk.js';
+import { DEFAULT_WORK_LIMIT, limitWork } from './work-limit.js';
 
 export interface SolveOptions<
   Outcome extends string = string,
@@ -32,9 +33,17 @@ export interface SolveOptions<
   /**
    * When to stop: after so many `states` (default 500,000); along a path on which chance has decided `draws` times (default
    * 1,000; where it is given, runs without an end are cut off there); when the probability of all undecided runs is below
-   * `remainder`, with the system's own values (default 0).
+   * `remainder`, with the system's own values (default 0). These three give bounds.
+   *
+   * A system that needs more than `work` units of computation is refused. Default: 150 million, and proportionally more where
+   * `states` is above its default. `Infinity` turns this limit off.
    */
-  readonly limits?: { readonly states?: number; readonly draws?: number; readonly remainder?: number };
+  readonly limits?: {
+    readonly states?: number;
+    readonly draws?: number;
+    readonly remainder?: number;
+    readonly work?: number;
+  };
 }
 
 /** The result of `solve`. */
@@ -89,7 +98,8 @@ const MOST_DRAWS = 30_000;
  * Source: the chain is that of J. Kemeny and J. Snell, "Finite Markov chains" (1960), chapter 3.
  *
  * @throws ArgumentError for a system whose delays are random, or that has no outcome, or that has runs that never end; for
- *   an option that is unknown or out of range, or an unknown that appears nowhere; for a condition that never holds
+ *   an option that is unknown or out of range, or an unknown that appears nowhere; for a condition that never holds; for a
+ *   system that exceeds the work limit
  * @throws ProtocolError where a handler breaks a rule
  * @example
  * const { success } = solve(paxosRound({ nodes: 3 })).outcomes;
@@ -147,21 +157,28 @@ function* solving(system: System, options: SolveOptions<string, any, string>): P
     unknowns: unknowns.names,
   };
   const steps = new Steps(questions.system, constantDelay(system), unknowns);
-  const found = yield* bySymmetry(questions, steps, unknowns, limitsOf(options.limits ?? {}));
+  const { work, ...limits } = limitsOf(options.limits ?? {});
+  const found = yield* limitWork(bySymmetry(questions, steps, unknowns, limits), work, system.name);
   if (found.complete) unknowns.checkAllMet();
   const growth = found.complete ? null : growthIn(steps.tables.statesByNode());
   return { system: system.name, parameters: system.parameters, unknowns: unknowns.names, growth, ...found };
 }
 
-function limitsOf(given: NonNullable<SolveOptions['limits']>): Bounds {
-  onlyOptions('limits of solve', given, ['states', 'draws', 'remainder']);
-  const { states = MOST_STATES, draws, remainder = 0 } = given;
+function limitsOf(given: NonNullable<SolveOptions['limits']>): Bounds & { readonly work: number } {
+  onlyOptions('limits of solve', given, ['states', 'draws', 'remainder', 'work']);
+  const { states = MOST_STATES, draws, remainder = 0, work } = given;
   return {
     states: wholeNumber('states of limits', states, 1),
     draws: wholeNumber('draws of limits', draws ?? (remainder > 0 ? MOST_DRAWS : DRAWS), 1, MOST_DRAWS),
     remainder: finiteNumber('remainder of limits', remainder, 0, 1),
     chains: draws === undefined,
+    work: resolveWorkLimit(work, states),
   };
+}
+
+function resolveWorkLimit(work: number | undefined, states: number): number {
+  if (work === undefined) return Math.round(DEFAULT_WORK_LIMIT * Math.max(1, states / MOST_STATES));
+  return work === Infinity ? work : wholeNumber('work of limits', work, 1);
 }
 
 /** @throws ArgumentError where delays are random */

@@ -1,7 +1,7 @@
 import { ArgumentError, ProtocolError } from '../../model/errors.js';
 import { rationalOf } from './algebra/rational.js';
 import { type Answers, answersOf, type Questions } from './answers.js';
-import { type Configuration, keyOf } from './configuration.js';
+import { type Configuration, hashConfiguration } from './configuration.js';
 import { tallyOf } from './counts.js';
 import { endless, lastChange } from './endless/endless.js';
 import { relative } from './endless/relative.js';
@@ -81,12 +81,15 @@ export function* solveWith(
   };
 }
 
-/** Whether a configuration was met before, at another time. */
+/**
+ * Whether a configuration was met before, at another time. Hashes save most of the memory, and a collision is harmless: it
+ * only makes the solver try a Markov chain, which is exact too.
+ */
 function repetition(since: number): (configuration: Configuration) => boolean {
-  const met = new Set<string>();
+  const met = new Set<number>();
   return (configuration) => {
     if ((configuration.dues[0] as number) < since) return false;
-    const key = keyOf(relative(configuration, since));
+    const key = hashConfiguration(relative(configuration, since));
     if (met.has(key)) return true;
     met.add(key);
     return false;

@@ -1,5 +1,6 @@
 import type { NodeEvent } from '../../model/event.js';
 import type { Crash } from '../../model/faults.js';
+import { localStep } from '../../model/step.js';
 import type { System } from '../../model/system.js';
 import { refuseRandomTimer } from '../constant-timers.js';
 import { checkFaces } from '../faces.js';
@@ -19,6 +20,7 @@ import {
   takeFirst,
 } from './configuration.js';
 import type { Unknowns } from './unknowns.js';
+import { chargeWork } from './work-limit.js';
 
 /** One of the configurations that may follow another. */
 export interface Branch extends Chance<Configuration> {
@@ -45,19 +47,21 @@ export class Steps {
   onSameTime: () => void = () => {};
   private readonly system: System;
   private readonly delay: number;
-  private readonly arrivals: readonly Chance<number>[][];
+  private readonly arrivals: ReturnType<typeof arrivals>;
   private readonly parted: ReturnType<typeof partitionTest>;
   private readonly unknowns: Unknowns;
   /** By node: its crash, and whether that happens, 0 or 1 times. */
   private readonly crashes: ReadonlyMap<number, Crash>;
   private readonly crashChances: ReadonlyMap<number, readonly Chance<number>[]>;
+  /** By local state and face. A column for each face in the tables would take memory quadratic in the sides of a toss. */
+  private readonly tossResults = new Map<string, number>();
 
   constructor(system: System, delay: number, unknowns: Unknowns) {
     this.system = system;
     this.delay = delay;
-    this.tables = new Tables(system, Number.MAX_SAFE_INTEGER);
+    this.tables = new Tables(system, Number.MAX_SAFE_INTEGER, chargeLocalStep);
     this.unknowns = unknowns;
-    this.arrivals = arrivals(system.network, system.nodes, unknowns);
+    this.arrivals = arrivals(system.network, unknowns);
     this.parted = partitionTest(system);
     const { crash } = system.faults;
     this.crashes = new Map(crash.map((one) => [one.node, one]));
@@ -97,7 +101,9 @@ export class Steps {
     takeFirst(taken);
     if (item < 0) return this.faces(taken, ~item, now);
     if (item >= SURE) return [{ what: taken, step: this.happen(taken, item - SURE, now), chance: ONE }];
-    return this.timesOf(item).map(({ what: times, chance }) => {
+    const chances = this.timesOf(item);
+    chargeSuccessors(taken, chances.length);
+    return chances.map(({ what: times, chance }) => {
       if (times === 0) return { what: taken, step: null, chance };
       const what = copyOf(taken);
       if (times === 2) putSecondCopy(what, item, now);
@@ -112,18 +118,20 @@ export class Steps {
       return this.crashChances.get(this.tables.to[item] as number) as readonly Chance<number>[];
     }
     if (event.event !== 'message') return surely(1);
-    return this.arrivals[
-      event.from * this.system.nodes + (this.tables.to[item] as number)
-    ] as Chance<number>[];
+    return this.arrivals(event.from, this.tables.to[item] as number);
   }
 
   private faces(configuration: Configuration, special: number, now: number): Branch[] {
     const toss = this.tables.specials[special];
     if (toss?.action !== 'toss') throw new Error('unreachable: no toss is under way');
     checkFaces('solve weighs every face of a toss', toss.node, toss);
+    chargeSuccessors(configuration, toss.sides);
     return faces(toss, this.unknowns).map(({ what: face, chance }) => {
       const what = copyOf(configuration);
-      return { what, step: this.happen(what, this.tables.face(toss, face), now), chance };
+      const event =
+        toss.faces.get(face) ?? this.tables.newEvent(toss.node, { event: 'toss', name: toss.name, face });
+      toss.faces.set(face, event);
+      return { what, step: this.happen(what, event, now), chance };
     });
   }
 
@@ -154,9 +162,16 @@ export class Steps {
   /** The number, in the tables, of the result of an event in a local state of its node. */
   resultOf(local: number, event: number): number {
     const { tables } = this;
-    const known = tables.memo[(tables.row[local] as number) + (tables.column[event] as number)] as number;
+    const tossKey = tables.isPassing(event) ? `${local} ${event}` : null;
+    const known =
+      tossKey === null
+        ? (tables.memo[(tables.row[local] as number) + (tables.column[event] as number)] as number)
+        : (this.tossResults.get(tossKey) ?? -1);
     if (known >= 0) return known;
+    const cells = tables.memo.length;
     const result = tables.fill(tables.to[event] as number, local, event);
+    chargeWork(tables.memo.length - cells);
+    if (tossKey !== null) this.tossResults.set(tossKey, result);
     this.causes[result] = { local, event };
     this.onNewStep(local, event);
     return result;
@@ -187,3 +202,20 @@ export class Steps {
     put(configuration, item, now + delay);
   }
 }
+
+/**
+ * Charges for the successors of a configuration, by their size. A random choice costs more the more events are pending,
+ * since each may split the run again: so the largest systems are refused soonest.
+ */
+function chargeSuccessors({ locals, items }: Configuration, successors: number): void {
+  const size = 20 + locals.length + items.length;
+  chargeWork(successors * size + (successors > 1 ? (size * items.length) / 6 : 0));
+}
+
+/** Takes a local step, and charges for the data that its handlers return, which is copied, checked and kept. */
+const chargeLocalStep: typeof localStep = (...args) => {
+  const step = localStep(...args);
+  for (const { after, effects } of step.calls)
+    chargeWork(40 + JSON.stringify([after.state, effects]).length / 2);
+  return step;
+};

@@ -1,3 +1,4 @@
+import { chargeWork } from '../work-limit.js';
 import { divisorOf, inverse, product, quotientOf, through, valueAt } from './modular.js';
 import { exponent, highestTerm, place } from './polynomial.js';
 
@@ -17,6 +18,7 @@ export type Image = ReadonlyMap<number, number>;
  * @param unknown the last that they may have
  */
 export function divisorOfImages(a: Image, b: Image, unknown: number, prime: number): Image {
+  chargeWork(2 * (a.size + b.size));
   if (unknown === 0) return imageOf(new Map([[0, divisorOf(along(a), along(b), prime)]]), 0);
   const [left, right] = [primitive(apart(a, unknown), prime), primitive(apart(b, unknown), prime)];
   const shared = divisorOf(left.content, right.content, prime);
@@ -100,6 +102,7 @@ function primitive(parts: Parts, prime: number) {
 function evaluated(parts: Parts, at: number, prime: number): Image {
   const image = new Map<number, number>();
   for (const [term, part] of parts) {
+    chargeWork(part.length / 4);
     const value = valueAt(part, at, prime);
     if (value !== 0) image.set(term, value);
   }

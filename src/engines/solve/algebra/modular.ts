@@ -4,6 +4,8 @@
  * and zero has none.
  */
 
+import { chargeWork } from '../work-limit.js';
+
 export const inverse = (a: number, prime: number): number => power(a, prime - 2, prime);
 
 function power(base: number, exponent: number, prime: number): number {
@@ -19,6 +21,7 @@ function power(base: number, exponent: number, prime: number): number {
 function divided(a: number[], b: readonly number[], prime: number): number[] {
   const by = inverse(b.at(-1) as number, prime);
   const quotient = new Array<number>(Math.max(a.length - b.length + 1, 0)).fill(0);
+  chargeWork(8 + (quotient.length * b.length) / 4);
   while (a.length >= b.length) {
     const often = ((a.at(-1) as number) * by) % prime;
     const shift = a.length - b.length;
@@ -67,6 +70,7 @@ export function through(points: readonly number[], prime: number): (values: read
     points.slice(0, i).map((other) => inverse((point - other + prime) % prime, prime)),
   );
   return (values) => {
+    chargeWork(points.length ** 2 / 4);
     const differences = [...values];
     for (let step = 1; step < points.length; step++) {
       for (let i = points.length - 1; i >= step; i--) {

@@ -1,4 +1,5 @@
-import { greatestCommonDivisor, type Rational, rational } from './rational.js';
+import { chargeWork } from '../work-limit.js';
+import { arithmeticCost, greatestCommonDivisor, type Rational, rational } from './rational.js';
 
 /**
  * An exact polynomial: whole coefficients over one common denominator. The unknowns have the numbers 0 to 2. All exponents of
@@ -36,6 +37,9 @@ export const theUnknown = (unknown = 0): Polynomial => ({
   denominator: 1n,
 });
 
+/** The work units of one pass over the terms. Long polynomials have long coefficients, which cost up to twice as much. */
+const termsCost = ({ terms: { size } }: Polynomial): number => size * Math.min(2, 1 + size / 512);
+
 export function add(a: Polynomial, b: Polynomial): Polynomial {
   if (a.terms.size === 0) return b;
   if (b.terms.size === 0) return a;
@@ -43,6 +47,7 @@ export function add(a: Polynomial, b: Polynomial): Polynomial {
     a.denominator === b.denominator
       ? a.denominator
       : (a.denominator / greatestCommonDivisor(a.denominator, b.denominator)) * b.denominator;
+  chargeWork((termsCost(a) + termsCost(b)) * arithmeticCost(common));
   const terms = new Map(scaled(a, common));
   for (const [term, coefficient] of scaled(b, common)) plus(terms, term, coefficient);
   return { terms, denominator: common };
@@ -56,7 +61,8 @@ function scaled({ terms, denominator }: Polynomial, to: bigint): ReadonlyMap<num
 }
 
 function plus(terms: Map<number, bigint>, term: number, coefficient: bigint): void {
-  const sum = (terms.get(term) ?? 0n) + coefficient;
+  const known = terms.get(term);
+  const sum = known === undefined ? coefficient : known + coefficient;
   if (sum === 0n) terms.delete(term);
   else terms.set(term, sum);
 }
@@ -64,9 +70,12 @@ function plus(terms: Map<number, bigint>, term: number, coefficient: bigint): vo
 export function multiply(a: Polynomial, b: Polynomial): Polynomial {
   if (a === ONE) return b;
   if (b === ONE) return a;
+  const denominator = a.denominator * b.denominator;
+  chargeWork(termsCost(a) * termsCost(b) * arithmeticCost(denominator));
   const terms = new Map<number, bigint>();
-  for (const [right, y] of b.terms) for (const [left, x] of a.terms) plus(terms, left + right, x * y);
-  return { terms, denominator: a.denominator * b.denominator };
+  for (const [right, y] of b.terms)
+    for (const [left, x] of a.terms) plus(terms, left + right, y === 1n ? x : x * y);
+  return { terms, denominator };
 }
 
 export const negative = ({ terms, denominator }: Polynomial): Polynomial => ({
@@ -125,6 +134,7 @@ export function divide(a: Polynomial, b: Polynomial): Polynomial | null {
   const rest = new Map(a.terms);
   const quotient = new Map<number, bigint>();
   while (rest.size > 0) {
+    chargeWork(b.terms.size + rest.size / 16);
     const highest = highestTerm(rest);
     const coefficient = rest.get(highest) as bigint;
     const fits = UNKNOWNS.every((unknown) => exponent(highest, unknown) >= exponent(first, unknown));

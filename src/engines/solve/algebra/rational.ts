@@ -1,12 +1,23 @@
+import { chargeWork } from '../work-limit.js';
+
 /** An exact fraction in lowest terms; the denominator is above 0. */
 export interface Rational {
   readonly numerator: bigint;
   readonly denominator: bigint;
 }
 
+const LONG = 2n ** 512n;
+
+/** The work units of one operation on a non-negative integer of this length. */
+export const arithmeticCost = (value: bigint): number => (value < LONG ? 1 : value.toString(16).length / 128);
+
 export const greatestCommonDivisor = (a: bigint, b: bigint): bigint => {
   let [x, y] = [a < 0n ? -a : a, b < 0n ? -b : b];
-  while (y !== 0n) [x, y] = [y, x % y];
+  const cost = arithmeticCost(y);
+  while (y !== 0n) {
+    chargeWork(cost);
+    [x, y] = [y, x % y];
+  }
   return x;
 };
 

@@ -1,4 +1,5 @@
 import { NOTHING, onceMore, plus, type Ratio, reduced, times } from '../algebra/ratio.js';
+import { chargeWork } from '../work-limit.js';
 
 /**
  * How often each state of a cycle is visited, from how often the cycle is entered there: the v with v = b + vT, where T
@@ -24,6 +25,7 @@ export function* visitsWithin(
   const takenOut: { one: number; again: Ratio | null; into: [number, Ratio][] }[] = [];
 
   while (to.size > 0) {
+    chargeWork(to.size / 2);
     const one = leastBy(to, (some, out) => (from.get(some) as Set<number>).size * out.size);
     const loop = to.get(one)?.get(one);
     const again = loop === undefined ? null : onceMore(loop);

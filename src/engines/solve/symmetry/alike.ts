@@ -2,6 +2,7 @@ import type { Special, Tables } from '../../tables.js';
 import { rationalText } from '../algebra/rational.js';
 import type { Tally } from '../counts.js';
 import type { Steps } from '../steps.js';
+import { chargeWork } from '../work-limit.js';
 import { type Groups, NotAlike } from './groups.js';
 import { NOBODY, type Shapes } from './shapes.js';
 
@@ -52,6 +53,7 @@ export class Alike {
     const node = tables.to[event] as number;
     const from = shapes.from(event);
     const result = steps.resultOf(local, event);
+    chargeWork(20);
     const timers: string[] = [];
     const sends = new Map<string, number>();
     /** A message to a group must go to each of its nodes, and equally often. */
@@ -88,9 +90,11 @@ export class Alike {
   }
 }
 
-export const effectsOf = (tables: Tables, result: number): number[] => [
-  ...tables.effects.subarray(tables.effectsFrom[result], tables.effectsFrom[result + 1]),
-];
+export function effectsOf(tables: Tables, result: number): number[] {
+  const effects = tables.effects.subarray(tables.effectsFrom[result], tables.effectsFrom[result + 1]);
+  chargeWork(8 + 2 * effects.length);
+  return [...effects];
+}
 
 function timerInWords(tables: Tables, special: Special | undefined): string {
   if (special === undefined || special.action === 'toss') throw new NotAlike('nodes toss');

@@ -1,5 +1,6 @@
 import type { Tables } from '../../tables.js';
 import { type Configuration, SURE } from '../configuration.js';
+import { chargeWork } from '../work-limit.js';
 import type { Groups } from './groups.js';
 import { NOBODY, type Shapes } from './shapes.js';
 
@@ -18,11 +19,14 @@ export function representative(
   { groups, of }: Groups,
 ): Configuration {
   const { locals, items, dues } = configuration;
+  const size = locals.length + items.length;
+  // Sorting takes n log n.
+  chargeWork(size * Math.max(2, 26 - Math.clz32(size)));
   const to = items.map((item) => tables.to[item % SURE] as number);
   const from = items.map((item) => shapes.from(item % SURE));
   const shape = items.map((item) => shapes.ofEvent(item % SURE));
 
-  const said = locals.map((local, node) => (of[node] === NOBODY ? [] : [`${shapes.ofLocal(local)}`]));
+  const said = locals.map((): string[] => []);
   const other = (node: number) => (node === NOBODY || of[node] === NOBODY ? `=${node}` : `*${of[node]}`);
   for (const [i, item] of items.entries()) {
     const [receiver, sender] = [to[i] as number, from[i] as number];
@@ -30,7 +34,12 @@ export function representative(
     if (of[receiver] !== NOBODY) said[receiver]?.push(`got ${what} ${other(sender)}`);
     if (sender !== NOBODY && of[sender] !== NOBODY) said[sender]?.push(`sent ${what} ${other(receiver)}`);
   }
-  const texts = said.map(([local, ...messages]) => `${local} ${messages.sort().join()}`);
+  const texts = said.map((messages, node) => {
+    if (of[node] === NOBODY) return '';
+    // Most nodes have one message at most, and sorting is slow even then.
+    const pending = messages.length > 1 ? messages.sort().join() : (messages[0] ?? '');
+    return `${shapes.ofLocal(locals[node] as number)} ${pending}`;
+  });
   const place = locals.map((_, node) => node);
   for (const members of groups) {
     const sorted = [...members].sort((a, b) => {
@@ -48,7 +57,9 @@ export function representative(
   }
   const entries = items.map((item, i) => {
     const node = placeOf(to[i] as number);
-    const event = shapes.event(shape[i] as number, node, placeOf(from[i] as number));
+    const sender = placeOf(from[i] as number);
+    const event =
+      node === to[i] && sender === from[i] ? item % SURE : shapes.event(shape[i] as number, node, sender);
     const crash = tables.events[event]?.event === 'crash' ? 0 : 1;
     return { due: dues[i] as number, crash, node, item: item >= SURE ? event + SURE : event };
   });

@@ -12,13 +12,15 @@ export const NOBODY = -1;
  */
 export class Shapes {
   private readonly tables: Tables;
+  private readonly nodes: number;
   private readonly locals: number[] = [];
   private readonly events: number[] = [];
   /** Of each shape an example, and the numbers by shape and nodes. */
   private readonly examples: number[] = [];
-  private readonly named = new Map<string, number>();
+  private readonly named = new Map<string | number, number>();
 
-  constructor(tables: Tables) {
+  constructor(tables: Tables, nodes: number) {
+    this.nodes = nodes;
     this.tables = tables;
   }
 
@@ -29,7 +31,7 @@ export class Shapes {
 
   /** The local state of that shape of a node. */
   local(shape: number, node: number): number {
-    return this.known(`${shape} ${node}`, () =>
+    return this.known(this.placeKey(shape, node, NOBODY), () =>
       this.tables.local(node, this.tables.locals[this.examples[shape] as number] as Local),
     );
   }
@@ -44,7 +46,7 @@ export class Shapes {
 
   /** The event of that shape at a node; of a message, from another one. */
   event(shape: number, to: number, from: number): number {
-    return this.known(`${shape} ${to} ${from}`, () => {
+    return this.known(this.placeKey(shape, to, from), () => {
       const example = this.tables.events[this.examples[shape] as number] as NodeEvent;
       return this.tables.event(to, example.event === 'message' ? { ...example, from } : example);
     });
@@ -55,7 +57,12 @@ export class Shapes {
     return one.event === 'message' ? one.from : NOBODY;
   }
 
-  private known(key: string, make: () => number): number {
+  /** A number is a much faster key than a text. */
+  private placeKey(shape: number, to: number, from: number): number {
+    return (shape * (this.nodes + 1) + from + 1) * this.nodes + to;
+  }
+
+  private known(key: string | number, make: () => number): number {
     let number = this.named.get(key);
     if (number === undefined) {
       number = make();

@@ -1,5 +1,6 @@
 import type { End } from '../../../model/system.js';
 import { type Rational, rational } from '../algebra/rational.js';
+import { chargeWork } from '../work-limit.js';
 import { type Groups, NotAlike } from './groups.js';
 import { type Paths, seen, watched } from './reads.js';
 import { NOBODY } from './shapes.js';
@@ -71,6 +72,7 @@ export class Shares {
     const nodes = [...end.nodes];
     let ends = 0;
     for (const arranged of arrangements(members)) {
+      chargeWork(4 * nodes.length);
       for (const [g, group] of this.groups.entries()) {
         for (const [i, node] of group.entries()) {
           nodes[node] = exampleAt(node, arranged[g]?.[i] as string);

@@ -41,7 +41,7 @@ export const noSymmetry: Symmetry = {
  * @param tally what is counted of a step: it must not tell the nodes apart either
  */
 export function symmetryOf(system: System, steps: Steps, tally: Tally): Symmetry {
-  const shapes = new Shapes(steps.tables);
+  const shapes = new Shapes(steps.tables, system.nodes);
   const groups: Groups = likelyGroups(system, steps, shapes);
   if (groups.groups.length === 0) return noSymmetry;
   const alike = new Alike(steps, shapes, groups, tally);

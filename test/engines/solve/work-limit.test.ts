@@ -1,0 +1,50 @@
+import { expect, test } from 'vitest';
+import { solve, solveSteps } from '../../../src/engines/solve/solve.js';
+import { gossip } from '../../../src/experiments/gossip.js';
+import { paxosRound } from '../../../src/experiments/paxos.js';
+import { twoGenerals } from '../../../src/experiments/two-generals.js';
+import { setTimer } from '../../../src/model/actions.js';
+import { last } from '../../../src/model/last.js';
+import { role } from '../../../src/model/role.js';
+import { system } from '../../../src/model/system.js';
+
+const appender = role<{ log: number[] }, never>({
+  start: () => [{ log: [] }, setTimer('append', 1)],
+  timer: { append: ({ log }) => [{ log: [...log, 0] }, setTimer('append', 1)] },
+});
+const outcomes = { done: () => true };
+
+test('the default limit refuses a huge system, and names the alternatives', () => {
+  expect(() => solve(gossip({ nodes: 10_000 }))).toThrow(
+    /work limit of 150,000,000 units.*sample.*limits: \{ work/,
+  );
+});
+
+test.each([
+  ['many messages', paxosRound({ nodes: 200 })],
+  ['many nodes', system({ nodes: 2000, role: role({ start: () => ({}) }), outcomes })],
+  ['long polynomials', twoGenerals({ messages: 1000 })],
+  ['a growing state', system({ nodes: 1, role: appender, outcomes })],
+])('work is counted for %s', (_, large) => {
+  expect(() => solve<string>(large, { limits: { work: 1e6 } })).toThrow(/work limit of 1,000,000 units/);
+});
+
+test('a raised limit gives the exact result', () => {
+  const round = paxosRound({ nodes: 3 });
+  expect(() => solve(round, { limits: { work: 100 } })).toThrow(/work limit/);
+  // Each of two phases needs one of two round trips.
+  expect(solve(round, { limits: { work: Infinity } }).outcomes.success.at(0.5).value).toBe(
+    (1 - 0.75 ** 2) ** 2,
+  );
+});
+
+test('a low limit on states still gives bounds for a large system', () => {
+  expect(solve(paxosRound({ nodes: 200 }), { limits: { states: 250 } }).method).toBe('bounds');
+});
+
+test('a paused solver keeps its own budget', () => {
+  const paused = solveSteps(paxosRound({ nodes: 9 }), { limits: { work: 1e6 } });
+  expect(paused.next().done).toBe(false);
+  expect(() => solve(paxosRound({ nodes: 200 }), { limits: { work: 2e6 } })).toThrow(/2,000,000/);
+  expect(last(paused).complete).toBe(true);
+});
