@@ -168,6 +168,7 @@ export { type JudgedRunOptions, judgedRun } from './figures/judged-run.js';
 export { type LossCurveOptions, lossCurve } from './figures/loss-curve.js';
 export { type OrderTreeOptions, orderTree } from './figures/order-tree.js';
 export { type SameViewOptions, sameView } from './figures/same-view.js';
+export { saveSweep } from './figures/save-sweep.js';
 export { type SpaceTimeOptions, spaceTime } from './figures/space-time.js';
 export { type StateGraphOptions, stateGraph } from './figures/state-graph.js';
 export { type TimelineOptions, timeline } from './figures/timeline.js';

@@ -1,8 +1,11 @@
+import { existsSync, statSync } from 'node:fs';
 import { basename, extname, join } from 'node:path';
 import { stderr, stdout } from 'node:process';
 import type { Command } from 'commander';
+import type { Figure } from '../figures/figure.js';
 import { figureFromPlotly } from '../figures/from-plotly.js';
 import { ArgumentError } from '../model/errors.js';
+import { plotSweepFile } from './export-sweep.js';
 import { executeNotebook, type Notebook, readNotebook } from './notebook.js';
 import { progressLine } from './progress.js';
 
@@ -11,8 +14,10 @@ const PLOTLY = 'application/vnd.plotly.v1+json';
 export function addExport(program: Command): void {
   program
     .command('export')
-    .description('execute a notebook and save every figure it shows; the notebook itself stays as it is')
-    .argument('<notebook>', 'an .ipynb file')
+    .description(
+      'execute a notebook and save every figure it shows, or plot a saved sweep; the file itself stays as it is',
+    )
+    .argument('<notebook or sweep>', 'an .ipynb file, or a .csv, .json or .parquet file written by sweep')
     .option('--to <folder>', 'where to', 'out')
     .option(
       '--formats <list>',
@@ -20,12 +25,18 @@ export function addExport(program: Command): void {
       'svg',
     )
     .option('--no-execute', 'take the outputs that the notebook holds')
+    .option(
+      '--x <parameter>',
+      "a sweep's x axis (default: loss, crash, or the last numeric parameter that varies)",
+    )
     .addHelpText(
       'after',
       `
 Each file is named after its figure: two-generals-loss.svg. A second figure of that name is two-generals-loss-2.
+A sweep gives a figure for each outcome and each measure.
 
-Example:
+Examples:
+  quorumlab export paxos-round.csv --formats png
   quorumlab export notebooks/04-two-generals.ipynb --to out --formats svg,pdf`,
     )
     .action(exportCommand);
@@ -35,11 +46,12 @@ interface ExportFlags {
   readonly to: string;
   readonly formats: string;
   readonly execute: boolean;
+  readonly x?: string;
 }
 
-async function exportCommand(path: string, { to, formats, execute }: ExportFlags): Promise<void> {
+async function exportCommand(path: string, { to, formats, execute, x }: ExportFlags): Promise<void> {
   // Loaded here, since no other command needs the libraries it brings.
-  const { endings, saveFigure } = await import('../figures/save.node.js');
+  const { endings } = await import('../figures/save.node.js');
   const known = endings.map((ending) => ending.slice(1));
   const wanted = [...new Set(formats.split(',').map((format) => format.trim().toLowerCase()))];
   const unknown = wanted.find((format) => !known.includes(format));
@@ -49,6 +61,9 @@ async function exportCommand(path: string, { to, formats, execute }: ExportFlags
     );
   }
 
+  if (isSweepFile(path)) return saveFigures(plotSweepFile(path, x), to, wanted);
+  if (x !== undefined)
+    throw new ArgumentError(`--x applies to a sweep file, but '${path}' is not one. Remove the flag.`);
   const committed = readNotebook(path);
   const line = progressLine();
   const { notebook, failed } = execute
@@ -63,11 +78,37 @@ async function exportCommand(path: string, { to, formats, execute }: ExportFlags
     );
     return;
   }
+  await saveFigures(
+    plots.map((plot) => figureFromPlotly(plot)),
+    to,
+    wanted,
+  );
+  // What was shown before a cell failed is written all the same.
+  if (failed !== null) throw failed;
+}
+
+/** Both kinds of file may have any extension: a file that is not a notebook is taken for a sweep. */
+function isSweepFile(path: string): boolean {
+  if (/\.ipynb$/i.test(path)) return false;
+  if (/\.(csv|parquet)$/i.test(path)) return true;
+  try {
+    readNotebook(path);
+    return false;
+  } catch {
+    return existsSync(path) && statSync(path).isFile();
+  }
+}
+
+async function saveFigures(
+  figures: readonly Figure[],
+  to: string,
+  formats: readonly string[],
+): Promise<void> {
+  const { saveFigure } = await import('../figures/save.node.js');
   const taken = new Set<string>();
-  for (const plot of plots) {
-    const figure = figureFromPlotly(plot);
+  for (const figure of figures) {
     const name = freeName(figure.name, taken);
-    for (const format of wanted) {
+    for (const format of formats) {
       const file = join(to, `${name}.${format}`);
       if (format === 'csv' && figure.rows.length === 0) {
         stderr.write(`${name} has no numbers, so there is no ${file}.\n`);
@@ -76,8 +117,6 @@ async function exportCommand(path: string, { to, formats, execute }: ExportFlags
       }
     }
   }
-  // What was shown before a cell failed is written all the same.
-  if (failed !== null) throw failed;
 }
 
 interface Plot {

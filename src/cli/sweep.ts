@@ -1,15 +1,17 @@
 import { existsSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
-import { basename, extname } from 'node:path';
+import { extname } from 'node:path';
 import { stderr, stdout } from 'node:process';
 import { type Grid, gridPoints, type Sweep } from '../engines/sweep.js';
 import { sweepInParallel } from '../experiments/parallel.node.js';
-import { sweepParquet } from '../experiments/sweep-parquet.js';
-import { csvMetadata, type Provenance, sweepCsv, sweepRows } from '../experiments/sweep-table.js';
+import { SWEEP_FORMATS, serializeSweep } from '../experiments/sweep-files.js';
+import { formatParameter, type Provenance } from '../experiments/sweep-table.js';
 import { makeReadyFor, replaceFile } from '../figures/replace-file.node.js';
 import { ArgumentError } from '../model/errors.js';
 import { impreciseText } from '../stats/precision.js';
 import { addCountingFlags, countingOf } from './counting.js';
+import { Failure } from './failure.js';
+import { exitCodeOf, signalOfInterrupt } from './interrupt.js';
 import type { Lens } from './lens.js';
 import { version } from './package.js';
 import { type Flags, flagOf, parameterTexts, valuesOf } from './parameters.js';
@@ -17,7 +19,6 @@ import { trialsProgress } from './progress.js';
 import { whole } from './table.js';
 import type { Target } from './target.js';
 
-const FORMATS = ['csv', 'json', 'parquet'];
 const MOST_POINTS = 100_000;
 
 /** At each point, unless a flag says otherwise. */
@@ -50,6 +51,9 @@ A row for each outcome at each point; columns: the parameters, outcome, count, t
 and Parquet hold the provenance as well (Parquet in its metadata, as 'quorumlab'); beside a CSV file it is written as
 <file>-metadata.json.
 
+Each measure adds the columns '<name> mean', low, high, p95 and trials. A parameter named like another column is written
+as 'rate (parameter)'. quorumlab export <file> plots a saved sweep.
+
 With --out, what is counted is kept in <file>.part until the end: where it is interrupted, the same command goes on.`,
   run: sweepCommand,
 };
@@ -62,7 +66,7 @@ async function sweepCommand(target: Target, flags: Flags, leftOut: readonly stri
       const text = texts.get(name);
       const value = text === undefined ? spec.default : valuesOf(name, text, spec);
       if (value === undefined) return [];
-      return [[name, typeof value === 'boolean' ? String(value) : value]];
+      return [[name, Array.isArray(value) ? value : formatParameter(value)]];
     }),
   );
   checkSize(grid);
@@ -77,12 +81,24 @@ async function sweepCommand(target: Target, flags: Flags, leftOut: readonly stri
   const checkpoint = out === undefined ? undefined : `${out}.part`;
   if (checkpoint !== undefined && existsSync(checkpoint)) stderr.write(`It goes on from ${checkpoint}.\n`);
   const progress = trialsProgress();
+  const { signal, release } = signalOfInterrupt();
   const sweep = await sweepInParallel(target.source, grid, {
     ...counting,
     checkpoint,
     onProgress: progress.onProgress,
     onWarning: (text) => stderr.write(`${text}\n`),
-  }).finally(progress.clear);
+    signal,
+  })
+    .catch((error) => {
+      if (!signal.aborted) throw error;
+      const advice =
+        checkpoint === undefined ? 'With --out, a sweep can be resumed.' : 'Run the same command to resume.';
+      throw new Failure(`Interrupted. ${advice}`, exitCodeOf(signal));
+    })
+    .finally(() => {
+      progress.clear();
+      release();
+    });
 
   const { seed, trials = sweep.trials, workers: _, queue: __, ...limits } = counting;
   const provenance: Provenance = {
@@ -95,24 +111,16 @@ async function sweepCommand(target: Target, flags: Flags, leftOut: readonly stri
     // A default of today may not be that of tomorrow.
     command: commandOf(target, texts, counting.precision ? flags : { trials: String(trials), ...flags }),
   };
-  const content = await contentOf(format, sweep, provenance);
+  const files = await serializeSweep(sweep, out ?? '', format, provenance, protocol);
   warn(sweep, counting.precision);
   if (out === undefined) {
+    const [[, content]] = files;
     stdout.write(content);
     return;
   }
-  const files: [string, string | Uint8Array][] = [[out, content]];
-  if (format === 'csv')
-    files.push([`${out}-metadata.json`, csvMetadata(basename(out), protocol, provenance, sweep)]);
   for (const [path, content] of files) await replaceFile(path, content);
   await rm(`${out}.part`, { force: true });
   stderr.write(`${files.map(([path]) => path).join(' and ')}: ${whole(sweep.points.length)} points\n`);
-}
-
-async function contentOf(format: string, sweep: Sweep, provenance: Provenance): Promise<string | Uint8Array> {
-  if (format === 'csv') return sweepCsv(sweep);
-  if (format === 'json') return asJson(provenance, sweep);
-  return sweepParquet(sweep, provenance);
 }
 
 /** Says on stderr, beside the table, that its rates are not those of whole runs, or not as precise as asked. */
@@ -144,11 +152,11 @@ function checkSize(grid: Grid): void {
 }
 
 function formatOf(given: string | undefined, out: string | undefined): string {
-  if (given !== undefined && !FORMATS.includes(given)) {
+  if (given !== undefined && !SWEEP_FORMATS.includes(given)) {
     throw new ArgumentError(`--format must be csv, json or parquet, but is '${given}'.`);
   }
   const ending = out === undefined ? '' : extname(out).slice(1).toLowerCase();
-  if (FORMATS.includes(ending)) {
+  if (SWEEP_FORMATS.includes(ending)) {
     if (given === undefined || given === ending) return ending;
     throw new ArgumentError(`--format is ${given}, but the file '${out}' ends in .${ending}.`);
   }
@@ -162,7 +170,7 @@ function formatOf(given: string | undefined, out: string | undefined): string {
 
 /** The command again, with what the result hangs on and no more: not the number of workers. */
 function commandOf({ written }: Target, texts: ReadonlyMap<string, string>, flags: Flags): string {
-  const parts = ['npx quorumlab sweep', quoted(written)];
+  const parts = ['npx --no-install quorumlab sweep', quoted(written)];
   // A list may hold spaces, which mean nothing in it, but to a shell they do.
   for (const [name, text] of texts) parts.push(`${flagOf(name)} ${text.replace(/\s/g, '')}`);
   for (const name of ['trials', 'precision', 'seed', 'until', 'maxEvents', 'out', 'format']) {
@@ -173,9 +181,3 @@ function commandOf({ written }: Target, texts: ReadonlyMap<string, string>, flag
 
 const quoted = (text: string): string =>
   /^[\w./:,=@%+-]+$/.test(text) ? text : `'${text.replaceAll("'", `'\\''`)}'`;
-
-function asJson(provenance: Provenance, sweep: Sweep): string {
-  const rows = sweepRows(sweep).map((row) => `    ${JSON.stringify(row)}`);
-  const head = JSON.stringify(provenance, null, 2).replace(/\n}$/, '');
-  return `${head},\n  "rows": [\n${rows.join(',\n')}\n  ]\n}\n`;
-}

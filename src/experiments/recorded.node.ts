@@ -1,33 +1,12 @@
-import { csvParse } from 'd3-dsv';
-import type { Seed } from '../engines/random.js';
 import { shown } from '../model/check.js';
 import { ArgumentError } from '../model/errors.js';
-import type { Parameters } from '../model/system.js';
-import type { Estimate } from '../stats/interval.js';
-import { type Provenance, RESULTS } from './sweep-table.js';
+import type { RecordedPoint, RecordedSweep } from './recorded-sweep.js';
+import { assembleSweep } from './sweep-reader/assemble.js';
+import { parseCsvTable } from './sweep-reader/csv.js';
+import { parseJsonTable } from './sweep-reader/json.js';
+import { parseParquetTable } from './sweep-reader/parquet.node.js';
 
-/** One point of a recorded sweep. */
-export interface RecordedPoint {
-  readonly parameters: Parameters;
-  /** What was counted, by outcome. */
-  readonly sample: { readonly [outcome: string]: Estimate };
-  /** The exact probabilities, to twelve digits. */
-  readonly exact: { readonly [outcome: string]: number };
-}
-
-/** A sweep that was made beforehand, with more trials than a reader would wait for, and how it was made. */
-export interface RecordedSweep {
-  /** The experiment's name. */
-  readonly name: string;
-  /** The parameters that vary. */
-  readonly varied: readonly string[];
-  readonly outcomes: readonly string[];
-  readonly points: readonly RecordedPoint[];
-  /** At each point; with `precision`, the most that a point might take. */
-  readonly trials: number;
-  readonly seed: Seed;
-  readonly provenance: Provenance;
-}
+export type { RecordedPoint, RecordedSweep };
 
 /** Made when it is needed: a page's own script has no address that one could start from. */
 const folder = (): URL => new URL('../../data/', import.meta.url);
@@ -49,9 +28,11 @@ export function recordedNames(): string[] {
 }
 
 /**
- * A sweep recorded in `data/`, by its file's name without `.csv`; most are called after their experiment.
+ * Loads a saved sweep, which `lossCurve` can plot. A CSV also loads without its metadata file, and after a spreadsheet has
+ * saved it.
  *
- * @throws ArgumentError for a name there is not, saying which there are, or a file that is damaged
+ * @param name the path of a CSV, JSON or Parquet file, or the name of a sweep in `data/`, such as 'paxos-round'
+ * @throws ArgumentError if there is no such sweep, or the file is damaged or ambiguous; it names the line and the value
  * @example
  * const sizes = recorded('paxos-round');
  * sizes.trials   // 1000000
@@ -60,69 +41,68 @@ export function recordedNames(): string[] {
  */
 export function recorded(name: string): RecordedSweep {
   const names = recordedNames();
-  if (!names.includes(name)) {
-    throw new ArgumentError(`There is no recorded sweep ${shown(name)}; there are ${names.join(', ')}.`);
+  if (names.includes(name)) {
+    const read = (file: string): string => files().readFileSync(new URL(file, folder()), 'utf8');
+    return parseRecorded(`data/${name}.csv`, read(`${name}.csv`), read(`${name}.csv-metadata.json`));
   }
-  const read = (file: string): string => files().readFileSync(new URL(file, folder()), 'utf8');
-  return parseRecorded(`data/${name}.csv`, read(`${name}.csv`), read(`${name}.csv-metadata.json`));
+  if (typeof name === 'string' && (/\.\w+$/.test(name) || files().existsSync(name)))
+    return loadSweepFile(name);
+  throw new ArgumentError(
+    `There is no recorded sweep ${shown(name)}; there are ${names.join(', ')}. For your own, give its path, such as 'out/sweep.csv'.`,
+  );
 }
 
 /** The sweep that a CSV file and its metadata hold. */
-export function parseRecorded(file: string, csv: string, metadata: string): RecordedSweep {
-  const { notes } = JSON.parse(metadata) as { notes: [Provenance] };
-  const [provenance] = notes;
-  const results = Object.keys(RESULTS);
-  const names = Object.keys(provenance.parameters);
-  const rows = csvParse(csv);
-  const wanted = [...names, ...results];
-  if (rows.columns.filter((name) => name !== 'unfinished').join() !== wanted.join()) {
-    throw new ArgumentError(
-      `${file} must have the columns ${wanted.join(', ')}, but has ${rows.columns.join(', ')}.`,
-    );
-  }
-
-  const points = new Map<string, Writable>();
-  for (const [i, row] of rows.entries()) {
-    const number = (column: string): number => {
-      const text = row[column] ?? '';
-      if (text !== '' && Number.isFinite(Number(text))) return Number(text);
-      throw new ArgumentError(`${file}, line ${i + 2}: ${column} must be a number, but is ${shown(text)}.`);
-    };
-    // A parameter that takes words has words in the provenance.
-    const value = (name: string): number | string =>
-      typeof [provenance.parameters[name]].flat()[0] === 'string' ? (row[name] as string) : number(name);
-    const key = names.map((name) => row[name]).join();
-    const point = points.get(key) ?? {
-      parameters: Object.fromEntries(names.map((name) => [name, value(name)])),
-      sample: {},
-      exact: {},
-    };
-    points.set(key, point);
-    const outcome = row.outcome as string;
-    point.sample[outcome] = {
-      count: number('count'),
-      trials: number('trials'),
-      rate: number('rate'),
-      low: number('low'),
-      high: number('high'),
-      confidence: 0.95,
-    };
-    if (row.exact !== '') point.exact[outcome] = number('exact');
-  }
-  const list = [...points.values()];
-  return {
-    name: provenance.experiment,
-    varied: names.filter((name) => Array.isArray(provenance.parameters[name])),
-    outcomes: Object.keys(list[0]?.sample ?? {}),
-    points: list,
-    trials: provenance.trials,
-    seed: provenance.seed,
-    provenance,
-  };
+export function parseRecorded(file: string, csv: string, metadata?: string): RecordedSweep {
+  return assembleSweep(parseCsvTable(file, csv, metadata));
 }
 
-interface Writable {
-  readonly parameters: Parameters;
-  readonly sample: { [outcome: string]: Estimate };
-  readonly exact: { [outcome: string]: number };
+/** Loads a sweep file. The content decides the format, since `--format` allows any extension. */
+export function loadSweepFile(path: string): RecordedSweep {
+  const bytes = readBytes(path);
+  const signature = String.fromCharCode(...bytes.subarray(0, 4));
+  if (signature === 'PAR1') return assembleSweep(parseParquetTable(path, bytes));
+  if (WORKBOOK_SIGNATURES.includes(signature)) {
+    throw new ArgumentError(
+      `${path} is a spreadsheet workbook or an archive. Save the sheet as CSV, and load that.`,
+    );
+  }
+  const text = decodeText(bytes);
+  if (/\.json$/i.test(path) || /^\s*\{\s*"/.test(text)) return assembleSweep(parseJsonTable(path, text));
+  const metadata = `${path}-metadata.json`;
+  return parseRecorded(
+    path,
+    text,
+    files().existsSync(metadata) ? decodeText(readBytes(metadata)) : undefined,
+  );
+}
+
+/** Of .xlsx and .ods, and of .xls. */
+const WORKBOOK_SIGNATURES = ['PK\x03\x04', '\xD0\xCF\x11\xE0'];
+const MAX_MEGABYTES = 200;
+
+function readBytes(path: string): Uint8Array {
+  try {
+    const stats = files().statSync(path);
+    if (!stats.isFile()) throw new Error('it is not a file');
+    if (stats.size > MAX_MEGABYTES * 1e6)
+      throw new Error(`it is larger than the limit of ${MAX_MEGABYTES} MB`);
+    return files().readFileSync(path);
+  } catch (error) {
+    const { code, message } = error as NodeJS.ErrnoException;
+    const reason =
+      code === 'ENOENT' ? `there is no such file (the working directory is ${process.cwd()})` : message;
+    throw new ArgumentError(`The sweep '${path}' cannot be read: ${reason}.`, { cause: error });
+  }
+}
+
+/** Excel and PowerShell write UTF-16 with a byte order mark, or Windows-1252, as well as UTF-8. */
+function decodeText(bytes: Uint8Array): string {
+  if (bytes[0] === 0xff && bytes[1] === 0xfe) return new TextDecoder('utf-16le').decode(bytes);
+  if (bytes[0] === 0xfe && bytes[1] === 0xff) return new TextDecoder('utf-16be').decode(bytes);
+  try {
+    return new TextDecoder('utf-8', { fatal: true }).decode(bytes);
+  } catch {
+    return new TextDecoder('windows-1252').decode(bytes);
+  }
 }

@@ -1,8 +1,26 @@
-import { csvFormat } from 'd3-dsv';
 import type { Seed } from '../engines/random.js';
+import type { Sample } from '../engines/sample.js';
 import type { Grid, Sweep } from '../engines/sweep.js';
-import type { Estimate } from '../stats/interval.js';
+import { delayText } from '../model/delay-text.js';
+import type { Delay } from '../model/network.js';
+import type { Parameters } from '../model/system.js';
+import { type Estimate, isEstimate } from '../stats/interval.js';
+import { formatCsv, listHeadings } from './csv-text.js';
 import type { Protocol } from './files/protocol.js';
+import {
+  CONFIDENCE,
+  DEFAULT_CONFIDENCE,
+  formatParameterHeading,
+  isCountColumn,
+  parseHeading,
+  RESULT_COLUMNS,
+  RESULTS,
+  STATISTIC_NAMES,
+  STATISTICS,
+  VIOLATIONS,
+} from './sweep-columns.js';
+
+export { RESULTS };
 
 /** What a file of results was made from: enough to make it again, byte for byte. */
 export interface Provenance {
@@ -16,60 +34,107 @@ export interface Provenance {
   /** When each trial was judged, in ms, and after how many events it was cut off, where that was said. */
   readonly until?: number;
   readonly maxEvents?: number;
-  /** Of quorumlab. */
+  /** Of quorumlab; empty if unknown. */
   readonly version: string;
-  /** The command that made it. */
+  /** The command that made it; empty if there was none, or it is unknown. */
   readonly command: string;
+  /** In a CSV's metadata, if there are several: their order, which sorting the rows would lose. */
+  readonly outcomes?: readonly string[];
+  /** The number of rows, if the file does not have every outcome at every point of the grid. */
+  readonly rowCount?: number;
 }
 
-/** One outcome at one point, by column: the parameters, then those of {@link RESULTS}. */
+/** What a table needs of a point, whether it was sampled or loaded. Its sample also has an estimate for each outcome. */
+export interface PointData {
+  readonly parameters: Parameters;
+  readonly sample: object & Partial<Pick<Sample, 'trials' | 'measured' | 'unfinished' | 'violations'>>;
+  readonly exact?: { readonly [outcome: string]: number | undefined };
+}
+
+export interface SweepData extends Pick<Sweep, 'name' | 'varied' | 'trials' | 'seed' | 'until'> {
+  readonly points: readonly PointData[];
+}
+
+/** One outcome at one point, by column: the parameters, those of {@link RESULTS}, then the measures. */
 export type SweepRow = { readonly [column: string]: number | string | null };
-
-/** The columns after the parameters, and what they say. */
-export const RESULTS = {
-  outcome: 'the outcome that is counted in this row',
-  count: 'trials that ended so',
-  trials: 'trials at this point',
-  rate: 'count / trials',
-  low: 'lower end of the 95 % confidence interval (Wilson)',
-  high: 'upper end of the 95 % confidence interval (Wilson)',
-  exact: 'the exact probability, from the closed form',
-} as const;
-
-/** A column more, where trials were cut off: their rates are not those of whole runs. */
-const CUT_OFF = {
-  unfinished: 'trials at this point that were cut off; they count with what they had reached',
-} as const;
-
-/** The columns that a sweep's file has after the parameters. */
-const resultsOf = (sweep?: Sweep): { readonly [column: string]: string } =>
-  sweep?.points.some(({ sample }) => sample.unfinished > 0) ? { ...RESULTS, ...CUT_OFF } : RESULTS;
 
 /**
  * Twelve significant digits: far more than any sample can tell, and few enough that the last bit,
  * in which two machines may differ, does not show.
  */
-const rounded = (number: number): number => Number(number.toPrecision(12));
+export const roundResult = (number: number): number => Number(number.toPrecision(12));
 
-/** A sweep as rows: a row for each outcome at each point, in the order of the points. */
-export function sweepRows(sweep: Sweep): SweepRow[] {
-  const cutOff = 'unfinished' in resultsOf(sweep);
-  return sweep.points.flatMap(({ parameters, sample, exact }) =>
-    sweep.outcomes.map((outcome): SweepRow => {
-      const { count, trials, rate, low, high } = sample[outcome] as Estimate;
-      const known = exact[outcome];
-      return {
-        ...parameters,
-        outcome,
-        count,
-        trials,
-        rate: rounded(rate),
-        low: rounded(low),
-        high: rounded(high),
-        exact: known === undefined ? null : rounded(known),
-        ...(cutOff ? { unfinished: sample.unfinished } : {}),
-      };
-    }),
+/** The outcomes of one point; they may depend on its parameters. */
+export const listOutcomes = ({ sample }: PointData): string[] =>
+  Object.entries(sample).flatMap(([name, value]) => (isEstimate(value) ? [name] : []));
+
+/** The measures that have a value at some point. */
+export function listMeasures({ points }: SweepData): string[] {
+  const all = points.flatMap(({ sample }) => Object.entries(sample.measured ?? {}));
+  return [...new Set(all.filter(([, { trials }]) => trials > 0).map(([name]) => name))];
+}
+
+/** A parameter's value as every format can hold it. Infinity, booleans and delays are spelled as on the command line. */
+export function formatParameter(value: unknown): number | string {
+  if (typeof value === 'number' && Number.isFinite(value)) return value;
+  if (typeof value !== 'object' || value === null) return String(value);
+  return 'law' in value ? delayText(value as Delay) : JSON.stringify(value);
+}
+
+/** The unrounded rows of a point: one for each of `outcomes`, or a single one if there are none. */
+export function tabulatePoint(
+  point: PointData,
+  outcomes: readonly string[] = listOutcomes(point),
+): SweepRow[] {
+  const { sample, exact } = point;
+  const { unfinished = 0, violations = 0, measured = {} } = sample;
+  const parameters = Object.entries(point.parameters).map(([name, value]) => [
+    formatParameterHeading(name),
+    formatParameter(value),
+  ]);
+  const measures = Object.entries(measured).flatMap(([name, values]) =>
+    STATISTIC_NAMES.map((statistic) => [
+      `${name} ${statistic}`,
+      Number.isNaN(values[statistic]) ? null : values[statistic],
+    ]),
+  );
+  return (outcomes.length > 0 ? outcomes : [null]).map((outcome) => {
+    const estimate = outcome === null ? undefined : (sample as Record<string, Estimate>)[outcome];
+    const { count = null, trials = sample.trials, rate = null, low = null, high = null } = estimate ?? {};
+    const confidence = (estimate ?? Object.values(measured)[0])?.confidence ?? DEFAULT_CONFIDENCE;
+    const probability = outcome === null ? undefined : exact?.[outcome];
+    return {
+      ...Object.fromEntries(parameters),
+      outcome,
+      count,
+      trials,
+      rate,
+      low,
+      high,
+      exact: typeof probability === 'number' ? probability : null,
+      ...(unfinished > 0 && { unfinished }),
+      ...(violations > 0 && { [VIOLATIONS]: violations }),
+      ...(confidence !== DEFAULT_CONFIDENCE && { [CONFIDENCE]: confidence }),
+      ...Object.fromEntries(measures),
+    };
+  });
+}
+
+/** A sweep as rows, in the order of the points. All rows have the same columns. */
+export function sweepRows(sweep: SweepData): SweepRow[] {
+  const rows = sweep.points.flatMap((point) => tabulatePoint(point));
+  const order = ['parameter', 'result', 'measure'];
+  const columns = listHeadings(rows)
+    .map((heading) => ({ heading, kind: parseHeading(heading).kind }))
+    .sort((a, b) => order.indexOf(a.kind) - order.indexOf(b.kind));
+  return rows.map((row) =>
+    Object.fromEntries(
+      columns.map(({ heading, kind }) => {
+        const value = row[heading] ?? (heading === 'unfinished' || heading === VIOLATIONS ? 0 : null);
+        const isFraction = kind !== 'parameter' && typeof value === 'number' && !Number.isInteger(value);
+        return [heading, isFraction ? roundResult(value) : value];
+      }),
+    ),
   );
 }
 
@@ -82,16 +147,12 @@ const DATATYPES = {
   delay: 'string',
 } as const;
 
-/** Of a parameter that is not declared its default tells, where there is one. */
-const datatypeOf = (spec: Described['parameters'][string]): string =>
-  spec.kind !== 'undeclared' ? DATATYPES[spec.kind] : typeof spec.default === 'number' ? 'double' : 'string';
-
 /** What a file of results says of the experiment, or of a protocol of one's own. */
-type Described = Pick<Protocol, 'experiment' | 'about' | 'parameters'>;
+export type Described = Pick<Protocol, 'experiment' | 'about' | 'parameters'>;
 
 /** A sweep as CSV (RFC 4180, lines ended by \n): a line of names, then the rows. */
-export function sweepCsv(sweep: Sweep): string {
-  return `${csvFormat(sweepRows(sweep))}\n`;
+export function sweepCsv(sweep: SweepData): string {
+  return formatCsv(sweepRows(sweep));
 }
 
 /**
@@ -101,7 +162,7 @@ export function sweepCsv(sweep: Sweep): string {
  * pandas and R unless told. The W3C has a place for what is to be said about a CSV file; its name and
  * form are those.
  *
- * @param sweep what was found: it may have a column more
+ * @param sweep gives the columns; without it they are the parameters and {@link RESULTS}
  *
  * Source: W3C, Metadata Vocabulary for Tabular Data (2015), sections 5.3 and 5.10.
  */
@@ -109,30 +170,49 @@ export function csvMetadata(
   file: string,
   { experiment, about, parameters: specs }: Described,
   provenance: Provenance,
-  sweep?: Sweep,
+  sweep?: SweepData,
 ): string {
-  const column = (name: string, datatype: string, description: string) => ({
-    name,
-    titles: name,
-    datatype,
-    'dc:description': description,
+  const rows = sweep === undefined ? [] : sweepRows(sweep);
+  const headings = rows[0]
+    ? Object.keys(rows[0])
+    : [...Object.keys(specs).map(formatParameterHeading), ...Object.keys(RESULTS)];
+  const columns = headings.map((heading) => {
+    const [datatype, description] = describeColumn(heading, specs, rows);
+    // The standard restricts names to those of URI template variables.
+    return {
+      name: encodeURIComponent(heading).replace(/[-!~*'()]/g, percentEncode),
+      titles: heading,
+      datatype,
+      'dc:description': description,
+    };
   });
-  const parameters = Object.entries(specs).map(([name, spec]) => column(name, datatypeOf(spec), spec.about));
-  const datatypes: { readonly [name: string]: string } = {
-    outcome: 'string',
-    count: 'integer',
-    trials: 'integer',
-    unfinished: 'integer',
-  };
-  const results = Object.entries(resultsOf(sweep)).map(([name, about]) =>
-    column(name, datatypes[name] ?? 'double', about),
-  );
   const metadata = {
     '@context': 'http://www.w3.org/ns/csvw',
     url: file,
     'dc:title': about === '' ? experiment : `${experiment}: ${about}`,
     notes: [provenance],
-    tableSchema: { columns: [...parameters, ...results] },
+    tableSchema: { columns },
   };
   return `${JSON.stringify(metadata, null, 2)}\n`;
+}
+
+const percentEncode = (character: string): string => `%${character.charCodeAt(0).toString(16).toUpperCase()}`;
+
+function describeColumn(
+  heading: string,
+  specs: Described['parameters'],
+  rows: readonly SweepRow[],
+): [datatype: string, description: string] {
+  const column = parseHeading(heading);
+  const isText = heading === 'outcome' || rows.some((row) => typeof row[heading] === 'string');
+  const datatype = isText ? 'string' : isCountColumn(heading) ? 'integer' : 'double';
+  if (column.kind === 'parameter') {
+    const { kind = 'undeclared', about = '' } = specs[column.name] ?? {};
+    return [kind === 'undeclared' ? datatype : DATATYPES[kind], about];
+  }
+  const description =
+    column.kind === 'measure'
+      ? `${column.name}: ${STATISTICS[column.statistic]}`
+      : (RESULT_COLUMNS.get(heading) as string);
+  return [datatype, rows[0]?.[CONFIDENCE] === undefined ? description : description.replace('95 % ', '')];
 }

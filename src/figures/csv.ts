@@ -1,4 +1,4 @@
-import { csvFormat } from 'd3-dsv';
+import { formatCsv } from '../experiments/csv-text.js';
 import { ArgumentError } from '../model/errors.js';
 import type { FigureParts } from './parts.js';
 
@@ -12,5 +12,5 @@ export function csv({ name, rows }: FigureParts): string {
   if (rows.length === 0) {
     throw new ArgumentError(`Figure '${name}' has no numbers, so there is no CSV file to write.`);
   }
-  return `${csvFormat(rows as object[])}\n`;
+  return formatCsv(rows);
 }

@@ -139,6 +139,10 @@ export function curve<R extends object>(rows: readonly R[], options: CurveOption
   const marked = marks.length === 0 ? '' : `; marked: ${listed(marks.map(({ label }) => label))}`;
   const range = (low: number, high: number, per: boolean) =>
     `${numeral(low)} to ${numeral(high)}${per ? ' %' : ''}`;
+  // Lines that the rows do not already have as a column of that name.
+  const derived = lines.filter(({ label, values }) =>
+    values.some(({ row, y }) => rowOf(rows[row] as R, [])[label] !== y),
+  );
   return new Figure({
     name:
       options.name ?? slug(`${drawn.map((y) => (typeof y === 'string' ? y : 'formula')).join(' ')} by ${x}`),
@@ -161,7 +165,7 @@ export function curve<R extends object>(rows: readonly R[], options: CurveOption
     rows: rows.map((row, i) =>
       rowOf(
         row,
-        lines.map(({ label, values }) => [label, values.find((value) => value.row === i)]),
+        derived.map(({ label, values }) => [label, values.find((value) => value.row === i)]),
       ),
     ),
   });
@@ -252,7 +256,7 @@ function seriesOf(
   return { label, points, exact: spots.filter(({ y }) => Number.isFinite(y)), recorded: [] };
 }
 
-function plainAxis(series: readonly Series[]): { low: number; high: number } {
+export function plainAxis(series: readonly Series[]): { low: number; high: number } {
   const values = series.flatMap(({ points, exact }) => [
     ...points.flatMap(({ y, low = y, high = y }) => [low, y, high]),
     ...exact.map(({ y }) => y),
@@ -287,25 +291,34 @@ function captionOf(
   return `${capital(from)}${seeds.length > 0 ? `, seed ${listed(seeds.map(String))}` : ''}, ${bars} ${percent(first.confidence)} intervals${method}${within}.${judgedWords(rows)}`;
 }
 
-/** A row's plain values and estimates, side by side. */
+/** A row's plain values, estimates and measures, side by side. */
 function rowOf(row: object, drawn: readonly (readonly [string, Value | undefined])[]): Row {
-  const columns: Record<string, number | string | null> = {};
+  const columns = new Map<string, Row[string]>();
+  const add = (cells: Row): void => {
+    for (const [name, value] of Object.entries(cells)) {
+      // A derived heading such as `both low` may already be taken.
+      let heading = name;
+      for (let copy = 2; columns.has(heading); copy++) heading = `${name} (${copy})`;
+      columns.set(heading, value);
+    }
+  };
   for (const [name, value] of Object.entries(row)) {
-    if (typeof value === 'number' || typeof value === 'string') columns[name] = value;
-    else if (isEstimate(value)) Object.assign(columns, estimateColumns(name, value));
-    else if (isMeasured(value)) Object.assign(columns, measuredColumns(name, value));
+    if (typeof value === 'number' || typeof value === 'string') add({ [name]: value });
+    else if (isEstimate(value)) add(estimateColumns(name, value));
+    else if (isMeasured(value)) add(measuredColumns(name, value));
+  }
+  for (const [name, value] of Object.entries((row as { measured?: object }).measured ?? {})) {
+    if (isMeasured(value) && !Object.values(row).includes(value)) add(measuredColumns(name, value));
   }
   for (const [label, value] of drawn) {
-    if (label in columns || value === undefined) continue;
-    if (value.estimate === null) columns[label] = value.y;
-    else
-      Object.assign(columns, {
-        [label]: value.y,
-        [`${label} low`]: value.estimate.low,
-        [`${label} high`]: value.estimate.high,
-      });
+    if (value === undefined) continue;
+    const { y, estimate } = value;
+    add({
+      [label]: y,
+      ...(estimate && { [`${label} low`]: estimate.low, [`${label} high`]: estimate.high }),
+    });
   }
-  return columns;
+  return Object.fromEntries(columns);
 }
 
 function measuredColumns(name: string, { mean, low, high, p95 }: Measured): Row {

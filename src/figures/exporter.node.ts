@@ -34,6 +34,6 @@ export async function exporterFor(path: string): Promise<Exporter> {
   const exporter = await installedExporter();
   if (exporter) return exporter;
   throw new ArgumentError(
-    `'${path}' was not written: pictures (${extname(path)}) need the package ${NAME}, installed from where quorumlab came from; .json and .csv need nothing.`,
+    `'${path}' was not written: pictures (${extname(path)}) need the package ${NAME}, installed with npm install /path/to/clone/export; .json and .csv need nothing.`,
   );
 }

@@ -13,6 +13,7 @@ export { type JudgedRunOptions, judgedRun } from './judged-run.js';
 export { type LossCurveOptions, lossCurve } from './loss-curve.js';
 export { type OrderTreeOptions, orderTree } from './order-tree.js';
 export { type SameViewOptions, sameView } from './same-view.js';
+export { saveSweep } from './save-sweep.js';
 export { type SpaceTimeOptions, spaceTime } from './space-time.js';
 export { type StateGraphOptions, stateGraph } from './state-graph.js';
 export { type TimelineOptions, timeline } from './timeline.js';

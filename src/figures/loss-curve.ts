@@ -1,4 +1,6 @@
 import type { Sweep, SweepPoint } from '../engines/sweep.js';
+import type { RecordedSweep } from '../experiments/recorded-sweep.js';
+import { listMeasures, type PointData, tabulatePoint } from '../experiments/sweep-table.js';
 import { functionOf, onlyOptions, shown, text } from '../model/check.js';
 import { ArgumentError } from '../model/errors.js';
 import { listed } from '../model/listed.js';
@@ -17,8 +19,9 @@ import {
   type Source,
   seriesOf,
 } from './loss-curve/lines.js';
+import { plotMeasure } from './loss-curve/measure.js';
 import { solvedAlong } from './loss-curve/solved.js';
-import { altOf, captionOf, originOf, rowsOf } from './loss-curve/words.js';
+import { altOf, captionOf, originOf } from './loss-curve/words.js';
 import { axisName, isShare, onAxis, slug } from './words.js';
 
 export interface LossCurveOptions<Outcome extends string = string> {
@@ -26,6 +29,8 @@ export interface LossCurveOptions<Outcome extends string = string> {
   readonly x?: string;
   /** Which outcomes to draw. Default: all where nothing but x varies, else the first. */
   readonly outcomes?: Outcome | readonly Outcome[];
+  /** A measure whose mean is drawn instead of outcomes. Default: the first, if the sweep has no outcomes. */
+  readonly measure?: string;
   /**
    * The exact curve, as a function of all parameters; false for none. Default: solved from the protocol, where delays
    * are constant and it is not too large; else the sweep's closed form.
@@ -45,45 +50,72 @@ export interface LossCurveOptions<Outcome extends string = string> {
   readonly yTitle?: string;
 }
 
-const OPTIONS = ['x', 'outcomes', 'exact', 'recorded', 'guess', 'asked', 'name', 'xTitle', 'yTitle'];
+const OPTIONS = [
+  'x',
+  'outcomes',
+  'measure',
+  'exact',
+  'recorded',
+  'guess',
+  'asked',
+  'name',
+  'xTitle',
+  'yTitle',
+];
 
 /**
  * Success against the loss rate: sampled points with their intervals over the exact line, which is solved
  * from the protocol itself where that can be; a line for each value of another parameter, or for each outcome.
  *
- * @throws ArgumentError for what is no sweep, an unknown option or outcome, or where x does not vary
+ * @param swept the result of `sweep`, or a file loaded with `recorded`
+ * @throws ArgumentError for what is no sweep, an unknown option, outcome or measure, or where x does not vary
  * @example
  * const swept = sweep(paxosRound, { nodes: [3, 5, 7], loss: range(0, 1, 0.1) }, { trials: 500 });
  * lossCurve(swept).rows.length   // 33
  */
 export function lossCurve<Outcome extends string>(
-  sweep: Sweep<Outcome>,
+  swept: Sweep<Outcome> | RecordedSweep,
   options: LossCurveOptions<Outcome> = {},
 ): Figure {
-  checkSweep('lossCurve', sweep);
+  checkSweep('lossCurve', swept);
+  // A loaded sweep lacks only what no figure reads, such as the traffic.
+  const sweep = swept as Sweep<Outcome>;
   checkOptions(options);
   const x = varying(
     sweep,
     options.x ?? ['loss', 'crash'].find((name) => sweep.varied.includes(name)) ?? 'loss',
   );
+  const xTitle = options.xTitle ?? (isShare(x) ? `${axisName(x)}, %` : axisName(x));
+  const xAxis = { title: xTitle, ...extent(sweep, x) };
+  const measure = chooseMeasure(sweep, options);
+  if (measure !== undefined) return plotMeasure(sweep, measure, x, xAxis, options);
   const others = sweep.varied.filter((name) => name !== x);
   const outcomes = chosen(sweep, options.outcomes, others.length > 0);
-  const lines = linesOf(sweep, x, others, outcomes, sourceIn(sweep, x, checkedExact(options.exact)));
+  const lines = linesOf(sweep, x, others, outcomes, sourceIn(sweep, x, checkedExact(options.exact)))
+    .map((line) => ({
+      ...line,
+      points: line.points.filter(({ sample }) => Object.hasOwn(sample, line.outcome)),
+    }))
+    .filter(({ points }) => points.length > 0);
   const { recorded, guess, asked } = options;
   if (asked !== undefined && asked !== x && !(outcomes as readonly string[]).includes(asked)) {
     throw new ArgumentError(`asked must be ${listed([x, ...outcomes])}, but is ${shown(asked)}.`);
   }
   const series = lines.map((line) => seriesOf(line, x, recorded));
 
-  const xTitle = options.xTitle ?? (isShare(x) ? `${axisName(x)}, %` : axisName(x));
   const yTitle = options.yTitle ?? (outcomes.length === 1 ? `${outcomes[0]}, % of runs` : 'runs, %');
   const guessed = guess === undefined || guess === null ? null : answered(lines, x, outcomes, guess, asked);
   const { data, layout } = lineChart({
     series,
-    x: { title: xTitle, ...extent(sweep, x) },
+    x: xAxis,
     y: { title: yTitle, low: 0, high: 100, ticks: [0, 25, 50, 75, 100] },
     ...(guessed === null ? {} : { guess: guessed.at, answer: guessed.answer }),
   });
+  const tabulate = (point: PointData) =>
+    tabulatePoint(
+      point,
+      outcomes.filter((outcome) => Object.hasOwn(point.sample, outcome)),
+    );
   return new Figure({
     name: options.name ?? slug(`${sweep.name} ${x}`),
     data,
@@ -93,17 +125,31 @@ export function lossCurve<Outcome extends string>(
       captionOf(sweep, x, series, originOf(lines), recorded) +
       (guessed === null ? '' : ` ${guessed.answer}${guessed.more}`),
     rows: [
-      ...sweep.points.flatMap((point) => rowsOf({ ...point, exact: exactOf(point, lines) }, outcomes)),
+      ...sweep.points.flatMap((point) => tabulate({ ...point, exact: exactOf(point, lines) })),
       ...(recorded?.points ?? [])
         .filter((point) => lines.some((line) => belongs(point, line, x)))
-        .flatMap((point) => rowsOf(point, outcomes)),
+        .flatMap(tabulate),
     ],
   });
 }
 
+function chooseMeasure<Outcome extends string>(
+  sweep: Sweep<Outcome>,
+  options: LossCurveOptions<Outcome>,
+): string | undefined {
+  const measure = options.measure ?? (sweep.outcomes.length === 0 ? listMeasures(sweep)[0] : undefined);
+  const conflict = (['outcomes', 'exact', 'recorded', 'guess', 'asked'] as const).find(
+    (name) => options[name],
+  );
+  if (measure === undefined || conflict === undefined) return measure;
+  throw new ArgumentError(
+    `The option ${conflict} does not apply to a measure: remove it to plot { measure: ${shown(measure)} }.`,
+  );
+}
+
 function checkOptions<Outcome extends string>(options: LossCurveOptions<Outcome>): void {
   onlyOptions('lossCurve', options, OPTIONS);
-  for (const words of ['x', 'asked', 'name', 'xTitle', 'yTitle'] as const) {
+  for (const words of ['x', 'measure', 'asked', 'name', 'xTitle', 'yTitle'] as const) {
     // An axis may go without a title.
     if (options[words] !== undefined && options[words] !== '') text(words, options[words]);
   }

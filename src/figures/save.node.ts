@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { extname } from 'node:path';
 import { onlyOptions, shown } from '../model/check.js';
 import { ArgumentError } from '../model/errors.js';
@@ -91,4 +92,11 @@ function sizeOf({ layout }: FigureParts): Size {
     return typeof value === 'number' && value > 0 ? value : otherwise;
   };
   return { width: asked('width', WIDTH), height: asked('height', HEIGHT) };
+}
+
+export { replaceFile as saveFile };
+
+/** The library's version, for the provenance of a saved sweep. */
+export function readVersion(): string {
+  return JSON.parse(readFileSync(new URL('../../package.json', import.meta.url), 'utf8')).version;
 }

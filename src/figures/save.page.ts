@@ -20,3 +20,11 @@ export async function svgOf({ name }: FigureParts): Promise<string> {
     `'${name}' cannot be drawn as SVG in a page: give plotly the figure's data and layout.`,
   );
 }
+
+/** @throws ArgumentError always */
+export async function saveFile(path: string): Promise<void> {
+  throw new ArgumentError(`'${path}' was not written: a page has no files.`);
+}
+
+/** A page has no package.json to read the library's version from. */
+export const readVersion = (): string => '';

@@ -59,7 +59,7 @@ export function onAxis(parameter: string, value: number): number {
 /** What an axis for a parameter is called, without its unit: `messages lost`, `nodes`. */
 export function axisName(parameter: string): string {
   return (
-    SHARES[parameter] ??
+    (isShare(parameter) ? SHARES[parameter] : undefined) ??
     parameter.replace(/([a-z])([A-Z])/g, (_, a: string, b: string) => `${a} ${b.toLowerCase()}`)
   );
 }

@@ -1007,6 +1007,15 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
   ],
   twoGenerals: experimentCalled('twoGenerals', 'messages'),
   twoGeneralsResend: experimentCalled('twoGeneralsResend', 'tries'),
+  saveSweep: [
+    [() => call.saveSweep(3, out('sweep.csv')), /saveSweep takes a sweep.*3/],
+    [() => call.saveSweep(swept), /path of saveSweep.*undefined/],
+    [() => call.saveSweep(swept, 'sweep.xlsx'), /\.csv, \.json or \.parquet, but is 'sweep\.xlsx'/],
+    [
+      () => call.saveSweep(sweep(paxosRound, { loss: [0, 0] }, { trials: 1 }), out('sweep.csv')),
+      /loss 0 twice/,
+    ],
+  ],
   recorded: [
     [() => call.recorded(), /no recorded sweep undefined; there are .*paxos/],
     [() => call.recorded('../package'), /'\.\.\/package'/],

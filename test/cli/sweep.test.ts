@@ -114,7 +114,10 @@ describe('quorumlab sweep', () => {
     // The command that it names makes it again.
     const { command } = read.provenance;
     expect(command).not.toContain('workers');
-    const again = command.replace('npx quorumlab ', '').replace(path, join(folder, 'again.csv')).split(' ');
+    const again = command
+      .replace('npx --no-install quorumlab ', '')
+      .replace(path, join(folder, 'again.csv'))
+      .split(' ');
     expect((await called(again)).code).toBe(0);
     expect(readFileSync(join(folder, 'again.csv'), 'utf8')).toBe(csv);
   });

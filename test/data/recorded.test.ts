@@ -76,7 +76,7 @@ describe.each(names)('data/%s.csv', (name) => {
       scripts: { [name: string]: string };
     };
     expect(scripts[`data:${name}`]).toBe(
-      provenance.command.replace('npx quorumlab', 'node scripts/quorumlab.mjs'),
+      provenance.command.replace('npx --no-install quorumlab', 'node scripts/quorumlab.mjs'),
     );
     expect(scripts.data).toContain(`npm run data:${name}`);
     expect(provenance.command).toContain(`--out data/${basename(name)}.csv`);

@@ -12,7 +12,7 @@ const provenance = {
   seed: 'größe',
   trials: 100,
   version: '0.1.0',
-  command: "npx quorumlab sweep replicas --seed 'größe'",
+  command: "npx --no-install quorumlab sweep replicas --seed 'größe'",
 };
 
 test.each([{}, { until: 3 }])('the rows of the table, and what they were made from: %o', async (options) => {

@@ -12,3 +12,11 @@ export function readFileSync(path: string | URL): string {
 export function readdirSync(): string[] {
   return Object.keys(files);
 }
+
+export const existsSync = (): boolean => false;
+
+export function statSync(): never {
+  throw new Error(
+    'the site loads only the built-in sweeps, by name; download the file and load it in a local notebook',
+  );
+}

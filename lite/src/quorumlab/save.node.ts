@@ -8,7 +8,7 @@ import { ArgumentError } from '../../../dist/model/errors.js';
 import type { Picture } from '../site/save.js';
 import { page } from '../worker/page.js';
 
-export { displayBundle } from '../../../dist/figures/save.page.js';
+export { displayBundle, readVersion } from '../../../dist/figures/save.page.js';
 
 type Size = Partial<Pick<Picture, 'width' | 'height'>>;
 
@@ -46,4 +46,9 @@ function draw({ data, layout }: FigureParts, format: Picture['format'], size: Si
     width: size.width ?? own.width ?? WIDTH,
     height: size.height ?? own.height ?? HEIGHT,
   });
+}
+
+export async function saveFile(path: string, content: string | Uint8Array): Promise<void> {
+  if (typeof content === 'string') await page.save({ path, format: 'text', content });
+  else await page.save({ path, format: 'base64', content: Buffer.from(content).toString('base64') });
 }

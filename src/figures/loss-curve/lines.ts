@@ -104,7 +104,7 @@ function exactCurve<Outcome extends string>(
           x: at(point, x),
           y: exactAt(point.parameters)[outcome],
         }));
-  if (spots.some(({ y }) => y === undefined)) return [];
+  if (spots.some(({ y }) => typeof y !== 'number')) return [];
   return spots.map(({ x: value, y }) => ({ x: onAxis(x, value), y: hundred(y as number) }));
 }
 

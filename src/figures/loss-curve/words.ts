@@ -1,11 +1,9 @@
 import type { Sweep } from '../../engines/sweep.js';
 import { listed } from '../../model/listed.js';
-import type { Parameters } from '../../model/system.js';
-import type { Estimate } from '../../stats/interval.js';
+import { isEstimate } from '../../stats/interval.js';
 import { finding } from '../findings.js';
 import { judgedWords } from '../judged.js';
 import { barsWithin, type Series } from '../line-chart/chart.js';
-import type { Row } from '../parts.js';
 import {
   axisName,
   capital,
@@ -77,17 +75,14 @@ export function captionOf(
   origin: string | null,
   recorded: Recorded | undefined,
 ): string {
-  const fixed = Object.fromEntries(
-    Object.entries(sweep.points[0]?.parameters ?? {}).filter(([name]) => !sweep.varied.includes(name)),
-  );
-  const what = [sweep.name, ...(Object.keys(fixed).length > 0 ? [settings(fixed)] : [])].join(', ');
   const confidence = percent(
     Object.values(sweep.points[0]?.sample ?? {}).find(isEstimate)?.confidence ?? 0.95,
   );
   return (
-    `${capital(what)}: ${origin !== null ? `lines ${origin}; points ${trialsOf(sweep)} each` : `${trialsOf(sweep)} a point, joined along ${axisName(x)}`}, ` +
+    `${describeSystem(sweep)}: ${origin !== null ? `lines ${origin}; points ${trialsOf(sweep)} each` : `${trialsOf(sweep)} a point, joined along ${axisName(x)}`}, ` +
     `seed ${sweep.seed}, bars ${confidence} intervals (Wilson)${barsWithin(series, 100)}.` +
     judgedWords(sweep.points.map(({ sample }) => sample)) +
+    formatWarning(sweep) +
     (recorded === undefined
       ? ''
       : ` Open marks: ${trialsOf(recorded)} each, seed ${recorded.seed}, recorded.`)
@@ -95,44 +90,21 @@ export function captionOf(
 }
 
 /** How many trials a point has: `1,000 trials`, or `381 to 9,604 trials` where each has as many as it needs. */
-function trialsOf({ points, trials }: Pick<Recorded, 'points' | 'trials'>): string {
+export function trialsOf({ points, trials }: Pick<Recorded, 'points' | 'trials'>): string {
   const own = points.flatMap(({ sample }) => Object.values(sample).find(isEstimate)?.trials ?? []);
   const least = Math.min(trials, ...own);
   const most = Math.max(least, ...own);
   return `${least < most ? `${numeral(least)} to ` : ''}${counted(most, 'trial')}`;
 }
 
-/** The numbers of one point of the sweep, a row for each outcome. */
-export function rowsOf(
-  {
-    parameters,
-    sample,
-    exact = {},
-  }: {
-    parameters: Parameters;
-    sample: { readonly [name: string]: unknown };
-    exact?: { readonly [name: string]: number | undefined };
-  },
-  outcomes: readonly string[],
-): Row[] {
-  const { unfinished } = sample;
-  const cutOff = typeof unfinished === 'number' && unfinished > 0 ? { unfinished } : {};
-  return outcomes.map((outcome) => {
-    const { count, trials, rate, low, high } = sample[outcome] as Estimate;
-    return {
-      ...parameters,
-      outcome,
-      count,
-      trials,
-      rate,
-      low,
-      high,
-      exact: exact[outcome] ?? null,
-      ...cutOff,
-    };
-  });
+/** The system and its fixed parameters. */
+export function describeSystem(sweep: Sweep): string {
+  const fixed = Object.fromEntries(
+    Object.entries(sweep.points[0]?.parameters ?? {}).filter(([name]) => !sweep.varied.includes(name)),
+  );
+  return capital([sweep.name, ...(Object.keys(fixed).length > 0 ? [settings(fixed)] : [])].join(', '));
 }
 
-function isEstimate(value: unknown): value is Estimate {
-  return typeof value === 'object' && value !== null && 'confidence' in value;
-}
+/** The warning of a sweep that was loaded from a file, to end a caption with. */
+export const formatWarning = (sweep: object): string =>
+  'provenance' in sweep && 'warning' in sweep ? ` ${sweep.warning}` : '';

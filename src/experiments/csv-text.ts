@@ -1,0 +1,27 @@
+import { csvFormatRows } from 'd3-dsv';
+
+type Row = { readonly [column: string]: unknown };
+
+/** Leading apostrophes count too, so that escaping can be reversed. */
+const looksLikeFormula = (text: string): boolean => /^'*[=+\-@]./s.test(text) && Number.isNaN(Number(text));
+
+/** Removes the apostrophe that {@link formatCsv} adds. */
+export const unescapeFormula = (text: string): string =>
+  text.startsWith("'") && looksLikeFormula(text.slice(1)) ? text.slice(1) : text;
+
+/** Rows as CSV (RFC 4180, with \n). Text that a spreadsheet would evaluate as a formula gets a leading apostrophe. */
+export function formatCsv(rows: readonly Row[]): string {
+  const headings = listHeadings(rows);
+  const table = [
+    headings,
+    ...rows.map((row) => headings.map((name) => (Object.hasOwn(row, name) ? row[name] : null))),
+  ];
+  const escapeCell = (cell: unknown) =>
+    typeof cell === 'string' && looksLikeFormula(cell) ? `'${cell}` : cell;
+  return `${csvFormatRows(table.map((cells) => cells.map(escapeCell)) as string[][])}\n`;
+}
+
+/** The keys of all rows, in order of appearance. */
+export const listHeadings = (rows: readonly Row[]): string[] => [
+  ...new Set(rows.flatMap((row) => Object.keys(row))),
+];
