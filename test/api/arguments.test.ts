@@ -753,7 +753,7 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     ],
     [
       () => call.solve(paxosRound(), { limits: { depth: 3 } }),
-      /^limits of solve has no option 'depth': it takes states, draws, remainder\.$/,
+      /^limits of solve has no option 'depth': it takes states, draws, remainder, work\.$/,
     ],
     [
       () => call.solve(paxosRound(), { limits: { remainder: 2 } }),

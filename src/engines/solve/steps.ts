@@ -68,6 +68,12 @@ export class Steps {
     this.crashChances = new Map(crash.map((one) => [one.node, timesOfCrash(one, unknowns)]));
   }
 
+  /** Whether losses, duplicates or crashes may be left to chance. */
+  hasRandomFaults(): boolean {
+    if (typeof this.system.network.loss !== 'number') return true;
+    return [this.arrivals(0, 0), ...this.crashChances.values()].some(({ length }) => length > 1);
+  }
+
   /** The configuration before anything has happened. */
   beginning(): Configuration {
     const { tables, system } = this;

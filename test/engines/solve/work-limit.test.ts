@@ -38,6 +38,11 @@ test('a raised limit gives the exact result', () => {
   );
 });
 
+test('a large system with a single run is solved', () => {
+  const { outcomes } = solve(paxosRound({ nodes: 1000, loss: 0 }), { unknowns: [] });
+  expect(outcomes.success.at({}).value).toBe(1);
+});
+
 test('a low limit on states still gives bounds for a large system', () => {
   expect(solve(paxosRound({ nodes: 200 }), { limits: { states: 250 } }).method).toBe('bounds');
 });

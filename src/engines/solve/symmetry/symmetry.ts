@@ -24,6 +24,9 @@ export interface Symmetry {
   shares(question: Question): (end: End) => Share;
 }
 
+/** Up to this many nodes the checks cost little, so symmetry is reported even where it saves nothing. */
+const CHEAP_NODES = 32;
+
 /** No nodes are interchangeable: every configuration represents itself only. */
 export const noSymmetry: Symmetry = {
   groups: [],
@@ -41,6 +44,8 @@ export const noSymmetry: Symmetry = {
  * @param tally what is counted of a step: it must not tell the nodes apart either
  */
 export function symmetryOf(system: System, steps: Steps, tally: Tally): Symmetry {
+  // Without random faults there are no runs to merge, since a toss rules symmetry out too.
+  if (system.nodes > CHEAP_NODES && !steps.hasRandomFaults()) return noSymmetry;
   const shapes = new Shapes(steps.tables, system.nodes);
   const groups: Groups = likelyGroups(system, steps, shapes);
   if (groups.groups.length === 0) return noSymmetry;
