@@ -33,7 +33,7 @@ const die = role<Die, never>({
 const readFace = ({ nodes }: End<Die>): number => nodes[0]?.state.face as number;
 
 /** What a file must keep, with results to twelve digits. */
-function summarize({ points }: Sweep | RecordedSweep): unknown[] {
+function summarize<Outcome extends string>({ points }: Sweep<Outcome> | RecordedSweep): unknown[] {
   return points.map(({ parameters, sample: { outcomes, measured, trials, unfinished } }) => [
     parameters,
     JSON.parse(
