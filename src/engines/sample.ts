@@ -1,4 +1,5 @@
 import { onlyOptions, wholeNumber } from '../model/check.js';
+import { formatKeyOrderWarning } from '../model/key-order.js';
 import { last } from '../model/last.js';
 import { renamed } from '../model/renamed.js';
 import { checkSystem, type System } from '../model/system.js';
@@ -13,6 +14,7 @@ import { limitsOf, OLD_NAMES } from './limits.js';
 import type { Seed } from './random.js';
 import type { Tally } from './simulation.js';
 import { addStage, stageOf } from './stages.js';
+import { warnInCell } from './warn-in-cell.js';
 import { areCountsEqual } from './worker-audit.js';
 
 export { addCounts, type Counts, countOutcomes, type SampleOptions };
@@ -27,7 +29,8 @@ export type Sample<Outcome extends string = string> = { readonly [name in Outcom
   readonly outcomes: { readonly [name in Outcome]: Estimate };
   /**
    * Says that trials were cut off, which makes the rates doubtful, and what to do; or that `trials` were too few for
-   * `precision`; or why one thread ran instead of the requested `workers`. Absent otherwise.
+   * `precision`; or why one thread ran instead of the requested `workers`; or that a handler depends on the order of
+   * object keys. Absent otherwise.
    */
   readonly warning?: string;
   readonly trials: number;
@@ -158,6 +161,7 @@ export function sampleOf<Outcome extends string>(
   );
   const { trials, traffic, violations, unfinished } = counts;
   const warning = [
+    warnInCell(formatKeyOrderWarning(counts.keyOrder)),
     cutOffText(counts, limitsOf(system, options).maxEvents, 'until: 1000'),
     precision === undefined ? null : impreciseText(Object.values(outcomes), precision),
     fallbackWarning ?? null,

@@ -8,8 +8,10 @@ import {
   explore,
   role,
   run,
+  sample,
   send,
   setTimer,
+  sweep,
   system,
   toss,
   uniform,
@@ -39,6 +41,8 @@ test('a tie that is broken by Object.entries is reported by each engine', () => 
   const { warning } = explore(election, { properties: [consistency] });
   expect(warning).toMatch(/^The handler 'on Vote' depends on the order of object keys/);
   expect(run(election).warning).toBe(warning);
+  expect(sample(election, { trials: 1 }).warning).toBe(warning);
+  expect(sweep(() => election, { x: [1] }, { trials: 10 }).points[0]?.sample.warning).toBe(warning);
   expect(extractKeyOrderWarning(`${warning} All trials were cut off.`)).toBe(warning);
 });
 
