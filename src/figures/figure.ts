@@ -1,6 +1,7 @@
 import { list, onlyOptions, shown } from '../model/check.js';
 import { ArgumentError } from '../model/errors.js';
-import type { FigureParts, PlotlyPart, Row } from './parts.js';
+import type { FigureParts, FigureProvenance, PlotlyPart, Row } from './parts.js';
+import { registerRelayout } from './relayout.js';
 import { liveBundle } from './specification.js';
 
 export type { FigureParts, PlotlyPart, Row } from './parts.js';
@@ -22,10 +23,21 @@ export class Figure implements FigureParts {
   readonly alt: string;
   readonly caption: string;
   readonly rows: readonly Row[];
+  declare readonly provenance?: FigureProvenance;
 
   /** @throws ArgumentError where a part is missing or of another kind, or the name could not be a file's */
   constructor(parts: FigureParts) {
-    onlyOptions('Figure', parts, ['name', 'data', 'layout', 'live', 'alt', 'caption', 'rows']);
+    onlyOptions('Figure', parts, [
+      'name',
+      'data',
+      'layout',
+      'live',
+      'alt',
+      'caption',
+      'rows',
+      'provenance',
+      'relayout',
+    ]);
     const {
       name,
       data,
@@ -53,6 +65,18 @@ export class Figure implements FigureParts {
       if (typeof words !== 'string')
         throw new ArgumentError(`${what} of a figure must be a text, but is ${shown(words)}.`);
     }
+    const { provenance, relayout } = parts;
+    if (
+      provenance !== undefined &&
+      !(typeof provenance?.version === 'string' && Array.isArray(provenance.sources))
+    ) {
+      throw new ArgumentError(
+        `provenance of a figure must be { version, sources }, but is ${shown(provenance)}.`,
+      );
+    }
+    if (relayout !== undefined && typeof relayout !== 'function') {
+      throw new ArgumentError(`relayout of a figure must be a function, but is ${shown(relayout)}.`);
+    }
     this.name = parts.name;
     this.data = parts.data;
     this.layout = parts.layout;
@@ -60,6 +84,8 @@ export class Figure implements FigureParts {
     this.alt = parts.alt;
     this.caption = parts.caption;
     this.rows = parts.rows;
+    if (provenance !== undefined) this.provenance = provenance;
+    if (relayout !== undefined) registerRelayout(this, relayout);
   }
 
   /**

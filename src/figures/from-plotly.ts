@@ -1,6 +1,6 @@
 import { ArgumentError } from '../model/errors.js';
 import { Figure } from './figure.js';
-import type { PlotlyPart, Row } from './parts.js';
+import type { FigureProvenance, PlotlyPart, Row } from './parts.js';
 
 /**
  * The figure that a plotly specification was made from: from a file that `save` wrote, or from the output of
@@ -16,7 +16,7 @@ export function figureFromPlotly(specification: unknown): Figure {
   }
   const { meta, ...layout } = specification.layout;
   if (!isObject(meta)) throw new ArgumentError(missing('layout.meta, an object'));
-  const { name, alt, caption, rows, still, ...others } = meta;
+  const { name, alt, caption, rows, provenance, still, ...others } = meta;
   const text = (value: unknown, key: string): string => {
     if (typeof value !== 'string') throw new ArgumentError(missing(`layout.meta.${key}, a text`));
     return value;
@@ -33,6 +33,7 @@ export function figureFromPlotly(specification: unknown): Figure {
     alt: text(alt, 'alt'),
     caption: text(caption, 'caption'),
     rows: rows as Row[],
+    ...(provenance === undefined ? {} : { provenance: provenance as FigureProvenance }),
     data: specification.data as PlotlyPart[],
     layout: Object.keys(others).length === 0 ? base : { ...base, meta: others },
     ...(lives.length > 0 ? { live: Object.fromEntries(lives.map((key) => [key, layout[key]])) } : {}),

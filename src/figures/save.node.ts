@@ -5,6 +5,7 @@ import { ArgumentError } from '../model/errors.js';
 import { csv } from './csv.js';
 import { exporterFor, installedExporter, type Size } from './exporter.node.js';
 import type { FigureParts } from './parts.js';
+import { relayoutFigure } from './relayout.js';
 import { replaceFile } from './replace-file.node.js';
 import { livePlot, plotlySpecification } from './specification.js';
 import { HEIGHT, WIDTH } from './theme.js';
@@ -65,7 +66,9 @@ export async function saveFigure(
       throw new ArgumentError(`A picture's ${side} is 50 to 10,000 pixels, but ${shown(pixels)} was given.`);
     }
   }
-  const saved = guess ? figure : withoutGuess(figure);
+  const resized =
+    (Object.keys(size).length > 0 && relayoutFigure(figure, { ...sizeOf(figure), ...size })) || figure;
+  const saved = guess ? resized : withoutGuess(resized);
   await replaceFile(path, await format(saved, { ...sizeOf(saved), ...size }, path));
   return path;
 }

@@ -18,13 +18,14 @@ export function plotlySpecification({
   alt,
   caption,
   rows,
+  provenance,
 }: FigureParts): PlotlySpecification {
   // What the live plot has in place of it is kept, so that the figure can be made again.
   const still = Object.fromEntries(Object.keys(live).map((key) => [key, layout[key] ?? null]));
   const meta = {
     ...(isObject(layout.meta) ? layout.meta : {}),
     ...(Object.keys(still).length > 0 ? { still } : {}),
-    ...{ name, alt, caption, rows },
+    ...{ name, alt, caption, rows, provenance },
   };
   return JSON.parse(
     JSON.stringify({ data, layout: { ...layout, ...live, meta } }, plainArrays),
