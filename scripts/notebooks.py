@@ -47,8 +47,6 @@ async def executed(path):
         for output in cell.get("outputs", []):
             output.get("data", {}).pop("application/vnd.jupyter.widget-view+json", None)
     notebook.metadata.pop("widgets", None)
-    # What the kernel says of itself may change with its version; the notebook keeps what it had.
-    notebook.metadata.language_info = {"file_extension": ".ts", "mimetype": "text/typescript", "name": "typescript"}
     return notebook
 
 
@@ -96,7 +94,7 @@ def set_slides(notebook):
 
 
 def text(notebook):
-    return json.dumps(notebook, indent=1, ensure_ascii=False, sort_keys=True) + "\n"
+    return nbformat.writes(notebook) + "\n"
 
 
 def replace(path, content):

@@ -6,6 +6,7 @@ import { fileURLToPath } from 'node:url';
 import type { Command } from 'commander';
 import { replaceFile } from '../figures/replace-file.node.js';
 import { forStudents, type Notebook } from '../grading/release.js';
+import { serializeNotebook } from '../grading/serialize-notebook.js';
 import { ArgumentError } from '../model/errors.js';
 import { Failure } from './failure.js';
 import { readNotebook } from './notebook.js';
@@ -94,7 +95,7 @@ async function release(
       );
     }
     const copy = sheets ? sheetOf(copyOf(file, { ownCases })) : copyOf(file, { ownCases });
-    return copy === null ? [] : [[basename(file), `${JSON.stringify(copy, null, 1)}\n`]];
+    return copy === null ? [] : [[basename(file), serializeNotebook(copy)]];
   });
   if (copies.length === 0) throw new ArgumentError(`No notebook in '${from}' has a graded assignment.`);
   if (isZip) {

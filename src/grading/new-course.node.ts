@@ -3,6 +3,7 @@ import { fileURLToPath } from 'node:url';
 import { ArgumentError } from '../model/errors.js';
 import { assignmentsIn } from './assignments.js';
 import type { Cell, Notebook } from './release.js';
+import { serializeNotebook } from './serialize-notebook.js';
 
 /** Where the module is that nbgrader loads. */
 const PLUGIN = fileURLToPath(new URL('./nbgrader', import.meta.url));
@@ -20,7 +21,7 @@ export function courseFiles(
   { ownCases = false } = {},
 ): Map<string, string> {
   const names = [...notebooks.keys()];
-  const json = (value: unknown, indent = 2): string => `${JSON.stringify(value, null, indent)}\n`;
+  const json = (value: unknown): string => `${JSON.stringify(value, null, 2)}\n`;
   return new Map([
     ['README.md', readme(resolve(folder), names[0] ?? '')],
     ['course.json', json({ due: {}, late: { freeDays: 0, lostPerDay: 0.1 }, ownCases })],
@@ -28,7 +29,8 @@ export function courseFiles(
     ['submitted/README.md', 'What comes back goes here, into a folder for each student.\n'],
     ['.gitignore', IGNORED],
     ...[...notebooks].map(
-      ([name, notebook]) => [`source/${name}/${name}.ipynb`, json(withPoints(notebook, name), 1)] as const,
+      ([name, notebook]) =>
+        [`source/${name}/${name}.ipynb`, serializeNotebook(withPoints(notebook, name))] as const,
     ),
   ]);
 }

@@ -32,16 +32,24 @@ export interface Notebook {
   readonly cells: readonly Cell[];
 }
 
-/** The workbook's notebooks, in order, as they are committed. */
+const joinLines = (value: unknown): unknown => (Array.isArray(value) ? value.join('') : value);
+
+function joinOutput(output: Output): Output {
+  if (output.data === undefined) return { ...output, text: joinLines(output.text) };
+  const entries = Object.entries(output.data).map(([type, value]) => [type, joinLines(value)]);
+  return { ...output, data: Object.fromEntries(entries) };
+}
+
+/** The workbook's notebooks, in order, with every list of lines joined into a string. */
 export const notebooks: readonly Notebook[] = readdirSync(folder)
   .filter((file) => /^\d.*\.ipynb$/.test(file))
   .sort()
   .map((file) => {
     const { cells } = JSON.parse(readFileSync(join(folder, file), 'utf8'));
-    const joined = cells.map((cell: { source: string | string[] }) => ({
-      outputs: [],
+    const joined = cells.map(({ source, outputs = [], ...cell }: Cell) => ({
       ...cell,
-      source: [cell.source].flat().join(''),
+      source: joinLines(source),
+      outputs: outputs.map(joinOutput),
     }));
     return { file, cells: joined };
   });

@@ -1,0 +1,22 @@
+import type { Notebook } from './release.js';
+
+/** The positions after which Python's `str.splitlines`, and therefore Jupyter, starts a new line. */
+// biome-ignore lint/suspicious/noControlCharactersInRegex: Python treats these as line breaks
+const LINE_END = /(?<=[\n\v\f\x1c-\x1e\x85\u2028\u2029]|\r(?!\n))/;
+
+/**
+ * Serializes a notebook without outputs as Jupyter does, with sorted keys and `source` as a list of lines, so that a
+ * student's first save changes only what the student edited.
+ */
+export function serializeNotebook(notebook: Notebook): string {
+  const cells = notebook.cells.map((cell) => ({
+    ...cell,
+    source: [cell.source].flat().join('').split(LINE_END).filter(Boolean),
+  }));
+  return `${JSON.stringify({ ...notebook, cells }, sortKeys, 1)}\n`;
+}
+
+function sortKeys(_key: string, value: unknown): unknown {
+  if (typeof value !== 'object' || value === null || Array.isArray(value)) return value;
+  return Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1)));
+}
