@@ -1,5 +1,4 @@
 import { type ChildProcess, fork } from 'node:child_process';
-import { once } from 'node:events';
 import { fileURLToPath } from 'node:url';
 import { type Grade, type GradingOptions, ungraded } from './answers.node.js';
 
@@ -24,42 +23,77 @@ const PATIENCE = 300_000;
  * write no file and start no program, where Node can forbid it. One that is late or dead is replaced.
  */
 export class Graders implements Grader {
-  private readonly idle: ChildProcess[] = [];
+  private readonly children = new Set<ChildProcess>();
+  private readonly idle = new Set<ChildProcess>();
 
   async grade(job: Job): Promise<readonly Grade[]> {
-    const child = this.idle.pop() ?? (await started());
-    const answer = await new Promise<readonly Grade[] | string>((done) => {
-      const late = setTimeout(() => done('Your code did not come to an end.'), PATIENCE);
-      child.once('exit', () => done('Your code used more memory than there is.'));
-      child.once('message', (grades) => {
-        clearTimeout(late);
-        done(grades as Grade[]);
-      });
-      child.send(job);
-    });
-    child.removeAllListeners();
-    if (typeof answer !== 'string') {
-      this.idle.push(child);
-      return answer;
+    const [idle] = this.idle;
+    const child = idle ?? this.start();
+    this.idle.delete(child);
+    const isReady = idle !== undefined || (await receive(child)) === 'ready';
+    // If sending fails, the process has died, which `receive` reports.
+    if (isReady) child.send(job, () => {});
+    const reply = isReady ? await receive(child) : 'exited';
+    if (typeof reply !== 'string') {
+      this.idle.add(child);
+      return reply;
     }
+    if (child.killed) throw new Error('Grading was stopped.');
+    // Ctrl-C and service managers signal the whole process group. That must not cost a student the points.
+    if (wasInterrupted(child)) return this.grade(job);
     child.kill('SIGKILL');
-    return ungraded(job.cell, 'stopped', answer);
+    if (!isReady) throw new Error('The grading process did not start.');
+    const message =
+      reply === 'timeout' ? 'Your code did not come to an end.' : 'Your code used more memory than there is.';
+    return ungraded(job.cell, 'stopped', message);
   }
 
+  /** Kills all processes. Unfinished calls of `grade` reject. */
   end(): void {
-    for (const child of this.idle.splice(0)) child.kill();
+    this.idle.clear();
+    for (const child of this.children) child.kill();
+  }
+
+  private start(): ChildProcess {
+    const child = forkGrader();
+    this.children.add(child);
+    child.once('exit', () => {
+      this.children.delete(child);
+      this.idle.delete(child);
+    });
+    return child;
   }
 }
 
-async function started(): Promise<ChildProcess> {
+/** STATUS_CONTROL_C_EXIT: Windows reports Ctrl-C as an exit code. */
+const WINDOWS_CTRL_C = 0xc000013a;
+
+const wasInterrupted = ({ signalCode, exitCode }: ChildProcess): boolean =>
+  signalCode === 'SIGINT' || signalCode === 'SIGTERM' || exitCode === WINDOWS_CTRL_C;
+
+type Reply = readonly Grade[] | 'ready' | 'exited' | 'timeout';
+
+/** The next message from a process, or the reason why there is none. */
+function receive(child: ChildProcess): Promise<Reply> {
+  return new Promise((resolve) => {
+    const finish = (reply: Reply): void => {
+      clearTimeout(timer);
+      child.off('message', finish).off('exit', onExit).off('error', onExit);
+      resolve(reply);
+    };
+    const onExit = (): void => finish('exited');
+    const timer = setTimeout(() => finish('timeout'), PATIENCE);
+    child.on('message', finish).on('exit', onExit).on('error', onExit);
+  });
+}
+
+function forkGrader(): ChildProcess {
   const permissions = process.allowedNodeEnvironmentFlags.has('--permission')
     ? ['--permission', '--allow-fs-read=*']
     : [];
-  const child = fork(CHILD, {
+  return fork(CHILD, {
     execArgv: [...permissions, '--max-old-space-size=1024'],
     env: {},
     stdio: ['ignore', 'ignore', 'inherit', 'ipc'],
   });
-  await once(child, 'message');
-  return child;
 }
