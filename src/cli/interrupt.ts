@@ -6,17 +6,21 @@ export const INTERRUPTED = 128 + constants.signals.SIGINT;
 /** Ctrl-C, and what `timeout`, a service manager or a cluster sends to end a program. */
 const SIGNALS = ['SIGINT', 'SIGTERM'] as const;
 
-/** A signal for Ctrl-C and its like. The next one ends the process, until `release` is called. */
+/** `timeout` and npm deliver one interrupt twice: directly, and through the process group. */
+const DUPLICATE_MS = 500;
+
+/** An abort signal for Ctrl-C and SIGTERM, until `release` is called. A second interrupt ends the process. */
 export function signalOfInterrupt(): { readonly signal: AbortSignal; release(): void } {
   const controller = new AbortController();
-  const interrupt = (name: NodeJS.Signals) => controller.abort(name);
-  for (const name of SIGNALS) process.once(name, interrupt);
-  return {
-    signal: controller.signal,
-    release: () => {
-      for (const name of SIGNALS) process.off(name, interrupt);
-    },
+  const release = (): void => {
+    for (const name of SIGNALS) process.off(name, interrupt);
   };
+  const interrupt = (name: NodeJS.Signals): void => {
+    controller.abort(name);
+    setTimeout(release, DUPLICATE_MS).unref();
+  };
+  for (const name of SIGNALS) process.on(name, interrupt);
+  return { signal: controller.signal, release };
 }
 
 /** The exit code of what such a signal has ended. */
