@@ -22,7 +22,7 @@ const [attack, letter] = [right.bothAttack, right.acknowledge] as [string, strin
 const whole = notebook(attack, letter);
 const utf16 = (text: string) => Buffer.from(`\ufeff${text}`, 'utf16le');
 
-test('copies for students are made in another folder, in one file, or in a git repository', async () => {
+test('copies for students are made in another folder or in one file', async () => {
   const folder = folderWith({ 'mine/a.ipynb': whole });
   const release = (...flags: readonly string[]) =>
     called(['course', 'release', 'mine', '--to', ...flags], folder);
@@ -37,13 +37,17 @@ test('copies for students are made in another folder, in one file, or in a git r
   const unzipped = unzipSync(readFileSync(join(folder, 'theirs.zip')));
   const copy = readFileSync(join(folder, 'theirs', 'a.ipynb'), 'utf8');
   expect(new TextDecoder().decode(unzipped['a.ipynb'])).toBe(copy);
+});
 
+test('copies for students are committed to a git repository', { tags: ['git'] }, async () => {
+  const folder = folderWith({ 'mine/a.ipynb': whole });
+  const release = () => called(['course', 'release', 'mine', '--to', 'theirs', '--git'], folder);
   for (const who of ['AUTHOR', 'COMMITTER']) {
     vi.stubEnv(`GIT_${who}_NAME`, 'A teacher');
     vi.stubEnv(`GIT_${who}_EMAIL`, 'teacher@example.org');
   }
-  expect((await release('theirs', '--git')).code).toBe(0);
-  expect((await release('theirs', '--git')).stdout).toContain('Nothing has changed since the last commit.');
+  expect((await release()).code).toBe(0);
+  expect((await release()).stdout).toContain('Nothing has changed since the last commit.');
   const log = execFileSync('git', ['-C', join(folder, 'theirs'), 'log', '--format=%an: %s']);
   expect(String(log)).toBe('A teacher: Release notebooks\n');
   vi.unstubAllEnvs();
