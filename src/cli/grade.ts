@@ -4,11 +4,15 @@ import { stderr, stdout } from 'node:process';
 import type { Command } from 'commander';
 import { remoteAt } from '../experiments/queue/remote.node.js';
 import { makeReadyFor, replaceFile } from '../figures/replace-file.node.js';
+import type { CourseGrade, CourseOptions } from '../grading/course.node.js';
 import type { Settings, settingsFrom } from '../grading/deadlines.js';
+import type { Grader } from '../grading/graders.node.js';
 import { wholeNumber } from '../model/check.js';
 import { ArgumentError } from '../model/errors.js';
 import { grouped } from '../model/grouped.js';
 import { QUEUE_FLAG } from './counting.js';
+import { Failure } from './failure.js';
+import { exitCodeOf, signalOfInterrupt } from './interrupt.js';
 import { numberOf } from './parameters.js';
 import { progressLine } from './progress.js';
 import { whole } from './table.js';
@@ -121,19 +125,24 @@ async function gradeCommand(folder: string, flags: GradeFlags): Promise<void> {
     );
   const journal = `${out}.unfinished`;
   const line = progressLine();
-  const warn = (text: string) => stderr.write(`${text}\n`);
-  const remote = flags.queue === undefined ? undefined : await remoteAt(flags.queue, warn);
-  const grades = await gradeCourse(from, {
+  const warn = (text: string): void => {
+    line.clear();
+    stderr.write(`${text}\n`);
+  };
+  const options: CourseOptions = {
     ...workers,
-    ...(remote && { workers: MOST_REMOTE, grader: { grade: (job) => remote.ask('cell', job) } }),
     journal,
     ...settings,
     pictures: feedback !== undefined,
     onProgress: (done, of) => line.draw(`${whole(done)} of ${whole(of)} notebooks`),
-  }).finally(() => {
-    line.clear();
-    return remote?.close();
-  });
+  };
+  const grading =
+    flags.queue === undefined
+      ? gradeCourse(from, options)
+      : withRemoteGrader(flags.queue, warn, (grader) =>
+          gradeCourse(from, { ...options, workers: MOST_REMOTE, grader }),
+        );
+  const grades = await grading.finally(line.clear);
 
   const files = [[out, out.toLowerCase().endsWith('.json') ? json(grades) : gradesCsv(grades)]];
   if (totals !== undefined) files.push([totals, totalsCsv(grades, addressOf)]);
@@ -158,6 +167,27 @@ async function gradeCommand(folder: string, flags: GradeFlags): Promise<void> {
   if (unknown.length > 0)
     stderr.write(`Not in ${flags.students}, and so not in ${totals}: ${unknown.join(', ')}.\n`);
   if (byHand > 0) stderr.write(`${whole(byHand)} are to be graded by hand: see the column verdict.\n`);
+}
+
+/** Grades through a queue, and deletes the students' data from it afterwards, also on Ctrl-C. */
+async function withRemoteGrader(
+  queue: string,
+  warn: (text: string) => void,
+  grade: (grader: Grader) => Promise<CourseGrade[]>,
+): Promise<CourseGrade[]> {
+  const remote = await remoteAt(queue, warn);
+  const { signal, release } = signalOfInterrupt();
+  signal.addEventListener('abort', remote.close);
+  try {
+    return await grade({ grade: (job) => remote.ask('cell', job) });
+  } catch (error) {
+    throw signal.aborted
+      ? new Failure('Stopped. Run the same command to resume.', exitCodeOf(signal))
+      : error;
+  } finally {
+    await remote.close();
+    release();
+  }
 }
 
 function readText(file: string): string {

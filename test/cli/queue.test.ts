@@ -1,13 +1,15 @@
-import type { ChildProcess } from 'node:child_process';
+// @module-tag redis
 import { appendFileSync, cpSync, readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as passed } from 'node:timers/promises';
 import { pathToFileURL } from 'node:url';
 import { type Job, Queue } from 'bullmq';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { right } from '../grading/right.js';
+import { PATIENCE } from '../patience.js';
+import { startCommand, type Running as Worker } from './background.js';
 import { folderWith, GREETING } from './folder.js';
-import { called, type Ended, quorumlab, root } from './quorumlab.js';
+import { called, quorumlab, root } from './quorumlab.js';
 import { Redis } from './redis.js';
 
 const { sampleInParallel } = (await import(
@@ -22,12 +24,11 @@ let redis: Redis;
 let queue: Queue;
 beforeAll(async () => {
   redis = await Redis.started();
-  const { hostname, port, password } = new URL(redis.address());
-  const connection = { host: hostname, port: Number(port), password: decodeURIComponent(password) };
-  queue = new Queue('jobs', {
-    prefix: 'quorumlab',
-    connection: { ...connection, maxRetriesPerRequest: null },
-  });
+  alive = await Promise.all([1, 2, 3, 4].map(() => startWorker()));
+  // The queue is named after the build.
+  const findName = async () => (await redis.client.keys('quorumlab:jobs-*'))[0]?.split(':')[1];
+  const name = await vi.waitUntil(findName, PATIENCE);
+  queue = new Queue(name, { prefix: 'quorumlab', connection: redis.client });
   queue.on('error', () => {});
 });
 afterAll(async () => {
@@ -36,41 +37,22 @@ afterAll(async () => {
   await redis.remove();
 });
 
-interface Worker {
-  readonly pid: number;
-  /** Sends the signal, and resolves to what it had said when it has ended. */
-  readonly end: (signal: NodeJS.Signals) => Promise<Ended>;
-}
 const workers: Worker[] = [];
-/** Those that the first test leaves. */
 let alive: readonly Worker[];
 
 /** A process that counts one part at a time. */
 async function startWorker(flags: readonly string[] = [], file?: string): Promise<Worker> {
-  let child: ChildProcess | undefined;
-  const ended = quorumlab(['worker', '--queue', 'QUEUE', '--workers', '1', ...flags], {
+  const worker = startCommand(['worker', '--queue', 'QUEUE', '--workers', '1', ...flags], {
     env: { QUEUE: redis.address() },
-    onStart: (started) => {
-      child = started;
-    },
     ...(file && { file }),
   });
-  await new Promise<void>((done) =>
-    child?.stderr?.on('data', (text) => text.includes('Waiting for work') && done()),
-  );
-  const worker = {
-    pid: child?.pid as number,
-    end: (signal: NodeJS.Signals) => {
-      child?.kill(signal);
-      return ended;
-    },
-  };
   workers.push(worker);
+  await worker.prints(/Waiting for work/);
   return worker;
 }
 
 const partOf = async ({ pid }: Worker) =>
-  (await queue.getActive()).find((job) => job.processedBy?.endsWith(` ${pid}`));
+  (await queue.getActive()).find((job) => job?.processedBy?.endsWith(`-${pid}`));
 
 /** Waits until one of them is in the middle of a part, and stops it there. */
 async function stoppedInPart(workers: ReadonlySet<Worker>): Promise<{ worker: Worker; part: Job }> {
@@ -89,9 +71,11 @@ async function stoppedInPart(workers: ReadonlySet<Worker>): Promise<{ worker: Wo
 const SAMPLE = { trials: 20_000, seed: 1 };
 const counted = (options: object) => sampleInParallel('paxos', { loss: 0.3 }, { ...SAMPLE, ...options });
 
-describe('a queue', () => {
-  it('loses nothing and counts nothing twice when workers are killed and Redis restarts', async () => {
-    const running = new Set(await Promise.all([1, 2, 3, 4].map(() => startWorker())));
+describe.skipIf(process.platform === 'win32')('a queue', () => {
+  it('loses nothing and counts nothing twice when workers are killed and Redis restarts', {
+    tags: ['redis-tls'],
+  }, async () => {
+    const running = new Set(alive);
     const line = 'sweep paxos --nodes 5,7 --loss 0.1,0.3 --trials 200000 --seed 2'.split(' ');
     const swept = quorumlab([...line, '--queue', 'QUEUE'], {
       env: { QUEUE: redis.addressWithTls, NODE_EXTRA_CA_CERTS: redis.certificate },
@@ -109,14 +93,16 @@ describe('a queue', () => {
     const { code, stdout, stderr } = await swept;
     expect({ code, stdout }).toEqual({ code: 0, stdout: (await called(line)).stdout });
     expect(stderr).toMatch(
-      /^(The queue rediss:\/\/localhost:\d+ does not answer: waiting for it.\n|No worker .*\n)*$/,
+      /^(The queue rediss:\/\/localhost:\d+ (does not answer: waiting for it|is unavailable: LOADING.*)\.\n|No worker .*\n)*$/,
     );
-    expect(await queue.getJobCounts('wait', 'active', 'completed', 'failed')).toEqual({
-      wait: 0,
-      active: 0,
-      completed: 0,
-      failed: 0,
-    });
+    await expect
+      .poll(() => queue.getJobCounts('wait', 'active', 'completed', 'failed'))
+      .toEqual({
+        wait: 0,
+        active: 0,
+        completed: 0,
+        failed: 0,
+      });
   });
 
   it('serves several at once, also with the same question', async () => {
@@ -165,6 +151,7 @@ describe('a queue', () => {
     };
     const there = await graded('there.csv', '--queue', redis.address());
     expect(there).toContain('ada,a,');
+    expect(await redis.findKeys(/\b(ada|bob|bothAttack|verdict)\b/)).toEqual([]);
     expect(there).toBe(await graded('here.csv'));
   });
 
@@ -178,7 +165,8 @@ describe('a queue', () => {
     await expect(greeted({ queue: redis.address(), trials: 1e9 })).rejects.toThrow(
       /refused a job: it came with code of its own. Start the worker with --untrusted/,
     );
-    expect((await alive[0]!.end('SIGINT')).stderr).toContain('it came with code of its own');
+    const ended = await Promise.all(alive.map((worker) => worker.end('SIGINT')));
+    expect(ended.map(({ stderr }) => stderr).join()).toContain('it came with code of its own');
     const boxed = await startWorker(['--untrusted']);
     expect(await greeted({ queue: redis.address() })).toEqual(await greeted({}));
     // One that was made here goes the same way, with the constants that it uses.
@@ -199,16 +187,20 @@ describe('a queue', () => {
     await boxed.end('SIGINT');
   });
 
-  it('has no worker of another version count', async () => {
+  it('waits for a worker of its own version, and both sides say why', async () => {
     const folder = folderWith({});
     for (const name of ['dist', 'package.json'])
       cpSync(join(root, name), join(folder, name), { recursive: true });
     symlinkSync(join(root, 'node_modules'), join(folder, 'node_modules'));
     appendFileSync(join(folder, 'dist', 'index.js'), '// It may count otherwise.');
     const other = await startWorker([], join(folder, 'dist', 'cli', 'main.js'));
-    const refusal = /refused a job: it is quorumlab .*, and who asks is .*\. Install the same on both\./;
-    await expect(counted({ queue: redis.address(), trials: 1e9 })).rejects.toThrow(refusal);
-    expect((await other.end('SIGINT')).stderr).toMatch(refusal);
+    const line = 'sweep paxos --loss 0.3 --trials 1000000'.split(' ');
+    const caller = startCommand([...line, '--queue', redis.address()]);
+    workers.push(caller);
+    await caller.prints(/No worker .* another version of quorumlab: \d.* Install the same version/);
+    await other.prints(/Ignoring jobs .* another version of quorumlab/);
+    await startWorker();
+    expect(await caller.ended).toMatchObject({ code: 0, stdout: (await called(line)).stdout });
   });
 
   it('is named without its password, also where that is wrong', async () => {

@@ -22,6 +22,18 @@ export interface Connection {
 
 const EXAMPLE = 'redis://localhost:6379, or rediss://user:password@host:6380 with TLS';
 
+/** The credentials extend to the last @. `URL` would cut a password at /, ? or #, and take a piece of it for the host. */
+const ADDRESS = /^(rediss?:\/\/)(?:([^:]*)(?::(.*))?@)?([^@]*)$/is;
+
+/** Text that is not valid percent-encoding, such as `50%off`, is meant literally. */
+function decodeCredential(text: string): string {
+  try {
+    return decodeURIComponent(text);
+  } catch {
+    return text;
+  }
+}
+
 /**
  * Reads `redis://…`, or the name of an environment variable that has such an address: then it is in no notebook, no list of
  * processes and no shell's history.
@@ -36,20 +48,22 @@ export function addressOf(given: unknown): Address {
       `The queue must be an address, such as ${EXAMPLE}, or the name of an environment variable that has one; there is no variable ${given}.`,
     );
   }
-  const url = typeof text === 'string' && URL.canParse(text) ? new URL(text) : undefined;
+  const [, scheme = '', user = '', secret = '', location = ''] =
+    (typeof text === 'string' && ADDRESS.exec(text.trim())) || [];
+  const url = URL.canParse(scheme + location) ? new URL(scheme + location) : undefined;
   const db = url?.pathname.replace(/^\//, '') ?? '';
-  if (url === undefined || !/^rediss?:$/.test(url.protocol) || url.hostname === '' || !/^\d*$/.test(db)) {
+  if (url === undefined || url.hostname === '' || !/^\d*$/.test(db)) {
     const what = isName ? `The environment variable ${given}` : 'The address of the queue';
     throw new ArgumentError(`${what} must be like ${EXAMPLE}.`);
   }
-  const password = decodeURIComponent(url.password);
+  const password = decodeCredential(secret);
   const host = url.hostname.replace(/^\[|\]$/g, '');
   const port = Number(url.port || 6379);
   return {
     connection: {
       host,
       port,
-      ...(url.username && { username: decodeURIComponent(url.username) }),
+      ...(user && { username: decodeCredential(user) }),
       ...(password && { password }),
       ...(db && { db: Number(db) }),
       ...(url.protocol === 'rediss:' && { tls: isIP(host) ? {} : { servername: host } }),

@@ -1,19 +1,42 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { Redis, RedisOptions } from 'ioredis';
 import { ArgumentError } from '../../model/errors.js';
 import { installed } from '../../model/installed.node.js';
 import { type Address, addressOf } from './address.node.js';
+import { LEGACY_QUEUE, PREFIX } from './job.node.js';
+import { createReporter, describeError, findReplyCode } from './redis-errors.node.js';
 
-/** BullMQ, and where it is to connect to. */
 export interface Client extends Address {
   readonly bullmq: typeof import('bullmq');
+  /** Reconnects by itself. In the meantime its commands fail instead of waiting. */
+  readonly redis: Redis;
+  /** Warns about an error that will be retried. */
+  readonly report: (error: Error) => void;
 }
 
+export const RETRY_MS = 1000;
+
+/** How long a process that is stopping waits for Redis. */
+const SHUTDOWN_MS = 3000;
+
+export const CONNECTION_OPTIONS = {
+  retryStrategy: () => RETRY_MS,
+  // The ready check would wait silently while Redis is loading.
+  enableReadyCheck: false,
+  // A host that freezes or drops off the network does not close its sockets.
+  socketTimeout: 20_000,
+} satisfies RedisOptions;
+
+/** BullMQ's version check prints to the console, and disables the connection for good if Redis is down at that moment. */
+export const BULLMQ_OPTIONS = { prefix: PREFIX, skipVersionCheck: true };
+
 /**
- * Loads what talks to the queue, and sees that the queue answers.
+ * Loads the optional packages, connects, and checks the server.
  *
  * @param given see `addressOf`
- * @throws ArgumentError where the client is not installed, or the queue does not answer, or refuses the password
+ * @throws ArgumentError if the packages are missing, or Redis is unreachable, rejects the password or refuses writes
  */
-export async function clientFor(given: unknown): Promise<Client> {
+export async function connect(given: unknown, warn: (text: string) => void): Promise<Client> {
   const address = addressOf(given);
   const bullmq = await installed<typeof import('bullmq')>('bullmq');
   const ioredis = await installed<typeof import('ioredis')>('ioredis');
@@ -22,40 +45,86 @@ export async function clientFor(given: unknown): Promise<Client> {
       'A queue needs two packages that come only where they are used: npm install bullmq ioredis',
     );
   }
-  const { connection, shown, hushed } = address;
-  const client = new ioredis.Redis({ ...connection, lazyConnect: true, retryStrategy: () => null });
-  let reason: Error | undefined;
-  client.on('error', (error) => {
-    reason = error;
+  const redis = new ioredis.Redis({
+    ...address.connection,
+    ...CONNECTION_OPTIONS,
+    lazyConnect: true,
+    enableOfflineQueue: false,
+    maxRetriesPerRequest: 0,
+    // After a failover, only a new connection reaches the new primary.
+    reconnectOnError: (error) => ['READONLY', 'MASTERDOWN'].includes(findReplyCode(error)),
   });
+  const report = createReporter(address, warn);
   try {
-    await client.connect();
-    await client.ping();
+    await new Promise((resolve, reject) => {
+      // Some failures, such as an unknown database number, arrive only as an event.
+      redis.on('error', reject);
+      redis
+        .connect()
+        .then(() => checkServer(redis, address, warn))
+        .then(resolve, reject);
+    });
   } catch (error) {
-    // Not as its cause: the client's errors have the command with them, and so the password.
-    throw new ArgumentError(
-      `The queue ${shown} cannot be used: ${hushed((reason ?? (error as Error)).message)}`,
-    );
-  } finally {
-    client.disconnect();
+    if (findReplyCode(error as Error) !== 'LOADING') {
+      redis.disconnect();
+      // No `cause`: the client's errors carry the command, and with it the password.
+      throw new ArgumentError(
+        `The queue ${address.shown} cannot be used: ${describeError(error as Error, address)}.`,
+      );
+    }
+    report(error as Error);
   }
-  // Whatever is asked waits for a queue that is away, for as long as it takes.
-  const patient = { ...connection, maxRetriesPerRequest: null, retryStrategy: () => 1000 };
-  return { ...address, connection: patient, bullmq };
+  redis.on('error', report);
+  return { ...address, bullmq, redis, report };
 }
 
-/** Tells of trouble with the queue, once until `well` is called. */
-export function teller({ shown, hushed }: Address, warn: (text: string) => void) {
-  let told = '';
-  return {
-    trouble: (error: Error & { readonly code?: string }): void => {
-      const isAway = error.code?.startsWith('E') || /connection is closed/i.test(error.message);
-      const text = isAway ? 'does not answer: waiting for it.' : `has a trouble: ${hushed(error.message)}`;
-      if (text !== told) warn(`The queue ${shown} ${text}`);
-      told = text;
-    },
-    well: (): void => {
-      told = '';
-    },
-  };
+async function checkServer(redis: Redis, { shown }: Address, warn: (text: string) => void): Promise<void> {
+  // An ACL may forbid INFO. Any other problem shows again in the write below.
+  const info = await redis.info('memory').catch(() => '');
+  const policy = /^maxmemory_policy:(\S+)/m.exec(info)?.[1];
+  if (policy !== undefined && policy !== 'noeviction') {
+    warn(
+      `The queue ${shown} has the eviction policy ${policy}, so Redis may drop jobs, which then have to be repeated. Set maxmemory-policy to noeviction.`,
+    );
+  }
+  await redis.set(`${PREFIX}:write-check`, '', 'PX', 1);
+  if (await redis.exists(`${LEGACY_QUEUE}:events`)) {
+    warn(
+      `The queue ${shown} holds data from an older version of quorumlab, which never expires and may include grades. Delete the keys ${LEGACY_QUEUE}:* once that version is no longer in use.`,
+    );
+  }
+}
+
+/** Repeats an operation until it succeeds. Resolves to null if the signal aborts first. */
+export async function retry<Value>(
+  operation: () => Promise<Value>,
+  report: Client['report'],
+  signal: AbortSignal,
+): Promise<Value | null> {
+  while (!signal.aborted) {
+    try {
+      return await operation();
+    } catch (error) {
+      if (!signal.aborted) report(error as Error);
+      await pause(RETRY_MS, signal);
+    }
+  }
+  return null;
+}
+
+/** Sleeps, but wakes early if the signal aborts. */
+export const pause = (ms: number, signal: AbortSignal): Promise<void> =>
+  sleep(ms, undefined, { signal }).catch(() => {});
+
+/** Whether a step of a shutdown succeeds before its timeout. */
+export function succeedsInTime(step: Promise<unknown>): Promise<boolean> {
+  return new Promise((resolve) => {
+    const timer = setTimeout(resolve, SHUTDOWN_MS, false);
+    step
+      .then(
+        () => resolve(true),
+        () => resolve(false),
+      )
+      .finally(() => clearTimeout(timer));
+  });
 }

@@ -1,34 +1,30 @@
 import { ArgumentError } from '../../model/errors.js';
 import { codeOfLibrary, digestOf } from '../counting/basis.node.js';
 
-/** The queue's name, and what its keys in Redis begin with. */
-export const QUEUE = 'jobs';
+/** The prefix of all our keys in Redis. */
 export const PREFIX = 'quorumlab';
 
-/** What a worker is asked. The answer hangs on `library`, `kind` and `asked` alone. */
+/** The key prefix of the single queue that all builds up to d3982ea share. */
+export const LEGACY_QUEUE = `${PREFIX}:jobs`;
+
+/** Each build of the library has its own queue, so a worker never receives a job from another version. */
+export const queueName = (): string => `jobs-${digestOf([codeOfLibrary()]).slice(0, 12)}`;
+
+/** A BullMQ job. It only points to a request: see `payloads.node.ts`. */
 export interface Job {
-  /** The version of the library that asks, with a digest of its code. */
-  readonly library: string;
-  /** Such as 'part': each kind of worker knows some. */
-  readonly kind: string;
-  readonly asked: unknown;
-  /** Who asks. */
-  readonly by: string;
+  /** Identifies one call of `remoteAt`. */
+  readonly run: string;
+  /** Identifies a request within the run. */
+  readonly id: string;
 }
 
-/** What a worker says: its answer, or why it has none. */
-export type Said = { readonly answer: unknown } | { readonly refused: string };
+/** A worker's answer, or the reason why it has none. */
+export type Result = { readonly answer: unknown } | { readonly refused: string };
 
-/**
- * A job, and its name: the same question has the same one, whoever asks.
- *
- * @throws ArgumentError for a number that JSON does not have, which would arrive as another
- */
-export function jobOf(kind: string, asked: unknown, by: string): { readonly id: string; readonly job: Job } {
-  const library = codeOfLibrary();
-  const text = JSON.stringify(asked, (name, value) => {
+/** @throws ArgumentError for a non-finite number, which JSON would turn into null */
+export function serializeRequest(request: unknown): string {
+  return JSON.stringify(request, (name, value) => {
     if (typeof value !== 'number' || Number.isFinite(value)) return value;
     throw new ArgumentError(`With a queue ${name} must be a finite number, but is ${value}.`);
   });
-  return { id: digestOf([library, kind, text]), job: { library, kind, asked, by } };
 }
