@@ -85,7 +85,7 @@ Run all commands in the folder of Quorumlab, \`${PACKAGE}\`.
 ## Grade
 
 \`\`\`
-npx quorumlab grade ${course}
+npx --no-install quorumlab grade ${course}
 \`\`\`
 
 writes into \`results\`: \`class.html\` shows what went wrong and how often, \`grades.csv\` has a row for each student and assignment,

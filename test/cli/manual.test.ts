@@ -14,7 +14,7 @@ const blocks = (language: string): string[] =>
 const timeless = (text: string): string => text.replace(/in [\d.]+ s\b/g, 'in … s');
 
 const examples = blocks('console').map((block) => {
-  const [, line = '', printed = ''] = /^\$ npx quorumlab (.*?)\n(.*)$/s.exec(block) ?? [];
+  const [, line = '', printed = ''] = /^\$ npx --no-install quorumlab (.*?)\n(.*)$/s.exec(block) ?? [];
   return [line, printed] as const;
 });
 
