@@ -3,6 +3,7 @@ import { cutOffText } from '../engines/cut-off.js';
 import { MAX_EVENTS } from '../engines/limits.js';
 import type { Sample } from '../engines/sample.js';
 import { sampleInParallel } from '../experiments/parallel.node.js';
+import { extractKeyOrderWarning } from '../model/key-order.js';
 import type { System } from '../model/system.js';
 import type { Estimate } from '../stats/interval.js';
 import { impreciseText } from '../stats/precision.js';
@@ -138,7 +139,7 @@ function asTable(
   const imprecise = precision === undefined ? null : impreciseText(Object.values(sample.outcomes), precision);
   const lines = [
     `${[system.name, parameters.join(', ')].filter((text) => text !== '').join(': ')}; ${whole(sample.trials)} trials, seed ${sample.seed}${judged}`,
-    ...[cutOff, imprecise].filter((text) => text !== null),
+    ...[extractKeyOrderWarning(sample.warning), cutOff, imprecise].filter((text) => text !== null),
     '',
     ...alignedLines([['outcome', 'count', 'rate', '95 % interval', 'exact'], ...rows], [1, 2, 4]),
     '',
