@@ -28,6 +28,7 @@ export { todo } from './assignments/feedback.js';
 export type { Plan } from './assignments/plan.js';
 export { conflictIn } from './engines/conflict.js';
 export { type EveryRun, type EveryRunOptions, everyRun } from './engines/every-run.js';
+export type { Coverage } from './engines/explore/coverage.js';
 export {
   type Exploration,
   type ExploreOptions,
@@ -121,6 +122,7 @@ export { paxos, paxosCrash, paxosRound } from './experiments/paxos.js';
 export { paxosCosts } from './experiments/paxos-costs.js';
 export { phaseKing } from './experiments/phase-king.js';
 export { type RecordedPoint, type RecordedSweep, recorded } from './experiments/recorded.node.js';
+export type { RecordedDetails } from './experiments/recorded-sweep.js';
 export {
   type ReferenceFaults,
   referencePaxos,

@@ -8,6 +8,7 @@ import { SWEEP_FORMATS, serializeSweep } from '../experiments/sweep-files.js';
 import { formatParameter, type Provenance } from '../experiments/sweep-table.js';
 import { makeReadyFor, replaceFile } from '../figures/replace-file.node.js';
 import { ArgumentError } from '../model/errors.js';
+import { extractKeyOrderWarning } from '../model/key-order.js';
 import { impreciseText } from '../stats/precision.js';
 import { addCountingFlags, countingOf } from './counting.js';
 import { Failure } from './failure.js';
@@ -66,7 +67,7 @@ async function sweepCommand(target: Target, flags: Flags, leftOut: readonly stri
       const text = texts.get(name);
       const value = text === undefined ? spec.default : valuesOf(name, text, spec);
       if (value === undefined) return [];
-      return [[name, Array.isArray(value) ? value : formatParameter(value)]];
+      return [[name, typeof value === 'boolean' ? String(value) : value]];
     }),
   );
   checkSize(grid);
@@ -103,7 +104,13 @@ async function sweepCommand(target: Target, flags: Flags, leftOut: readonly stri
   const { seed, trials = sweep.trials, workers: _, queue: __, ...limits } = counting;
   const provenance: Provenance = {
     experiment: protocol.experiment,
-    parameters: grid,
+    // JSON cannot hold a default of Infinity.
+    parameters: Object.fromEntries(
+      Object.entries(grid).map(([name, value]) => [
+        name,
+        Array.isArray(value) ? value : formatParameter(value),
+      ]),
+    ),
     seed,
     trials,
     ...limits,
@@ -123,8 +130,11 @@ async function sweepCommand(target: Target, flags: Flags, leftOut: readonly stri
   stderr.write(`${files.map(([path]) => path).join(' and ')}: ${whole(sweep.points.length)} points\n`);
 }
 
-/** Says on stderr, beside the table, that its rates are not those of whole runs, or not as precise as asked. */
+/** Warns on stderr of handlers that depend on key order, of imprecise rates, and of trials that were cut off. */
 function warn({ points }: Sweep, precision: number | undefined): void {
+  for (const warning of new Set(points.map(({ sample }) => extractKeyOrderWarning(sample.warning)))) {
+    if (warning !== null) stderr.write(`${warning}\n`);
+  }
   const imprecise = points.filter(
     ({ sample }) =>
       precision !== undefined && impreciseText(Object.values(sample.outcomes), precision) !== null,

@@ -44,6 +44,7 @@ export { phaseKing } from './phase-king.js';
 export { raft } from './raft.js';
 export { type RaftHistory, raftSafety, withHistory } from './raft-safety.js';
 export { type RecordedPoint, type RecordedSweep, recorded } from './recorded.node.js';
+export type { RecordedDetails } from './recorded-sweep.js';
 export {
   type ReferenceFaults,
   referencePaxos,
