@@ -8,11 +8,11 @@ import { Project, repository, userEnv } from './project.js';
 /** npm 12 is the strictest: it refuses git dependencies and install scripts by default. */
 const NPM_VERSION = process.env.QUORUMLAB_TEST_NPM ?? '12.2.3';
 
-/** Returns the lines of the first code block in a section, with `clone` in place of /path/to/clone. */
+/** Returns the lines of the last code block in a section, with `clone` in place of /path/to/clone. */
 export function readCommands(page: string, heading: string, clone = repository): string[] {
   const sections = readFileSync(join(repository, page), 'utf8').split(/^#+ /m);
   const section = sections.find((text) => text.startsWith(`${heading}\n`)) ?? '';
-  const block = /^```\n(.*?)\n```$/ms.exec(section)?.[1];
+  const block = [...section.matchAll(/^ *```\n(.*?)\n *```$/gms)].at(-1)?.[1];
   if (block === undefined) throw new Error(`${page} has no commands under the heading "${heading}".`);
   return block.replaceAll('/path/to/clone', () => `"${clone.replaceAll('\\', '/')}"`).split('\n');
 }

@@ -141,18 +141,27 @@ describe('installed with npx', () => {
   });
 });
 
-test("installing it from the clone keeps a JupyterHub's kernelspec, which provides the library", async () => {
-  const spec = JSON.stringify({ argv: ['node', 'main.js', '--package', clone, '{connection_file}'] });
-  const file = join(createFolder('hub', 'kernels', 'quorumlab'), 'kernel.json');
-  writeFileSync(file, spec);
-  await terminal.run(readCommands('kernel/README.md', 'Commands'), clone, {
-    JUPYTER_DATA_DIR: join(folder, 'hub'),
-  });
-  expect(readFileSync(join(folder, 'hub', 'kernels', 'typescript', 'kernel.json'), 'utf8')).toContain(
-    'main.js',
-  );
-  expect(readFileSync(file, 'utf8')).toBe(spec);
-});
+test.runIf(process.platform === 'linux')(
+  "a JupyterHub's kernel provides the library, also after another install",
+  async () => {
+    const commands = readCommands('docs/jupyterhub.md', 'On a JupyterHub');
+    await terminal.run(
+      commands.map((line) => line.replace('/opt/tljh/user', '../environment')),
+      clone,
+      variables,
+    );
+    const hub = join(environment, 'share', 'jupyter');
+    await terminal.run(readCommands('kernel/README.md', 'Commands'), clone, { JUPYTER_DATA_DIR: hub });
+
+    const readSpec = (name: string) =>
+      JSON.parse(readFileSync(join(hub, 'kernels', name, 'kernel.json'), 'utf8'));
+    expect(readSpec('typescript').argv).toContain(join(clone, 'kernel', 'dist', 'main.js'));
+    expect(readSpec('quorumlab')).toMatchObject({
+      argv: expect.arrayContaining(['--package', repository]),
+      env: { QUORUMLAB_STATE: expect.stringContaining('HOME') },
+    });
+  },
+);
 
 test('on plain tslab, a figure says which kernel it needs', async () => {
   const tslab = join(repository, 'node_modules', 'tslab', 'bin', 'tslab');
