@@ -7,6 +7,14 @@ export interface Size {
   readonly height: number;
 }
 
+/** The size that plotly lays out, and how that becomes a file. */
+export interface Output extends Size {
+  /** The exact size of the file, to which the picture is scaled. Without it, the file grows to hold all text. */
+  readonly page?: Size & { readonly unit: 'mm' | 'px' };
+  /** The resolution of a PNG. */
+  readonly dpi?: number;
+}
+
 /** What is drawn, and its words. */
 export interface Drawing {
   /** Names what is in the file: lower-case letters, digits and hyphens. */

@@ -3,21 +3,29 @@ import { createRequire } from 'node:module';
 import * as fontkit from 'fontkit';
 import subsetFont from 'subset-font';
 
-/** The family of every text in a figure. The files of a figure carry it with them. */
+/** The bundled family, which text has unless the layout names another. */
 export const fontFamily = 'Source Sans 3';
 
-/** One cut of the family: a weight, upright or italic. */
+/** One cut of a family: a weight, upright or italic. */
 export interface Face {
-  readonly weight: 400 | 600 | 700;
+  readonly family: string;
+  readonly weight: number;
   readonly italic: boolean;
-  /** Its TTF file. */
+  /** Its font file. */
   readonly path: string;
+  /** Its position in the file, if that is a collection. */
+  readonly index?: number;
 }
 
 const locate = createRequire(import.meta.url).resolve;
 
 function face(weight: Face['weight'], italic: boolean, cut: string): Face {
-  return { weight, italic, path: locate(`@expo-google-fonts/source-sans-3/${cut}/SourceSans3_${cut}.ttf`) };
+  return {
+    family: fontFamily,
+    weight,
+    italic,
+    path: locate(`@expo-google-fonts/source-sans-3/${cut}/SourceSans3_${cut}.ttf`),
+  };
 }
 
 /** The cuts that figures use; CSS weights between them go to the nearest. */
@@ -30,12 +38,21 @@ export const faces: readonly Face[] = [
   face(700, true, '700Bold_Italic'),
 ];
 
-/** The cut that a CSS `font-weight` and `font-style` select. */
-export function faceFor(weight: string, style: string): Face {
-  const number = weight === 'bold' || weight === 'bolder' ? 700 : Number(weight) || 400;
-  const nearest = number < 500 ? 400 : number < 650 ? 600 : 700;
-  const italic = style === 'italic' || style.startsWith('oblique');
-  return faces.find((one) => one.weight === nearest && one.italic === italic) as Face;
+/** The files of the bundled faces and of `used`. */
+export function listFontFiles(used: Iterable<Face>): string[] {
+  return [...new Set([...faces, ...used].map(({ path }) => path))];
+}
+
+/** A face as a font file of its own: the subsetter reads no collections (.ttc). */
+function readFace({ path, index = 0 }: Face): Buffer {
+  const file = readFileSync(path);
+  if (file.toString('latin1', 0, 4) !== 'ttcf') return file;
+  // Puts the face's table directory (12 bytes, then 16 per table) in front, and shifts each table's offset.
+  const start = file.readUInt32BE(12 + 4 * index);
+  const length = 12 + 16 * file.readUInt16BE(start + 4);
+  const font = Buffer.concat([file.subarray(start, start + length), file]);
+  for (let at = 20; at < length; at += 16) font.writeUInt32BE(font.readUInt32BE(at) + length, at);
+  return font;
 }
 
 interface Measures {
@@ -48,7 +65,7 @@ const measured = new Map<Face, Measures>();
 function measuresOf(one: Face): Measures {
   let found = measured.get(one);
   if (!found) {
-    found = { font: fontkit.openSync(one.path) as fontkit.Font, widths: new Map() };
+    found = { font: fontkit.create(readFace(one)) as fontkit.Font, widths: new Map() };
     measured.set(one, found);
   }
   return found;
@@ -65,26 +82,30 @@ const maximumWidths = 20_000;
 
 /**
  * How far `text` advances the pen, kerning and ligatures included, as a share of the font size. A character
- * that the family lacks is drawn with another font, of which only a guess can be made: one em.
+ * that the face lacks counts as one em.
  */
 export function advance(one: Face, text: string): number {
   const { font, widths } = measuresOf(one);
   const known = widths.get(text);
   if (known !== undefined) return known;
-  const lacking = lackingCharacters(text);
-  const own = lacking.length === 0 ? text : [...text].filter((char) => !lacking.includes(char)).join('');
-  const foreign = lacking.filter((char) => !/\p{M}|\p{Cf}|\p{Cc}/u.test(char)).length;
+  const lacking = lackingCharacters(text, one);
+  const own = [...text.replace(INVISIBLE, '')].filter((char) => !lacking.includes(char)).join('');
+  const foreign = lacking.filter((char) => !/\p{M}/u.test(char)).length;
   const width = (own === '' ? 0 : font.layout(own).advanceWidth / font.unitsPerEm) + foreign;
   if (widths.size >= maximumWidths) widths.clear();
   widths.set(text, width);
   return width;
 }
 
-/** The characters of `text` that the family has no glyph for, each as often as it occurs. */
-export function lackingCharacters(text: string): string[] {
-  const { font } = measuresOf(faces[0] as Face);
-  return [...text].filter((char) => !font.hasGlyphForCodePoint(char.codePointAt(0) as number));
+/** The visible characters of `text` that a face has no glyph for, each as often as it occurs. */
+export function lackingCharacters(text: string, one: Face = faces[0] as Face): string[] {
+  const { font } = measuresOf(one);
+  return [...text.replace(INVISIBLE, '')].filter(
+    (char) => !font.hasGlyphForCodePoint(char.codePointAt(0) as number),
+  );
 }
+
+const INVISIBLE = /[\p{Cc}\p{Default_Ignorable_Code_Point}]/gu;
 
 /** What a few labels need of a font; its other features double its size. (Its types do not know these yet.) */
 const leaner = { keepFeatures: ['kern', 'liga', 'mark', 'ccmp'], noHinting: true };
@@ -92,8 +113,9 @@ const leaner = { keepFeatures: ['kern', 'liga', 'mark', 'ccmp'], noHinting: true
 /** A WOFF2 font with the glyphs for `characters` and no others: the same bytes for the same characters. */
 export async function subset(one: Face, characters: Iterable<string>): Promise<Uint8Array> {
   const text = [...new Set(characters)].sort().join('');
-  return subsetFont(readFileSync(one.path), text, {
+  return subsetFont(readFace(one), text, {
     targetFormat: 'woff2',
-    ...leaner,
+    // Other scripts need more features, such as the joining forms of Arabic.
+    ...(one.family === fontFamily ? leaner : {}),
   });
 }

@@ -29,11 +29,11 @@ export async function htmlOf(
   picture: Picture,
   { data, layout, config }: LivePlot,
 ): Promise<string> {
-  const { characters, width, height } = picture;
+  const { characters, width, height, page } = picture;
   const still = await withFont(picture);
   const shown = new Map(faces.map((face) => [face, new Set([...usual, ...(characters.get(face) ?? [])])]));
   const upright = [...shown].filter(([face]) => !face.italic && face.weight !== 600);
-  const rules = await fontRules(fontFamily, new Map(upright));
+  const rules = await fontRules(new Map([...characters, ...upright]));
   // The live plot may need more room than the still one, for a slider.
   const more = Number(layout.height) - Number(drawing.layout.height) || 0;
   return `<!DOCTYPE html>
@@ -45,19 +45,24 @@ export async function htmlOf(
 <title>${escapeText(drawing.name)}</title>
 <style>${rules}
 body { margin: 1rem; background: #fff; color: #222; font: 16px/1.4 '${fontFamily}', sans-serif; }
-figure { margin: 0 auto; max-width: ${width}px; }
+figure { margin: 0 auto; max-width: ${page?.width ?? width}${page?.unit ?? 'px'}; }
+#frame { overflow: hidden; }
+#plot { width: ${width}px; transform-origin: 0 0; }
 </style>
 </head>
 <body>
 <figure>
-<div id="plot" role="img" aria-label="${escapeText(drawing.alt)}"></div>
+<div id="frame"><div id="plot" role="img" aria-label="${escapeText(drawing.alt)}"></div></div>
 <noscript>${still}</noscript>
 <figcaption>${escapeText(drawing.caption)}</figcaption>
 </figure>
 <script>${(await plotlySource(data)).replaceAll('</script', '<\\/script')}</script>
 <script>
-const fonts = [400, 700].map((weight) => document.fonts.load(weight + " 16px '${fontFamily}'"));
-Promise.all(fonts).finally(() => Plotly.newPlot('plot', ${[data, { ...layout, width, height: height + more }, config].map(escapeJson).join(', ')}));
+const frame = document.getElementById('frame');
+frame.style.aspectRatio = '${width} / ${height + more}';
+const fit = () => { frame.firstChild.style.transform = 'scale(' + frame.getBoundingClientRect().width / ${width} + ')'; };
+const fonts = [...document.fonts].map((font) => font.load());
+Promise.all(fonts).finally(() => Plotly.newPlot('plot', ${[data, { ...layout, width, height: height + more }, config].map(escapeJson).join(', ')}).then(() => new ResizeObserver(fit).observe(frame)));
 </script>
 </body>
 </html>

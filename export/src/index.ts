@@ -1,17 +1,17 @@
 /**
  * Plots as files, drawn without a browser: a plotly specification as SVG, PNG, PDF (vector, fonts embedded) or a page of
- * its own. The same drawing gives the same bytes on every machine.
+ * its own. The same drawing gives the same bytes on every machine, unless it needs a system font.
  *
  * They are drawn in a thread of their own. In a notebook an interrupt may end whatever runs in the thread of the cells, and
  * what draws would be left half loaded, or in the middle of a picture that all later ones wait for.
  */
 import { Worker } from 'node:worker_threads';
-import type { Drawing, Size } from './drawing.js';
+import type { Drawing, Output } from './drawing.js';
 import type { Kind } from './files.js';
 import type { LivePlot } from './html.js';
 import { checkNode } from './node-version.js';
 
-export type { Drawing, PlotlyPart, Size } from './drawing.js';
+export type { Drawing, Output, PlotlyPart, Size } from './drawing.js';
 export type { LivePlot } from './html.js';
 
 checkNode();
@@ -26,23 +26,30 @@ export interface Order {
 
 export interface Answer {
   readonly id: number;
-  readonly file?: string | Uint8Array;
+  readonly file?: unknown;
   /** Why there is no file. */
   readonly problem?: string;
 }
 
 /** A self-contained SVG: the glyphs it uses are in it, under a family named after the drawing. */
-export const svg = (drawing: Drawing, size: Size): Promise<string> => drawn('svg', drawing, size);
+export const svg = (drawing: Drawing, size: Output): Promise<string> => drawn('svg', drawing, size);
 
-/** An image with three pixels for each of the picture, which says how large it prints. */
-export const png = (drawing: Drawing, size: Size): Promise<Uint8Array> => drawn('png', drawing, size);
+/** An image that records its resolution: `size.dpi`, or three pixels for each of the picture. */
+export const png = (drawing: Drawing, size: Output): Promise<Uint8Array> => drawn('png', drawing, size);
 
 /** One page as large as the picture: lines stay lines, text stays text. */
-export const pdf = (drawing: Drawing, size: Size): Promise<Uint8Array> => drawn('pdf', drawing, size);
+export const pdf = (drawing: Drawing, size: Output): Promise<Uint8Array> => drawn('pdf', drawing, size);
 
 /** A page that needs nothing else: `live`, which plotly draws there, or the still picture where scripts do not run. */
-export const html = (drawing: Drawing, size: Size, live: LivePlot): Promise<string> =>
+export const html = (drawing: Drawing, size: Output, live: LivePlot): Promise<string> =>
   drawn('html', drawing, size, live);
+
+/** How the still picture differs from what a browser would draw: missing fonts and glyphs, unsupported effects. */
+export const checkPicture = (drawing: Drawing, size: Output): Promise<readonly string[]> =>
+  drawn('checkPicture', drawing, size);
+
+/** A warning for each attribute of the layout that plotly ignores. */
+export const checkLayout = (drawing: Drawing): Promise<readonly string[]> => drawn('checkLayout', drawing);
 
 let thread: Worker | undefined;
 let orders = 0;

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { NodeCompiler } from '@myriaddreamin/typst-ts-node-compiler';
-import { faces } from './fonts.js';
-import { millimetresPerPixel } from './print.js';
+import { listFontFiles } from './fonts.js';
+import { measureInMillimetres } from './print.js';
 import type { Picture, Words } from './tidy.js';
 
 /** One page, as large as the picture. */
@@ -12,19 +12,22 @@ const page = `
 #image(bytes(sys.inputs.svg), format: "svg", alt: sys.inputs.alt, ..size)
 `;
 
-let typst: NodeCompiler | undefined;
+let cached: { readonly key: string; readonly compiler: NodeCompiler } | undefined;
+
+function getCompiler(fontFiles: readonly string[]): NodeCompiler {
+  const key = fontFiles.join();
+  if (cached?.key !== key) {
+    const fontBlobs = fontFiles.map((path) => readFileSync(path));
+    cached = { key, compiler: NodeCompiler.create({ fontArgs: [{ fontBlobs }] }) };
+  }
+  return cached.compiler;
+}
 
 /** A picture as a PDF of one page: lines stay lines, text stays text, the glyphs used are embedded. */
-export function pdfOf({ svg, width, height }: Picture, { name, alt, caption }: Words): Uint8Array {
-  typst ??= NodeCompiler.create({ fontArgs: [{ fontBlobs: faces.map((face) => readFileSync(face.path)) }] });
-  const inputs = {
-    name,
-    alt,
-    caption,
-    svg,
-    width: String(width * millimetresPerPixel),
-    height: String(height * millimetresPerPixel),
-  };
+export function pdfOf(picture: Picture, { name, alt, caption }: Words): Uint8Array {
+  const typst = getCompiler(listFontFiles(picture.characters.keys()));
+  const { width, height } = measureInMillimetres(picture);
+  const inputs = { name, alt, caption, svg: picture.svg, width: String(width), height: String(height) };
   // A fixed time: the same figure gives the same bytes.
   const made = typst.pdf({ mainFileContent: page, inputs }, { creationTimestamp: 0 });
   typst.evictCache(10);

@@ -1,15 +1,17 @@
-import type { Drawing, Size } from './drawing.js';
+import type { Drawing, Output } from './drawing.js';
 import { fontFamily, subset } from './fonts.js';
 import { drawWithPlotly } from './plotly.js';
+import { resizeSvg } from './print.js';
 import { type Picture, tidy } from './tidy.js';
+import { checkTraces, removeLinkedImages } from './unsupported.js';
 
 const drawn = new WeakMap<Drawing, Map<string, Promise<Picture>>>();
 
 /** The picture of a drawing. One that goes into several files is drawn once. */
-export function picture(drawing: Drawing, size: Size): Promise<Picture> {
+export function picture(drawing: Drawing, size: Output): Promise<Picture> {
   const sizes = drawn.get(drawing) ?? new Map<string, Promise<Picture>>();
   drawn.set(drawing, sizes);
-  const key = `${size.width}x${size.height}`;
+  const key = JSON.stringify(size);
   let made = sizes.get(key);
   if (!made) {
     made = draw(drawing, size);
@@ -19,10 +21,12 @@ export function picture(drawing: Drawing, size: Size): Promise<Picture> {
   return made;
 }
 
-async function draw(drawing: Drawing, size: Size): Promise<Picture> {
+async function draw(drawing: Drawing, size: Output): Promise<Picture> {
   let plotted: string;
   try {
-    plotted = await drawWithPlotly(drawing.data, drawing.layout, size);
+    checkTraces(drawing.data);
+    const { width, height } = size;
+    plotted = await drawWithPlotly(drawing.data, removeLinkedImages(drawing.layout), { width, height });
   } catch (error) {
     const problem = isErrorLike(error) ? error.message : String(error);
     throw new Error(
@@ -37,22 +41,28 @@ function isErrorLike(error: unknown): error is { message: string } {
   return typeof (error as { message?: unknown } | null)?.message === 'string';
 }
 
-/** A picture with its font inside. */
-export async function withFont({ svg, name, characters }: Picture): Promise<string> {
-  const family = `figure-${name}`;
-  const rules = await fontRules(family, characters);
-  const style = rules === '' ? '' : `<style>${rules}</style>`;
-  const families = `font-family="'${family}','${fontFamily}',sans-serif">`;
-  return svg.replace(`font-family="'${fontFamily}'">`, () => `${families}${style}`);
+/** A picture at the size of its page, with its fonts inside. */
+export async function withFont({ svg, name, characters, page }: Picture): Promise<string> {
+  const alias = (family: string): string =>
+    family === fontFamily ? `figure-${name}` : `figure-${name} ${family}`;
+  const rules = await fontRules(characters, alias);
+  const embedded = svg.replace(/(<(svg|tspan) [^>]*font-family=)"'([^']*)'">/g, (_, start, tag, family) => {
+    const style = tag === 'svg' && rules !== '' ? `<style>${rules}</style>` : '';
+    return `${start}"'${alias(family)}','${family}',sans-serif">${style}`;
+  });
+  return page ? resizeSvg(embedded, page) : embedded;
 }
 
-/** CSS that brings the cuts of the font, with the given characters only, as data inside it. */
-export async function fontRules(family: string, characters: Picture['characters']): Promise<string> {
+/** CSS that embeds the given characters of each face, under the name that `alias` gives its family. */
+export async function fontRules(
+  characters: Picture['characters'],
+  alias = (family: string): string => family,
+): Promise<string> {
   const rules = await Promise.all(
     [...characters].map(async ([face, used]) => {
       const data = Buffer.from(await subset(face, used)).toString('base64');
       const style = face.italic ? 'font-style:italic;' : '';
-      return `@font-face{font-family:'${family}';font-weight:${face.weight};${style}src:url(data:font/woff2;base64,${data})format('woff2')}`;
+      return `@font-face{font-family:'${alias(face.family)}';font-weight:${face.weight};${style}src:url(data:font/woff2;base64,${data})format('woff2')}`;
     }),
   );
   return rules.join('');

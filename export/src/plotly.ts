@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import type { DOMWindow } from 'jsdom';
-import type { PlotlyPart, Size } from './drawing.js';
+import type { Drawing, PlotlyPart, Size } from './drawing.js';
 import { ownBox, pictureBox } from './element-boxes.js';
 import { type Box, lengthOf, pathPoints, pointAlong } from './plane.js';
 import { textLength } from './text-boxes.js';
@@ -20,6 +20,7 @@ export function drawingPage(): Promise<DOMWindow> {
 
 interface Plotly {
   toImage(spec: object, options: object): Promise<string>;
+  validate(data: object, layout: object): { code: string; container: string; msg: string }[] | undefined;
 }
 
 const loaded = new Map<string, Plotly>();
@@ -39,6 +40,19 @@ export function drawWithPlotly(data: readonly PlotlyPart[], layout: PlotlyPart, 
   });
   queue = drawn.catch(() => undefined);
   return drawn;
+}
+
+/** A warning for each attribute of a layout that plotly would silently ignore: unknown names and invalid values. */
+export async function checkLayout({ data, layout }: Drawing): Promise<string[]> {
+  const window = await drawingPage();
+  const plotly = await plotlyFor(data, window);
+  const copy = (value: object): object => window.JSON.parse(JSON.stringify(value));
+  return [...(plotly.validate(copy(data), copy(layout)) ?? [])]
+    .filter(
+      ({ code, container }) =>
+        container === 'layout' && ['schema', 'value', 'object', 'array'].includes(code),
+    )
+    .map(({ msg }) => `${msg}, so plotly ignores it. See https://plotly.com/javascript/reference/layout/.`);
 }
 
 /** A legend that is higher than the picture could be scrolled in a browser; a still one has to show it all. */

@@ -1,4 +1,5 @@
-import { advance, type Face, faceFor, lineHeights } from './fonts.js';
+import { type FontRequest, segmentByFace } from './font-fallback.js';
+import { advance, type Face, fontFamily, lineHeights } from './fonts.js';
 import { type Box, union } from './plane.js';
 
 /**
@@ -8,6 +9,7 @@ import { type Box, union } from './plane.js';
 
 /** What a text inherits from the elements around it. */
 interface Style {
+  readonly families: string;
   readonly size: number;
   readonly weight: string;
   readonly style: string;
@@ -15,8 +17,10 @@ interface Style {
 }
 
 /** A stretch of text in one style. */
-interface Run {
+export interface Run {
+  readonly node: ChildNode;
   readonly owner: Element;
+  readonly request: FontRequest;
   readonly face: Face;
   readonly words: string;
   readonly chunk: Chunk;
@@ -39,7 +43,7 @@ export function textBox(element: Element): Box | undefined {
     runsOf(element)
       .filter((run) => run.width > 0)
       .map((run) => {
-        const left = run.left + shift(run.chunk);
+        const left = findStart(run);
         return { left, right: left + run.width, top: run.top, bottom: run.bottom };
       }),
   );
@@ -50,20 +54,8 @@ export function textLength(element: Element): number {
   return runsOf(element).reduce((sum, run) => sum + run.width, 0);
 }
 
-/** The characters that are written under `root` in each cut of the font. */
-export function charactersByFace(root: Element): Map<Face, Set<string>> {
-  const found = new Map<Face, Set<string>>();
-  for (const text of root.querySelectorAll('text')) {
-    for (const { face, words } of runsOf(text)) {
-      const characters = found.get(face) ?? new Set();
-      for (const character of words) characters.add(character);
-      found.set(face, characters);
-    }
-  }
-  return found;
-}
-
-function runsOf(element: Element): Run[] {
+/** The runs of a `<text>` or `<tspan>`, in order. */
+export function runsOf(element: Element): Run[] {
   const text = element.closest('text') ?? element;
   const runs: Run[] = [];
   const pen = { x: 0, y: 0 };
@@ -77,23 +69,33 @@ function runsOf(element: Element): Run[] {
     pen.x += lengthOf(node, 'dx', style.size) ?? 0;
     pen.y += lengthOf(node, 'dy', style.size) ?? 0;
     for (const child of node.childNodes) {
-      if (child.nodeType === 3) write(child.nodeValue ?? '', node, style);
+      if (child.nodeType === 3) write(child, node, style);
       else if (child.nodeType === 1) walk(child as Element, styleOf(child as Element, style));
     }
   };
-  const write = (words: string, owner: Element, style: Style): void => {
-    const face = faceFor(style.weight, style.style);
-    const { ascent, descent } = lineHeights(face);
-    const width = advance(face, words.replaceAll('\u200b', '')) * style.size;
-    chunk ??= { start: pen.x, anchor: style.anchor, end: pen.x };
-    const top = pen.y - ascent * style.size;
-    runs.push({ owner, face, words, chunk, left: pen.x, width, top, bottom: pen.y + descent * style.size });
-    pen.x += width;
-    chunk.end = pen.x;
+  const write = (node: ChildNode, owner: Element, style: Style): void => {
+    const request = {
+      families: style.families,
+      weight: style.weight.startsWith('bold') ? 700 : Number(style.weight) || 400,
+      italic: /^(italic|oblique)/.test(style.style),
+    };
+    for (const { face, text: words } of segmentByFace(node.nodeValue ?? '', request)) {
+      const { ascent, descent } = lineHeights(face);
+      const width = advance(face, words) * style.size;
+      chunk ??= { start: pen.x, anchor: style.anchor, end: pen.x };
+      const top = pen.y - ascent * style.size;
+      const bottom = pen.y + descent * style.size;
+      runs.push({ node, owner, request, face, words, chunk, left: pen.x, width, top, bottom });
+      pen.x += width;
+      chunk.end = pen.x;
+    }
   };
   walk(text, inherited(text));
   return text === element ? runs : runs.filter((run) => element.contains(run.owner));
 }
+
+/** The x at which a run begins, once its line is anchored. */
+export const findStart = (run: Run): number => run.left + shift(run.chunk);
 
 function shift(chunk: Chunk): number {
   if (chunk.anchor === 'middle') return (chunk.start - chunk.end) / 2;
@@ -103,7 +105,7 @@ function shift(chunk: Chunk): number {
 function inherited(element: Element): Style {
   const chain: Element[] = [];
   for (let at: Element | null = element; at; at = at.parentElement) chain.unshift(at);
-  const initial: Style = { size: 16, weight: '400', style: 'normal', anchor: 'start' };
+  const initial: Style = { families: fontFamily, size: 16, weight: '400', style: 'normal', anchor: 'start' };
   return chain.reduce((style, one) => styleOf(one, style), initial);
 }
 
@@ -111,6 +113,7 @@ function styleOf(element: Element, parent: Style): Style {
   const own = declarations(element);
   const size = own('font-size');
   return {
+    families: own('font-family') ?? parent.families,
     size: size === undefined ? parent.size : toPixels(size, parent.size),
     weight: own('font-weight') ?? parent.weight,
     style: own('font-style') ?? parent.style,

@@ -1,20 +1,21 @@
-import type { Size } from './drawing.js';
+import { assignFonts } from './assign-fonts.js';
+import type { Drawing, Output, Size } from './drawing.js';
 import { visibleBox } from './element-boxes.js';
-import { type Face, fontFamily, lackingCharacters } from './fonts.js';
+import { type Face, fontFamily } from './fonts.js';
 import { type Box, union } from './plane.js';
 import { drawingPage } from './plotly.js';
-import { charactersByFace } from './text-boxes.js';
+import { listUnsupported } from './unsupported.js';
 
 /** A finished picture, still without its font inside. */
-export interface Picture extends Size {
+export interface Picture extends Output {
   /** The figure's name. */
   readonly name: string;
-  /** The SVG; its root names the family of all text. */
+  /** The SVG; its root names the default family. */
   readonly svg: string;
   /** The characters written in each cut of the font. */
   readonly characters: ReadonlyMap<Face, ReadonlySet<string>>;
-  /** Whether all of them are in the font. */
-  readonly complete: boolean;
+  /** How the picture differs from what was asked for. */
+  readonly warnings: readonly string[];
 }
 
 /** What a figure says about itself in its file. */
@@ -29,19 +30,28 @@ export interface Words {
  * an interactive plot needs.
  *
  * Plotly names its clip paths at random; here they are named after the figure, so that two figures can stand
- * on one page. All text is in one family, the one it was measured in.
+ * on one page. Each text names the family it was measured in.
  */
-export async function tidy(plotted: string, { name, alt, caption }: Words, size: Size): Promise<Picture> {
+export async function tidy(plotted: string, drawing: Drawing, size: Output): Promise<Picture> {
+  const { name, alt, caption } = drawing;
   const window = await drawingPage();
   // Not a document of its own: jsdom would keep each one in memory.
   const holder = window.document.createElement('div');
   holder.innerHTML = plotted;
   const root = holder.firstElementChild as Element;
+  const { characters, warnings } = assignFonts(root);
+  warnings.push(...listUnsupported(drawing, root));
   for (const element of [...root.querySelectorAll('*')]) simplify(element);
   removeUnused(root);
   rename(root, name);
   for (const attribute of [...root.attributes]) root.removeAttribute(attribute.name);
   const { left, top, width, height } = withAllText(root, size);
+  if (size.page && width > 1.05 * size.width) {
+    const percent = Math.round((100 * size.width) / width);
+    warnings.push(
+      `Some text extends beyond the figure, which is scaled to ${percent}% to fit. Shorten the text or save a larger size.`,
+    );
+  }
   const own = { width, height, viewBox: `${left} ${top} ${width} ${height}`, role: 'img', 'aria-label': alt };
   for (const [key, value] of Object.entries(own)) root.setAttribute(key, String(value));
   root.setAttribute('style', 'max-width:100%;height:auto');
@@ -49,23 +59,27 @@ export async function tidy(plotted: string, { name, alt, caption }: Words, size:
   const description = window.document.createElementNS(root.namespaceURI, 'desc');
   description.textContent = caption;
   root.prepend(description);
-  const characters = charactersByFace(root);
-  const all = [...characters.values()].flatMap((some) => [...some]).join('');
   const svg = new window.XMLSerializer().serializeToString(root);
-  return { name, width, height, svg, characters, complete: lackingCharacters(all).length === 0 };
+  return { ...size, name, width, height, svg, characters, warnings };
 }
 
 /**
  * The paper, made larger where a text would leave it: a label too long for its place is an eyesore, but one
  * that is cut is lost.
  */
-function withAllText(root: Element, { width, height }: Size): Size & { left: number; top: number } {
+function withAllText(root: Element, { width, height, page }: Output): Size & { left: number; top: number } {
   const texts = [...root.querySelectorAll('text')];
   const boxes = texts.map((text) => visibleBox(text)).filter((box) => box !== undefined);
   const outer = union([...boxes, { left: 0, top: 0, right: width, bottom: height }]) as Box;
   const left = Math.floor(outer.left);
   const top = Math.floor(outer.top);
   const grown = { left, top, width: Math.ceil(outer.right) - left, height: Math.ceil(outer.bottom) - top };
+  if (page) {
+    // A page cannot grow: the picture keeps its proportions and is scaled down.
+    const factor = Math.max(grown.width / width, grown.height / height);
+    grown.width = width * factor;
+    grown.height = height * factor;
+  }
   const paper = root.querySelector('rect');
   if (paper?.getAttribute('width') === String(width) && paper.getAttribute('height') === String(height)) {
     for (const [attribute, value] of [
