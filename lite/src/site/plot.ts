@@ -1,4 +1,5 @@
 /** Figures, drawn with the part of plotly that they need: scatter traces. */
+import '../../../scripts/fit-figures.js';
 import type Plotly from 'plotly.js-basic-dist-min';
 import { base } from '../page/address.js';
 import { moduleOf } from '../page/modules.js';
