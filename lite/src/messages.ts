@@ -2,7 +2,7 @@
 import type { ProxyMarked, Remote } from 'comlink';
 import type { Saved } from '../../dist/notebook/notebooks.node.js';
 import type { Line } from './kernel/shared.js';
-import type { File, Picture } from './site/save.js';
+import type { File, Picture, Rendered } from './site/save.js';
 
 type Content = Record<string, unknown>;
 
@@ -32,8 +32,7 @@ export interface Answer {
 
 export interface Page {
   answer(answer: Answer): void;
-  /** A figure as SVG, or in base64. */
-  draw(picture: Picture): Promise<string>;
+  draw(picture: Picture): Promise<Rendered>;
   save(file: File): Promise<void>;
   /** As they were last saved. */
   notebooks(): Promise<readonly Saved[]>;

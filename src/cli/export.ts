@@ -4,6 +4,7 @@ import { stderr, stdout } from 'node:process';
 import type { Command } from 'commander';
 import type { Figure } from '../figures/figure.js';
 import { figureFromPlotly } from '../figures/from-plotly.js';
+import { parseSaveOptions, type SaveOptions, takesSize } from '../figures/save-options.js';
 import { ArgumentError } from '../model/errors.js';
 import { plotSweepFile } from './export-sweep.js';
 import { executeNotebook, type Notebook, readNotebook } from './notebook.js';
@@ -24,6 +25,9 @@ export function addExport(program: Command): void {
       'svg, png, pdf, html, json (the plotly specification), csv (the numbers)',
       'svg',
     )
+    .option('--width <length>', 'of each picture: 12cm, 85mm, 3.5in, or a number of pixels')
+    .option('--height <length>', 'of each picture, like --width')
+    .option('--dpi <number>', 'the resolution of png files (default: 574)')
     .option('--no-execute', 'take the outputs that the notebook holds')
     .option(
       '--x <parameter>',
@@ -36,7 +40,7 @@ Each file is named after its figure: two-generals-loss.svg. A second figure of t
 A sweep gives a figure for each outcome and each measure.
 
 Examples:
-  quorumlab export paxos-round.csv --formats png
+  quorumlab export paxos-round.csv --formats png --width 12cm --dpi 300
   quorumlab export notebooks/04-two-generals.ipynb --to out --formats svg,pdf`,
     )
     .action(exportCommand);
@@ -47,9 +51,13 @@ interface ExportFlags {
   readonly formats: string;
   readonly execute: boolean;
   readonly x?: string;
+  readonly width?: string;
+  readonly height?: string;
+  readonly dpi?: string;
 }
 
-async function exportCommand(path: string, { to, formats, execute, x }: ExportFlags): Promise<void> {
+async function exportCommand(path: string, flags: ExportFlags): Promise<void> {
+  const { to, formats, execute, x, width, height } = flags;
   // Loaded here, since no other command needs the libraries it brings.
   const { endings } = await import('../figures/save.node.js');
   const known = endings.map((ending) => ending.slice(1));
@@ -61,10 +69,13 @@ async function exportCommand(path: string, { to, formats, execute, x }: ExportFl
     );
   }
 
-  if (isSweepFile(path)) return saveFigures(plotSweepFile(path, x), to, wanted);
+  const options = assignOptions(wanted, flags);
+  if (isSweepFile(path)) return saveFigures(plotSweepFile(path, x), to, options);
   if (x !== undefined)
     throw new ArgumentError(`--x applies to a sweep file, but '${path}' is not one. Remove the flag.`);
   const committed = readNotebook(path);
+  // The kernel inherits this, and lays each chart out for the size.
+  if (width ?? height) process.env.QUORUMLAB_EXPORT_SIZE = JSON.stringify({ width, height });
   const line = progressLine();
   const { notebook, failed } = execute
     ? await executeNotebook(path, (cell, of) => line.draw(`${path}: cell ${cell} of ${of}`)).finally(
@@ -81,10 +92,38 @@ async function exportCommand(path: string, { to, formats, execute, x }: ExportFl
   await saveFigures(
     plots.map((plot) => figureFromPlotly(plot)),
     to,
-    wanted,
+    options,
   );
   // What was shown before a cell failed is written all the same.
   if (failed !== null) throw failed;
+}
+
+/** Gives each format the options that apply to it, and refuses a flag that applies to none. */
+function assignOptions(
+  formats: readonly string[],
+  { width, height, dpi }: ExportFlags,
+): Map<string, SaveOptions> {
+  const size = { ...(width === undefined ? {} : { width }), ...(height === undefined ? {} : { height }) };
+  if (dpi !== undefined && Number.isNaN(Number(dpi))) {
+    throw new ArgumentError(`--dpi takes a number, such as 300, but not '${dpi}'.`);
+  }
+  const resolution = dpi === undefined ? {} : { dpi: Number(dpi) };
+  const { unit } = parseSaveOptions({ ...size, ...resolution });
+  const sized = formats.filter((format) => takesSize(`.${format}`, unit));
+  if (dpi !== undefined && !formats.includes('png')) {
+    throw new ArgumentError('--dpi applies only to png. Add png to --formats, or remove --dpi.');
+  }
+  if ((width ?? height) && sized.length === 0) {
+    throw new ArgumentError(
+      '--width and --height apply to pictures. Add svg, png, pdf or html to --formats.',
+    );
+  }
+  return new Map(
+    formats.map((format) => [
+      format,
+      { ...(sized.includes(format) && size), ...(format === 'png' && resolution) },
+    ]),
+  );
 }
 
 /** Both kinds of file may have any extension: a file that is not a notebook is taken for a sweep. */
@@ -102,18 +141,18 @@ function isSweepFile(path: string): boolean {
 async function saveFigures(
   figures: readonly Figure[],
   to: string,
-  formats: readonly string[],
+  formats: ReadonlyMap<string, SaveOptions>,
 ): Promise<void> {
   const { saveFigure } = await import('../figures/save.node.js');
   const taken = new Set<string>();
   for (const figure of figures) {
     const name = freeName(figure.name, taken);
-    for (const format of formats) {
+    for (const [format, options] of formats) {
       const file = join(to, `${name}.${format}`);
       if (format === 'csv' && figure.rows.length === 0) {
         stderr.write(`${name} has no numbers, so there is no ${file}.\n`);
       } else {
-        stdout.write(`${await saveFigure(figure, file)}\n`);
+        stdout.write(`${await saveFigure(figure, file, options)}\n`);
       }
     }
   }

@@ -2,24 +2,21 @@ import { extname } from 'node:path';
 import { ArgumentError } from '../model/errors.js';
 import { installed } from '../model/installed.node.js';
 import type { FigureParts, PlotlyPart } from './parts.js';
-
-/** Width and height of a picture, in CSS pixels (96 to the inch). */
-export interface Size {
-  readonly width: number;
-  readonly height: number;
-}
+import type { Output } from './save-plan.js';
 
 /**
  * What draws pictures without a browser. It is a package of its own, since what it needs weighs over 100 MB: installed
  * where pictures are wanted.
  */
 export interface Exporter {
-  svg(figure: FigureParts, size: Size): Promise<string>;
-  png(figure: FigureParts, size: Size): Promise<Uint8Array>;
-  pdf(figure: FigureParts, size: Size): Promise<Uint8Array>;
+  svg(figure: FigureParts, size: Output): Promise<string>;
+  png(figure: FigureParts, size: Output): Promise<Uint8Array>;
+  pdf(figure: FigureParts, size: Output): Promise<Uint8Array>;
+  checkPicture(figure: FigureParts, size: Output): Promise<readonly string[]>;
+  checkLayout(figure: FigureParts): Promise<readonly string[]>;
   html(
     figure: FigureParts,
-    size: Size,
+    size: Output,
     live: { readonly data: readonly PlotlyPart[]; readonly layout: PlotlyPart; readonly config: PlotlyPart },
   ): Promise<string>;
 }

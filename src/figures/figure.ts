@@ -2,6 +2,7 @@ import { list, onlyOptions, shown } from '../model/check.js';
 import { ArgumentError } from '../model/errors.js';
 import type { FigureParts, FigureProvenance, PlotlyPart, Row } from './parts.js';
 import { registerRelayout } from './relayout.js';
+import type { SaveOptions } from './save-options.js';
 import { liveBundle } from './specification.js';
 
 export type { FigureParts, PlotlyPart, Row } from './parts.js';
@@ -93,16 +94,14 @@ export class Figure implements FigureParts {
    *
    * Missing folders are made; a file that exists is replaced in one step.
    *
-   * @param options `width`, `height`: of the picture in CSS pixels (96 to the inch on a screen, 640 to 85 mm on paper), the
-   *   figure's own unless given; `guess`: true keeps a reader's guess and its answer, which are left out otherwise
+   * A chart is laid out again for the given size. A missing font or glyph, or illegibly small text, prints a warning.
+   *
+   * @param options such as `{ width: '12cm', dpi: 300 }`
    * @returns the path that was written
-   * @throws ArgumentError for an ending that is none of these, an unknown option, a path that cannot be
+   * @throws ArgumentError for an ending that is none of these, an option that the format lacks, a path that cannot be
    *   written, or a picture where the package `quorumlab-export` is not installed
    */
-  async save(
-    path: string,
-    options: { readonly width?: number; readonly height?: number; readonly guess?: boolean } = {},
-  ): Promise<string> {
+  async save(path: string, options: SaveOptions = {}): Promise<string> {
     const { saveFigure } = await import('./save.node.js');
     return saveFigure(this, path, options);
   }

@@ -4,6 +4,7 @@ import { deriveProvenance, SWEEP_FORMATS, serializeSweep } from '../experiments/
 import { shown, text } from '../model/check.js';
 import { ArgumentError } from '../model/errors.js';
 import { checkSweep } from './given.js';
+import { VERSION } from './provenance.js';
 
 /**
  * Saves a sweep with all its parameters, outcomes and measures, as `quorumlab sweep --out` does. `recorded` loads it again.
@@ -28,8 +29,8 @@ export async function saveSweep<Outcome extends string>(
       `The path of a sweep must end in .csv, .json or .parquet, but is ${shown(path)}.`,
     );
   }
-  const { readVersion, saveFile } = await import('./save.node.js');
-  const files = await serializeSweep(sweep, path, format, deriveProvenance(sweep, readVersion()));
+  const { saveFile } = await import('./save.node.js');
+  const files = await serializeSweep(sweep, path, format, deriveProvenance(sweep, VERSION));
   for (const [file, content] of files) await saveFile(file, content);
   return path;
 }

@@ -25,6 +25,3 @@ export async function svgOf({ name }: FigureParts): Promise<string> {
 export async function saveFile(path: string): Promise<void> {
   throw new ArgumentError(`'${path}' was not written: a page has no files.`);
 }
-
-/** A page has no package.json to read the library's version from. */
-export const readVersion = (): string => '';

@@ -33,7 +33,11 @@ export function plotlySpecification({
 }
 
 /** The specification, with what a page is told of buttons and zoom. */
-export const livePlot = (figure: FigureParts) => ({ ...plotlySpecification(figure), config: plotlyConfig });
+export function livePlot(figure: FigureParts): PlotlySpecification & { readonly config: PlotlyPart } {
+  // The download button gives the resolution of a saved PNG.
+  const toImageButtonOptions = { format: 'png', filename: figure.name, scale: 3 };
+  return { ...plotlySpecification(figure), config: { ...plotlyConfig, toImageButtonOptions } };
+}
 
 /** A figure as a notebook shows it without a still picture: the live plot, and words. */
 export function liveBundle(figure: FigureParts): Record<string, unknown> {

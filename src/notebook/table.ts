@@ -1,11 +1,26 @@
+import { formatCsv } from '../experiments/csv-text.js';
+import { parseEnding } from '../figures/save-options.js';
 import { escaped } from '../figures/words.js';
-import { shown, wholeNumber } from '../model/check.js';
+import { onlyOptions, shown, wholeNumber } from '../model/check.js';
 import { ArgumentError } from '../model/errors.js';
 import { alignedLines } from '../stats/table.js';
 import { type Displayable, displaySymbol } from './display.js';
+import { formatLatex, formatMarkdown, type TableText } from './table-formats.js';
 
 /** A row of a table: a number or a text in each column. */
 export type TableRow = { readonly [column: string]: number | string | boolean };
+
+/** A table that shows itself in a cell and saves itself to a file. */
+export interface Table extends Displayable {
+  /**
+   * Writes the table as CSV (.csv, with every digit), Markdown (.md) or a LaTeX `tabular` (.tex). Missing folders are
+   * created, and an existing file is replaced atomically.
+   *
+   * @returns the path
+   * @throws ArgumentError for another extension, or a path that cannot be written
+   */
+  save(path: string): Promise<string>;
+}
 
 /**
  * A share as it is read, in per cent.
@@ -36,7 +51,7 @@ export function percent(share: number, digits = 1): string {
  * @example
  * show(table([{ nodes: 3, success: percent(0.78) }, { nodes: 5, success: percent(0.746) }]));
  */
-export function table(rows: readonly TableRow[]): Displayable {
+export function table(rows: readonly TableRow[]): Table {
   if (!Array.isArray(rows) || rows.length === 0) {
     throw new ArgumentError(`table takes an array of at least one row, but was given ${shown(rows)}.`);
   }
@@ -57,14 +72,36 @@ export function table(rows: readonly TableRow[]): Displayable {
     }
   }
   const { html, text } = tableOf(rows);
-  return { [displaySymbol]: () => ({ 'text/html': html, 'text/plain': text }) };
+  // The file must match what the cell shows, even if the caller changes the rows later.
+  const snapshot = rows.map((row) => ({ ...row }));
+  return {
+    [displaySymbol]: () => ({ 'text/html': html, 'text/plain': text }),
+    async save(path, options: object = {}) {
+      const ending = parseEnding('table', path, Object.keys(FORMATS)) as keyof typeof FORMATS;
+      onlyOptions('save of a table', options, []);
+      const { saveFile } = await import('../figures/save.node.js');
+      await saveFile(path, FORMATS[ending](snapshot));
+      return path;
+    },
+  };
+}
+
+const FORMATS = {
+  '.csv': formatCsv,
+  '.md': (rows: readonly TableRow[]) => formatMarkdown(formatCells(rows)),
+  '.tex': (rows: readonly TableRow[]) => formatLatex(formatCells(rows)),
+};
+
+function formatCells(rows: readonly TableRow[]): TableText {
+  const columns = Object.keys(rows[0] as TableRow);
+  const cells = rows.map((row) => columns.map((column) => cellText(column, row[column])));
+  const numeric = columns.flatMap((column, i) => (rows.every((row) => isNumeric(row[column])) ? [i] : []));
+  return { columns, cells, numeric };
 }
 
 /** The same as texts, of rows that are known to be good. */
 export function tableOf(rows: readonly TableRow[]): { readonly html: string; readonly text: string } {
-  const columns = Object.keys(rows[0] as TableRow);
-  const cells = rows.map((row) => columns.map((column) => cellText(column, row[column])));
-  const numeric = columns.flatMap((column, i) => (rows.every((row) => isNumeric(row[column])) ? [i] : []));
+  const { columns, cells, numeric } = formatCells(rows);
   const tag = (name: 'th' | 'td') => (text: string, i: number) =>
     `<${name} style="text-align:${numeric.includes(i) ? 'right' : 'left'}">${escaped(text)}</${name}>`;
   const html =

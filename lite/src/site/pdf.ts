@@ -4,21 +4,24 @@ import regular from '@expo-google-fonts/source-sans-3/400Regular/SourceSans3_400
 import bold from '@expo-google-fonts/source-sans-3/700Bold/SourceSans3_700Bold.ttf';
 import { jsPDF } from 'jspdf';
 import 'svg2pdf.js';
-import type { Picture } from './save.js';
+import { measureInMillimetres } from '../../../export/src/print.js';
+import { encodeBase64, fetchBase64 } from './base64.js';
+import type { Picture, Rendered } from './save.js';
 
 const FAMILY = 'Source Sans 3';
 
-/** The file, as base64. */
-export async function pdfOf(svg: string, { width, height }: Picture): Promise<string> {
+export async function pdfOf(svg: string, picture: Picture): Promise<Rendered> {
+  const { width, height } = measureInMillimetres(picture);
   const pdf = new jsPDF({
-    ...{ unit: 'px', hotfixes: ['px_scaling'], format: [width, height], compress: true },
+    ...{ unit: 'mm', format: [width, height], compress: true },
     orientation: width > height ? 'landscape' : 'portrait',
   });
   for (const [file, style] of Object.entries({ [regular]: 'normal', [bold]: 'bold' })) {
-    pdf.addFileToVFS(file, await base64Of(new URL(file, import.meta.url)));
+    pdf.addFileToVFS(file, await fetchBase64(new URL(file, import.meta.url)));
     pdf.addFont(file, FAMILY, style);
   }
   const { documentElement } = new DOMParser().parseFromString(svg, 'image/svg+xml');
+  const warnings = useBundledFont(documentElement, pdf);
   // Only what is in the page has measures.
   const place = document.createElement('div');
   place.style.cssText = 'position:absolute;visibility:hidden';
@@ -29,19 +32,26 @@ export async function pdfOf(svg: string, { width, height }: Picture): Promise<st
   } finally {
     place.remove();
   }
-  return afterComma(pdf.output('datauristring'));
+  return { content: await encodeBase64(pdf.output('blob')), warnings };
 }
 
-async function base64Of(url: URL): Promise<string> {
-  const blob = await (await fetch(url)).blob();
-  const reader = new FileReader();
-  const read = new Promise((resolve, reject) => {
-    reader.onload = resolve;
-    reader.onerror = () => reject(reader.error);
-  });
-  reader.readAsDataURL(blob);
-  await read;
-  return afterComma(reader.result as string);
+/** A page cannot read system fonts, so all text is set in the two bundled faces. Returns a warning for what is lost. */
+function useBundledFont(svg: Element, pdf: jsPDF): string[] {
+  const { metadata } = pdf.setFont(FAMILY, 'normal').getFont();
+  const lost = new Set<string>();
+  for (const { style, textContent } of svg.querySelectorAll<SVGElement>('text, tspan')) {
+    if (style.fontFamily && !style.fontFamily.replace(/['"]/g, '').startsWith(FAMILY))
+      lost.add(`the font ${style.fontFamily}`);
+    if (style.fontStyle === 'italic') lost.add('italics');
+    if (Number(style.fontWeight)) style.fontWeight = Number(style.fontWeight) > 500 ? 'bold' : 'normal';
+    style.fontFamily = `'${FAMILY}'`;
+    style.fontStyle = 'normal';
+    for (const character of (textContent ?? '').replace(/[\p{Cc}\p{Cf}]/gu, '')) {
+      if (!metadata.characterToGlyph(character.codePointAt(0))) lost.add(`'${character}'`);
+    }
+  }
+  if (lost.size === 0) return [];
+  return [
+    `A PDF saved on the site cannot show ${[...lost].join(', ')}. Save a .png or .svg, which use the browser's fonts.`,
+  ];
 }
-
-const afterComma = (url: string): string => url.slice(url.indexOf(',') + 1);

@@ -3,7 +3,9 @@
 import regular from 'site:font';
 import Plotly from 'plotly.js-basic-dist-min';
 
-const font = new FontFace('Source Sans 3', `url(${new URL(regular, import.meta.url)})`);
+export const fontUrl = new URL(regular, import.meta.url);
+
+const font = new FontFace('Source Sans 3', `url(${fontUrl})`);
 document.fonts.add(font);
 // Texts are measured when they are drawn.
 await font.load().catch(() => {});

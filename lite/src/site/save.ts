@@ -1,28 +1,50 @@
 /** Pictures and files for the kernel's worker, which can make neither. */
 import type { Saved } from '../../../dist/notebook/notebooks.node.js';
+import type { Output } from '../../../export/src/drawing.js';
+import { fitToRaster, measureRaster, resizeSvg, setResolution } from '../../../export/src/print.js';
 import { base } from '../page/address.js';
 import type { Contents } from '../page/jupyterlab.js';
-import { plotly } from './plot.js';
+import { encodeBase64, fetchBase64 } from './base64.js';
 
-export interface Picture {
+export interface Picture extends Output {
   readonly format: 'svg' | 'png' | 'pdf';
   readonly plot: { readonly data: unknown; readonly layout: unknown };
-  readonly width: number;
-  readonly height: number;
 }
 
-/** SVG, or as base64 a PDF or a PNG with two pixels for one, as on paper. */
-export async function draw(picture: Picture): Promise<string> {
-  const { format, plot, width, height } = picture;
-  const isPng = format === 'png';
-  const options = { format: isPng ? 'png' : 'svg', width, height, scale: isPng ? 2 : 1 };
-  const url = await (await plotly()).toImage(plot, options);
-  const data = url.slice(url.indexOf(',') + 1);
-  if (isPng) return data;
-  const svg = decodeURIComponent(data);
-  if (format === 'svg') return svg;
-  const { pdfOf } = (await import(new URL('pdf.js', base).href)) as typeof import('./pdf.js');
-  return pdfOf(svg, picture);
+export interface Rendered {
+  /** SVG, or a PNG or PDF in base64. */
+  readonly content: string;
+  readonly warnings: readonly string[];
+}
+
+export async function draw(picture: Picture): Promise<Rendered> {
+  const { format, plot, width, height, page } = picture;
+  const { default: plotly, fontUrl } = (await import(
+    new URL('plotly.js', base).href
+  )) as typeof import('./plotly.js');
+  const plotted = await plotly.toImage(plot, { format: 'svg', imageDataOnly: true, width, height });
+  if (format === 'pdf') {
+    const { pdfOf } = (await import(new URL('pdf.js', base).href)) as typeof import('./pdf.js');
+    return pdfOf(plotted, picture);
+  }
+  // An image cannot use the page's fonts.
+  const font = `@font-face{font-family:'Source Sans 3';src:url(data:font/woff2;base64,${await fetchBase64(fontUrl)})}`;
+  const svg = plotted.replace('>', `><style>${font}</style>`);
+  return {
+    content: format === 'png' ? await rasterize(svg, picture) : resizeSvg(svg, page ?? picture),
+    warnings: [],
+  };
+}
+
+async function rasterize(svg: string, output: Output): Promise<string> {
+  const raster = measureRaster(output);
+  const image = new Image();
+  image.src = `data:image/svg+xml,${encodeURIComponent(fitToRaster(svg, raster))}`;
+  await image.decode();
+  const canvas = new OffscreenCanvas(raster.width, raster.height);
+  canvas.getContext('2d')?.drawImage(image, 0, 0);
+  const png = new Uint8Array(await (await canvas.convertToBlob()).arrayBuffer());
+  return encodeBase64(new Blob([setResolution(png, raster.dpi)]));
 }
 
 export interface File {
