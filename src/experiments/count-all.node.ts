@@ -183,10 +183,7 @@ export async function countAll(
     const share = sums.left / ((perTrial > 0 ? 4 : 32) * lanes);
     const least = remote === undefined ? 1 : SHORTEST_REMOTE / perTrial;
     const size = Math.min(LARGEST_PART, LONGEST_PART / perTrial, Math.max(least, share));
-    // Parts that were handed out before are still in the queue, or their answers: cut alike, they are the same ones.
-    const before = remote === undefined ? 0 : (checkpoint?.longest ?? 0);
-    const isAlike = before > size / 8 && before < size * 8;
-    const parts = piecesOf(left, 2 ** Math.max(0, Math.ceil(Math.log2(isAlike ? before : size))));
+    const parts = piecesOf(left, 2 ** Math.max(0, Math.ceil(Math.log2(size))));
     const counter = remote ?? (threads === 1 ? alone : pooled(threads));
     const countOn = async (): Promise<void> => {
       for (let part = parts.next(); !part.done && !isClosed && !signal?.aborted; part = parts.next())

@@ -35,8 +35,6 @@ const isClosure = ({ protocol }: Basis): boolean =>
 export class Checkpoint {
   /** What the file had, by the number of the point. */
   readonly counted: ReadonlyMap<number, readonly Counted[]>;
-  /** How many trials its longest part has. */
-  longest = 0;
   private readonly path: string;
   /** The first line. An existing file keeps its own, because every checksum depends on it. */
   private head: string;
@@ -165,7 +163,6 @@ export class Checkpoint {
         continue;
       }
       const { point, ...part } = JSON.parse(text) as Kept;
-      this.longest = Math.max(this.longest, part.counts.trials);
       const others = counted.get(point);
       if (others === undefined) counted.set(point, [part]);
       else others.push(part);
