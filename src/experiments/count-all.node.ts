@@ -122,6 +122,8 @@ export async function countAll(
       filename: new URL('./parallel-worker.node.js', import.meta.url).href,
       minThreads: 1,
       maxThreads: threads,
+      // A protocol file that reads the arguments must see the caller's.
+      argv: process.argv.slice(2),
       ...execArgvOfThread(),
     });
     return (part) => (pool as Tinypool).run(part);
