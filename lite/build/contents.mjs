@@ -60,7 +60,7 @@ function notRun(notebook) {
 }
 
 /**
- * The files that Markdown at `place` links to.
+ * The files that Markdown at `place` links to, except hidden ones, which JupyterLite refuses to serve.
  * @param {string} text
  * @param {string} place
  */
@@ -69,5 +69,6 @@ function linksIn(text, place) {
   return links
     .filter((link) => !/^\w+:/.test(link))
     .map((link) => normalize(join(dirname(place), link)))
+    .filter((file) => !/(^|[/\\])\./.test(file))
     .filter((file) => existsSync(join(root, file)) && statSync(join(root, file)).isFile());
 }
