@@ -2,9 +2,10 @@ import { list, onlyOptions, wholeNumber } from '../model/check.js';
 import { ArgumentError } from '../model/errors.js';
 import type { Bit } from '../protocols/candidates.js';
 import { type Displayable, displaySymbol } from './display.js';
+import { describeGenerals, drawGenerals } from './generals-figure.js';
 import { css, esm } from './generals-text.js';
 import { standingWidget } from './standing.js';
-import { heardBy, loyalOf, type OrdersPlan } from './told-orders.js';
+import { type GeneralsState, heardBy, loyalOf, type OrdersPlan } from './told-orders.js';
 
 export interface PlayGeneralsOptions {
   /** With the commander, which is node 0. 3 to 7. */
@@ -21,13 +22,6 @@ export interface PlayGeneralsOptions {
 export interface PlayedGenerals extends Displayable {
   /** What each loyal lieutenant does by now, by its number: 1 is attack. */
   readonly decided: { readonly [lieutenant: number]: Bit };
-}
-
-/** What the page and the cell both hold. */
-export interface GeneralsState {
-  readonly plan: OrdersPlan;
-  /** The tellings that a traitor has turned round. */
-  readonly lies: readonly string[];
 }
 
 /**
@@ -54,7 +48,11 @@ export function playGenerals(options: PlayGeneralsOptions): PlayedGenerals {
     throw new ArgumentError('playGenerals needs a lieutenant that is loyal, but all of them are traitors.');
   }
   const about = `Generals with oral messages, to be played: run this cell, and choose what the traitors (${plan.traitors.join(', ')}) tell.`;
-  const page = standingWidget<GeneralsState>('generals', { esm, css, state: { plan, lies: [] }, about });
+  const page = standingWidget<GeneralsState>(
+    'generals',
+    { esm, css, state: { plan, lies: [] }, about },
+    { input: 'lies', describe: describeGenerals, draw: drawGenerals },
+  );
   return {
     get decided() {
       const lies = page.get('lies');

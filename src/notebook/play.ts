@@ -2,19 +2,21 @@ import { checkedMoves } from '../engines/explore/given-moves.js';
 import type { Move } from '../engines/explore/move.js';
 import { replay } from '../engines/explore/replay.js';
 import type { Run } from '../engines/run.js';
+import { spaceTime } from '../figures/space-time.js';
 import { onlyOptions } from '../model/check.js';
 import type { System } from '../model/system.js';
 import { type GameOptions, gameOf } from '../play/game.js';
 import { linkOf, movesOf } from '../play/link.js';
 import type { Shared } from '../play/page/model.js';
 import { css, esm } from '../play/page-text.js';
-import { savedOf } from '../play/saved.js';
+import { type Saved, savedOf } from '../play/saved.js';
 import { stageOf } from '../play/stage.js';
 import { wayOn } from '../play/way-on.js';
+import { endedText } from '../play/words.js';
 import type { Displayable } from './display.js';
 import { displaySymbol } from './display.js';
 import { savedPage } from './saved-page.js';
-import { widget } from './widget.js';
+import { snapshotWidget } from './snapshot-widget.js';
 
 export interface PlayOptions extends GameOptions {
   /** What has been played already: moves, or the `link` of a play of the same system. Default: nothing. */
@@ -68,12 +70,23 @@ export function play<Outcome extends string>(
     asked: null,
     answer: null,
   };
-  const page = widget<Shared>({
-    esm,
-    css,
-    state,
-    about: `To be played: run this cell. ${game.goal}`.trimEnd(),
-  });
+  const replayMoves = (moves: readonly Move[]): Run<Outcome> =>
+    replay(system, moves, { faults: game.faults });
+  // Recording the protocol is expensive, and does not depend on the moves.
+  let saved: Saved | undefined;
+  const renderHtml = (moves: readonly Move[]): string => {
+    saved ??= savedOf(game, []);
+    return savedPage({ ...saved, moves });
+  };
+  const page = snapshotWidget<Shared>(
+    { esm, css, state },
+    {
+      input: 'stage',
+      describe: describeGame,
+      draw: ({ moves }) => (moves.length === 0 ? null : spaceTime(replayMoves(moves), { names: game.names })),
+      html: ({ moves }) => renderHtml(moves),
+    },
+  );
   page.on('moves', (moves) => page.set({ stage: stageOf(game, moves), asked: null, answer: null }));
   page.on('asked', (moves) => {
     if (moves) page.set({ answer: { ...wayOn(game, moves), from: moves } });
@@ -83,16 +96,20 @@ export function play<Outcome extends string>(
       return page.get('moves');
     },
     get run() {
-      return replay(system, page.get('moves'), { faults: game.faults });
+      return replayMoves(page.get('moves'));
     },
     get link() {
       return linkOf(game, page.get('moves'));
     },
     get html() {
-      return savedPage(savedOf(game, page.get('moves')));
+      return renderHtml(page.get('moves'));
     },
-    async [displaySymbol]() {
-      return { 'text/html': this.html, ...(await page[displaySymbol]()) };
-    },
+    [displaySymbol]: page[displaySymbol],
   };
+}
+
+function describeGame({ goal, stage }: Shared): string {
+  if (stage.moves.length === 0) return `To be played: run this cell. ${goal}`.trimEnd();
+  const result = stage.ended ? `${endedText(stage)}.` : '';
+  return `${goal} Moves played: ${stage.moves.length}. ${result}`.trim();
 }

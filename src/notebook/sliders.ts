@@ -1,10 +1,11 @@
 import { solve } from '../engines/solve/solve.js';
 import type { Experiment } from '../experiments/experiment.js';
-import { setting } from '../figures/words.js';
+import { capital, setting } from '../figures/words.js';
 import { list, onlyOptions, shown, wordOf } from '../model/check.js';
 import { ArgumentError } from '../model/errors.js';
 import type { Parameters } from '../model/system.js';
 import { type Displayable, displaySymbol } from './display.js';
+import { type Curves, describeSliders, drawSliders, type SlidersState } from './sliders-figure.js';
 import { css, esm } from './sliders-text.js';
 import { standingWidget } from './standing.js';
 
@@ -19,21 +20,7 @@ export interface Sliders extends Displayable {
   readonly values: { readonly [parameter: string]: number };
 }
 
-/** What the page draws from: all that the sliders can ask for. */
-export interface Curves {
-  readonly outcomes: readonly string[];
-  readonly parameters: readonly { readonly name: string; readonly values: readonly number[] }[];
-  /** For each combination of the parameters' values, such as `5,2`: what it is called, and a row of probabilities an outcome. */
-  readonly curves: {
-    readonly [values: string]: { readonly words: string; readonly rows: readonly (readonly number[])[] };
-  };
-}
-
-/** What the page and the cell both hold. */
-export interface SlidersState {
-  readonly data: Curves;
-  readonly values: { readonly [parameter: string]: number };
-}
+export type { Curves, SlidersState };
 
 /** Loss rates at every per cent. */
 const LOSSES: readonly number[] = Array.from({ length: 101 }, (_, i) => i / 100);
@@ -57,10 +44,18 @@ export function sliders<Values extends Parameters, Outcome extends string>(
 ): Sliders {
   const data = curvesOf(experiment, grid, options);
   const first = Object.fromEntries(data.parameters.map(({ name, values }) => [name, values[0] as number]));
-  const page = standingWidget<SlidersState>('sliders', {
-    ...{ esm, css, about: `${experiment.about}: run this cell, and move the sliders.` },
-    state: { data, values: { loss: 0.2, ...first } },
-  });
+  const page = standingWidget<SlidersState>(
+    'sliders',
+    {
+      ...{ esm, css, about: `${experiment.about}: run this cell, and move the sliders.` },
+      state: { data, values: { loss: 0.2, ...first } },
+    },
+    {
+      input: 'values',
+      describe: (state) => `${capital(experiment.about)}. ${describeSliders(state)}`,
+      draw: drawSliders,
+    },
+  );
   return {
     get values() {
       return page.get('values');

@@ -1,6 +1,6 @@
-import { type Displayable, displaySymbol } from './display.js';
 import { escapedHtml } from './saved-page.js';
-import { type Widget, type WidgetOptions, widget } from './widget.js';
+import { type SnapshotWidget, type StaticView, snapshotWidget } from './snapshot-widget.js';
+import type { WidgetOptions } from './widget.js';
 
 /**
  * A widget that also works where there is no kernel, such as in a page that nbconvert made: its HTML has its module and its state in
@@ -12,16 +12,9 @@ import { type Widget, type WidgetOptions, widget } from './widget.js';
 export function standingWidget<State extends object>(
   kind: string,
   parts: Required<WidgetOptions<State>>,
-): Pick<Widget<State>, 'get'> & Displayable {
-  const page = widget(parts);
-  const keys = Object.keys(parts.state) as (keyof State & string)[];
-  return {
-    get: (key) => page.get(key),
-    [displaySymbol]: async () => {
-      const state = Object.fromEntries(keys.map((key) => [key, page.get(key)]));
-      return { 'text/html': htmlOf(kind, parts, state), ...(await page[displaySymbol]()) };
-    },
-  };
+  view: Omit<StaticView<State>, 'html'>,
+): SnapshotWidget<State> {
+  return snapshotWidget(parts, { ...view, html: (state) => htmlOf(kind, parts, state) });
 }
 
 const htmlOf = (

@@ -14,6 +14,13 @@ export interface OrdersPlan {
   readonly traitors: readonly number[];
 }
 
+/** What the page and the cell both hold. */
+export interface GeneralsState {
+  readonly plan: OrdersPlan;
+  /** The tellings that a traitor has turned round. */
+  readonly lies: readonly string[];
+}
+
 /** An order as a lieutenant heard it, and what it takes it for when it has asked the others. */
 export interface HeardOrder {
   /** Who has passed it on, the commander first. */

@@ -1,6 +1,7 @@
 import { html, put, say, svg } from '../../play/page/elements.js';
-import type { GeneralsState } from '../play-generals.js';
-import { type HeardOrder, heardBy, loyalOf } from '../told-orders.js';
+import { storeSnapshots } from '../../play/page/store-snapshots.js';
+import { HALF, judgeDecisions, layOutTree, type Placed } from '../generals-view.js';
+import { type GeneralsState, type HeardOrder, heardBy, loyalOf } from '../told-orders.js';
 
 /*
  * For each loyal lieutenant the tree of the orders that it hears: a circle is an order as it was told, over the number of who told it,
@@ -16,18 +17,6 @@ interface Model {
 
 const HOW =
   'Circles: what it is told, over the number of who tells it. Squares: majorities. What a traitor tells is dashed: click it to turn it round.';
-
-/** In px: from leaf to leaf, from level to level, half a mark, and what stands over and under it. */
-const [LEAF, LEVEL, HALF, ABOVE, BELOW] = [40, 74, 15, 18, 40];
-
-interface Placed {
-  readonly x: number;
-  readonly y: number;
-  /** Null for a majority. */
-  readonly told: HeardOrder | null;
-  readonly bit: number;
-  readonly parts: readonly Placed[];
-}
 
 function render({ model, el }: { readonly model: Model; readonly el: HTMLElement }): void {
   const plan = model.get('plan');
@@ -54,12 +43,9 @@ function render({ model, el }: { readonly model: Model; readonly el: HTMLElement
       }),
     );
     const bits = heard.map(({ tree }) => tree.bit);
-    const agree = new Set(bits).size === 1;
-    const obey = plan.traitors.includes(0) || bits.every((bit) => bit === plan.order);
-    const order = plan.traitors.includes(0) ? 'The commander is a traitor.' : `The order is ${plan.order}.`;
-    const ends = agree ? 'The loyal lieutenants agree' : 'The loyal lieutenants do not agree';
-    say(verdict, `${order} ${ends}${agree && !obey ? ', but do not obey' : ''}.`);
-    verdict.classList.toggle('broken', !(agree && obey));
+    const { text, isBroken } = judgeDecisions(plan, bits);
+    say(verdict, text);
+    verdict.classList.toggle('broken', isBroken);
     if (focused) root.querySelector<SVGElement>(`[data-key="${focused}"]`)?.focus();
   }
 
@@ -83,21 +69,9 @@ function render({ model, el }: { readonly model: Model; readonly el: HTMLElement
 }
 
 function pictureOf(tree: HeardOrder, traitors: readonly number[]): SVGSVGElement {
-  let leaves = 0;
-  let deepest = 0;
-  const placed = (one: HeardOrder, level: number): Placed => {
-    const leaf = (at: number): Placed => {
-      deepest = Math.max(deepest, at);
-      return { x: (leaves++ + 0.5) * LEAF, y: ABOVE + at * LEVEL, told: one, bit: one.said, parts: [] };
-    };
-    if (one.others.length === 0) return leaf(level);
-    const parts = [leaf(level + 1), ...one.others.map((other) => placed(other, level + 1))];
-    const x = ((parts[0] as Placed).x + (parts.at(-1) as Placed).x) / 2;
-    return { x, y: ABOVE + level * LEVEL, told: null, bit: one.bit, parts };
-  };
-  const top = placed(tree, 0);
+  const { top, width, height } = layOutTree(tree);
   const picture = svg('svg');
-  put(picture, { width: leaves * LEAF, height: ABOVE + deepest * LEVEL + BELOW });
+  put(picture, { width, height });
   const draw = (one: Placed): void => {
     for (const part of one.parts) {
       put(picture.appendChild(svg('path')), { d: `M${one.x} ${one.y}L${part.x} ${part.y}` });
@@ -144,4 +118,4 @@ function markOf({ x, y, told, bit }: Placed, traitors: readonly number[]): SVGGE
   return mark;
 }
 
-export default { render };
+export default { initialize: storeSnapshots, render };

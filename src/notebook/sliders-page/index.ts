@@ -1,4 +1,5 @@
 import { html, put, say, svg } from '../../play/page/elements.js';
+import { storeSnapshots } from '../../play/page/store-snapshots.js';
 import type { SlidersState } from '../sliders.js';
 
 /*
@@ -99,4 +100,4 @@ function render({ model, el }: { readonly model: Model; readonly el: HTMLElement
   el.replaceChildren(root);
 }
 
-export default { render };
+export default { initialize: storeSnapshots, render };

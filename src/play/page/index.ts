@@ -1,11 +1,12 @@
 import type { Move } from '../../engines/explore/move.js';
 import type { Choice } from '../choices.js';
+import { answerText, EARLY, endedText, HOW, KEYS, LOOKING, TAPPED, wouldText } from '../words.js';
 import { html, say } from './elements.js';
 import { lanesOf } from './lanes.js';
 import { linesOver } from './lines.js';
 import type { Model } from './model.js';
+import { storeSnapshots } from './store-snapshots.js';
 import { waysOf } from './ways.js';
-import { answerText, EARLY, endedText, HOW, KEYS, LOOKING, TAPPED, wouldText } from './words.js';
 
 /*
  * The page of a play. It draws a stage, and tells which moves are made; what a move does is worked out elsewhere: by the kernel, or in
@@ -219,4 +220,4 @@ function render({ model, el }: { readonly model: Model; readonly el: HTMLElement
   };
 }
 
-export default { render };
+export default { initialize: storeSnapshots, render };

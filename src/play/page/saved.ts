@@ -1,6 +1,6 @@
 import { gameFrom, type Saved } from '../saved.js';
+import { lostText } from '../words.js';
 import { mountGame } from './alone.js';
-import { lostText } from './words.js';
 
 /*
  * What a saved notebook has beside each play: it makes all plays of the page that are not yet there, so it does not matter how often

@@ -1,6 +1,6 @@
-import type { Choice } from '../choices.js';
-import type { Stage } from '../stage.js';
-import type { WayOn } from '../way-on.js';
+import type { Choice } from './choices.js';
+import type { Stage } from './stage.js';
+import type { WayOn } from './way-on.js';
 
 /** What the page says. */
 
