@@ -23,6 +23,11 @@ export function writeJupyterFiles(places, node) {
  */
 function filesFor({ root, venv, state, jupyterState }, node) {
   const share = join(venv, 'share', 'jupyter');
+  const slides = {
+    template_name: 'slides',
+    extra_template_basedirs: [join(root, 'scripts', 'nbconvert')],
+    extra_template_paths: [join(root, 'node_modules'), join(root, 'scripts', 'nbconvert')],
+  };
   return {
     [join(share, 'kernels', 'quorumlab', 'kernel.json')]: json({
       // Absolute paths: neither PATH nor the folder Jupyter was started in matters.
@@ -31,7 +36,11 @@ function filesFor({ root, venv, state, jupyterState }, node) {
       language: 'typescript',
       // Windows has no signals that a Node process could be interrupted with; the kernel knows both ways.
       interrupt_mode: 'message',
-      metadata: { debugger: true },
+      metadata: {
+        debugger: true,
+        // For the exporters in export/python.
+        quorumlab: { command: [node, join(root, 'dist', 'cli', 'main.js')], slides },
+      },
       // Without it the kernel remembers nothing between sessions; tests start theirs without, or in a folder
       // of their own, so that they leave no traces in a student's history.
       env: { QUORUMLAB_STATE: state },
@@ -47,11 +56,7 @@ function filesFor({ root, venv, state, jupyterState }, node) {
     }),
     // Slides with all that they need in one file; and what a cell shows for a page that has no kernel.
     [join(venv, 'etc', 'jupyter', 'jupyter_nbconvert_config.json')]: json({
-      SlidesExporter: {
-        template_name: 'slides',
-        extra_template_basedirs: [join(root, 'scripts', 'nbconvert')],
-        extra_template_paths: [join(root, 'node_modules'), join(root, 'scripts', 'nbconvert')],
-      },
+      SlidesExporter: slides,
       ExecutePreprocessor: { store_widget_state: false },
     }),
     // JupyterLab's own name for a style sheet of the user's.

@@ -14,6 +14,8 @@ const constraints = 'constraints.txt';
 
 /** What papermill needs to pass parameters to a TypeScript notebook: a package of ours. */
 const papermill = 'kernel/python';
+/** The exporters behind JupyterLab's export menu. */
+const exporters = 'export/python';
 
 /**
  * @param {import('./places.mjs').Places} places
@@ -23,7 +25,7 @@ const papermill = 'kernel/python';
 export function pythonStep(places, ownNode) {
   const { root, venv, python } = places;
   const requirements = ['requirements.txt', ...(ownNode ? ['requirements-node.txt'] : [])];
-  const current = () => hashOf(root, [installer, constraints, ...requirements, papermill]);
+  const current = () => hashOf(root, [installer, constraints, ...requirements, papermill, exporters]);
   return {
     name: 'Python packages',
     isDone: () => madeFrom(venv) === note(venv, root, current()),
@@ -39,11 +41,12 @@ export function pythonStep(places, ownNode) {
         await exec(base, ['-m', 'venv', venv]);
       }
       const env = await installing(python);
-      const wanted = [...listed(requirements), `./${papermill}`];
+      const wanted = [...listed(requirements), `./${papermill}`, `./${exporters}`];
+      const reinstall = ['papermill', 'nbconvert'].map((name) => `--reinstall-package=quorumlab-${name}`);
       const pip = ['-m', 'pip', 'install', '--no-compile', '--prefer-binary', '--retries=2'];
       try {
         await exec(python, [...pip, '--only-binary=:all:', '-r', installer], { env });
-        await uvInstall(exec, places, venv, [...wanted, '--reinstall-package=quorumlab-papermill'], env);
+        await uvInstall(exec, places, venv, [...wanted, ...reinstall], env);
       } catch {
         // Where there is no uv for a system, or it cannot do what pip can to get at packages: slower, but the same.
         await exec(python, [...pip, ...wanted], { env });
@@ -63,7 +66,13 @@ export const testStep = (places) =>
 
 /** @param {import('./places.mjs').Places} places */
 export const nbgraderStep = (places) =>
-  venvStep(places, 'nbgrader', places.nbgraderVenv, ['requirements.txt', 'requirements-nbgrader.txt']);
+  venvStep(
+    places,
+    'nbgrader',
+    places.nbgraderVenv,
+    ['requirements.txt', 'requirements-nbgrader.txt'],
+    [exporters],
+  );
 
 /** @param {import('./places.mjs').Places} places */
 export const siteStep = (places) =>
@@ -75,11 +84,12 @@ export const siteStep = (places) =>
  * @param {string} name
  * @param {string} venv
  * @param {string[]} requirements
+ * @param {string[]} [folders] packages of this repository
  * @returns {import('./setup.mjs').Step}
  */
-function venvStep(places, name, venv, requirements) {
+function venvStep(places, name, venv, requirements, folders = []) {
   const { root, python } = places;
-  const current = () => note(venv, root, hashOf(root, [constraints, ...requirements]));
+  const current = () => note(venv, root, hashOf(root, [constraints, ...requirements, ...folders]));
   return {
     name,
     isDone: () => madeFrom(venv) === current(),
@@ -87,7 +97,8 @@ function venvStep(places, name, venv, requirements) {
       rmSync(venv, { recursive: true, force: true, maxRetries: 3 });
       await exec(python, ['-m', 'venv', '--without-pip', venv]);
       const made = current();
-      await uvInstall(exec, places, venv, listed(requirements), await installing(python));
+      const wanted = [...listed(requirements), ...folders.map((folder) => `./${folder}`)];
+      await uvInstall(exec, places, venv, wanted, await installing(python));
       finished(venv, made);
     },
   };

@@ -146,6 +146,7 @@ test.each([
   ['requirements.txt', ['pip uv', 'uv']],
   ['constraints.txt', ['pip uv', 'uv']],
   ['kernel/python/pyproject.toml', ['pip uv', 'uv']],
+  ['export/python/pyproject.toml', ['pip uv', 'uv']],
   ['src/index.ts', ['build']],
   ['tsconfig.build.json', ['build']],
 ])('%s changed: what depends on it is brought up to date, in place', async (path, again) => {
