@@ -1,6 +1,7 @@
 /** What Jupyter finds in .venv: the workbook's kernel and a few settings. Nothing outside the project is written. */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { listFiguresExtensionFiles } from './figures-extension.mjs';
 import { kernelCommand } from './kernel-command.mjs';
 
 /**
@@ -45,6 +46,7 @@ function filesFor({ root, venv, state, jupyterState }, node) {
       // of their own, so that they leave no traces in a student's history.
       env: { QUORUMLAB_STATE: state },
     }),
+    ...listFiguresExtensionFiles(share),
     // No question about Jupyter's news over a beginner's first notebook, and no request for them.
     [join(share, 'lab', 'settings', 'overrides.json')]: json({
       '@jupyterlab/apputils-extension:notification': { fetchNews: 'false', checkForUpdates: false },
