@@ -13,6 +13,7 @@ import { addList } from './list.js';
 import { mistakeText } from './mistakes.js';
 import { version } from './package.js';
 import { rarely } from './rare.js';
+import { addReport } from './report.js';
 import { sampling } from './sample.js';
 import { solving } from './solve.js';
 import { sweeping } from './sweep.js';
@@ -85,12 +86,14 @@ Examples:
   quorumlab explore reference-paxos --leaders 2 --acceptors 3 --lose any
   quorumlab explore ./raft.ts --lose any
   quorumlab defeat last-message ./plan.ts
-  quorumlab export notebooks/04-two-generals.ipynb --to out --formats svg,pdf`,
+  quorumlab export notebooks/04-two-generals.ipynb --to out --formats svg,pdf
+  quorumlab report notebooks/04-two-generals.ipynb --out report.pdf`,
     );
   addList(program);
   for (const lens of lenses) addLens(program, lens, target);
   addDefeat(program);
   addExport(program);
+  addReport(program);
   addGrade(program);
   addCourse(program);
   addWorker(program);

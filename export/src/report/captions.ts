@@ -1,0 +1,66 @@
+import { type Block, createText, type Inline, toPlainText } from './document.js';
+import { asText, type Cell } from './notebook.js';
+import { isPlot } from './outputs.js';
+
+/** The blocks made from one cell. */
+export interface Section {
+  readonly cell: Cell;
+  readonly blocks: Block[];
+}
+
+/** The "4.2" of "Figure 4.2. …". A sentence such as "Figure 4.2 shows" is not a caption. */
+export function findFigureNumber(content: readonly Inline[]): string | undefined {
+  const label = /^Fig(?:ure|\.) (\w+(?:\.\w+)*)(?:[.:](?:\s|$)| [-–—] |$)/;
+  return label.exec(toPlainText(content))?.[1];
+}
+
+const isCaption = (block: Block | undefined): block is Block & { type: 'paragraph' } =>
+  block?.type === 'paragraph' && findFigureNumber(block.content) !== undefined;
+
+/** Joins the sections, moving each caption into its figure. Other plots get a free number and their stored caption. */
+export function attachCaptions(sections: readonly Section[]): Block[] {
+  for (const [index, section] of sections.entries()) {
+    const { cell, blocks } = section;
+    for (const [at, block] of blocks.entries()) {
+      const following = blocks[at + 1];
+      if (block.type === 'figure' && block.caption.length === 0 && isCaption(following))
+        blocks.splice(at, 2, { ...block, caption: following.content });
+    }
+    const next = sections[index + 1];
+    if (next?.cell.number === cell.number + 1) takeLeadingCaptions(section, next);
+  }
+
+  const blocks = sections.flatMap((section) => section.blocks);
+  const taken = new Set(
+    blocks.map((block) =>
+      findFigureNumber(block.type === 'figure' ? block.caption : isCaption(block) ? block.content : []),
+    ),
+  );
+  let number = 0;
+  return blocks.map((block) => {
+    if (!isPlot(block) || block.caption.length > 0) return block;
+    do number++;
+    while (taken.has(String(number)));
+    return {
+      ...block,
+      caption: [
+        createText(`Figure ${number}.`, { bold: true }),
+        createText(` ${asText(block.meta.caption)}`),
+      ],
+    };
+  });
+}
+
+/** The captions that open a cell belong, in order, to the last figures of the cell before it. */
+function takeLeadingCaptions({ blocks }: Section, next: Section): void {
+  let count = 0;
+  while (isCaption(next.blocks[count])) count++;
+  if (count === 0) return;
+  const figures = blocks
+    .filter((block) => block.type === 'figure')
+    .filter(({ caption }) => caption.length === 0);
+  for (const figure of figures.slice(-count)) {
+    const caption = next.blocks.shift();
+    if (isCaption(caption)) blocks[blocks.indexOf(figure)] = { ...figure, caption: caption.content };
+  }
+}

@@ -1,0 +1,181 @@
+/**
+ * The document tree that all three writers read. It holds text and structure only, so markup from a notebook cannot
+ * reach an output file except through a writer's own escaping.
+ */
+import type { Element } from 'hast';
+
+export interface ReportOptions {
+  /** The title of a notebook that has neither `metadata.title` nor a leading heading. */
+  readonly name?: string | undefined;
+  readonly title?: string | undefined;
+  readonly author?: string | undefined;
+  readonly date?: string | undefined;
+  readonly paper?: Paper | undefined;
+  /** False hides the source of code cells. */
+  readonly code?: boolean | undefined;
+  /** The version of Quorumlab, for the appendix. */
+  readonly version?: string | undefined;
+  /** Reads an image that a cell refers to by path. A rejection becomes a warning. */
+  readonly readImage?: ((path: string) => Promise<Uint8Array>) | undefined;
+}
+
+export interface Report<Content> {
+  readonly content: Content;
+  /** What was shortened, replaced or left out, one line each. */
+  readonly warnings: string[];
+}
+
+/** Reports a problem in the cell with this one-based number, or in the notebook as a whole. */
+export type Warn = (message: string, cell?: number) => void;
+
+export interface TextStyle {
+  readonly bold?: boolean;
+  readonly italic?: boolean;
+  readonly underline?: boolean;
+  readonly strike?: boolean;
+  readonly code?: boolean;
+  readonly script?: 'sub' | 'super';
+  /** `#rrggbb` */
+  readonly color?: string;
+  readonly link?: string;
+}
+
+export interface Text extends TextStyle {
+  readonly type: 'text';
+  readonly text: string;
+}
+
+export interface Equation {
+  readonly type: 'equation';
+  /** LaTeX, with its delimiters. */
+  readonly source: string;
+  readonly mathml: Element;
+  readonly display: boolean;
+  /** Whether `source` depends on a macro that the notebook defines. */
+  readonly usesMacros: boolean;
+  readonly cell: number;
+}
+
+export interface Image {
+  readonly type: 'image';
+  readonly format: 'svg' | 'png' | 'jpg' | 'gif' | 'webp';
+  readonly bytes: Uint8Array;
+  /** The printed size in points. */
+  readonly width: number;
+  readonly height: number;
+  readonly alt: string;
+  /** The characters that an SVG image needs a font for. */
+  readonly text: string;
+  readonly cell: number;
+}
+
+export type Inline = Text | Equation | Image | { readonly type: 'break' };
+
+export interface TableCell {
+  readonly blocks: readonly Block[];
+  readonly align: 'left' | 'center' | 'right';
+  readonly colSpan: number;
+  readonly rowSpan: number;
+  /** The zero-based index of its first column. */
+  readonly column: number;
+}
+
+export interface Table {
+  readonly type: 'table';
+  readonly rows: readonly (readonly TableCell[])[];
+  /** Whether the first row repeats on each page. */
+  readonly hasHeader: boolean;
+  /** Of the columns, in points. */
+  readonly widths: readonly number[];
+}
+
+export interface Figure {
+  readonly type: 'figure';
+  readonly image: Image;
+  readonly caption: readonly Inline[];
+}
+
+export type Block =
+  | { readonly type: 'paragraph'; readonly content: readonly Inline[] }
+  | { readonly type: 'heading'; readonly level: number; readonly content: readonly Inline[] }
+  | { readonly type: 'code' | 'output'; readonly lines: readonly (readonly Text[])[] }
+  | {
+      readonly type: 'list';
+      readonly start: number | undefined;
+      readonly items: readonly (readonly Block[])[];
+    }
+  | { readonly type: 'quote'; readonly color: string; readonly blocks: readonly Block[] }
+  | { readonly type: 'rule' }
+  | Table
+  | Figure;
+
+export interface ReportDocument {
+  readonly title: readonly Inline[];
+  readonly author: string;
+  readonly date: string;
+  readonly paper: Paper;
+  readonly blocks: readonly Block[];
+}
+
+/** Lengths are in points. */
+export const PAPERS = { a4: { width: 595.3, height: 841.9 }, letter: { width: 612, height: 792 } } as const;
+export type Paper = keyof typeof PAPERS;
+export const MARGIN = 60;
+/** Fits both paper sizes. */
+export const TEXT_WIDTH = PAPERS.a4.width - 2 * MARGIN;
+
+export const COLORS = {
+  muted: '#595959',
+  error: '#a33b00',
+  link: '#005a9e',
+  rule: '#c8c8c8',
+  shade: '#f4f5f6',
+};
+
+/** Replaces what XML and PDF cannot hold: control characters, noncharacters and unpaired surrogates. */
+export const cleanText = (value: string): string =>
+  value.replace(/(?![\t\n\r])[\p{Cc}\p{Cs}\p{Noncharacter_Code_Point}]/gu, '\ufffd');
+
+export const createText = (value: string, style: TextStyle = {}): Text => ({
+  ...style,
+  type: 'text',
+  text: cleanText(value),
+});
+
+export const createParagraph = (...content: Inline[]): Block => ({ type: 'paragraph', content });
+
+/** Marks the place of something that the report leaves out. */
+export const createNote = (value: string): Text =>
+  createText(`[${value}]`, { italic: true, color: COLORS.muted });
+
+export function toPlainText(content: readonly Inline[]): string {
+  return content
+    .map((inline) =>
+      inline.type === 'equation'
+        ? inline.source
+        : inline.type === 'break'
+          ? '\n'
+          : inline.type === 'text'
+            ? inline.text
+            : '',
+    )
+    .join('');
+}
+
+/** Whether the first letter belongs to a right-to-left script. */
+export const isRightToLeft = (content: readonly Inline[]): boolean =>
+  /^\P{L}*[\p{Script=Arabic}\p{Script=Hebrew}]/u.test(toPlainText(content));
+
+/** Runs a conversion and gathers its warnings, without duplicates. */
+export async function collectWarnings<Content>(
+  convert: (warn: Warn) => Promise<Content>,
+): Promise<Report<Content>> {
+  const warnings = new Set<string>();
+  const content = await convert((message, cell) => {
+    warnings.add(cleanText(cell === undefined ? message : `cell ${cell}: ${message}`).replace(/\s+/g, ' '));
+  });
+  return { content, warnings: [...warnings] };
+}
+
+export const abbreviate = (value: string, length = 60): string =>
+  value.length > length ? `${value.slice(0, length)}…` : value;

@@ -1,0 +1,104 @@
+/** Text, native equations and images in a Word paragraph. */
+import { Resvg } from '@resvg/resvg-js';
+import { ExternalHyperlink, ImageRun, type ParagraphChild, TextRun, Math as WordMath } from 'docx';
+import { htmlToRuns } from 'docx/html';
+import { latexToMath } from 'docx/math';
+import { toHtml } from 'hast-util-to-html';
+import { describeMissingGlyphs, findFallbackFonts } from '../font-fallback.js';
+import { faces, fontFamily } from '../fonts.js';
+import { type Equation, type Image, type Inline, isRightToLeft, type Text, type Warn } from './document.js';
+import { showAsSource } from './equations.js';
+import { getText } from './hast.js';
+import { omitImage } from './images.js';
+
+const FALLBACK_DPI = 300;
+
+/** @param maxWidth of an image, in points */
+export function writeRuns(content: readonly Inline[], maxWidth: number, warn: Warn): ParagraphChild[] {
+  return content.flatMap((inline) => {
+    if (inline.type === 'text') return writeText(inline);
+    if (inline.type === 'break') return new TextRun({ break: 1 });
+    const warnInCell = (message: string): void => warn(message, inline.cell);
+    try {
+      return inline.type === 'image' ? writeImage(inline, maxWidth, warnInCell) : writeEquation(inline);
+    } catch (error) {
+      return writeText(
+        inline.type === 'image'
+          ? omitImage(inline.alt, error, warnInCell)
+          : showAsSource(inline.source, error, warnInCell),
+      );
+    }
+  });
+}
+
+function writeText(node: Text): ParagraphChild {
+  const { text, bold, italic, underline, strike, code, script, color, link } = node;
+  // An explicit `false` would override the paragraph's style.
+  const run = new TextRun({
+    text,
+    ...(bold && { bold }),
+    ...(italic && { italics: true }),
+    ...(underline && { underline: {} }),
+    ...(strike && { strike }),
+    ...(code && { style: 'InlineCode' }),
+    ...(script === 'sub' && { subScript: true }),
+    ...(script === 'super' && { superScript: true }),
+    ...(color && { color }),
+    ...(isRightToLeft([node]) && { rightToLeft: true }),
+  });
+  return link ? new ExternalHyperlink({ link, children: [run] }) : run;
+}
+
+function writeEquation({ source, mathml, usesMacros }: Equation): readonly ParagraphChild[] {
+  // Word would show an input box for an equation that only defines macros.
+  if (getText(mathml) === '') return [];
+  try {
+    // LaTeX keeps more structure than MathML, such as alignment points.
+    if (!usesMacros && !/\||\\begin\{(align|split)/.test(source))
+      return [new WordMath({ children: latexToMath(source) })];
+  } catch {
+    // Temml knows more commands, and has expanded them in the MathML.
+  }
+  // LibreOffice reads a bar as "or", and needs an operand before a cell's first operator.
+  const markup = toHtml(mathml)
+    .replace(/<m[io](?![^>]*stretchy="true")[^>]*>\|<\/m[io]>/g, '<mtext>|</mtext>')
+    .replace(/<mtd[^>]*>(<mrow>)?(?=<mo>)/g, '$&<mtext>\u200a</mtext>');
+  return htmlToRuns(markup, {
+    onWarning({ message }) {
+      throw new Error(message);
+    },
+  });
+}
+
+function writeImage(
+  { format, bytes, width, height, alt, text }: Image,
+  maxWidth: number,
+  warn: (message: string) => void,
+): ImageRun {
+  if (format === 'webp') throw new Error('Word files cannot hold WebP. Convert it to PNG');
+  const scale = (Math.min(1, maxWidth / width) * 96) / 72;
+  const options = {
+    transformation: { width: width * scale, height: height * scale },
+    altText: { name: 'Image', description: alt },
+  };
+  if (format !== 'svg') return new ImageRun({ ...options, type: format, data: bytes });
+
+  const { paths, missing } = findFallbackFonts(text);
+  if (missing.length > 0) warn(describeMissingGlyphs(missing));
+  const renderer = new Resvg(Buffer.from(bytes), {
+    fitTo: { mode: 'width', value: Math.ceil((width * FALLBACK_DPI) / 72) },
+    font: {
+      loadSystemFonts: false,
+      fontFiles: [...faces.map(({ path }) => path), ...paths],
+      defaultFontFamily: fontFamily,
+      sansSerifFamily: fontFamily,
+    },
+  });
+  // Word ignores fonts embedded in an SVG, so it gets resvg's copy, whose text is outlined. Older readers show the PNG.
+  return new ImageRun({
+    ...options,
+    type: 'svg',
+    data: Buffer.from(renderer.toString()),
+    fallback: { type: 'png', data: renderer.render().asPng() },
+  });
+}

@@ -1,0 +1,243 @@
+/** Converts HTML, from an output or from Markdown, to document blocks. Unknown elements contribute their text. */
+import type { Element, RootContent } from 'hast';
+import { highlightCode } from './code.js';
+import {
+  type Block,
+  COLORS,
+  createNote,
+  createParagraph,
+  createText,
+  type Inline,
+  type TextStyle,
+} from './document.js';
+import { parseEquation } from './equations.js';
+import { findColor, findElements, getAttribute, getElements, getStyle, getText, parseHtml } from './hast.js';
+import { loadImage, serializeSvg } from './images.js';
+import { PLACEHOLDER, renderMarkdown, restoreEquations } from './markdown.js';
+import type { CellContext } from './notebook.js';
+import { layOutTable, type UnplacedCell } from './tables.js';
+
+interface Context extends CellContext {
+  readonly equations: readonly string[];
+  readonly style: TextStyle;
+  /** How many lists, quotations and tables enclose the node. */
+  readonly depth: number;
+}
+
+/** Word has nine list levels, and deeper indentation leaves no room for text. */
+const MAX_DEPTH = 8;
+const MAX_TABLE_ROWS = 500;
+const MAX_SPAN = 100;
+
+const TAG_STYLES: readonly [RegExp, TextStyle][] = [
+  [/^(b|strong|th|dt|summary|mark)$/, { bold: true }],
+  [/^(i|em|cite|var|caption)$/, { italic: true }],
+  [/^(u|ins)$/, { underline: true }],
+  [/^(s|del|strike)$/, { strike: true }],
+  [/^(code|kbd|samp|tt)$/, { code: true }],
+  [/^sub$/, { script: 'sub' }],
+  [/^sup$/, { script: 'super' }],
+];
+const CONTAINERS =
+  /^(p|div|section|article|aside|header|footer|center|figure|figcaption|caption|summary|details|dl|dt|dd|li|blockquote)$/;
+const UNPRINTABLE = /^(script|iframe|object|embed|video|audio|canvas|input|select|math)$/;
+
+export const convertHtml = (
+  html: string,
+  context: CellContext,
+  equations: readonly string[] = [],
+): Promise<Block[]> =>
+  convertBlocks(parseHtml(html).children, { ...context, equations, style: {}, depth: 0 });
+
+export function convertMarkdown(source: string, context: CellContext): Promise<Block[]> {
+  const { html, equations } = renderMarkdown(source);
+  return convertHtml(html, context, equations);
+}
+
+const isInline = (node: Block | Inline): node is Inline =>
+  ['text', 'equation', 'image', 'break'].includes(node.type);
+
+/** Wraps each run of inline content in a paragraph. A display equation gets its own. */
+async function convertBlocks(nodes: readonly RootContent[], context: Context): Promise<Block[]> {
+  const blocks: Block[] = [];
+  let pending: Inline[] = [];
+  const flush = (): void => {
+    const content = collapseSpaces(pending);
+    if (content.length === 1 && content[0]?.type === 'image')
+      blocks.push({ type: 'figure', image: content[0], caption: [] });
+    else if (content.length > 0) blocks.push({ type: 'paragraph', content });
+    pending = [];
+  };
+  for (const node of await convertNodes(nodes, context)) {
+    if (isInline(node) && !(node.type === 'equation' && node.display)) pending.push(node);
+    else {
+      flush();
+      blocks.push(isInline(node) ? createParagraph(node) : node);
+    }
+  }
+  flush();
+  return blocks;
+}
+
+function collapseSpaces(content: readonly Inline[]): Inline[] {
+  let followsSpace = true;
+  return content.flatMap((inline, index): Inline[] => {
+    if (inline.type !== 'text') {
+      followsSpace = inline.type === 'break';
+      return [inline];
+    }
+    let text = inline.text.replace(/[ \t\r\n]+/g, ' ');
+    if (followsSpace) text = text.replace(/^ /, '');
+    if (index === content.length - 1) text = text.replace(/ $/, '');
+    if (text === '') return [];
+    followsSpace = text.endsWith(' ');
+    return [{ ...inline, text }];
+  });
+}
+
+async function convertNodes(nodes: readonly RootContent[], context: Context): Promise<(Block | Inline)[]> {
+  const converted: (Block | Inline)[][] = [];
+  // In order, because an equation may use a macro from an earlier one.
+  for (const node of nodes) {
+    if (node.type === 'text') converted.push(convertText(node.value, context));
+    if (node.type === 'element') converted.push(await convertElement(node, applyStyle(node, context)));
+  }
+  return converted.flat();
+}
+
+function convertText(text: string, context: Context): Inline[] {
+  const { style, equations } = context;
+  if (style.code) return [createText(restoreEquations(text, equations), style)];
+  return text
+    .split(PLACEHOLDER)
+    .map((part, index) =>
+      index % 2 ? parseEquation(equations[Number(part)] ?? '', context) : createText(part, style),
+    );
+}
+
+function applyStyle(element: Element, context: Context): Context {
+  const color = findColor(getStyle(element, 'color') || getAttribute(element, 'color'));
+  // Backgrounds are not printed, so a light colour would be invisible.
+  const isLegible = color !== undefined && !/^#..[c-f]/i.test(color);
+  const link = getAttribute(element, 'href');
+  const style = {
+    ...context.style,
+    ...TAG_STYLES.find(([tags]) => tags.test(element.tagName))?.[1],
+    ...(isLegible && { color }),
+    // A relative link leads nowhere once the report is handed in.
+    ...(/^(https?|mailto):/i.test(link) &&
+      link.length < 2000 &&
+      URL.canParse(link) && { link: new URL(link).href, color: COLORS.link }),
+  };
+  return { ...context, style };
+}
+
+async function convertElement(element: Element, context: Context): Promise<(Block | Inline)[]> {
+  const { tagName, children } = element;
+  const restore = (text: string): string => restoreEquations(text, context.equations);
+  switch (tagName) {
+    case 'style':
+      return [];
+    case 'br':
+      return [{ type: 'break' }];
+    case 'hr':
+      return [{ type: 'rule' }];
+    case 'img': {
+      const width = getStyle(element, 'width') || getAttribute(element, 'width');
+      return [
+        await loadImage(
+          {
+            source: restore(getAttribute(element, 'src')),
+            alt: restore(getAttribute(element, 'alt')),
+            width,
+          },
+          context,
+        ),
+      ];
+    }
+    case 'svg':
+      return [await loadImage({ source: { 'image/svg+xml': serializeSvg(element) }, alt: '' }, context)];
+    case 'pre': {
+      const classes = getAttribute(findElements(element, 'code')[0] ?? element, 'className');
+      return [highlightCode(restore(getText(element)), /language-(\S+)/.exec(classes)?.[1] ?? '')];
+    }
+    case 'ul':
+    case 'ol':
+      return convertList(element, nest(context));
+    case 'table':
+      return convertTable(element, nest(context));
+    case 'details': {
+      const summary = getElements(element).find((child) => child.tagName === 'summary');
+      const label = summary ? getText(summary).trim() : '';
+      if (/^(hint|solution)s?\b/i.test(label) && !element.properties.open) return [];
+      // A released handout folds the discussion of a result, including its figure's caption.
+      if (label === 'Run the cell above, then open this')
+        return convertBlocks(
+          children.filter((child) => child !== summary),
+          context,
+        );
+    }
+  }
+  if (UNPRINTABLE.test(tagName)) {
+    context.warn(`an HTML <${tagName}> element cannot be printed and is left out.`);
+    return tagName === 'script' ? [] : [createNote(`${tagName} left out`)];
+  }
+  if (/^h[1-6]$/.test(tagName)) {
+    const blocks = await convertBlocks(children, context);
+    return blocks.map((block) =>
+      block.type === 'paragraph' ? { ...block, type: 'heading', level: Number(tagName[1]) } : block,
+    );
+  }
+  if (!CONTAINERS.test(tagName)) return convertNodes(children, context);
+  // An assignment's verdict is a box with a coloured left border.
+  const color =
+    findColor(getStyle(element, 'border-left')) ?? (tagName === 'blockquote' ? COLORS.rule : undefined);
+  return color
+    ? [{ type: 'quote', color, blocks: await convertBlocks(children, nest(context)) }]
+    : convertBlocks(children, context);
+}
+
+function nest(context: Context): Context {
+  if (context.depth >= MAX_DEPTH) throw new RangeError(`it is nested more than ${MAX_DEPTH} levels deep`);
+  return { ...context, depth: context.depth + 1 };
+}
+
+async function convertList(list: Element, context: Context): Promise<Block[]> {
+  const items: Block[][] = [];
+  for (const child of list.children) {
+    const blocks = await convertBlocks([child], context);
+    if (blocks.length > 0 || child.type === 'element') items.push(blocks);
+  }
+  const start = Number(/^\d{1,9}$/.exec(getAttribute(list, 'start'))?.[0] ?? 1);
+  return [{ type: 'list', start: list.tagName === 'ol' ? start : undefined, items }];
+}
+
+async function convertTable(table: Element, context: Context): Promise<Block[]> {
+  const all = findElements(table, 'tr').map(getElements);
+  const hasHeader = all[0]?.every(({ tagName }) => tagName === 'th') ?? false;
+  const rows: UnplacedCell[][] = [];
+  for (const elements of all.slice(0, MAX_TABLE_ROWS + Number(hasHeader))) {
+    const row: UnplacedCell[] = [];
+    for (const cell of elements) {
+      const align = getStyle(cell, 'text-align') || getAttribute(cell, 'align');
+      const readSpan = (name: string): number =>
+        Math.min(MAX_SPAN, Math.max(1, Number.parseInt(getAttribute(cell, name), 10) || 1));
+      row.push({
+        blocks: await convertBlocks([cell], context),
+        align: align === 'right' || align === 'center' ? align : 'left',
+        colSpan: readSpan('colSpan'),
+        rowSpan: readSpan('rowSpan'),
+      });
+    }
+    rows.push(row);
+  }
+  const caption = await convertBlocks(
+    getElements(table).filter(({ tagName }) => tagName === 'caption'),
+    context,
+  );
+  const blocks = [...caption, ...layOutTable(rows, hasHeader)];
+  const omitted = all.length - rows.length;
+  if (omitted === 0) return blocks;
+  context.warn(`the last ${omitted} rows of a long table are left out. Save the table as CSV to keep them.`);
+  return [...blocks, createParagraph(createNote(`${omitted} more rows left out`))];
+}

@@ -1,0 +1,44 @@
+/** Helpers for hast, the syntax tree of parsed HTML, SVG and MathML. */
+import type { Element, Nodes, Parents, Root } from 'hast';
+import { fromHtml } from 'hast-util-from-html';
+
+export const parseHtml = (html: string): Root => fromHtml(html, { fragment: true });
+
+export const getElements = (parent: Parents): Element[] =>
+  [...parent.children].filter((child) => child.type === 'element');
+
+export const findElements = (parent: Parents, tag: string): Element[] =>
+  getElements(parent).flatMap((child) => (child.tagName === tag ? [child] : findElements(child, tag)));
+
+export const getText = (node: Nodes): string =>
+  node.type === 'text' ? node.value : 'children' in node ? node.children.map(getText).join('') : '';
+
+export const getAttribute = (element: Element, name: string): string =>
+  [element.properties[name] ?? ''].flat().join(' ');
+
+/** The value of a property in the `style` attribute; the last declaration wins. */
+export function getStyle(element: Element, property: string): string {
+  const declarations = getAttribute(element, 'style')
+    .split(';')
+    .map((declaration) => declaration.split(':'));
+  return declarations.findLast(([name]) => name?.trim() === property)?.[1]?.trim() ?? '';
+}
+
+export const escapeHtml = (text: string): string =>
+  text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;').replaceAll('"', '&quot;');
+
+const NAMED_COLORS = new Map(
+  Object.entries({
+    red: '#ff0000',
+    green: '#008000',
+    blue: '#0000ff',
+    orange: '#ffa500',
+    purple: '#800080',
+    gray: '#808080',
+    grey: '#808080',
+  }),
+);
+
+/** The colour in a CSS value, as `#rrggbb`. */
+export const findColor = (css: string): string | undefined =>
+  /#[\da-f]{6}\b/i.exec(css)?.[0] ?? NAMED_COLORS.get(css);

@@ -1,0 +1,59 @@
+// The layout of a PDF report. pdf.ts defines `colors` before this file and appends the calls.
+
+#let mono = ("DejaVu Sans Mono", "Source Sans 3")
+
+#let report(title: [], plain-title: "", author: "", date: "", geometry: (:), body) = {
+  set document(title: plain-title, author: author, date: none)
+  set page(..geometry, numbering: "1")
+  set text(font: "Source Sans 3", size: 10.5pt)
+  set par(spacing: 1.1em)
+  show heading: set block(above: 1.5em, below: .9em)
+  show heading.where(level: 1): set text(16pt)
+  show heading.where(level: 2): set text(14pt)
+  show heading.where(level: 3): set text(12pt)
+  block(width: 100%, below: 2.2em, align(center, {
+    par(text(20pt, weight: "bold", title))
+    for line in (author, date) { if line != "" { par(line) } }
+  }))
+  body
+}
+
+#let code(body) = text(font: mono, size: .85em, body)
+
+// A short listing or table moves to the next page as a whole.
+#let keep-short(body) = layout(space => block(breakable: measure(body, width: space.width).height > 130pt, body))
+
+// Each line is a paragraph, so that its continuation is indented.
+#let listing(shaded, ..lines) = keep-short(block(
+  width: 100%,
+  fill: if shaded { colors.shade },
+  inset: (x: 6pt, y: if shaded { 6pt } else { 2pt }),
+  {
+    set text(font: mono, size: 8pt, ligatures: false)
+    set par(spacing: .55em, leading: .55em)
+    for line in lines.pos() { par(hanging-indent: 2em, line) }
+  },
+))
+
+#let callout(color, body) = block(width: 100%, stroke: (left: 3pt + color), inset: (x: 9pt, y: 4pt), body)
+
+// `sticky` keeps the image on its caption's page, and still lets a very long caption break.
+#let captioned(picture, caption) = align(center, {
+  block(sticky: caption != none, picture)
+  if caption != none { block(above: .7em, below: 1.5em, align(start, text(9.5pt, caption))) }
+})
+
+#let data-table(..args) = align(center, keep-short(block(stroke: (y: .7pt), {
+  set text(9pt)
+  table(inset: 4pt, stroke: (_, y) => if y > 0 { (top: .4pt + colors.rule) }, ..args)
+})))
+
+// Shrinks what would otherwise run off the page.
+#let fit(body) = layout(space => {
+  let width = measure(body).width
+  if width <= space.width { body } else { scale(space.width / width * 100%, reflow: true, box(width: width, body)) }
+})
+
+#let display-equation(body) = align(center, fit(math.equation(block: true, body)))
+
+#let boxed(body) = box(stroke: .5pt, inset: 3pt, baseline: 3pt, math.equation(body))

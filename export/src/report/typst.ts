@@ -1,0 +1,137 @@
+/** Writes a document as Typst code that calls `template.typ`. All text goes into string literals, never into markup. */
+import {
+  type Block,
+  type Equation,
+  type Image,
+  type Inline,
+  isRightToLeft,
+  MARGIN,
+  PAPERS,
+  type ReportDocument,
+  type Table,
+  TEXT_WIDTH,
+  type Text,
+  toPlainText,
+} from './document.js';
+import { MAX_WORD_LENGTH, sum } from './tables.js';
+import { concatenate, quote } from './typst-math.js';
+
+export interface TypstContext {
+  /** Gives the code for an image or equation, or the text to print in its place. */
+  readonly embed: (node: Image | Equation, maxWidth: number) => string | Text;
+  /** Told all printed text, for the check of missing glyphs. */
+  readonly onText: (text: string) => void;
+}
+
+interface Context extends TypstContext {
+  /** The available width in points. */
+  readonly width: number;
+}
+
+const INDENT = 18;
+const CELL_PADDING = 8;
+
+export function writeTypst(
+  { title, author, date, paper, blocks }: ReportDocument,
+  hooks: TypstContext,
+): string {
+  const context = { ...hooks, width: TEXT_WIDTH };
+  const { width, height } = PAPERS[paper];
+  context.onText(author + date);
+  const settings = [
+    `title:${writeInlines(title, context)}`,
+    `plain-title:${quote(toPlainText(title))}`,
+    `author:${quote(author)}`,
+    `date:${quote(date)}`,
+    `geometry:(width:${width}pt,height:${height}pt,margin:${MARGIN}pt)`,
+  ];
+  return `#report(${settings.join(',')},${writeBlocks(blocks, context)})`;
+}
+
+const writeBlocks = (blocks: readonly Block[], context: Context): string =>
+  concatenate(blocks.map((block) => writeBlock(block, context)));
+
+function writeBlock(block: Block, context: Context): string {
+  const indented = { ...context, width: context.width - INDENT };
+  switch (block.type) {
+    case 'paragraph': {
+      const content = writeInlines(block.content, context);
+      return isRightToLeft(block.content)
+        ? `block(width:100%,text(dir:rtl,${content}))`
+        : `{${content};parbreak()}`;
+    }
+    case 'heading':
+      return `heading(level:${block.level},${writeInlines(block.content, context)})`;
+    case 'code':
+    case 'output':
+      return `listing(${block.type === 'code'},${block.lines.map((line) => (line.length > 0 ? writeInlines(line, context) : '[~]')).join(',')})`;
+    case 'list': {
+      const items = block.items.map((item) => writeBlocks(item, indented)).join(',');
+      return `${block.start === undefined ? 'list(' : `enum(start:${block.start},`}tight:false,spacing:.8em,${items})`;
+    }
+    case 'quote':
+      return `callout(rgb("${block.color}"),${writeBlocks(block.blocks, indented)})`;
+    case 'rule':
+      return 'line(length:100%,stroke:colors.rule)';
+    case 'table':
+      return writeTable(block, context);
+    case 'figure':
+      return `captioned(${writeInlines([block.image], context)},${block.caption.length > 0 ? writeInlines(block.caption, context) : 'none'})`;
+  }
+}
+
+function writeTable(table: Table, context: Context): string {
+  const widths = table.widths.map(
+    (width) => width * Math.min(1, Math.max(context.width, INDENT) / sum(table.widths)),
+  );
+  const rows = table.rows.map((row, y) => {
+    const cells = row.map(({ blocks, align, column, colSpan, rowSpan }) => {
+      const width = sum(widths.slice(column, column + colSpan)) - CELL_PADDING;
+      return `table.cell(x:${column},y:${y},colspan:${colSpan},rowspan:${rowSpan},align:${align},${writeBlocks(blocks, { ...context, width })}),`;
+    });
+    return y === 0 && table.hasHeader ? `table.header(${cells.join('')}),` : cells.join('');
+  });
+  return `data-table(columns:(${widths.map((width) => `${width.toFixed(1)}pt,`).join('')}),${rows.join('')})`;
+}
+
+function writeInlines(content: readonly Inline[], context: Context): string {
+  return concatenate(
+    content.map((inline) => {
+      if (inline.type === 'break') return 'linebreak()';
+      const node = inline.type === 'text' ? inline : context.embed(inline, Math.max(context.width, INDENT));
+      return typeof node === 'string' ? node : writeText(node, context);
+    }),
+  );
+}
+
+/** Only in scripts whose letters do not join. */
+const LONG_WORD = new RegExp(
+  `([!-~\\p{Script=Latin}\\p{Script=Cyrillic}\\p{Script=Greek}\u2500-\u259f]{${MAX_WORD_LENGTH + 1},})`,
+  'u',
+);
+
+function writeText(
+  { text, code, bold, italic, underline, strike, script, color, link }: Text,
+  context: Context,
+): string {
+  context.onText(text);
+  // Typst lets a long word overflow. An empty box allows a line break without adding a character.
+  const parts = text
+    .split(LONG_WORD)
+    .map((part, index) =>
+      index % 2 ? (part.match(/.{1,8}/gu) ?? []).map(quote).join(';box();') : quote(part),
+    );
+  let result = concatenate(parts);
+  const functions = {
+    code,
+    strong: bold,
+    emph: italic,
+    underline,
+    strike,
+    sub: script === 'sub',
+    super: script === 'super',
+  };
+  for (const [name, applies] of Object.entries(functions)) if (applies) result = `${name}(${result})`;
+  if (color) result = `text(fill:rgb("${color}"),${result})`;
+  return link ? `link(${quote(link)},${result})` : result;
+}
