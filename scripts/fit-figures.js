@@ -6,7 +6,7 @@
  */
 {
   /** @param {HTMLElement} plot */
-  const fit = (plot) => {
+  const fitToCell = (plot) => {
     const paper = plot.querySelector('.svg-container');
     if (!paper || plot.clientWidth === 0) return;
     const scale = plot.clientWidth / paper.clientWidth;
@@ -24,7 +24,7 @@
   const sizes = new ResizeObserver((entries) => {
     for (const { target } of entries) {
       const plot = target.closest('.js-plotly-plot');
-      if (plot instanceof HTMLElement) fit(plot);
+      if (plot instanceof HTMLElement) fitToCell(plot);
     }
   });
 

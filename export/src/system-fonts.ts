@@ -9,12 +9,14 @@ export interface SystemFace extends Face {
   readonly codePoints: Uint32Array;
 }
 
-let catalogue: readonly SystemFace[] | undefined;
+let cached: { readonly key: string; readonly faces: readonly SystemFace[] } | undefined;
 
 /** The installed fonts that all file formats can use, in a fixed order. Reads every font file on the first call. */
 export function listSystemFaces(): readonly SystemFace[] {
-  catalogue ??= listFolders().flatMap(listFiles).flatMap(readFaces);
-  return catalogue;
+  const folders = listFolders();
+  const key = folders.join(delimiter);
+  if (cached?.key !== key) cached = { key, faces: folders.flatMap(listFiles).flatMap(readFaces) };
+  return cached.faces;
 }
 
 function listFolders(): string[] {

@@ -75,7 +75,7 @@ async function exportCommand(path: string, flags: ExportFlags): Promise<void> {
     throw new ArgumentError(`--x applies to a sweep file, but '${path}' is not one. Remove the flag.`);
   const committed = readNotebook(path);
   // The kernel inherits this, and lays each chart out for the size.
-  if (width ?? height) process.env.QUORUMLAB_EXPORT_SIZE = JSON.stringify({ width, height });
+  process.env.QUORUMLAB_EXPORT_SIZE = (width ?? height) ? JSON.stringify({ width, height }) : '';
   const line = progressLine();
   const { notebook, failed } = execute
     ? await executeNotebook(path, (cell, of) => line.draw(`${path}: cell ${cell} of ${of}`)).finally(

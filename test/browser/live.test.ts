@@ -1,6 +1,6 @@
 /** What a reader does in JupyterLab: runs a notebook, touches pictures, answers questions, starts again. */
 // @module-tag browser
-import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
@@ -337,4 +337,40 @@ spaceTime(run(twoGenerals({ messages: 2, loss: 0 }), { lose: [2] }))`;
     await page.mouse.click(rail.x + 0.75 * rail.width, rail.y + rail.height / 2);
     await sentence.filter({ hasText: '4. The message Acknowledge(number 2)' }).waitFor();
   });
+});
+
+test('a figure shrinks to fit a narrow window, and downloads at print resolution under its name', async () => {
+  const cell = `
+import { Figure } from 'quorumlab';
+const data = [{ x: [0, 1, 2], y: [1, 3, 2], text: ['first', 'second', 'third'], hoverinfo: 'text' }];
+new Figure({ name: 'my-plot', data, layout: { width: 640, height: 400 }, alt: '', caption: '', rows: [] })`;
+  const page = await lab.open(writeNotebook(folder, 'narrow.ipynb', [cell, '']), { kernel: 'same' });
+  const measure = (selector: string) =>
+    page
+      .locator(selector)
+      .first()
+      .evaluate((one) => one.getBoundingClientRect().toJSON() as DOMRect);
+  await run(page, 0);
+  await page.locator('.scatterlayer .point').first().waitFor();
+  await photographed(page, 'narrow', async () => {
+    for (const width of [820, 700]) {
+      await page.setViewportSize({ width, height: 900 });
+      await expect.poll(async () => (await measure('.svg-container')).right).toBeLessThan(width);
+      const [paper, area] = [await measure('.svg-container'), await measure('.jp-OutputArea')];
+      expect(paper.width / paper.height).toBeCloseTo(640 / 400);
+      expect(area.height - paper.height).toBeLessThan(30);
+    }
+    const point = await measure('.scatterlayer .point:last-child');
+    await page.mouse.move(point.x + point.width / 2, point.y + point.height / 2);
+    await page.locator('.hoverlayer').getByText('third').waitFor();
+  });
+  const [download] = await Promise.all([
+    page.waitForEvent('download'),
+    page.click('.modebar-btn[data-title^="Download plot as a PNG"]'),
+  ]);
+  expect(download.suggestedFilename()).toBe('my-plot.png');
+  const png = readFileSync(await download.path());
+  expect([png.readUInt32BE(16), png.readUInt32BE(20)]).toEqual([3 * 640, 3 * 400]);
+  await page.setViewportSize({ width: 1280, height: 900 });
+  await expect.poll(async () => (await measure('.svg-container')).width).toBe(640);
 });

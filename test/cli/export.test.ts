@@ -112,6 +112,29 @@ describe('quorumlab export', () => {
     expect(readFileSync(path)).toEqual(before);
   });
 
+  it('lays charts out for --width, and gives each format the options that apply to it', async () => {
+    const cell = `import { Figure } from 'quorumlab';
+const relayout = (size: { width: number; height: number }) =>
+  ({ data: [], layout: { ...size, font: { size: 19 }, annotations: [{ text: 'for ' + size.width }] } });
+new Figure({ ...${JSON.stringify(words('sized'))}, ...relayout({ width: 640, height: 400 }), relayout })`;
+    const to = join(folder, 'sized');
+    const flags = ['--to', to, '--formats', 'svg,png,csv', '--width', '68mm', '--dpi', '254'];
+    expect(await quorumlab(['export', notebook('sized.ipynb', cell), ...flags])).toMatchObject({
+      code: 0,
+      stderr: '',
+    });
+    expect(readFileSync(join(to, 'sized.png')).readUInt32BE(16)).toBe(680);
+    expect(readFileSync(join(to, 'sized.svg'), 'utf8')).toContain(`>for ${(640 * 68) / 85}<`);
+  });
+
+  it.each([
+    [['--dpi', '300'], '--dpi applies only to png'],
+    [['--width', '8cm', '--formats', 'csv'], 'apply to pictures'],
+    [['--width', 'wide'], "'wide' was given"],
+  ])('refuses %j before it reads the notebook', async (flags, problem) => {
+    expect((await called(['export', 'absent.ipynb', ...flags])).stderr).toContain(problem);
+  });
+
   it('runs in the folder of the notebook', async () => {
     writeFileSync(join(folder, 'beside.txt'), '7');
     const reading = `import { readFileSync } from 'node:fs';\nconst height = Number(readFileSync('beside.txt', 'utf8'));`;

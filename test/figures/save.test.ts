@@ -1,7 +1,7 @@
 import { mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { inflateSync } from 'node:zlib';
+import { crc32, inflateSync } from 'node:zlib';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { curve } from '../../src/figures/curve.js';
 import type { Figure } from '../../src/figures/figure.js';
@@ -234,4 +234,34 @@ test('a reader’s guess is not in a file, unless it is asked for', async () => 
   await expect(guess.save(join(folder, 'guess.json'), { guess: 1 } as never)).rejects.toThrow(
     /guess of save/,
   );
+});
+
+test('a size on paper is exact in every format, even if a title does not fit', async () => {
+  const warn = vi.spyOn(console, 'warn').mockImplementation(() => {});
+  const figure = example({}, { title: { text: 'a very long title, '.repeat(5) } });
+  const read = async (ending: string, more = {}) =>
+    readFile(await figure.save(join(folder, `paper${ending}`), { width: '4 in', height: '7.62cm', ...more }));
+  try {
+    const png = await read('.png', { dpi: 300 });
+    expect([16, 20, 41].map((at) => png.readUInt32BE(at))).toEqual([1200, 900, Math.round(300 / 0.0254)]);
+    expect(png.readUInt32BE(50)).toBe(crc32(png.subarray(37, 50)));
+    const box = /MediaBox\s*\[\s*0 0 ([\d.]+) ([\d.]+)/.exec(inflated(await read('.pdf')));
+    expect(box?.slice(1).map(Number)).toEqual([expect.closeTo(4 * 72), expect.closeTo(3 * 72)]);
+    expect(String(await read('.svg'))).toMatch(/^<svg [^>]*width="101.6mm" height="76.2mm"/);
+    expect(String(await read('.html'))).toContain('max-width: 101.6mm');
+    expect(warn).toHaveBeenCalledWith(expect.stringMatching(/paper\.pdf: Some text extends beyond/));
+  } finally {
+    warn.mockRestore();
+  }
+});
+
+test('a figure stored by d3982ea opens whole and is saved at a size', async () => {
+  const stored = JSON.parse(
+    await readFile(new URL('../stored/d3982ea/figure.json', import.meta.url), 'utf8'),
+  );
+  const figure = figureFromPlotly(stored);
+  expect(JSON.parse(await readFile(await figure.save(join(folder, 'old.json')), 'utf8'))).toEqual(stored);
+  const svg = await readFile(await figure.save(join(folder, 'old.svg'), { width: '12cm' }), 'utf8');
+  expect(svg).toContain('width="120mm" height="75mm"');
+  expect(svg).toContain(`>${stored.layout.xaxis.title.text}</text>`);
 });

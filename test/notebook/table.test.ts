@@ -1,4 +1,7 @@
-import { describe, expect, test } from 'vitest';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, describe, expect, test } from 'vitest';
 import { displaySymbol, type MimeBundle } from '../../src/notebook/display.js';
 import { percent, table } from '../../src/notebook/table.js';
 
@@ -95,5 +98,43 @@ describe('a share in per cent', () => {
     expect(() => percent(Number.NaN)).toThrow(/was given NaN/);
     expect(() => percent({ rate: 0.5 } as never)).toThrow(/was given an object/);
     expect(() => percent(0.5, -1)).toThrow(/digits of percent must be a whole number from 0 to 20/);
+  });
+});
+
+describe('saving a table', () => {
+  const folder = mkdtempSync(join(tmpdir(), 'quorumlab-table-'));
+  afterAll(() => rmSync(folder, { recursive: true }));
+  const results = table([
+    { my_name: '=a|b\n<i>', rate: 1 / 3 },
+    { my_name: '[\\x{y}] 5% & $2 --', rate: 2 },
+  ]);
+  const save = async (name: string) => readFileSync(await results.save(join(folder, name)), 'utf8');
+
+  test('CSV has every digit and no formula', async () => {
+    expect(await save('new/a.csv')).toBe(`my_name,rate\n"'=a|b\n<i>",${1 / 3}\n[\\x{y}] 5% & $2 --,2\n`);
+  });
+
+  test('Markdown keeps text as text', async () => {
+    expect(await save('a.MD')).toBe(String.raw`| my\_name | rate |
+| :--- | ---: |
+| =a\|b<br>\<i\> | 0.333333 |
+| \[\\x{y}\] 5% \& \$2 -- | 2 |
+`);
+  });
+
+  test('LaTeX keeps text as text', async () => {
+    expect(await save('a.tex')).toBe(String.raw`\begin{tabular}{lr}
+\hline
+my\_name & rate \\
+\hline
+=a\textbar{}b \textless{}i\textgreater{} & 0.333333 \\
+{[}\textbackslash{}x\{y\}] 5\% \& \$2 -{}- & 2 \\
+\hline
+\end{tabular}
+`);
+  });
+
+  test('another extension is refused', async () => {
+    await expect(save('a.xlsx')).rejects.toThrow('a table can be saved as .csv, .md, .tex only');
   });
 });
