@@ -88,7 +88,7 @@ export function advance(one: Face, text: string): number {
   const { font, widths } = measuresOf(one);
   const known = widths.get(text);
   if (known !== undefined) return known;
-  const lacking = lackingCharacters(text, one);
+  const lacking = listUnmapped(text, one);
   const own = [...text.replace(INVISIBLE, '')].filter((char) => !lacking.includes(char)).join('');
   const foreign = lacking.filter((char) => !/\p{M}/u.test(char)).length;
   const width = (own === '' ? 0 : font.layout(own).advanceWidth / font.unitsPerEm) + foreign;
@@ -99,6 +99,11 @@ export function advance(one: Face, text: string): number {
 
 /** The visible characters of `text` that a face has no glyph for, each as often as it occurs. */
 export function lackingCharacters(text: string, one: Face = faces[0] as Face): string[] {
+  // Text shapers synthesize the spaces that a font lacks, such as the em space.
+  return listUnmapped(text.replace(/\p{Zs}/gu, ''), one);
+}
+
+function listUnmapped(text: string, one: Face): string[] {
   const { font } = measuresOf(one);
   return [...text.replace(INVISIBLE, '')].filter(
     (char) => !font.hasGlyphForCodePoint(char.codePointAt(0) as number),

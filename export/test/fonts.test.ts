@@ -62,7 +62,7 @@ test('the first installed family of the layout is used', async () => {
 });
 
 test('fallback fonts can be found for any text', () => {
-  expect(findFallbackFonts('a\n⊢ 丢丢\u200b')).toEqual({
+  expect(findFallbackFonts('a\n⊢ 丢丢\u200b\u2003')).toEqual({
     paths: [join(folder, 'main.ttc')],
     families: ['KaTeX_Main'],
     missing: ['丢'],
