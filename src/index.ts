@@ -162,6 +162,7 @@ export {
 export { traitorProbability } from './experiments/traitor-probability.js';
 export { twoGenerals, twoGeneralsResend } from './experiments/two-generals.js';
 export { type ChainedRun, type ChainOfRunsOptions, chainOfRuns } from './figures/chain-of-runs.js';
+export type { ChartOptions, FigureOptions } from './figures/chart/options.js';
 export { type Covered, type CoveringRingOptions, coveringRing } from './figures/covering-ring.js';
 export { type CurveOptions, curve, type Exactly } from './figures/curve.js';
 export { Figure, type FigureParts, type PlotlyPart, type Row } from './figures/figure.js';
@@ -169,7 +170,10 @@ export { type HeatMapOptions, heatMap } from './figures/heat-map.js';
 export { type JudgedRunOptions, judgedRun } from './figures/judged-run.js';
 export { type LossCurveOptions, lossCurve } from './figures/loss-curve.js';
 export { type OrderTreeOptions, orderTree } from './figures/order-tree.js';
+export { type PanelsOptions, panels } from './figures/panels.js';
+export type { FigureProvenance, FigureSource, Relayout, Size } from './figures/parts.js';
 export { type SameViewOptions, sameView } from './figures/same-view.js';
+export type { SaveOptions } from './figures/save-options.js';
 export { saveSweep } from './figures/save-sweep.js';
 export { type SpaceTimeOptions, spaceTime } from './figures/space-time.js';
 export { type StateGraphOptions, stateGraph } from './figures/state-graph.js';
@@ -239,7 +243,7 @@ export { type Play, type PlayOptions, play } from './notebook/play.js';
 export { type PlayedGenerals, type PlayGeneralsOptions, playGenerals } from './notebook/play-generals.js';
 export { withProgress } from './notebook/progress.js';
 export { type Sliders, type SlidersOptions, sliders } from './notebook/sliders.js';
-export { percent, type TableRow, table } from './notebook/table.js';
+export { percent, type Table, type TableRow, table } from './notebook/table.js';
 export { type Widget, type WidgetOptions, widget } from './notebook/widget.js';
 export {
   type Account,

@@ -12,6 +12,7 @@ import { cutOffText } from './cut-off.js';
 import { type JobResult, runWithWorkers, type Stretch, type TrialsDone } from './in-parts.js';
 import { limitsOf, OLD_NAMES } from './limits.js';
 import type { Seed } from './random.js';
+import { recordOrigin } from './sample-origin.js';
 import type { Tally } from './simulation.js';
 import { addStage, stageOf } from './stages.js';
 import { warnInCell } from './warn-in-cell.js';
@@ -180,5 +181,6 @@ export function sampleOf<Outcome extends string>(
     violations,
     unfinished,
   };
+  recordOrigin({ ...sample, outcomes }, { system: system.name, parameters: system.parameters, seed });
   return Object.defineProperty(sample, 'outcomes', { value: outcomes }) as unknown as Sample<Outcome>;
 }

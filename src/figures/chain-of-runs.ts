@@ -1,11 +1,14 @@
 import type { Run } from '../engines/run.js';
-import { list, onlyOptions, shown } from '../model/check.js';
+import { list, shown } from '../model/check.js';
 import { ArgumentError } from '../model/errors.js';
-import { Figure } from './figure.js';
+import { createDiagram } from './chart/diagram.js';
+import { FIGURE_OPTIONS, type FigureOptions, parseStyle } from './chart/options.js';
+import type { Figure } from './figure.js';
 import { checkRun } from './given.js';
 import { nodeNames } from './node-names.js';
 import { Drawing } from './proofs/drawing.js';
 import { COMMON, drawSmallRun } from './proofs/small-run.js';
+import { describeRunSource } from './sources.js';
 import { FAINT, HAIRLINE, INK, WIDTH } from './theme.js';
 import { counted, slug } from './words.js';
 
@@ -20,7 +23,7 @@ export interface ChainedRun {
   readonly run: Run;
 }
 
-export interface ChainOfRunsOptions {
+export interface ChainOfRunsOptions extends FigureOptions {
   /** What the generals are called: a letter or two. Default: A and B. */
   readonly names?: readonly string[];
   /** Names the figure's files. Default: the system's name and '-chain'. */
@@ -54,7 +57,7 @@ export function chainOfRuns(
   if (first === undefined)
     throw new ArgumentError(`chainOfRuns draws one run at least, but was given ${shown(found)} without any.`);
   for (const { run } of chain) checkRun('chainOfRuns', run);
-  onlyOptions('chainOfRuns', options, ['names', 'name']);
+  const style = parseStyle('chainOfRuns', options, ['names', 'name', ...FIGURE_OPTIONS]);
   const names = nodeNames(2, options.names ?? ['A', 'B']);
   const whoAttacks = ({ attacks }: ChainedRun) =>
     names.filter((_, node) => attacks[node]).join(' and ') || 'nobody';
@@ -107,7 +110,9 @@ export function chainOfRuns(
     });
   }
   const last = chain.at(-1) as ChainedRun;
-  return new Figure({
+  return createDiagram(style, {
+    sources: chain.map(({ run }) => describeRunSource(run)),
+    needsColour: true,
     name: options.name ?? slug(`${first.run.system} chain`),
     data: drawing.data(),
     layout: drawing.layout(WIDTH, TOP + HEIGHT + BOTTOM),

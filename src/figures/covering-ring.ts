@@ -1,12 +1,15 @@
 import type { Run } from '../engines/run.js';
-import { onlyOptions, shown } from '../model/check.js';
+import { shown } from '../model/check.js';
 import { ArgumentError } from '../model/errors.js';
 import { listed } from '../model/listed.js';
-import { Figure } from './figure.js';
+import { createDiagram } from './chart/diagram.js';
+import { FIGURE_OPTIONS, type FigureOptions, parseStyle } from './chart/options.js';
+import type { Figure } from './figure.js';
 import type { Spot } from './geometry.js';
 import { nodeNames } from './node-names.js';
 import { Drawing } from './proofs/drawing.js';
 import { COMMON, drawSmallRun } from './proofs/small-run.js';
+import { describeRunSource } from './sources.js';
 import { FAINT, HAIRLINE, INK, LINE, PAPER, WIDTH } from './theme.js';
 import { slug } from './words.js';
 
@@ -18,7 +21,7 @@ export interface Covered {
   readonly run: Run | null;
 }
 
-export interface CoveringRingOptions {
+export interface CoveringRingOptions extends FigureOptions {
   /** What the nodes are called: a letter or two. Default: their numbers. */
   readonly names?: readonly string[];
   /** Names the figure's files. Default: the system's name and '-ring'. */
@@ -46,7 +49,7 @@ export function coveringRing(found: Covered, options: CoveringRingOptions = {}):
       `coveringRing draws what covering has defeated by a ring, but was given ${shown(found)} without one.`,
     );
   }
-  onlyOptions('coveringRing', options, ['names', 'name']);
+  const style = parseStyle('coveringRing', options, ['names', 'name', ...FIGURE_OPTIONS]);
   const names = nodeNames(run.nodes, options.names ?? Array.from({ length: run.nodes }, (_, id) => `${id}`));
   const drawing = new Drawing();
   const spot = (at: number, radius: number): Spot => {
@@ -100,7 +103,9 @@ export function coveringRing(found: Covered, options: CoveringRingOptions = {}):
 
   const decisions = loyal.map((id) => `${names[id]} decides ${decisionText(run.end.nodes[id]?.decided)}`);
   const traitors = run.byzantine.map((id) => names[id] as string);
-  return new Figure({
+  return createDiagram(style, {
+    sources: found.run ? [describeRunSource(found.run)] : [],
+    needsColour: true,
     name: options.name ?? slug(`${run.system} ring`),
     data: drawing.data(),
     layout: drawing.layout(WIDTH, HEIGHT),

@@ -3,17 +3,31 @@ import { ArgumentError } from '../model/errors.js';
 import { listed } from '../model/listed.js';
 import { type Estimate, isEstimate } from '../stats/interval.js';
 import { isMeasured, type Measured } from '../stats/measured.js';
-import { Figure, type Row } from './figure.js';
+import { CHART_OPTIONS, type ChartOptions, checkFlag, parseStyle } from './chart/options.js';
+import type { Figure, Row } from './figure.js';
 import { finding } from './findings.js';
 import { answerTo, type Guess } from './guess.js';
 import { judgedWords } from './judged.js';
-import { barsWithin, type ChartPoint, type Mark, type Series, ticksAt } from './line-chart/chart.js';
-import { lineChart } from './line-chart.js';
+import { formatNotes, formatRange, resolveAxes } from './line-chart/axes.js';
+import {
+  barsWithin,
+  type ChartPoint,
+  type Mark,
+  PERCENT_AXIS,
+  type Series,
+  spreadValues,
+  ticksAt,
+} from './line-chart/chart.js';
+import { complementEstimate, complementExact, FAILURE_AXIS, nameFailure } from './line-chart/failure.js';
+import { createLineChart } from './line-chart.js';
 import { formulaOf, shareOf } from './share.js';
+import { describeRowSources } from './sources.js';
 import {
   axisName,
   capital,
   counted,
+  formatAxisTitle,
+  formatRateTitle,
   hundred,
   isShare,
   numeral,
@@ -21,6 +35,7 @@ import {
   percent,
   setting,
   slug,
+  stripTitle,
 } from './words.js';
 
 /** A row as a formula over its columns sees it: an estimate is its rate. */
@@ -32,7 +47,7 @@ export type Exactly = (x: number) => number;
 /** What to draw: a column's name, or a formula over a row such as `r => r.alone / (r.alone + r.both)`. */
 export type Drawn<R> = (keyof R & string) | ((row: Plain<R>) => number);
 
-export interface CurveOptions<R> {
+export interface CurveOptions<R> extends ChartOptions {
   /** The column along the x axis. */
   readonly x: keyof R & string;
   /** One line each. */
@@ -45,14 +60,13 @@ export interface CurveOptions<R> {
   readonly marks?: readonly Mark[];
   /** Names the figure's files. Default: the columns, such as 'both-alone-by-messages'. */
   readonly name?: string;
-  readonly xTitle?: string;
-  /** With its unit, such as 'runs, %'. */
-  readonly yTitle?: string;
+  /** Draws one minus each rate, and likewise for `exact` and `marks`, on a log axis unless `yType` is 'linear'. */
+  readonly failure?: boolean;
   /** Whether y is a share, shown from 0 to 100 %. Default: if the values are estimates or shares. */
   readonly percent?: boolean;
 }
 
-const OPTIONS = ['x', 'y', 'exact', 'guess', 'marks', 'name', 'xTitle', 'yTitle', 'percent'];
+const OPTIONS = ['x', 'y', 'exact', 'guess', 'marks', 'name', 'percent', 'failure', ...CHART_OPTIONS];
 
 interface Value {
   /** The row it is from. */
@@ -75,7 +89,12 @@ const FINE = 201;
  * curve(rows, { x: 'messages', y: ['both', 'alone'] }).name   // 'both-alone-by-messages'
  */
 export function curve<R extends object>(rows: readonly R[], options: CurveOptions<R>): Figure {
-  onlyOptions('curve', options, OPTIONS);
+  const style = parseStyle(
+    'curve',
+    options?.failure ? { ...options, yType: options.yType ?? 'log' } : options,
+    OPTIONS,
+  );
+  const { failure } = options;
   if (!Array.isArray(rows) || rows.length === 0) {
     throw new ArgumentError(`curve draws an array of rows, one at least, but was given ${shown(rows)}.`);
   }
@@ -86,46 +105,60 @@ export function curve<R extends object>(rows: readonly R[], options: CurveOption
       );
     }
   }
-  for (const words of ['name', 'xTitle', 'yTitle'] as const) {
-    // An axis may go without a title.
-    if (options[words] !== undefined && options[words] !== '') text(words, options[words]);
-  }
-  if (options.percent !== undefined && typeof options.percent !== 'boolean') {
-    throw new ArgumentError(`percent must be true or false, but is ${shown(options.percent)}.`);
-  }
-  const marks = checkedMarks(options.marks ?? []);
+  if (options.name !== undefined) text('name', options.name);
+  checkFlag('percent', options.percent);
+  checkFlag('failure', failure);
+  const marks = checkedMarks(options.marks ?? []).map((mark) =>
+    failure ? { ...mark, y: 1 - mark.y } : mark,
+  );
   const x = text('x of a curve', options.x) as keyof R & string;
   const drawn = [options.y].flat() as readonly Drawn<R>[];
   for (const y of drawn) {
     if (typeof y !== 'function') text('y of a curve (a formula, or the name of a column)', y);
   }
   if (drawn.length === 0) throw new ArgumentError('y is empty; name a column, several, or give a formula.');
-  const lines = drawn.map((y) => ({ label: labelOf(y), values: valuesOf(rows, x, y) }));
-  const shares = options.percent ?? lines.every(({ values }) => looksLikeShares(values));
+  const lines = drawn
+    .map((y) => ({ label: labelOf(y), values: valuesOf(rows, x, y) }))
+    .map((line) => (failure ? complementLine(line) : line));
+  const shares = options.percent ?? (!failure && lines.every(({ values }) => looksLikeShares(values)));
   const estimates = lines.every(({ values }) => values.every(({ estimate }) => estimate !== null));
-  const exact = checkedExact(options.exact, drawn.length);
-  const series = lines.map((line, i): Series => seriesOf(line, x, shares, exact[i] ?? null));
+  const exact = checkedExact(options.exact, drawn.length).map((line) =>
+    failure && line ? (at: number) => complementExact(line(at)) : line,
+  );
+  const series = lines.map(
+    (line, i): Series => seriesOf(line, x, shares, exact[i] ?? null, style.xType === 'log'),
+  );
 
-  const xTitle = options.xTitle ?? (isShare(x) ? `${axisName(x)}, %` : axisName(x));
-  const unit = shares ? (estimates && drawn.every((y) => typeof y === 'string') ? '% of runs' : '%') : null;
-  const what = lines.length === 1 ? (lines[0]?.label as string) : estimates ? 'runs' : 'value';
-  const yTitle =
-    options.yTitle ?? [what, ...(unit === null ? [] : [what === 'runs' ? '%' : unit])].join(', ');
-  const yAxis = shares ? { low: 0, high: 100, ticks: [0, 25, 50, 75, 100] } : plainAxis(series);
+  const labels = lines.map(({ label }) => label);
+  const isRate = shares && estimates && (lines.length > 1 || typeof drawn[0] === 'string');
+  const quantity = failure
+    ? FAILURE_AXIS.title
+    : capital(lines.length === 1 ? (labels[0] as string) : estimates ? 'share of runs' : 'value');
+  const xTitle = options.xTitle || formatAxisTitle(x);
+  const yTitle = options.yTitle || (isRate ? formatRateTitle(labels) : `${quantity}${shares ? ' (%)' : ''}`);
+  const yAxis = shares ? PERCENT_AXIS : plainAxis(series);
   const places = series.flatMap(({ points }) => points.map((point) => point.x));
   const say = (value: number) => (shares ? percent(value / 100) : numeral(value));
   const guessed = answerTo(options.guess, series[0] as Series, lines.length > 1, { shares, say });
-  const { data, layout } = lineChart({
-    series,
-    x: { title: xTitle, low: Math.min(...places), high: Math.max(...places), ...ticksAt(places) },
-    y: { title: yTitle, ...yAxis },
-    marks: marks.map((mark) => ({ ...mark, x: onAxis(x, mark.x), y: shares ? hundred(mark.y) : mark.y })),
-    ...guessed,
-  });
+  const chart = resolveAxes(
+    {
+      series,
+      x: {
+        title: xTitle,
+        low: Math.min(...places),
+        high: Math.max(...places),
+        ...ticksAt(places),
+        ...(isShare(x) && { unit: ' %' }),
+      },
+      y: { title: yTitle, ...yAxis },
+      marks: marks.map((mark) => ({ ...mark, x: onAxis(x, mark.x), y: shares ? hundred(mark.y) : mark.y })),
+      ...guessed,
+    },
+    style,
+  );
 
-  const bare = (title: string) => title.replace(/, % of runs$|, %$/, '');
   const found = finding(series, {
-    subject: lines.length === 1 ? bare(yTitle) : null,
+    subject: lines.length === 1 ? stripTitle(yTitle) : null,
     x: (value, alone) =>
       isShare(x)
         ? `${Math.round(value)} %${alone ? '' : ` ${x}`}`
@@ -133,32 +166,29 @@ export function curve<R extends object>(rows: readonly R[], options: CurveOption
           ? numeral(value)
           : setting(x, value),
     y: say,
-    least: shares ? 1 : 0.01 * (yAxis.high - yAxis.low),
+    least: 0.01 * Math.abs(chart.y.high - chart.y.low),
     half: null,
   });
   const marked = marks.length === 0 ? '' : `; marked: ${listed(marks.map(({ label }) => label))}`;
-  const range = (low: number, high: number, per: boolean) =>
-    `${numeral(low)} to ${numeral(high)}${per ? ' %' : ''}`;
   // Lines that the rows do not already have as a column of that name.
   const derived = lines.filter(({ label, values }) =>
     values.some(({ row, y }) => rowOf(rows[row] as R, [])[label] !== y),
   );
-  return new Figure({
+  return createLineChart(chart, style, {
     name:
       options.name ?? slug(`${drawn.map((y) => (typeof y === 'string' ? y : 'formula')).join(' ')} by ${x}`),
-    data,
-    layout,
+    sources: describeRowSources(rows),
     alt:
       `Line chart, ${lines.length === 1 ? 'one line' : `${lines.length} lines (${listed(lines.map(({ label }) => label))})`}: ` +
-      `${bare(yTitle)}, ${range(yAxis.low, yAxis.high, shares)}, against ${bare(xTitle)}, ` +
-      `${range(Math.min(...places), Math.max(...places), isShare(x))}. ${capital(found)}${marked}.`,
+      `${stripTitle(yTitle)}, ${formatRange(chart.y)}, against ${stripTitle(xTitle)}, ` +
+      `${formatRange(chart.x)}. ${capital(found)}${marked}.`,
     caption: [
       captionOf(
         rows,
         lines.map(({ values }) => values),
         x,
-        barsWithin(series, yAxis.high - yAxis.low),
-      ),
+        barsWithin(chart),
+      ) + formatNotes(chart),
       ...(series.every(({ exact }) => exact.length > 0) ? ['Lines: exact.'] : []),
       ...(guessed.answer === undefined ? [] : [guessed.answer]),
     ].join(' '),
@@ -169,6 +199,21 @@ export function curve<R extends object>(rows: readonly R[], options: CurveOption
       ),
     ),
   });
+}
+
+function complementLine({ label, values }: { label: string; values: Value[] }): {
+  label: string;
+  values: Value[];
+} {
+  const complement = (value: Value): Value => {
+    const estimate = value.estimate && complementEstimate(value.estimate);
+    if (estimate) return { ...value, y: estimate.rate, estimate, interval: estimate };
+    if (value.interval === null && value.y >= 0 && value.y <= 1) return { ...value, y: 1 - value.y };
+    throw new ArgumentError(
+      `failure needs rates from 0 to 1, but '${label}' in row ${value.row} is not one. Remove the option.`,
+    );
+  };
+  return { label: nameFailure(label), values: values.map(complement) };
 }
 
 function checkedExact(given: unknown, lines: number): readonly (Exactly | null)[] {
@@ -233,6 +278,7 @@ function seriesOf(
   x: string,
   shares: boolean,
   exact: Exactly | null,
+  logX: boolean,
 ): Series {
   const scaled = (value: number) => (shares ? hundred(value) : value);
   const points = values.map(({ x: at, y, interval }): ChartPoint => {
@@ -248,11 +294,11 @@ function seriesOf(
       hover: `${label}, ${setting(x, at)}\n${say(y)}${between}`,
     };
   });
-  const [first, last] = [values[0]?.x ?? 0, values.at(-1)?.x ?? 0];
-  const spots = Array.from({ length: exact === null ? 0 : FINE }, (_, i) => {
-    const at = Math.round((first + ((last - first) * i) / (FINE - 1)) * 1e12) / 1e12;
-    return { x: onAxis(x, at), y: scaled((exact as Exactly)(at)) };
-  });
+  const [first, last] = [values.find((value) => !logX || value.x > 0)?.x ?? 0, values.at(-1)?.x ?? 0];
+  const spots =
+    exact === null
+      ? []
+      : spreadValues(first, last, FINE, logX).map((at) => ({ x: onAxis(x, at), y: scaled(exact(at)) }));
   return { label, points, exact: spots.filter(({ y }) => Number.isFinite(y)), recorded: [] };
 }
 

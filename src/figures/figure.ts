@@ -1,5 +1,6 @@
 import { list, onlyOptions, shown } from '../model/check.js';
 import { ArgumentError } from '../model/errors.js';
+import { applyFontSize } from './chart/redraw.js';
 import type { FigureParts, FigureProvenance, PlotlyPart, Row } from './parts.js';
 import { registerRelayout } from './relayout.js';
 import type { SaveOptions } from './save-options.js';
@@ -78,15 +79,16 @@ export class Figure implements FigureParts {
     if (relayout !== undefined && typeof relayout !== 'function') {
       throw new ArgumentError(`relayout of a figure must be a function, but is ${shown(relayout)}.`);
     }
+    const plot = applyFontSize(parts);
     this.name = parts.name;
-    this.data = parts.data;
-    this.layout = parts.layout;
+    this.data = plot.data;
+    this.layout = plot.layout;
     if (parts.live !== undefined) this.live = parts.live;
     this.alt = parts.alt;
     this.caption = parts.caption;
     this.rows = parts.rows;
     if (provenance !== undefined) this.provenance = provenance;
-    if (relayout !== undefined) registerRelayout(this, relayout);
+    if (plot.relayout !== undefined) registerRelayout(this, plot.relayout);
   }
 
   /**

@@ -1,7 +1,11 @@
 import type { Run } from '../engines/run.js';
 import type { Sweep } from '../engines/sweep.js';
+import type { SweepData } from '../experiments/sweep-table.js';
 import { shown } from '../model/check.js';
 import { ArgumentError } from '../model/errors.js';
+
+/** A sweep with any outcomes, sampled or loaded from a file. */
+export type AnySweep = SweepData & Pick<Sweep, 'outcomes'>;
 
 /**
  * Refuses anything but a run.

@@ -1,10 +1,11 @@
 import type { Claim, Fault, Judgement } from '../experiments/candidates/judge.js';
 import { list, onlyOptions, text } from '../model/check.js';
 import { ArgumentError } from '../model/errors.js';
+import { FIGURE_OPTIONS, type FigureOptions } from './chart/options.js';
 import type { Figure } from './figure.js';
 import { type SpaceTimeOptions, spaceTime } from './space-time.js';
 
-export interface JudgedRunOptions extends Pick<SpaceTimeOptions, 'label' | 'name'> {
+export interface JudgedRunOptions extends FigureOptions, Pick<SpaceTimeOptions, 'xTitle' | 'label' | 'name'> {
   readonly candidate: string;
   readonly claim: Claim;
   /** Default: 'no fault'. */
@@ -24,7 +25,15 @@ export interface JudgedRunOptions extends Pick<SpaceTimeOptions, 'label' | 'name
  */
 export function judgedRun(judged: readonly Judgement[], options: JudgedRunOptions): Figure {
   list('What judgedRun draws', judged);
-  onlyOptions('judgedRun', options, ['candidate', 'claim', 'fault', 'label', 'name']);
+  onlyOptions('judgedRun', options, [
+    'candidate',
+    'claim',
+    'fault',
+    'label',
+    'name',
+    'xTitle',
+    ...FIGURE_OPTIONS,
+  ]);
   const { candidate, claim, fault = 'no fault', label = 'bit', ...named } = options;
   text('candidate of judgedRun', candidate);
   const found = judged.find(

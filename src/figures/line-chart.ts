@@ -1,88 +1,158 @@
-import { type ChartAxis, type LineChart, roomy, type Series } from './line-chart/chart.js';
-import { endLabels, endRoom, endsApart, labelsAlong } from './line-chart/labels.js';
-import { guessMark, legendEntry, marksTrace, tracesOf } from './line-chart/traces.js';
+import { ArgumentError } from '../model/errors.js';
+import { createFigure, type Description } from './chart/create.js';
+import { drawAxisText, drawTitle, fitFrame, measurePlotArea } from './chart/frame.js';
+import { findTickOverride } from './chart/layout.js';
+import type { Style } from './chart/options.js';
+import type { Plot } from './chart/redraw.js';
+import { annotateAbove } from './chart/text.js';
+import type { Figure } from './figure.js';
+import type { LineChart } from './line-chart/chart.js';
+import { endsApart, labelAlong, labelEnds } from './line-chart/labels.js';
+import { type Naming, type Plan, placesLegend, planFrame } from './line-chart/plan.js';
+import { computeRange, hasBreak } from './line-chart/ticks.js';
+import { drawTraces } from './line-chart/traces.js';
 import type { PlotlyPart } from './parts.js';
 import { textWidth } from './text-width.js';
-import { ANSWER_ROOM, HEIGHT, INK, MARGIN, PAPER, seriesStyle, TEXT, themed, WIDTH } from './theme.js';
+import { ANSWER_ROOM, HAIRLINE, INK, type SeriesStyle, seriesStyle, TEXT, themed } from './theme.js';
 import { escaped } from './words.js';
 
 /** More lines than this are told apart by a legend, fewer by labels on them. */
 const MOST_LABELS = 4;
 
-/**
- * Lines with their points, each labelled where there is room: at its end where the ends are apart,
- * else somewhere along it. With more than four, or where there is no room, a legend above.
- */
-export function lineChart(given: LineChart): { data: PlotlyPart[]; layout: PlotlyPart } {
-  const chart = { ...given, x: roomy(given.x), y: roomy(given.y) };
-  const { series, marks = [] } = chart;
-  const few = series.length > 1 && series.length <= MOST_LABELS;
-  const atEnd = few && endsApart(chart);
-  const along = labelsAlong(chart, few && !atEnd ? series : []);
-  const legend = series.length > 1 && (!few || along.lines === null);
-  const rows = legend ? Math.ceil(series.length / legendColumns(series)) : 0;
-  const above = (chart.answer === undefined ? 0 : ANSWER_ROOM) + rows * 31;
+/** @param chart the result of `resolveAxes` */
+export function createLineChart(chart: LineChart, style: Style, description: Description): Figure {
+  const { guess: _guess, answer: _answer, ...plain } = chart;
+  const draw = (current: Style): Plot => drawLineChart(current.hideGuess ? plain : chart, current);
+  return createFigure(description, { style, draw, resizable: true });
+}
+
+function drawLineChart(chart: LineChart, style: Style): Plot {
+  const colorway = (style.layout.colorway ?? []) as readonly string[];
+  const styles = chart.series.map((_, i): SeriesStyle => {
+    const colour = colorway[i % colorway.length];
+    return { ...seriesStyle(i), ...(colour && { colour, text: colour }) };
+  });
+  const { plan, labels, showlegend } = arrange(chart, style, styles);
+  const { width, height, margin, fontSize, notes } = plan;
   return {
-    data: [
-      ...(chart.guess === undefined ? [] : [guessMark(chart.guess)]),
-      ...series.flatMap((one, i) => tracesOf(one, seriesStyle(i))),
-      ...(marks.length === 0 ? [] : [marksTrace(marks)]),
-      ...(legend ? series.map((one, i) => legendEntry(one, seriesStyle(i))) : []),
-    ],
+    data: drawTraces(chart, styles, showlegend, Math.min(1, Math.max(0.5, fontSize / TEXT))),
     layout: themed({
-      height: HEIGHT + above,
-      margin: { t: MARGIN.t + above, ...(atEnd ? { r: endRoom(chart) } : {}) },
-      xaxis: axis(chart.x),
-      yaxis: axis(chart.y),
-      showlegend: legend,
-      ...(legend ? { legend: { ...LEGEND, entrywidth: widest(series) } } : {}),
+      width,
+      height,
+      margin,
+      font: { size: fontSize },
+      ...drawTitle(plan.title),
+      xaxis: drawAxis('x', chart, plan, style),
+      yaxis: drawAxis('y', chart, plan, style),
+      showlegend,
+      ...(showlegend && { legend: drawLegend(plan, style) }),
+      ...(hasBreak(chart.y) && { shapes: [drawAxisBreak(fontSize)] }),
       annotations: [
-        ...(atEnd ? endLabels(chart) : (along.lines ?? [])),
-        ...along.spots,
-        ...(chart.answer === undefined ? [] : [answerLine(chart.answer, above)]),
+        ...labels,
+        ...(notes.text === '' ? [] : [annotateAbove(notes, 2)]),
+        ...(chart.answer === undefined ? [] : [drawAnswer(chart.answer, plan)]),
       ],
     }),
   };
 }
 
-const LEGEND = {
-  orientation: 'h',
-  x: 0,
-  xanchor: 'left',
-  y: 1.02,
-  yanchor: 'bottom',
-  font: { size: TEXT, color: INK },
-  itemwidth: 44,
-  bgcolor: PAPER,
-};
+/** Tries labels at the ends of the lines, then labels along them, then a legend. */
+function arrange(
+  chart: LineChart,
+  style: Style,
+  styles: readonly SeriesStyle[],
+): { plan: Plan; labels: PlotlyPart[]; showlegend: boolean } {
+  const count = chart.series.length;
+  const planFor = (naming: Naming): Plan => fitFrame(style, (size) => planFrame(chart, style, naming, size));
+  const use = (naming: Naming) => {
+    const plan = planFor(naming);
+    const ends = naming === 'ends' ? labelEnds(chart, plan, styles) : [];
+    return {
+      plan,
+      labels: [...ends, ...(labelAlong(chart, plan, []) ?? [])],
+      showlegend: naming === 'legend',
+    };
+  };
+  if (style.showlegend ?? (count > MOST_LABELS || 'legend' in style.layout)) return use('legend');
+  if (count === 1) return use('none');
 
-function axis({ title, low, high, ticks }: ChartAxis): PlotlyPart {
+  const plan = planFor('along');
+  const withEnds = planFrame(chart, style, 'ends', plan.fontSize);
+  const hasRoom = measurePlotArea(withEnds).width >= 0.45 * plan.width && withEnds.margin.r > plan.margin.r;
+  if (hasRoom && endsApart(chart, withEnds)) return use('ends');
+  const labels = count <= 2 * MOST_LABELS ? labelAlong(chart, plan, styles) : null;
+  if (labels !== null) return { plan, labels, showlegend: false };
+  if (style.showlegend === undefined) return use('legend');
+  if (count * plan.fontSize <= measurePlotArea(withEnds).height) return use('ends');
+  throw new ArgumentError(
+    `There is no room to label ${count} lines. Remove showlegend: false, increase height, or reduce fontSize.`,
+  );
+}
+
+function drawAxis(name: 'x' | 'y', chart: LineChart, plan: Plan, style: Style): PlotlyPart {
+  const { title, ticks } = plan[name];
+  const stroke = Math.min(1, plan.fontSize / TEXT);
   return {
-    title: { text: escaped(title) },
-    range: [low, high],
-    ...(ticks === undefined ? {} : { tickmode: 'array', tickvals: ticks }),
+    ...drawAxisText(title, plan.fontSize),
+    ...(chart[name].log && { type: 'log', exponentformat: 'power' }),
+    range: computeRange(chart[name]),
+    ticklen: 7 * stroke,
+    linewidth: HAIRLINE * stroke,
+    tickwidth: HAIRLINE * stroke,
+    gridwidth: HAIRLINE * stroke,
+    ...(findTickOverride(style.layout, `${name}axis`)
+      ? { automargin: true }
+      : { ...ticks.layout, tickangle: 0 }),
   };
 }
 
-function legendColumns(series: readonly Series[]): number {
-  return Math.max(1, Math.floor((WIDTH - MARGIN.l - MARGIN.r) / (widest(series) + 62)));
-}
-
-function widest(series: readonly Series[]): number {
-  return Math.max(...series.map(({ label }) => textWidth(label, TEXT)));
-}
-
-function answerLine(answer: string, above: number): PlotlyPart {
+function drawLegend(plan: Plan, style: Style): PlotlyPart {
+  const { entrywidth, itemwidth } = plan.legend;
+  // Without maxheight, a long legend would scroll in a cell.
+  const common = {
+    font: { size: plan.fontSize, color: INK },
+    itemwidth,
+    traceorder: 'normal',
+    maxheight: plan.height,
+  };
+  if (placesLegend(style)) return common;
+  const y = 1 + (plan.notes.height + 2) / Math.max(1, measurePlotArea(plan).height);
   return {
-    text: escaped(answer),
-    showarrow: false,
+    ...common,
+    orientation: 'h',
+    x: 0,
+    xanchor: 'left',
+    y,
+    yanchor: 'bottom',
+    entrywidth,
+    bgcolor: 'rgba(0,0,0,0)',
+    title: { side: 'top' },
+  };
+}
+
+/** Two slashes across the foot of the y axis: the usual sign that it does not start at zero. */
+function drawAxisBreak(fontSize: number): PlotlyPart {
+  const [half, rise] = [Math.round(0.4 * fontSize), Math.round(0.3 * fontSize)];
+  return {
+    type: 'path',
+    name: 'axis break',
     xref: 'paper',
     yref: 'paper',
-    x: 0,
-    y: 1,
-    xanchor: 'left',
+    xsizemode: 'pixel',
+    ysizemode: 'pixel',
+    xanchor: 0,
+    yanchor: 0.045,
+    path: `M${-half},${-rise}L${half},0M${-half},0L${half},${rise}`,
+    line: { color: INK, width: 2 },
+  };
+}
+
+/** Always ANSWER_ROOM high, so that `withoutGuess` can remove it from a stored figure. */
+function drawAnswer(answer: string, { width, margin, fontSize, legend, notes }: Plan): PlotlyPart {
+  const size = Math.max(1, Math.min(fontSize, Math.floor(width / textWidth(answer, 1))));
+  return {
+    ...annotateAbove({ text: escaped(answer), size }, ANSWER_ROOM + legend.height + notes.height),
     yanchor: 'middle',
-    yshift: above,
-    font: { size: TEXT, color: INK },
+    xshift: Math.min(0, Math.round(width - margin.l - textWidth(answer, size))),
   };
 }

@@ -1,15 +1,18 @@
 import type { Run } from '../engines/run.js';
 import { type Told, type Vote, voteOf } from '../experiments/byzantine/heard.js';
-import { onlyOptions, wholeNumber } from '../model/check.js';
+import { wholeNumber } from '../model/check.js';
 import { ArgumentError } from '../model/errors.js';
-import { Figure } from './figure.js';
+import { createDiagram } from './chart/diagram.js';
+import { FIGURE_OPTIONS, type FigureOptions, parseStyle } from './chart/options.js';
+import type { Figure } from './figure.js';
 import { checkRun } from './given.js';
 import { nodeNames } from './node-names.js';
 import type { PlotlyPart } from './parts.js';
+import { describeRunSource } from './sources.js';
 import { HAIRLINE, INK, PAPER, TEXT, themed, WIDTH } from './theme.js';
 import { counted, escaped, slug } from './words.js';
 
-export interface OrderTreeOptions {
+export interface OrderTreeOptions extends FigureOptions {
   /** Whose tree it is: the number of a lieutenant. */
   readonly lieutenant: number;
   /** What the nodes are called, one name each. Default: 'node 0', 'node 1', … */
@@ -52,7 +55,7 @@ interface Placed {
  */
 export function orderTree(run: Run, options: OrderTreeOptions): Figure {
   checkRun('orderTree', run);
-  onlyOptions('orderTree', options, ['lieutenant', 'names', 'name']);
+  const style = parseStyle('orderTree', options, ['lieutenant', 'names', 'name', ...FIGURE_OPTIONS]);
   const lieutenant = wholeNumber('lieutenant of orderTree', options.lieutenant, 1, run.nodes - 1);
   const names = nodeNames(run.nodes, options.names);
   const vote = voteOf(run, lieutenant);
@@ -153,7 +156,8 @@ export function orderTree(run: Run, options: OrderTreeOptions): Figure {
     ),
   ].filter((trace) => (trace.x as readonly unknown[]).length > 0);
   const lies = told.filter((one) => one.told.lie).length;
-  return new Figure({
+  return createDiagram(style, {
+    sources: [describeRunSource(run)],
     name: options.name ?? slug(`${run.system} orders`),
     data,
     layout,

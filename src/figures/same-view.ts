@@ -1,19 +1,22 @@
 import type { Run } from '../engines/run.js';
-import { list, onlyOptions, wholeNumber } from '../model/check.js';
+import { list, wholeNumber } from '../model/check.js';
 import { ArgumentError } from '../model/errors.js';
 import { listed } from '../model/listed.js';
 import { canonicalText, type Value } from '../model/value.js';
-import { Figure } from './figure.js';
+import { createDiagram } from './chart/diagram.js';
+import { FIGURE_OPTIONS, type FigureOptions, parseStyle } from './chart/options.js';
+import type { Figure } from './figure.js';
 import { checkRun } from './given.js';
 import { type Labelling, labelling } from './labelling.js';
 import { nodeNames } from './node-names.js';
 import type { PlotlyPart } from './parts.js';
+import { describeRunSource } from './sources.js';
 import { textWidth } from './text-width.js';
 import { FAINT, HAIRLINE, INK, LINE, PAPER, seriesStyle, TEXT, themed, WIDTH } from './theme.js';
 import { messageLabel } from './value-words.js';
 import { escaped, slug } from './words.js';
 
-export interface SameViewOptions {
+export interface SameViewOptions extends FigureOptions {
   /** Whose view it is. */
   readonly node: number;
   /** What the nodes are called, one name each. Default: 'node 0', 'node 1', … */
@@ -54,7 +57,7 @@ export function sameView(runs: readonly [Run, Run], options: SameViewOptions): F
     throw new ArgumentError(`sameView draws two runs, but was given ${runs.length}.`);
   }
   for (const run of runs) checkRun('sameView', run);
-  onlyOptions('sameView', options, ['node', 'names', 'label', 'name']);
+  const style = parseStyle('sameView', options, ['node', 'names', 'label', 'name', ...FIGURE_OPTIONS]);
   const [{ nodes, system }, other] = runs;
   if (other.nodes !== nodes) {
     throw new ArgumentError(
@@ -110,7 +113,7 @@ export function sameView(runs: readonly [Run, Run], options: SameViewOptions): F
       };
     }),
   );
-  const style = seriesStyle(0);
+  const highlight = seriesStyle(0);
   const text = (words: string, x: number, y: number, colour = INK): PlotlyPart => ({
     ...{
       text: escaped(words),
@@ -137,13 +140,14 @@ export function sameView(runs: readonly [Run, Run], options: SameViewOptions): F
   const traitors = runs.map(
     ({ byzantine }) => listed(byzantine.map((node) => names[node] as string)) || 'nobody',
   );
-  return new Figure({
+  return createDiagram(style, {
+    sources: runs.map(describeRunSource),
     name: options.name ?? slug(`${system} same view`),
     data: [
       ...[false, true].map((isHeard) =>
         arrowTrace(
           arrows.filter((arrow) => arrow.isHeard === isHeard),
-          isHeard ? style.colour : FAINT,
+          isHeard ? highlight.colour : FAINT,
           isHeard ? LINE + 1.5 : HAIRLINE,
         ),
       ),
@@ -176,7 +180,7 @@ export function sameView(runs: readonly [Run, Run], options: SameViewOptions): F
             `${one.texts.join(', ')}${isHeard ? (same(one, run) ? ' =' : ' ≠') : ''}`,
             at.x,
             at.y,
-            isHeard ? style.text : INK,
+            isHeard ? highlight.text : INK,
           ),
         ),
         ...everyone.map(({ x, y, node, isTraitor }) => {

@@ -1,13 +1,16 @@
 import type { Run } from '../engines/run.js';
 import type { Cut, TimedCut } from '../experiments/snapshots/cut.js';
-import { list, onlyOptions } from '../model/check.js';
+import { list } from '../model/check.js';
 import { ArgumentError } from '../model/errors.js';
-import { Figure } from './figure.js';
+import { createDiagram } from './chart/diagram.js';
+import { FIGURE_OPTIONS, type FigureOptions, parseStyle } from './chart/options.js';
+import type { Figure } from './figure.js';
 import { distanceTo } from './geometry.js';
 import { checkRun } from './given.js';
 import { type Labelling, labelling } from './labelling.js';
 import { nodeNames } from './node-names.js';
 import type { PlotlyPart } from './parts.js';
+import { describeRunSource } from './sources.js';
 import { type Arrow, arrowsOf, arrowTraces, hoverTrace, legendEntry, typeOf } from './space-time/arrows.js';
 import { cutBands } from './space-time/cut-bands.js';
 import { cutTraces, lineOf, type Passages, passagesOf, styleOf } from './space-time/cut-lines.js';
@@ -28,7 +31,9 @@ import { slug } from './words.js';
 /** More than this is no picture any more, and would keep a page busy for minutes. */
 const MOST_DRAWN = 20_000;
 
-export interface SpaceTimeOptions {
+export interface SpaceTimeOptions extends FigureOptions {
+  /** Default: 'Time (ms)' or 'Step'. */
+  readonly xTitle?: string;
   /** What the nodes are called, one name each. Default: 'node 0', 'node 1', … */
   readonly names?: readonly string[];
   /**
@@ -80,7 +85,17 @@ export interface SpaceTimeOptions {
  */
 export function spaceTime(run: Run, options: SpaceTimeOptions = {}): Figure {
   checkRun('spaceTime', run);
-  onlyOptions('spaceTime', options, ['names', 'label', 'types', 'from', 'to', 'cuts', 'name']);
+  const style = parseStyle('spaceTime', options, [
+    'names',
+    'label',
+    'types',
+    'from',
+    'to',
+    'cuts',
+    'name',
+    'xTitle',
+    ...FIGURE_OPTIONS,
+  ]);
   const label = labelling(options.label ?? messageLabel);
   const window = windowOf(run, arrowsOf(run), options.from, options.to);
   checkLength(run, window);
@@ -136,7 +151,9 @@ export function spaceTime(run: Run, options: SpaceTimeOptions = {}): Figure {
   const words = options.label === undefined ? messageText : label;
   const live = stepping(stopsOf(run, window, names, words), layout);
   const said = cuts.map((cut) => cutWords(cut, names, label));
-  return new Figure({
+  return createDiagram(style, {
+    sources: [describeRunSource(run)],
+    needsColour: cuts.length > 0,
     name: options.name ?? slug(`${run.system} run`),
     data: [
       ...cutBands(part, arrows, cuts, passages, (spot) => sheet.px(spot)),

@@ -1,9 +1,11 @@
 import type { Exploration } from '../engines/explore/explore.js';
 import { depthWithin, graphOf, type Searched, searchedBy } from '../engines/explore/explored.js';
-import { onlyOptions, shown } from '../model/check.js';
+import { shown } from '../model/check.js';
 import { ArgumentError } from '../model/errors.js';
 import type { Value } from '../model/value.js';
-import { Figure } from './figure.js';
+import { createDiagram } from './chart/diagram.js';
+import { FIGURE_OPTIONS, type FigureOptions, parseStyle } from './chart/options.js';
+import type { Figure } from './figure.js';
 import { labelling } from './labelling.js';
 import { nodeNames } from './node-names.js';
 import { beginning, edgeHovers, edgeTraces } from './state-graph/arrows.js';
@@ -28,7 +30,7 @@ import { numeral, slug } from './words.js';
 /** More than this is a cloud, in which nobody finds anything. */
 const MOST_STATES = 300;
 
-export interface StateGraphOptions {
+export interface StateGraphOptions extends FigureOptions {
   /**
    * What the colours tell: what has been decided, or the valency, that is, which decisions can still follow. Default:
    * 'decided'. Valency needs every state.
@@ -60,7 +62,7 @@ export interface StateGraphOptions {
  */
 export function stateGraph(exploration: Exploration, options: StateGraphOptions = {}): Figure {
   const searched = searchedFor(exploration);
-  onlyOptions('stateGraph', options, ['colour', 'names', 'label', 'name']);
+  const style = parseStyle('stateGraph', options, ['colour', 'names', 'label', 'name', ...FIGURE_OPTIONS]);
   const { colour = 'decided' } = options;
   if (colour !== 'decided' && colour !== 'valency') {
     throw new ArgumentError(`colour of stateGraph must be 'decided' or 'valency', but is ${shown(colour)}.`);
@@ -79,7 +81,8 @@ export function stateGraph(exploration: Exploration, options: StateGraphOptions 
     faults,
   ]);
   const { width, height, above } = sheet;
-  return new Figure({
+  return createDiagram(style, {
+    needsColour: true,
     name: options.name ?? slug(`${exploration.system} states`),
     data: [
       ...edgeTraces(graph, sheet, faults),

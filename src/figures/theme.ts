@@ -115,7 +115,7 @@ const BASE: PlotlyPart = {
   yaxis: { ...AXIS, showgrid: true, title: { standoff: 10, font: { size: TEXT, color: INK } } },
 };
 
-function merged(under: unknown, over: unknown): unknown {
+export function merged(under: unknown, over: unknown): unknown {
   if (!isPlain(under) || !isPlain(over)) return over;
   const both: Record<string, unknown> = { ...under };
   for (const [key, value] of Object.entries(over))
@@ -123,6 +123,6 @@ function merged(under: unknown, over: unknown): unknown {
   return both;
 }
 
-function isPlain(value: unknown): value is Record<string, unknown> {
+export function isPlain(value: unknown): value is Record<string, unknown> {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }

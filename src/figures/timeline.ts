@@ -1,12 +1,14 @@
 import { conflictOf } from '../engines/conflict.js';
 import type { TimedCall } from '../engines/history.js';
 import type { LinearizeOptions } from '../engines/linearize.js';
-import { functionOf, onlyOptions, shown, wordOf } from '../model/check.js';
+import { functionOf, shown, wordOf } from '../model/check.js';
 import { ArgumentError } from '../model/errors.js';
 import { listed } from '../model/listed.js';
 import type { SequentialObject } from '../model/sequential.js';
 import type { Value } from '../model/value.js';
-import { Figure } from './figure.js';
+import { createDiagram } from './chart/diagram.js';
+import { FIGURE_OPTIONS, type FigureOptions, parseStyle } from './chart/options.js';
+import type { Figure } from './figure.js';
 import { nodeNames } from './node-names.js';
 import type { PlotlyPart } from './parts.js';
 import { type Clock, clockIn } from './space-time/clock.js';
@@ -17,7 +19,9 @@ import { placedTexts } from './timeline/texts.js';
 import { valueText } from './value-words.js';
 import { counted, escaped } from './words.js';
 
-export interface TimelineOptions extends Pick<LinearizeOptions, 'mostSteps'> {
+export interface TimelineOptions extends FigureOptions, Pick<LinearizeOptions, 'mostSteps'> {
+  /** Default: 'Time (ms)' or 'Step'. */
+  readonly xTitle?: string;
   /** What the nodes are called, one name each. Default: 'node 0', 'node 1', … */
   readonly names?: readonly string[];
   /** The text at an operation's bar. Default: the operation and its answer, such as 'write 5 → ok'. */
@@ -66,7 +70,15 @@ export function timeline(
   object: SequentialObject<any, any>,
   options: TimelineOptions = {},
 ): Figure {
-  onlyOptions('timeline', options, ['names', 'label', 'unit', 'name', 'mostSteps']);
+  const style = parseStyle('timeline', options, [
+    'names',
+    'label',
+    'unit',
+    'name',
+    'mostSteps',
+    'xTitle',
+    ...FIGURE_OPTIONS,
+  ]);
   const { mostSteps, label = callText } = options;
   functionOf('label of timeline', label, 'from a call to its text');
   const clock = clockIn(wordOf('unit of timeline', options.unit ?? 'ms', ['ms', 'steps']));
@@ -115,7 +127,7 @@ export function timeline(
   const found = findingOf(conflict, object.name ?? 'object', history.length, (call) =>
     toldOf(call, names, textOf, clock),
   );
-  return new Figure({
+  return createDiagram(style, {
     name: options.name ?? 'history',
     data: [
       ...heights.map((y) => lineAt(y, start, end)),

@@ -1,7 +1,9 @@
 import type { StateGraph } from '../engines/explore/explored.js';
-import { onlyOptions, shown } from '../model/check.js';
+import { shown } from '../model/check.js';
 import { ArgumentError } from '../model/errors.js';
-import { Figure } from './figure.js';
+import { createDiagram } from './chart/diagram.js';
+import { FIGURE_OPTIONS, type FigureOptions, parseStyle, type Style } from './chart/options.js';
+import type { Figure } from './figure.js';
 import type { Spot } from './geometry.js';
 import { Drawing } from './proofs/drawing.js';
 import { layoutOf } from './state-graph/layout.js';
@@ -27,7 +29,7 @@ export interface WithValences {
   readonly steps: number;
 }
 
-export interface ValencesOptions {
+export interface ValencesOptions extends FigureOptions {
   /** Names the figure's files. Default: 'valences'. */
   readonly name?: string;
 }
@@ -67,17 +69,21 @@ const MOST = 300;
  * valences(undecided).rows[0].steps                       // 0
  */
 export function valences(found: WithValences, options: ValencesOptions = {}): Figure {
-  onlyOptions('valences', options, ['name']);
+  const style = parseStyle('valences', options, ['name', ...FIGURE_OPTIONS]);
   const { valences: all, undecided } = (found ?? {}) as Partial<WithValences>;
   const name = options.name ?? 'valences';
-  if (all) return graphOf(all, name);
-  if (undecided) return scheduleOf(undecided, (found as WithValences).steps, name);
+  if (all) return graphOf(all, name, style);
+  if (undecided) return scheduleOf(undecided, (found as WithValences).steps, name, style);
   throw new ArgumentError(
     `valences draws what bivalence has kept from deciding, but was given ${shown(found)} without configurations or a schedule.`,
   );
 }
 
-function graphOf({ valence, next, path }: NonNullable<WithValences['valences']>, name: string): Figure {
+function graphOf(
+  { valence, next, path }: NonNullable<WithValences['valences']>,
+  name: string,
+  style: Style,
+): Figure {
   if (valence.length > MOST) {
     throw new ArgumentError(
       `There are ${numeral(valence.length)} configurations; a picture can show ${MOST}. Take fewer nodes.`,
@@ -112,7 +118,8 @@ function graphOf({ valence, next, path }: NonNullable<WithValences['valences']>,
   const counts = Object.entries(LOOKS).map(
     ([kind, { words }]) => `${valence.filter((one) => one === kind).length} ${words}`,
   );
-  return new Figure({
+  return createDiagram(style, {
+    needsColour: true,
     name,
     data: drawing.data(),
     layout: drawing.layout(WIDTH, height),
@@ -139,7 +146,12 @@ function key(drawing: Drawing, kinds: readonly Valence[]): void {
 /** So many branches are drawn before the last. */
 const BRANCHES = 9;
 
-function scheduleOf({ stages }: NonNullable<WithValences['undecided']>, steps: number, name: string): Figure {
+function scheduleOf(
+  { stages }: NonNullable<WithValences['undecided']>,
+  steps: number,
+  name: string,
+  style: Style,
+): Figure {
   const [height, left, right] = [300, 30, WIDTH - 250];
   const middle = height / 2;
   const x = (at: number) => left + ((right - left) * at) / Math.max(1, steps);
@@ -179,7 +191,8 @@ function scheduleOf({ stages }: NonNullable<WithValences['undecided']>, steps: n
     }
   }
   drawing.text(`undecided for ${numeral(steps)} steps`, { x: left, y: height - 18 }, INK, 'left');
-  return new Figure({
+  return createDiagram(style, {
+    needsColour: true,
     name,
     data: drawing.data(),
     layout: drawing.layout(WIDTH, height),

@@ -1,14 +1,16 @@
 import { type Claim, claims, type Fault, faults, type Judgement } from '../experiments/candidates/judge.js';
-import { onlyOptions, shown } from '../model/check.js';
+import { shown } from '../model/check.js';
 import { ArgumentError } from '../model/errors.js';
 import { listed } from '../model/listed.js';
-import { Figure } from './figure.js';
+import { createDiagram } from './chart/diagram.js';
+import { FIGURE_OPTIONS, type FigureOptions, parseStyle } from './chart/options.js';
+import type { Figure } from './figure.js';
 import type { PlotlyPart } from './parts.js';
 import { textWidth } from './text-width.js';
 import { INK, PAPER, TEXT, themed, WIDTH } from './theme.js';
 import { escaped, lines } from './words.js';
 
-export interface VerdictMatrixOptions {
+export interface VerdictMatrixOptions extends FigureOptions {
   /** Names the figure's files. Default 'verdict-matrix'. */
   readonly name?: string;
 }
@@ -42,7 +44,7 @@ const [SIGN, SQUARE] = [25, 40];
  */
 export function verdictMatrix(judgements: readonly Judgement[], options: VerdictMatrixOptions = {}): Figure {
   checkJudgements(judgements);
-  onlyOptions('verdictMatrix', options, ['name']);
+  const style = parseStyle('verdictMatrix', options, ['name', ...FIGURE_OPTIONS]);
   const candidates = [...new Set(judgements.map(({ candidate }) => candidate))];
   const names = Math.ceil(Math.max(...candidates.map((name) => textWidth(name, TEXT)))) + 12;
   const columns = claims.length * faults.length * CELL + (claims.length - 1) * GAP;
@@ -67,7 +69,7 @@ export function verdictMatrix(judgements: readonly Judgement[], options: Verdict
     font: { size: TEXT, color: INK },
     ...more,
   });
-  return new Figure({
+  return createDiagram(style, {
     name: options.name ?? 'verdict-matrix',
     data: [...new Set(judgements.map(({ verdict }) => verdict))].map((verdict) => {
       const those = judgements.filter((one) => one.verdict === verdict);

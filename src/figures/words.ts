@@ -42,9 +42,9 @@ export function counted(count: number, thing: string): string {
 
 /** Parameters that are probabilities, so that they are given in per cent. */
 const SHARES: { readonly [name: string]: string } = {
-  loss: 'messages lost',
-  duplication: 'messages duplicated',
-  crash: 'chance of a crash',
+  loss: 'message loss',
+  duplication: 'message duplication',
+  crash: 'crash probability',
 };
 
 export function isShare(parameter: string): boolean {
@@ -56,7 +56,7 @@ export function onAxis(parameter: string, value: number): number {
   return isShare(parameter) ? hundred(value) : value;
 }
 
-/** What an axis for a parameter is called, without its unit: `messages lost`, `nodes`. */
+/** What an axis for a parameter is called, without its unit: `message loss`, `nodes`. */
 export function axisName(parameter: string): string {
   return (
     (isShare(parameter) ? SHARES[parameter] : undefined) ??
@@ -64,11 +64,30 @@ export function axisName(parameter: string): string {
   );
 }
 
+/** The default title of a parameter's axis: `Message loss (%)`, `Nodes`. */
+export function formatAxisTitle(parameter: string): string {
+  return `${capital(axisName(parameter))}${isShare(parameter) ? ' (%)' : ''}`;
+}
+
+/** The default title of an axis that shows how often these outcomes occurred. */
+export function formatRateTitle(outcomes: readonly string[]): string {
+  const [outcome = ''] = outcomes;
+  if (outcomes.length > 1) return 'Share of runs (%)';
+  return `${capital(axisName(outcome))} ${/^(success|failure)$/.test(outcome) ? 'rate (%)' : '(% of runs)'}`;
+}
+
+/** An axis title for use in a sentence: `Message loss (%)` gives `message loss`. */
+export function stripTitle(title: string): string {
+  return title
+    .replace(/, %( of runs)?$| \(%( of runs)?\)$/, '')
+    .replace(/^[A-Z](?=[a-z ])/, (letter) => letter.toLowerCase());
+}
+
 /** A parameter with its value, as a line is labelled: `5 nodes`, `1 message`, `loss 20 %`, `round 2`. */
 export function setting(parameter: string, value: number | string): string {
   const name = axisNameOrLoss(parameter);
   if (typeof value === 'string') return value;
-  if (isShare(parameter)) return `${name} ${percent(value)}`;
+  if (isShare(parameter)) return `${name} ${numeral(hundred(value))} %`;
   if (!/[^s]s$/.test(name)) return `${name} ${numeral(value)}`;
   return `${numeral(value)} ${value === 1 ? singular(name) : name}`;
 }

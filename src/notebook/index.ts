@@ -27,5 +27,5 @@ export { type Play, type PlayOptions, play } from './play.js';
 export { type PlayedGenerals, type PlayGeneralsOptions, playGenerals } from './play-generals.js';
 export { withProgress } from './progress.js';
 export { type Sliders, type SlidersOptions, sliders } from './sliders.js';
-export { percent, type TableRow, table } from './table.js';
+export { percent, type Table, type TableRow, table } from './table.js';
 export { type Widget, type WidgetOptions, widget } from './widget.js';

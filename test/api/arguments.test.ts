@@ -222,14 +222,14 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
   ],
   todo: 'takes nothing, and always throws NotStarted',
   heatMap: [
-    [() => call.heatMap(), /^heatMap takes its options as an object, but was given undefined\.$/],
+    [() => call.heatMap(), /^heatMap takes a sweep or an array of rows, but was given undefined\.$/],
     [() => call.heatMap([], map()), /^heatMap draws one row at least, but there are none\.$/],
-    [() => call.heatMap(3, map()), /^What heatMap draws must be an array, but is 3\.$/],
-    [() => call.heatMap([3], map()), /^Row 0 of a heat map has no number 'nodes', but undefined\.$/],
+    [() => call.heatMap(3, map()), /^heatMap takes a sweep or an array of rows, but was given 3\.$/],
+    [() => call.heatMap([3], map()), /^Row 0 of a heat map has no number or text 'nodes', but undefined\.$/],
     [() => call.heatMap(rows, map({ z: 'rate' })), /^heatMap has no option 'z': it takes x, y, value, /],
     [
       () => call.heatMap(rows, map({ x: 'size' })),
-      /^Row 0 of a heat map has no number 'size', but undefined\.$/,
+      /^Row 0 of a heat map has no number or text 'size', but undefined\.$/,
     ],
     [
       () => call.heatMap(rows, map({ value: 'nodes' })),
@@ -240,6 +240,15 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
       () => call.heatMap(rows, map({ boundary: 3 })),
       /^boundary of a heat map must be a function .*, but is 3\.$/,
     ],
+  ],
+  panels: [
+    [() => call.panels(figure), /must be an array/],
+    [() => call.panels([]), /number of panels.*0/],
+    [() => call.panels([figure, swept]), /Panel \(b\) must be a figure/],
+    [() => call.panels([call.panels([figure])]), /nesting/],
+    [() => call.panels([figure], { columns: 0 }), /columns.*0/],
+    [() => call.panels([figure], { layout: { xaxis: { showgrid: true } } }), /layout.xaxis/],
+    [() => call.panels([library.spaceTime(one)], { fontSize: 30 }), /fontSize.*\(a\) is a diagram/],
   ],
   orderTree: [
     [() => call.orderTree(), /^orderTree takes a run, .*undefined/],
@@ -624,7 +633,7 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
   timeline: [
     [() => call.timeline(), /^The history of timeline must be an array, but is undefined\.$/],
     [() => call.timeline([], register), /^timeline needs a history with an operation; it is empty\.$/],
-    [() => call.timeline([asked], register, { title: 'x' }), /^timeline has no option 'title': /],
+    [() => call.timeline([asked], register, { heading: 'x' }), /^timeline has no option 'heading': /],
     [() => call.timeline([asked], register, { unit: 's' }), /^unit of timeline must be one of ms, steps, /],
     [() => call.timeline([asked], register, { label: () => 3 }), /^label of timeline .*, but answered 3\.$/],
     [

@@ -30,7 +30,7 @@ describe('counted columns against another column', () => {
 
   test('span 0 to 100 %, with a tick at each value of x', () => {
     expect(axisOf(figure, 'y').range).toEqual([-3, 103]);
-    expect(axisOf(figure, 'y').title.text).toBe('runs, %');
+    expect(axisOf(figure, 'y').title.text).toBe('Share of runs (%)');
     expect(axisOf(figure, 'x').tickvals).toEqual([1, 2, 3, 5, 8]);
   });
 
@@ -42,7 +42,7 @@ describe('counted columns against another column', () => {
 
   test('are told in words: kind, axes, ranges, finding', () => {
     expect(figure.alt).toMatch(
-      /^Line chart, 2 lines \(both and alone\): runs, 0 to 100 %, against messages, 1 to 8\. Both falls from/,
+      /^Line chart, 2 lines \(both and alone\): share of runs, 0 to 100 %, against messages, 1 to 8\. Both falls from/,
     );
     expect(figure.caption).toMatch(/2,000 trials a point, seed 4.*95 % intervals/);
   });
@@ -78,7 +78,7 @@ describe('a formula over a row', () => {
   });
 
   test('is named by its own text', () => {
-    expect(axisOf(figure, 'y').title.text).toBe('alone / (alone + both), %');
+    expect(axisOf(figure, 'y').title.text).toBe('Alone / (alone + both) (%)');
   });
 
   test('that is no share of counted runs has no interval', () => {

@@ -22,16 +22,16 @@ test('a cell for each row, darker for less, with its number and where it stands'
     Number(/\d+/.exec(shapesOf(figure).find(({ x0 }) => x0 === nodes - 3)?.fillcolor ?? '')?.[0]);
   expect(lightness(3)).toBeLessThan(lightness(4));
   expect(lightness(5)).toBe(255);
-  expect(labelsOf(figure)).toEqual(['0', '0', '50', '50', '100', '100', 'numbers: success, %']);
+  expect(labelsOf(figure)).toEqual(['0', '0', '50', '50', '100', '100', 'Success rate (%)']);
   expect(axisOf(figure, 'x').ticktext).toEqual(['3', '4', '5']);
   // A loss rate is given in per cent, as on every axis.
   expect(axisOf(figure, 'y')).toMatchObject({
-    title: { text: 'messages lost, %' },
+    title: { text: 'Message loss (%)' },
     ticktext: ['10 ', '20 '],
   });
   expect(tracesOf(figure, 'cells')[0]?.hovertext).toContain('4 nodes, loss 20 %<br>success: 50 %');
   expect(figure.alt).toBe(
-    'Heat map of success, 0 to 100 %, by nodes, 3 to 5, and messages lost, 10 to 20 %. From 0 % to 100 %.',
+    'Heat map of success, 0 to 100 %, by nodes, 3 to 5, and message loss, 10 to 20 %. From 0 % to 100 %.',
   );
   expect(figure.rows).toHaveLength(6);
 });
@@ -56,16 +56,14 @@ test('the line runs where its condition changes, and nowhere else', () => {
     ]),
   );
   expect(edges).toHaveLength(3);
-  expect(labelsOf(figure)).toEqual(
-    expect.arrayContaining(['numbers: success, %', 'right of the line: enough']),
-  );
+  expect(labelsOf(figure)).toEqual(expect.arrayContaining(['Success rate (%)<br>Right of the line: enough']));
   expect(figure.alt).toContain('From 50 % to 100 % with enough and from 0 % to 100 % elsewhere.');
 });
 
 test('the key says on which side of the line the condition holds, where it is always the right one', () => {
   const boundary = (row: { nodes: number }) => row.nodes < 5;
   const figure = heatMap(rows, { x: 'nodes', y: 'loss', value: 'success', boundary, boundaryLabel: 'few' });
-  expect(labelsOf(figure)).toContain('on one side of the line: few');
+  expect(labelsOf(figure)).toContain('Success rate (%)<br>On one side of the line: few');
 });
 
 test('several maps stand beside each other, and counted shares have their intervals', () => {

@@ -52,8 +52,8 @@ describe('success against the loss rate, for three numbers of nodes', () => {
   });
 
   test('both axes are named with their unit, and the probability spans 0 to 100 %', () => {
-    expect(axisOf(figure, 'x').title.text).toBe('messages lost, %');
-    expect(axisOf(figure, 'y').title.text).toBe('success, % of runs');
+    expect(axisOf(figure, 'x').title.text).toBe('Message loss (%)');
+    expect(axisOf(figure, 'y').title.text).toBe('Success rate (%)');
     for (const axis of ['x', 'y'] as const) {
       // A little more: marks and bars at 0 and 100 % are seen whole.
       const { range, tickvals } = axisOf(figure, axis);
@@ -84,7 +84,7 @@ describe('success against the loss rate, for three numbers of nodes', () => {
   test('the words for those who do not see it: two sentences with kind, axes, ranges and finding', () => {
     expect(figure.alt.match(/\.( |$)/g)).toHaveLength(2);
     expect(figure.alt).toMatch(/^Line chart of paxos-round/);
-    expect(figure.alt).toMatch(/success, 0 to 100 %, against messages lost, 0 to 100 %/);
+    expect(figure.alt).toMatch(/success rate, 0 to 100 %, against message loss, 0 to 100 %/);
     // S² = 1/2 with S = 1 − (1 − q²)² has q² = 1 − √(1 − 1/√2), so 3 nodes pass the half at a loss of 32 %.
     expect(figure.alt).toMatch(/falls from 100 % to 0 % and passes 50 % at 32 % loss with 3 nodes/);
   });
@@ -292,9 +292,9 @@ describe('what is drawn without being asked', () => {
 
   test('the first outcome, where something else varies too; others by name', () => {
     const several = sweep(twoGenerals, { messages: [1, 3], loss: range(0, 1, 0.25) }, { trials: 100 });
-    expect(axisOf(lossCurve(several), 'y').title.text).toBe('both, % of runs');
+    expect(axisOf(lossCurve(several), 'y').title.text).toBe('Both (% of runs)');
     const chosen = lossCurve(several, { outcomes: 'alone' });
-    expect(axisOf(chosen, 'y').title.text).toBe('alone, % of runs');
+    expect(axisOf(chosen, 'y').title.text).toBe('Alone (% of runs)');
     expect(labelsOf(chosen)).toEqual(expect.arrayContaining(['1 message', '3 messages']));
   });
 
@@ -404,7 +404,7 @@ describe('asked for more', () => {
       x: 'nodes',
     });
     expect(axisOf(nodes, 'x').tickvals).toEqual([3, 5, 9]);
-    expect(axisOf(nodes, 'x').title.text).toBe('nodes');
+    expect(axisOf(nodes, 'x').title.text).toBe('Nodes');
   });
 
   test('names with HTML in them are printed, not obeyed', () => {

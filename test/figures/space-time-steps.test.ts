@@ -96,7 +96,7 @@ test('a run that exploring found: the cross stands when the message is lost, and
   ]);
   const drawn = spaceTime(found);
   expect(tracesOf(drawn, 'lost')[0]?.x.slice(0, 2)).toEqual([1, 2]);
-  expect((drawn.layout.xaxis as { title: { text: string } }).title.text).toBe('step');
+  expect((drawn.layout.xaxis as { title: { text: string } }).title.text).toBe('Step');
   // Ticks have the numbers of the sentences.
   expect(axisOf(drawn, 'x')).toMatchObject({ tickvals: [0, 1, 2], ticktext: ['1', '2', '3'] });
   expect(drawn.caption).toMatch(/found by exploring/);

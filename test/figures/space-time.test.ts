@@ -42,7 +42,7 @@ describe('two generals, the last letter lost', () => {
   });
 
   test('has time from left to right, with its unit, and the first node on top', () => {
-    expect(axisOf(figure, 'x').title.text).toBe('time, ms');
+    expect(axisOf(figure, 'x').title.text).toBe('Time (ms)');
     const [low, high] = axisOf(figure, 'x').range as [number, number];
     expect(low).toBeLessThan(high);
     const [bottom, top] = axisOf(figure, 'y').range as [number, number];

@@ -81,7 +81,7 @@ test('operations that a node has under way at once are on lines of their own', (
 
 test('of a run that explore found, times are steps, counted from 1 as explain does', () => {
   const figure = timeline([write(0, 5, 0, 1), read(1, 0, 2, 3)], register, { unit: 'steps' });
-  expect(axisOf(figure, 'x').title.text).toBe('step');
+  expect(axisOf(figure, 'x').title.text).toBe('Step');
   expect(figure.caption).toContain('read → 0, step 3 to step 4');
 });
 

@@ -43,7 +43,7 @@ test('what tells a line from others is short: a word speaks for itself, a number
 
 test('axes are called by whole words', () => {
   expect([axisName('loss'), axisName('mostEvents'), axisName('nodes')]).toEqual([
-    'messages lost',
+    'message loss',
     'most events',
     'nodes',
   ]);

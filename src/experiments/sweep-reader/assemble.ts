@@ -1,3 +1,4 @@
+import { recordOrigin } from '../../engines/sample-origin.js';
 import { shown } from '../../model/check.js';
 import { ArgumentError } from '../../model/errors.js';
 import type { RecordedPoint, RecordedSweep } from '../recorded-sweep.js';
@@ -50,6 +51,8 @@ export function assembleSweep(source: Table): RecordedSweep {
     warnings.add(problem);
   }
   const { experiment, trials, seed, until } = provenance;
+  for (const point of points)
+    recordOrigin(point.sample, { system: experiment, parameters: point.parameters, seed });
   return {
     ...(warnings.size > 0 && { warning: [...warnings].join(' ') }),
     name: experiment,

@@ -1,34 +1,72 @@
 import { shown } from '../../model/check.js';
 import { ArgumentError } from '../../model/errors.js';
 import { type Estimate, isEstimate } from '../../stats/interval.js';
+import { isMeasured, type Measured } from '../../stats/measured.js';
 import type { Drawn } from '../curve.js';
 import type { PlotlyPart } from '../parts.js';
 import { shareOf } from '../share.js';
 import { HAIRLINE } from '../theme.js';
+import { onAxis } from '../words.js';
 
-/** A share, and its place in the grid: columns from the left, lines from below. */
+/** A share or a mean, and its place in the grid: columns from the left, lines from below. */
 export interface Cell<R> {
   readonly row: R;
   readonly column: number;
   readonly line: number;
-  readonly share: number;
-  readonly estimate: Estimate | null;
+  readonly value: number;
+  readonly isMean: boolean;
+  readonly estimate: Estimate | Measured | null;
 }
 
-/** From the darkest, 0, to white, 1: one hue, so that it reads the same in grey and with any colour vision. */
-const LOW = [0, 66, 112] as const;
-const colourOf = (share: number): string =>
-  `rgb(${LOW.map((part) => Math.round(part + (255 - part) * (0.06 + 0.94 * share))).join(',')})`;
+export type Category = number | string;
+
+/** The values of the darkest and the lightest colour, in the units that the cells show. */
+export interface ColourScale {
+  readonly low: number;
+  readonly high: number;
+  readonly isPercent: boolean;
+}
+
+export interface HeatMap<R> {
+  /** The columns along the axes, and their values. */
+  readonly x: string;
+  readonly y: string;
+  readonly xs: readonly Category[];
+  readonly ys: readonly Category[];
+  /** The name of what the cells show. */
+  readonly label: string;
+  /** One group of cells for each map; they have headings only with the option `beside`. */
+  readonly cells: readonly (readonly Cell<R>[])[];
+  readonly headings: readonly string[];
+  readonly scale: ColourScale;
+  readonly boundary: ((row: R) => boolean) | undefined;
+  readonly boundaryLabel: string | undefined;
+}
 
 export const distinct = <Item>(items: readonly Item[]): Item[] => [...new Set(items)];
 
-export function numbers<R extends object>(rows: readonly R[], column: keyof R & string): number[] {
+/** The values along an axis: numbers sorted and limited to `range`, words in the order of the rows. */
+export function listCategories<R extends object>(
+  rows: readonly R[],
+  column: keyof R & string,
+  range?: readonly number[],
+): Category[] {
   for (const [i, row] of rows.entries()) {
     const at: unknown = typeof row === 'object' && row !== null ? row[column] : undefined;
-    if (typeof at === 'number' && Number.isFinite(at)) continue;
-    throw new ArgumentError(`Row ${i} of a heat map has no number '${column}', but ${shown(at)}.`);
+    if (typeof at === 'string' || Number.isFinite(at)) continue;
+    throw new ArgumentError(`Row ${i} of a heat map has no number or text '${column}', but ${shown(at)}.`);
   }
-  return distinct(rows.map((row) => row[column] as number)).sort((a, b) => a - b);
+  const values = distinct(rows.map((row) => row[column] as Category));
+  if (!values.every((value) => typeof value === 'number')) {
+    if (range === undefined) return values;
+    throw new ArgumentError(
+      `The axis of '${column}' has categories, so it cannot have a range. Remove the range.`,
+    );
+  }
+  const [from = -Infinity, to = Infinity] = range ?? [];
+  return values
+    .filter((value) => (onAxis(column, value) - from) * (onAxis(column, value) - to) <= 0)
+    .sort((a, b) => (from < to ? a - b : b - a));
 }
 
 export function cellsOf<R extends object>(
@@ -40,19 +78,28 @@ export function cellsOf<R extends object>(
     label,
     xs,
     ys,
-  }: { x: keyof R & string; y: keyof R & string; value: Drawn<R>; label: string; xs: number[]; ys: number[] },
+  }: {
+    x: keyof R & string;
+    y: keyof R & string;
+    value: Drawn<R>;
+    label: string;
+    xs: Category[];
+    ys: Category[];
+  },
+  read: (row: R, column: keyof R & string) => unknown = (row, column) => row[column],
 ): Cell<R>[] {
   const taken = new Set<string>();
   return rows.map((row) => {
     const found =
-      typeof value === 'string' ? (row[value] as unknown) : shareOf(row, value as (row: object) => number);
-    const share = isEstimate(found) ? found.rate : found;
-    if (typeof share !== 'number' || !(share >= 0 && share <= 1)) {
+      typeof value === 'string' ? read(row, value) : shareOf(row, value as (row: object) => number);
+    const isMean = isMeasured(found) && Number.isFinite(found.mean);
+    const share = isEstimate(found) ? found.rate : isMean ? found.mean : found;
+    if (typeof share !== 'number' || !(isMean || (share >= 0 && share <= 1))) {
       throw new ArgumentError(
         `A heat map shows shares from 0 to 1, but '${label}' is ${shown(share)} in one of its rows.`,
       );
     }
-    const at = { column: xs.indexOf(row[x] as number), line: ys.indexOf(row[y] as number) };
+    const at = { column: xs.indexOf(row[x] as Category), line: ys.indexOf(row[y] as Category) };
     const key = `${at.column} ${at.line}`;
     if (taken.has(key)) {
       throw new ArgumentError(
@@ -60,18 +107,18 @@ export function cellsOf<R extends object>(
       );
     }
     taken.add(key);
-    return { row, ...at, share, estimate: isEstimate(found) ? found : null };
+    return { row, ...at, value: share, isMean, estimate: isEstimate(found) || isMean ? found : null };
   });
 }
 
-export const square = <R>({ column, line, share }: Cell<R>, start: number): PlotlyPart => ({
+export const square = <R>({ column, line }: Cell<R>, start: number, fillcolor: string): PlotlyPart => ({
   type: 'rect',
   layer: 'below',
   x0: start + column,
   x1: start + column + 1,
   y0: line,
   y1: line + 1,
-  fillcolor: colourOf(share),
+  fillcolor,
   line: { color: '#c9c9c9', width: 1.5 },
 });
 

@@ -1,43 +1,59 @@
 import { listed } from '../../model/listed.js';
 import { judgedWords } from '../judged.js';
 import type { Row } from '../parts.js';
-import { axisName, capital, counted, isShare, numeral, onAxis, percent, setting } from '../words.js';
-import { type Cell, distinct } from './cells.js';
+import {
+  axisName,
+  capital,
+  counted,
+  formatRateTitle,
+  isShare,
+  numeral,
+  onAxis,
+  percent,
+  setting,
+} from '../words.js';
+import { type Category, type Cell, distinct, type HeatMap } from './cells.js';
 
-export function hoverOf<R extends object>(
-  { row, share, estimate }: Cell<R>,
-  x: keyof R & string,
-  y: keyof R & string,
-  label: string,
+export const formatCategory = (column: string, value: Category): string =>
+  typeof value === 'string' ? value : isShare(column) ? String(onAxis(column, value)) : numeral(value);
+
+export function hoverOf<R>(
+  { column, line, value, isMean, estimate }: Cell<R>,
+  { x, y, xs, ys, label }: HeatMap<R>,
 ): string {
+  const format = isMean ? numeral : percent;
   const interval =
     estimate === null
       ? ''
-      : `\n${percent(estimate.confidence)} interval: ${percent(estimate.low)} to ${percent(estimate.high)}`;
-  return `${setting(x, row[x] as number)}, ${setting(y, row[y] as number)}\n${label}: ${percent(share)}${interval}`;
+      : `\n${percent(estimate.confidence)} interval: ${format(estimate.low)} to ${format(estimate.high)}`;
+  return `${setting(x, xs[column] as Category)}, ${setting(y, ys[line] as Category)}\n${label}: ${format(value)}${interval}`;
 }
 
-export function altOf<R extends object>(given: {
-  cells: readonly (readonly Cell<R>[])[];
-  maps: readonly unknown[];
-  label: string;
-  x: keyof R & string;
-  y: keyof R & string;
-  xs: readonly number[];
-  ys: readonly number[];
-  boundary: ((row: R) => boolean) | undefined;
-  boundaryLabel: string | undefined;
-}): string {
-  const { cells, maps, label, x, y, xs, ys, boundary, boundaryLabel } = given;
-  const span = (column: string, at: readonly number[]) =>
-    `${axisName(column)}, ${numeral(onAxis(column, at[0] as number))} to ${numeral(onAxis(column, at.at(-1) as number))}${isShare(column) ? ' %' : ''}`;
+export function altOf<R>({
+  cells,
+  headings,
+  label,
+  x,
+  y,
+  xs,
+  ys,
+  scale,
+  boundary,
+  boundaryLabel,
+}: HeatMap<R>): string {
+  const span = (column: string, values: readonly Category[]): string => {
+    const labels = values.map((value) => formatCategory(column, value));
+    if (values.some((value) => typeof value === 'string')) return `${axisName(column)} (${listed(labels)})`;
+    return `${axisName(column)}, ${labels[0]} to ${labels.at(-1)}${isShare(column) ? ' %' : ''}`;
+  };
+  const format = scale.isPercent ? percent : numeral;
   const range = (those: readonly Cell<R>[]): string => {
-    const shares = those.map(({ share }) => share);
-    const [least, most] = [Math.min(...shares), Math.max(...shares)];
-    return least === most ? `${percent(least)} everywhere` : `from ${percent(least)} to ${percent(most)}`;
+    const values = those.map(({ value }) => value);
+    const [least, most] = [Math.min(...values), Math.max(...values)];
+    return least === most ? `${format(least)} everywhere` : `from ${format(least)} to ${format(most)}`;
   };
   const found = cells.map((those, map) => {
-    const where = maps[map] === null ? '' : `${String(maps[map])}: `;
+    const where = headings.length === 0 ? '' : `${headings[map]}: `;
     if (boundary === undefined) return `${where}${range(those)}`;
     const [inside, outside] = [true, false].map((side) =>
       those.filter(({ row }) => boundary(row) === side),
@@ -49,22 +65,21 @@ export function altOf<R extends object>(given: {
     return `${where}${listed(parts)}`;
   });
   return (
-    `${cells.length === 1 ? 'Heat map' : `${cells.length} heat maps (${listed(maps.map(String))})`} of ${label}, 0 to 100 %, by ${span(x, xs)}, and ${span(y, ys)}. ` +
+    `${cells.length === 1 ? 'Heat map' : `${cells.length} heat maps (${listed(headings)})`} of ${label}, ${scale.low} to ${scale.high}${scale.isPercent ? ' %' : ''}, by ${span(x, xs)}, and ${span(y, ys)}. ` +
     `${capital(found.join('; '))}.`
   );
 }
 
 /** What the numbers are, and what the line is: a text for each line of the key. */
-export function keyOf<R>(given: {
-  readonly label: string;
-  readonly cells: readonly Cell<R>[];
-  readonly boundary: ((row: R) => boolean) | undefined;
-  readonly boundaryLabel: string | undefined;
-}): string[] {
-  const { label, cells, boundary, boundaryLabel } = given;
-  const numbers = `numbers: ${label}, %`;
+export function keyOf<R>({ label, cells, scale, boundary, boundaryLabel }: HeatMap<R>): string[] {
+  const isRate = label === 'success' || label === 'failure';
+  const numbers = scale.isPercent
+    ? isRate
+      ? formatRateTitle([label])
+      : `${capital(label)} (%)`
+    : `Mean ${label}`;
   if (boundary === undefined || boundaryLabel === undefined) return [numbers];
-  return [numbers, `${sideOf(cells, boundary)} the line: ${boundaryLabel}`];
+  return [numbers, `${sideOf(cells.flat(), boundary)} the line: ${boundaryLabel}`];
 }
 
 /** Where the cells are for which the condition is true. */
@@ -74,17 +89,18 @@ function sideOf<R>(cells: readonly Cell<R>[], boundary: (row: R) => boolean): st
       !boundary(one.row) ||
       cells.every((other) => other.line !== one.line || other.column < one.column || boundary(other.row)),
   );
-  return isRight ? 'right of' : 'on one side of';
+  return isRight ? 'Right of' : 'On one side of';
 }
 
-export function captionOf<R>(cells: readonly Cell<R>[], boundaryLabel: string | undefined): string {
+export function captionOf<R>({ cells: groups, scale, boundaryLabel }: HeatMap<R>): string {
+  const cells = groups.flat();
   const trials = distinct(cells.flatMap(({ estimate }) => (estimate === null ? [] : [estimate.trials])));
   const from = trials.length === 1 ? ` ${counted(trials[0] as number, 'trial')} a cell.` : '';
-  return `In per cent; dark is 0, white is 100.${from}${boundaryLabel === undefined ? '' : ` On one side of the line: ${boundaryLabel}.`}${judgedWords(cells.map(({ row }) => row as object))}`;
+  return `${scale.isPercent ? 'In per cent' : 'Means'}; dark is ${scale.low}, white is ${scale.high}.${from}${boundaryLabel === undefined ? '' : ` On one side of the line: ${boundaryLabel}.`}${judgedWords(cells.map(({ row }) => row as object))}`;
 }
 
 export function rowOf<R extends object>(
-  { row, share, estimate }: Cell<R>,
+  { row, value, isMean, estimate }: Cell<R>,
   {
     x,
     y,
@@ -95,9 +111,9 @@ export function rowOf<R extends object>(
 ): Row {
   return {
     ...(beside === undefined ? {} : { [beside]: String(map) }),
-    [x]: row[x] as number,
-    [y]: row[y] as number,
-    [label]: share,
+    [x]: row[x] as Category,
+    [y]: row[y] as Category,
+    [isMean ? `${label} mean` : label]: value,
     ...(estimate === null ? {} : { [`${label} low`]: estimate.low, [`${label} high`]: estimate.high }),
   };
 }

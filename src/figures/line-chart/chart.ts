@@ -7,6 +7,8 @@ export interface ChartPoint {
   readonly y: number;
   readonly low?: number;
   readonly high?: number;
+  /** Whether `y` is the upper bound for a count of zero. */
+  readonly isBound?: boolean;
   /** What is said when the pointer is on it. */
   readonly hover: string;
 }
@@ -26,13 +28,22 @@ export interface Mark extends Spot {
 }
 
 export interface ChartAxis {
-  /** With its unit, such as `messages lost, %`. */
+  /** With its unit, such as `Message loss (%)`. */
   readonly title: string;
   readonly low: number;
   readonly high: number;
   /** Where the ticks are; default: plotly's choice. */
   readonly ticks?: readonly number[];
+  /** Follows a value in a sentence. */
+  readonly unit?: string;
+  readonly log?: boolean;
+  /** Whether the user chose the range. */
+  readonly fixed?: boolean;
+  /** Whether the range was narrowed to the data. */
+  readonly fitted?: boolean;
 }
+
+export const PERCENT_AXIS = { low: 0, high: 100, ticks: [0, 25, 50, 75, 100], unit: ' %' } as const;
 
 export interface LineChart {
   readonly series: readonly Series[];
@@ -44,13 +55,18 @@ export interface LineChart {
   readonly guess?: Spot;
   /** How the guess did, above the plot. */
   readonly answer?: string;
+  /** How to read the axes; shown above the plot, because a saved picture has no caption. */
+  readonly notes?: readonly string[];
 }
 
-/** What a caption adds where some bars are no larger than the marks over them. `span` is the height of the axis. */
-export function barsWithin(series: readonly Series[], span: number): string {
-  const hidden = ((MARKER / 2) * span) / (HEIGHT - MARGIN.t - MARGIN.b);
+/** What a caption adds where some bars are no larger than the marks over them. */
+export function barsWithin({ series, y: axis }: LineChart): string {
+  const distance = (a: number, b: number): number => Math.abs(axis.log ? Math.log(a / b) : a - b);
+  const hidden = ((MARKER / 2) * distance(axis.high, axis.low)) / (HEIGHT - MARGIN.t - MARGIN.b);
   const within = series.some(({ points }) =>
-    points.some(({ y, low = y, high = y }) => high > low && Math.max(high - y, y - low) <= hidden),
+    points.some(
+      ({ y, low = y, high = y }) => high > low && Math.max(distance(high, y), distance(y, low)) <= hidden,
+    ),
   );
   return within ? ', within the marks where none shows' : '';
 }
@@ -60,11 +76,13 @@ export function pathOf({ exact, points }: Series): readonly Spot[] {
   return exact.length > 0 ? exact : points;
 }
 
-/** The axis with room on both sides: a mark, its bar or a line at 0 or 100 % is then seen whole. */
-export function roomy(axis: ChartAxis): ChartAxis {
-  const { low, high } = axis;
-  const room = high > low ? 0.03 * (high - low) : 1;
-  return { ...axis, low: low - room, high: high + room };
+/** `count` values from `from` to `to`, evenly spaced on a linear or log axis. */
+export function spreadValues(from: number, to: number, count: number, log: boolean): number[] {
+  return Array.from({ length: count }, (_, i) =>
+    log && from > 0
+      ? Number((from * (to / from) ** (i / (count - 1))).toPrecision(12))
+      : Math.round((from + ((to - from) * i) / (count - 1)) * 1e12) / 1e12,
+  );
 }
 
 /** A tick at each value, where there are few and none too close to the next. */

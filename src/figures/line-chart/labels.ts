@@ -1,93 +1,136 @@
+import { type Frame, measurePlotArea } from '../chart/frame.js';
+import { heightAt } from '../findings.js';
 import type { Segment, Spot } from '../geometry.js';
 import type { PlotlyPart } from '../parts.js';
-import { textWidth } from '../text-width.js';
-import { HEIGHT, INK, MARGIN, seriesStyle, TEXT, WIDTH } from '../theme.js';
+import { INK, type SeriesStyle } from '../theme.js';
 import { escaped } from '../words.js';
 import { type ChartPoint, type LineChart, type Mark, pathOf, type Series } from './chart.js';
-import { type Placed, placeLabels, segmentsOf, type WantedLabel } from './places.js';
+import { placeLabels, segmentsOf, type WantedLabel } from './places.js';
+import { computeRange, toPosition } from './ticks.js';
 import { GUESS, THIN } from './traces.js';
 
-export function endsApart({ series, y }: LineChart): boolean {
-  const heights = series.map((one) => pathOf(one).at(-1)?.y ?? 0).sort((a, b) => a - b);
-  const least = ((TEXT * 1.2) / (HEIGHT - MARGIN.t - MARGIN.b)) * (y.high - y.low);
-  return heights.every((height, i) => i === 0 || height - (heights[i - 1] as number) >= least);
-}
+/** The least distance between the centres of stacked labels, in em. */
+const SPACING = 1.2;
 
-export function endRoom({ series }: LineChart): number {
-  return 18 + Math.ceil(Math.max(...series.map((one) => textWidth(one.label, TEXT))));
-}
-
-export function endLabels({ series }: LineChart): PlotlyPart[] {
-  return series.map((one, i) => {
-    const y = pathOf(one).at(-1)?.y ?? 0;
-    return { ...words(one.label, seriesStyle(i).text), xref: 'paper', x: 1, y, xanchor: 'left', xshift: 10 };
-  });
-}
-
-/** Labels beside the lines of `labelled` (null where one finds no room), the marks, and the star of the guess. */
-export function labelsAlong(
-  chart: LineChart,
-  labelled: readonly Series[],
-): { lines: PlotlyPart[] | null; spots: PlotlyPart[] } {
-  const { series, x, y, marks = [], guess } = chart;
-  const [left, top, right, bottom] = [MARGIN.l, MARGIN.t, WIDTH - MARGIN.r, HEIGHT - MARGIN.b];
-  const px = (spot: Spot): Spot => ({
-    x: left + ((spot.x - x.low) / (x.high - x.low)) * (right - left),
-    y: bottom - ((spot.y - y.low) / (y.high - y.low)) * (bottom - top),
-  });
-  const units = (spot: Spot): Spot => ({
-    x: x.low + ((spot.x - left) / (right - left)) * (x.high - x.low),
-    y: y.low + ((bottom - spot.y) / (bottom - top)) * (y.high - y.low),
-  });
-  const bar = (point: ChartPoint): Segment => [
-    px({ x: point.x, y: point.low ?? point.y }),
-    px({ x: point.x, y: point.high ?? point.y }),
-  ];
-  const unlabelled = series.slice(labelled.length).flatMap((one) => segmentsOf(pathOf(one).map(px)));
-  const spots: readonly Mark[] = [...marks, ...(guess === undefined ? [] : [{ ...guess, label: GUESS }])];
-  const wanted: WantedLabel[] = [
-    ...labelled.map((one) => ({ text: one.label, path: pathOf(one).map(px) })),
-    ...spots.map((spot) => ({ text: spot.label, path: [px(spot)] })),
-  ];
-  const covered = [
-    ...series.flatMap((one) => [...one.points, ...one.recorded].map(bar)),
-    ...spots.map((spot): Segment => [px(spot), px(spot)]),
-  ];
-  const around = {
-    left: left + 6,
-    top,
-    right,
-    bottom: bottom - 4,
-    size: TEXT,
-    lines: unlabelled,
-    marks: covered,
-  };
-  const places = placeLabels(wanted, around);
-  const annotation = ({ centre, leader }: Placed, text: string, colour: string): PlotlyPart[] => [
-    { ...words(text, colour), ...units(centre), xanchor: 'center' },
-    ...(leader === null ? [] : [leaderLine(units(leader[0]), units(leader[1]), colour)]),
-  ];
-  const lines = labelled.map((one, i) => {
-    const place = places[i] ?? null;
-    return place === null ? null : annotation(place, one.label, seriesStyle(i).text);
-  });
+/** Converts data to pixels from the top left of the plot area, and pixels to the coordinates of annotations. */
+function createProjection({ x, y }: LineChart, frame: Frame) {
+  const { width, height } = measurePlotArea(frame);
+  const [[left, right], [bottom, top]] = [computeRange(x), computeRange(y)];
   return {
-    lines: lines.some((line) => line === null) ? null : (lines as PlotlyPart[][]).flat(),
-    spots: spots.flatMap(({ label }, i) => {
-      const place = places[labelled.length + i] ?? null;
-      return place === null ? [] : annotation(place, label, INK);
+    width,
+    height,
+    toPixels: (spot: Spot): Spot => ({
+      x: ((toPosition(x, spot.x) - left) / (right - left)) * width,
+      y: y.log && spot.y <= 0 ? height : ((top - toPosition(y, spot.y)) / (top - bottom)) * height,
+    }),
+    fromPixels: (spot: Spot): Spot => ({
+      x: left + (spot.x / width) * (right - left),
+      y: top - (spot.y / height) * (top - bottom),
     }),
   };
 }
 
-function words(text: string, colour: string): PlotlyPart {
+/** Where each line ends or crosses the right edge, in pixels. */
+function findEnds(chart: LineChart, frame: Frame): Spot[] {
+  const { toPixels, width, height } = createProjection(chart, frame);
+  return chart.series.map((one) => {
+    const path = pathOf(one)
+      .map(toPixels)
+      .sort((a, b) => a.x - b.x);
+    const y = heightAt(path, width);
+    return y === null ? (path.at(-1) ?? { x: 0, y: height }) : { x: width, y };
+  });
+}
+
+/** Whether all lines reach the right edge, far enough apart to be labelled there. */
+export function endsApart(chart: LineChart, frame: Frame): boolean {
+  const { width, height } = measurePlotArea(frame);
+  const ends = findEnds(chart, frame).sort((a, b) => a.y - b.y);
+  return ends.every(
+    ({ x, y }, i) =>
+      x >= 0.9 * width &&
+      x <= width &&
+      y >= 0 &&
+      y <= height &&
+      y - (ends[i - 1]?.y ?? -Infinity) >= SPACING * frame.fontSize,
+  );
+}
+
+/** Labels in the right margin, moved apart where they would overlap. */
+export function labelEnds(chart: LineChart, frame: Frame, styles: readonly SeriesStyle[]): PlotlyPart[] {
+  const { fromPixels, height } = createProjection(chart, frame);
+  const ends = findEnds(chart, frame).map(({ y }) => ({ x: 0, y }));
+  const gap = Math.min(SPACING * frame.fontSize, height / ends.length);
+  let free = 1;
+  for (const [rank, end] of ends.toSorted((a, b) => a.y - b.y).entries()) {
+    end.y = Math.min(Math.max(end.y, free), height - 1 - (ends.length - 1 - rank) * gap);
+    free = end.y + gap;
+  }
+  return chart.series.map(({ label }, i) => ({
+    ...words(label, styles[i]?.text ?? INK, frame.fontSize),
+    xref: 'paper',
+    x: 1,
+    y: fromPixels(ends[i] as Spot).y,
+    xanchor: 'left',
+    xshift: Math.round(frame.fontSize / 2),
+  }));
+}
+
+/**
+ * Labels beside the lines, the marks and the guess, or null if there is no room for the label of a line.
+ *
+ * @param styles of the lines; empty to leave the lines unlabelled
+ */
+export function labelAlong(
+  chart: LineChart,
+  frame: Frame,
+  styles: readonly SeriesStyle[],
+): PlotlyPart[] | null {
+  const { series, marks = [], guess } = chart;
+  const { toPixels, fromPixels, width, height } = createProjection(chart, frame);
+  const trace = (one: Series): Spot[] => pathOf(one).map(toPixels);
+  const bar = ({ x, y, low = y, high = y }: ChartPoint): Segment => [
+    toPixels({ x, y: low }),
+    toPixels({ x, y: high }),
+  ];
+  const spots: readonly Mark[] = [...marks, ...(guess === undefined ? [] : [{ ...guess, label: GUESS }])];
+  const wanted: WantedLabel[] = [
+    ...series.slice(0, styles.length).map((one) => ({ text: one.label, path: trace(one) })),
+    ...spots.map((spot) => ({ text: spot.label, path: [toPixels(spot)] })),
+  ];
+  const places = placeLabels(wanted, {
+    left: 6,
+    top: 0,
+    right: width,
+    bottom: height - 4,
+    size: frame.fontSize,
+    lines: series.slice(styles.length).flatMap((one) => segmentsOf(trace(one))),
+    marks: [
+      ...series.flatMap((one) => [...one.points, ...one.recorded].map(bar)),
+      ...spots.map((spot): Segment => [toPixels(spot), toPixels(spot)]),
+    ],
+  });
+  if (places.slice(0, styles.length).includes(null)) return null;
+  return wanted.flatMap(({ text }, i) => {
+    const place = places[i];
+    if (!place) return [];
+    const { centre, leader } = place;
+    const colour = styles[i]?.text ?? INK;
+    return [
+      { ...words(text, colour, frame.fontSize), ...fromPixels(centre), xanchor: 'center' },
+      ...(leader === null ? [] : [leaderLine(fromPixels(leader[0]), fromPixels(leader[1]), colour)]),
+    ];
+  });
+}
+
+function words(text: string, colour: string, size: number): PlotlyPart {
   return {
     text: escaped(text),
     showarrow: false,
     xref: 'x',
     yref: 'y',
     yanchor: 'middle',
-    font: { size: TEXT, color: colour },
+    font: { size, color: colour },
   };
 }
 

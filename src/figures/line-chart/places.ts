@@ -81,6 +81,13 @@ function collide(a: Choice, b: Choice): boolean {
   return boxesMeet(a.box, b.box) || under(a.leader, b.box) || under(b.leader, a.box);
 }
 
+/** Spots of a path that a label can refer to: those that the axis ranges do not hide. */
+function listAnchors({ path }: WantedLabel, { left, top, right, bottom }: Region): Spot[] {
+  return thinned(path, 40).filter(
+    ({ x, y }) => x >= left - TOUCHING && x <= right && y >= top && y <= bottom + TOUCHING,
+  );
+}
+
 /** Places right beside the path. */
 function beside(
   label: WantedLabel,
@@ -88,7 +95,7 @@ function beside(
   paths: readonly Segment[][],
   around: Surroundings,
 ): Choice[] {
-  return thinned(label.path, 40).flatMap((spot) =>
+  return listAnchors(label, around).flatMap((spot) =>
     around8(label, spot, around, gapOf(label)).map((box) => {
       const { toOwn, toOther, cost } = costOf(box, own, paths, around);
       const ambiguous = Math.max(0, 1 - (toOther - toOwn) / PLAIN);
@@ -100,7 +107,7 @@ function beside(
 /** Places at some distance, with a line from where the path is farthest from all others. */
 function apart(label: WantedLabel, own: number, paths: readonly Segment[][], around: Surroundings): Choice[] {
   const others = paths.filter((_, i) => i !== own).flat();
-  const farthest = thinned(label.path, 40)
+  const farthest = listAnchors(label, around)
     .map((spot) => ({ spot, away: nearest({ ...spot, width: 0, height: 0, angle: 0 }, others) }))
     .sort((a, b) => b.away - a.away)
     .slice(0, 14);
@@ -186,7 +193,8 @@ function crosses([a, b]: Segment, [c, d]: Segment): boolean {
 
 /** A path as segments. */
 export function segmentsOf(path: readonly Spot[]): Segment[] {
-  const spots = thinned(path, 60);
+  // Resampling would cut the corners of a line through few points.
+  const spots = path.length > 2 && path.length <= 60 ? path : thinned(path, 60);
   const [first] = spots;
   if (first === undefined) return [];
   if (spots.length === 1) return [[first, first]];

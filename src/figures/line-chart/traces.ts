@@ -1,8 +1,9 @@
+import { mapLeaves } from '../chart/layout.js';
 import type { Spot } from '../geometry.js';
 import type { PlotlyPart } from '../parts.js';
 import { HAIRLINE, INK, LINE, MARKER, PAPER, type SeriesStyle } from '../theme.js';
 import { escaped, lines } from '../words.js';
-import type { ChartPoint, Mark, Series } from './chart.js';
+import type { ChartPoint, LineChart, Mark, Series } from './chart.js';
 
 const STAR = 22;
 /** A recorded point lies around a live one and must not shout: there are many, and the line says the same. */
@@ -12,7 +13,31 @@ export const THIN = 1.6;
 /** What stands beside the reader's star. */
 export const GUESS = 'your guess';
 
-export function tracesOf({ label, points, exact, recorded }: Series, style: SeriesStyle): PlotlyPart[] {
+/** @param scale of markers and lines, which shrink with the font */
+export function drawTraces(
+  chart: LineChart,
+  styles: readonly SeriesStyle[],
+  legend: boolean,
+  scale: number,
+): PlotlyPart[] {
+  const { series, guess, marks = [] } = chart;
+  const traces = [
+    ...(guess === undefined ? [] : [guessMark(guess)]),
+    ...series.flatMap((one, i) => tracesOf(one, styles[i] as SeriesStyle, i)),
+    ...(marks.length === 0 ? [] : [marksTrace(marks)]),
+    ...(legend ? series.map((one, i) => legendEntry(one, styles[i] as SeriesStyle)) : []),
+  ];
+  if (scale === 1) return traces;
+  return mapLeaves(traces, (value, key) =>
+    /^(size|width|thickness)$/.test(key) ? (value as number) * scale : value,
+  );
+}
+
+function tracesOf(series: Series, style: SeriesStyle, index: number): PlotlyPart[] {
+  const { label, exact } = series;
+  const points = series.points.filter(({ isBound }) => !isBound);
+  const recorded = series.recorded.filter(({ isBound }) => !isBound);
+  const bounds = [...series.points, ...series.recorded].filter(({ isBound }) => isBound);
   const { colour, dash, symbol } = style;
   const at = (spots: readonly Spot[]) => ({ x: spots.map(({ x }) => x), y: spots.map(({ y }) => y) });
   const common = {
@@ -67,6 +92,16 @@ export function tracesOf({ label, points, exact, recorded }: Series, style: Seri
       ...(sampled ? { error_y: bars(points, colour) } : {}),
     });
   }
+  if (bounds.length > 0) {
+    // Series with the same number of trials have the same bound; different sizes keep each one visible.
+    const marker = {
+      symbol: 'triangle-down-open',
+      size: MARKER - 2 + 6 * (index % 4),
+      color: colour,
+      line: { width: THIN },
+    };
+    traces.push({ ...common, ...at(bounds), ...hover(bounds), meta: 'bound', mode: 'markers', marker });
+  }
   return traces;
 }
 
@@ -84,7 +119,7 @@ function bars(points: readonly ChartPoint[], colour: string): PlotlyPart {
 }
 
 /** A trace without a point: the legend's entry shows line and mark together. */
-export function legendEntry({ label }: Series, { colour, dash, symbol }: SeriesStyle): PlotlyPart {
+function legendEntry({ label }: Series, { colour, dash, symbol }: SeriesStyle): PlotlyPart {
   return {
     type: 'scatter',
     mode: 'lines+markers',
@@ -98,7 +133,7 @@ export function legendEntry({ label }: Series, { colour, dash, symbol }: SeriesS
 }
 
 /** Rings in ink: they lie over the lines, and hide none. */
-export function marksTrace(marks: readonly Mark[]): PlotlyPart {
+function marksTrace(marks: readonly Mark[]): PlotlyPart {
   return {
     type: 'scatter',
     mode: 'markers',
@@ -114,7 +149,7 @@ export function marksTrace(marks: readonly Mark[]): PlotlyPart {
 }
 
 /** Lies under the data: a guess that is right must not hide them. */
-export function guessMark({ x, y }: Spot): PlotlyPart {
+function guessMark({ x, y }: Spot): PlotlyPart {
   return {
     type: 'scatter',
     mode: 'markers',

@@ -79,6 +79,9 @@ export function answered<Outcome extends string>(
   return {
     at: spot,
     answer: `${ANSWER} ${percent(share)}; it is ${percent(actual / 100)} (${where.join(', ')}).`,
-    more: typeof there === 'number' ? ` It passes ${percent(share)} at ${setting(x, there)}.` : '',
+    more:
+      typeof there === 'number'
+        ? ` It passes ${percent(share)} at ${isShare(x) ? `${x} ${percent(there)}` : setting(x, there)}.`
+        : '',
   };
 }

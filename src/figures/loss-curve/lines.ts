@@ -4,8 +4,10 @@ import { ArgumentError } from '../../model/errors.js';
 import { listed } from '../../model/listed.js';
 import type { Parameters } from '../../model/system.js';
 import type { Estimate } from '../../stats/interval.js';
+import type { Style } from '../chart/options.js';
 import type { Spot } from '../geometry.js';
-import type { ChartPoint, Series } from '../line-chart/chart.js';
+import { type ChartPoint, type Series, spreadValues } from '../line-chart/chart.js';
+import { complementEstimate, complementExact } from '../line-chart/failure.js';
 import { counted, distinction, hundred, isShare, numeral, onAxis, percent, setting } from '../words.js';
 
 /** Points sampled earlier, with many more trials: a sweep, or what was read from a file of one. */
@@ -57,6 +59,7 @@ export function linesOf<Outcome extends string>(
   others: readonly string[],
   outcomes: readonly Outcome[],
   sourceOf: (points: Sweep<Outcome>['points']) => Source<Outcome> | null,
+  style: Style,
 ): Line<Outcome>[] {
   const groups = new Map<string, { group: Parameters; points: Sweep<Outcome>['points'][number][] }>();
   for (const point of sweep.points) {
@@ -76,7 +79,7 @@ export function linesOf<Outcome extends string>(
         ...(outcomes.length > 1 ? [outcome] : []),
         ...(others.length > 0 ? [distinction(group)] : []),
       ];
-      const exact = source === null ? [] : exactCurve(points, x, outcome, source);
+      const exact = source === null ? [] : exactCurve(points, x, outcome, source, style);
       const label = words.length > 0 ? words.join(', ') : outcome;
       return { outcome, group, label, points, exact, source };
     }),
@@ -89,17 +92,22 @@ function exactCurve<Outcome extends string>(
   x: string,
   outcome: Outcome,
   { exactAt, between }: Source<Outcome>,
+  { xType, xRange }: Style,
 ): Spot[] {
-  const first = points[0];
+  const log = xType === 'log';
+  const first = points.find((point) => !log || at(point, x) > 0);
   const last = points.at(-1);
   if (first === undefined || last === undefined) return [];
   const [from, to] = [at(first, x), at(last, x)];
+  // A narrow range needs its own spots to look smooth.
+  const [start = 0, end = 0] = xRange ?? [];
+  const zoomed = spreadValues(start / 100, end / 100, xRange ? FINE : 0, log).filter(
+    (value) => value > from && value < to,
+  );
+  const values = [...new Set([...spreadValues(from, to, FINE, log), ...zoomed])].sort((a, b) => a - b);
   const spots =
     isShare(x) && between
-      ? Array.from({ length: FINE }, (_, i) => from + ((to - from) * i) / (FINE - 1)).map((value) => {
-          const rounded = Math.round(value * 1e12) / 1e12;
-          return { x: rounded, y: exactAt({ ...first.parameters, [x]: rounded })[outcome] };
-        })
+      ? values.map((value) => ({ x: value, y: exactAt({ ...first.parameters, [x]: value })[outcome] }))
       : points.map((point) => ({
           x: at(point, x),
           y: exactAt(point.parameters)[outcome],
@@ -113,7 +121,9 @@ export function seriesOf<Outcome extends string>(
   line: Line<Outcome>,
   x: string,
   recorded: Recorded<Outcome> | undefined,
+  failure: boolean,
 ): Series {
+  const [scale, format] = failure ? [Number, numeral] : [hundred, percent];
   const pointOf = ({ parameters, sample }: Recorded<Outcome>['points'][number]): ChartPoint => {
     const found: Estimate | undefined = sample[line.outcome];
     if (found === undefined) {
@@ -121,21 +131,21 @@ export function seriesOf<Outcome extends string>(
         `The recorded points have no outcome '${line.outcome}'; they have ${listed(Object.keys(sample))}.`,
       );
     }
-    const { rate, low, high, count, trials, confidence } = found;
+    const { rate, low, high, count, trials, confidence } = failure ? complementEstimate(found) : found;
     return {
       x: onAxis(x, parameters[x] as number),
-      y: hundred(rate),
-      low: hundred(low),
-      high: hundred(high),
+      y: scale(rate),
+      low: scale(low),
+      high: scale(high),
       hover:
-        `${line.label}, ${setting(x, parameters[x] as number)}\n${percent(rate)}: ${numeral(count)} of ${counted(trials, 'trial')}` +
-        `\n${percent(confidence)} interval: ${percent(low)} to ${percent(high)}`,
+        `${line.label}, ${setting(x, parameters[x] as number)}\n${format(rate)}: ${numeral(count)} of ${counted(trials, 'trial')}` +
+        `\n${percent(confidence)} interval: ${format(low)} to ${format(high)}`,
     };
   };
   return {
     label: line.label,
     points: line.points.map(pointOf),
-    exact: line.exact,
+    exact: failure ? line.exact.map((spot) => ({ ...spot, y: complementExact(spot.y / 100) })) : line.exact,
     recorded: (recorded?.points ?? []).filter((point) => belongs(point, line, x)).map(pointOf),
   };
 }

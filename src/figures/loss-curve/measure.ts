@@ -1,26 +1,62 @@
-import type { Sweep } from '../../engines/sweep.js';
 import { listMeasures, tabulatePoint } from '../../experiments/sweep-table.js';
 import { shown } from '../../model/check.js';
 import { ArgumentError } from '../../model/errors.js';
 import { listed } from '../../model/listed.js';
 import { isMeasured } from '../../stats/measured.js';
+import type { Style } from '../chart/options.js';
 import { plainAxis } from '../curve.js';
-import { Figure } from '../figure.js';
+import type { Figure } from '../figure.js';
 import { judgedWords } from '../judged.js';
-import type { ChartPoint, Series } from '../line-chart/chart.js';
-import { lineChart } from '../line-chart.js';
+import { formatNotes, resolveAxes } from '../line-chart/axes.js';
+import type { ChartAxis, ChartPoint, Series } from '../line-chart/chart.js';
+import { createLineChart } from '../line-chart.js';
+import { describeSweepSource } from '../sources.js';
 import { axisName, capital, counted, numeral, onAxis, percent, setting, slug } from '../words.js';
+import { type Dataset, joinLabels, labelCaption, labelRows, nameSystems } from './datasets.js';
 import { at, type Line, linesOf } from './lines.js';
 import { describeSystem, formatWarning, trialsOf } from './words.js';
 
 /** The mean of a measure against `x`, with a line for each combination of the other parameters. */
 export function plotMeasure(
-  sweep: Sweep,
+  datasets: readonly Dataset[],
   measure: string,
   x: string,
-  xAxis: Parameters<typeof lineChart>[0]['x'],
-  options: { readonly name?: string; readonly yTitle?: string },
+  xAxis: ChartAxis,
+  style: Style,
+  name?: string,
 ): Figure {
+  const parts = datasets.map((dataset) => prepareDataset(dataset, measure, x, style));
+  const series = parts.flatMap((part) => part.series);
+  const chart = resolveAxes(
+    { series, x: xAxis, y: { title: `Mean ${axisName(measure)}`, ...plainAxis(series) } },
+    style,
+  );
+  const systems = nameSystems(datasets);
+  const trends = series.map(
+    ({ label, points }) =>
+      `${label}: from ${numeral(points[0]?.y as number)} to ${numeral(points.at(-1)?.y as number)}`,
+  );
+  return createLineChart(chart, style, {
+    name: name ?? slug(`${systems} ${measure} ${x}`),
+    alt: `Line chart of ${systems}: the mean of ${measure} against ${axisName(x)}. ${capital(trends.join('; '))}.`,
+    caption: parts.map(({ caption }) => caption).join(' ') + formatNotes(chart),
+    rows: datasets.flatMap((dataset) =>
+      labelRows(
+        dataset,
+        dataset.sweep.points.flatMap((point) => tabulatePoint(point)),
+      ),
+    ),
+    sources: datasets.map(({ sweep }) => describeSweepSource(sweep)),
+  });
+}
+
+function prepareDataset(
+  dataset: Dataset,
+  measure: string,
+  x: string,
+  style: Style,
+): { series: Series[]; caption: string } {
+  const { sweep } = dataset;
   const measures = listMeasures(sweep);
   if (!measures.includes(measure)) {
     throw new ArgumentError(
@@ -28,7 +64,11 @@ export function plotMeasure(
     );
   }
   const others = sweep.varied.filter((name) => name !== x);
-  const series = linesOf(sweep, x, others, [measure], () => null)
+  const series = linesOf(sweep, x, others, [measure], () => null, style)
+    .map((line) => ({
+      ...line,
+      label: joinLabels(dataset.label, others.length > 0 ? line.label : '') || measure,
+    }))
     .map(
       (line): Series => ({
         label: line.label,
@@ -38,27 +78,15 @@ export function plotMeasure(
       }),
     )
     .filter(({ points }) => points.length > 0);
-  const { name = slug(`${sweep.name} ${measure} ${x}`), yTitle = `${axisName(measure)}, mean` } = options;
-  const { data, layout } = lineChart({ series, x: xAxis, y: { title: yTitle, ...plainAxis(series) } });
   const samples = sweep.points.map(({ sample }) => sample);
   const confidence = samples.map(({ measured }) => measured[measure]).find(isMeasured)?.confidence as number;
   const omitted = samples.length - series.flatMap(({ points }) => points).length;
-  const trends = series.map(
-    ({ label, points }) =>
-      `${label}: from ${numeral(points[0]?.y as number)} to ${numeral(points.at(-1)?.y as number)}`,
-  );
-  return new Figure({
-    name,
-    data,
-    layout,
-    alt: `Line chart of ${sweep.name}: the mean of ${measure} against ${axisName(x)}. ${capital(trends.join('; '))}.`,
-    caption:
-      `${describeSystem(sweep)}: ${trialsOf(sweep)} a point, seed ${sweep.seed}, bars ${percent(confidence)} intervals of the mean.` +
-      (omitted > 0 ? ` Not shown: ${counted(omitted, 'point')} without a value.` : '') +
-      judgedWords(samples) +
-      formatWarning(sweep),
-    rows: sweep.points.flatMap((point) => tabulatePoint(point)),
-  });
+  const caption =
+    `${describeSystem(sweep)}: ${trialsOf(sweep)} a point, seed ${sweep.seed}, bars ${percent(confidence)} intervals of the mean.` +
+    (omitted > 0 ? ` Not shown: ${counted(omitted, 'point')} without a value.` : '') +
+    judgedWords(samples) +
+    formatWarning(sweep);
+  return { series, caption: labelCaption(dataset, caption) };
 }
 
 function plotPoints({ label, points }: Line<string>, measure: string, x: string): ChartPoint[] {

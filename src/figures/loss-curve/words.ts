@@ -3,36 +3,33 @@ import { listed } from '../../model/listed.js';
 import { isEstimate } from '../../stats/interval.js';
 import { finding } from '../findings.js';
 import { judgedWords } from '../judged.js';
-import { barsWithin, type Series } from '../line-chart/chart.js';
+import { formatRange } from '../line-chart/axes.js';
+import { barsWithin, type LineChart, type Series } from '../line-chart/chart.js';
 import {
   axisName,
   capital,
   counted,
   isShare,
   numeral,
-  onAxis,
   percent,
   setting,
   settings,
+  stripTitle,
 } from '../words.js';
-import { at, type Line, type Recorded, type Source } from './lines.js';
+import type { Line, Recorded, Source } from './lines.js';
 
 /** Two sentences for those who do not see it: kind, axes and ranges; and what it shows. */
 export function altOf(
-  sweep: Sweep,
+  name: string,
   x: string,
   outcomes: readonly string[],
   series: readonly Series[],
   origin: string | null,
-  xTitle: string,
-  yTitle: string,
+  chart: LineChart,
 ): string {
-  const values = sweep.points.map((point) => onAxis(x, at(point, x)));
-  const [low, high] = [Math.min(...values), Math.max(...values)];
-  const unit = isShare(x) ? ' %' : '';
+  const { y } = chart;
   const lines =
     series.length === 1 ? 'one line' : `${series.length} lines (${listed(series.map(({ label }) => label))})`;
-  const bare = (title: string) => title.replace(/, % of runs$|, %$/, '');
   const found = finding(series, {
     subject: outcomes.length === 1 ? (outcomes[0] as string) : null,
     x: (value, alone) =>
@@ -41,13 +38,13 @@ export function altOf(
         : alone
           ? numeral(value)
           : setting(x, value),
-    y: (value) => percent(value / 100),
-    least: 2,
+    y: (value) => (y.unit ? percent(value / 100) : numeral(value)),
+    least: y.log ? Math.min(y.low, y.high) : Math.abs(y.high - y.low) / 50,
     half: isShare(x) ? 50 : null,
   });
   return (
-    `Line chart of ${sweep.name}, ${lines}${origin === null ? '' : `, ${origin}`}: ${bare(yTitle)}, 0 to 100 %, against ${bare(xTitle)}, ` +
-    `${numeral(low)} to ${numeral(high)}${unit}. ${capital(found)}.`
+    `Line chart of ${name}, ${lines}${origin === null ? '' : `, ${origin}`}: ${stripTitle(y.title)}, ${formatRange(y)}, ` +
+    `against ${stripTitle(chart.x.title)}, ${formatRange(chart.x)}. ${capital(found)}.`
   );
 }
 
@@ -71,7 +68,7 @@ export function originOf<Outcome extends string>(lines: readonly Line<Outcome>[]
 export function captionOf(
   sweep: Sweep,
   x: string,
-  series: readonly Series[],
+  chart: LineChart,
   origin: string | null,
   recorded: Recorded | undefined,
 ): string {
@@ -80,7 +77,7 @@ export function captionOf(
   );
   return (
     `${describeSystem(sweep)}: ${origin !== null ? `lines ${origin}; points ${trialsOf(sweep)} each` : `${trialsOf(sweep)} a point, joined along ${axisName(x)}`}, ` +
-    `seed ${sweep.seed}, bars ${confidence} intervals (Wilson)${barsWithin(series, 100)}.` +
+    `seed ${sweep.seed}, bars ${confidence} intervals (Wilson)${barsWithin(chart)}.` +
     judgedWords(sweep.points.map(({ sample }) => sample)) +
     formatWarning(sweep) +
     (recorded === undefined

@@ -17,7 +17,7 @@ export interface Clock {
 }
 
 const MILLISECONDS: Clock = {
-  title: 'time, ms',
+  title: 'Time (ms)',
   moment: (time) => `${numeral(time)} ms`,
   span: (from, to) => `${numeral(from)} to ${numeral(to)} ms`,
   length: (last) => `${numeral(last)} ms`,
@@ -27,7 +27,7 @@ const MILLISECONDS: Clock = {
 
 /** Steps count from 1, as `explain` numbers them; their times count from 0. */
 const STEPS: Clock = {
-  title: 'step',
+  title: 'Step',
   moment: (time) => `step ${numeral(time + 1)}`,
   span: (from, to) => `step ${numeral(from + 1)} to step ${numeral(to + 1)}`,
   length: (last) => counted(last + 1, 'step'),
