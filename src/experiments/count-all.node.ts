@@ -163,7 +163,8 @@ export async function countAll(
     let perTrial = 0;
     // What may be stopped, or killed, has to be in short parts, so it is asked how long they take.
     if (threads === 1 || signal !== undefined || checkpoint !== undefined || remote !== undefined) {
-      const began = performance.now();
+      let began = performance.now();
+      const timings: number[] = [];
       // Others may begin as soon as it is known how long the later trials take.
       const enough = (size: number) => (remote !== undefined && size >= 1024 ? SHORTEST_REMOTE : ALONE);
       for (let size = 16; left.length > 0 && performance.now() - began < enough(size); size *= 2) {
@@ -173,8 +174,11 @@ export async function countAll(
         const before = performance.now();
         await count(now, alone);
         if (signal?.aborted) return;
-        // The first ones take longer: the protocol is learned in them.
-        perTrial = (performance.now() - before) / now.trials;
+        // The first batch may include starting a thread and loading a file, which says nothing about the trials.
+        if (timings.length === 0) began = performance.now();
+        timings.push((performance.now() - before) / now.trials);
+        // One stalled or very short batch must not make all later ones tiny.
+        perTrial = Math.min(...timings.slice(-3));
       }
       if (asked === undefined && sums.left * perTrial > WORTH_THREADS) {
         threads = Math.min(availableParallelism(), MOST_WORKERS);
