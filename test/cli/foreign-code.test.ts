@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { folderWith, GREETING } from './folder.js';
 import { root } from './quorumlab.js';
 
@@ -38,6 +38,15 @@ describe('a protocol that is sent to another machine', () => {
     expect('counts' in here && here.counts.reduce((sum, { trials }) => sum + trials, 0)).toBe(500);
     expect(await countPart({ source: sent, given, options })).toEqual(here);
     expect(await countBoxed({ source: sent, given, options })).toEqual(here);
+  });
+
+  it("carries the caller's environment with it", async () => {
+    const text = `${GREETING} const [nodes, loss] = [3, Number(process.env.GREETING_LOSS ?? 0)]; export default ${SYSTEM};`;
+    vi.stubEnv('GREETING_LOSS', '1');
+    const source = await portable(pathToFileURL(join(folderWith({ 'greet.ts': text }), 'greet.ts')).href);
+    vi.unstubAllEnvs();
+    const allLost = { outcomes: { met: 0 } };
+    expect(await countPart({ source, given: {}, options })).toMatchObject({ counts: [allLost, allLost] });
   });
 
   it('is refused where it holds what cannot be copied', async () => {

@@ -4,16 +4,21 @@ import { needsOf } from './needs.node.js';
 import { isFileSource, type Source } from './source.node.js';
 import { withoutTypes } from './syntax.node.js';
 
+/** Source text that would read the worker's environment instead of the caller's. */
+const READS_ENVIRONMENT =
+  /\bprocess\.(env|argv)\b|\}\s*=\s*process\b|\bglobalThis\b|\bfrom\s*['"](node:)?process['"]/;
+
 /**
- * A source that means the same on another machine: of a file, its text; or, where it imports others, that of what it exports.
+ * Returns a source that means the same on another machine. A self-contained file is sent as text. Of any other file, the export is
+ * serialized with the values that it has here.
  *
- * @throws SerializationError if the file has imports and its export cannot be copied exactly
+ * @throws SerializationError if the export cannot be copied exactly
  */
 export async function portable(source: Source): Promise<Source> {
   if (!isFileSource(source)) return source;
   const { files, packages } = needsOf(source);
   const isAlone = files.size === 1 && [...packages].every((name) => /^quorumlab(\/|$)/.test(name));
-  if (!isAlone) {
+  if (!isAlone || READS_ENVIRONMENT.test(files.get(source) as string)) {
     const { default: protocol, parameters } = await importFile(source);
     const { program } = serializeClosure(await protocol, parameters === undefined ? {} : { parameters });
     return { program };
