@@ -80,7 +80,7 @@ async function sweepCommand(target: Target, flags: Flags, leftOut: readonly stri
   if (out !== undefined) await makeReadyFor(out);
 
   const checkpoint = out === undefined ? undefined : `${out}.part`;
-  if (checkpoint !== undefined && existsSync(checkpoint)) stderr.write(`It goes on from ${checkpoint}.\n`);
+  if (checkpoint !== undefined && existsSync(checkpoint)) stderr.write(`Resuming from ${checkpoint}.\n`);
   const progress = trialsProgress();
   const { signal, release } = signalOfInterrupt();
   const sweep = await sweepInParallel(target.source, grid, {

@@ -67,9 +67,9 @@ async function workerCommand({ queue, workers, untrusted, trustCode }: Flags): P
     warn,
     onAnswer: () => line.draw(`${whole(++done)} done`),
   });
-  warn(`Waiting for work, ${atOnce} at once. Ctrl-C ends.`);
+  warn(`Waiting for work (concurrency ${atOnce}). Press Ctrl-C to stop.`);
   if (!signal.aborted) await once(signal, 'abort');
-  warn('It finishes what it has begun. Ctrl-C again ends at once: another worker takes that over.');
+  warn('Finishing the active jobs. Press Ctrl-C again to exit now and leave them to another worker.');
   await close();
   await counter.end();
   graders.end();

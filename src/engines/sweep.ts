@@ -1,6 +1,7 @@
 import { markAsCache } from '../model/cache.js';
 import { finiteNumber, onlyOptions, shown } from '../model/check.js';
 import { ArgumentError } from '../model/errors.js';
+import { extractKeyOrderWarning } from '../model/key-order.js';
 import { last } from '../model/last.js';
 import { renamed } from '../model/renamed.js';
 import type { Parameters, System } from '../model/system.js';
@@ -25,7 +26,10 @@ export interface SweepPoint<Outcome extends string = string> {
 
 /** A sample at each point of a grid. */
 export interface Sweep<Outcome extends string = string> {
-  /** Why one thread ran instead of the requested `workers`. Each point's sample has its own warning about its trials. */
+  /**
+   * Says that a handler depends on key order, why one thread ran instead of the requested `workers`, or what was amiss in a loaded
+   * file. Each point's sample has its own warning about its trials.
+   */
   readonly warning?: string;
   /** The name of the system. */
   readonly name: string;
@@ -141,11 +145,13 @@ export function sweepOf<Outcome extends string>(
   grid: Grid,
   one: System<Outcome>,
   points: readonly SweepPoint<Outcome>[],
-  warning?: string,
+  fallbackWarning?: string,
 ): Sweep<Outcome> {
   const { seed, until } = (points[0] as SweepPoint<Outcome>).sample;
+  const keyOrder = new Set(points.map(({ sample }) => extractKeyOrderWarning(sample.warning)));
+  const warning = [...keyOrder, fallbackWarning].filter(Boolean).join(' ');
   return {
-    ...(warning === undefined ? {} : { warning }),
+    ...(warning === '' ? {} : { warning }),
     name: one.name,
     varied: Object.keys(grid).filter((name) => Array.isArray(grid[name])),
     outcomes: Object.keys(one.outcomes) as Outcome[],

@@ -206,7 +206,7 @@ it('a sweep that is killed again and again ends with the same bytes', async () =
         child.kill('SIGKILL');
       },
     });
-    expect(stderr.includes('It goes on from')).toBe(kills > 0);
+    expect(stderr.includes('Resuming from')).toBe(kills > 0);
     if (code === 0) break;
     kills++;
   }

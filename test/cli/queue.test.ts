@@ -123,7 +123,7 @@ describe.skipIf(process.platform === 'win32')('a queue', () => {
     alive = alive.filter((other) => other !== worker);
     expect({ code, stderr }).toEqual({
       code: 0,
-      stderr: expect.stringMatching(/finishes what it has begun/),
+      stderr: expect.stringMatching(/Finishing the active jobs/),
     });
     expect(await partOf(worker)).toBeUndefined();
     expect(await found).toEqual(await counted(long));

@@ -42,7 +42,7 @@ test('a tie that is broken by Object.entries is reported by each engine', () => 
   expect(warning).toMatch(/^The handler 'on Vote' depends on the order of object keys/);
   expect(run(election).warning).toBe(warning);
   expect(sample(election, { trials: 1 }).warning).toBe(warning);
-  expect(sweep(() => election, { x: [1] }, { trials: 10 }).points[0]?.sample.warning).toBe(warning);
+  expect(sweep(() => election, { x: [1, 2] }, { trials: 10 }).warning).toBe(warning);
   expect(extractKeyOrderWarning(`${warning} All trials were cut off.`)).toBe(warning);
 });
 

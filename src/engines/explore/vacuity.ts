@@ -124,7 +124,7 @@ function* checkLiveness({ result, properties, isFromStart }: Findings): Generato
 
 function* checkDecisions({ system, result, activity, properties, isFromStart }: Findings): Generator<string> {
   if (activity.hasDecision || !isFromStart) return;
-  // Many protocols make no decisions at all, so only a handler that calls decide and never ran is suspicious.
+  // Many protocols make no decisions at all, so this is suspicious only if a handler calls decide.
   const deciding = [...new Set(system.roles)].flatMap((role) =>
     (['on', 'timer', 'toss'] as const).flatMap((kind) =>
       Object.entries(role[kind] ?? {}).flatMap(([name, handler]) =>
@@ -132,8 +132,7 @@ function* checkDecisions({ system, result, activity, properties, isFromStart }: 
       ),
     ),
   );
-  const idle = listIdle(result).filter((handler) => deciding.includes(handler));
-  if (idle.length === 0) return;
+  if (deciding.length === 0) return;
   const trivial = result.properties.filter(
     ({ verdict }, i) =>
       verdict.startsWith('holds') &&
@@ -141,5 +140,5 @@ function* checkDecisions({ system, result, activity, properties, isFromStart }: 
   );
   if (trivial.length === 0) return;
   yield `No node decides in any visited state, so ${quote(trivial.map(({ name }) => name))} cannot fail. ` +
-    `Check why ${quote(idle)} never ran.`;
+    `Check why decide is never reached in ${quote(new Set(deciding))}.`;
 }

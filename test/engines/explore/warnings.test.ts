@@ -109,6 +109,16 @@ describe('a vacuous search warns', () => {
     expect(explore(pair(stuck), { properties }).warning).toMatch(/^No node decides/);
   });
 
+  test('if the quorum for a decision is out of reach', () => {
+    const voter = role<{ votes: number }, { type: 'Vote' }>({
+      start: () => [{ votes: 0 }, broadcast({ type: 'Vote' })],
+      on: { Vote: ({ votes }, _, from) => (votes === 2 ? [{ votes }, decide(from)] : { votes: votes + 1 }) },
+    });
+    expect(explore(system({ nodes: 3, role: voter }), { properties }).warning).toMatch(
+      /^No node decides.*'on Vote'/,
+    );
+  });
+
   test('under the cell in a notebook, once', () => {
     const warn = vi.spyOn(console, 'warn').mockImplementation(() => {});
     onTestFinished(() => {
