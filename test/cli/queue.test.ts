@@ -187,6 +187,22 @@ describe.skipIf(process.platform === 'win32')('a queue', () => {
     await boxed.end('SIGINT');
   });
 
+  it.each([
+    ['differs on the worker', `process.pid === ${process.pid} ? 0 : 1`, /a worker got a different result/],
+    ['cannot be serialized', 'Number(process.env.GREETING_LOSS ?? 0)', /'process.env'/],
+  ])('runs a protocol that %s here instead', async (_, loss, warning) => {
+    const folder = folderWith({
+      'greet.ts': `${GREETING} export default () => system({ nodes: 3, role: greeting, network: { loss: ${loss} }, outcomes });`,
+    });
+    const worker = await startWorker(['--trust-code']);
+    const options = { trials: 3_000_000, queue: redis.address(), onWarning() {} };
+    expect(await sampleInParallel(join(folder, 'greet.ts'), {}, options)).toMatchObject({
+      met: { count: options.trials },
+      warning: expect.stringMatching(warning),
+    });
+    await worker.end('SIGINT');
+  });
+
   it('waits for a worker of its own version, and both sides say why', async () => {
     const folder = folderWith({});
     for (const name of ['dist', 'package.json'])
