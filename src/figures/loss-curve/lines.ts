@@ -12,7 +12,7 @@ import { counted, distinction, hundred, isShare, numeral, onAxis, percent, setti
 export interface Recorded<Outcome extends string = string> {
   readonly points: readonly {
     readonly parameters: Parameters;
-    readonly sample: { readonly [name in Outcome]?: Estimate };
+    readonly sample: { readonly [name in Outcome]?: Estimate } | { readonly [name: string]: Estimate };
   }[];
   readonly trials: number;
   readonly seed: Seed;
