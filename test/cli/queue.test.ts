@@ -123,7 +123,7 @@ describe.skipIf(process.platform === 'win32')('a queue', () => {
     alive = alive.filter((other) => other !== worker);
     expect({ code, stderr }).toEqual({
       code: 0,
-      stderr: expect.stringMatching(/finishes what it has begun/),
+      stderr: expect.stringMatching(/Finishing the active jobs/),
     });
     expect(await partOf(worker)).toBeUndefined();
     expect(await found).toEqual(await counted(long));
@@ -185,6 +185,22 @@ describe.skipIf(process.platform === 'win32')('a queue', () => {
     const there = await sampleInParallel(made, { loss: 0.4 }, { trials: 50_000, queue: redis.address() });
     expect(there).toEqual(sample(made({ loss: 0.4 }), { trials: 50_000 }));
     await boxed.end('SIGINT');
+  });
+
+  it.each([
+    ['differs on the worker', `process.pid === ${process.pid} ? 0 : 1`, /a worker got a different result/],
+    ['cannot be serialized', 'Number(process.env.GREETING_LOSS ?? 0)', /'process.env'/],
+  ])('runs a protocol that %s here instead', async (_, loss, warning) => {
+    const folder = folderWith({
+      'greet.ts': `${GREETING} export default () => system({ nodes: 3, role: greeting, network: { loss: ${loss} }, outcomes });`,
+    });
+    const worker = await startWorker(['--trust-code']);
+    const options = { trials: 3_000_000, queue: redis.address(), onWarning() {} };
+    expect(await sampleInParallel(join(folder, 'greet.ts'), {}, options)).toMatchObject({
+      met: { count: options.trials },
+      warning: expect.stringMatching(warning),
+    });
+    await worker.end('SIGINT');
   });
 
   it('waits for a worker of its own version, and both sides say why', async () => {
