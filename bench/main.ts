@@ -9,6 +9,7 @@ import { benchByzantine } from './byzantine.ts';
 import { benchExplore, benchLarge, benchModels } from './explore.ts';
 import { benchGrade } from './grade.ts';
 import { benchGrowing } from './growing.ts';
+import { benchReport } from './report.ts';
 import { benchSample } from './sample.ts';
 import { benchSite } from './site.ts';
 import { benchSolve } from './solve.ts';
@@ -19,6 +20,7 @@ const topics: Record<string, () => Promise<void>> = {
   solve: async () => benchSolve(),
   byzantine: async () => benchByzantine(),
   sample: async () => benchSample(await benchPython('sample', ['simpy==4.1.2'])),
+  report: async () => benchReport(),
   workers: async () => await benchWorkers(),
   growing: async () => benchGrowing(await benchPython('sample', ['simpy==4.1.2'])),
   kernel: async () => await benchKernel(await benchPython('kernel', ['ipykernel==7.4.0', 'deno==2.9.8'])),

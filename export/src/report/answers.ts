@@ -68,11 +68,11 @@ const findVerdicts = ({ outputs }: Cell): RegExpExecArray[] =>
 function summarizePoints(cells: readonly Cell[]): Block[] {
   const results = new Map<string, { verdict: string; earned: number; possible: number }>();
   for (const [, name = '', possible] of cells.flatMap(findStatements)) {
-    if (!results.has(name))
+    if (possible)
       results.set(name, {
-        verdict: possible ? 'not checked' : '–',
+        verdict: 'not checked',
         earned: 0,
-        possible: Number(possible ?? 0),
+        possible: Number(possible),
       });
   }
   for (const [, verdict = '', name = '', earned, possible] of cells.flatMap(findVerdicts)) {

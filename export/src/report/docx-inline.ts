@@ -49,20 +49,30 @@ function writeText(node: Text): ParagraphChild {
   return link ? new ExternalHyperlink({ link, children: [run] }) : run;
 }
 
+/** A bar that is not a sized delimiter. The first group matches the places where a bar must stay as it is. */
+const BAR = /(\\(?:left|right|middle|[bB]igg?[lmr]?)?\s*\||\\(?:text\w*|begin\{array\})\s*\{[^}]*\})|\|/g;
+
+/**
+ * LibreOffice misreads three things that Word accepts: alignment points, a bare bar (as "or"), and a relation without
+ * a left operand. So aligned equations become matrices, and those operators become text.
+ */
 function writeEquation({ source, mathml, usesMacros }: Equation): readonly ParagraphChild[] {
   // Word would show an input box for an equation that only defines macros.
   if (getText(mathml) === '') return [];
-  try {
-    // LaTeX keeps more structure than MathML, such as alignment points.
-    if (!usesMacros && !/\||\\begin\{(align|split)/.test(source))
-      return [new WordMath({ children: latexToMath(source) })];
-  } catch {
-    // Temml knows more commands, and has expanded them in the MathML.
+  if (!usesMacros && !/\\begin\{(align|split)/.test(source)) {
+    try {
+      return [
+        new WordMath({
+          children: latexToMath(source.replace(BAR, (_, kept?: string) => kept ?? '\\text{|}')),
+        }),
+      ];
+    } catch {
+      // Temml knows more commands, and has expanded them in the MathML.
+    }
   }
-  // LibreOffice reads a bar as "or", and needs an operand before a cell's first operator.
   const markup = toHtml(mathml)
     .replace(/<m[io](?![^>]*stretchy="true")[^>]*>\|<\/m[io]>/g, '<mtext>|</mtext>')
-    .replace(/<mtd[^>]*>(<mrow>)?(?=<mo>)/g, '$&<mtext>\u200a</mtext>');
+    .replace(/(<mtd[^>]*>(?:<mrow>)?)<mo>([^<]+)<\/mo>/g, '$1<mtext>$2\u00a0</mtext>');
   return htmlToRuns(markup, {
     onWarning({ message }) {
       throw new Error(message);

@@ -169,7 +169,7 @@ async function convertElement(element: Element, context: Context): Promise<(Bloc
     case 'details': {
       const summary = getElements(element).find((child) => child.tagName === 'summary');
       const label = summary ? getText(summary).trim() : '';
-      if (/^(hint|solution)s?\b/i.test(label) && !element.properties.open) return [];
+      if (/^(hint|solution)s?[\s\d.:]*$/i.test(label) && !element.properties.open) return [];
       // A released handout folds the discussion of a result, including its figure's caption.
       if (label === 'Run the cell above, then open this')
         return convertBlocks(

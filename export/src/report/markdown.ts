@@ -43,14 +43,19 @@ export function renderMarkdown(source: string): { html: string; equations: strin
   // Any other tag is the student's text, such as Array<number> or <script>.
   let svgDepth = 0;
   const escapeUnknownTags = (html: string): string =>
-    html.replace(/<(\/?)([a-zA-Z][^\s/<>]*)/g, (tag, slash: string, name: string) => {
+    html.replace(/<(\/?)([a-zA-Z][^\s/<>]*)([^<>]*)/g, (tag, slash: string, name: string, rest: string) => {
       if (name === 'svg' && markdown.includes('</svg>')) {
         svgDepth += slash ? -1 : 1;
         return tag;
       }
       // A single capital is a type parameter. An unclosed raw-text element would swallow the rest of the cell.
       const needsEndTag = /^[A-Z]$/.test(name) || /^(style|iframe|audio|video)$/i.test(name);
-      const isHtml = HTML_TAGS.has(name.toLowerCase()) && (!needsEndTag || markdown.includes(`</${name}>`));
+      // As in "a<b and c>d".
+      const isComparison = /^(\s+(?!open|controls|markdown|border)\w+)+\s*$/.test(rest);
+      const isHtml =
+        !isComparison &&
+        HTML_TAGS.has(name.toLowerCase()) &&
+        (!needsEndTag || markdown.includes(`</${name}>`));
       return isHtml || svgDepth > 0 ? tag : escapeHtml(tag);
     });
   const marked = new Marked({
@@ -59,6 +64,8 @@ export function renderMarkdown(source: string): { html: string; equations: strin
       checkbox: ({ checked }) => (checked ? '☑ ' : '☐ '),
     },
     walkTokens(token) {
+      // After a tag such as <script>, marked would stop escaping text.
+      if (token.type === 'text') token.escaped = false;
       if (token.type === 'link' || token.type === 'image')
         token.href = restoreEquations(token.href, equations);
     },

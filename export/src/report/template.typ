@@ -48,12 +48,18 @@
   table(inset: 4pt, stroke: (_, y) => if y > 0 { (top: .4pt + colors.rule) }, ..args)
 })))
 
-// Shrinks what would otherwise run off the page.
-#let fit(body) = layout(space => {
-  let width = measure(body).width
-  if width <= space.width { body } else { scale(space.width / width * 100%, reflow: true, box(width: width, body)) }
-})
-
-#let display-equation(body) = align(center, fit(math.equation(block: true, body)))
+// An equation that is too wide wraps if it can, and shrinks otherwise.
+#let display-equation(body) = align(center, layout(space => {
+  let whole = math.equation(block: true, body)
+  let wrapped = math.equation(math.display(body))
+  let width = measure(whole).width
+  if width <= space.width {
+    whole
+  } else if measure(wrapped, width: space.width).height > measure(wrapped).height {
+    wrapped
+  } else {
+    scale(space.width / width * 100%, reflow: true, box(width: width, whole))
+  }
+}))
 
 #let boxed(body) = box(stroke: .5pt, inset: 3pt, baseline: 3pt, math.equation(body))

@@ -123,6 +123,9 @@ function translateToken(token: Element): string {
   if (token.tagName === 'mtext' || [...text].length > 1)
     return `math.class("normal",math.upright(${quote(text)}))`;
   const symbol = `[#symbol(${quote(text)})]`;
+  // Temml writes \mid as an operator and |x| as identifiers.
+  if (text === '|' && token.tagName === 'mo' && getAttribute(token, 'lspace'))
+    return `math.class("relation",${symbol})`;
   const size = /^\d+(\.\d+)?em$/.exec(getAttribute(token, 'minsize'));
   if (size) return `math.stretch(${symbol},size:${size[0]})`;
   if (getAttribute(token, 'mathvariant') === 'normal') return `math.upright(${symbol})`;

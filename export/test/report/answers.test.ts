@@ -1,0 +1,57 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { forStudents, type Notebook } from '../../../src/grading/release.js';
+import { fingerprint } from '../../src/report/answers.js';
+import { asText } from '../../src/report/notebook.js';
+import { code, display, markdown, openReport } from './notebooks.js';
+
+const folder = join(import.meta.dirname, '../../../notebooks');
+const read = (name: string): Notebook => JSON.parse(readFileSync(join(folder, name), 'utf8'));
+
+it.each(readdirSync(folder).filter((name) => /^\d.*\.ipynb$/.test(name)))(
+  'knows every cell of %s',
+  (name) => {
+    const recorded = readFileSync(join(import.meta.dirname, '../../src/report/handouts.txt'), 'utf8');
+    const sources = [...read(name).cells, ...forStudents(read(name)).cells].map(({ source }) =>
+      asText(source),
+    );
+    expect(
+      sources.filter((source) => !recorded.includes(fingerprint(source))),
+      'Run `npm run handouts`',
+    ).toEqual([]);
+  },
+);
+
+const generals = read('04-two-generals.ipynb');
+
+it.each([
+  ['the workbook', generals],
+  ['a released copy', forStudents(generals)],
+])('keeps assignments, added cells and edited cells of %s', async (_, notebook) => {
+  const verdict = display({ 'text/plain': '✓ right (assignment 4.1, 2 of 2 points). Good.' });
+  const cells: object[] = notebook.cells.map((cell) => {
+    const source = asText(cell.source);
+    if (source.includes('check.bothAttack')) return code('mySolution()', verdict);
+    return source.startsWith('## 3 ') ? { ...cell, source: `${source} My remark.` } : cell;
+  });
+  cells.splice(3, 0, markdown('**0.75** is my estimate.'));
+  const { text, texts } = await openReport([...cells, markdown('## My conclusion')], { answers: true });
+  expect(text).toMatch(/my estimate.*My remark.*4\.1 \(2 points\).*mySolution.*4\.4.*My conclusion/s);
+  expect(text).not.toMatch(/Figure 4\.1\.|What we know|For your report|Hint 1/);
+  expect(texts('h1')).toEqual([expect.stringContaining('Two generals')]);
+  expect(texts('td').slice(0, 3)).toEqual(['4.1', 'right', '2 of 2']);
+  expect(texts('td')).toContain('2 of 10');
+});
+
+it("keeps all of an unknown notebook with a warning, unless it is given the teacher's handout", async () => {
+  const handout = {
+    cells: ['Lecture', '**1.1 (2 points).** Task', '## Outlook'].map((source) => markdown(source)),
+  };
+  const cells = [...handout.cells, markdown('Mine')];
+  const unknown = await openReport(cells, { answers: true });
+  expect(unknown.text).toContain('Lecture');
+  expect(unknown.warnings).toEqual([expect.stringContaining('--handout')]);
+  const { text } = await openReport(cells, { answers: true, handout });
+  expect(text.match(/Lecture|Task|Outlook|Mine/g)).toEqual(['Task', 'Mine']);
+});

@@ -1,0 +1,144 @@
+import { join } from 'node:path';
+import { build } from 'esbuild';
+import { expect, it } from 'vitest';
+import { code, display, markdown, openReport, PNG, plot, SVG, stream } from './notebooks.js';
+
+it('binds captions to figures and gives other plots a free number', async () => {
+  const { texts } = await openReport([
+    code('a', plot({ caption: 'Built in.' })),
+    markdown('Figure 4.2 shows more.'),
+    code('b', plot({}), plot({}), stream('done')),
+    markdown('**Figure 1.** Left.\n\nFigure 7b.2: Right.\n\nDiscussion.'),
+    code('c', plot({})),
+    markdown(
+      '<details><summary>Run the cell above, then open this</summary>\n\n**Figure 9.** Folded.\n\n</details>',
+    ),
+  ]);
+  expect(texts('figcaption')).toEqual([
+    'Figure 2. Built in.',
+    'Figure 1. Left.',
+    'Figure 7b.2: Right.',
+    'Figure 9. Folded.',
+  ]);
+  expect(texts('p')).toEqual(expect.arrayContaining(['Figure 4.2 shows more.', 'Discussion.']));
+});
+
+it('lists provenance in the appendix and names the plots without any', async () => {
+  const parameters = { nodes: [3, 5], loss: [0, 0.1, 0.2, 0.3, 0.4, 0.5] };
+  const provenance = {
+    version: '1.2',
+    sources: [{ system: 'paxos', parameters, seed: 0, trials: [100, 2000] }],
+  };
+  const { texts, text } = await openReport([code('', plot({ provenance }), plot({}))], { version: '3.4' });
+  expect(texts('td')).toEqual([
+    '1',
+    'paxos',
+    'nodes = 3, 5; loss = 0 to 0.5 in steps of 0.1',
+    '0',
+    '100 to 2,000',
+  ]);
+  expect(text).toMatch(/Quorumlab 3\.4.*version 1\.2.*no parameters, seed or trials for Figure 2\./s);
+});
+
+it('leaves out hints and solutions, and unfolds other sections', async () => {
+  const folds = ['Hint 1', 'Solution', 'My notes'].map((title, index) =>
+    markdown(`<details><summary>${title}</summary>\n\nbody${index}\n\n</details>`),
+  );
+  expect((await openReport(folds)).text.match(/body\d/g)).toEqual(['body2']);
+});
+
+it('prints a game as its picture or its description, never its script', async () => {
+  const game = { 'text/html': '<div data-ql-saved="{}"></div><script>minified()</script>' };
+  const { source, texts } = await openReport([
+    code(
+      '',
+      display({ ...game, 'image/svg+xml': SVG, 'text/plain': '3 moves' }),
+      display({ ...game, 'text/plain': 'To be played' }),
+    ),
+  ]);
+  expect(texts('figcaption')).toEqual(['3 moves']);
+  expect(source).toContain('To be played');
+  expect(source).not.toContain('minified');
+});
+
+it.each([
+  'Array<number> and Box<S>',
+  'if a<b and c>d',
+  'a <script> tag and x<y',
+  '<script>alert(1)</script>',
+  'an unclosed <style> tag',
+  'costs $5 or $10',
+])('keeps the prose %s', async (prose) => {
+  expect((await openReport([markdown(prose)])).texts('p')).toContain(prose);
+});
+
+it('finds equations in tables and across lines, but not in code', async () => {
+  const { texts } = await openReport([
+    markdown('`$a$` \\$ \\\\(z\\\\)\n\n```\n$b$\n```\n\n| h |\n|-|\n| $|x|$ |\n\n$$\nc\n- d\n$$\n\n    $e$'),
+  ]);
+  expect(texts('math')).toEqual(['z', '|x|', 'c−d']);
+  expect(texts('pre')).toEqual(['$b$', '$e$']);
+});
+
+it('shares macros between cells', async () => {
+  const sources = ['$\\newcommand{\\p}{a}\\p$', '$\\def\\q{b}\\p\\q$', '$\\newcommand{\\p}{c}$', '$\\p\\q$'];
+  expect((await openReport(sources.map((source) => markdown(source)))).texts('math')).toEqual([
+    'a',
+    'ab',
+    '',
+    'cb',
+  ]);
+});
+
+it('passes no active content into the page', async () => {
+  const html =
+    '<a href="javascript:go()" onclick="go()">link</a><script>go()</script><iframe src="go.html"></iframe>';
+  const svg = '<svg width="9" height="9" onload="go()"><script>go()</script><image href="go.png"/></svg>';
+  const { source, warnings } = await openReport([code('', display({ 'text/html': html + svg }))]);
+  expect(source + atob(/base64,([^"]*)/.exec(source)![1]!)).not.toMatch(/go[(.]|<script|<iframe/);
+  expect(warnings).toHaveLength(3);
+});
+
+it('embeds attachments and reads only relative paths', async () => {
+  const attachments = { 'my image.png': { 'image/png': PNG.toString('base64') } };
+  const cell = markdown('![](attachment:my%20image.png) ![](a.png) ![](/a.png) ![](file:a.png)', {
+    attachments,
+  });
+  const { texts, warnings } = await openReport([cell], { readImage: async () => PNG });
+  expect(texts('img')).toHaveLength(2);
+  expect(warnings).toEqual([expect.stringContaining("'/a.png'"), expect.stringContaining("'file:a.png'")]);
+});
+
+it('prints terminal output as the terminal showed it', async () => {
+  const { texts } = await openReport([code('', stream('\u001b[31m10%'), stream('\r100%\u001b[0m\na\tb'))]);
+  expect(texts('pre')).toEqual(['100%\na   b']);
+});
+
+it.each([
+  ['a long output', code('', stream('line\n'.repeat(1000))), '800 lines left out'],
+  ['a long line', code('', stream('x'.repeat(50_000))), '30000 characters left out'],
+  ['a long table', markdown(`| h |\n|-|\n${'| 1 |\n'.repeat(510)}`), '10 more rows'],
+  ['an error', code('', { output_type: 'error', ename: 'Oops', evalue: 'bad' }), 'Oops: bad'],
+  ['an unrun cell', code('1'), 'Not run'],
+  ['an unknown output', code('', display({ 'video/mp4': '' })), 'video/mp4'],
+  ['broken LaTeX', markdown('$\\frac{1}{$'), '$\\frac{1}{$'],
+  ['deep nesting', markdown(`${'>'.repeat(30)} deep`), '> deep'],
+  ['a malformed cell', { source: 'kept' }, 'kept'],
+])('marks %s and warns with the number of the cell', async (_, cell, expected) => {
+  const { text, warnings } = await openReport([markdown('First'), cell]);
+  expect(text).toContain(expected);
+  expect(warnings).toEqual([expect.stringMatching(/^cell 2: /)]);
+});
+
+it('splits a wide table and repeats its first column', async () => {
+  const names = Array.from({ length: 30 }, (_, index) => `column${index}`);
+  const { texts } = await openReport([markdown(`|key|${names.join('|')}|\n${'|-'.repeat(31)}|`)]);
+  expect(texts('table').length).toBeGreaterThan(1);
+  for (const table of texts('table')) expect(table).toMatch(/^key/);
+  expect(texts('th').filter((name) => name !== 'key')).toEqual(names);
+});
+
+it('bundles the HTML writer for a browser', async () => {
+  const entryPoints = [join(import.meta.dirname, '../../src/report/html.ts')];
+  expect((await build({ entryPoints, bundle: true, platform: 'browser', write: false })).errors).toEqual([]);
+});

@@ -1,0 +1,87 @@
+import { NodeCompiler } from '@myriaddreamin/typst-ts-node-compiler';
+import fc from 'fast-check';
+import temml from 'temml';
+import { expect, it } from 'vitest';
+import { getElements, parseHtml } from '../../src/report/hast.js';
+import { createReport } from '../../src/report/index.js';
+import { quote, translateMath } from '../../src/report/typst-math.js';
+import { code, display, markdown, openReport, PNG, plot, stream } from './notebooks.js';
+
+const typst = NodeCompiler.create();
+const createPdf = (cells: readonly unknown[]) => createReport({ cells }, { format: 'pdf' });
+
+it('keeps special characters as text in every format', async () => {
+  const unit = fc.constantFrom(...'"\\#$*_`<>&[]{}@;/éЖ', '#panic()', '</w:t>', ']]>', '&amp;', '\\u{41}');
+  const lines = fc.sample(fc.string({ unit, minLength: 1, maxLength: 40, size: 'max' }), 60);
+  const cells = lines.map((line) => code(line, stream(line)));
+  const twice = lines.flatMap((line) => [line, line]);
+  expect((await openReport(cells)).texts('pre')).toEqual(twice);
+  expect((await openReport(cells, { format: 'docx' })).text).toContain(twice.join(''));
+  expect((await createPdf(cells)).warnings).toEqual([]);
+  const mainFileContent = `#metadata((${lines.map(quote).join()})) <lines>`;
+  expect(typst.query({ mainFileContent }, { selector: '<lines>', field: 'value' })).toEqual([lines]);
+});
+
+it.each([
+  ['1-(1-q^2)^r', '1-attach(\\(1-q^2\\), tr: r)'],
+  ['\\frac{a+1}{b} \\le \\sqrt[3]{x_i}', '(a+1)/b <= root(3, x_i)'],
+  ['\\sum_{k=0}^n \\alpha_k^2', 'sum_(k=0)^n alpha_k^2'],
+  ['\\hat{p} \\cdot \\overline{x}', 'hat(p) dot overline(x)'],
+  ['\\left(\\frac{a}{b}\\right)', '(a/b)'],
+])('typesets %s as Typst does from its own notation', (latex, native) => {
+  const [mathml] = getElements(parseHtml(temml.renderToString(latex, { displayMode: true })));
+  const draw = (mainFileContent: string): string => typst.plainSvg({ mainFileContent });
+  expect(draw(`#math.equation(block:true,${translateMath(mathml!)})`)).toBe(draw(`$ ${native} $`));
+});
+
+it('typesets common LaTeX in PDF and as native Word equations, and runs none of it', async () => {
+  const equations = String.raw`\begin{aligned} a &= |b| \\ &< c \end{aligned}
+\begin{cases} 1 & \text{if } x \\ 0 \end{cases}
+\begin{array}{c|c} 1 & 2 \\ \hline 3 & 4 \end{array}
+\binom{n}{k} \Pr[X \mid Y] \left| x \right| \|y\| \bmod 2
+\underbrace{a+b}_n \boxed{x} \mathbb{E} \boldsymbol{\mu} \xrightarrow{m} \overset{?}{=} \color{red} z
+\lim_{n \to \infty} \sum_{\substack{i \\ j}} \tfrac12 \operatorname{Var} f'' \tag{1}
+a = 1 \\ b = 2
+\text{");panic("} "\#panic()"`.split('\n');
+  const cells = equations.map((latex) => markdown(`$$${latex}$$`));
+  expect((await createPdf(cells)).warnings).toEqual([]);
+  const word = await openReport(cells, { format: 'docx' });
+  expect(word.warnings).toEqual([]);
+  expect(word.texts('m:oMath')).toHaveLength(equations.length);
+});
+
+it('writes every cell of ragged tables with overlapping spans', async () => {
+  const span = fc.integer({ min: 1, max: 4 });
+  let count = 0;
+  const cells = fc
+    .sample(fc.array(fc.array(fc.tuple(span, span), { maxLength: 6 }), { maxLength: 4 }), 30)
+    .map((rows) => {
+      const html = rows.map(
+        (row) =>
+          `<tr>${row.map(([x, y]) => `<th colspan=${x} rowspan=${y}>a_rather_wide_cell_${count++};`).join('')}`,
+      );
+      return markdown(`<table>${html.join('')}</table>`);
+    });
+  expect((await createPdf(cells)).warnings).toEqual([]);
+  for (const format of ['html', 'docx'] as const) {
+    expect(new Set((await openReport(cells, { format })).text.match(/cell_\d+;/g)).size).toBe(count);
+  }
+});
+
+it('replaces a damaged image in a PDF and keeps the others', async () => {
+  const { content, warnings } = await createPdf(
+    [PNG, PNG.subarray(0, 60)].map((bytes) => code('', display({ 'image/png': bytes.toString('base64') }))),
+  );
+  expect(warnings).toEqual([expect.stringMatching(/^cell 2: the image is left out/)]);
+  expect(Buffer.from(content).toString('latin1')).toMatch(/\/Subtype\s*\/Image/);
+});
+
+it('reports a character that no font has', async () => {
+  expect((await createPdf([markdown('\u{10fffd}')])).warnings).toEqual([expect.stringContaining('U+10FFFD')]);
+});
+
+it('gives Word a vector figure kept with its caption, and valid XML for control characters', async () => {
+  const { source, text } = await openReport([code('', plot({ caption: 'a\0b\ud800' }))], { format: 'docx' });
+  expect(source).toMatch(/"Figure"\/><w:keepNext\/>.*svgBlip.*"Caption"/);
+  expect(text).toContain('Figure 1. a\ufffdb\ufffd');
+});
