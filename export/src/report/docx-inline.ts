@@ -1,14 +1,11 @@
 /** Text, native equations and images in a Word paragraph. */
 import { Resvg } from '@resvg/resvg-js';
-import { ExternalHyperlink, ImageRun, type ParagraphChild, TextRun, Math as WordMath } from 'docx';
-import { htmlToRuns } from 'docx/html';
-import { latexToMath } from 'docx/math';
-import { toHtml } from 'hast-util-to-html';
+import { ExternalHyperlink, ImageRun, type ParagraphChild, TextRun } from 'docx';
 import { describeMissingGlyphs, findFallbackFonts } from '../font-fallback.js';
 import { faces, fontFamily } from '../fonts.js';
-import { type Equation, type Image, type Inline, isRightToLeft, type Text, type Warn } from './document.js';
+import { type Image, type Inline, isRightToLeft, type Text, type Warn } from './document.js';
+import { writeEquation } from './docx-math.js';
 import { showAsSource } from './equations.js';
-import { getText } from './hast.js';
 import { omitImage } from './images.js';
 
 const FALLBACK_DPI = 300;
@@ -47,37 +44,6 @@ function writeText(node: Text): ParagraphChild {
     ...(isRightToLeft([node]) && { rightToLeft: true }),
   });
   return link ? new ExternalHyperlink({ link, children: [run] }) : run;
-}
-
-/** A bar that is not a sized delimiter. The first group matches the places where a bar must stay as it is. */
-const BAR = /(\\(?:left|right|middle|[bB]igg?[lmr]?)?\s*\||\\(?:text\w*|begin\{array\})\s*\{[^}]*\})|\|/g;
-
-/**
- * LibreOffice misreads three things that Word accepts: alignment points, a bare bar (as "or"), and a relation without
- * a left operand. So aligned equations become matrices, and those operators become text.
- */
-function writeEquation({ source, mathml, usesMacros }: Equation): readonly ParagraphChild[] {
-  // Word would show an input box for an equation that only defines macros.
-  if (getText(mathml) === '') return [];
-  if (!usesMacros && !/\\begin\{(align|split)/.test(source)) {
-    try {
-      return [
-        new WordMath({
-          children: latexToMath(source.replace(BAR, (_, kept?: string) => kept ?? '\\text{|}')),
-        }),
-      ];
-    } catch {
-      // Temml knows more commands, and has expanded them in the MathML.
-    }
-  }
-  const markup = toHtml(mathml)
-    .replace(/<m[io](?![^>]*stretchy="true")[^>]*>\|<\/m[io]>/g, '<mtext>|</mtext>')
-    .replace(/(<mtd[^>]*>(?:<mrow>)?)<mo>([^<]+)<\/mo>/g, '$1<mtext>$2\u00a0</mtext>');
-  return htmlToRuns(markup, {
-    onWarning({ message }) {
-      throw new Error(message);
-    },
-  });
 }
 
 function writeImage(

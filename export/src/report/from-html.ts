@@ -26,6 +26,8 @@ interface Context extends CellContext {
 
 /** Word has nine list levels, and deeper indentation leaves no room for text. */
 const MAX_DEPTH = 8;
+/** A table counts as several levels, because it uses more of Typst's limited layout depth. */
+const TABLE_DEPTH = 3;
 const MAX_TABLE_ROWS = 500;
 const MAX_SPAN = 100;
 
@@ -165,7 +167,7 @@ async function convertElement(element: Element, context: Context): Promise<(Bloc
     case 'ol':
       return convertList(element, nest(context));
     case 'table':
-      return convertTable(element, nest(context));
+      return convertTable(element, nest(context, TABLE_DEPTH));
     case 'details': {
       const summary = getElements(element).find((child) => child.tagName === 'summary');
       const label = summary ? getText(summary).trim() : '';
@@ -197,9 +199,10 @@ async function convertElement(element: Element, context: Context): Promise<(Bloc
     : convertBlocks(children, context);
 }
 
-function nest(context: Context): Context {
-  if (context.depth >= MAX_DEPTH) throw new RangeError(`it is nested more than ${MAX_DEPTH} levels deep`);
-  return { ...context, depth: context.depth + 1 };
+function nest(context: Context, levels = 1): Context {
+  if (context.depth + levels > MAX_DEPTH)
+    throw new RangeError('its lists, quotations or tables are nested too deeply');
+  return { ...context, depth: context.depth + levels };
 }
 
 async function convertList(list: Element, context: Context): Promise<Block[]> {

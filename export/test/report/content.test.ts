@@ -29,15 +29,20 @@ it('lists provenance in the appendix and names the plots without any', async () 
     version: '1.2',
     sources: [{ system: 'paxos', parameters, seed: 0, trials: [100, 2000] }],
   };
-  const { texts, text } = await openReport([code('', plot({ provenance }), plot({}))], { version: '3.4' });
+  const { texts, text } = await openReport(
+    [code('', plot({ provenance }), plot({ caption: 'With seed 4.' }))],
+    { version: '3.4' },
+  );
   expect(texts('td')).toEqual([
     '1',
     'paxos',
     'nodes = 3, 5; loss = 0 to 0.5 in steps of 0.1',
     '0',
     '100 to 2,000',
+    '2',
+    'With seed 4.',
   ]);
-  expect(text).toMatch(/Quorumlab 3\.4.*version 1\.2.*no parameters, seed or trials for Figure 2\./s);
+  expect(text).toMatch(/Quorumlab 3\.4.*version 1\.2.*no full record .* for Figure 2\./s);
 });
 
 it('leaves out hints and solutions, and unfolds other sections', async () => {

@@ -68,6 +68,22 @@ it('writes every cell of ragged tables with overlapping spans', async () => {
   }
 });
 
+it('writes a bracket with an exponent as text, which LibreOffice needs', async () => {
+  const { source, texts } = await openReport([markdown('$(1-p)^n \\sqrt[3]{x}$')], { format: 'docx' });
+  expect(source.match(/<m:nor\b/g)).toHaveLength(2);
+  expect([texts('m:sup'), texts('m:deg')]).toEqual([['n'], ['3']]);
+});
+
+it.each(['<ul><li>', '<blockquote>', '<table><tr><td>'])(
+  'writes a PDF however deeply %s is nested',
+  async (tag) => {
+    const { warnings } = await createPdf(
+      [2, 8, 9].map((depth) => markdown(`${tag.repeat(depth)}<pre>x</pre>`)),
+    );
+    expect(warnings.at(-1)).toMatch(/^cell 3: .*nested too deeply/);
+  },
+);
+
 it('replaces a damaged image in a PDF and keeps the others', async () => {
   const { content, warnings } = await createPdf(
     [PNG, PNG.subarray(0, 60)].map((bytes) => code('', display({ 'image/png': bytes.toString('base64') }))),
