@@ -35,17 +35,16 @@ const SYNTAX = [
   /\\(?:left|right|middle)\s*\\?[^a-z]/,
   /\\(?:text\w*|tag\*?|mbox|operatorname\*?|begin|end)\s*\{[^}]*\}(?:\{[lcr| ]+\})?/,
   /\\(?:sqrt|x\w+|\\)\s*\[[^\]]*\]/,
-  /\\[^a-zA-Z{}]/,
+  /\\[^a-zA-Z]/,
 ].map(({ source }) => source);
-const SYMBOL = new RegExp(String.raw`${SYNTAX.join('|')}|(?:\\[bB]igg?[lmr]?\s*)?([|*()[\]]|\\[{}])`, 'g');
+const SYMBOL = new RegExp(String.raw`${SYNTAX.join('|')}|(?:\\[bB]igg?[lmr]?\s*)?([|*()[\]])`, 'g');
 
 /** As in "$q = 1 -$ loss" and "$= 3$". */
 const MISSING_OPERAND = /(?<=(?<![\\^_])[-+=<>/])(?=\s*\$+$)|(?<=^\$+)(?=\s*[=<>])/g;
 
 function adaptLatex(source: string): string {
   // In (1-p)^n the exponent takes only the closing bracket as its base, which separates the pair.
-  const hasUnpaired =
-    /([)\]]|\\\})\s*[_^']/.test(source) || source.split('(').length !== source.split(')').length;
+  const hasUnpaired = /[)\]]\s*[_^']/.test(source) || source.split('(').length !== source.split(')').length;
   return source
     .replace(SYMBOL, (match, symbol?: string) =>
       symbol && (hasUnpaired || '|*'.includes(symbol)) ? `{\\text{${symbol.replace('*', '∗')}}}` : match,
