@@ -1,5 +1,4 @@
 /** Figures, drawn with the part of plotly that they need: scatter traces. */
-import '../../../scripts/fit-figures.js';
 import type Plotly from 'plotly.js-basic-dist-min';
 import { base } from '../page/address.js';
 import { moduleOf } from '../page/modules.js';
@@ -12,6 +11,8 @@ export const plotly = async (): Promise<typeof Plotly> =>
 
 /** What JupyterLab draws figures with. */
 export async function plotRenderer(): Promise<object> {
+  // The bundler would drop a static import, since the package declares that it has no side effects.
+  await import('../../../scripts/fit-figures.js');
   const { Widget } = await moduleOf<{ Widget: new () => { readonly node: HTMLElement } }>('@lumino/widgets');
   class Plot extends Widget {
     async renderModel({ data }: { readonly data: Record<string, object> }): Promise<void> {
