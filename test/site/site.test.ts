@@ -61,6 +61,39 @@ describe('in the page of the last one', () => {
     await opened.close();
   });
 
+  test('a figure is saved at its size on paper, and a glyph that a PDF lacks is reported', async () => {
+    const printed = await runCode(
+      page,
+      `import { curve as drawCurve } from 'quorumlab';
+const sized = drawCurve([{ x: 0, y: 0 }, { x: 1, y: 1 }], { x: 'x', y: 'y', xTitle: 'loss 丢' });
+await sized.save('sized.png', { width: '4in', height: '3in', dpi: 150 });
+for (const path of ['sized.svg', 'sized.pdf']) await sized.save(path, { width: '4in', height: '3in' });`,
+    );
+    expect(printed.join('')).toMatch(/^Warning: sized\.pdf: .* cannot show '丢'\./);
+    const read = async (path: string): Promise<Buffer> => {
+      const { content, format } = await page.evaluate<{ content: string; format: string }>(
+        `jupyterapp.serviceManager.contents.get('${path}', { content: true })`,
+      );
+      return Buffer.from(content, format === 'base64' ? 'base64' : 'utf8');
+    };
+    const png = await read('sized.png');
+    expect([16, 20, 41].map((at) => png.readUInt32BE(at))).toEqual([600, 450, Math.round(150 / 0.0254)]);
+    expect(String(await read('sized.svg'))).toContain('width="101.6mm" height="76.2mm"');
+    const box = /MediaBox \[0 0 (\S+) (\S+)\]/.exec(String(await read('sized.pdf')));
+    expect(box?.slice(1).map(Number)).toEqual([expect.closeTo(4 * 72), expect.closeTo(3 * 72)]);
+  });
+
+  test('a figure shrinks to fit a narrow window', async () => {
+    await page.setViewportSize({ width: 450, height: 600 });
+    const paper = page.locator('.svg-container:visible').last();
+    const findRightEdge = async () => {
+      await paper.scrollIntoViewIfNeeded();
+      return paper.evaluate((one) => one.getBoundingClientRect().right);
+    };
+    await expect.poll(findRightEdge).toSatisfy((right: number) => right > 300 && right < 450);
+    await page.setViewportSize({ width: 800, height: 600 });
+  });
+
   test('in the dark theme the paper of figures is dark', async () => {
     const filter = "getComputedStyle(document.querySelector('.js-plotly-plot')).filter";
     expect(await page.evaluate(filter)).toBe('none');
