@@ -93,11 +93,10 @@ function layOutForPage(original: FigureParts, figure: FigureParts, page: Page): 
   const scaleToFit = ({ width, height }: Size): number => Math.min(page.width / width, page.height / height);
   const preferred =
     page.unit === 'px' ? 1 : Math.min(Math.max(scaleToFit(own), MM_PER_PIXEL), MAX_MM_PER_PIXEL);
-  // The defaults are plotly's.
-  const { l = 80, r = 80, t = 100, b = 80 } = (figure.layout.margin ?? {}) as Record<string, number>;
+  const margins = sumMargins(figure);
   const smallest = {
-    width: Math.min(own.width, l + r + MIN_PLOT),
-    height: Math.min(own.height, t + b + MIN_PLOT),
+    width: Math.min(own.width, margins.width + MIN_PLOT),
+    height: Math.min(own.height, margins.height + MIN_PLOT),
   };
   const size = sizeAt(Math.min(preferred, scaleToFit(smallest)));
 
@@ -105,7 +104,31 @@ function layOutForPage(original: FigureParts, figure: FigureParts, page: Page): 
   const redone = relayoutFigure(original, { ...size, height: size.height + guessHeight });
   if (redone) return setSize(figure === original ? redone : withoutGuess(redone), size);
   // Labels that were placed for the figure's own size would collide in less room, so the whole picture shrinks.
-  return setSize(figure, hasPlacedLabels(figure) ? sizeAt(Math.min(preferred, scaleToFit(own))) : size);
+  return stretch(figure, hasPlacedLabels(figure) ? sizeAt(Math.min(preferred, scaleToFit(own))) : size);
+}
+
+function sumMargins({ layout }: FigureParts): Size {
+  // The defaults are plotly's.
+  const { l = 80, r = 80, t = 100, b = 80 } = (layout.margin ?? {}) as Record<string, number>;
+  return { width: l + r, height: t + b };
+}
+
+/** Resizes a figure, and turns its slanted labels so that they still follow their arrows. */
+function stretch(figure: FigureParts, size: Size): FigureParts {
+  const margins = sumMargins(figure);
+  const aspect = ({ width, height }: Size): number => (height - margins.height) / (width - margins.width);
+  const factor = aspect(size) / aspect(sizeOf(figure));
+  const { annotations } = figure.layout;
+  if (!Array.isArray(annotations)) return setSize(figure, size);
+  const turned = annotations.map((label: PlotlyPart) => {
+    const angle = (Number(label.textangle) * Math.PI) / 180;
+    if (!angle || label.xref === 'paper') return label;
+    return {
+      ...label,
+      textangle: Math.round((Math.atan2(factor * Math.sin(angle), Math.cos(angle)) * 180) / Math.PI),
+    };
+  });
+  return setSize({ ...figure, layout: { ...figure.layout, annotations: turned } }, size);
 }
 
 function hasPlacedLabels({ data, layout: { annotations } }: FigureParts): boolean {

@@ -51,6 +51,14 @@ test.each([50, 85, 100, 160, 400])(
   },
 );
 
+test('a slanted label follows its arrow when a diagram is stretched', () => {
+  const diagram = example({}, { margin: { l: 0, r: 0, t: 0, b: 0 }, annotations: [{ textangle: 60 }] });
+  // tan 30° is a third of tan 60°.
+  expect(planSave(diagram, '.svg', { width: 3 * 640 }).figure.layout.annotations).toEqual([
+    { textangle: 30 },
+  ]);
+});
+
 test('text that is scaled below 6 pt is reported', () => {
   expect(planSave(example(), '.pdf', { width: '5cm' }).warnings).toEqual([expect.stringContaining('4.2 pt')]);
 });
