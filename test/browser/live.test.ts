@@ -2,6 +2,7 @@
 // @module-tag browser
 import { mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
+import { strFromU8, unzipSync } from 'fflate';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { sample } from '../../src/engines/sample.js';
@@ -11,6 +12,8 @@ import { type Lab, runAllCells, startLab } from './lab.js';
 import {
   cellAt,
   choose,
+  exportAs,
+  openExportMenu,
   outputs,
   outputsOf,
   prompt,
@@ -187,6 +190,72 @@ game`,
     await run(page, 2);
     expect(await outputs(page, 2).textContent()).toBe('false');
   });
+});
+
+test('what a student played is saved, and the export menu turns it into a report', async () => {
+  const file = writeNotebook(folder, 'my report é.ipynb', [
+    "import { challenge, markdown, playGenerals, sliders, twoGenerals } from 'quorumlab';\nchallenge('lone attack')",
+    'playGenerals({ nodes: 3, depth: 1, traitors: [2] })',
+    'sliders(twoGenerals, { messages: [2] })',
+    String.raw`markdown('$\\nosuchcommand$')`,
+  ]);
+  const page = await lab.open(file, { kernel: 'same' });
+  /** Saves, and returns one representation of the output of a cell. */
+  const saved = async (cell: number, type: string): Promise<string> => {
+    await page.evaluate('jupyterapp.shell.currentWidget.context.save()');
+    const { cells } = JSON.parse(readFileSync(join(folder, file), 'utf8'));
+    return cells[cell].outputs[0].data[type]?.join('') ?? '';
+  };
+  const picture = (cell: number) => expect.poll(() => saved(cell, 'image/svg+xml'), { interval: 500 });
+
+  await run(page, 0);
+  await page.locator('.ql-play .asks').click();
+  await page.locator('.ql-play .said').filter({ hasText: 'Yes, in 4 more moves' }).waitFor();
+  await page.keyboard.press('ArrowRight');
+  await picture(0).toContain('Propose');
+  // Storing the picture has not rebuilt the widget: it still has the focus and the remaining moves.
+  await page.keyboard.press('End');
+  await picture(0).toContain('decides attack');
+  await run(page, 1);
+  await page.locator('.ql-generals .told').click();
+  await picture(1).toContain('Lieutenant 1 retreats');
+  await run(page, 2);
+  await page.locator('.ql-sliders input').first().fill('50');
+  // Both attack only if both messages arrive.
+  await expect.poll(() => saved(2, 'text/plain')).toContain('both 25 %');
+  await picture(2).toContain('Message loss');
+
+  const entries = await openExportMenu(page);
+  expect(await entries.allTextContents()).toEqual([
+    'PDF',
+    'Word',
+    'HTML',
+    'Markdown',
+    'Reveal.js Slides',
+    'Executable Script',
+  ]);
+  await page.keyboard.press('Escape');
+  await page.keyboard.press('Escape');
+
+  const pdf = await exportAs(page, 'PDF');
+  expect(pdf.name).toBe('my report é.pdf');
+  expect(pdf.bytes.toString('latin1')).toMatch(/^%PDF-.*%%EOF\s*$/s);
+  const html = (await exportAs(page, 'HTML')).bytes.toString();
+  expect(html.match(/<figure>/g)).toHaveLength(3);
+  expect(html).toContain('Moves played: 4');
+  expect(html).not.toContain('data-ql-');
+  const archive = unzipSync((await exportAs(page, 'Markdown')).bytes);
+  expect(Object.keys(archive).filter((name) => name.endsWith('.svg'))).toHaveLength(3);
+  expect(strFromU8(archive['my report é.md'] as Uint8Array)).not.toContain('<script');
+  expect((await exportAs(page, 'Reveal.js Slides')).bytes.toString()).not.toContain('src="https:');
+
+  // With a warning, the file is still downloaded, and a tab names the cell.
+  await run(page, 3);
+  const word = unzipSync((await exportAs(page, 'Word')).bytes);
+  expect(strFromU8(word['word/document.xml'] as Uint8Array)).toContain('Moves played: 4');
+  const tab = page.context().pages().at(-1) as Page;
+  expect(await tab.locator('li').textContent()).toMatch(/cell 4.*nosuchcommand/i);
+  await tab.close();
 });
 
 test("a mistake in a widget's module is told where the picture would be", async () => {

@@ -2,6 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Locator, Page } from 'playwright-core';
 import { BROUGHT, folder as committed } from '../notebooks/workbook.js';
+import { PATIENCE } from '../patience.js';
 
 /*
  * Notebooks made for a test, and their cells as a reader sees and uses them.
@@ -87,4 +88,24 @@ export async function ended(page: Page, index: number): Promise<void> {
 export async function choose(page: Page, menu: string, command: string): Promise<void> {
   await page.click(`.lm-MenuBar-item:has-text("${menu}")`);
   await page.click(`.lm-Menu-item[data-command="${command}"]`);
+}
+
+/** Opens File > Save and Export Notebook As, and returns its entries. */
+export async function openExportMenu(page: Page): Promise<Locator> {
+  await page.click('.lm-MenuBar-item:has-text("File")');
+  await page.click('.lm-Menu-item:has-text("Save and Export Notebook As")');
+  const entries = page.locator('[data-command="notebook:export-to-format"] .lm-Menu-itemLabel');
+  await entries.first().waitFor();
+  return entries;
+}
+
+/** Exports from the menu with the default options, and returns the downloaded file. */
+export async function exportAs(page: Page, entry: string): Promise<{ name: string; bytes: Buffer }> {
+  const entries = await openExportMenu(page);
+  // The download may belong to a new tab.
+  const started = page.context().waitForEvent('download', { timeout: PATIENCE });
+  await entries.getByText(entry, { exact: true }).click();
+  if (entry === 'HTML') await page.click('.jp-Dialog .jp-mod-accept');
+  const download = await started;
+  return { name: download.suggestedFilename(), bytes: readFileSync(await download.path()) };
 }

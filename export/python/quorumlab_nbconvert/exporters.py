@@ -1,5 +1,6 @@
 """Exporters for notebooks of the Quorumlab kernel."""
 
+import os
 import subprocess
 import tempfile
 from pathlib import Path
@@ -35,26 +36,26 @@ class ReportExporter(Exporter):
         metadata = resources["metadata"]
         # The copy keeps the notebook's name, which is the default title and appears in messages.
         name = Path(metadata.get("name") or "notebook").name
-        source, target = f"{name}.ipynb", f"{name}{self.suffix}"
         images = Path(metadata.get("path") or ".").resolve()
         with tempfile.TemporaryDirectory(prefix="quorumlab-report-") as folder:
-            nbformat.write(nb, Path(folder, source))
-            arguments = [*self.arguments, f"--out={target}", f"--resource-path={images}", "--", source]
-            warnings = run_report(arguments, folder)
-            content = Path(folder, target).read_bytes()
+            source, target = Path(folder, f"{name}.ipynb"), Path(folder, f"{name}{self.suffix}")
+            nbformat.write(nb, source)
+            options = [*self.arguments, f"--out={target}", f"--resource-path={images}"]
+            warnings = run_report(source, options, resources.get("root_dir"))
+            content = target.read_bytes()
         for warning in warnings:
             self.log.warning("%s", warning)
         resources.update(output_extension=self.suffix, warnings=warnings)
         return content.decode() if self.suffix == ".html" else content, resources
 
 
-def run_report(arguments: list[str], folder: str) -> list[str]:
-    """Runs the command in `folder` and returns its warnings."""
-    command = [*read_installation()["command"], "report", *arguments]
+def run_report(source: Path, options: list[str], cwd: str | None) -> list[str]:
+    """Runs the command and returns its warnings. The report may include images from anywhere below `cwd`."""
+    command = [*read_installation()["command"], "report", str(source), *options]
     try:
         result = subprocess.run(
             command,
-            cwd=folder,
+            cwd=cwd,
             stdin=subprocess.DEVNULL,
             capture_output=True,
             encoding="utf-8",
@@ -62,10 +63,10 @@ def run_report(arguments: list[str], folder: str) -> list[str]:
         )
     except OSError as error:
         raise ConversionException(f"Cannot start {command[0]}: {error.strerror}. {SETUP_ADVICE}") from None
-    messages = result.stderr.strip()
+    messages = result.stderr.replace(f"{source.parent}{os.sep}", "").strip()
     if result.returncode != 0:
         raise ConversionException(messages or f"`quorumlab report` exited with code {result.returncode}.")
-    return messages.splitlines()
+    return [line.removeprefix("warning: ") for line in messages.splitlines()]
 
 
 class PDFReportExporter(ReportExporter):

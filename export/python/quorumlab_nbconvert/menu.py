@@ -89,13 +89,15 @@ class ExportHandler(NbconvertFileHandler):
             return
 
         metadata = {"name": Path(model["name"]).stem}
+        root_dir = None
         if hasattr(self.contents_manager, "_get_os_path"):
+            root_dir = self.contents_manager.root_dir
             metadata["path"] = str(Path(self.contents_manager._get_os_path(path)).parent)
         self.set_header("Cache-Control", "no-store")
         try:
             exporter = load_exporter(format)(config=self.config, log=self.log)
             output, resources = await asyncio.to_thread(
-                exporter.from_notebook_node, model["content"], {"metadata": metadata}
+                exporter.from_notebook_node, model["content"], {"metadata": metadata, "root_dir": root_dir}
             )
         except Exception as error:
             self.log.error("%s could not be exported: %s", path, error)
