@@ -135,6 +135,8 @@ export async function bundle(folder, versions) {
       ...{ ...options, format: 'iife', entryPoints: { compiler: 'src/compiler/main.ts' } },
       plugins: [inPages('compiler/kernel')],
     }),
+    // Built separately, so that it does not split the kernel's bundle into more requests.
+    build({ ...options, format: 'esm', entryPoints: { report: 'src/site/report.ts' } }),
     build({
       ...{ ...options, format: 'esm', splitting: true },
       entryPoints: {

@@ -15,6 +15,7 @@ import { setFormulasWhenSeen } from './site/formulas.js';
 import { leadLinks } from './site/links.js';
 import { keepFiles } from './site/offline.js';
 import { plotly, plotRenderer } from './site/plot.js';
+import { createPrintPlugin } from './site/print.js';
 import { draw, notebooksIn, save } from './site/save.js';
 import { keepOlder, rememberVersions } from './site/versions.js';
 import { loadWidgets } from './site/widgets.js';
@@ -100,7 +101,7 @@ async function plugin(): Promise<object> {
 containers[NAME] = {
   init: useModules,
   get: async () => {
-    const module = { __esModule: true, default: await plugin() };
+    const module = { __esModule: true, default: [await plugin(), await createPrintPlugin(`${NAME}:print`)] };
     return () => module;
   },
 };

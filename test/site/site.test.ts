@@ -3,6 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { choose, exportAs } from '../browser/sheet.js';
 import { type Notebook, notebooks, root } from '../notebooks/workbook.js';
 import { differences } from './differences.js';
 import { openSite, runAll, runCode, type Site } from './site.js';
@@ -59,6 +60,28 @@ describe('in the page of the last one', () => {
     const file = await page.request.get(`${site.url}/files/${searchParams.get('path')}`);
     expect(file.status()).toBe(200);
     await opened.close();
+  });
+
+  test('File > Print and the export menu give the whole notebook, with every figure', async () => {
+    const notebook = JSON.parse((await exportAs(page, 'Notebook (ipynb)')).bytes.toString());
+    expect(notebook.cells).toHaveLength(last.cells.length);
+    const script = (await exportAs(page, 'Executable Script')).bytes.toString();
+    expect(script).toContain(last.cells.findLast(({ cell_type }) => cell_type === 'code')?.source);
+
+    // The report's code is fetched only now.
+    const requested = page.waitForRequest('**/report.js');
+    const downloaded = (await exportAs(page, 'Printable Page (HTML)')).bytes.toString();
+    await requested;
+    expect(await page.locator('.jp-Dialog').allTextContents()).toEqual([]);
+    await choose(page, 'File', 'apputils:print');
+    const printed = await page.locator('#quorumlab-print').getAttribute('srcdoc');
+    const figures = last.cells
+      .flatMap(({ outputs }) => outputs)
+      .filter(({ data }) => data?.['image/svg+xml']);
+    for (const html of [printed, downloaded]) {
+      expect(html?.match(/<figure>/g)).toHaveLength(figures.length);
+      expect(html).toContain('What we know');
+    }
   });
 
   test('a figure is saved at its size on paper, and a glyph that a PDF lacks is reported', async () => {

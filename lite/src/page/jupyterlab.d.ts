@@ -32,7 +32,11 @@ export interface FileChange {
 }
 
 export interface Contents {
-  get(path: string, options?: object): Promise<{ readonly type: string; readonly content: unknown }>;
+  get(
+    path: string,
+    options?: object,
+  ): Promise<{ readonly type: string; readonly format: string; readonly content: unknown }>;
+  resolvePath(folder: string, path: string): string;
   save(path: string, model: object): Promise<unknown>;
   delete(path: string): Promise<void>;
   readonly fileChanged: {
@@ -46,8 +50,41 @@ export interface Plugin {
 
 export interface Application {
   readonly serviceManager: { readonly contents: Contents };
+  readonly shell: { readonly currentWidget: unknown };
+  readonly commands: {
+    addCommand(id: string, options: object): void;
+    addKeyBinding(options: object): void;
+  };
+  hasPlugin(id: string): boolean;
   registerPlugin(plugin: Plugin): void;
   activatePlugin(id: string): Promise<void>;
+}
+
+export interface NotebookPanel {
+  readonly context: { readonly path: string; readonly model: { toJSON(): unknown } };
+}
+
+export interface MainMenu {
+  readonly fileMenu: { addGroup(items: readonly { readonly command: string }[], rank: number): void };
+}
+
+export interface Exporters {
+  register(
+    label: string,
+    exporter: {
+      readonly mimeType: string;
+      export(file: { readonly content: unknown }, path: string): Promise<void>;
+    },
+  ): void;
+}
+
+export interface Notifications {
+  readonly Notification: {
+    emit(text: string, type: string, options: object): string;
+    dismiss(id: string): void;
+  };
+  readonly Dialog: { okButton(): object };
+  showDialog(options: object): Promise<unknown>;
 }
 
 export interface RenderMime {
