@@ -16,6 +16,7 @@ import { runWithWorkers, type Stretch } from './in-parts.js';
 import { limitsOf, OLD_NAMES, type RunLimits } from './limits.js';
 import type { Seed } from './random.js';
 import { type Run, runner } from './run.js';
+import { recordOrigin } from './sample-origin.js';
 
 export interface MeasureOptions extends RunLimits {
   /** How many runs. Default 1,000. */
@@ -64,9 +65,15 @@ export function measure<Name extends string>(
   const counter = { begin, add: addHistograms, isEqual: areAllEqual };
   const { result } = last(runWithWorkers(counter, workers, (count) => count([{ point, from: 0, trials }])));
   const [histograms] = result as [Histogram[]];
-  return Object.fromEntries(
+  const measured = Object.fromEntries(
     measures.map(([name], i) => [name, measuredOf(histograms[i] as Histogram, confidence)]),
   ) as { [name in Name]: Measured };
+  const until = given.until ?? system.until;
+  recordOrigin(
+    { outcomes: {}, measured, trials, ...(until !== undefined && { until }) },
+    { system: system.name, parameters: system.parameters, seed },
+  );
+  return measured;
 }
 
 /** What runs come to, for each measure. */

@@ -41,7 +41,7 @@ export function describeRunSource({ system, parameters, seed, point, trial }: Ru
 }
 
 function findOrigins(row: { readonly measured?: object }): SampleOrigin[] {
-  return [...Object.values(row), ...Object.values(row.measured ?? {})].flatMap(
+  return [row, ...Object.values(row), ...Object.values(row.measured ?? {})].flatMap(
     (value) => sampleOrigins.get(value) ?? [],
   );
 }

@@ -9,10 +9,12 @@ import { textWidth } from '../../src/figures/text-width.js';
 import {
   type ChartOptions,
   curve,
+  duel,
   Figure,
   heatMap,
   lossCurve,
   majorityVote,
+  measure,
   panels,
   paxosRound,
   range,
@@ -170,6 +172,11 @@ test('samples and runs have provenance', () => {
   expect(curve(rows, { x: 'messages', y: 'both' }).provenance?.sources).toMatchObject([
     { system: 'two-generals', parameters: { messages: [1, 2, 3], loss: 0.2 }, seed: 8, trials: 50 },
   ]);
+  const row = {
+    nodes: 3,
+    ...measure(paxosRound({ nodes: 3 }), { sent: (one) => one.messages.length }, { trials: 5 }),
+  };
+  expect(curve([row], { x: 'nodes', y: 'sent' }).provenance?.sources).toMatchObject([{ trials: 5 }]);
   expect(spaceTime(execution).provenance?.sources).toMatchObject([{ system: 'paxos-round', seed: 4 }]);
 });
 
@@ -207,4 +214,14 @@ test('panels are labelled, aligned and apart, each with its own axes', () => {
   expect(figure.layout.yaxis2).toMatchObject({ type: 'log' });
   expect(tracesOf(figure, 'bound')).toMatchObject([{ xaxis: 'x2', yaxis: 'y2' }]);
   expect(figure.provenance?.sources).toHaveLength(3);
+});
+
+test('a heat map tells a measure from the parameter of the same name', () => {
+  const duels = sweep(duel, { leaders: [1, 2], rounds: [1, 3] }, { trials: 5 });
+  expect(heatMap(duels, { value: 'rounds' }).rows).toMatchObject(
+    duels.points.map(({ parameters, sample }) => ({
+      ...parameters,
+      'rounds mean': sample.measured.rounds?.mean,
+    })),
+  );
 });

@@ -81,3 +81,14 @@ test('several maps stand beside each other, and counted shares have their interv
     /Two rows of a heat map/,
   );
 });
+
+test('the key names the side of a horizontal line', () => {
+  const figure = heatMap(rows, {
+    x: 'nodes',
+    y: 'loss',
+    value: 'success',
+    boundary: ({ loss }) => loss < 0.15,
+    boundaryLabel: 'low',
+  });
+  expect(labelsOf(figure).join()).toContain('Below the line: low');
+});

@@ -1,6 +1,7 @@
 import { everyRun } from '../../engines/every-run.js';
 import type { Seed } from '../../engines/random.js';
 import { sample } from '../../engines/sample.js';
+import { sampleOrigins } from '../../engines/sample-origin.js';
 import { list, onlyOptions, shown, wholeNumber, wordOf } from '../../model/check.js';
 import { ArgumentError } from '../../model/errors.js';
 import type { System } from '../../model/system.js';
@@ -88,7 +89,12 @@ export function underAttack(
       const plots = plotsOf(protocol, at);
       if (wanted === 'worst') return [{ ...at, ...worstOf(plots) }];
       const success = Math.min(...plots.map((plot) => shareOf(plot(wanted))));
-      return [{ ...at, success, strategy: wanted, searched: false }];
+      const row = { ...at, success, strategy: wanted, searched: false };
+      if (wanted === 'random') {
+        const system = (plots[0] as Plot)(wanted).name;
+        sampleOrigins.set(row, { system, parameters: { ...at, strategy: wanted }, seed, trials });
+      }
+      return [row];
     }),
   );
 }

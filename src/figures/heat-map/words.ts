@@ -84,12 +84,18 @@ export function keyOf<R>({ label, cells, scale, boundary, boundaryLabel }: HeatM
 
 /** Where the cells are for which the condition is true. */
 function sideOf<R>(cells: readonly Cell<R>[], boundary: (row: R) => boolean): string {
-  const isRight = cells.every(
-    (one) =>
-      !boundary(one.row) ||
-      cells.every((other) => other.line !== one.line || other.column < one.column || boundary(other.row)),
-  );
-  return isRight ? 'Right of' : 'On one side of';
+  const [inside, outside] = [
+    cells.filter(({ row }) => boundary(row)),
+    cells.filter(({ row }) => !boundary(row)),
+  ];
+  const listOffsets = (same: 'line' | 'column', along: 'line' | 'column'): number[] =>
+    inside.flatMap((one) =>
+      outside.filter((other) => other[same] === one[same]).map((other) => one[along] - other[along]),
+    );
+  const [across, up] = [listOffsets('line', 'column'), listOffsets('column', 'line')];
+  if (across.length > 0) return across.every((offset) => offset > 0) ? 'Right of' : 'On one side of';
+  if (new Set(up.map(Math.sign)).size !== 1) return 'On one side of';
+  return up.every((offset) => offset > 0) ? 'Above' : 'Below';
 }
 
 export function captionOf<R>({ cells: groups, scale, boundaryLabel }: HeatMap<R>): string {

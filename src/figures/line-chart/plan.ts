@@ -40,7 +40,11 @@ export function planFrame(chart: LineChart, style: Style, naming: Naming, fontSi
     const rows = naming === 'legend' && !placesLegend(style) ? Math.ceil(labels.length / columns) : 0;
     const titleRows = rows > 0 && 'title' in readPart(style.layout, 'legend') ? 1 : 0;
     const legend = {
-      entrywidth,
+      // Spare room goes to the entries, because a browser may substitute a wider font.
+      entrywidth: Math.max(
+        entrywidth,
+        Math.floor(Math.min(1.2 * entrywidth, plotWidth / columns - itemwidth - LEGEND_GAP)),
+      ),
       itemwidth,
       height: Math.ceil((rows + titleRows) * measureLegendRow(sizeOf('legend.font'))),
     };

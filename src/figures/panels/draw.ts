@@ -7,8 +7,8 @@ import type { PlotlyPart } from '../parts.js';
 import { merged, TEXT, themed } from '../theme.js';
 import { embedPanel } from './embed.js';
 
-/** The default size of a chart next to others, in pixels. */
-const PANEL = { width: 480, height: 400 };
+/** The default size of a chart next to others, in pixels. Two fit into a cell in a window of 1280 px. */
+const PANEL = { width: 420, height: 370 };
 
 export const formatPanelLabel = (index: number): string => `(${String.fromCharCode(97 + index)})`;
 
