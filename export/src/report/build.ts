@@ -47,7 +47,7 @@ export async function buildDocument(
   const unrun = selection.cells.filter(isUnrun).map(({ number }) => number);
   if (unrun.length > 0) {
     warn(
-      `${unrun.length === 1 ? 'cell' : 'cells'} ${abbreviate(unrun.join(', '))}: not run, so there is no output. Run all cells and save, or use --execute.`,
+      `${unrun.length === 1 ? 'cell' : 'cells'} ${abbreviate(unrun.join(', '))}: not run, so there is no output. Run all cells and save first.`,
     );
   }
 
