@@ -1,4 +1,5 @@
 import { explore } from '../engines/explore/explore.js';
+import { ImpurePredicateError } from '../engines/explore/monitor.js';
 import { always, consistency, type Property } from '../engines/explore/properties.js';
 import type { Run } from '../engines/run.js';
 import { referencePaxos } from '../experiments/reference-paxos.js';
@@ -16,9 +17,14 @@ export function oneValue(answer: Property): Feedback {
   return feedback('7.1', 3, () => {
     const shape = noProperty(answer);
     if (shape !== null) return shape;
-    for (const paxos of SYSTEMS) {
-      const run = firstDifference(answer.holds, paxos);
-      if (run !== null) return mistaken(answer, paxos, run);
+    try {
+      for (const paxos of SYSTEMS) {
+        const run = firstDifference(answer.holds, paxos);
+        if (run !== null) return mistaken(answer, paxos, run);
+      }
+    } catch (error) {
+      if (error instanceof ImpurePredicateError) return KEEPS_STATE;
+      throw error;
     }
     return {
       verdict: 'right',
@@ -28,6 +34,12 @@ export function oneValue(answer: Property): Feedback {
     };
   });
 }
+
+const KEEPS_STATE: Finding = {
+  verdict: 'known mistake',
+  message:
+    'Asked twice about the same state, your property answers differently: it keeps something in a variable outside.',
+};
 
 const SYSTEMS: readonly System[] = [
   referencePaxos({ leaders: 2, acceptors: 3 }),
@@ -88,7 +100,10 @@ let asked: readonly { readonly at: End; readonly paxos: System }[] | null = null
 function everyState(): NonNullable<typeof asked> {
   asked ??= SYSTEMS.flatMap((paxos) => {
     const found: { at: End; paxos: System }[] = [];
-    const all = always('all', (at) => found.push({ at, paxos }) > 0);
+    const all = always('all', (at) => {
+      found.push({ at, paxos });
+      return true;
+    });
     explore(paxos, { properties: [all], reduce: { dropDead: true } });
     return found;
   });
@@ -126,13 +141,7 @@ function mistaken(answer: Property, paxos: System, run: Run): Finding {
     };
   }
   const wanted = consistency.holds(end, paxos);
-  if (said === wanted) {
-    return {
-      verdict: 'known mistake',
-      message:
-        'Asked twice about the same state, your property answers differently: it keeps something in a variable outside.',
-    };
-  }
+  if (said === wanted) return KEEPS_STATE;
   const story = `${state}: ${wanted ? 'no two values' : 'two values'}. Your property is ${said} there, and should be ${wanted}.`;
   const mistake = MISTAKES.find(({ holds }) => sayTheSame(answer.holds, holds));
   return mistake === undefined

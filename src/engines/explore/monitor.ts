@@ -5,6 +5,9 @@ import type { End, System } from '../../model/system.js';
 import type * as OuterState from './outer-state.node.js';
 import { calledIn, type Question } from './properties.js';
 
+/** A property or a constraint behaved differently on the same state. */
+export class ImpurePredicateError extends ArgumentError {}
+
 /** A call that is repeated after the search. */
 interface Probe {
   readonly at: End;
@@ -67,7 +70,7 @@ export class MonitoredQuestion<Given extends Question = Question> {
   verify(): void {
     for (const { at, answer, reads } of this.probes) {
       if (this.repeat({ nodes: at.nodes.slice() }) === answer && this.traceReads(at) === reads) continue;
-      throw new ArgumentError(
+      throw new ImpurePredicateError(
         `${calledIn(this.question)} keeps state between calls or uses random numbers: it behaved differently when ` +
           `called again on the same state. ${ADVICE}`,
       );
