@@ -63,7 +63,7 @@ test.each<[string, fc.Arbitrary<unknown>, unknown]>([
         else expect(isPossible(conflict)).toBe(false);
         for (const one of conflict) expect(isPossible(conflict.filter((other) => other !== one))).toBe(true);
       }),
-      { numRuns: 400 },
+      { numRuns: 2000 },
     );
     // Conflicts of different sizes come up, or little was compared.
     expect(sizes.size).toBeGreaterThan(3);
