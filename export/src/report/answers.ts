@@ -13,6 +13,7 @@ import { createTable, sum } from './tables.js';
 
 /** "**4.2 (3 points).**", or "**4.4**" for an ungraded assignment. */
 const STATEMENT = /^\*\*(\d+[a-z]?\.\d+)(?: \((\d+) points?\)|\*\*)/gm;
+const FOLDED = /<details>\s*<summary>\s*(hint|solution)s?[\s\d.:]*</i;
 const VERDICT = /^[○✗✓] ([a-z ]+) \(assignment ([^,]+), ([\d.]+) of (\d+) points?\)/;
 
 export const fingerprint = (source: string): string =>
@@ -37,6 +38,8 @@ export function selectAnswers(notebook: Notebook, handout: Notebook | undefined,
   const cells = notebook.cells.filter((cell, index) => {
     const entry = fingerprints[index] ?? '';
     const isOwn = !known.has(entry) || fingerprints.indexOf(entry) < index;
+    if (isOwn && known.size > 0 && cell.type === 'markdown' && FOLDED.test(cell.source))
+      warn('a folded hint or solution is left out. If it is your work, write <details open>.', cell.number);
     if (findStatements(cell).length > 0) inAssignment ||= !isOwn || /^#+ Assignments/m.test(cell.source);
     else if (!isOwn && cell.type === 'markdown' && /^#+ /m.test(cell.source)) inAssignment = false;
     return (

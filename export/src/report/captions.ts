@@ -36,11 +36,17 @@ export function attachCaptions(sections: readonly Section[]): Block[] {
       findFigureNumber(block.type === 'figure' ? block.caption : isCaption(block) ? block.content : []),
     ),
   );
-  let number = 0;
+  let previous = 0;
+  let extras = 0;
   return blocks.map((block) => {
+    const given = block.type === 'figure' ? Number(findFigureNumber(block.caption)) : Number.NaN;
+    if (Number.isInteger(given)) previous = given;
     if (!isPlot(block) || block.caption.length > 0) return block;
-    do number++;
-    while (taken.has(String(number)));
+    // Where the author's numbers leave no gap, a separate series keeps both in order.
+    let number = String(previous + 1);
+    if (!taken.has(number)) previous++;
+    while (taken.has(number)) number = `A${++extras}`;
+    taken.add(number);
     return {
       ...block,
       caption: [

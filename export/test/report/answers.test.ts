@@ -42,6 +42,9 @@ it.each([
   expect(texts('h1')).toEqual([expect.stringContaining('Two generals')]);
   expect(texts('td').slice(0, 3)).toEqual(['4.1', 'right', '2 of 2']);
   expect(texts('td')).toContain('2 of 10');
+  const folded = markdown('<details><summary>Solution</summary>mine</details>');
+  const { warnings } = await openReport([...cells, folded], { answers: true });
+  expect(warnings.join()).toContain('write <details open>');
 });
 
 it("keeps all of an unknown notebook with a warning, unless it is given the teacher's handout", async () => {

@@ -15,7 +15,7 @@ it('binds captions to figures and gives other plots a free number', async () => 
     ),
   ]);
   expect(texts('figcaption')).toEqual([
-    'Figure 2. Built in.',
+    'Figure A1. Built in.',
     'Figure 1. Left.',
     'Figure 7b.2: Right.',
     'Figure 9. Folded.',
