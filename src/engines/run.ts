@@ -11,6 +11,7 @@ import { limitsOf, OLD_NAMES, type RunLimits } from './limits.js';
 import { isMemoryNearlyFull } from './memory.node.js';
 import { type Seed, trialStreams } from './random.js';
 import { aboutSystem, eventOf, type Run, type RunEvent, type RunMessage, type Writable } from './record.js';
+import { forcedChoices } from './sample-origin.js';
 import { Simulation } from './simulation.js';
 import { warnInCell } from './warn-in-cell.js';
 import type { Watch } from './watch.js';
@@ -123,6 +124,14 @@ export function runner<Outcome extends string>(
     const finished = simulation.trial(stream, trace);
     const end = endOf(system, simulation.locals());
     const warning = trace.keyOrder && warnInCell(formatKeyOrderWarning(trace.keyOrder));
+    if (lose || randomTimer || faces.length + timers.length > 0) {
+      forcedChoices.set(trace.events, {
+        ...(lose && { lose: `[${lose.join(', ')}]` }),
+        ...(faces.length > 0 && { faces: `[${faces.join(', ')}]` }),
+        ...(timers.length > 0 && { timers: `[${timers.join(', ')}]` }),
+        ...(randomTimer && { timers: 'chosen by a search' }),
+      });
+    }
     const result = {
       ...aboutSystem(system),
       seed,

@@ -13,6 +13,9 @@ export interface SampleOrigin {
 /** Keyed by the estimate or measure, because users copy those into rows of their own before plotting them. */
 export const sampleOrigins = markAsCache(new WeakMap<object, SampleOrigin>());
 
+/** The choices of a run that did not come from its seed. Keyed by its events, which a copy of the run shares. */
+export const forcedChoices = markAsCache(new WeakMap<object, Parameters>());
+
 export function recordOrigin(
   sample: {
     readonly outcomes: object;

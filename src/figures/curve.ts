@@ -330,11 +330,11 @@ function captionOf(
   const trials = [...new Set(told.filter((count) => typeof count === 'number'))] as number[];
   const from =
     trials.length === 1
-      ? `${counted(trials[0] as number, 'trial')} a point`
+      ? `${counted(trials[0] as number, 'trial')} per point`
       : `${counted(rows.length, 'point')}`;
-  const bars = intervals.length === all.length ? 'bars' : 'bars where values were counted';
+  const bars = intervals.length === all.length ? 'Bars show' : 'Bars on sampled values show';
   const method = all.some(({ estimate }) => estimate !== null) ? ' (Wilson)' : '';
-  return `${capital(from)}${seeds.length > 0 ? `, seed ${listed(seeds.map(String))}` : ''}, ${bars} ${percent(first.confidence)} intervals${method}${within}.${judgedWords(rows)}`;
+  return `${capital(from)}${seeds.length > 0 ? `, seed ${listed(seeds.map(String))}` : ''}. ${bars} ${percent(first.confidence)} intervals${method}${within}.${judgedWords(rows)}`;
 }
 
 /** A row's plain values, estimates and measures, side by side. */

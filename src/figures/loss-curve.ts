@@ -30,7 +30,7 @@ export type { LossCurveOptions };
  */
 export function lossCurve<Outcome extends string>(
   swept: Sweep<Outcome> | RecordedSweep | readonly AnySweep[] | { readonly [label: string]: AnySweep },
-  options: LossCurveOptions<NoInfer<Outcome>> = {},
+  options: LossCurveOptions<Outcome> = {},
 ): Figure {
   const datasets = parseDatasets(swept);
   const sweeps = datasets.map(({ sweep }) => sweep);

@@ -1,5 +1,5 @@
 import type { Run } from '../engines/run.js';
-import { type SampleOrigin, sampleOrigins } from '../engines/sample-origin.js';
+import { forcedChoices, type SampleOrigin, sampleOrigins } from '../engines/sample-origin.js';
 import { formatParameter, type SweepData } from '../experiments/sweep-table.js';
 import type { FigureSource } from './parts.js';
 
@@ -30,11 +30,26 @@ export function describeRowSources(rows: readonly object[]): FigureSource[] {
   return [...groups.values()].map(mergeOrigins);
 }
 
-export function describeRunSource({ system, parameters, seed, point, trial }: Run): FigureSource {
+export function describeRunSource({
+  system,
+  parameters,
+  seed,
+  point,
+  trial,
+  events,
+  stoppedAt,
+}: Run): FigureSource {
   return {
     system,
     parameters: mergeParameters([
-      { ...parameters, ...(point > 0 && { point }), ...(trial > 0 && { trial }) },
+      {
+        ...parameters,
+        ...(point > 0 && { point }),
+        ...(trial > 0 && { trial }),
+        ...(stoppedAt !== undefined && { until: stoppedAt }),
+        ...(seed === 'explore' && { schedule: 'chosen moves' }),
+        ...forcedChoices.get(events),
+      },
     ]),
     ...(seed !== 'explore' && { seed, trials: 1 }),
   };

@@ -59,7 +59,7 @@ describe('with precision, a sweep', () => {
   });
 
   test('says in its figure how many trials the points have, recorded ones too', () => {
-    const range = `${Math.min(...trials)} to ${Math.max(...trials).toLocaleString('en-US')} trials each`;
+    const range = `${Math.min(...trials)} to ${Math.max(...trials).toLocaleString('en-US')} trials`;
     const provenance = {
       ...{ experiment: 'paxos-round', parameters: grid, seed: 1, trials: swept.trials, precision: 0.02 },
       ...{ version: '1.0.0', command: '' },
@@ -68,7 +68,7 @@ describe('with precision, a sweep', () => {
     const recorded = parseRecorded('paxos.csv', sweepCsv(swept), metadata);
     expect(recorded.points.map(({ sample }) => sample.success?.trials)).toEqual(trials);
     const { caption } = lossCurve(swept, { recorded });
-    expect(caption).toContain(`points ${range}`);
-    expect(caption).toContain(`Open marks: ${range}`);
+    expect(caption).toContain(`${range} per point`);
+    expect(caption).toContain(`Open marks: ${range} each`);
   });
 });

@@ -80,7 +80,7 @@ describe.each(lossy.map((one): [string, Experiment] => [one.experiment, one]))('
       const swept = sweep(build, { ...largest(grid), [rate]: [0, 0.5, 1] }, { trials: 10 });
       for (const outcome of swept.outcomes) {
         const { caption, rows } = lossCurve(swept, { outcomes: outcome });
-        expect(caption).toContain('lines exact, solved from the protocol; points');
+        expect(caption).toContain('Lines are exact, solved from the protocol. Bars');
         expect(rows.every(({ exact }) => typeof exact === 'number')).toBe(true);
       }
     });

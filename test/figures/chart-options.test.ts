@@ -4,6 +4,8 @@ import { extractSchema } from '../../scripts/layout-schema.mjs';
 import type { Frame } from '../../src/figures/chart/frame.js';
 import { readList, readPart } from '../../src/figures/chart/layout.js';
 import { LAYOUT_SCHEMA } from '../../src/figures/chart/layout-schema.js';
+import { placeLabels } from '../../src/figures/line-chart/places.js';
+import { chooseTicks } from '../../src/figures/line-chart/ticks.js';
 import { relayoutFigure } from '../../src/figures/relayout.js';
 import { textWidth } from '../../src/figures/text-width.js';
 import {
@@ -178,6 +180,33 @@ test('samples and runs have provenance', () => {
   };
   expect(curve([row], { x: 'nodes', y: 'sent' }).provenance?.sources).toMatchObject([{ trials: 5 }]);
   expect(spaceTime(execution).provenance?.sources).toMatchObject([{ system: 'paxos-round', seed: 4 }]);
+});
+
+test('the provenance of a run includes its forced losses', () => {
+  const { provenance } = spaceTime(run(twoGenerals({ messages: 3 }), { lose: [3] }));
+  expect(provenance?.sources).toMatchObject([{ parameters: { messages: 3, lose: '[3]' } }]);
+});
+
+test('a fitted axis has no tick on its break mark', () => {
+  const { values } = chooseTicks({ title: '', low: 85, high: 100, fitted: true }, 600, 16, 'y');
+  expect(Math.min(...values)).toBeGreaterThanOrEqual(85);
+});
+
+test('a label never gets a vertical leader, which would look like an error bar', () => {
+  // In so narrow a plot, every place for the label lies straight above or below the line.
+  const path = [
+    { x: 45, y: 150 },
+    { x: 55, y: 150 },
+  ];
+  const lines = [130, 170].map(
+    (y) =>
+      [
+        { x: 0, y },
+        { x: 100, y },
+      ] as const,
+  );
+  const region = { left: 0, right: 100, top: 0, bottom: 300, size: 16, lines, marks: [] };
+  expect(placeLabels([{ text: 'a long label', path }], region)).toEqual([null]);
 });
 
 test('a heat map of a sweep has a cell for each point, also along categories', () => {

@@ -44,7 +44,7 @@ describe('counted columns against another column', () => {
     expect(figure.alt).toMatch(
       /^Line chart, 2 lines \(both and alone\): share of runs, 0 to 100 %, against messages, 1 to 8\. Both falls from/,
     );
-    expect(figure.caption).toMatch(/2,000 trials a point, seed 4.*95 % intervals/);
+    expect(figure.caption).toMatch(/2,000 trials per point, seed 4.*95 % intervals/);
   });
 
   test('give a row for a file: rate, count and interval side by side', () => {
@@ -223,7 +223,7 @@ describe('measured columns', () => {
     expect(points?.error_y?.array).toEqual([0.5, 0.5, 0.5]);
     const [line] = tracesOf(figure, 'exact');
     expect([line?.x[0], line?.y[0], line?.x.at(-1), line?.y.at(-1)]).toEqual([0, 1, 20, 3]);
-    expect(figure.caption).toMatch(/bars 95 % intervals.*Lines: exact\.$/);
+    expect(figure.caption).toMatch(/Bars show 95 % intervals.*Lines: exact\.$/);
   });
 
   test('have their numbers side by side in a file', () => {

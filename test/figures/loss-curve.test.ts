@@ -129,7 +129,7 @@ describe('the exact line', () => {
     for (const [i, loss] of the(line).x.entries()) {
       expect(the(line).y[i]).toBeCloseTo(100 * (1 - ((loss as number) / 100) ** 2), 9);
     }
-    expect(drawn.caption).toMatch(/lines exact, solved from the protocol; points 50 trials each/);
+    expect(drawn.caption).toMatch(/50 trials per point.*Lines are exact, solved from the protocol/);
     expect(drawn.alt).toMatch(/one line, exact, solved from the protocol: greeted/);
     expect(drawn.rows.map(({ exact }) => exact)).toEqual([1, 0.9375, 0.75, 0.4375, 0]);
   });
@@ -163,11 +163,11 @@ describe('the exact line', () => {
       build({ ...given, delay: uniform(1, 2), more: { exact } });
     const closed = lossCurve(sweep(random({ greeted: 0.5 }), { loss: losses }, { trials: 50 }));
     expect(new Set(the(heights(closed)[0]))).toEqual(new Set([50]));
-    expect(closed.caption).toMatch(/lines exact, by the closed form; points/);
+    expect(closed.caption).toMatch(/Lines are exact, by the closed form\. Bars/);
     expect(closed.alt).toMatch(/one line, exact, by the closed form: /);
     const none = lossCurve(sweep(random({}), { loss: losses }, { trials: 50 }));
     expect(heights(none)).toEqual([]);
-    expect(none.caption).toMatch(/joined/);
+    expect(none.caption).toMatch(/Lines join the points/);
   });
 
   test('is not solved where more than the loss rate of the network changes with it', () => {
@@ -232,7 +232,7 @@ describe('the exact line', () => {
     const drawn = lossCurve(large);
     expect(heights(drawn)).toHaveLength(2);
     expect(drawn.caption).toMatch(
-      /lines exact, solved from the protocol \(9 rounds: by the closed form\); points/,
+      /Lines are exact, solved from the protocol \(9 rounds: by the closed form\)\. Bars/,
     );
   });
 
@@ -266,7 +266,7 @@ describe('the exact line', () => {
   test('of a figure’s own formula says that it is one', () => {
     const swept = sweep(build, { loss: losses }, { trials: 50 });
     const drawn = lossCurve(swept, { exact: () => ({ greeted: 0.5 }) });
-    expect(drawn.caption).toMatch(/lines by the given formula; points/);
+    expect(drawn.caption).toMatch(/Lines are drawn by the given formula\. Bars/);
   });
 
   test('is solved once, however often it is drawn', () => {
@@ -345,7 +345,7 @@ describe('asked for more', () => {
   });
 
   test('an interval smaller than its mark shows no bar, and the caption says so', () => {
-    expect(lossCurve(many).caption).toMatch(/\(Wilson\), within the marks where none shows\./);
+    expect(lossCurve(many).caption).toMatch(/\(Wilson\); some are smaller than their markers\./);
     const few = sweep(paxosRound, { nodes: 5, loss: [0.2, 0.3, 0.4] }, { trials: 40 });
     expect(lossCurve(few).caption).toMatch(/\(Wilson\)\.$/);
   });
@@ -390,7 +390,7 @@ describe('asked for more', () => {
     const bare = lossCurve(live, { exact: false });
     expect(tracesOf(bare, 'exact')).toEqual([]);
     expect(tracesOf(bare, 'sampled')[0]?.mode).toBe('lines+markers');
-    expect(bare.caption).toMatch(/joined/);
+    expect(bare.caption).toMatch(/Lines join the points/);
   });
 
   test('a formula of one’s own is drawn', () => {

@@ -53,7 +53,7 @@ export function fitFrame<Planned extends Frame>(style: Style, plan: (fontSize: n
     } else if (Math.min(width, height) >= MIN_PLOT_PIXELS && !frame.overflows) return frame;
     else {
       throw new ArgumentError(
-        `A chart of ${Math.round(frame.width)} × ${Math.round(frame.height)} pixels has no room for its plot and labels at font size ${size}. ` +
+        `A chart or panel of ${Math.round(frame.width)} × ${Math.round(frame.height)} pixels has no room for its plot and labels at font size ${size}. ` +
           'Increase width and height, or reduce fontSize.',
       );
     }

@@ -101,8 +101,8 @@ function sideOf<R>(cells: readonly Cell<R>[], boundary: (row: R) => boolean): st
 export function captionOf<R>({ cells: groups, scale, boundaryLabel }: HeatMap<R>): string {
   const cells = groups.flat();
   const trials = distinct(cells.flatMap(({ estimate }) => (estimate === null ? [] : [estimate.trials])));
-  const from = trials.length === 1 ? ` ${counted(trials[0] as number, 'trial')} a cell.` : '';
-  return `${scale.isPercent ? 'In per cent' : 'Means'}; dark is ${scale.low}, white is ${scale.high}.${from}${boundaryLabel === undefined ? '' : ` On one side of the line: ${boundaryLabel}.`}${judgedWords(cells.map(({ row }) => row as object))}`;
+  const from = trials.length === 1 ? ` ${counted(trials[0] as number, 'trial')} per cell.` : '';
+  return `${scale.isPercent ? 'Values in percent' : 'Means'}; dark is ${scale.low}, white is ${scale.high}.${from}${boundaryLabel === undefined ? '' : ` On one side of the line: ${boundaryLabel}.`}${judgedWords(cells.map(({ row }) => row as object))}`;
 }
 
 export function rowOf<R extends object>(

@@ -68,7 +68,7 @@ export function barsWithin({ series, y: axis }: LineChart): string {
       ({ y, low = y, high = y }) => high > low && Math.max(distance(high, y), distance(y, low)) <= hidden,
     ),
   );
-  return within ? ', within the marks where none shows' : '';
+  return within ? '; some are smaller than their markers' : '';
 }
 
 /** The path a reader's eye follows: the exact curve where there is one, else from point to point. */

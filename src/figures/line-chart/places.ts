@@ -119,12 +119,19 @@ function apart(label: WantedLabel, own: number, paths: readonly Segment[][], aro
           (path, i) => i !== own && path.some((segment) => crosses(segment, leader)),
         ).length;
         const { cost } = costOf(box, own, paths, around);
+        // A vertical leader would be read as a confidence interval.
+        const isVertical = Math.abs(leader[0].x - leader[1].x) < 0.3 * Math.abs(leader[0].y - leader[1].y);
+        const isMisleading = crossed > 1 || (isVertical && label.path.length > 1);
         return {
           box,
           centre: box,
           leader,
           cost:
-            cost + 22 + distance / 4 + (crossed > 1 ? FORBIDDEN : CROSSED * crossed) + Math.max(0, 16 - away),
+            cost +
+            22 +
+            distance / 4 +
+            (isMisleading ? FORBIDDEN : CROSSED * crossed) +
+            Math.max(0, 16 - away),
         };
       }),
     ),

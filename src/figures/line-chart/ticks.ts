@@ -54,7 +54,10 @@ export function chooseTicks(axis: ChartAxis, length: number, fontSize: number, d
   };
   const preferred = axis.ticks ? [fixTicks(axis.ticks)] : [];
   const candidates = [...preferred, ...(axis.log ? listLogTicks(axis, from, to) : listLinearTicks(from, to))];
-  return candidates.find(fits) ?? (candidates.at(-1) as Ticks);
+  const ticks = candidates.find(fits) ?? (candidates.at(-1) as Ticks);
+  // The padding below a fitted range holds the break mark, so it gets no tick.
+  const first = hasBreak(axis) ? ticks.values.findIndex((value) => value >= axis.low) : 0;
+  return first > 0 ? fixTicks(ticks.values.slice(first), ticks.labels.slice(first)) : ticks;
 }
 
 export const measureWidest = (labels: readonly string[], fontSize: number): number =>

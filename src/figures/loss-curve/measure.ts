@@ -82,7 +82,7 @@ function prepareDataset(
   const confidence = samples.map(({ measured }) => measured[measure]).find(isMeasured)?.confidence as number;
   const omitted = samples.length - series.flatMap(({ points }) => points).length;
   const caption =
-    `${describeSystem(sweep)}: ${trialsOf(sweep)} a point, seed ${sweep.seed}, bars ${percent(confidence)} intervals of the mean.` +
+    `${describeSystem(sweep)}: ${trialsOf(sweep)} per point, seed ${sweep.seed}. Bars show ${percent(confidence)} intervals of the mean.` +
     (omitted > 0 ? ` Not shown: ${counted(omitted, 'point')} without a value.` : '') +
     judgedWords(samples) +
     formatWarning(sweep);

@@ -51,7 +51,7 @@ export function altOf(
 const ORIGINS = {
   protocol: 'exact, solved from the protocol',
   'closed form': 'exact, by the closed form',
-  given: 'by the given formula',
+  given: 'drawn by the given formula',
 } as const;
 
 /** Where the exact lines come from, in words; null where there are none, or not for all. */
@@ -76,8 +76,9 @@ export function captionOf(
     Object.values(sweep.points[0]?.sample ?? {}).find(isEstimate)?.confidence ?? 0.95,
   );
   return (
-    `${describeSystem(sweep)}: ${origin !== null ? `lines ${origin}; points ${trialsOf(sweep)} each` : `${trialsOf(sweep)} a point, joined along ${axisName(x)}`}, ` +
-    `seed ${sweep.seed}, bars ${confidence} intervals (Wilson)${barsWithin(chart)}.` +
+    `${describeSystem(sweep)}: ${trialsOf(sweep)} per point, seed ${sweep.seed}. ` +
+    `Lines ${origin === null ? `join the points along ${axisName(x)}` : `are ${origin}`}. ` +
+    `Bars show ${confidence} intervals (Wilson)${barsWithin(chart)}.` +
     judgedWords(sweep.points.map(({ sample }) => sample)) +
     formatWarning(sweep) +
     (recorded === undefined
