@@ -49,8 +49,10 @@ test('the whole library works in a page, with the same numbers; what needs files
     page.on('pageerror', ({ message }) => errors.push(message));
     await page.setContent('<title>A page</title>');
     await page.addScriptTag({ type: 'module', content: script });
-    const answers = await page.evaluate('globalThis.answers');
+    // A module script is deferred, so it may not have run when addScriptTag returns.
+    await expect.poll(async () => errors.length > 0 || (await page.evaluate('"answers" in globalThis'))).toBe(true);
     expect(errors).toEqual([]);
+    const answers = await page.evaluate('globalThis.answers');
     expect(answers).toEqual([
       sample(twoGenerals({ messages: 3, loss: 0.2 }), { trials: 1000, seed: 4 }).both?.rate,
       1117,
