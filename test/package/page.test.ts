@@ -50,7 +50,9 @@ test('the whole library works in a page, with the same numbers; what needs files
     await page.setContent('<title>A page</title>');
     await page.addScriptTag({ type: 'module', content: script });
     // A module script is deferred, so it may not have run when addScriptTag returns.
-    await expect.poll(async () => errors.length > 0 || (await page.evaluate('"answers" in globalThis'))).toBe(true);
+    await expect
+      .poll(async () => errors.length > 0 || (await page.evaluate('"answers" in globalThis')))
+      .toBe(true);
     expect(errors).toEqual([]);
     const answers = await page.evaluate('globalThis.answers');
     expect(answers).toEqual([
