@@ -9,6 +9,7 @@ import { chmodSync, cpSync, existsSync, mkdtempSync, readdirSync, rmSync, writeF
 import { createRequire } from 'node:module';
 import { dirname, join, relative, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { writeForwardingModules } from './lib/forwarding-modules.mjs';
 import { filesAt, finished, madeFrom } from './lib/made-from.mjs';
 import { hashOfSources } from './lib/step-build.mjs';
 import { swap } from './lib/swap.mjs';
@@ -158,6 +159,7 @@ async function build(name) {
       const { bundle } = await import('./lib/bundle.mjs');
       await bundle(fresh);
       await bundleThread(fresh);
+      writeForwardingModules(fresh);
     }
     if (name === 'quorumlab-kernel') {
       const { bundleKernel } = await import('../kernel/bundle.mjs');

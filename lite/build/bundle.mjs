@@ -1,7 +1,7 @@
 /** The extension for JupyterLite, as esbuild makes it of the kernel's sources and the built library. */
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { basename, dirname, join, relative, sep } from 'node:path';
+import { join, relative, sep } from 'node:path';
 import { parse } from 'acorn';
 import { build } from 'esbuild';
 import MagicString from 'magic-string';
@@ -9,6 +9,7 @@ import subsetFont from 'subset-font';
 import { COUNTER, lookInLoops } from '../src/worker/loops.ts';
 import { declarations, typescript } from './declarations.mjs';
 import { lite, root } from './places.mjs';
+import { COMPILER_STAND_INS, KERNEL_STAND_INS, NODE_STAND_INS } from './stand-ins.mjs';
 
 const NAME = 'quorumlab-lite';
 
@@ -33,40 +34,36 @@ const LETTERS = [
 const dist = join(root, 'dist');
 const modules = join(dist, 'modules');
 
-/**
- * Files of the kernel's and of the library's that need Node have a stand-in of the same name here, and so have Node's own
- * modules.
- */
-const ofLibrary = ['figures', 'engines/explore', 'notebook'].map((room) => ({
-  of: join(modules, room),
-  are: join(lite, 'src', 'quorumlab'),
-}));
-/** What the kernel asks the compiler, which has a worker of its own. */
-const elsewhere = /\/kernel\/src\/(completion|form|hover|import-paths|known-names)\.js$/;
+/** The layers whose loops check for an interrupt, so that a search or a sweep can be stopped. */
+const INTERRUPTIBLE = [
+  ...['util', 'protocols', 'engines', 'adversaries', 'experiments', 'sweep-files'],
+  ...['jupyter', 'widgets', 'notebook'],
+];
 
 /**
- * @param {string} kernel the folder of the stand-ins for the kernel's files
- * @param {Record<string, string>} [versions] of notebooks
+ * Adapts the kernel and the library to a browser.
+ * @param {Readonly<Record<string, string>>} standIns a table of stand-ins.mjs
+ * @param {Set<string>} unused the stand-ins that no import has matched yet; updated during the build
+ * @param {Record<string, string>} [versions] of the notebooks
  * @returns {import('esbuild').Plugin}
  */
-const inPages = (kernel, versions = {}) => ({
-  name: 'in pages',
+const createBrowserPlugin = (standIns, unused, versions = {}) => ({
+  name: 'browser',
   setup({ onLoad, onResolve }) {
     onResolve({ filter: /^node:/ }, ({ path }) => ({
-      path: join(lite, 'src', 'node', `${path.slice('node:'.length)}.ts`),
+      path: join(root, NODE_STAND_INS, `${path.slice('node:'.length)}.ts`),
     }));
     onResolve({ filter: /^\.{1,2}\/.*\.js$/ }, ({ path, resolveDir }) => {
-      const asked = join(resolveDir, path);
-      const ofDist = asked.startsWith(dist + sep) && !asked.startsWith(modules + sep);
-      const file = ofDist ? join(modules, relative(dist, asked)) : asked;
-      if (kernel === 'kernel' && elsewhere.test(file))
-        return { path: join(lite, 'src', 'kernel', 'elsewhere.ts') };
-      const place = [{ of: join(root, 'kernel', 'src'), are: join(lite, 'src', kernel) }, ...ofLibrary].find(
-        ({ of }) => of === dirname(file),
-      );
-      const standIn = place && join(place.are, `${basename(file, '.js')}.ts`);
-      if (standIn && existsSync(standIn)) return { path: standIn };
-      return ofDist ? { path: file } : undefined;
+      const requested = join(resolveDir, path);
+      const isNodeBuild = requested.startsWith(dist + sep) && !requested.startsWith(modules + sep);
+      const file = isNodeBuild ? join(modules, relative(dist, requested)) : requested;
+      const source = relative(root, file.replace(modules, join(root, 'src')))
+        .replaceAll(sep, '/')
+        .replace(/\.js$/, '.ts');
+      const standIn = standIns[source];
+      if (standIn === undefined) return isNodeBuild ? { path: file } : undefined;
+      unused.delete(source);
+      return { path: join(root, standIn) };
     });
     onResolve({ filter: /^site:/ }, ({ path }) => ({ path, namespace: 'site' }));
     onLoad({ filter: /^site:data$/, namespace: 'site' }, () => ({
@@ -89,10 +86,11 @@ const inPages = (kernel, versions = {}) => ({
       contents: JSON.stringify(declarations()),
       loader: 'json',
     }));
-    // So that a search or a sweep can be stopped.
     onLoad(
       {
-        filter: /[/\\]dist[/\\]modules[/\\](adversaries|engines|experiments|notebook|protocols)[/\\].*\.js$/,
+        filter: new RegExp(
+          ['', 'dist', 'modules', `(${INTERRUPTIBLE.join('|')})`, '.*\\.js$'].join('[/\\\\]'),
+        ),
       },
       ({ path }) => {
         const text = new MagicString(readFileSync(path, 'utf8'));
@@ -119,11 +117,17 @@ function textsIn(folder, wanted) {
  */
 export async function bundle(folder, versions) {
   const out = join(folder, NAME);
+  const unusedInKernel = new Set(Object.keys(KERNEL_STAND_INS));
+  const unusedInCompiler = new Set(Object.keys(COMPILER_STAND_INS));
   /** @type {import('esbuild').BuildOptions} */
   const options = {
     ...{ bundle: true, minify: true, target: 'es2022', charset: 'utf8', logLevel: 'warning' },
-    ...{ absWorkingDir: lite, plugins: [inPages('kernel', versions)], outdir: join(out, 'static') },
-    inject: [join(lite, 'src', 'node', 'globals.ts')],
+    ...{
+      absWorkingDir: lite,
+      plugins: [createBrowserPlugin(KERNEL_STAND_INS, unusedInKernel, versions)],
+      outdir: join(out, 'static'),
+    },
+    inject: [join(root, NODE_STAND_INS, 'globals.ts')],
     define: { 'globalThis.process': 'process' },
   };
   await Promise.all([
@@ -133,7 +137,7 @@ export async function bundle(folder, versions) {
     }),
     build({
       ...{ ...options, format: 'iife', entryPoints: { compiler: 'src/compiler/main.ts' } },
-      plugins: [inPages('compiler/kernel')],
+      plugins: [createBrowserPlugin(COMPILER_STAND_INS, unusedInCompiler)],
     }),
     // Built separately, so that it does not split the kernel's bundle into more requests.
     build({ ...options, format: 'esm', entryPoints: { report: 'src/site/report.ts' } }),
@@ -149,6 +153,16 @@ export async function bundle(folder, versions) {
       external: ['canvg', 'dompurify', 'html2canvas'],
     }),
   ]);
+  const stale = [
+    ...unusedInKernel,
+    ...unusedInCompiler,
+    ...INTERRUPTIBLE.map((layer) => `src/${layer}`).filter((path) => !existsSync(join(root, path))),
+  ];
+  if (stale.length > 0) {
+    throw new Error(
+      `The site's build names paths that are not imported: ${stale.join(', ')}. If they were moved or deleted, update stand-ins.mjs or INTERRUPTIBLE in bundle.mjs.`,
+    );
+  }
   const about = {
     ...{ name: NAME, version: '0.1.0', license: 'Apache-2.0' },
     jupyterlab: { extension: true, _build: { load: 'static/remoteEntry.js', extension: './extension' } },

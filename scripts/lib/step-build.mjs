@@ -11,6 +11,7 @@ const outputs = ['dist', 'export/dist', 'kernel/dist'];
 const sources = [
   ...['src', 'export/src', 'kernel/src', 'tsconfig.json', 'node_modules/typescript/package.json', program],
   ...['scripts/lib/bundle.mjs', 'kernel/bundle.mjs', 'node_modules/rolldown/package.json'],
+  ...['scripts/lib/forwarding-modules.mjs', 'scripts/lib/deprecated-paths.json'],
   ...['tsconfig.build.json', 'export/tsconfig.build.json', 'kernel/tsconfig.build.json'],
 ];
 

@@ -1,0 +1,89 @@
+/** Every public name of d3982ea still imports from where it did: from its entry, and from its path under dist/. */
+import { spawnSync } from 'node:child_process';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { build } from 'esbuild';
+import { afterAll, expect, test } from 'vitest';
+import { repository } from './project.js';
+
+const readJson = (path: string) => JSON.parse(readFileSync(join(repository, path), 'utf8'));
+const entries: Record<string, string> = readJson('test/stored/d3982ea/public-names.json');
+const deprecated: Record<string, Record<string, string>> = readJson('scripts/lib/deprecated-paths.json');
+
+/** Each specifier with its names, and the entry that exports the same values. */
+const imports = [
+  ...Object.entries(entries).map(([specifier, names]) => ({ specifier, entry: specifier, names })),
+  ...Object.entries(deprecated).flatMap(([path, namesByEntry]) =>
+    Object.entries(namesByEntry).flatMap(([entry, names]) =>
+      ['', '.js'].map((extension) => ({
+        specifier: `quorumlab/dist/${path}${extension}`,
+        entry: `quorumlab/${entry}`,
+        names,
+      })),
+    ),
+  ),
+].map(({ names, ...rest }) => ({ ...rest, names: names.split(', ') }));
+
+const isValue = (name: string) => !name.startsWith('type ');
+
+/** Imports the names of each specifier under aliases, because the same name comes from several of them. */
+const writeImports = (list: typeof imports, keep: (name: string) => boolean) =>
+  list
+    .map(({ specifier, names }, i) => {
+      const aliases = names.filter(keep).map((name, j) => `${name} as name${i}_${j}`);
+      return `export { ${aliases.join(', ')} } from '${specifier}';\n`;
+    })
+    .join('');
+
+const folder = mkdtempSync(join(tmpdir(), 'quorumlab-names-'));
+mkdirSync(join(folder, 'node_modules'));
+symlinkSync(repository, join(folder, 'node_modules', 'quorumlab'), 'junction');
+afterAll(() => rmSync(folder, { recursive: true, force: true }));
+
+function runNode(...args: string[]) {
+  const { status, stdout, stderr } = spawnSync(process.execPath, args, { cwd: folder, encoding: 'utf8' });
+  return { status, output: stdout + stderr };
+}
+
+test('package.json lists the released entries, and no pattern that would publish a new folder', () => {
+  const listed = Object.keys(readJson('package.json').exports).map((key) => `quorumlab${key.slice(1)}`);
+  const others = ['quorumlab/dist/*', 'quorumlab/dist/*.js', 'quorumlab/package.json'];
+  expect(listed.sort()).toEqual([...Object.keys(entries), ...others].sort());
+});
+
+test('in Node, each value is the same object as in its entry', () => {
+  const values = imports.map((one) => ({ ...one, names: one.names.filter(isValue) }));
+  writeFileSync(
+    join(folder, 'values.mjs'),
+    `for (const { specifier, entry, names } of ${JSON.stringify(values)}) {
+      const [found, expected] = [await import(specifier), await import(entry)];
+      for (const name of names) {
+        if (found[name] === undefined || found[name] !== expected[name]) console.log(specifier, name);
+      }
+    }`,
+  );
+  expect(runNode('values.mjs')).toEqual({ status: 0, output: '' });
+});
+
+test('a bundler for the browser finds each value', async () => {
+  const inBrowser = imports.filter(({ entry }) => entry !== 'quorumlab/parallel');
+  const { errors, warnings } = await build({
+    stdin: { contents: writeImports(inBrowser, isValue), resolveDir: folder },
+    bundle: true,
+    write: false,
+    format: 'esm',
+    logLevel: 'silent',
+  });
+  expect([...errors, ...warnings]).toEqual([]);
+});
+
+test('the compiler finds each value and type', () => {
+  writeFileSync(
+    join(folder, 'types.mts'),
+    writeImports(imports, () => true),
+  );
+  const tsc = join(repository, 'node_modules', 'typescript', 'bin', 'tsc');
+  const options = ['--noEmit', '--skipLibCheck', '--module', 'nodenext'];
+  expect(runNode(tsc, ...options, 'types.mts')).toEqual({ status: 0, output: '' });
+});
