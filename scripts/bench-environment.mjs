@@ -2,10 +2,10 @@
 import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { capture } from './lib/command.mjs';
-import { Complaint } from './lib/complaint.mjs';
+import { UserError } from './lib/complaint.mjs';
 import { diagnose } from './lib/diagnose.mjs';
-import { finished, madeFrom } from './lib/made-from.mjs';
-import { installing } from './lib/pip-settings.mjs';
+import { readStamp, writeStamp } from './lib/made-from.mjs';
+import { readInstallEnvironment } from './lib/pip-settings.mjs';
 import { places, pythonOf } from './lib/places.mjs';
 
 /**
@@ -14,23 +14,23 @@ import { places, pythonOf } from './lib/places.mjs';
  * @param {string} topic
  * @param {string[]} packages with versions, such as ['simpy==4.1.2']
  * @returns {Promise<string>} the path of its Python
- * @throws {Complaint} where there is no Python or a package cannot be installed
+ * @throws {UserError} where there is no Python or a package cannot be installed
  */
 export async function benchPython(topic, packages) {
   const venv = join(places.root, '.venv-bench', topic);
   const python = pythonOf(venv);
   const wanted = [venv, ...packages].join('\n');
-  if (madeFrom(venv) === wanted) return python;
+  if (readStamp(venv) === wanted) return python;
   rmSync(venv, { recursive: true, force: true });
   await run(places.python, ['-m', 'venv', '--without-pip', venv]);
   writeFileSync(join(venv, '.gitignore'), '*\n');
-  const env = await installing(places.python);
+  const env = await readInstallEnvironment(places.python);
   await run(
     places.python,
     ['-m', 'uv', 'pip', 'install', '--no-cache', '--python', python, ...packages],
     env,
   );
-  finished(venv, wanted);
+  writeStamp(venv, wanted);
   return python;
 }
 
@@ -42,7 +42,7 @@ export async function benchPython(topic, packages) {
 async function run(file, args, env) {
   const { code, output } = await capture(file, args, env ? { env } : {});
   if (code !== 0)
-    throw new Complaint(
+    throw new UserError(
       `${output.trimEnd()}\n\n${diagnose(output) ?? `${file} ended with exit code ${code}.`}`,
     );
 }

@@ -10,9 +10,9 @@ import { createRequire } from 'node:module';
 import { dirname, join, relative, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { writeForwardingModules } from './lib/forwarding-modules.mjs';
-import { filesAt, finished, madeFrom } from './lib/made-from.mjs';
+import { listFiles, readStamp, writeStamp } from './lib/made-from.mjs';
 import { hashOfSources } from './lib/step-build.mjs';
-import { swap } from './lib/swap.mjs';
+import { replaceFolder } from './lib/swap.mjs';
 
 const root = resolve(dirname(fileURLToPath(import.meta.url)), '..');
 
@@ -99,11 +99,11 @@ let isNew = false;
 for (const name of /** @type {Package[]} */ (Object.keys(folders))) {
   if (asked.length > 0 && !asked.includes(name)) continue;
   const dist = join(folders[name], 'dist');
-  if (sources !== undefined && madeFrom(dist) === sources) continue;
+  if (sources !== undefined && readStamp(dist) === sources) continue;
   try {
     await build(name);
     isNew = true;
-    if (sources !== undefined) finished(dist, sources);
+    if (sources !== undefined) writeStamp(dist, sources);
   } catch (error) {
     console.error(
       `${name} was not built, and its dist is as it was: ${/** @type {Error} */ (error).message}`,
@@ -165,7 +165,7 @@ async function build(name) {
       const { bundleKernel } = await import('../kernel/bundle.mjs');
       await bundleKernel(fresh);
     }
-    await swap(fresh, join(folder, 'dist'));
+    await replaceFolder(fresh, join(folder, 'dist'));
   } finally {
     rmSync(fresh, { recursive: true, force: true });
   }
@@ -199,7 +199,7 @@ function compile(folder, target) {
  * @param {string} target
  */
 function copyOthers(source, target) {
-  for (const file of filesAt(source)) {
+  for (const file of listFiles(source)) {
     if (!/(?<!\.d)\.ts$/.test(file)) cpSync(file, join(target, relative(source, file)));
   }
 }

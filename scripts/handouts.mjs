@@ -2,7 +2,7 @@
 // Entries are never removed: students keep notebooks of earlier versions.
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { forStudents } from '../dist/grading/release.js';
+import { createStudentCopy } from '../dist/grading/release.js';
 import { fingerprint } from '../export/dist/report/answers.js';
 
 const folder = process.argv[2] ?? join(import.meta.dirname, '../notebooks');
@@ -12,7 +12,7 @@ const lines = readFileSync(target, 'utf8').split(/\r?\n/).filter(Boolean);
 const recorded = new Map(lines.map((line) => line.split(' ')).map(([name, ...entries]) => [name, entries]));
 for (const name of readdirSync(folder).filter((file) => /^\d\S*\.ipynb$/.test(file))) {
   const notebook = JSON.parse(readFileSync(join(folder, name), 'utf8'));
-  const cells = [...notebook.cells, ...forStudents(notebook).cells];
+  const cells = [...notebook.cells, ...createStudentCopy(notebook).cells];
   const entries = cells.map(({ source }) => fingerprint([source].flat().join('')));
   recorded.set(name, [...new Set([...(recorded.get(name) ?? []), ...entries])]);
 }

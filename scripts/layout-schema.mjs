@@ -2,7 +2,7 @@
 // Extracts from plotly's schema the layout attributes that work in cells and in files. Run it after upgrading plotly,
 // followed by `npm run format`.
 import { writeFileSync } from 'node:fs';
-import { drawingPage, plotlySource } from '../export/dist/plotly.js';
+import { getWindow, plotlySource } from '../export/dist/plotly.js';
 
 const SUPPORTED = `title font width height margin showlegend legend xaxis yaxis annotations shapes colorway
   paper_bgcolor plot_bgcolor separators hovermode hoverlabel dragmode`.split(/\s+/);
@@ -26,7 +26,7 @@ function summarize(attribute) {
 }
 
 export async function extractSchema() {
-  const window = await drawingPage();
+  const window = await getWindow();
   window.eval(await plotlySource([]));
   const attributes = JSON.parse(JSON.stringify(window.Plotly.PlotSchema.get().layout.layoutAttributes));
   return Object.fromEntries(SUPPORTED.map((key) => [key, summarize(attributes[key])]));

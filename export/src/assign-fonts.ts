@@ -1,5 +1,5 @@
 import { describeMissingGlyphs, isAvailable } from './font-fallback.js';
-import { type Face, fontFamily, lackingCharacters } from './fonts.js';
+import { type Face, findMissingGlyphs, fontFamily } from './fonts.js';
 import { findStart, type Run, runsOf } from './text-boxes.js';
 
 /**
@@ -23,7 +23,7 @@ export function assignFonts(root: Element): { characters: Map<Face, Set<string>>
       warnings.add(`The font ${face.family} has no ${style}, so its nearest face is used.`);
     }
   }
-  const missing = new Set(runs.flatMap(({ words, face }) => lackingCharacters(words, face)));
+  const missing = new Set(runs.flatMap(({ words, face }) => findMissingGlyphs(words, face)));
   if (missing.size > 0) warnings.add(describeMissingGlyphs([...missing]));
 
   for (const [text, itsRuns] of texts) rewriteText(text, itsRuns);

@@ -1,13 +1,13 @@
 import {
-  around,
   type Box,
+  boundingBox,
   compose,
   identity,
   intersection,
   type Matrix,
   parseTransform,
   pathPoints,
-  transformed,
+  transformBox,
   union,
 } from './plane.js';
 import { textBox } from './text-boxes.js';
@@ -27,7 +27,7 @@ export function visibleBox(element: Element): Box | undefined {
   let box = pictureBox(element);
   for (let at: Element | null = element; at && box; at = at.parentElement) {
     const shape = clipOf(at);
-    if (shape) box = intersection(box, transformed(pictureMatrix(at), shape));
+    if (shape) box = intersection(box, transformBox(pictureMatrix(at), shape));
   }
   return box;
 }
@@ -62,7 +62,7 @@ function boxUnder(element: Element, matrix: Matrix): Box | undefined {
     return union(inside.filter((box) => box !== undefined));
   }
   const box = shapeBox(element);
-  return box && transformed(matrix, box);
+  return box && transformBox(matrix, box);
 }
 
 function shapeBox(element: Element): Box | undefined {
@@ -72,7 +72,7 @@ function shapeBox(element: Element): Box | undefined {
     case 'tspan':
       return textBox(element);
     case 'path':
-      return around(pathPoints(element.getAttribute('d') ?? ''));
+      return boundingBox(pathPoints(element.getAttribute('d') ?? ''));
     case 'rect':
     case 'image':
       return rectangle(number('x'), number('y'), number('width'), number('height'));
@@ -84,7 +84,7 @@ function shapeBox(element: Element): Box | undefined {
         2 * number('r'),
       );
     case 'line':
-      return around([
+      return boundingBox([
         { x: number('x1'), y: number('y1') },
         { x: number('x2'), y: number('y2') },
       ]);

@@ -1,5 +1,5 @@
 /** Chooses a font for each character as a browser does: the requested families in order, then any that has the glyph. */
-import { type Face, faces, fontFamily, lackingCharacters } from './fonts.js';
+import { type Face, faces, findMissingGlyphs, fontFamily } from './fonts.js';
 import { listSystemFaces } from './system-fonts.js';
 
 export interface FontRequest {
@@ -62,7 +62,7 @@ function sortByStyle(candidates: readonly Face[], { weight, italic }: FontReques
 
 /** Undefined if no font has all of `text`. System fonts are not read as long as the bundled one is enough. */
 function findFace(text: string, request: FontRequest): Face | undefined {
-  const covers = (face: Face): boolean => lackingCharacters(text, face).length === 0;
+  const covers = (face: Face): boolean => findMissingGlyphs(text, face).length === 0;
   for (const name of [...parseFamilies(request.families), fontFamily]) {
     const [face] = sortByStyle(findFamily(name), request);
     if (face && covers(face)) return face;
@@ -77,7 +77,7 @@ function findFace(text: string, request: FontRequest): Face | undefined {
 /** Splits `text` by the face that draws it. A character that no font has stays in the first font. */
 export function segmentByFace(text: string, request: FontRequest): Segment[] {
   const first = findFace('', request) as Face;
-  if (lackingCharacters(text, first).length === 0) return [{ face: first, text }];
+  if (findMissingGlyphs(text, first).length === 0) return [{ face: first, text }];
   const segments: { face: Face; text: string }[] = [];
   for (const { segment } of new Intl.Segmenter('en').segment(text)) {
     const face = findFace(segment, request) ?? first;
@@ -91,7 +91,7 @@ export function segmentByFace(text: string, request: FontRequest): Segment[] {
 /** The system fonts for the characters of `text` that the bundled font lacks, and the characters that no font has. */
 export function findFallbackFonts(text: string): { paths: string[]; families: string[]; missing: string[] } {
   const request = { families: fontFamily, weight: 400, italic: false };
-  const characters = [...new Set(lackingCharacters(text))];
+  const characters = [...new Set(findMissingGlyphs(text))];
   const found = characters.map((character) => findFace(character, request));
   return {
     paths: [...new Set(found.flatMap((face) => face?.path ?? []))],

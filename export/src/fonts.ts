@@ -98,7 +98,7 @@ export function advance(one: Face, text: string): number {
 }
 
 /** The visible characters of `text` that a face has no glyph for, each as often as it occurs. */
-export function lackingCharacters(text: string, one: Face = faces[0] as Face): string[] {
+export function findMissingGlyphs(text: string, one: Face = faces[0] as Face): string[] {
   // Text shapers synthesize the spaces that a font lacks, such as the em space.
   return listUnmapped(text.replace(/\p{Zs}/gu, ''), one);
 }

@@ -1,6 +1,6 @@
 import type { Drawing, PlotlyPart } from './drawing.js';
 import { faces, fontFamily } from './fonts.js';
-import { fontRules, withFont } from './picture.js';
+import { embedFonts, fontRules } from './picture.js';
 import { plotlySource } from './plotly.js';
 import type { Picture } from './tidy.js';
 
@@ -24,13 +24,13 @@ const policy = [
 const usual = String.fromCharCode(...Array.from({ length: 0x17f - 0x20 }, (_, index) => 0x20 + index));
 
 /** The live plot, or the still picture where scripts do not run. */
-export async function htmlOf(
+export async function renderHtml(
   drawing: Drawing,
   picture: Picture,
   { data, layout, config }: LivePlot,
 ): Promise<string> {
   const { characters, width, height, page } = picture;
-  const still = await withFont(picture);
+  const still = await embedFonts(picture);
   const shown = new Map(faces.map((face) => [face, new Set([...usual, ...(characters.get(face) ?? [])])]));
   const upright = [...shown].filter(([face]) => !face.italic && face.weight !== 600);
   const rules = await fontRules(new Map([...characters, ...upright]));

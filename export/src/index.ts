@@ -7,7 +7,7 @@
  */
 import { Worker } from 'node:worker_threads';
 import type { Drawing, Output } from './drawing.js';
-import type { Kind } from './files.js';
+import type { Operation } from './files.js';
 import type { LivePlot } from './html.js';
 import { checkNode } from './node-version.js';
 
@@ -19,7 +19,7 @@ checkNode();
 /** What the thread is asked for; `drawing` and `rest`, the function's other arguments, are JSON. */
 export interface Order {
   readonly id: number;
-  readonly kind: Kind;
+  readonly kind: Operation;
   readonly drawing: string;
   readonly rest: string;
 }
@@ -55,10 +55,10 @@ let thread: Worker | undefined;
 let orders = 0;
 const waiting = new Map<number, (answer: Omit<Answer, 'id'>) => void>();
 
-async function drawn<File>(kind: Kind, drawing: Drawing, ...others: unknown[]): Promise<File> {
+async function drawn<File>(kind: Operation, drawing: Drawing, ...others: unknown[]): Promise<File> {
   // Where Node may start no threads, as in a grader, no cell is interrupted either.
   if (process.permission?.has('worker') === false) {
-    const { fileOf } = await import('./files.js');
+    const { runOperation: fileOf } = await import('./files.js');
     return (await fileOf(kind, drawing, others)) as File;
   }
   return new Promise((resolve, reject) => {

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { NodeCompiler } from '@myriaddreamin/typst-ts-node-compiler';
 import { listFontFiles } from './fonts.js';
 import { measureInMillimetres } from './print.js';
-import type { Picture, Words } from './tidy.js';
+import type { FigureMetadata, Picture } from './tidy.js';
 
 /** One page, as large as the picture. */
 const page = `
@@ -24,7 +24,7 @@ function getCompiler(fontFiles: readonly string[]): NodeCompiler {
 }
 
 /** A picture as a PDF of one page: lines stay lines, text stays text, the glyphs used are embedded. */
-export function pdfOf(picture: Picture, { name, alt, caption }: Words): Uint8Array {
+export function renderPdf(picture: Picture, { name, alt, caption }: FigureMetadata): Uint8Array {
   const typst = getCompiler(listFontFiles(picture.characters.keys()));
   const { width, height } = measureInMillimetres(picture);
   const inputs = { name, alt, caption, svg: picture.svg, width: String(width), height: String(height) };

@@ -2,13 +2,13 @@ import type { Drawing, Output } from './drawing.js';
 import { fontFamily, subset } from './fonts.js';
 import { drawWithPlotly } from './plotly.js';
 import { resizeSvg } from './print.js';
-import { type Picture, tidy } from './tidy.js';
+import { cleanSvg, type Picture } from './tidy.js';
 import { checkTraces, removeLinkedImages } from './unsupported.js';
 
 const drawn = new WeakMap<Drawing, Map<string, Promise<Picture>>>();
 
 /** The picture of a drawing. One that goes into several files is drawn once. */
-export function picture(drawing: Drawing, size: Output): Promise<Picture> {
+export function renderPicture(drawing: Drawing, size: Output): Promise<Picture> {
   const sizes = drawn.get(drawing) ?? new Map<string, Promise<Picture>>();
   drawn.set(drawing, sizes);
   const key = JSON.stringify(size);
@@ -33,7 +33,7 @@ async function draw(drawing: Drawing, size: Output): Promise<Picture> {
       `Figure '${drawing.name}' cannot be drawn as a still picture, which is made without a browser: ${problem}. Lines, points, bars and boxes can; what needs a canvas (heat maps, 3D, maps) cannot.`,
     );
   }
-  return tidy(plotted, drawing, size);
+  return cleanSvg(plotted, drawing, size);
 }
 
 /** Errors of the page that plotly runs in are not instances of this one's Error. */
@@ -42,7 +42,7 @@ function isErrorLike(error: unknown): error is { message: string } {
 }
 
 /** A picture at the size of its page, with its fonts inside. */
-export async function withFont({ svg, name, characters, page }: Picture): Promise<string> {
+export async function embedFonts({ svg, name, characters, page }: Picture): Promise<string> {
   const alias = (family: string): string =>
     family === fontFamily ? `figure-${name}` : `figure-${name} ${family}`;
   const rules = await fontRules(characters, alias);

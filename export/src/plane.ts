@@ -39,7 +39,7 @@ export function intersection(one: Box, other: Box): Box | undefined {
 }
 
 /** The smallest box around all of `points`, or undefined where there are none. */
-export function around(points: readonly Point[]): Box | undefined {
+export function boundingBox(points: readonly Point[]): Box | undefined {
   return union(points.map(({ x, y }) => ({ left: x, right: x, top: y, bottom: y })));
 }
 
@@ -55,9 +55,9 @@ export function apply([a, b, c, d, e, f]: Matrix, { x, y }: Point): Point {
 }
 
 /** The upright box around a box that was moved, turned or stretched. */
-export function transformed(matrix: Matrix, { left, top, right, bottom }: Box): Box {
+export function transformBox(matrix: Matrix, { left, top, right, bottom }: Box): Box {
   const corners = [left, right].flatMap((x) => [top, bottom].map((y) => apply(matrix, { x, y })));
-  return around(corners) as Box;
+  return boundingBox(corners) as Box;
 }
 
 /** The map that an SVG `transform` attribute describes. */

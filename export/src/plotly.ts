@@ -10,7 +10,7 @@ import { textLength } from './text-boxes.js';
 let page: Promise<DOMWindow> | undefined;
 
 /** The one page there is: it takes most of a second to load, so that is done once, and only when needed. */
-export function drawingPage(): Promise<DOMWindow> {
+export function getWindow(): Promise<DOMWindow> {
   page ??= load().catch((error: unknown) => {
     page = undefined;
     throw error;
@@ -34,7 +34,7 @@ export function drawWithPlotly(data: readonly PlotlyPart[], layout: PlotlyPart, 
     layout: { ...layout, ...size, autosize: false, legend: whole(layout.legend) },
   });
   const drawn = queue.then(async () => {
-    const window = await drawingPage();
+    const window = await getWindow();
     const plotly = await plotlyFor(data, window);
     return plotly.toImage(window.JSON.parse(spec) as object, { format: 'svg', imageDataOnly: true, ...size });
   });
@@ -44,7 +44,7 @@ export function drawWithPlotly(data: readonly PlotlyPart[], layout: PlotlyPart, 
 
 /** A warning for each attribute of a layout that plotly would silently ignore: unknown names and invalid values. */
 export async function checkLayout({ data, layout }: Drawing): Promise<string[]> {
-  const window = await drawingPage();
+  const window = await getWindow();
   const plotly = await plotlyFor(data, window);
   const copy = (value: object): object => window.JSON.parse(JSON.stringify(value));
   return [...(plotly.validate(copy(data), copy(layout)) ?? [])]

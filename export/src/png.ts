@@ -4,7 +4,7 @@ import { fitToRaster, measureRaster, setResolution } from './print.js';
 import type { Picture } from './tidy.js';
 
 /** A picture as a PNG image, drawn with the fonts it was measured with. */
-export async function pngOf(picture: Picture): Promise<Uint8Array> {
+export async function renderPng(picture: Picture): Promise<Uint8Array> {
   const raster = measureRaster(picture);
   const image = await renderAsync(fitToRaster(picture.svg, raster), {
     font: {

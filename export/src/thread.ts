@@ -6,7 +6,7 @@ import type { Answer, Order } from './index.js';
 
 // What draws is megabytes of code: from the second time on it need not be compiled again.
 enableCompileCache();
-const { fileOf } = await import('./files.js');
+const { runOperation: fileOf } = await import('./files.js');
 
 /** How many drawings are remembered: one that goes into several files is drawn once. */
 const REMEMBERED = 8;

@@ -3,7 +3,7 @@ import type { Drawing, Output, Size } from './drawing.js';
 import { visibleBox } from './element-boxes.js';
 import { type Face, fontFamily } from './fonts.js';
 import { type Box, union } from './plane.js';
-import { drawingPage } from './plotly.js';
+import { getWindow } from './plotly.js';
 import { listUnsupported } from './unsupported.js';
 
 /** A finished picture, still without its font inside. */
@@ -19,7 +19,7 @@ export interface Picture extends Output {
 }
 
 /** What a figure says about itself in its file. */
-export interface Words {
+export interface FigureMetadata {
   readonly name: string;
   readonly alt: string;
   readonly caption: string;
@@ -32,9 +32,9 @@ export interface Words {
  * Plotly names its clip paths at random; here they are named after the figure, so that two figures can stand
  * on one page. Each text names the family it was measured in.
  */
-export async function tidy(plotted: string, drawing: Drawing, size: Output): Promise<Picture> {
+export async function cleanSvg(plotted: string, drawing: Drawing, size: Output): Promise<Picture> {
   const { name, alt, caption } = drawing;
-  const window = await drawingPage();
+  const window = await getWindow();
   // Not a document of its own: jsdom would keep each one in memory.
   const holder = window.document.createElement('div');
   holder.innerHTML = plotted;

@@ -5,8 +5,8 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { openBrowser } from '../../test/browser/chromium.js';
 import type { PlotlyPart } from '../src/drawing.js';
 import { svg } from '../src/files.js';
-import { htmlOf } from '../src/html.js';
-import { picture } from '../src/picture.js';
+import { renderHtml } from '../src/html.js';
+import { renderPicture } from '../src/picture.js';
 
 let browser: Browser;
 let page: Page;
@@ -68,9 +68,9 @@ test.each(Object.entries(layouts))(
     const drawing = { name: 'compared', data, layout, alt: '', caption: '' };
     // Without this, Chromium on Linux rounds the width of every glyph.
     const precise = '<style>text { text-rendering: geometricPrecision }</style>';
-    const live = await htmlOf(
+    const live = await renderHtml(
       drawing,
-      { ...(await picture(drawing, size)), ...size },
+      { ...(await renderPicture(drawing, size)), ...size },
       { data, layout, config: {} },
     );
     await page.goto('about:blank');

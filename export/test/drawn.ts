@@ -1,7 +1,7 @@
 import { example } from '../../test/figures/example.js';
 import type { Drawing, Size } from '../src/drawing.js';
 import { svg } from '../src/files.js';
-import { drawingPage } from '../src/plotly.js';
+import { getWindow } from '../src/plotly.js';
 
 export { example };
 
@@ -12,7 +12,7 @@ export function drawn(drawing: Drawing, size = drawing.layout as unknown as Size
 
 /** An SVG's root element, to be asked about. */
 export async function elements(text: string): Promise<Element> {
-  const window = await drawingPage();
+  const window = await getWindow();
   const holder = window.document.createElement('div');
   holder.innerHTML = text;
   return holder.firstElementChild as Element;

@@ -10,7 +10,7 @@ export function isAugmentation(ts: typeof Ts, node: Ts.Node): node is Ts.ModuleD
 }
 
 /** The text of `earlier` without what the augmentations of `cell` declare again: a cell can be edited and run again. */
-export function withoutRepeated(ts: typeof Ts, earlier: Ts.SourceFile, cell: Ts.SourceFile): string {
+export function removeRedeclared(ts: typeof Ts, earlier: Ts.SourceFile, cell: Ts.SourceFile): string {
   const again = new Set(addedBy(ts, cell).map(({ name }) => name));
   return addedBy(ts, earlier)
     .filter(({ name }) => again.has(name))
@@ -21,7 +21,7 @@ export function withoutRepeated(ts: typeof Ts, earlier: Ts.SourceFile, cell: Ts.
  * While it emits, tslab takes each name that an earlier cell declares for a variable of that cell. What is global is none, so `checker`
  * does not know it meanwhile.
  */
-export function hidingAugmented<T>(ts: typeof Ts, checker: Ts.TypeChecker, emit: () => T): T {
+export function withAugmentationsHidden<T>(ts: typeof Ts, checker: Ts.TypeChecker, emit: () => T): T {
   const { getSymbolAtLocation } = checker;
   const isAdded = (node: Ts.Node) => ts.findAncestor(node, (outer) => isAugmentation(ts, outer));
   checker.getSymbolAtLocation = (node) => {

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { IoThread } from './io.js';
-import { lend } from './lent-packages.js';
+import { providePackages } from './lent-packages.js';
 import { type Connection, Wire } from './wire.js';
 
 const usage =
@@ -11,7 +11,7 @@ const usage =
 const { connectionFile, packages } = commandLine();
 if (connectionFile === undefined) fail(usage);
 try {
-  lend(packages);
+  providePackages(packages);
 } catch (error) {
   fail(`--package names no folder of a package: ${(error as Error).message}`);
 }

@@ -11,7 +11,7 @@ import { isAlive } from './alive.js';
 const MACHINE = `@${hostname()}`;
 
 /** Where this process may write what is to be at `path`, whose folder exists. What others left there that are gone is removed. */
-export function beside(path: string): string {
+export function tempPathFor(path: string): string {
   const folder = dirname(path);
   const start = `${basename(path)}.`;
   for (const name of readdirSync(folder)) {

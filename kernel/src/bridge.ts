@@ -1,7 +1,7 @@
 /** The kernel's side of `show`: what a cell's code finds at `globalThis[Symbol.for('quorumlab.kernel')]`. */
 
 import { randomUUID } from 'node:crypto';
-import { inspectText, json, record as recordOf, sendable } from './bundle.js';
+import { cloneAsJson, inspectText, requireObject as recordOf, serializeBundle } from './bundle.js';
 import type { CommBridge, DisplayOptions, KernelBridge, MimeBundle } from './contract.js';
 import { installJupyter } from './jupyter.js';
 import { inStep } from './shared.js';
@@ -50,9 +50,9 @@ export function installBridge(failureOf: () => OnFailure, comms: CommBridge): Ke
 
 function content(bundle: MimeBundle, { metadata, transient }: DisplayOptions): Content {
   const record = (what: string, value: unknown, example: string): Content =>
-    recordOf(`The ${what} of a display`, json(what, value ?? {}), example);
+    recordOf(`The ${what} of a display`, cloneAsJson(what, value ?? {}), example);
   return {
-    data: sendable(bundle),
+    data: serializeBundle(bundle),
     metadata: record('metadata', metadata, '{ isolated: true }'),
     transient: record('transient data', transient, "{ display_id: 'a' }"),
   };

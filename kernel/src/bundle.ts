@@ -1,7 +1,7 @@
 /** Values as MIME bundles. */
 import { inspect } from 'node:util';
-import { type MimeBundle, ownDisplay } from './contract.js';
-import { richly } from './rich.js';
+import { getDisplayMethod, type MimeBundle } from './contract.js';
+import { inferRichBundle } from './rich.js';
 import { type Content, isRecord } from './wire.js';
 
 /** How many characters of a value's text are shown: `globalThis` has half a million. */
@@ -24,16 +24,21 @@ export function inspectText(value: unknown): string {
 }
 
 /** How `value` is shown, in a form that can be sent. */
-export async function bundleOf(value: unknown): Promise<MimeBundle> {
-  const own = ownDisplay(value);
-  return own ? sendable(await own()) : sendable({ ...richly(value), 'text/plain': inspectText(value) });
+export async function toMimeBundle(value: unknown): Promise<MimeBundle> {
+  const own = getDisplayMethod(value);
+  return own
+    ? serializeBundle(await own())
+    : serializeBundle({ ...inferRichBundle(value), 'text/plain': inspectText(value) });
 }
 
 /** `bundle` with bytes as base64; refuses what is no bundle or cannot be sent. */
-export function sendable(bundle: unknown): MimeBundle {
+export function serializeBundle(bundle: unknown): MimeBundle {
   const entries: [string, unknown][] = [];
-  for (const [type, value] of Object.entries(record('A MIME bundle', bundle, "{ 'text/plain': '…' }"))) {
-    if (value !== undefined) entries.push([type, IS_JSON.test(type) ? json(type, value) : text(type, value)]);
+  for (const [type, value] of Object.entries(
+    requireObject('A MIME bundle', bundle, "{ 'text/plain': '…' }"),
+  )) {
+    if (value !== undefined)
+      entries.push([type, IS_JSON.test(type) ? cloneAsJson(type, value) : text(type, value)]);
   }
   return Object.fromEntries(entries);
 }
@@ -48,13 +53,13 @@ function text(type: string, value: unknown): string {
 }
 
 /** `value`, if it is an object like `example`: Jupyter's programs fail at anything else. */
-export function record(what: string, value: unknown, example: string): Content {
+export function requireObject(what: string, value: unknown, example: string): Content {
   if (isRecord(value)) return value;
   throw new TypeError(`${what} must be an object like ${example}, not ${inspectShort(value)}.`);
 }
 
 /** Checked here, where the cell that made it can be told, and not when it is sent. */
-export function json(what: string, value: unknown): unknown {
+export function cloneAsJson(what: string, value: unknown): unknown {
   try {
     // What JSON would leave out or change is changed now, and once.
     return JSON.parse(JSON.stringify(value) ?? 'null');

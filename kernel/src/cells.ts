@@ -1,7 +1,7 @@
 /** Runs cells, one at a time, on tslab's converter and executor. */
 import { types } from 'node:util';
 import { Compiler } from './compiler.js';
-import { createInside, type Inside } from './debugger/inside.js';
+import { createDebugAgent, type DebugAgent } from './debugger/inside.js';
 import {
   type CellError,
   compileError,
@@ -10,15 +10,15 @@ import {
   plainError,
   runtimeError,
 } from './errors.js';
-import { syntaxMistakes } from './form.js';
+import { findSyntaxErrors } from './form.js';
 import type { History } from './history.js';
 import type { Interruption } from './interruption.js';
-import { npm, npmLines } from './npm.js';
-import { describeStacks } from './stacks.js';
+import { extractNpmMagics, runNpm } from './npm.js';
+import { installStackFormatter } from './stacks.js';
 import { currentOutput } from './streams.js';
 import type { Executor, Tslab } from './tslab.js';
 import { createScope, type Scope } from './variables.js';
-import { who, whoLines } from './who.js';
+import { extractWhoMagics, formatVariables } from './who.js';
 
 /** What a cell came to. `value` is `undefined` when there is nothing to show. */
 export type Outcome =
@@ -31,7 +31,7 @@ interface Given {
   result?: unknown;
 }
 
-export class Cells {
+export class CellRunner {
   readonly #tslab: Tslab;
   readonly #cwd: string;
   readonly compiler: Compiler;
@@ -46,7 +46,7 @@ export class Cells {
     this.#cwd = cwd;
     this.#interruption = interruption;
     this.compiler = new Compiler(tslab, cwd, (text) => history.with(text));
-    describeStacks((script, place) => this.compiler.typed(script, place));
+    installStackFormatter((script, place) => this.compiler.typed(script, place));
     const { converter } = this.compiler;
     const executor = tslab.createExecutor(
       cwd,
@@ -68,10 +68,10 @@ export class Cells {
 
   /** A debugger finds its part in this thread at `__tslab__.debug`, which is made when it is first looked for. */
   #offerDebugging(): void {
-    let inside: Inside | undefined;
+    let inside: DebugAgent | undefined;
     Object.defineProperty(this.#given, 'debug', {
       get: () => {
-        inside ??= createInside(this.#tslab, this.compiler, this.#scope);
+        inside ??= createDebugAgent(this.#tslab, this.compiler, this.#scope);
         return inside;
       },
     });
@@ -79,11 +79,11 @@ export class Cells {
 
   /** Runs `typed`; `label` is what its errors call it. */
   async run(typed: string, label: string): Promise<Outcome> {
-    const { code: rest, asked: listed } = whoLines(typed);
-    const { code, asked } = npmLines(rest);
+    const { code: rest, asked: listed } = extractWhoMagics(typed);
+    const { code, asked } = extractNpmMagics(rest);
     for (const one of asked) {
       try {
-        await this.#interruption.task(() => npm(this.#cwd, one));
+        await this.#interruption.task(() => runNpm(this.#cwd, one));
       } catch (error) {
         const isStopped = error instanceof InterruptedError;
         return { ok: false, error: isStopped ? interrupted : plainError('Error', (error as Error).message) };
@@ -91,7 +91,7 @@ export class Cells {
     }
     this.#thrown = undefined;
     const script = { label, code };
-    const syntax = syntaxMistakes(this.#tslab, code);
+    const syntax = findSyntaxErrors(this.#tslab, code);
     if (syntax.length > 0) return { ok: false, error: compileError('SyntaxError', syntax, script) };
     this.compiler.begin(label, typed);
     this.#given.result = undefined;
@@ -122,7 +122,8 @@ export class Cells {
     }
     try {
       // What the cell itself declares is in the list.
-      for (const names of listed) currentOutput()?.write('stdout', who(this.#scope.exports, names));
+      for (const names of listed)
+        currentOutput()?.write('stdout', formatVariables(this.#scope.exports, names));
     } catch (error) {
       return { ok: false, error: plainError('Error', (error as Error).message) };
     }

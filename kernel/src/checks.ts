@@ -22,14 +22,14 @@ export function checkFile(program: Ts.Program, file: Ts.SourceFile): readonly Ts
 }
 
 /** The modules of the user's that `cell` imports, and those that these import. */
-export function modulesOf(program: Ts.Program, cell: Ts.SourceFile): Ts.SourceFile[] {
+export function findUserModules(program: Ts.Program, cell: Ts.SourceFile): Ts.SourceFile[] {
   return importedBy(program, cell).filter(
-    (file) => file !== cell && !file.isDeclarationFile && !isPackaged(file.fileName),
+    (file) => file !== cell && !file.isDeclarationFile && !isInNodeModules(file.fileName),
   );
 }
 
 /** Gives what is wrong with modules. */
-export function createChecks(): (program: Ts.Program, modules: Ts.SourceFile[]) => Ts.Diagnostic[] {
+export function createModuleChecker(): (program: Ts.Program, modules: Ts.SourceFile[]) => Ts.Diagnostic[] {
   const verdicts = new Map<string, Verdict>();
   return (program, modules) =>
     modules.flatMap((file) => {
@@ -43,12 +43,12 @@ export function createChecks(): (program: Ts.Program, modules: Ts.SourceFile[]) 
     });
 }
 
-export function isPackaged(path: string): boolean {
+export function isInNodeModules(path: string): boolean {
   return path.includes('/node_modules/');
 }
 
 /** Where the compiler keeps what a file's imports were found to be. */
-export interface Resolved {
+export interface WithResolvedModules {
   readonly resolvedModules?: {
     forEach(use: (found: { resolvedModule?: Ts.ResolvedModuleFull | undefined }, name: string) => void): void;
   };
@@ -59,7 +59,7 @@ function importedBy(program: Ts.Program, file: Ts.SourceFile): Ts.SourceFile[] {
   const files = new Set([file]);
   // What is added meanwhile is gone through too.
   for (const importer of files) {
-    (importer as Resolved).resolvedModules?.forEach(({ resolvedModule }) => {
+    (importer as WithResolvedModules).resolvedModules?.forEach(({ resolvedModule }) => {
       const found = resolvedModule && program.getSourceFile(resolvedModule.resolvedFileName);
       if (found) files.add(found);
     });

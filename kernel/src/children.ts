@@ -5,7 +5,7 @@
 import children from 'node:child_process';
 import fs from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
-import { inCell } from './streams.js';
+import { owningCell } from './streams.js';
 
 type Call = (...args: unknown[]) => unknown;
 type Name = 'stdout' | 'stderr';
@@ -17,14 +17,14 @@ interface Output {
 }
 
 /** From now on, what children of cells inherit is theirs to print, and so are the descriptors 1 and 2. */
-export function guardChildren(): void {
+export function captureChildOutput(): void {
   const functions = children as unknown as Record<string, Call>;
   for (const name of ['spawn', 'fork', 'spawnSync', 'execSync', 'execFileSync']) {
     const original = functions[name] as Call;
     functions[name] = (...args) => {
       const at = args.findIndex((arg) => isOptions(arg));
       const given = at < 0 ? undefined : (args[at] as { readonly stdio?: unknown });
-      const inherited = NAMES.filter((_, i) => inCell() && isInherited(given?.stdio, i + 1));
+      const inherited = NAMES.filter((_, i) => owningCell() && isInherited(given?.stdio, i + 1));
       if (inherited.length === 0) return original(...args);
       args[at] = { ...given, stdio: piped(given?.stdio, inherited) };
       return name.endsWith('Sync')
@@ -34,7 +34,7 @@ export function guardChildren(): void {
   }
   const { writeSync } = fs;
   fs.writeSync = ((descriptor: number, data: string | Uint8Array, ...rest: unknown[]): number => {
-    if (!inCell() || (descriptor !== 1 && descriptor !== 2) || rest.length > 0)
+    if (!owningCell() || (descriptor !== 1 && descriptor !== 2) || rest.length > 0)
       return (writeSync as Call)(descriptor, data, ...rest) as number;
     process[descriptor === 1 ? 'stdout' : 'stderr'].write(data);
     return Buffer.byteLength(data);

@@ -3,7 +3,7 @@
  * only help shows. The compiler gets the declarations without them, and each back when its name is asked about.
  */
 import type * as Ts from '@tslab/typescript-for-tslab';
-import { isLentType } from './lent-packages.js';
+import { isProvidedType } from './lent-packages.js';
 
 /** A comment; or what may hold the signs of one, and is none: strings, and the rest of a line. */
 const TOKEN = /[ \t]*\/\*[\s\S]*?\*\/|\/\/.*|'(?:[^'\\\n]|\\.)*'|"(?:[^"\\\n]|\\.)*"|`(?:[^`\\]|\\[\s\S])*`/g;
@@ -55,7 +55,7 @@ interface Allocator {
 const PACKAGED = /\/node_modules\/.*\.d\.[cm]?ts$/;
 
 /** Gives what makes the compiler, which reads files through `sys`, parse no comments of packages, and know them all the same. */
-export function leaveOutComments(ts: typeof Ts): (sys: Ts.System) => void {
+export function deferDocComments(ts: typeof Ts): (sys: Ts.System) => void {
   const files = new Map<string, Bare>();
   let read: Ts.System['readFile'] | undefined;
 
@@ -96,7 +96,7 @@ export function leaveOutComments(ts: typeof Ts): (sys: Ts.System) => void {
     const { readFile } = sys;
     sys.readFile = (path, encoding) => {
       const whole = readFile.call(sys, path, encoding);
-      if (whole === undefined || !(PACKAGED.test(path) || isLentType(path))) return whole;
+      if (whole === undefined || !(PACKAGED.test(path) || isProvidedType(path))) return whole;
       const file = bare(whole);
       files.set(path, file);
       return file.text;

@@ -5,12 +5,12 @@
  */
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { randomUUID } from 'node:crypto';
-import { json, record } from './bundle.js';
+import { cloneAsJson, requireObject } from './bundle.js';
 import type { Comm, CommMessage } from './contract.js';
 import type { Publish } from './output.js';
 import { currentOutput, log } from './streams.js';
 import type { Content, Extra, Message } from './wire.js';
-import { startsAnew } from './workers.js';
+import { clearInterrupted } from './workers.js';
 
 type MessageHandler = (message: CommMessage) => void;
 type OpenHandler = (comm: Comm, message: CommMessage) => void;
@@ -95,7 +95,7 @@ export class Comms {
 
   #send(type: string, content: Content, { data, metadata, buffers }: CommMessage): void {
     const checked = (what: string, value: unknown): Content =>
-      record(`The ${what} of a comm`, json(type, value ?? {}), '{ loss: 0.2 }');
+      requireObject(`The ${what} of a comm`, cloneAsJson(type, value ?? {}), '{ loss: 0.2 }');
     const whole = { ...content, data: checked('data', data) };
     const extra: Extra = { metadata: checked('metadata', metadata), ...(buffers && { buffers }) };
     const publish = this.#answering.getStore();
@@ -118,7 +118,7 @@ export class Comms {
     return (...args) => {
       const publish = this.#answering.getStore();
       const work = async (): Promise<void> => {
-        startsAnew();
+        clearInterrupted();
         try {
           await handler(...args);
         } catch (error) {

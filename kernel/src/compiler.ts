@@ -4,19 +4,19 @@
  */
 import { resolve } from 'node:path';
 import type { Diagnostic } from '@tslab/typescript-for-tslab';
-import { Declared, exportingAll, lineDeclaring } from './declared.js';
+import { CellDeclarations, exportAllDeclarations, findDeclarationLine } from './declared.js';
 import { InterruptedError } from './errors.js';
-import { withoutExports } from './exports.js';
-import { declaringFields } from './fields.js';
-import { parsed } from './form.js';
+import { stripExports } from './exports.js';
+import { declareInferredFields } from './fields.js';
+import { parseCell } from './form.js';
 import { createLoader, type Loader } from './loader.js';
-import { makeRoom } from './make-room.js';
-import { mistakesOf } from './mistakes.js';
-import { definingNodeNames } from './node-names.js';
-import { type CellSource, isCellFile, type Mistake, type Script } from './script.js';
+import { evictOldest } from './make-room.js';
+import { convertDiagnostics } from './mistakes.js';
+import { defineDirname } from './node-names.js';
+import { type CellDiagnostic, type CellSource, isCellFile, type Script } from './script.js';
 import { critical, isInterrupted } from './shared.js';
-import { originalPlace, type Place } from './source-map.js';
-import { AWAIT, topLevelAwaits } from './top-level-await.js';
+import { originalPosition, type Position } from './source-map.js';
+import { AWAIT_OUTSIDE_ASYNC, findTopLevelAwaits } from './top-level-await.js';
 import type { Converter, ConvertResult, Tslab } from './tslab.js';
 
 /** It has something of what many cells have. */
@@ -37,19 +37,19 @@ export class Compiler {
   readonly #loader: Loader;
   /** The files that the compiler takes for modules that cells defined, by tslab's `@module` comment. */
   readonly #modules = new Map<string, Parameters<Converter['addModule']>>();
-  readonly #declared: Declared;
+  readonly #declared: CellDeclarations;
   readonly #history: (text: string) => readonly string[];
   #runs = 0;
   #cell: CellSource = { label: '', code: '' };
   /** What the last conversion found wrong; empty when nothing. */
-  mistakes: readonly Mistake[] = [];
+  mistakes: readonly CellDiagnostic[] = [];
 
   /** `history` gives the cells with a text in them, also those before the kernel was started, the last first. */
   constructor(tslab: Tslab, cwd: string, history: (text: string) => readonly string[]) {
     this.#history = history;
     this.#tslab = tslab;
     this.#cwd = cwd;
-    this.#declared = new Declared(tslab);
+    this.#declared = new CellDeclarations(tslab);
     this.#inner = tslab.createConverter();
     this.#loader = createLoader(tslab, cwd);
   }
@@ -96,13 +96,16 @@ export class Compiler {
   }
 
   /** What was typed, and where in it a place in a script is; undefined for code that no one typed. */
-  typed(name: string, place: Place): { readonly source: CellSource; readonly place: Place } | undefined {
+  typed(
+    name: string,
+    place: Position,
+  ): { readonly source: CellSource; readonly place: Position } | undefined {
     const script = this.script(name);
     if (!script?.chain) return script && { source: script, place };
     const line = place.line - script.above;
     // Behind the last line stands tslab's wrapper.
     if (line >= script.lines) return undefined;
-    const original = originalPlace(script.chain, { line, column: place.column });
+    const original = originalPosition(script.chain, { line, column: place.column });
     if (!original || original.line < script.prefix) return undefined;
     return { source: script, place: { line: original.line - script.prefix, column: original.column } };
   }
@@ -145,13 +148,13 @@ export class Compiler {
 
   #convert(typed: string): ConvertResult {
     this.#loader.begin();
-    const { code: bare, mistakes } = withoutExports(this.#tslab, typed);
+    const { code: bare, mistakes } = stripExports(this.#tslab, typed);
     this.mistakes = mistakes;
     if (mistakes.length > 0) return { diagnostics: [STOP] };
     let code = bare;
     let compiled = this.#compile(code);
     if (this.mistakes.length > 0) {
-      code = declaringFields(this.#tslab, bare, this.#tslab.program.diagnostics);
+      code = declareInferredFields(this.#tslab, bare, this.#tslab.program.diagnostics);
       if (code !== bare) compiled = this.#compile(code);
     }
     const { result, awaits } = compiled;
@@ -173,7 +176,7 @@ export class Compiler {
     });
     const { lastExpressionVar: _, ...rest } = result;
     // The wrapper tslab puts before the output gets a line of its own, so that columns stay right.
-    const above = definingNodeNames(result.output);
+    const above = defineDirname(result.output);
     return {
       ...rest,
       hasToplevelAwait: awaits.size > 0,
@@ -183,18 +186,21 @@ export class Compiler {
   }
 
   #compile(code: string): { result: ConvertResult; awaits: ReadonlySet<number> } {
-    const whole = exportingAll(this.#tslab, code);
+    const whole = exportAllDeclarations(this.#tslab, code);
     const result = this.#ask((inner) => inner.convert(this.#declared.for(code), whole), true);
-    const awaits = topLevelAwaits(this.#tslab.ts, parsed(this.#tslab, code));
+    const awaits = findTopLevelAwaits(this.#tslab.ts, parseCell(this.#tslab, code));
     this.mistakes = this.#mistakes(this.#tslab.program.diagnostics, awaits);
     return { result, awaits };
   }
 
   /** `awaits` are those of the cell itself, which are right. */
-  #mistakes(diagnostics: readonly Diagnostic[], awaits: ReadonlySet<number> = new Set()): Mistake[] {
+  #mistakes(diagnostics: readonly Diagnostic[], awaits: ReadonlySet<number> = new Set()): CellDiagnostic[] {
     const isTolerated = ({ code, file, start }: Diagnostic): boolean =>
-      code === AWAIT && file !== undefined && isCellFile(file.fileName) && awaits.has(start ?? 0);
-    return mistakesOf(
+      code === AWAIT_OUTSIDE_ASYNC &&
+      file !== undefined &&
+      isCellFile(file.fileName) &&
+      awaits.has(start ?? 0);
+    return convertDiagnostics(
       diagnostics.filter((diagnostic) => !isTolerated(diagnostic)),
       {
         ts: this.#tslab.ts,
@@ -203,7 +209,7 @@ export class Compiler {
         lookedFor: this.#tslab.program.lookedFor,
         declaring: (name) => {
           for (const code of this.#history(name)) {
-            const line = lineDeclaring(this.#tslab, code, name);
+            const line = findDeclarationLine(this.#tslab, code, name);
             if (line !== undefined) return line;
           }
           return undefined;
@@ -213,7 +219,7 @@ export class Compiler {
   }
 
   #remember(name: string, script: Script): void {
-    makeRoom(this.#scripts, REMEMBERED);
+    evictOldest(this.#scripts, REMEMBERED);
     this.#scripts.set(name, script);
   }
 }

@@ -1,7 +1,7 @@
 /** What can stand where the cursor is, and what of the text it replaces. */
 import type { CompletionInfo } from 'tslab/dist/converter.js';
-import { tellsOfOld } from './declared.js';
-import { quotedAt } from './form.js';
+import { mentionsSuperseded } from './declared.js';
+import { findStringAt } from './form.js';
 import type { Tslab } from './tslab.js';
 
 type Completion = Pick<CompletionInfo, 'start' | 'end' | 'candidates'>;
@@ -20,9 +20,9 @@ export function completionAt(
   at: number,
 ): Completion {
   const { candidates, ...place } = complete(code, at);
-  const found = { ...place, candidates: candidates.filter((name) => !tellsOfOld(name)) };
+  const found = { ...place, candidates: candidates.filter((name) => !mentionsSuperseded(name)) };
   if (found.start < found.end) return found;
-  const { start, end } = quotedAt(tslab, code, at) ?? wordAt(code, at);
+  const { start, end } = findStringAt(tslab, code, at) ?? wordAt(code, at);
   const typed = code.slice(start, at);
   const begins = found.candidates.filter((name) => name.startsWith(typed));
   const [lower, others] = [typed.toLowerCase(), found.candidates.filter((name) => !begins.includes(name))];

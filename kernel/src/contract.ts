@@ -13,14 +13,14 @@ export type {
 export const displaySymbol: unique symbol = Symbol.for('Jupyter.display') as never;
 
 /** The bundle that `value` shows itself as; undefined where it leaves that to the kernel. */
-export function ownDisplay(value: unknown): (() => MimeBundle | Promise<MimeBundle>) | undefined {
+export function getDisplayMethod(value: unknown): (() => MimeBundle | Promise<MimeBundle>) | undefined {
   if (value === null || (typeof value !== 'object' && typeof value !== 'function')) return undefined;
   const show = (value as { readonly [displaySymbol]?: unknown })[displaySymbol];
   return typeof show === 'function' ? () => show.call(value) as MimeBundle : undefined;
 }
 
 /** What is seen of `value` until its bundle is made, if it says so itself. */
-export function bundleAtOnce(value: unknown): MimeBundle | undefined {
+export function getImmediateBundle(value: unknown): MimeBundle | undefined {
   const show = (value as Record<symbol, unknown> | null | undefined)?.[
     Symbol.for('quorumlab.display.atOnce')
   ];
@@ -28,4 +28,4 @@ export function bundleAtOnce(value: unknown): MimeBundle | undefined {
 }
 
 /** The name of a thread that an interrupt of its cell does not end: what it does can go on in another cell. */
-export const OUTLIVES_ITS_CELL = 'outlives its cell';
+export const PERSISTENT_WORKER_NAME = 'outlives its cell';

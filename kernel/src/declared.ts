@@ -3,7 +3,7 @@
  * declares a name again, what others still refer to stays, under a name that no one types.
  */
 import type * as Ts from '@tslab/typescript-for-tslab';
-import { isAugmentation, mayAugment, withoutRepeated } from './augmentations.js';
+import { isAugmentation, mayAugment, removeRedeclared } from './augmentations.js';
 import { bindFile } from './source-files.js';
 import type { Tslab } from './tslab.js';
 
@@ -15,12 +15,12 @@ const MARKED = new RegExp(`${MARK}\\d+`, 'g');
 const HIDDEN = /^ +(?:#private|(?:private|protected) .*);$/gm;
 
 /** Whether `text` tells of what was declared again. */
-export const tellsOfOld = (text: string): boolean => text.includes(MARK);
+export const mentionsSuperseded = (text: string): boolean => text.includes(MARK);
 
 /** `text` with names as they were typed. */
-export const asTyped = (text: string): string => text.replace(MARKED, '');
+export const restoreNames = (text: string): string => text.replace(MARKED, '');
 
-export class Declared {
+export class CellDeclarations {
   readonly #tslab: Tslab;
   /** For the compiler, as it wrote it. */
   #text = '';
@@ -33,11 +33,11 @@ export class Declared {
 
   /** What a cell with this `code` finds. */
   for(code: string): string {
-    const shapes = shapesIn(this.#tslab.ts, bound(this.#tslab, code));
+    const shapes = shapesIn(this.#tslab.ts, parseAndBind(this.#tslab, code));
     const text = this.#before(code);
     const again = [...shapes.keys()].filter((name) => text.split(name).length > 2);
     if (again.length === 0) return text;
-    const before = bound(this.#tslab, text);
+    const before = parseAndBind(this.#tslab, text);
     const statements = before.file.statements.map((node) => namesOf(this.#tslab.ts, before, node));
     const changed = new Set(again.filter((name) => shapes.get(name) !== this.#shapes.get(name)));
     // So has what is made of it.
@@ -52,7 +52,7 @@ export class Declared {
 
   /** A cell with this `code` has been compiled, and this is what the compiler declares of all. */
   add(code: string, text: string): void {
-    const cell = bound(this.#tslab, code);
+    const cell = parseAndBind(this.#tslab, code);
     const shapes = shapesIn(this.#tslab.ts, cell);
     for (const [name, shape] of shapes) this.#shapes.set(name, shape);
     this.#text = text + this.#namespacesBut(shapes, this.#before(code)) + hoistedIn(this.#tslab.ts, cell);
@@ -61,17 +61,17 @@ export class Declared {
   /** What is declared, but for what `code` adds again to what is global, or to a module. */
   #before(code: string): string {
     if (!mayAugment(code)) return this.#text;
-    return withoutRepeated(
+    return removeRedeclared(
       this.#tslab.ts,
-      bound(this.#tslab, this.#text).file,
-      bound(this.#tslab, code).file,
+      parseAndBind(this.#tslab, this.#text).file,
+      parseAndBind(this.#tslab, code).file,
     );
   }
 
   /** tslab forgets the namespaces and the augmentations of earlier cells. */
   #namespacesBut(again: ReadonlyMap<string, unknown>, earlier: string): string {
     if (!earlier.includes('namespace ') && !mayAugment(earlier)) return '';
-    return bound(this.#tslab, earlier)
+    return parseAndBind(this.#tslab, earlier)
       .file.statements.filter(
         (node) => this.#tslab.ts.isModuleDeclaration(node) && !again.has(node.name.text),
       )
@@ -88,7 +88,7 @@ function keepingOld(
   changed: ReadonlySet<string>,
 ): string {
   // By what stays, and by what that refers to.
-  const stays = ({ text }: Ts.Identifier): boolean => !changed.has(text) && !tellsOfOld(text);
+  const stays = ({ text }: Ts.Identifier): boolean => !changed.has(text) && !mentionsSuperseded(text);
   const needed = new Set(statements.filter(({ declares }) => declares.some(stays)));
   const old = new Set<string>();
   for (const { refers } of needed) {
@@ -109,7 +109,7 @@ function keepingOld(
       (one) =>
         needed.has(one) ||
         isAugmentation(ts, one.node) ||
-        !one.declares.every(({ text }) => tellsOfOld(text)),
+        !one.declares.every(({ text }) => mentionsSuperseded(text)),
     )
     .map(({ node, declares, refers }) => {
       let text = '';
@@ -127,16 +127,16 @@ function keepingOld(
 }
 
 /** `code`, with all exported that it declares: that is how later cells get to know it. */
-export function exportingAll(tslab: Tslab, code: string): string {
-  const names = [...bound(tslab, code).locals.keys()].map((name) =>
+export function exportAllDeclarations(tslab: Tslab, code: string): string {
+  const names = [...parseAndBind(tslab, code).locals.keys()].map((name) =>
     tslab.ts.unescapeLeadingUnderscores(name as Ts.__String),
   );
   return names.length === 0 ? code : `${code}\nexport { ${names.join(', ')} };`;
 }
 
 /** The line of `code` that declares `name` for later cells. */
-export function lineDeclaring(tslab: Tslab, code: string, name: string): string | undefined {
-  const { file, locals } = bound(tslab, code);
+export function findDeclarationLine(tslab: Tslab, code: string, name: string): string | undefined {
+  const { file, locals } = parseAndBind(tslab, code);
   const [declaration] = locals.get(name)?.declarations ?? [];
   if (!declaration) return undefined;
   return code.split('\n')[file.getLineAndCharacterOfPosition(declaration.getStart(file)).line]?.trim();
@@ -152,7 +152,7 @@ interface Bound {
 let last: { readonly text: string; readonly bound: Bound } | undefined;
 
 /** What `text` declares. */
-export function bound({ ts }: Pick<Tslab, 'ts'>, text: string): Bound {
+export function parseAndBind({ ts }: Pick<Tslab, 'ts'>, text: string): Bound {
   if (last?.text === text) return last.bound;
   // Only a module has its names to itself.
   const file = ts.createSourceFile('declared.ts', `${text}\nexport {};`, ts.ScriptTarget.ESNext, true);

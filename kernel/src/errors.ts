@@ -1,8 +1,8 @@
 /** Errors as a reader of the notebook sees them: the message first, then the place they typed. */
 import { inspect, types } from 'node:util';
-import type { CellSource, Mistake } from './script.js';
-import type { Place } from './source-map.js';
-import { framesOf, frameText } from './stacks.js';
+import type { CellDiagnostic, CellSource } from './script.js';
+import type { Position } from './source-map.js';
+import { formatFrame, getUserFrames } from './stacks.js';
 import type { Content } from './wire.js';
 
 /** What an `error` message and a failed `execute_reply` carry. */
@@ -29,7 +29,11 @@ export class InterruptedError extends Error {
 }
 
 /** An error of the compiler's: of the syntax or of the types. */
-export function compileError(ename: string, mistakes: readonly Mistake[], script: CellSource): CellError {
+export function compileError(
+  ename: string,
+  mistakes: readonly CellDiagnostic[],
+  script: CellSource,
+): CellError {
   const [first] = mistakes;
   if (!first) throw new Error('compileError needs a mistake');
   const shown = mistakes.slice(0, SHOWN).map((mistake) => {
@@ -86,17 +90,17 @@ function describe(error: Error, seen: Set<unknown>): string[] {
 
 /** The user's own frames; the first with its line of code. */
 function frames(error: Error): string[] {
-  return framesOf(error)
+  return getUserFrames(error)
     .slice(0, SHOWN)
     .map((frame, at) => {
-      const where = dim(frameText(frame));
+      const where = dim(formatFrame(frame));
       const { code } = frame.source;
       return at === 0 && code ? `${where}\n${codeFrame(code, frame.place)}` : where;
     });
 }
 
 /** The line of code at `start`, with a caret under it. */
-function codeFrame(code: string, start: Place, end?: Place): string {
+function codeFrame(code: string, start: Position, end?: Position): string {
   const lines = code.split('\n');
   const line = lines[start.line];
   // A mistake at the very end of a cell stands behind its last line.

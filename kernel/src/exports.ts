@@ -3,21 +3,21 @@
  * the word is passed over before a declaration, and where it stands for more, the cell is told what to write.
  */
 import type { Modifier, Statement } from '@tslab/typescript-for-tslab';
-import { parsed, placeIn } from './form.js';
-import { type Mistake, PREFIX } from './script.js';
+import { parseCell, positionInCell } from './form.js';
+import { type CellDiagnostic, PREFIX } from './script.js';
 import type { Tslab } from './tslab.js';
 
 const NEEDS_NONE = 'A cell needs no export: later cells know what it declares.';
 
 /** `code` with spaces for the word where it says nothing; and what is wrong with the others. */
-export function withoutExports(
+export function stripExports(
   tslab: Tslab,
   code: string,
-): { readonly code: string; readonly mistakes: readonly Mistake[] } {
-  const mistakes: Mistake[] = [];
+): { readonly code: string; readonly mistakes: readonly CellDiagnostic[] } {
+  const mistakes: CellDiagnostic[] = [];
   if (!/\bexport\b/.test(code)) return { code, mistakes };
   const { ts } = tslab;
-  const source = parsed(tslab, code);
+  const source = parseCell(tslab, code);
   let blanked = source.text;
   // What is left stands where it stood.
   const blank = (start: number, end: number): void => {
@@ -26,8 +26,13 @@ export function withoutExports(
   for (const statement of source.statements) {
     const details = adviceOn(statement);
     if (details) {
-      const start = placeIn(source, statement.getStart(source));
-      mistakes.push({ message: NEEDS_NONE, details: [details], start, end: placeIn(source, statement.end) });
+      const start = positionInCell(source, statement.getStart(source));
+      mistakes.push({
+        message: NEEDS_NONE,
+        details: [details],
+        start,
+        end: positionInCell(source, statement.end),
+      });
     }
     for (const word of exporting(statement)) blank(word.getStart(source), word.end);
   }

@@ -11,7 +11,11 @@ const MISSING = 2339;
 const MISSPELT = 2551;
 
 /** `code`, with the fields declared that `diagnostics` miss. */
-export function declaringFields({ ts }: Tslab, code: string, diagnostics: readonly Ts.Diagnostic[]): string {
+export function declareInferredFields(
+  { ts }: Tslab,
+  code: string,
+  diagnostics: readonly Ts.Diagnostic[],
+): string {
   const fields = new Map<Ts.ClassLikeDeclaration, Set<string>>();
   for (const { code: number, file, start = 0, length = 0 } of diagnostics) {
     if (!file || !isCellFile(file.fileName) || (number !== MISSING && number !== MISSPELT)) continue;

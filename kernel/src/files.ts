@@ -5,7 +5,7 @@
 import { type Stats, statSync } from 'node:fs';
 
 /** What a file looked like at some moment. */
-export interface Look {
+export interface FileStamp {
   /** Differs when the file differs; empty when there is no file. */
   readonly stamp: string;
   /** Whether an equal stamp later means an equal file. */
@@ -18,7 +18,7 @@ export interface Look {
  */
 const TICK_MS = 2000;
 
-export function look(path: string): Look {
+export function stampFile(path: string): FileStamp {
   let stats: Stats | undefined;
   try {
     stats = statSync(path, { throwIfNoEntry: false });
@@ -39,33 +39,33 @@ export function isFile(path: string): boolean {
 }
 
 /** Whether what was seen as `before` is surely the same as `now`. */
-export function surelySame(before: Look, now: Look): boolean {
+export function isUnchanged(before: FileStamp, now: FileStamp): boolean {
   return before.settled && before.stamp === now.stamp;
 }
 
 /** The compiler's kinds of news about a file. */
 const KINDS = { created: 0, changed: 1, deleted: 2 } as const;
 
-export type OnNews = (path: string, kind: 0 | 1 | 2) => void;
+export type OnFileChange = (path: string, kind: 0 | 1 | 2) => void;
 
 /** Files that are looked at when asked, and those who want to hear of them. */
 export interface Watch {
-  watchFile(path: string, onNews: OnNews): { close(): void };
+  watchFile(path: string, onNews: OnFileChange): { close(): void };
   /** Tells of every file that has changed since the last look, or may have. */
   poll(): void;
 }
 
 interface Watcher {
   readonly path: string;
-  readonly onNews: OnNews;
-  last: Look;
+  readonly onNews: OnFileChange;
+  last: FileStamp;
 }
 
 export function createWatch(): Watch {
   const watchers = new Set<Watcher>();
   return {
     watchFile(path, onNews) {
-      const watcher: Watcher = { path, onNews, last: look(path) };
+      const watcher: Watcher = { path, onNews, last: stampFile(path) };
       watchers.add(watcher);
       return {
         close: () => {
@@ -76,9 +76,9 @@ export function createWatch(): Watch {
     poll() {
       // A callback may close watchers, or open some.
       for (const watcher of [...watchers]) {
-        const now = look(watcher.path);
+        const now = stampFile(watcher.path);
         const before = watcher.last;
-        if (surelySame(before, now)) continue;
+        if (isUnchanged(before, now)) continue;
         watcher.last = now;
         const kind = now.stamp === '' ? 'deleted' : before.stamp === '' ? 'created' : 'changed';
         watcher.onNews(watcher.path, KINDS[kind]);

@@ -6,10 +6,10 @@
  * another, which it does around each script that `breakOnSigint` lets one stop.
  */
 import { type Debugger, type InspectorNotification, Session } from 'node:inspector';
-import { inKernel } from './places.js';
+import { distUrl } from './places.js';
 import { CELL, CRITICAL, JOB, job, type Shared, STEP } from './shared.js';
 
-const KERNEL = inKernel('.').href;
+const KERNEL = distUrl('.').href;
 /** Code that is not the user's: the kernel's own, that of tslab and its compiler, and Node's. */
 const OWN = [
   'node:',
@@ -39,7 +39,7 @@ const LOADING = 'node:internal/modules/';
  * @param steps whether a step (`inStep`) may be ended, and the loading of a module, half of which would stay
  * @returns a function that gives up on it
  */
-export function stopMainThread(shared: Shared, cell: number, steps: boolean): () => void {
+export function terminateUserCode(shared: Shared, cell: number, steps: boolean): () => void {
   if (isAsked) return () => {};
   const session = new Session();
   session.connectToMainThread();

@@ -1,20 +1,20 @@
 /** What can be said of a cell by its form alone. The parser is loaded long before the compiler knows all types. */
 import type { Diagnostic, Node, SourceFile } from '@tslab/typescript-for-tslab';
-import { askedName } from './pager.js';
-import { type Mistake, PREFIX } from './script.js';
-import type { Place } from './source-map.js';
+import { parseHelpQuery } from './pager.js';
+import { type CellDiagnostic, PREFIX } from './script.js';
+import type { Position } from './source-map.js';
 import type { Tslab } from './tslab.js';
 
 /** What is wrong with the form of `code`, before any types. */
-export function syntaxMistakes(tslab: Tslab, code: string): Mistake[] {
+export function findSyntaxErrors(tslab: Tslab, code: string): CellDiagnostic[] {
   const { ts } = tslab;
-  const source = parsed(tslab, code);
+  const source = parseCell(tslab, code);
   const { parseDiagnostics } = source as unknown as { parseDiagnostics: Diagnostic[] };
   return parseDiagnostics.map(({ messageText, start = 0, length = 0 }) => ({
     message: ts.flattenDiagnosticMessageText(messageText, '\n'),
     details: [],
-    start: placeIn(source, start),
-    end: placeIn(source, start + length),
+    start: positionInCell(source, start),
+    end: positionInCell(source, start + length),
   }));
 }
 
@@ -22,7 +22,7 @@ export function syntaxMistakes(tslab: Tslab, code: string): Mistake[] {
 let last: { readonly code: string; readonly tree: SourceFile } | undefined;
 
 /** The tree of `code`, with the line above it that makes it a module. */
-export function parsed({ ts }: Tslab, code: string): SourceFile {
+export function parseCell({ ts }: Tslab, code: string): SourceFile {
   if (last?.code !== code) {
     last = { code, tree: ts.createSourceFile('cell.ts', PREFIX + code, ts.ScriptTarget.ESNext, true) };
   }
@@ -30,13 +30,13 @@ export function parsed({ ts }: Tslab, code: string): SourceFile {
 }
 
 /** The place in the cell of an offset in its tree. */
-export function placeIn(source: SourceFile, offset: number): Place {
+export function positionInCell(source: SourceFile, offset: number): Position {
   const { line, character } = source.getLineAndCharacterOfPosition(Math.max(offset, PREFIX.length));
   return { line: line - 1, column: character };
 }
 
 /** The text in quotes that `at` is in, without them. */
-export function quotedAt(
+export function findStringAt(
   tslab: Tslab,
   code: string,
   at: number,
@@ -50,7 +50,7 @@ export function quotedAt(
 }
 
 /** Where the name of the function stands in whose call, behind the parenthesis, `at` is. */
-export function calledAt(tslab: Tslab, code: string, at: number): number | undefined {
+export function findCalleeAt(tslab: Tslab, code: string, at: number): number | undefined {
   const { ts } = tslab;
   for (const node of around(tslab, code, at)) {
     if (!ts.isCallExpression(node) && !ts.isNewExpression(node)) continue;
@@ -73,19 +73,19 @@ function around(tslab: Tslab, code: string, at: number): Node[] {
     nodes.unshift(node);
     tslab.ts.forEachChild(node, visit);
   };
-  tslab.ts.forEachChild(parsed(tslab, code), visit);
+  tslab.ts.forEachChild(parseCell(tslab, code), visit);
   return nodes;
 }
 
 /** Whether `code` can be run as it is, goes on in the next line, or never can be. */
-export function completeness(
+export function checkCompleteness(
   tslab: Tslab,
   code: string,
 ): { status: 'complete' | 'incomplete' | 'invalid'; indent?: string } {
-  if (askedName(code) !== undefined) return { status: 'complete' };
+  if (parseHelpQuery(code) !== undefined) return { status: 'complete' };
   const { completed, indent } = tslab.isCompleteCode(code);
   if (!completed) return { status: 'incomplete', indent: indent ?? '' };
-  const mistakes = syntaxMistakes(tslab, code);
+  const mistakes = findSyntaxErrors(tslab, code);
   if (mistakes.length === 0) return { status: 'complete' };
   // A text that has begun and not ended goes on in the next line.
   const open = mistakes.some(({ message }) =>

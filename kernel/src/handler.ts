@@ -1,28 +1,28 @@
 /** Answers to Jupyter's requests, apart from how they travel. */
 import { join } from 'node:path';
 import { installBridge } from './bridge.js';
-import { bundleOf, sendable } from './bundle.js';
-import { Cells } from './cells.js';
+import { serializeBundle, toMimeBundle } from './bundle.js';
+import { CellRunner } from './cells.js';
 import { Comms } from './comms.js';
 import { completionAt } from './completion.js';
-import { bundleAtOnce, type KernelBridge } from './contract.js';
+import { getImmediateBundle, type KernelBridge } from './contract.js';
 import { type CellError, errorContent, plainError } from './errors.js';
-import { completeness } from './form.js';
+import { checkCompleteness } from './form.js';
 import { History } from './history.js';
 import { hoverAt } from './hover.js';
 import { completeImport } from './import-paths.js';
 import { Interruption } from './interruption.js';
-import { importsOf } from './known-names.js';
+import { suggestImports } from './known-names.js';
 import { CellOutput, type Publish } from './output.js';
 import { Overflow } from './overflow.js';
 import { setImmediate } from './own-timers.js';
-import { askedName } from './pager.js';
-import { type Asking, installPrompt } from './prompt.js';
+import { parseHelpQuery } from './pager.js';
+import { type InputChannel, installPrompt } from './prompt.js';
 import { critical, nextCell } from './shared.js';
 import { currentOutput, withOutput } from './streams.js';
 import { loadTslab, typescriptVersion } from './tslab.js';
 import { type Content, isRecord, type Message, PROTOCOL_VERSION } from './wire.js';
-import { endWorkers } from './workers.js';
+import { terminateWorkers } from './workers.js';
 
 /** What `execute_request` asks for; every field is optional in practice. */
 interface ExecuteRequest {
@@ -38,11 +38,11 @@ interface Running {
   readonly output: CellOutput;
   /** What went wrong in its displays. */
   readonly failures: unknown[];
-  readonly asking: Asking;
+  readonly asking: InputChannel;
 }
 
 /** Where the kernel runs. */
-export interface Surroundings {
+export interface KernelEnvironment {
   /** The folder that cells import from: the notebook's. */
   readonly cwd: string;
   readonly version: string;
@@ -59,16 +59,16 @@ export interface Client {
 }
 
 export class Handler {
-  readonly #surroundings: Surroundings;
+  readonly #surroundings: KernelEnvironment;
   readonly #interruption = new Interruption();
-  #cells: Cells | undefined;
+  #cells: CellRunner | undefined;
   #count = 0;
   readonly #history: History;
   readonly comms: Comms;
   readonly #bridge: KernelBridge;
   #running: Running | undefined;
 
-  constructor(surroundings: Surroundings) {
+  constructor(surroundings: KernelEnvironment) {
     this.#surroundings = surroundings;
     this.#history = new History(surroundings.history);
     this.comms = new Comms((error) => this.#tell(currentOutput(), error));
@@ -108,23 +108,23 @@ export class Handler {
     this.#load().compiler.practise(turn);
   }
 
-  #load(): Cells {
+  #load(): CellRunner {
     this.#cells ??= critical(() => this.#loadNow());
     return this.#cells;
   }
 
-  #loadNow(): Cells {
+  #loadNow(): CellRunner {
     const tslab = loadTslab();
     // tslab's own `display` goes the same way as everything else.
     tslab.onDisplay((content, update) => {
       const transient = content.transient?.display_id === undefined ? {} : content.transient;
       currentOutput()?.message(update ? 'update_display_data' : 'display_data', {
-        data: sendable(content.data),
+        data: serializeBundle(content.data),
         metadata: content.metadata,
         transient,
       });
     });
-    return new Cells(tslab, this.#surroundings.cwd, this.#interruption, this.#history);
+    return new CellRunner(tslab, this.#surroundings.cwd, this.#interruption, this.#history);
   }
 
   kernelInfo(): Content {
@@ -164,7 +164,7 @@ export class Handler {
     const tell: Publish = silent ? onlyComms(publish) : publish;
     tell('execute_input', { code, execution_count: count });
     const output = new CellOutput(tell, new Overflow(join(this.#surroundings.cwd, 'out'), `cell-${count}`));
-    const name = askedName(code);
+    const name = parseHelpQuery(code);
     if (name !== undefined) {
       const payload = this.#page(name, output);
       return { status: 'ok', execution_count: count, payload, user_expressions: {} };
@@ -195,7 +195,7 @@ export class Handler {
     code: string,
     count: number,
     output: CellOutput,
-    asking: Asking,
+    asking: InputChannel,
   ): Promise<CellError | undefined> {
     const failures: unknown[] = [];
     this.#running = { output, failures, asking };
@@ -222,13 +222,13 @@ export class Handler {
 
   async #show(value: unknown, count: number, output: CellOutput): Promise<void> {
     if (value === undefined) return;
-    const atOnce = await this.#interruption.task(() => bundleAtOnce(value));
+    const atOnce = await this.#interruption.task(() => getImmediateBundle(value));
     if (atOnce) {
       // JupyterLab puts nothing in the place of a result, but does so with what is displayed.
-      await this.#interruption.task(() => this.#bridge.display(bundleOf(value), { atOnce }));
+      await this.#interruption.task(() => this.#bridge.display(toMimeBundle(value), { atOnce }));
       return;
     }
-    const data = await this.#interruption.task(() => bundleOf(value));
+    const data = await this.#interruption.task(() => toMimeBundle(value));
     output.message('execute_result', { execution_count: count, data, metadata: {} });
   }
 
@@ -237,7 +237,7 @@ export class Handler {
     const { found, data } = this.inspect({ code: name, cursor_pos: name.length });
     if (found) return [{ source: 'page', data, start: 0 }];
     // Not imported yet: asked about as if it were.
-    const [statement] = importsOf(loadTslab().ts, name);
+    const [statement] = suggestImports(loadTslab().ts, name);
     output.write('stdout', statement ? `To use it: ${statement}\n` : `Nothing is known about ${name}.\n`);
     output.flush();
     if (!statement) return [];
@@ -262,7 +262,7 @@ export class Handler {
     try {
       const outcome = await cells.run(String(expression), `Expression '${name}'`);
       if (!outcome.ok) return { status: 'error', ...errorContent(outcome.error) };
-      const data = await this.#interruption.task(() => bundleOf(outcome.value));
+      const data = await this.#interruption.task(() => toMimeBundle(outcome.value));
       return { status: 'ok', data, metadata: {} };
     } catch (error) {
       return { status: 'error', ...errorContent(await cells.errorOf(error)) };
@@ -270,7 +270,7 @@ export class Handler {
   }
 
   isComplete(content: Content): Content {
-    return critical(() => completeness(loadTslab(), String(content.code ?? '')));
+    return critical(() => checkCompleteness(loadTslab(), String(content.code ?? '')));
   }
 
   complete(content: Content): Content {
@@ -321,7 +321,7 @@ export class Handler {
 
   interrupt(): void {
     this.#interruption.interrupt();
-    if (this.#running) endWorkers(this.#running.output);
+    if (this.#running) terminateWorkers(this.#running.output);
   }
 
   #begin(): void {

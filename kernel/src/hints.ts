@@ -1,6 +1,13 @@
 /** What to do about an import that finds nothing, or a name that no one declares. */
-import { lentNames } from './lent-packages.js';
-import { type Advice, type Importer, missing, NODE_TYPES, packageOf, terminal } from './missing.js';
+import { providedNames } from './lent-packages.js';
+import {
+  type Advice,
+  adviseOnMissingImport,
+  getPackageName,
+  type Importer,
+  NODE_TYPES_HINT,
+  terminalHint,
+} from './missing.js';
 
 /** The package with the types of another. */
 function typesOf(name: string): string {
@@ -21,12 +28,12 @@ interface Around {
 }
 
 /** Better words for what the compiler says with `code`, where we have some. */
-export function adviceOn(code: number, message: string, around: Around): Advice | undefined {
+export function adviseOnDiagnostic(code: number, message: string, around: Around): Advice | undefined {
   const name = /'"?([^'"]+)"?'/.exec(message)?.[1];
   if (name === undefined) return undefined;
   switch (code) {
     case 2307: // Cannot find module … or its corresponding type declarations.
-      return missing(name, around.importer(name));
+      return adviseOnMissingImport(name, around.importer(name));
     case 2305: // Module … has no exported member ….
       return withImports(message, undefined, around.importsOf(/member '(.+)'/.exec(message)?.[1] ?? ''));
     case 2306: // File … is not a module.
@@ -67,12 +74,12 @@ function specifierOf(file: string): string {
 }
 
 function untyped(specifier: string, { folder }: Importer): Advice {
-  const name = packageOf(specifier);
+  const name = getPackageName(specifier);
   return {
     message: `There are no types for '${name}'.`,
     details: [
       `Add them: npm install --save-dev ${typesOf(name)}`,
-      terminal(folder),
+      terminalHint(folder),
       'If there are none, write // @ts-expect-error on the line above the import: it is untyped then.',
     ],
   };
@@ -85,7 +92,7 @@ const OF_PAGES = /^(document|window|navigator|localStorage|alert)$/;
 
 function unknownName(name: string, { declaring, importsOf }: Around): Advice | undefined {
   const message = `Cannot find name '${name}'.`;
-  if (OF_NODE.test(name)) return { message, details: [NODE_TYPES] };
+  if (OF_NODE.test(name)) return { message, details: [NODE_TYPES_HINT] };
   if (OF_PAGES.test(name)) {
     return { message, details: ['Cells run in Node: there is no page here.'] };
   }
@@ -109,7 +116,7 @@ function withImports(
   }
   if (imports.length === 0) return undefined;
   // Many of Node's names are everyday words, which a cell may have declared.
-  const details = lentNames().some((name) => statements.includes(`'${name}'`))
+  const details = providedNames().some((name) => statements.includes(`'${name}'`))
     ? [`Import it: ${statements}`]
     : [RUN_FIRST, `Or import it: ${statements}`];
   return { message, details };

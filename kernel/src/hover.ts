@@ -1,8 +1,8 @@
 /** What the compiler knows of a name, to be read: first what its comment says, and then its type. */
 import type * as Ts from '@tslab/typescript-for-tslab';
-import { asTyped } from './declared.js';
-import { calledAt } from './form.js';
-import { namingPackages } from './program.js';
+import { restoreNames } from './declared.js';
+import { findCalleeAt } from './form.js';
+import { shortenPackageUrls } from './program.js';
 import type { Tslab } from './tslab.js';
 
 type Info = Ts.QuickInfo | undefined;
@@ -17,7 +17,7 @@ export function hoverAt(
 ): Record<string, string> | undefined {
   const named = hoverOf(infoAt(inspect, code, at));
   if (named) return named;
-  const called = calledAt(tslab, code, at);
+  const called = findCalleeAt(tslab, code, at);
   return called === undefined ? undefined : hoverOf(infoAt(inspect, code, called));
 }
 
@@ -35,7 +35,10 @@ function infoAt(inspect: Inspect, code: string, at: number): Info {
 function hoverOf(info: Info): Record<string, string> | undefined {
   // Of what is imported, the compiler adds the import.
   const type = shortened(
-    asTyped(namingPackages(joined(info?.displayParts))).replace(/^\(alias\) (.*)\nimport [^\n]*$/s, '$1'),
+    restoreNames(shortenPackageUrls(joined(info?.displayParts))).replace(
+      /^\(alias\) (.*)\nimport [^\n]*$/s,
+      '$1',
+    ),
   );
   // What the compiler says of a name that it does not know.
   if (!info || type === '' || type === 'any') return undefined;

@@ -3,8 +3,8 @@
 import { readFileSync } from 'node:fs';
 import { builtinModules } from 'node:module';
 import { join, resolve } from 'node:path';
-import { lentNames } from './lent-packages.js';
-import { importable, projectOf } from './local-files.js';
+import { providedNames } from './lent-packages.js';
+import { findProjectRoot, listImportable } from './local-files.js';
 
 /** The beginning of an import's string, up to where it is being typed. */
 const TYPED = /(?<![.\w$])(?:from|import|require)\s*\(?\s*['"]([^'"\n]*)$/;
@@ -19,7 +19,7 @@ export function completeImport(
   // Of a path, only its last name is replaced.
   const path = /^\.\.?\/(?:.*\/)?/.exec(typed)?.[0];
   const last = typed.slice(path?.length ?? 0);
-  const names = path === undefined ? packages(folder) : importable(resolve(folder, path));
+  const names = path === undefined ? packages(folder) : listImportable(resolve(folder, path));
   return {
     start: code.length - last.length,
     candidates: names.filter((name) => name.startsWith(last) || name.startsWith(`node:${last}`)),
@@ -30,13 +30,13 @@ function packages(folder: string): string[] {
   const node = builtinModules
     .filter((name) => !name.startsWith('_'))
     .map((name) => (name.startsWith('node:') ? name : `node:${name}`));
-  return [...new Set([...lentNames(), './', '../', ...dependencies(folder), ...node])];
+  return [...new Set([...providedNames(), './', '../', ...dependencies(folder), ...node])];
 }
 
 /** The packages that the project of `folder` asks for. */
 function dependencies(folder: string): string[] {
   try {
-    const manifest = JSON.parse(readFileSync(join(projectOf(folder), 'package.json'), 'utf8'));
+    const manifest = JSON.parse(readFileSync(join(findProjectRoot(folder), 'package.json'), 'utf8'));
     return Object.keys({ ...manifest.dependencies, ...manifest.devDependencies });
   } catch {
     // No project, or a manifest that is being written.

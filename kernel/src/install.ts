@@ -2,7 +2,7 @@ import { cpSync, existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeF
 import { homedir } from 'node:os';
 import { dirname, join, resolve, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { beside } from './beside.js';
+import { tempPathFor } from './beside.js';
 
 /** See scripts/lib/kernel-command.mjs: a cell can be ended by force in the middle of a callback of Node's. */
 const OPTIONS = ['--no-force-async-hooks-checks'];
@@ -32,7 +32,7 @@ function writeKernelspec(folder: string, displayName: string, argv: readonly str
     metadata: { debugger: true },
   };
   mkdirSync(folder, { recursive: true });
-  const made = beside(join(folder, 'kernel.json'));
+  const made = tempPathFor(join(folder, 'kernel.json'));
   writeFileSync(made, `${JSON.stringify(spec, null, 2)}\n`);
   renameSync(made, join(folder, 'kernel.json'));
 }
@@ -63,7 +63,7 @@ function lasting(folder: string): string {
   const [cache] = main.split(`${sep}node_modules${sep}`);
   if (cache === undefined || !cache.includes(`${sep}_npx${sep}`)) return main;
   mkdirSync(dirname(folder), { recursive: true });
-  const made = beside(folder);
+  const made = tempPathFor(folder);
   cpSync(join(cache, 'node_modules'), join(made, 'node_modules'), {
     recursive: true,
     verbatimSymlinks: true,

@@ -7,9 +7,19 @@ import { parentPort, workerData } from 'node:worker_threads';
 import { isAlive } from './alive.js';
 import { signalAwaitedChild } from './awaited-child.js';
 import type { DebugRequests } from './debugger/requests.js';
-import { stopMainThread } from './force.js';
+import { terminateUserCode } from './force.js';
 import type { FromIo, IoData, ToIo } from './io.js';
-import { ASKED, BEGAN, CELL, CRITICAL, INPUT, input as inputState, JOB, job, STEP } from './shared.js';
+import {
+  CELL,
+  CELL_START,
+  CRITICAL,
+  INPUT,
+  INTERRUPTED_CELL,
+  input as inputState,
+  JOB,
+  job,
+  STEP,
+} from './shared.js';
 import { bind, zmq } from './sockets.js';
 import { type Connection, type Extra, type Header, type Message, Wire } from './wire.js';
 
@@ -219,7 +229,7 @@ function act(type: string | undefined, cell: number): void {
  * in a loop, and its JavaScript is ended from here.
  */
 function interrupt(cell: number): void {
-  Atomics.store(shared, ASKED, cell);
+  Atomics.store(shared, INTERRUPTED_CELL, cell);
   clearTimeout(nextStep);
   // At a breakpoint its JavaScript ends where it stands, and the job that it was in is over.
   if (debugging?.isStopped) Atomics.store(shared, JOB, job.none);
@@ -237,8 +247,8 @@ function force(cell: number, patience = PATIENCE, attempts = 0): void {
     return;
   }
   giveUp();
-  giveUp = stopMainThread(shared, cell, patience === 0 || attempts >= ATTEMPTS);
-  const began = Atomics.load(shared, BEGAN);
+  giveUp = terminateUserCode(shared, cell, patience === 0 || attempts >= ATTEMPTS);
+  const began = Atomics.load(shared, CELL_START);
   if (attempts === CHILD.asked) signalAwaitedChild('SIGINT', began);
   if (attempts >= CHILD.made) signalAwaitedChild('SIGKILL', began);
   // Ended, the main thread may come to the next callback of the cell's before it hears of the interrupt.

@@ -28,14 +28,14 @@ const RARE = new Map([
 const FETCH = /^\.\/(eventsource|fetch|formdata|header|patch|utility|websocket)$/;
 
 /** The file that declares Node's module `specifier`, where `importer` needs one beside the index, which is at `index`. */
-export function rareFile(specifier: string, importer: string, index: string): string | undefined {
+export function findOnDemandTypes(specifier: string, importer: string, index: string): string | undefined {
   const name = RARE.get(specifier.replace(/^node:/, ''));
   // The index names all modules, as types of `process.getBuiltinModule`.
   return name && !NODE.test(importer) ? index.replace(/(ts[\d.]+\/)?index\.d\.ts$/, name) : undefined;
 }
 
 /** Whether a file of declarations has to have what it imports: nobody meets the rest of the library behind `fetch`. */
-export const isNeeded = (specifier: string, importer: string): boolean =>
+export const isImportNeeded = (specifier: string, importer: string): boolean =>
   !importer.includes('/undici-types/') || FETCH.test(specifier);
 
 /**
@@ -43,7 +43,7 @@ export const isNeeded = (specifier: string, importer: string): boolean =>
  *
  * @returns the path of the first
  */
-export function joinDeclarations(sys: Ts.System, libs: readonly string[]): string {
+export function mergeDeclarations(sys: Ts.System, libs: readonly string[]): string {
   const { readFile } = sys;
   const folder = dirname(sys.getExecutingFilePath());
   const lib = (name: string): string => slashed(resolve(folder, name));

@@ -1,14 +1,14 @@
 /** `jupyter`, with which a cell shows what it writes itself. Its names are those of Deno's kernel, in `Deno.jupyter`. */
 import { readFileSync } from 'node:fs';
-import { bundleOf } from './bundle.js';
+import { toMimeBundle } from './bundle.js';
 import { displaySymbol, type KernelBridge, type MimeBundle } from './contract.js';
-import { picture } from './rich.js';
+import { detectImage } from './rich.js';
 
 /** Puts `jupyter` up; `show` puts something into the output of the cell. */
 export function installJupyter(show: KernelBridge['display']): void {
   const jupyter = {
     $display: displaySymbol,
-    display: (value: unknown): void => show(bundleOf(value)),
+    display: (value: unknown): void => show(toMimeBundle(value)),
     html: tag('text/html'),
     md: tag('text/markdown'),
     svg: tag('image/svg+xml'),
@@ -16,7 +16,7 @@ export function installJupyter(show: KernelBridge['display']): void {
       // LaTeX's own backslashes stay.
       shown({ 'text/latex': String.raw(parts, ...values) }),
     image: (from: string | URL | Uint8Array) => {
-      const bundle = picture(from instanceof Uint8Array ? from : readFileSync(from));
+      const bundle = detectImage(from instanceof Uint8Array ? from : readFileSync(from));
       if (!bundle) throw new TypeError('jupyter.image shows a PNG, JPEG, GIF or WebP, which this is not.');
       return shown(bundle);
     },

@@ -1,7 +1,7 @@
 /** The kernel as Jupyter starts it. Its second thread begins first: all else is made ready meanwhile. */
 import { connection, fail, io, wire } from './begin.js';
-import { serve } from './serve.js';
+import { startKernel } from './serve.js';
 
-serve(connection, wire, io).catch((error: Error) => {
+startKernel(connection, wire, io).catch((error: Error) => {
   fail(`The kernel could not bind its sockets: ${error.message}`);
 });

@@ -1,11 +1,11 @@
 /** Where a name that no one has declared could be imported from: a package that is lent, or one of Node's modules. */
 import { readFileSync } from 'node:fs';
 import type * as Ts from '@tslab/typescript-for-tslab';
-import { lentTypes } from './lent-packages.js';
+import { providedTypes } from './lent-packages.js';
 
 /** The import statements that would bring `name`: one, or where two of Node's modules have it, two. */
-export function importsOf(ts: typeof Ts, name: string): readonly string[] {
-  lent ??= new Map(lentTypes().map((types) => [types.name, exportedBy(ts, types.path)]));
+export function suggestImports(ts: typeof Ts, name: string): readonly string[] {
+  lent ??= new Map(providedTypes().map((types) => [types.name, exportedBy(ts, types.path)]));
   const lender = [...lent].find(([, names]) => names.has(name))?.[0];
   if (lender !== undefined) return [`import { ${name} } from '${lender}';`];
   if (NODE_MODULES.includes(name)) return [`import ${name} from 'node:${name}';`];

@@ -18,7 +18,7 @@ interface LentPackage {
 let lent: readonly LentPackage[] = [];
 
 /** From now on the packages in these folders are lent. Throws where a folder holds no package. */
-export function lend(folders: readonly string[]): void {
+export function providePackages(folders: readonly string[]): void {
   lent = folders.map((folder) => {
     const { name, types } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')) as {
       readonly name: string;
@@ -33,36 +33,37 @@ export function lend(folders: readonly string[]): void {
 }
 
 /** The folders that were lent, as the command has them. */
-export const lending = (): readonly string[] => lent.flatMap(({ folder }) => ['--package', folder]);
+export const providedPackageArgs = (): readonly string[] =>
+  lent.flatMap(({ folder }) => ['--package', folder]);
 
 /** The names under which they are imported. */
-export const lentNames = (): readonly string[] => lent.map(({ name }) => name);
+export const providedNames = (): readonly string[] => lent.map(({ name }) => name);
 
 /** Their files of declarations, by name. */
-export const lentTypes = (): readonly { readonly name: string; readonly path: string }[] =>
+export const providedTypes = (): readonly { readonly name: string; readonly path: string }[] =>
   lent.flatMap(({ name, types }) => (types && existsSync(types) ? { name, path: types } : []));
 
 /** Whether a file is one of their declarations, as far as these stand beside the file that their package.json names. */
-export const isLentType = (path: string): boolean =>
+export const isProvidedType = (path: string): boolean =>
   path.endsWith('.d.ts') && lent.some(({ types }) => types && path.startsWith(`${slashed(dirname(types))}/`));
 
 /** The name of the lent package that an import means, if it means one. */
-export function lentNameOf(specifier: string): string | undefined {
-  return lentNames().find((name) => specifier === name || specifier.startsWith(`${name}/`));
+export function findProvidedName(specifier: string): string | undefined {
+  return providedNames().find((name) => specifier === name || specifier.startsWith(`${name}/`));
 }
 
 /** Loads what `specifier`, of a lent package, names: a package finds itself by its own name. */
-export function requireLent(specifier: string): unknown {
-  const name = lentNameOf(specifier);
+export function requireProvided(specifier: string): unknown {
+  const name = findProvidedName(specifier);
   const { folder } = lent.find((one) => one.name === name) as LentPackage;
   return createRequire(`${folder}/package.json`)(specifier);
 }
 
 /** Loads them, so that the first cell that imports them need not wait. */
-export function loadLent(): void {
-  for (const name of lentNames()) {
+export function preloadProvided(): void {
+  for (const name of providedNames()) {
     try {
-      requireLent(name);
+      requireProvided(name);
     } catch {
       // The cell will say why.
     }
@@ -70,7 +71,7 @@ export function loadLent(): void {
 }
 
 /** Makes the compiler, which reads files through `sys`, see the packages in `folder`. */
-export function showLent(sys: Ts.System, folder: string): void {
+export function mountProvided(sys: Ts.System, folder: string): void {
   const beside = `${slashed(folder)}/node_modules`;
   const moved = lent
     .filter(({ name }) => !isInstalled(name, folder))

@@ -11,13 +11,13 @@ import { dirname, resolve } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { isModuleNamespaceObject } from 'node:util/types';
 import { compileFunction } from 'node:vm';
-import { isCompiled, labelOf, localFile } from './local-files.js';
-import { requirePackage, urlOfPackage } from './packages.js';
+import { isCompiled, relativeLabel, resolveLocalFile } from './local-files.js';
+import { requirePackage, resolvePackageUrl } from './packages.js';
 import { isRelative } from './resolver.js';
 import type { Script } from './script.js';
 import { createSources, type Sources } from './sources.js';
 import type { Tslab } from './tslab.js';
-import { forgetHalves } from './whole-modules.js';
+import { evictPartialModules } from './whole-modules.js';
 
 /** A module that was evaluated, or is being evaluated. */
 interface Loaded {
@@ -54,7 +54,7 @@ export function createLoader(tslab: Tslab, cwd: string): Loader {
     const node = createRequire(path);
     const folder = dirname(path);
     const fileOf = (specifier: string): string | undefined => {
-      const file = isRelative(specifier) ? localFile(specifier, folder, sources.has) : undefined;
+      const file = isRelative(specifier) ? resolveLocalFile(specifier, folder, sources.has) : undefined;
       return file && !/[\\/]node_modules[\\/]/.test(file) ? file : undefined;
     };
     const load = (written: unknown): unknown => {
@@ -85,7 +85,7 @@ export function createLoader(tslab: Tslab, cwd: string): Loader {
         return namespace(load(name));
       } catch (error) {
         if (!isAsync(error)) throw error;
-        return await import(urlOfPackage(name, path, node));
+        return await import(resolvePackageUrl(name, path, node));
       }
     };
     const importMeta = {
@@ -95,7 +95,7 @@ export function createLoader(tslab: Tslab, cwd: string): Loader {
       resolve: (specifier: string) =>
         isRelative(specifier)
           ? pathToFileURL(fileOf(specifier) ?? resolve(folder, specifier)).href
-          : urlOfPackage(specifier, path, node),
+          : resolvePackageUrl(specifier, path, node),
     };
     return Object.assign(own, {
       resolve: Object.assign(
@@ -118,7 +118,7 @@ export function createLoader(tslab: Tslab, cwd: string): Loader {
     depth += 1;
     try {
       if (isCompiled(path)) run(path, text, loaded);
-      else loaded.module.exports = parseJson(text, labelOf(path, cwd));
+      else loaded.module.exports = parseJson(text, relativeLabel(path, cwd));
       loaded.ready = true;
       loaded.module.loaded = true;
     } catch (error) {
@@ -150,7 +150,8 @@ export function createLoader(tslab: Tslab, cwd: string): Loader {
       for (const [path, { imports }] of cache) {
         const folder = dirname(path);
         for (const [specifier, { path: file, loaded }] of imports) {
-          if (cache.get(file) === loaded && localFile(specifier, folder, sources.has) === file) continue;
+          if (cache.get(file) === loaded && resolveLocalFile(specifier, folder, sources.has) === file)
+            continue;
           cache.delete(path);
           break;
         }
@@ -162,7 +163,7 @@ export function createLoader(tslab: Tslab, cwd: string): Loader {
     require: requireFor(resolve(cwd, 'cell.ts')),
     begin() {
       depth = 0;
-      forgetHalves();
+      evictPartialModules();
     },
     prepare(path) {
       const file = resolve(path);

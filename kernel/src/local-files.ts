@@ -24,7 +24,7 @@ export function isCompiled(path: string): boolean {
 }
 
 /** The file that `specifier` means in a module in `folder`; undefined when there is none. */
-export function localFile(
+export function resolveLocalFile(
   specifier: string,
   folder: string,
   isFile: (path: string) => boolean,
@@ -43,12 +43,12 @@ function candidates(path: string, isFolder: boolean): string[] {
 }
 
 /** What a file is called: by its way from the notebook's folder. */
-export function labelOf(path: string, cwd: string): string {
+export function relativeLabel(path: string, cwd: string): string {
   return relative(cwd, path).replaceAll('\\', '/');
 }
 
 /** What in `folder` may be imported, as an import names it: folders with a slash, scripts without their ending. */
-export function importable(folder: string): string[] {
+export function listImportable(folder: string): string[] {
   try {
     const names = readdirSync(folder, { withFileTypes: true })
       .filter(({ name }) => !name.startsWith('.') && name !== 'node_modules')
@@ -62,7 +62,7 @@ export function importable(folder: string): string[] {
 }
 
 /** The folder of the project that `folder` belongs to: what npm installs there is found here. */
-export function projectOf(folder: string): string {
+export function findProjectRoot(folder: string): string {
   for (let at = folder; ; at = dirname(at)) {
     if (existsSync(join(at, 'package.json'))) return at;
     if (dirname(at) === at) return folder;

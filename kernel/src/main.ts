@@ -24,7 +24,7 @@ if (command === 'install') {
   const { prefix } = await options({ prefix: { type: 'string' } }, usage);
   console.log(`Jupyter has TypeScript now: ${install(prefix)}`);
 } else if (command === 'snapshot') {
-  const { makeSnapshot } = await import('./snapshot/make.js');
+  const { buildSnapshot: makeSnapshot } = await import('./snapshot/make.js');
   const usage = 'quorumlab-kernel snapshot [--package <folder> …]';
   const { package: packages = [] } = await options({ package: { type: 'string', multiple: true } }, usage);
   try {
@@ -33,7 +33,7 @@ if (command === 'install') {
     fail(`There is no snapshot, and the kernel starts without: ${(error as Error).message}`);
   }
 } else {
-  const { startAgain } = await import('./snapshot/fit.js');
+  const { restartFromSnapshot: startAgain } = await import('./snapshot/fit.js');
   startAgain();
   createRequire(import.meta.url)('./start.cjs');
 }

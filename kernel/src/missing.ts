@@ -2,12 +2,12 @@
 import { existsSync, statSync } from 'node:fs';
 import { builtinModules, isBuiltin } from 'node:module';
 import { basename, dirname, relative, resolve } from 'node:path';
-import { isInstalled, lentNameOf, lentNames } from './lent-packages.js';
-import { importable, projectOf } from './local-files.js';
+import { findProvidedName, isInstalled, providedNames } from './lent-packages.js';
+import { findProjectRoot, listImportable } from './local-files.js';
 import { isRelative } from './resolver.js';
 import { adviseInstallFromClone } from './unpublished.js';
 
-export const NODE_TYPES = "Add Node's types: npm install --save-dev @types/node";
+export const NODE_TYPES_HINT = "Add Node's types: npm install --save-dev @types/node";
 
 /** How many of the files looked for are named. */
 const NAMED = 8;
@@ -29,7 +29,7 @@ export interface Importer {
 }
 
 /** The package of `specifier`: `name`, or `@scope/name`, without the path within it. */
-export function packageOf(specifier: string): string {
+export function getPackageName(specifier: string): string {
   return specifier
     .split('/')
     .slice(0, specifier.startsWith('@') ? 2 : 1)
@@ -37,12 +37,12 @@ export function packageOf(specifier: string): string {
 }
 
 /** Where an `npm install` is to be typed, for a notebook in `folder`. */
-export function terminal(folder: string): string {
-  return `Type that in a terminal (JupyterLab: File > New > Terminal), in the folder ${projectOf(folder)}`;
+export function terminalHint(folder: string): string {
+  return `Type that in a terminal (JupyterLab: File > New > Terminal), in the folder ${findProjectRoot(folder)}`;
 }
 
 /** What to say where `specifier` is no file, and no package that is installed. */
-export function missing(specifier: string, importer: Importer): Advice {
+export function adviseOnMissingImport(specifier: string, importer: Importer): Advice {
   if (isRelative(specifier)) return missingFile(specifier, importer);
   const scheme = /^([a-z][a-z\d+.-]+):/i.exec(specifier)?.[1];
   if (scheme === 'node') return missingInNode(specifier, importer);
@@ -52,10 +52,10 @@ export function missing(specifier: string, importer: Importer): Advice {
       details: ['Import a package that is installed, or download the file and import that.'],
     };
   }
-  const name = packageOf(specifier);
+  const name = getPackageName(specifier);
   const fromClone = adviseInstallFromClone(name);
   const isUnknownSubpath = fromClone && specifier !== name && isInstalled(name, importer.folder);
-  if (lentNameOf(specifier) !== undefined || isUnknownSubpath) {
+  if (findProvidedName(specifier) !== undefined || isUnknownSubpath) {
     return {
       message: `The package '${name}' has no part '${specifier}'.`,
       details: [`Its names come from the whole: import { … } from '${name}';`],
@@ -65,12 +65,12 @@ export function missing(specifier: string, importer: Importer): Advice {
     const spelling = name === name.toLowerCase() ? [] : didYouMean(name.toLowerCase());
     return { message: `Cannot find the package '${name}'.`, details: [...fromClone, ...spelling] };
   }
-  const isBeside = importable(importer.folder).includes(specifier);
+  const isBeside = listImportable(importer.folder).includes(specifier);
   return {
     message: `Cannot find the package '${name}'. Add it: npm install ${name}`,
     details: [
-      terminal(importer.folder),
-      ...didYouMean(importer.nearest(specifier, [...lentNames(), ...builtinModules])),
+      terminalHint(importer.folder),
+      ...didYouMean(importer.nearest(specifier, [...providedNames(), ...builtinModules])),
       ...(isBeside ? [`Or, if you mean the file beside the notebook: import … from './${specifier}';`] : []),
     ],
   };
@@ -82,7 +82,7 @@ function didYouMean(name: string | undefined): string[] {
 
 function missingInNode(specifier: string, { nearest }: Importer): Advice {
   if (isBuiltin(specifier)) {
-    return { message: `There are no types for '${specifier}'.`, details: [NODE_TYPES] };
+    return { message: `There are no types for '${specifier}'.`, details: [NODE_TYPES_HINT] };
   }
   const near = nearest(
     specifier,
@@ -100,11 +100,11 @@ function missingFile(specifier: string, { folder, lookedFor, nearest }: Importer
   const within = dirname(path);
   if (!existsSync(within)) return { message, details: [`There is no folder ${within}`] };
   if (statSync(path, { throwIfNoEntry: false })?.isDirectory()) {
-    const [file] = importable(path);
+    const [file] = listImportable(path);
     const such = file && `: name a file in it, such as '${specifier.replace(/\/$/, '')}/${file}'`;
     return { message, details: [`'${specifier}' is a folder, and has no index.ts${such ?? ''}`] };
   }
-  const there = new Map(importable(within).map((name) => [name.replace(/[./].*/, ''), name]));
+  const there = new Map(listImportable(within).map((name) => [name.replace(/[./].*/, ''), name]));
   const wanted = basename(path).replace(/\..*/, '');
   const near = there.get(wanted) ?? there.get(nearest(wanted, [...there.keys()]) ?? '');
   // Nobody means a package by a relative path, or `x.ts.js` by `x.ts`.

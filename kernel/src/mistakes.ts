@@ -1,19 +1,19 @@
 /** What the compiler found wrong, as errors show it: where it is in what was typed, and what to do. */
 import { dirname } from 'node:path';
 import type * as Ts from '@tslab/typescript-for-tslab';
-import { asTyped, tellsOfOld } from './declared.js';
-import { adviceOn } from './hints.js';
-import { importsOf } from './known-names.js';
-import { labelOf } from './local-files.js';
-import { namingPackages } from './program.js';
-import { adviceOnReadonly } from './readonly.js';
-import { isCellFile, type Mistake } from './script.js';
-import type { Place } from './source-map.js';
+import { mentionsSuperseded, restoreNames } from './declared.js';
+import { adviseOnDiagnostic } from './hints.js';
+import { suggestImports } from './known-names.js';
+import { relativeLabel } from './local-files.js';
+import { shortenPackageUrls } from './program.js';
+import { adviseOnReadonly } from './readonly.js';
+import { type CellDiagnostic, isCellFile } from './script.js';
+import type { Position } from './source-map.js';
 
 const DECLARED_AGAIN = 'The type has been declared again since: run the cells again, too, that use it.';
 
 /** Where diagnostics come from. */
-export interface Origin {
+export interface DiagnosticContext {
   readonly ts: typeof Ts;
   readonly cwd: string;
   /** How many lines the compiler was given before the text of a file. */
@@ -25,8 +25,11 @@ export interface Origin {
 }
 
 /** Mistakes from `diagnostics`; those at the same place are told as one. */
-export function mistakesOf(diagnostics: readonly Ts.Diagnostic[], origin: Origin): Mistake[] {
-  const mistakes: (Mistake & { readonly details: string[] })[] = [];
+export function convertDiagnostics(
+  diagnostics: readonly Ts.Diagnostic[],
+  origin: DiagnosticContext,
+): CellDiagnostic[] {
+  const mistakes: (CellDiagnostic & { readonly details: string[] })[] = [];
   for (const diagnostic of diagnostics) {
     const mistake = mistakeOf(diagnostic, origin);
     if (!mistake) continue;
@@ -39,36 +42,36 @@ export function mistakesOf(diagnostics: readonly Ts.Diagnostic[], origin: Origin
   return mistakes;
 }
 
-function mistakeOf(diagnostic: Ts.Diagnostic, origin: Origin): Mistake | undefined {
+function mistakeOf(diagnostic: Ts.Diagnostic, origin: DiagnosticContext): CellDiagnostic | undefined {
   const { file, start = 0, length = 0 } = diagnostic;
   // About the options, which are ours.
   if (!file) return undefined;
   const prefix = origin.prefixOf(file.fileName);
-  const place = (offset: number): Place => {
+  const place = (offset: number): Position => {
     const { line, character } = file.getLineAndCharacterOfPosition(offset);
     return { line: line - prefix, column: character };
   };
   const found = { start: place(start), end: place(start + length) };
   const told = messages(diagnostic.messageText);
-  const [message = '', ...details] = told.map(asTyped);
-  if (told.some(tellsOfOld)) details.push(DECLARED_AGAIN);
+  const [message = '', ...details] = told.map(restoreNames);
+  if (told.some(mentionsSuperseded)) details.push(DECLARED_AGAIN);
   const advice =
-    adviceOnReadonly(origin.ts, diagnostic, message, details) ??
-    adviceOn(diagnostic.code, message, {
+    adviseOnReadonly(origin.ts, diagnostic, message, details) ??
+    adviseOnDiagnostic(diagnostic.code, message, {
       isCell: isCellFile(file.fileName),
       importer: (specifier) => ({
         folder: dirname(file.fileName),
         lookedFor: origin.lookedFor(specifier, file.fileName),
         nearest: (name, names) => spellings(origin.ts).getSpellingSuggestion(name, names, (other) => other),
       }),
-      label: (path) => labelOf(path, origin.cwd),
-      importsOf: (name) => importsOf(origin.ts, name),
+      label: (path) => relativeLabel(path, origin.cwd),
+      importsOf: (name) => suggestImports(origin.ts, name),
       declaring: origin.declaring,
     });
   const text = { message: advice?.message ?? message, details: advice?.details ?? details };
   if (isCellFile(file.fileName)) return { ...text, ...found };
   const code = file.text.split('\n').slice(prefix).join('\n');
-  return { ...text, ...found, file: labelOf(file.fileName, origin.cwd), code };
+  return { ...text, ...found, file: relativeLabel(file.fileName, origin.cwd), code };
 }
 
 /** How the compiler finds what it asks `Did you mean …?` of. */
@@ -84,10 +87,10 @@ function spellings(ts: typeof Ts): {
 
 /** A chain of messages, each the reason for the one before. */
 function messages(text: string | Ts.DiagnosticMessageChain): string[] {
-  if (typeof text === 'string') return [namingPackages(text)];
-  return [namingPackages(text.messageText), ...(text.next ?? []).flatMap(messages)];
+  if (typeof text === 'string') return [shortenPackageUrls(text)];
+  return [shortenPackageUrls(text.messageText), ...(text.next ?? []).flatMap(messages)];
 }
 
-function samePlace(one: Place, other: Place): boolean {
+function samePlace(one: Position, other: Position): boolean {
   return one.line === other.line && one.column === other.column;
 }

@@ -5,7 +5,7 @@ import type * as Ts from '@tslab/typescript-for-tslab';
  * both from our `require` (`loader.ts`). The compiler would leave the one to Node, which knows no
  * TypeScript and no edits, and the other as it is, which is a syntax error.
  */
-export function usingRequire(ts: typeof Ts): Ts.TransformerFactory<Ts.SourceFile> {
+export function rewriteDynamicImports(ts: typeof Ts): Ts.TransformerFactory<Ts.SourceFile> {
   const ofRequire = (name: string): Ts.Expression =>
     ts.factory.createPropertyAccessExpression(ts.factory.createIdentifier('require'), name);
   return (context) => (file) => {
@@ -26,7 +26,7 @@ export function usingRequire(ts: typeof Ts): Ts.TransformerFactory<Ts.SourceFile
  * Lets a module have a `require` of its own (`const require = createRequire(import.meta.url)`): it is
  * called otherwise there, for the compiled module needs the name.
  */
-export function renamingRequire(ts: typeof Ts): Ts.TransformerFactory<Ts.SourceFile> {
+export function renameLocalRequire(ts: typeof Ts): Ts.TransformerFactory<Ts.SourceFile> {
   return (context) => (file) => {
     const declares = file.statements.some(
       (statement) =>

@@ -4,7 +4,7 @@
  * Code, on one line, that defines those which `output`, a cell as it will run, uses and does not declare. (What an
  * earlier cell has declared stands there as `exports.__dirname`.)
  */
-export function definingNodeNames(output: string): string {
+export function defineDirname(output: string): string {
   return ['dirname', 'filename']
     .filter((name) => new RegExp(`(?<![.\\w$])__${name}\\b`).test(output) && !declares(output, `__${name}`))
     .map((name) => `var __${name} = require.importMeta.${name};`)

@@ -26,7 +26,7 @@ const COMMANDS = new Set([
 ]);
 
 /** A cell without its lines for npm, which leave their place, and what these ask for. */
-export function npmLines(code: string): {
+export function extractNpmMagics(code: string): {
   readonly code: string;
   readonly asked: readonly (readonly string[])[];
 } {
@@ -42,7 +42,7 @@ export function npmLines(code: string): {
  *
  * @throws Error where it fails; npm has printed why
  */
-export function npm(folder: string, asked: readonly string[]): void {
+export function runNpm(folder: string, asked: readonly string[]): void {
   const isInstall = ['install', 'i', 'add'].includes(asked[0] as string);
   if (isInstall) asked.slice(1).forEach(refuseUnpublished);
   const { PATH = '' } = process.env;

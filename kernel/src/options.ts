@@ -3,13 +3,17 @@ import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type * as Ts from '@tslab/typescript-for-tslab';
-import { strictness } from './strictness.js';
+import { readStrictness } from './strictness.js';
 
 /** tslab's options, with ours, for notebooks in `folder`: cells are mapped back to what was typed. */
-export function adjust(ts: typeof Ts, options: Ts.CompilerOptions, folder: string): Ts.CompilerOptions {
+export function createCompilerOptions(
+  ts: typeof Ts,
+  options: Ts.CompilerOptions,
+  folder: string,
+): Ts.CompilerOptions {
   return {
     ...options,
-    ...strictness(ts, folder),
+    ...readStrictness(ts, folder),
     // The latest that this compiler knows, and what came later. (What a file adds to another's the compiler joins for each cell.)
     lib: [...(options.lib ?? []), 'lib.es2023.array.d.ts', `${cellTypes}/ecmascript/index.d.ts`],
     // tslab runs cells as sloppy scripts, and the compiler refuses both options together.

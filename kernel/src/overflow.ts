@@ -9,7 +9,7 @@ import { join, relative } from 'node:path';
  * How much of a cell's text is shown. A Jupyter server that was not told otherwise drops what goes beyond
  * 3 MB in 3 seconds, without asking whose it is; and JupyterLab takes some seconds to draw so much.
  */
-export const SHOWN = { lines: 200_000, chars: 2_500_000 };
+export const OUTPUT_LIMITS = { lines: 200_000, chars: 2_500_000 };
 /** The file takes about this much, in characters: a disk is not endless either. */
 const FILE_CHARS = 1 << 30;
 /** How much is gathered before it is written. */
@@ -88,13 +88,13 @@ export class Overflow {
   #room(text: string): number {
     if (this.#full) return 0;
     let room = text.length;
-    if (this.#chars + room > SHOWN.chars) {
-      room = wholeLines(text, SHOWN.chars - this.#chars);
+    if (this.#chars + room > OUTPUT_LIMITS.chars) {
+      room = wholeLines(text, OUTPUT_LIMITS.chars - this.#chars);
       this.#full = true;
     }
     for (let at = text.indexOf('\n'); at >= 0 && at < room; at = text.indexOf('\n', at + 1)) {
       this.#lines += 1;
-      if (this.#lines < SHOWN.lines) continue;
+      if (this.#lines < OUTPUT_LIMITS.lines) continue;
       room = at + 1;
       this.#full = true;
     }
@@ -135,7 +135,7 @@ export class Overflow {
 /** How much of `text` goes into `room` without cutting a line, unless it is one that no page takes whole. */
 function wholeLines(text: string, room: number): number {
   const end = text.lastIndexOf('\n', room - 1) + 1;
-  if (end > 0 || text.length <= SHOWN.chars) return end;
+  if (end > 0 || text.length <= OUTPUT_LIMITS.chars) return end;
   // Nor a character that is two of JavaScript's.
   return /[\uD800-\uDBFF]/.test(text.charAt(room - 1)) ? room - 1 : room;
 }

@@ -5,8 +5,8 @@
 import { isBuiltin, registerHooks } from 'node:module';
 import { dirname } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { lentNameOf, requireLent } from './lent-packages.js';
-import { missing } from './missing.js';
+import { findProvidedName, requireProvided } from './lent-packages.js';
+import { adviseOnMissingImport } from './missing.js';
 
 type Code = { readonly code?: unknown } | null | undefined;
 
@@ -19,9 +19,9 @@ export function requirePackage(specifier: string, path: string, node: NodeJS.Req
     // Packages that are for `import` alone may say so, though Node could load them here.
     if (code === 'ERR_PACKAGE_PATH_NOT_EXPORTED') return asImport(specifier, path, () => node(specifier));
     if (code === 'MODULE_NOT_FOUND' && isMissing(specifier, node)) {
-      if (lentNameOf(specifier) !== undefined) return requireLent(specifier);
+      if (findProvidedName(specifier) !== undefined) return requireProvided(specifier);
       const importer = { folder: dirname(path), lookedFor: [], nearest: () => undefined };
-      const { message, details } = missing(specifier, importer);
+      const { message, details } = adviseOnMissingImport(specifier, importer);
       throw Object.assign(new Error([message, ...details].join('\n')), { code });
     }
     throw error;
@@ -29,7 +29,7 @@ export function requirePackage(specifier: string, path: string, node: NodeJS.Req
 }
 
 /** The address of the package that waits at its top level: only Node's own `import` can load it. */
-export function urlOfPackage(specifier: string, path: string, node: NodeJS.Require): string {
+export function resolvePackageUrl(specifier: string, path: string, node: NodeJS.Require): string {
   try {
     return pathToFileURL(node.resolve(specifier)).href;
   } catch {

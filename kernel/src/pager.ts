@@ -4,7 +4,7 @@
 const QUESTION = /^\s*(?:\?{1,2}\s*([\w$.]+)|([\w$.]+)\s*\?{1,2})\s*;?\s*$/;
 
 /** The name that `code` asks about; undefined where it is a cell like any other. */
-export function askedName(code: string): string | undefined {
+export function parseHelpQuery(code: string): string | undefined {
   const match = QUESTION.exec(code);
   return match?.[1] ?? match?.[2];
 }

@@ -6,22 +6,22 @@
  */
 import { pathToFileURL } from 'node:url';
 import type * as Ts from '@tslab/typescript-for-tslab';
-import { hidingAugmented } from './augmentations.js';
-import { checkFile, createChecks, isPackaged, modulesOf } from './checks.js';
-import { leaveOutComments } from './comments.js';
+import { withAugmentationsHidden } from './augmentations.js';
+import { checkFile, createModuleChecker, findUserModules, isInNodeModules } from './checks.js';
+import { deferDocComments } from './comments.js';
 import { createWatch } from './files.js';
-import { joinDeclarations } from './joined.js';
-import { showLent } from './lent-packages.js';
-import { adjust } from './options.js';
+import { mergeDeclarations } from './joined.js';
+import { mountProvided } from './lent-packages.js';
+import { createCompilerOptions } from './options.js';
 import { createResolver, type Resolver } from './resolver.js';
 import { isSelfContained, SameChecker } from './same-checker.js';
 import { isCellFile } from './script.js';
-import { answerForVariables } from './shorthand.js';
-import { withDeclarations } from './snapshot/found.js';
+import { resolveShorthandsToVariables } from './shorthand.js';
+import { withCachedDeclarations } from './snapshot/found.js';
 import { bindFile, rootFile } from './source-files.js';
-import { isUntyped } from './strictness.js';
-import { waitingLoops } from './top-level-await.js';
-import { sharingVariables } from './variables.js';
+import { isImplicitAny } from './strictness.js';
+import { checkTopLevelForAwait } from './top-level-await.js';
+import { shareVariables } from './variables.js';
 
 type Builder = Ts.BuilderProgram;
 
@@ -57,11 +57,11 @@ export function patchProgram(ts: typeof Ts): { patches: Partial<typeof Ts>; prog
   const watch = createWatch();
   // tslab, and through it the compiler, asks here to be told of changes.
   ts.sys.watchFile = (path, callback) =>
-    isPackaged(path) ? { close() {} } : watch.watchFile(path, callback);
+    isInNodeModules(path) ? { close() {} } : watch.watchFile(path, callback);
   ts.sys.watchDirectory = () => ({ close() {} });
 
-  const parseNoComments = leaveOutComments(ts);
-  const checkModules = createChecks();
+  const parseNoComments = deferDocComments(ts);
+  const checkModules = createModuleChecker();
   let resolver: Resolver | undefined;
   let same: SameChecker | undefined;
   let isShared = false;
@@ -83,14 +83,20 @@ export function patchProgram(ts: typeof Ts): { patches: Partial<typeof Ts>; prog
       ...others: unknown[]
     ) => {
       // The compiler would look for packages that take the place of each of them, for each cell.
-      const { lib = [], ...rest } = adjust(ts, given, sys.getCurrentDirectory());
+      const { lib = [], ...rest } = createCompilerOptions(ts, given, sys.getCurrentDirectory());
       options = rest;
-      showLent(sys, sys.getCurrentDirectory());
-      const library = joinDeclarations(sys, lib);
+      mountProvided(sys, sys.getCurrentDirectory());
+      const library = mergeDeclarations(sys, lib);
       parseNoComments(sys);
       // The plainest kind of program: the others find out which files refer to which, for all files and
       // each cell anew, which takes longer than all the rest.
-      const host = createHost(roots, options, sys, withDeclarations(ts.createAbstractBuilder), ...others);
+      const host = createHost(
+        roots,
+        options,
+        sys,
+        withCachedDeclarations(ts.createAbstractBuilder),
+        ...others,
+      );
       host.getDefaultLibFileName = () => library;
       const cell = roots.find(isCellFile) as string;
       resolver = createResolver(ts, options, host as never, cell);
@@ -130,19 +136,19 @@ export function patchProgram(ts: typeof Ts): { patches: Partial<typeof Ts>; prog
     getPreEmitDiagnosticsOfFiles: (made: Ts.Program, [cell]: Ts.SourceFile[]) => {
       if (failure) throw failure.error;
       if (!cell) return [];
-      modules = modulesOf(made, cell);
-      const waiting = modules.flatMap((file) => waitingLoops(ts, file));
+      modules = findUserModules(made, cell);
+      const waiting = modules.flatMap((file) => checkTopLevelForAwait(ts, file));
       diagnostics = real([...checkFile(made, cell), ...checkModules(made, modules), ...waiting]);
       return diagnostics;
     },
     getPreEmitDiagnostics: (made: Ts.Program, file?: Ts.SourceFile) => {
-      diagnostics = file ? real([...checkFile(made, file), ...waitingLoops(ts, file)]) : [];
+      diagnostics = file ? real([...checkFile(made, file), ...checkTopLevelForAwait(ts, file)]) : [];
       return diagnostics;
     },
   };
 
   function real(diagnostics: readonly Ts.Diagnostic[]): readonly Ts.Diagnostic[] {
-    return diagnostics.filter((one) => one.code !== NOT_UNDER_ROOT && !isUntyped(one, options));
+    return diagnostics.filter((one) => one.code !== NOT_UNDER_ROOT && !isImplicitAny(one, options));
   }
 
   return {
@@ -199,7 +205,7 @@ function checkLate(ts: typeof Ts, program: Ts.Program): void {
   const { getTypeChecker } = program;
   program.getTypeChecker = () => {
     const checker = getTypeChecker();
-    answerForVariables(ts, checker);
+    resolveShorthandsToVariables(ts, checker);
     return checker;
   };
 }
@@ -231,10 +237,10 @@ function emitOnlyTheCell(ts: typeof Ts, builder: Builder): void {
   const program = builder.getProgram();
   const emit = program.emit as Emit;
   builder.emit = (file, write, token, onlyDts, given) => {
-    const after = [...(given?.after ?? []), sharingVariables(ts)];
+    const after = [...(given?.after ?? []), shareVariables(ts)];
     const declaresNothing = file && (file as Bound).locals?.size === 0 && isSelfContained(file.text);
     if (declaresNothing) write?.(CELL_DECLARATIONS, '', false);
-    return hidingAugmented(ts, program.getTypeChecker(), () =>
+    return withAugmentationsHidden(ts, program.getTypeChecker(), () =>
       emit(file, write, token, declaresNothing ? ONLY_JS : onlyDts, { ...given, after }, true),
     );
   };
@@ -248,13 +254,13 @@ function emitOnlyTheCell(ts: typeof Ts, builder: Builder): void {
  */
 function nameFiles(program: Ts.Program): void {
   for (const file of program.getSourceFiles()) {
-    if (file.moduleName !== undefined || !isPackaged(file.fileName)) continue;
+    if (file.moduleName !== undefined || !isInNodeModules(file.fileName)) continue;
     const path = file.fileName.replace(/\.d\.ts$/, '').replace(/\.d\.([cm])ts$/, '.$1js');
     file.moduleName = pathToFileURL(path).href.replaceAll('/node_modules/', '/%6eode_modules/');
   }
 }
 
 /** `text` of the compiler's, with packages called by their names instead of the addresses of their files. */
-export function namingPackages(text: string): string {
+export function shortenPackageUrls(text: string): string {
   return text.replace(/file:[^"']*\/%6eode_modules\/(?:@types\/)?((?:@[^/"']+\/)?[^/"']+)[^"']*/g, '$1');
 }

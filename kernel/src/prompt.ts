@@ -2,7 +2,7 @@
 import { InterruptedError } from './errors.js';
 
 /** Where a running cell may ask. */
-export interface Asking {
+export interface InputChannel {
   /** Whether the client that sent the cell takes questions. */
   readonly allowed: boolean;
   /** Asks, and keeps the thread until there is an answer; null when the user interrupts instead. */
@@ -14,7 +14,7 @@ export class NoInputError extends Error {
 }
 
 /** Puts `prompt` up. `asking` gives, for the running code, where its cell may ask, while it runs. */
-export function installPrompt(asking: () => Asking | undefined, interrupt: () => void): void {
+export function installPrompt(asking: () => InputChannel | undefined, interrupt: () => void): void {
   const prompt = (question: unknown = 'Prompt', fallback?: unknown): string => {
     const cell = asking();
     if (!cell) throw new NoInputError('prompt() asks only while its cell runs; this one has ended.');

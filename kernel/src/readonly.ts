@@ -20,7 +20,7 @@ const ARGUMENT = 2345;
 const PASSED = /^The type 'readonly .*' is 'readonly' and cannot be assigned to the mutable type/;
 
 /** Undefined where `diagnostic`, which says `message` and gives `reasons`, is about something else. */
-export function adviceOnReadonly(
+export function adviseOnReadonly(
   ts: typeof Ts,
   diagnostic: Ts.Diagnostic,
   message: string,

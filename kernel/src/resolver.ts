@@ -9,10 +9,10 @@ import { isBuiltin } from 'node:module';
 import { dirname } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type * as Ts from '@tslab/typescript-for-tslab';
-import { type Look, look, surelySame } from './files.js';
-import { isNeeded, rareFile } from './joined.js';
-import { lentNameOf } from './lent-packages.js';
-import { importKnown, typesKnown } from './snapshot/found.js';
+import { type FileStamp, isUnchanged, stampFile } from './files.js';
+import { findOnDemandTypes, isImportNeeded } from './joined.js';
+import { findProvidedName } from './lent-packages.js';
+import { getCachedImport, getCachedTypes } from './snapshot/found.js';
 
 type Found = Ts.ResolvedModuleWithFailedLookupLocations;
 
@@ -43,7 +43,7 @@ export function createResolver(
   cell: string,
 ): Resolver {
   const answers = new Map<string, Answers>();
-  const folders = new Map<string, { last: Look; readonly files: Set<string> }>();
+  const folders = new Map<string, { last: FileStamp; readonly files: Set<string> }>();
   const invalid = new Set<string>();
   const types = new Map<string, Ts.ResolvedTypeReferenceDirectiveWithFailedLookupLocations>();
   const newCache = (): Ts.ModuleResolutionCache =>
@@ -53,7 +53,7 @@ export function createResolver(
   const classic = { ...options, moduleResolution: ts.ModuleResolutionKind.Node10 };
 
   function find(written: string, file: string): Found {
-    if (!isNeeded(written, file)) return { resolvedModule: undefined };
+    if (!isImportNeeded(written, file)) return { resolvedModule: undefined };
     const specifier = written.startsWith('file:') ? slashed(fileURLToPath(written)) : written;
     // Node takes its own modules first, and their types are declared, not found.
     if (isBuiltin(specifier)) return { resolvedModule: declaring(specifier, file) };
@@ -61,7 +61,7 @@ export function createResolver(
     if (isRelative(specifier) || isTyped(found)) return found;
     const older = ts.resolveModuleName(specifier, file, classic, host);
     if (isTyped(older)) return older;
-    if (found.resolvedModule || lentNameOf(specifier) === undefined) return found;
+    if (found.resolvedModule || findProvidedName(specifier) === undefined) return found;
     // It is in the notebook's folder for everyone.
     return ts.resolveModuleName(specifier, cell, options, host, cache);
   }
@@ -69,7 +69,7 @@ export function createResolver(
   /** What must be in the program for Node's module `specifier`, if that is not there anyway. */
   function declaring(specifier: string, file: string): Ts.ResolvedModuleFull | undefined {
     const index = types.get('node')?.resolvedTypeReferenceDirective?.resolvedFileName;
-    const path = index && rareFile(specifier, file, index);
+    const path = index && findOnDemandTypes(specifier, file, index);
     if (!path || !host.fileExists(path)) return undefined;
     return { resolvedFileName: path, extension: ts.Extension.Dts, isExternalLibraryImport: true };
   }
@@ -84,7 +84,7 @@ export function createResolver(
     const places = found.resolvedModule ? [found.resolvedModule.resolvedFileName] : [];
     for (const place of [...places, ...lookups(found)]) {
       const path = dirname(place);
-      const folder = folders.get(path) ?? { last: look(path), files: new Set() };
+      const folder = folders.get(path) ?? { last: stampFile(path), files: new Set() };
       folders.set(path, folder);
       folder.files.add(file);
     }
@@ -93,7 +93,7 @@ export function createResolver(
   return {
     resolveModuleNameLiterals: (literals, containingFile) =>
       literals.map(({ text }) => {
-        const known = importKnown(text, containingFile);
+        const known = getCachedImport(text, containingFile);
         if (known) return known;
         const found = find(text, containingFile);
         remember(text, containingFile, found);
@@ -103,7 +103,8 @@ export function createResolver(
     resolveTypeReferenceDirectiveReferences: (references, containingFile, redirected, options) =>
       references.map((one) => {
         const name = typeof one === 'string' ? one : one.fileName.toLowerCase();
-        const known = types.get(name) ?? typesKnown(name, options.typeRoots ?? [], ts.sys.directoryExists);
+        const known =
+          types.get(name) ?? getCachedTypes(name, options.typeRoots ?? [], ts.sys.directoryExists);
         if (known) {
           types.set(name, known);
           return known;
@@ -121,8 +122,8 @@ export function createResolver(
       invalid.clear();
       const doubtful = new Set<string>();
       for (const [path, folder] of folders) {
-        const now = look(path);
-        if (surelySame(folder.last, now)) continue;
+        const now = stampFile(path);
+        if (isUnchanged(folder.last, now)) continue;
         folder.last = now;
         for (const file of folder.files) doubtful.add(file);
       }

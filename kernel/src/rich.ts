@@ -15,10 +15,10 @@ const ROWS = 100;
 const LONGEST = 100_000;
 
 /** What such a value is shown as, beside its text; undefined for all others. */
-export function richly(value: unknown): MimeBundle | undefined {
+export function inferRichBundle(value: unknown): MimeBundle | undefined {
   if (typeof value !== 'object' || value === null) return undefined;
   try {
-    if (value instanceof Uint8Array) return picture(value);
+    if (value instanceof Uint8Array) return detectImage(value);
     if (Array.isArray(value)) return table(value);
     const { outerHTML, toDataURL, toSpec, $schema } = value as Record<string, unknown>;
     // Of a page, as jsdom and Observable Plot make them.
@@ -37,7 +37,7 @@ export function richly(value: unknown): MimeBundle | undefined {
 }
 
 /** The bytes of a file as a picture, if they are one. */
-export function picture(bytes: Uint8Array): MimeBundle | undefined {
+export function detectImage(bytes: Uint8Array): MimeBundle | undefined {
   const start = Buffer.from(bytes.subarray(0, 12)).toString('latin1');
   const type = PICTURES.find(([, begins]) => begins.test(start))?.[0];
   return type === undefined ? undefined : { [type]: bytes };

@@ -6,7 +6,7 @@
  * the checker can take new ones as further files, as long as they bring no other file and declare nothing global.
  */
 import type * as Ts from '@tslab/typescript-for-tslab';
-import type { Resolved } from './checks.js';
+import type { WithResolvedModules } from './checks.js';
 import { isCellFile } from './script.js';
 import { bindFile, rootFile } from './source-files.js';
 
@@ -32,7 +32,7 @@ const specifiersIn = (text: string): string => [...new Set(text.match(SPECIFIERS
 interface Checker {
   getDiagnostics(file: Ts.SourceFile): readonly Ts.Diagnostic[];
 }
-type File = Ts.SourceFile & Resolved;
+type File = Ts.SourceFile & WithResolvedModules;
 
 export class SameChecker {
   readonly #ts: typeof Ts;

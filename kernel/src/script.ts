@@ -1,5 +1,5 @@
 /** What the user typed, what became of it, and what is wrong with it. */
-import type { Chain, Place } from './source-map.js';
+import type { Position, SourceMapChain } from './source-map.js';
 
 /** tslab puts this line before a cell, to make it a module; so do we where we parse one. */
 export const PREFIX = 'export {};\n';
@@ -10,12 +10,12 @@ export function isCellFile(fileName: string): boolean {
 }
 
 /** A mistake the compiler found. */
-export interface Mistake {
+export interface CellDiagnostic {
   readonly message: string;
   /** More about it, from the compiler. */
   readonly details: readonly string[];
-  readonly start: Place;
-  readonly end: Place;
+  readonly start: Position;
+  readonly end: Position;
   /** The file it is in, when that is not the cell, and what is written there. */
   readonly file?: string;
   readonly code?: string;
@@ -30,7 +30,7 @@ export interface CellSource {
 
 /** A piece of code the kernel ran. */
 export interface Script extends CellSource {
-  readonly chain: Chain | undefined;
+  readonly chain: SourceMapChain | undefined;
   /** How many lines stand before the output that `chain` maps, and how many it has. */
   readonly above: number;
   readonly lines: number;

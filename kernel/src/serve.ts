@@ -1,21 +1,21 @@
 /** Begins to answer, in a process that is a kernel from now on. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { guardChildren } from './children.js';
-import { guardExit } from './exit.js';
+import { captureChildOutput } from './children.js';
+import { guardProcessExit } from './exit.js';
 import { Handler } from './handler.js';
 import type { IoThread } from './io.js';
 import { Server } from './server.js';
 import { snapshot } from './snapshot/found.js';
-import { makeSnapshotLater } from './snapshot/later.js';
+import { scheduleSnapshotBuild } from './snapshot/later.js';
 import { captureStreams } from './streams.js';
 import { guardTimers } from './timers.js';
-import { loadWhole } from './whole-modules.js';
+import { guardModuleLoading } from './whole-modules.js';
 import type { Connection, Wire } from './wire.js';
 import { guardWorkers } from './workers.js';
 
 /** Resolves when requests can come. */
-export async function serve(connection: Connection, wire: Wire, io: IoThread): Promise<void> {
+export async function startKernel(connection: Connection, wire: Wire, io: IoThread): Promise<void> {
   const { version } = JSON.parse(readFileSync(new URL('../package.json', import.meta.url), 'utf8')) as {
     version: string;
   };
@@ -30,11 +30,11 @@ export async function serve(connection: Connection, wire: Wire, io: IoThread): P
   const onUncaught = (error: unknown): void => handler.stray('Uncaught', error);
 
   captureStreams();
-  guardExit();
+  guardProcessExit();
   guardWorkers();
-  guardChildren();
+  captureChildOutput();
   guardTimers(onUncaught);
-  loadWhole();
+  guardModuleLoading();
   process.on('SIGINT', () => handler.interrupt());
   process.on('uncaughtException', onUncaught);
   process.on('unhandledRejection', (reason) => handler.stray('Unhandled rejection', reason));
@@ -43,6 +43,6 @@ export async function serve(connection: Connection, wire: Wire, io: IoThread): P
   const started = server.start();
   // While the other thread begins: it is soon done, where most of it is in the snapshot.
   if (snapshot) handler.warmUp();
-  else makeSnapshotLater();
+  else scheduleSnapshotBuild();
   await started;
 }

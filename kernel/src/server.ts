@@ -8,9 +8,9 @@
 import type { Router } from 'zeromq';
 import type { Handler } from './handler.js';
 import type { IoThread } from './io.js';
-import { loadLent } from './lent-packages.js';
+import { preloadProvided } from './lent-packages.js';
 import { clearTimeout, setImmediate, setTimeout } from './own-timers.js';
-import { noJob } from './shared.js';
+import { resetJob } from './shared.js';
 import { bind, zmq } from './sockets.js';
 import { log } from './streams.js';
 import { type Connection, type Content, type Extra, type Message, type Wire, WireError } from './wire.js';
@@ -122,7 +122,7 @@ export class Server {
   }
 
   async #answerBetween(message: Message, aborted: boolean, reply: Reply): Promise<void> {
-    noJob();
+    resetJob();
     this.#publish(message, 'status', { execution_state: 'busy' });
     try {
       await this.#dispatch(message, aborted, reply);
@@ -160,7 +160,7 @@ export class Server {
         clearTimeout(this.#warmUp);
         this.#warmUp = setTimeout(() => {
           handler.warmUp();
-          loadLent();
+          preloadProvided();
           this.#practise(PRACTICES);
         }, WARM_UP_MS);
         return;

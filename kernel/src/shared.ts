@@ -16,13 +16,13 @@ export const INPUT = 2;
 export const JOB = 3;
 
 /** When the last cell began, in hundredths of a second since the machine was started. */
-export const BEGAN = 4;
+export const CELL_START = 4;
 
 /** How deep the main thread is in steps of work that hear an interrupt when they are done. */
 export const STEP = 5;
 
 /** The cell that was last asked to end. */
-export const ASKED = 6;
+export const INTERRUPTED_CELL = 6;
 
 /** Values of `JOB`. */
 export const job = { none: 0, running: 1, ending: 2 } as const;
@@ -82,7 +82,7 @@ export function stoppable<T>(work: () => T): T {
 }
 
 /** The kernel's own code runs: what job there was has ended, one way or the other. */
-export function noJob(): void {
+export function resetJob(): void {
   Atomics.store(shared, JOB, job.none);
   Atomics.store(shared, CRITICAL, 0);
   Atomics.store(shared, STEP, 0);
@@ -90,11 +90,11 @@ export function noJob(): void {
 
 /** Whether the user has interrupted the cell that runs: known while the main thread is too busy to hear of it. */
 export function isInterrupted(): boolean {
-  return Atomics.load(shared, ASKED) === Atomics.load(shared, CELL);
+  return Atomics.load(shared, INTERRUPTED_CELL) === Atomics.load(shared, CELL);
 }
 
 /** A new cell begins: an interrupt that was meant for the one before does not concern it. */
 export function nextCell(): void {
-  Atomics.store(shared, BEGAN, Math.floor(uptime() * 100));
+  Atomics.store(shared, CELL_START, Math.floor(uptime() * 100));
   Atomics.add(shared, CELL, 1);
 }

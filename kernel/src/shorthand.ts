@@ -8,7 +8,7 @@ import type * as Ts from '@tslab/typescript-for-tslab';
  */
 
 /** `ts.visitEachChild`, for a visitor that may replace names. */
-export function visitingShorthands(ts: typeof Ts): typeof Ts.visitEachChild {
+export function createShorthandVisitor(ts: typeof Ts): typeof Ts.visitEachChild {
   return ((node: Ts.Node, visitor: Ts.Visitor, ...rest: [Ts.TransformationContext]) =>
     ts.visitEachChild(
       node,
@@ -24,7 +24,7 @@ export function visitingShorthands(ts: typeof Ts): typeof Ts.visitEachChild {
 const answering = new WeakSet<Ts.TypeChecker>();
 
 /** Makes `checker` answer for the variable behind a shorthand. */
-export function answerForVariables(ts: typeof Ts, checker: Ts.TypeChecker): void {
+export function resolveShorthandsToVariables(ts: typeof Ts, checker: Ts.TypeChecker): void {
   if (answering.has(checker)) return;
   answering.add(checker);
   const asked = checker.getSymbolAtLocation;

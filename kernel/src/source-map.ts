@@ -15,7 +15,7 @@ export interface MapPayload {
 }
 
 /** A place in a text, both counted from 0. */
-export interface Place {
+export interface Position {
   readonly line: number;
   readonly column: number;
 }
@@ -23,28 +23,28 @@ export interface Place {
 const COMMENT = /^\/\/# sourceMappingURL=(?:data:application\/json;base64,)?(\S*)\s*$/m;
 
 /** The map at the end of `code`, when it is written into it. */
-export function inlineMap(code: string): MapPayload | undefined {
+export function readInlineMap(code: string): MapPayload | undefined {
   const data = COMMENT.exec(code)?.[1];
   return data ? (JSON.parse(Buffer.from(data, 'base64').toString('utf8')) as MapPayload) : undefined;
 }
 
-export function withoutMap(code: string): string {
+export function stripInlineMap(code: string): string {
   return code.replace(COMMENT, '');
 }
 
 /** Maps in a row, the one of the last step first. Looked up, not merged, and read when an error is: few cells throw. */
-export type Chain = readonly MapPayload[];
+export type SourceMapChain = readonly MapPayload[];
 
 /** The place in the original of `place` in the output; null where the compiler made the code up. */
-export function originalPlace(chain: Chain, place: Place): Place | null {
-  let at: Place | null = place;
+export function originalPosition(chain: SourceMapChain, place: Position): Position | null {
+  let at: Position | null = place;
   for (const map of chain) at = at && lookup(map, at);
   return at;
 }
 
 const read = new WeakMap<MapPayload, SourceMap>();
 
-function lookup(payload: MapPayload, place: Place): Place | null {
+function lookup(payload: MapPayload, place: Position): Position | null {
   const map = read.get(payload) ?? new SourceMap(payload as never);
   read.set(payload, map);
   const entry = map.findEntry(place.line, place.column);

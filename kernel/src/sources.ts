@@ -1,17 +1,17 @@
 /** The texts of local modules: read, compiled, and kept for as long as their files stay as they are. */
 import { readFileSync } from 'node:fs';
 import type * as Ts from '@tslab/typescript-for-tslab';
-import { isFile, type Look, look, surelySame } from './files.js';
-import { isCompiled, labelOf } from './local-files.js';
-import { renamingRequire, usingRequire } from './module-syntax.js';
+import { type FileStamp, isFile, isUnchanged, stampFile } from './files.js';
+import { isCompiled, relativeLabel } from './local-files.js';
+import { renameLocalRequire, rewriteDynamicImports } from './module-syntax.js';
 import type { Script } from './script.js';
 import { critical } from './shared.js';
-import { type MapPayload, withoutMap } from './source-map.js';
+import { type MapPayload, stripInlineMap } from './source-map.js';
 import type { Tslab } from './tslab.js';
 
 interface Source {
   readonly code: string;
-  last: Look;
+  last: FileStamp;
   /** JavaScript, or JSON as it is; made when first asked for. */
   text: string | undefined;
   script: Script | undefined;
@@ -35,10 +35,10 @@ export function createSources(tslab: Tslab, cwd: string): Sources {
   /** The text as it is now. */
   function current(path: string): Source | undefined {
     const code = defined.get(path);
-    const now = code === undefined ? look(path) : { stamp: 'defined', settled: false };
+    const now = code === undefined ? stampFile(path) : { stamp: 'defined', settled: false };
     const before = kept.get(path);
     if (now.stamp === '') return undefined;
-    if (before && surelySame(before.last, now)) return before;
+    if (before && isUnchanged(before.last, now)) return before;
     const text = code ?? readFileSync(path, 'utf8').replace(/^\uFEFF/, '');
     if (before?.code === text) {
       before.last = now;
@@ -53,14 +53,14 @@ export function createSources(tslab: Tslab, cwd: string): Sources {
     if (!isCompiled(path)) return source.code;
     const { outputText, sourceMapText } = critical(() => transpile(tslab.ts, path, source.code));
     source.script = {
-      label: labelOf(path, cwd),
+      label: relativeLabel(path, cwd),
       code: source.code,
       chain: sourceMapText === undefined ? undefined : [JSON.parse(sourceMapText) as MapPayload],
       above: 0,
       lines: Number.POSITIVE_INFINITY,
       prefix: 0,
     };
-    return withoutMap(outputText);
+    return stripInlineMap(outputText);
   }
 
   return {
@@ -71,7 +71,7 @@ export function createSources(tslab: Tslab, cwd: string): Sources {
     version: (path) => current(path)?.code,
     read(path) {
       const source = current(path);
-      if (!source) throw new Error(`${labelOf(path, cwd)} was there a moment ago, and is gone.`);
+      if (!source) throw new Error(`${relativeLabel(path, cwd)} was there a moment ago, and is gone.`);
       source.text ??= compile(path, source);
       return { version: source.code, text: source.text };
     },
@@ -94,6 +94,6 @@ function transpile(ts: typeof Ts, fileName: string, code: string): Ts.TranspileO
       sourceMap: true,
       newLine: ts.NewLineKind.LineFeed,
     },
-    transformers: { before: [renamingRequire(ts), usingRequire(ts)] },
+    transformers: { before: [renameLocalRequire(ts), rewriteDynamicImports(ts)] },
   });
 }

@@ -3,42 +3,42 @@
  * frames alone, with the places in what they typed.
  */
 import type { CellSource } from './script.js';
-import type { Place } from './source-map.js';
+import type { Position } from './source-map.js';
 
 /** A frame of a stack trace, in what the user typed. */
 export interface Frame {
   readonly source: CellSource;
-  readonly place: Place;
+  readonly place: Position;
   /** The function, if it has a name. */
   readonly name: string | undefined;
 }
 
 /** Where in what was typed a place in a script is; undefined where no one typed it. */
-type Typed = (script: string, place: Place) => Omit<Frame, 'name'> | undefined;
+type Typed = (script: string, place: Position) => Omit<Frame, 'name'> | undefined;
 
 const known = new WeakMap<Error, readonly Frame[]>();
 
 /** The user's frames in the stack trace of `error`, as far as its stack is what it was when it was made. */
-export function framesOf(error: Error): readonly Frame[] {
+export function getUserFrames(error: Error): readonly Frame[] {
   // It is made when it is first asked for.
   void error.stack;
   return known.get(error) ?? [];
 }
 
 /** What a frame is told as. */
-export function frameText({ source, place, name }: Frame): string {
+export function formatFrame({ source, place, name }: Frame): string {
   return `${source.label}, line ${place.line + 1}, column ${place.column + 1}${name ? ` in ${name}` : ''}`;
 }
 
 /** From now on, stack traces have the user's frames. A cell may still set an `Error.prepareStackTrace` of its own. */
-export function describeStacks(typed: Typed): void {
+export function installStackFormatter(typed: Typed): void {
   const usual = Error.prepareStackTrace;
   Error.prepareStackTrace = (error, sites) => {
     const frames = sites.flatMap((site) => frameOf(site, typed) ?? []);
     // Nothing of the user's: Node's own, or ours, and then all of it is of use.
     if (frames.length === 0) return usual(error, sites);
     known.set(error, frames);
-    return [usual(error, []), ...frames.map((frame) => `    at ${frameText(frame)}`)].join('\n');
+    return [usual(error, []), ...frames.map((frame) => `    at ${formatFrame(frame)}`)].join('\n');
   };
 }
 

@@ -21,7 +21,7 @@ export function currentOutput(): CellOutput | undefined {
 }
 
 /** The output of the cell that the running code is of, or was left behind by; undefined for the kernel's own. */
-export function inCell(): CellOutput | undefined {
+export function owningCell(): CellOutput | undefined {
   return running.getStore();
 }
 

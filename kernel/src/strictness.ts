@@ -23,7 +23,7 @@ const NAMES = [
 ] as const;
 
 /** The options for notebooks in `folder`. */
-export function strictness(ts: typeof Ts, folder: string): Ts.CompilerOptions {
+export function readStrictness(ts: typeof Ts, folder: string): Ts.CompilerOptions {
   const file = ts.findConfigFile(folder, ts.sys.fileExists);
   if (file === undefined) return OURS;
   const config = parsed(ts.sys.readFile(file)) ?? ts.readConfigFile(file, ts.sys.readFile).config;
@@ -62,7 +62,7 @@ const UNTYPED_THIS = 2683;
  * Whether nothing is wrong but that types are missing. `strict` alone does not ask for them: it stands in nearly every
  * tsconfig.json. (The compiler is not told so, for it knows the types of what is unwritten only where it asks for them.)
  */
-export function isUntyped({ code, messageText }: Ts.Diagnostic, options: Ts.CompilerOptions): boolean {
+export function isImplicitAny({ code, messageText }: Ts.Diagnostic, options: Ts.CompilerOptions): boolean {
   if (code === UNTYPED_THIS) return options.noImplicitThis !== true;
   if (options.noImplicitAny === true) return false;
   const message = typeof messageText === 'string' ? messageText : messageText.messageText;

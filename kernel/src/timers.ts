@@ -5,8 +5,8 @@
  */
 import { clearInterval } from './own-timers.js';
 import { stoppable } from './shared.js';
-import { inCell } from './streams.js';
-import { interruptsOf } from './workers.js';
+import { owningCell } from './streams.js';
+import { countInterrupts } from './workers.js';
 
 type Callback = (this: unknown, ...args: unknown[]) => unknown;
 type Timer = (callback: Callback, ...rest: unknown[]) => unknown;
@@ -17,7 +17,7 @@ export function guardTimers(onThrow: (error: unknown) => void): void {
   for (const name of ['setTimeout', 'setInterval', 'setImmediate']) {
     const original = timers[name] as Timer;
     const guarded: Timer = (callback, ...rest) =>
-      original(typeof callback === 'function' && inCell() ? asJob(callback, onThrow) : callback, ...rest);
+      original(typeof callback === 'function' && owningCell() ? asJob(callback, onThrow) : callback, ...rest);
     // What `util.promisify` looks for comes along.
     Object.defineProperties(guarded, Object.getOwnPropertyDescriptors(original));
     timers[name] = guarded;
@@ -25,12 +25,12 @@ export function guardTimers(onThrow: (error: unknown) => void): void {
 }
 
 function asJob(callback: Callback, onThrow: (error: unknown) => void): Callback {
-  const cell = inCell();
-  const before = cell && interruptsOf(cell);
+  const cell = owningCell();
+  const before = cell && countInterrupts(cell);
   let inside = false;
   return function job(...args) {
     // The last call never came to its end: it was ended by force, and the next would be like it.
-    const stopped = inside || (cell && interruptsOf(cell) !== before);
+    const stopped = inside || (cell && countInterrupts(cell) !== before);
     if (stopped) return clearInterval(this as NodeJS.Timeout);
     const call = (): void => {
       inside = true;

@@ -6,15 +6,15 @@
 import type * as Ts from '@tslab/typescript-for-tslab';
 
 /** The compiler's number for an `await` outside an async function. */
-export const AWAIT = 1308;
+export const AWAIT_OUTSIDE_ASYNC = 1308;
 
 /** Where the word stands: offsets in the text of `source`. */
-export function topLevelAwaits(ts: typeof Ts, source: Ts.SourceFile): ReadonlySet<number> {
+export function findTopLevelAwaits(ts: typeof Ts, source: Ts.SourceFile): ReadonlySet<number> {
   return new Set(found(ts, source).map((node) => node.getStart(source)));
 }
 
 /** The `for await` that `module` waits with, as mistakes. */
-export function waitingLoops(ts: typeof Ts, module: Ts.SourceFile): Ts.Diagnostic[] {
+export function checkTopLevelForAwait(ts: typeof Ts, module: Ts.SourceFile): Ts.Diagnostic[] {
   return found(ts, module)
     .filter((node) => !ts.isAwaitExpression(node))
     .map((node) => ({
@@ -22,7 +22,7 @@ export function waitingLoops(ts: typeof Ts, module: Ts.SourceFile): Ts.Diagnosti
       start: node.getStart(module),
       length: 'await'.length,
       category: ts.DiagnosticCategory.Error,
-      code: AWAIT,
+      code: AWAIT_OUTSIDE_ASYNC,
       messageText: "'for await' loops are only allowed within async functions.",
     }));
 }

@@ -12,11 +12,11 @@ import vm from 'node:vm';
 import type * as Ts from '@tslab/typescript-for-tslab';
 import type { Converter, ConvertResult } from 'tslab/dist/converter.js';
 import type { Executor } from 'tslab/dist/executor.js';
-import { usingRequire } from './module-syntax.js';
+import { rewriteDynamicImports } from './module-syntax.js';
 import { type Program, patchProgram } from './program.js';
-import { visitingShorthands } from './shorthand.js';
+import { createShorthandVisitor } from './shorthand.js';
 import { snapshot } from './snapshot/found.js';
-import { type Chain, inlineMap, type MapPayload, withoutMap } from './source-map.js';
+import { type MapPayload, readInlineMap, type SourceMapChain, stripInlineMap } from './source-map.js';
 
 export type { Converter, ConvertResult, Executor };
 
@@ -53,7 +53,7 @@ export interface Tslab {
   /** Where `import { display } from 'tslab'` sends what it shows. */
   onDisplay(write: (content: DisplayContent, update: boolean | undefined) => void): void;
   /** The source map of JavaScript that the converter gave, if it made it. */
-  mapOf(output: string): Chain | undefined;
+  mapOf(output: string): SourceMapChain | undefined;
 }
 
 /**
@@ -84,28 +84,28 @@ export function loadTslab(): Tslab {
 function load(): Tslab {
   const ts = snapshot?.ts ?? (fromTslab(compilerPath) as typeof Ts);
   // Maps of what the running conversion emitted: read by `mapOf` right after it, then forgotten.
-  const maps = new Map<string, Chain>();
+  const maps = new Map<string, SourceMapChain>();
   const { patches, program } = patchProgram(ts);
   const ours = {
     ...patches,
     // tslab takes what is no ES module apart, name by name, and there are thousands.
     __esModule: true,
-    visitEachChild: visitingShorthands(ts),
+    visitEachChild: createShorthandVisitor(ts),
     transpileModule: (input: string, options: Ts.TranspileOptions): Ts.TranspileOutput => {
-      const first = inlineMap(input);
+      const first = readInlineMap(input);
       if (maps.size > 100) maps.clear();
       // To go through the compiler again takes as long as its first way: only imports need it.
       if (!/\bimport\b/.test(input)) {
-        const outputText = withoutMap(input);
+        const outputText = stripInlineMap(input);
         if (first) maps.set(outputText, [first]);
         return { outputText };
       }
-      const out = ts.transpileModule(withoutMap(input), {
+      const out = ts.transpileModule(stripInlineMap(input), {
         ...options,
         compilerOptions: { ...options.compilerOptions, sourceMap: true },
-        transformers: { before: [usingRequire(ts)] },
+        transformers: { before: [rewriteDynamicImports(ts)] },
       });
-      const outputText = withoutMap(out.outputText);
+      const outputText = stripInlineMap(out.outputText);
       const last = out.sourceMapText && (JSON.parse(out.sourceMapText) as MapPayload);
       if (first && last) maps.set(outputText, [last, first]);
       return { ...out, outputText };

@@ -59,7 +59,7 @@ function currentOf(name: string, { get }: PropertyDescriptor): unknown {
 }
 
 /** tslab has a cell export its variables and its result. Without other modules' syntax it is a plain script, and shares them. */
-export function sharingVariables(ts: typeof Ts): Ts.TransformerFactory<Ts.SourceFile> {
+export function shareVariables(ts: typeof Ts): Ts.TransformerFactory<Ts.SourceFile> {
   const { factory } = ts;
   const accessors = ({ name }: Ts.ExportSpecifier): Ts.AccessorDeclaration[] => {
     const value = factory.createUniqueName('value');

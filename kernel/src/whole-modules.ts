@@ -10,7 +10,7 @@ const { cache } = createRequire(import.meta.url);
 const begun = new Set<string>();
 
 /** From now on, what `require` loads is whole. */
-export function loadWhole(): void {
+export function guardModuleLoading(): void {
   const modules = Module.prototype as unknown as { load(file: string): void };
   const { load } = modules;
   modules.load = function (file) {
@@ -25,7 +25,7 @@ export function loadWhole(): void {
 }
 
 /** To be called when nothing is being loaded: what has begun was cut short. */
-export function forgetHalves(): void {
+export function evictPartialModules(): void {
   for (const file of begun) delete cache[file];
   begun.clear();
 }

@@ -4,7 +4,7 @@
  * https://jupyter-client.readthedocs.io/en/stable/messaging.html#the-wire-protocol
  */
 import { createHmac, randomUUID, timingSafeEqual } from 'node:crypto';
-import { makeRoom } from './make-room.js';
+import { evictOldest } from './make-room.js';
 
 /** What a connection file holds. */
 export interface Connection {
@@ -117,7 +117,7 @@ export class Wire {
   #refuseReplay(signature: string): void {
     if (signature === '') return;
     if (this.#seen.has(signature)) throw new WireError('a message that came before');
-    makeRoom(this.#seen, REMEMBERED);
+    evictOldest(this.#seen, REMEMBERED);
     this.#seen.add(signature);
   }
 

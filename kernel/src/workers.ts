@@ -4,10 +4,10 @@
  */
 import { syncBuiltinESMExports } from 'node:module';
 import threads, { type Worker, type WorkerOptions } from 'node:worker_threads';
-import { OUTLIVES_ITS_CELL } from './contract.js';
+import { PERSISTENT_WORKER_NAME } from './contract.js';
 import { InterruptedError } from './errors.js';
 import type { CellOutput } from './output.js';
-import { inCell } from './streams.js';
+import { owningCell } from './streams.js';
 
 const started = new WeakMap<CellOutput, Set<Worker>>();
 /** Cells that were interrupted: a pool, told that a thread has ended, would start another. */
@@ -18,10 +18,10 @@ const interrupts = new WeakMap<CellOutput, number>();
 export function guardWorkers(): void {
   threads.Worker = class extends threads.Worker {
     constructor(file: string | URL, options?: WorkerOptions) {
-      const cell = inCell();
+      const cell = owningCell();
       if (cell && interrupted.has(cell)) throw new InterruptedError();
       super(file, options);
-      if (!cell || options?.name === OUTLIVES_ITS_CELL) return;
+      if (!cell || options?.name === PERSISTENT_WORKER_NAME) return;
       const known = started.get(cell) ?? new Set();
       started.set(cell, known.add(this));
       this.once('exit', () => known.delete(this));
@@ -31,19 +31,19 @@ export function guardWorkers(): void {
 }
 
 /** How often a cell was interrupted: what it set before the last time does not go on. */
-export function interruptsOf(cell: CellOutput): number {
+export function countInterrupts(cell: CellOutput): number {
   return interrupts.get(cell) ?? 0;
 }
 
 /** What a cell set to be called later is called by the reader: that is not what was interrupted. */
-export function startsAnew(): void {
-  const cell = inCell();
+export function clearInterrupted(): void {
+  const cell = owningCell();
   if (cell) interrupted.delete(cell);
 }
 
 /** Ends the threads of a cell, and those it would start. */
-export function endWorkers(cell: CellOutput): void {
+export function terminateWorkers(cell: CellOutput): void {
   interrupted.add(cell);
-  interrupts.set(cell, interruptsOf(cell) + 1);
+  interrupts.set(cell, countInterrupts(cell) + 1);
   for (const worker of started.get(cell) ?? []) void worker.terminate();
 }

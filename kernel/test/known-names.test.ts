@@ -9,7 +9,7 @@ test('a built-in module that a later Node adds, as Node 26 added node:ffi, is no
     modules.syncBuiltinESMExports();
     const load = process.getBuiltinModule;
     process.getBuiltinModule = (name) => (name === 'node:future' ? process.emitWarning('experimental') : load(name));
-    import(process.argv[1]).then(({ importsOf }) => console.log(importsOf(undefined, 'gzipSync').join()));`;
+    import(process.argv[1]).then(({ suggestImports }) => console.log(suggestImports(undefined, 'gzipSync').join()));`;
   const module = new URL('../dist/known-names.js', import.meta.url).href;
   expect(spawnSync(process.execPath, ['-e', script, module], { encoding: 'utf8' })).toMatchObject({
     stdout: "import { gzipSync } from 'node:zlib';\n",

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
-import { Overflow, SHOWN } from '../src/overflow.js';
+import { OUTPUT_LIMITS, Overflow } from '../src/overflow.js';
 import { Client } from './client.js';
 
 let kernel: Client;
@@ -81,9 +81,9 @@ test('a cell that is interrupted while it prints too much loses no line', async 
 
 test('one endless line is cut as well, and continued in the file', async () => {
   const { stdout, reply } = await kernel.run("process.stdout.write('x'.repeat(5_000_000))");
-  expect(stdout.length).toBe(SHOWN.chars + 1);
+  expect(stdout.length).toBe(OUTPUT_LIMITS.chars + 1);
   expect(readFileSync(join(folder, 'out', `cell-${reply.execution_count}.txt`), 'utf8').length).toBe(
-    5_000_000 - SHOWN.chars,
+    5_000_000 - OUTPUT_LIMITS.chars,
   );
 });
 
@@ -113,7 +113,7 @@ test('what happened after the file was begun is told still: errors, and what is 
 test('a single line more is called one, also before it has ended', () => {
   for (const text of ['last\n', 'last']) {
     const overflow = new Overflow(join(folder, 'out'), 'one');
-    overflow.take(`${'\n'.repeat(SHOWN.lines)}${text}`);
+    overflow.take(`${'\n'.repeat(OUTPUT_LIMITS.lines)}${text}`);
     overflow.end();
     expect(overflow.notice()).toMatch(/\n1 more line is in .*one.*\.txt\.\n$/);
   }
@@ -122,7 +122,7 @@ test('a single line more is called one, also before it has ended', () => {
 /** What is said of `text` when the file cannot be written in `place`. */
 function overflowing(place: string) {
   const overflow = new Overflow(place, 'cell-1');
-  const shown = overflow.take('\n'.repeat(SHOWN.lines + 5));
+  const shown = overflow.take('\n'.repeat(OUTPUT_LIMITS.lines + 5));
   overflow.take('more');
   overflow.end();
   return { shown, notice: overflow.notice() };
@@ -139,6 +139,6 @@ test('where no file can be written, the reader is told that the rest is not kept
   const place = join(folder, 'taken');
   writeFileSync(place, '');
   const { shown, notice } = overflowing(place);
-  expect(shown).toBe('\n'.repeat(SHOWN.lines));
+  expect(shown).toBe('\n'.repeat(OUTPUT_LIMITS.lines));
   expect(notice).toMatch(/^This is too much for a page, and the rest of the output is not kept: E[A-Z]+/);
 });

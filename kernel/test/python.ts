@@ -7,10 +7,10 @@ import { delimiter, join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { afterAll } from 'vitest';
 import { kernelCommand } from '../../scripts/lib/kernel-command.mjs';
-import { commandsOf, placesOf, pythonOf } from '../../scripts/lib/places.mjs';
+import { commandsOf, pythonOf, resolvePaths } from '../../scripts/lib/places.mjs';
 import { repo } from './client.js';
 
-const places = placesOf(repo);
+const places = resolvePaths(repo);
 
 /** The Python of .venv, with what the workbook has; or of .venv-test, with what only tests need besides. */
 export const pythons = { workbook: places.python, tests: pythonOf(places.testVenv) };

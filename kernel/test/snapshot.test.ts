@@ -4,7 +4,7 @@ import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSy
 import { hostname, tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { expect, test } from 'vitest';
-import { beside } from '../src/beside.js';
+import { tempPathFor } from '../src/beside.js';
 import { Client } from './client.js';
 
 /** What has to do with the declarations that are in it, and with those that are not. */
@@ -33,7 +33,7 @@ test('what a killed process left beside its place is removed, and nothing that i
   const { pid: gone } = spawnSync(process.execPath, ['--version']);
   const names = [`${gone}@${hostname()}`, `${process.ppid}@${hostname()}`, `${gone}@elsewhere`];
   for (const name of names) writeFileSync(join(folder, `a.${name}`), '');
-  const own = beside(join(folder, 'a'));
+  const own = tempPathFor(join(folder, 'a'));
   writeFileSync(own, '');
   const left = [...names.slice(1).map((name) => `a.${name}`), basename(own)];
   expect(readdirSync(folder).sort()).toEqual(left.sort());

@@ -7,13 +7,13 @@ import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync } from
 import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { machineNpm } from '../../scripts/lib/node-runtime.mjs';
+import { findSystemNpm } from '../../scripts/lib/node-runtime.mjs';
 import { pythonOf } from '../../scripts/lib/places.mjs';
 
 const here = dirname(fileURLToPath(import.meta.url));
 const kernel = dirname(here);
 const [folder] = process.argv.slice(2);
-const npm = machineNpm();
+const npm = findSystemNpm();
 if (folder === undefined || npm === undefined) {
   console.error(
     folder === undefined ? 'Usage: node kernel/wheel/build.mjs FOLDER' : 'There is no npm beside Node.',

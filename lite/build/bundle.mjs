@@ -6,7 +6,7 @@ import { parse } from 'acorn';
 import { build } from 'esbuild';
 import MagicString from 'magic-string';
 import subsetFont from 'subset-font';
-import { COUNTER, lookInLoops } from '../src/worker/loops.ts';
+import { COUNTER, instrumentLoops } from '../src/worker/loops.ts';
 import { declarations, typescript } from './declarations.mjs';
 import { lite, root } from './places.mjs';
 import { COMPILER_STAND_INS, KERNEL_STAND_INS, NODE_STAND_INS } from './stand-ins.mjs';
@@ -94,7 +94,7 @@ const createBrowserPlugin = (standIns, unused, versions = {}) => ({
       },
       ({ path }) => {
         const text = new MagicString(readFileSync(path, 'utf8'));
-        lookInLoops(parse(text.original, { ecmaVersion: 'latest', sourceType: 'module' }), text);
+        instrumentLoops(parse(text.original, { ecmaVersion: 'latest', sourceType: 'module' }), text);
         return { contents: COUNTER + text.toString() };
       },
     );

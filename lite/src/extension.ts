@@ -10,26 +10,27 @@ import type {
   Signal,
 } from './page/jupyterlab.js';
 import { type Helpers, Kernel } from './page/kernel.js';
-import { containers, moduleOf, useModules } from './page/modules.js';
-import { setFormulasWhenSeen } from './site/formulas.js';
-import { leadLinks } from './site/links.js';
-import { keepFiles } from './site/offline.js';
-import { plotly, plotRenderer } from './site/plot.js';
+import { containers, getSharedModule, setSharedModules } from './page/modules.js';
+import { typesetLazily } from './site/formulas.js';
+import { installLinkHandler } from './site/links.js';
+import { cacheSiteFiles } from './site/offline.js';
+import { createPlotRenderer, loadPlotly } from './site/plot.js';
 import { createPrintPlugin } from './site/print.js';
-import { draw, notebooksIn, save } from './site/save.js';
-import { keepOlder, rememberVersions } from './site/versions.js';
+import { draw, readNotebooks, save } from './site/save.js';
+import { renameOutdatedCopies, trackVersions } from './site/versions.js';
 import { loadWidgets } from './site/widgets.js';
 
 const NAME = 'quorumlab-lite';
 
 async function plugin(): Promise<object> {
-  const { IKernelSpecs, IKernelClient } = await moduleOf<Record<string, unknown>>('@jupyterlite/services');
-  const { IRenderMimeRegistry } = await moduleOf<Record<string, unknown>>('@jupyterlab/rendermime');
-  const signals = await moduleOf<{ Signal: new (sender: unknown) => Signal }>('@lumino/signaling');
-  const { Notification } = await moduleOf<{ Notification: { info(text: string, options: object): void } }>(
-    '@jupyterlab/apputils',
-  );
-  const renderer = await plotRenderer();
+  const { IKernelSpecs, IKernelClient } =
+    await getSharedModule<Record<string, unknown>>('@jupyterlite/services');
+  const { IRenderMimeRegistry } = await getSharedModule<Record<string, unknown>>('@jupyterlab/rendermime');
+  const signals = await getSharedModule<{ Signal: new (sender: unknown) => Signal }>('@lumino/signaling');
+  const { Notification } = await getSharedModule<{
+    Notification: { info(text: string, options: object): void };
+  }>('@jupyterlab/apputils');
+  const renderer = await createPlotRenderer();
   return {
     id: `${NAME}:kernel`,
     autoStart: true,
@@ -41,13 +42,13 @@ async function plugin(): Promise<object> {
       rendermime: RenderMime,
     ) {
       rendermime.addFactory(renderer, 0);
-      const loadMathJax = setFormulasWhenSeen(rendermime);
-      leadLinks(rendermime);
+      const loadMathJax = typesetLazily(rendermime);
+      installLinkHandler(rendermime);
       document.head.append(Object.assign(document.createElement('style'), { textContent: dark }));
-      keepFiles();
+      cacheSiteFiles();
       const { contents } = application.serviceManager;
-      const kept = await keepOlder(contents);
-      rememberVersions(contents);
+      const kept = await renameOutdatedCopies(contents);
+      trackVersions(contents);
       for (const [path, name] of kept) {
         Notification.info(`There is a new version of ${path}. Yours is now ${name}.`, { autoClose: false });
       }
@@ -55,7 +56,7 @@ async function plugin(): Promise<object> {
       const helpers: Helpers = {
         draw,
         save: (file) => save(contents, file),
-        notebooks: () => notebooksIn(contents, 'notebooks'),
+        notebooks: () => readNotebooks(contents, 'notebooks'),
         loadWidgets() {
           widgets ??= loadWidgets(application).catch((error) => {
             // The network may come back.
@@ -84,7 +85,7 @@ async function plugin(): Promise<object> {
           // Where it does not come, JupyterLite says so.
           await kernel.ready;
           // The first figure needs it.
-          void plotly();
+          void loadPlotly();
           return kernel;
         },
       });
@@ -99,7 +100,7 @@ async function plugin(): Promise<object> {
 }
 
 containers[NAME] = {
-  init: useModules,
+  init: setSharedModules,
   get: async () => {
     const module = { __esModule: true, default: [await plugin(), await createPrintPlugin(`${NAME}:print`)] };
     return () => module;

@@ -1,6 +1,6 @@
 /** What the page and the kernel's worker ask of each other. */
 import type { ProxyMarked, Remote } from 'comlink';
-import type { Saved } from '../../dist/notebook/notebooks.node.js';
+import type { SavedNotebook } from '../../dist/notebook/notebooks.node.js';
 import type { Line } from './kernel/shared.js';
 import type { File, Picture, Rendered } from './site/save.js';
 
@@ -21,7 +21,7 @@ export interface Request {
 }
 
 /** A message of Jupyter's, to the page; `last` where nothing else answers the request. */
-export interface Answer {
+export interface OutgoingMessage {
   readonly parent: Header;
   readonly channel: 'iopub' | 'shell';
   readonly type: string;
@@ -31,11 +31,11 @@ export interface Answer {
 }
 
 export interface Page {
-  answer(answer: Answer): void;
+  answer(answer: OutgoingMessage): void;
   draw(picture: Picture): Promise<Rendered>;
   save(file: File): Promise<void>;
   /** As they were last saved. */
-  notebooks(): Promise<readonly Saved[]>;
+  notebooks(): Promise<readonly SavedNotebook[]>;
 }
 
 export interface KernelWorker {

@@ -9,7 +9,7 @@ import { cpSync, readFileSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
 import { rolldown } from 'rolldown';
 import { parseAst } from 'rolldown/parseAst';
-import { filesAt } from './made-from.mjs';
+import { listFiles } from './made-from.mjs';
 
 /** Each may import those before it. A file takes in what it imports, unless one before it has done so. */
 const rooms = [
@@ -23,7 +23,7 @@ const DIST = '@dist/';
 /** @param {string} dist the compiled modules, which are replaced */
 export async function bundle(dist) {
   const modules = join(dist, 'modules');
-  const names = filesAt(dist).flatMap((file) =>
+  const names = listFiles(dist).flatMap((file) =>
     file.endsWith('.js') ? relative(dist, file).replaceAll(sep, '/').slice(0, -'.js'.length) : [],
   );
   for (const name of names) cpSync(join(dist, `${name}.js`), join(modules, `${name}.js`));

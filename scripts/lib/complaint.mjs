@@ -1,5 +1,5 @@
 /** Errors that are the user's to mend: shown as their message alone, never as a stack trace. */
-export class Complaint extends Error {
+export class UserError extends Error {
   /**
    * @param {string} message
    * @param {number} [code] the exit code: 2 where the command line is wrong
@@ -11,7 +11,7 @@ export class Complaint extends Error {
 }
 
 /** A program's failure, with what it printed. */
-export class Failed extends Error {
+export class CommandError extends Error {
   /**
    * @param {number} code
    * @param {string} output
@@ -23,8 +23,8 @@ export class Failed extends Error {
 }
 
 /** @param {string[]} found what there is instead, such as "python3 is Python 3.8.10" */
-export const noPython = (found) =>
-  new Complaint(
+export const missingPythonError = (found) =>
+  new UserError(
     `The workbook needs Python 3.10 or later, with its module venv. ${found.length > 0 ? `Here, ${found.join(', ')}.` : 'None was found here.'}
   Debian, Ubuntu: sudo apt install python3 python3-venv
   macOS:          brew install python   (or https://www.python.org/downloads)

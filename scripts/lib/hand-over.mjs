@@ -9,7 +9,7 @@ import { chosenNode } from './setup.mjs';
  * @param {string[]} args
  * @returns {Promise<boolean>} false where this Node may do it itself, or there is no other
  */
-export async function handOver(args) {
+export async function delegateCli(args) {
   const node = chosenNode();
   const program = join(places.dist, 'cli', 'main.js');
   if (!node || node === process.execPath || !existsSync(program)) return false;

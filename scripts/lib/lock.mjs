@@ -29,13 +29,13 @@ export async function withLock(lock, work, onWait = () => {}) {
     if (holder) await new Promise((resolve) => setTimeout(resolve, 200));
   }
   const beat = setInterval(() => {
-    for (const pid of namesIn(lock)) enter(lock, pid);
+    for (const pid of namesIn(lock)) addHolder(lock, pid);
   }, heartbeat);
   try {
     return await work();
   } finally {
     clearInterval(beat);
-    leave(lock, process.pid);
+    removeHolder(lock, process.pid);
     atWork(lock);
   }
 }
@@ -45,7 +45,7 @@ export async function withLock(lock, work, onWait = () => {}) {
  * @param {string} lock
  */
 function take(mine, lock) {
-  enter(mine, process.pid);
+  addHolder(mine, process.pid);
   try {
     renameSync(mine, lock); // refused where there is a folder with something in it
     return true;
@@ -64,7 +64,7 @@ function atWork(lock) {
   const working = namesIn(lock).filter((pid) => {
     const touched = statSync(join(lock, pid), { throwIfNoEntry: false })?.mtimeMs ?? 0;
     if (isAlive(Number(pid)) && Date.now() - touched < silence) return true;
-    leave(lock, pid);
+    removeHolder(lock, pid);
     return false;
   });
   try {
@@ -88,13 +88,13 @@ function namesIn(lock) {
  * @param {string} lock
  * @param {string | number} pid
  */
-export const enter = (lock, pid) => writeFileSync(join(lock, String(pid)), '');
+export const addHolder = (lock, pid) => writeFileSync(join(lock, String(pid)), '');
 
 /**
  * @param {string} lock
  * @param {string | number} pid
  */
-export const leave = (lock, pid) => rmSync(join(lock, String(pid)), { force: true });
+export const removeHolder = (lock, pid) => rmSync(join(lock, String(pid)), { force: true });
 
 /** @param {number} pid */
 function isAlive(pid) {

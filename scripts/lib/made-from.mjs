@@ -11,9 +11,9 @@ import { join, relative } from 'node:path';
  * @param {string} root
  * @param {string[]} paths files and folders, relative to `root`; one that does not exist counts as empty
  */
-export function hashOf(root, paths) {
+export function hashFiles(root, paths) {
   const hash = createHash('sha256');
-  for (const file of paths.flatMap((path) => filesAt(join(root, path)))) {
+  for (const file of paths.flatMap((path) => listFiles(join(root, path)))) {
     const content = readFileSync(file);
     hash.update(`${relative(root, file)}:${content.length}:`).update(content);
   }
@@ -24,12 +24,12 @@ export function hashOf(root, paths) {
  * @param {string} path
  * @returns {string[]} the file itself, or all below the folder, sorted
  */
-export function filesAt(path) {
+export function listFiles(path) {
   const found = statSync(path, { throwIfNoEntry: false });
   if (!found?.isDirectory()) return found ? [path] : [];
   // Python writes its caches beside its sources.
   const names = readdirSync(path).filter((name) => name !== '__pycache__');
-  return names.sort().flatMap((name) => filesAt(join(path, name)));
+  return names.sort().flatMap((name) => listFiles(join(path, name)));
 }
 
 /** @param {string} folder */
@@ -39,7 +39,7 @@ const noteIn = (folder) => join(folder, '.made-from');
  * @param {string} folder
  * @returns {string | undefined} undefined where it is missing or was not finished
  */
-export function madeFrom(folder) {
+export function readStamp(folder) {
   try {
     return readFileSync(noteIn(folder), 'utf8');
   } catch {
@@ -51,7 +51,7 @@ export function madeFrom(folder) {
  * @param {string} folder
  * @param {string} sources
  */
-export const finished = (folder, sources) => writeFileSync(noteIn(folder), sources);
+export const writeStamp = (folder, sources) => writeFileSync(noteIn(folder), sources);
 
 /** @param {string} folder */
-export const unfinished = (folder) => rmSync(noteIn(folder), { force: true });
+export const removeStamp = (folder) => rmSync(noteIn(folder), { force: true });

@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { parse } from './arguments.mjs';
 import { foreground } from './command.mjs';
-import { Complaint } from './complaint.mjs';
+import { UserError } from './complaint.mjs';
 import { commandsOf, pythonOf } from './places.mjs';
 import { setUp } from './setup.mjs';
 import { start } from './start.mjs';
@@ -13,7 +13,7 @@ export async function main(args) {
   try {
     process.exitCode = await run(parse(args));
   } catch (error) {
-    if (!(error instanceof Complaint)) throw error; // a bug of ours: here the stack trace is of use
+    if (!(error instanceof UserError)) throw error; // a bug of ours: here the stack trace is of use
     console.error(error.message);
     process.exitCode = error.code;
     // Whoever reads only the last line must not miss that nothing was tested.
@@ -62,7 +62,7 @@ async function run(request) {
  */
 async function nbgrader({ course, rest }) {
   if (!existsSync(join(course, 'nbgrader_config.py')))
-    throw new Complaint(`${course} is no course: npx --no-install quorumlab course new makes one.`, 2);
+    throw new UserError(`${course} is no course: npx --no-install quorumlab course new makes one.`, 2);
   const { places, env } = await setUp({ nbgrader: true });
   const { nbgraderVenv: venv } = places;
   // nbgrader calls its helpers by their names.

@@ -17,7 +17,7 @@ export function satisfies(version, range) {
  * Is this machine's Node new enough for the workbook?
  * @param {string} root
  */
-export function machineNodeServes(root) {
+export function isSystemNodeSupported(root) {
   // The root's package is the library, which is content with less.
   const file = ['kernel/package.json', 'package.json'].find((path) => existsSync(join(root, path)));
   const { engines } = JSON.parse(readFileSync(join(root, String(file)), 'utf8'));
@@ -43,7 +43,7 @@ export function wheelNode(venv, platform = process.platform) {
  * shell, and a shell needs quoting.
  * @returns {string | undefined}
  */
-export function machineNpm(env = process.env) {
+export function findSystemNpm(env = process.env) {
   const bin = dirname(process.execPath);
   const candidates = [
     env.npm_execpath ?? '', // set by `npm start` itself; by yarn and pnpm too, hence the test of its name

@@ -26,11 +26,11 @@ const reaching = /** @type {Record<string, string>} */ ({
  * @param {string} python one that has pip
  * @param {typeof capture} execute
  */
-export async function installing(python, execute = capture) {
+export async function readInstallEnvironment(python, execute = capture) {
   const { output } = await execute(python, ['-m', 'pip', 'config', 'list'], {
     env: { ...environment(), PIP_USER: '0' },
   });
-  return settingsFor(output, environment());
+  return buildInstallEnvironment(output, environment());
 }
 
 /**
@@ -38,7 +38,7 @@ export async function installing(python, execute = capture) {
  * @param {Record<string, string | undefined>} user
  * @returns {Record<string, string | undefined>}
  */
-export function settingsFor(list, user) {
+export function buildInstallEnvironment(list, user) {
   const env = Object.fromEntries(Object.entries(user).filter(([name]) => !/^(PIP|UV)_/i.test(name)));
   // A user of uv may have told only that where packages are.
   const index = user.UV_DEFAULT_INDEX ?? user.UV_INDEX_URL;

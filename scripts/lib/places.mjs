@@ -9,7 +9,7 @@ const windows = process.platform === 'win32';
  * The places of a checkout.
  * @param {string} root the folder that holds package.json
  */
-export function placesOf(root) {
+export function resolvePaths(root) {
   const venv = join(root, '.venv');
   const setup = join(root, '.setup');
   const state = join(root, '.quorumlab');
@@ -38,10 +38,10 @@ export function placesOf(root) {
   };
 }
 
-/** @typedef {ReturnType<typeof placesOf>} Places */
+/** @typedef {ReturnType<typeof resolvePaths>} Places */
 
 /** This checkout. */
-export const places = placesOf(resolve(dirname(fileURLToPath(import.meta.url)), '..', '..'));
+export const places = resolvePaths(resolve(dirname(fileURLToPath(import.meta.url)), '..', '..'));
 
 /**
  * The Python of a virtual environment.

@@ -15,7 +15,7 @@ const seconds = (name) => (Date.now() - Number(working.get(name))) / 1000;
  * @param {string} name
  * @returns {(well: boolean) => void} says how it has ended
  */
-export function show(name) {
+export function startProgress(name) {
   const live = out.isTTY && !process.env.CI && process.env.TERM !== 'dumb';
   const clear = live ? '\r\x1b[2K' : '';
   working.set(name, Date.now());

@@ -1,6 +1,6 @@
 /** Finding a Python that can make a virtual environment. */
 import { capture } from './command.mjs';
-import { noPython } from './complaint.mjs';
+import { missingPythonError } from './complaint.mjs';
 
 /** Programs to try, in order. `py` is the Windows launcher; `python` may be Python 2 on old systems. */
 const candidates = ['python3', 'python', 'py', ...[14, 13, 12, 11, 10].map((minor) => `python3.${minor}`)];
@@ -20,7 +20,7 @@ except ImportError:
 /**
  * @param {typeof capture} [execute] for tests
  * @returns {Promise<string>} its path
- * @throws {import('./complaint.mjs').Complaint} which says what was found instead
+ * @throws {import('./complaint.mjs').UserError} which says what was found instead
  */
 export async function findPython(execute = capture) {
   const found = [];
@@ -32,5 +32,5 @@ export async function findPython(execute = capture) {
     if (state === 'able') return path;
     found.push(`${name} is Python ${version}${state === 'old' ? '' : ` ${state}`}`);
   }
-  throw noPython(found);
+  throw missingPythonError(found);
 }

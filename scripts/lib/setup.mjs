@@ -2,14 +2,14 @@
 import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { capture } from './command.mjs';
-import { Complaint, Failed } from './complaint.mjs';
+import { CommandError, UserError } from './complaint.mjs';
 import { diagnose } from './diagnose.mjs';
 import { environment } from './environment.mjs';
 import { writeJupyterFiles } from './jupyter-files.mjs';
-import { enter, leave, withLock } from './lock.mjs';
-import { machineNodeServes, machineNpm, wheelNode } from './node-runtime.mjs';
+import { addHolder, removeHolder, withLock } from './lock.mjs';
+import { findSystemNpm, isSystemNodeSupported, wheelNode } from './node-runtime.mjs';
 import { commandsOf, places as here } from './places.mjs';
-import { show } from './progress.mjs';
+import { startProgress } from './progress.mjs';
 import { buildStep } from './step-build.mjs';
 import { npmStep } from './step-npm.mjs';
 import { nbgraderStep, pythonStep, siteStep, testStep } from './step-python.mjs';
@@ -32,7 +32,7 @@ import { nbgraderStep, pythonStep, siteStep, testStep } from './step-python.mjs'
  * @param {{ tests?: boolean, site?: boolean, nbgrader?: boolean, places?: import('./places.mjs').Places, execute?: typeof capture }} [options]
  *   `tests`, `site`, `nbgrader`: what the commands of these names need as well; the others are for the set-up's own tests
  * @returns {Promise<Tools>}
- * @throws {Complaint} where something is missing or a step failed
+ * @throws {UserError} where something is missing or a step failed
  */
 export async function setUp({
   tests = false,
@@ -41,8 +41,8 @@ export async function setUp({
   places = here,
   execute = capture,
 } = {}) {
-  const npm = machineNpm();
-  const ownNode = !machineNodeServes(places.root) || !npm;
+  const npm = findSystemNpm();
+  const ownNode = !isSystemNodeSupported(places.root) || !npm;
   // Asked for late: a step may be what puts them there.
   const node = () => (ownNode && wheelNode(places.venv)?.node) || process.execPath;
   const npmCommand = () => (npm ? [process.execPath, npm] : Object.values(wheelNode(places.venv) ?? {}));
@@ -81,8 +81,8 @@ async function underLock({ setup, logs, lock }, work) {
   } catch (error) {
     // A full disk, or a folder that is another user's, is said in plain words here too.
     const { code, message } = /** @type {NodeJS.ErrnoException} */ (error);
-    const advice = code && !(error instanceof Complaint) && diagnose(`${code} ${message}`);
-    throw advice ? new Complaint(`${message}\n\n${advice}`) : error;
+    const advice = code && !(error instanceof UserError) && diagnose(`${code} ${message}`);
+    throw advice ? new UserError(`${message}\n\n${advice}`) : error;
   }
 }
 
@@ -112,23 +112,23 @@ async function runRows(rows, places, execute) {
 async function runStep({ name, run }, { root, lock, logs }, execute) {
   const log = join(logs, `${name.toLowerCase().replaceAll(' ', '-')}.log`);
   rmSync(log, { force: true });
-  const ended = show(name);
+  const ended = startProgress(name);
   try {
     await run(async (file, args, options) => {
       const tracked = {
-        onStart: (/** @type {number} */ pid) => enter(lock, pid),
-        onEnd: (/** @type {number} */ pid) => leave(lock, pid),
+        onStart: (/** @type {number} */ pid) => addHolder(lock, pid),
+        onEnd: (/** @type {number} */ pid) => removeHolder(lock, pid),
       };
       const { code, output } = await execute(file, args, { cwd: root, ...options, ...tracked, log });
-      if (code !== 0) throw new Failed(code, output);
+      if (code !== 0) throw new CommandError(code, output);
       return output;
     });
     ended(true);
   } catch (error) {
     ended(false);
-    if (!(error instanceof Failed)) throw error;
+    if (!(error instanceof CommandError)) throw error;
     const last = error.output.trimEnd().split(/\r?\n/).slice(-15);
-    throw new Complaint(`
+    throw new UserError(`
 ${last.map((line) => `  | ${line.slice(0, 200)}`).join('\n')}
 
 The step "${name}" failed (${error.message}).
@@ -143,7 +143,7 @@ All of its output is in ${relative(process.cwd(), log) || log}`);
  * @returns {string | undefined}
  */
 export function chosenNode(places = here) {
-  if (machineNodeServes(places.root)) return process.execPath;
+  if (isSystemNodeSupported(places.root)) return process.execPath;
   const node = wheelNode(places.venv)?.node;
   return node && existsSync(node) ? node : undefined;
 }

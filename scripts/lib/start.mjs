@@ -70,8 +70,8 @@ export function start({ python, places, env }, options) {
   const watch = setInterval(() => {
     if (process.env.npm_lifecycle_event && process.ppid !== parent && !stopping) stop();
   }, 500);
-  const tell = teller(options.browser, async (text, url) => {
-    if (!url || (await listening(url, child))) console.error(text);
+  const tell = createLogFilter(options.browser, async (text, url) => {
+    if (!url || (await waitUntilListening(url, child))) console.error(text);
   });
   for (const stream of [child.stdout, child.stderr]) {
     createInterface({ input: stream }).on('line', (line) => stopping || tell(line));
@@ -92,7 +92,7 @@ export function start({ python, places, env }, options) {
  * @param {import('node:child_process').ChildProcess} server
  * @returns {Promise<boolean>} whether it listens
  */
-export async function listening(url, server) {
+export async function waitUntilListening(url, server) {
   const { hostname, port } = new URL(url);
   while (server.exitCode === null && server.signalCode === null) {
     const socket = connect(Number(port), hostname);
@@ -116,7 +116,7 @@ export async function listening(url, server) {
  * @param {(text: string, url?: string) => void} [say] is given the address, too, with the text that has it
  * @returns {(line: string) => void}
  */
-export function teller(browser, say = (text) => console.error(text)) {
+export function createLogFilter(browser, say = (text) => console.error(text)) {
   let shown = false;
   let level = 'I';
   return (line) => {

@@ -1,6 +1,6 @@
 /** The build of our own packages, by scripts/build.mjs. */
 import { join } from 'node:path';
-import { finished, hashOf, madeFrom } from './made-from.mjs';
+import { hashFiles, readStamp, writeStamp } from './made-from.mjs';
 
 const program = 'scripts/build.mjs';
 
@@ -16,7 +16,7 @@ const sources = [
 ];
 
 /** @param {string} root */
-export const hashOfSources = (root) => hashOf(root, sources);
+export const hashOfSources = (root) => hashFiles(root, sources);
 
 /**
  * @param {import('./places.mjs').Places} places
@@ -27,11 +27,11 @@ export function buildStep({ root }, node) {
   const current = () => hashOfSources(root);
   return {
     name: 'Build',
-    isDone: () => outputs.every((path) => madeFrom(join(root, path)) === current()),
+    isDone: () => outputs.every((path) => readStamp(join(root, path)) === current()),
     async run(exec) {
       const made = current();
       await exec(node(), [join(root, program)]);
-      for (const path of outputs) finished(join(root, path), made);
+      for (const path of outputs) writeStamp(join(root, path), made);
     },
   };
 }

@@ -10,8 +10,8 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { join } from 'node:path';
-import { Failed } from './complaint.mjs';
-import { swap } from './swap.mjs';
+import { CommandError } from './complaint.mjs';
+import { replaceFolder } from './swap.mjs';
 
 /**
  * Whatever a user has set for npm, on the command line it is ours. With `omit=dev` or NODE_ENV=production npm
@@ -59,13 +59,14 @@ export function npmStep({ root, setup }, command) {
       };
       const registry = (await exec(node, [npm, 'config', 'get', 'registry'])).trim().split(/\s+/).at(-1);
       try {
-        await install({ ...lock, packages: located(lock.packages, String(registry)) });
+        await install({ ...lock, packages: addTarballUrls(lock.packages, String(registry)) });
       } catch (error) {
-        if (!(error instanceof Failed) || !/\bE40\d\b/.test(error.output)) throw error;
+        if (!(error instanceof CommandError) || !/\bE40\d\b/.test(error.output)) throw error;
         await install(lock); // a registry that keeps them elsewhere: npm asks it where
       }
       relink(lock.packages, fresh, root);
-      for (const path of own) await swap(join(fresh, path, 'node_modules'), join(root, path, 'node_modules'));
+      for (const path of own)
+        await replaceFolder(join(fresh, path, 'node_modules'), join(root, path, 'node_modules'));
       rmSync(fresh, { recursive: true, force: true });
     },
   };
@@ -78,7 +79,7 @@ export function npmStep({ root, setup }, command) {
  * @param {string} registry
  * @returns {Packages}
  */
-export function located(packages, registry) {
+export function addTarballUrls(packages, registry) {
   const base = registry.replace(/\/+$/, '');
   return Object.fromEntries(
     Object.entries(packages).map(([path, entry]) => {

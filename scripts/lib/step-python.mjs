@@ -4,8 +4,8 @@
  * .venv-nbgrader, with what `npm run nbgrader` runs; and .venv-site, with what only `npm run site` needs.
  */
 import { existsSync, realpathSync, rmSync } from 'node:fs';
-import { finished, hashOf, madeFrom, unfinished } from './made-from.mjs';
-import { installing } from './pip-settings.mjs';
+import { hashFiles, readStamp, removeStamp, writeStamp } from './made-from.mjs';
+import { readInstallEnvironment } from './pip-settings.mjs';
 import { pythonOf } from './places.mjs';
 import { findPython } from './python.mjs';
 
@@ -25,22 +25,22 @@ const exporters = 'export/python';
 export function pythonStep(places, ownNode) {
   const { root, venv, python } = places;
   const requirements = ['requirements.txt', ...(ownNode ? ['requirements-node.txt'] : [])];
-  const current = () => hashOf(root, [installer, constraints, ...requirements, papermill, exporters]);
+  const current = () => hashFiles(root, [installer, constraints, ...requirements, papermill, exporters]);
   return {
     name: 'Python packages',
-    isDone: () => madeFrom(venv) === note(venv, root, current()),
+    isDone: () => readStamp(venv) === note(venv, root, current()),
     async run(exec) {
       const made = current();
       // One that was finished, here, is brought up to date in place: a JupyterLab may be running on it, and
       // somebody may have added to it. Any other is made anew.
-      const inPlace = madeFrom(venv)?.startsWith(note(venv, root));
-      unfinished(venv);
+      const inPlace = readStamp(venv)?.startsWith(note(venv, root));
+      removeStamp(venv);
       if (!inPlace) {
         const base = await findPython();
         rmSync(venv, { recursive: true, force: true, maxRetries: 3 });
         await exec(base, ['-m', 'venv', venv]);
       }
-      const env = await installing(python);
+      const env = await readInstallEnvironment(python);
       const wanted = [...listed(requirements), `./${papermill}`, `./${exporters}`];
       const reinstall = ['papermill', 'nbconvert'].map((name) => `--reinstall-package=quorumlab-${name}`);
       const pip = ['-m', 'pip', 'install', '--no-compile', '--prefer-binary', '--retries=2'];
@@ -51,7 +51,7 @@ export function pythonStep(places, ownNode) {
         // Where there is no uv for a system, or it cannot do what pip can to get at packages: slower, but the same.
         await exec(python, [...pip, ...wanted], { env });
       }
-      finished(venv, note(venv, root, made));
+      writeStamp(venv, note(venv, root, made));
     },
   };
 }
@@ -89,17 +89,17 @@ export const siteStep = (places) =>
  */
 function venvStep(places, name, venv, requirements, folders = []) {
   const { root, python } = places;
-  const current = () => note(venv, root, hashOf(root, [constraints, ...requirements, ...folders]));
+  const current = () => note(venv, root, hashFiles(root, [constraints, ...requirements, ...folders]));
   return {
     name,
-    isDone: () => madeFrom(venv) === current(),
+    isDone: () => readStamp(venv) === current(),
     async run(exec) {
       rmSync(venv, { recursive: true, force: true, maxRetries: 3 });
       await exec(python, ['-m', 'venv', '--without-pip', venv]);
       const made = current();
       const wanted = [...listed(requirements), ...folders.map((folder) => `./${folder}`)];
-      await uvInstall(exec, places, venv, wanted, await installing(python));
-      finished(venv, made);
+      await uvInstall(exec, places, venv, wanted, await readInstallEnvironment(python));
+      writeStamp(venv, made);
     },
   };
 }

@@ -6,7 +6,7 @@ import { dirname } from 'node:path';
  * @param {string} fresh where it was made; where there is nothing, the old one goes
  * @param {string} target
  */
-export async function swap(fresh, target) {
+export async function replaceFolder(fresh, target) {
   const old = `${fresh}.old`;
   rmSync(old, { recursive: true, force: true });
   if (existsSync(target)) await patiently(() => renameSync(target, old));

@@ -36,7 +36,7 @@ export async function test(tools, rest) {
       await report('Python format, lint, types', checkPython(pythonOf(places.testVenv), places.root)),
     );
   }
-  const tests = await vitest(tools, bin('vitest', 'vitest.mjs'), chosen(rest));
+  const tests = await vitest(tools, bin('vitest', 'vitest.mjs'), vitestArguments(rest));
   const failed = checks.filter((passed) => !passed).length;
   const counts = {
     ...tests,
@@ -51,7 +51,7 @@ export async function test(tools, rest) {
  * `npm test -- quick` runs the tests of that project in vitest.config.ts: those that a change of the library needs.
  * @param {string[]} rest
  */
-export const chosen = (rest) => (rest[0] === 'quick' ? ['--project=quick', ...rest.slice(1)] : rest);
+export const vitestArguments = (rest) => (rest[0] === 'quick' ? ['--project=quick', ...rest.slice(1)] : rest);
 
 /** @param {Counts} counts */
 export function countLine({ passed, failed, skipped }) {
@@ -82,7 +82,7 @@ async function vitest({ node, places, env }, program, rest) {
   try {
     const args = [program, 'run', ...REPORTER_OPTIONS, ...rest];
     const code = await foreground(node, args, { cwd: places.root, env: { ...env, QUORUMLAB_COUNTS: file } });
-    return settle(code, read(file));
+    return reconcileCounts(code, read(file));
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }
@@ -94,7 +94,7 @@ async function vitest({ node, places, env }, program, rest) {
  * @param {Counts | undefined} counts
  * @returns {Counts}
  */
-export function settle(code, counts = { passed: 0, failed: 0, skipped: 0 }) {
+export function reconcileCounts(code, counts = { passed: 0, failed: 0, skipped: 0 }) {
   return code !== 0 && counts.failed === 0 ? { ...counts, failed: 1 } : counts;
 }
 

@@ -1,20 +1,20 @@
-import { onlyOptions, wholeNumber } from '../model/check.js';
+import { checkInteger, checkOptionNames } from '../model/check.js';
 import { system } from '../model/system.js';
 import {
   type Bivalence,
-  brokenAfter,
-  goingOn,
-  type Kept,
-  keptUndecided,
-  outside,
+  type FoundSchedule,
+  nonTerminationResult,
+  outsideResult,
+  undecidedResult,
+  violationResult,
 } from './bivalence/answers.js';
-import { Configurations, Tossed } from './bivalence/configurations.js';
-import { endlessRun } from './bivalence/endless.js';
-import { type Graph, graphOf } from './bivalence/graph.js';
-import { undecidedSchedule } from './bivalence/schedule.js';
-import { silentSchedule } from './bivalence/silence.js';
-import { valencesOf } from './bivalence/valence.js';
-import { WayFinder } from './bivalence/ways.js';
+import { CoinTossed, Configurations } from './bivalence/configurations.js';
+import { findNonTerminatingRun } from './bivalence/endless.js';
+import { buildConfigurationGraph, type ConfigurationGraph } from './bivalence/graph.js';
+import { findBivalentSchedule } from './bivalence/schedule.js';
+import { findSilentSchedule } from './bivalence/silence.js';
+import { computeValences } from './bivalence/valence.js';
+import { DecisionSearch } from './bivalence/ways.js';
 import type { Roles } from './refutation.js';
 
 export interface BivalenceOptions {
@@ -50,17 +50,17 @@ export interface BivalenceOptions {
  * bivalence(careful, { nodes: 3, steps: 50 }).verdict     // 'undecided'
  */
 export function bivalence(protocol: Roles, options: BivalenceOptions): Bivalence {
-  onlyOptions('bivalence', options, ['nodes', 'steps', 'maxConfigurations']);
-  const nodes = wholeNumber('nodes of bivalence', options.nodes, 1, 12);
-  const steps = wholeNumber('steps of bivalence', options.steps ?? 1_000, 1);
-  const most = wholeNumber('maxConfigurations of bivalence', options.maxConfigurations ?? 5_000, 1);
-  if (nodes === 1) return outside('n ≥ 2', 'There is nobody to agree with.');
+  checkOptionNames('bivalence', options, ['nodes', 'steps', 'maxConfigurations']);
+  const nodes = checkInteger('nodes of bivalence', options.nodes, 1, 12);
+  const steps = checkInteger('steps of bivalence', options.steps ?? 1_000, 1);
+  const most = checkInteger('maxConfigurations of bivalence', options.maxConfigurations ?? 5_000, 1);
+  if (nodes === 1) return outsideResult('n ≥ 2', 'There is nobody to agree with.');
   const systems = inputsOf(nodes).map((inputs) =>
     system({ name: 'protocol', nodes, role: protocol, inputs }),
   );
   const ordered = systems[0]?.roles.find(({ needs }) => needs?.inOrder !== undefined)?.needs?.inOrder;
   if (ordered !== undefined) {
-    return outside('messages may overtake each other', `The protocol needs them in order: ${ordered}.`);
+    return outsideResult('messages may overtake each other', `The protocol needs them in order: ${ordered}.`);
   }
   try {
     return decided(
@@ -69,8 +69,11 @@ export function bivalence(protocol: Roles, options: BivalenceOptions): Bivalence
       steps,
     );
   } catch (error) {
-    if (!(error instanceof Tossed)) throw error;
-    return outside('deterministic', `Node ${error.node} tosses a coin, and nobody can choose how it falls.`);
+    if (!(error instanceof CoinTossed)) throw error;
+    return outsideResult(
+      'deterministic',
+      `Node ${error.node} tosses a coin, and nobody can choose how it falls.`,
+    );
   }
 }
 
@@ -81,23 +84,23 @@ const inputsOf = (nodes: number): number[][] =>
   ).sort((a, b) => new Set(a).size - new Set(b).size);
 
 function decided(all: readonly Configurations[], most: number, steps: number): Bivalence {
-  const graphs: Graph[] = [];
+  const graphs: ConfigurationGraph[] = [];
   for (const one of all) {
-    const graph = graphOf(one, most);
-    if (graph.wrong !== null) return brokenAfter(one, graph.wayTo(graph.wrong.place), graph.wrong);
+    const graph = buildConfigurationGraph(one, most);
+    if (graph.wrong !== null) return violationResult(one, graph.wayTo(graph.wrong.place), graph.wrong);
     if (!graph.isComplete) return withoutEnd(all, most, steps);
     graphs.push(graph);
   }
   // Inputs first with which both decisions are possible.
-  const isBivalent = (graph: Graph) => valencesOf(graph)[0] === 'both';
+  const isBivalent = (graph: ConfigurationGraph) => computeValences(graph)[0] === 'both';
   const ordered = graphs.toReversed().sort((a, b) => Number(isBivalent(b)) - Number(isBivalent(a)));
   // Nobody decides, or at least one node does not; with nobody down, or one node.
   const nodes = [...(all[0] as Configurations).system.inputs.keys()];
   for (const waiting of [null, ...nodes]) {
     for (const crashed of [null, ...nodes].filter((one) => one === null || one !== waiting)) {
       for (const graph of ordered) {
-        const endless = endlessRun(graph, crashed, waiting);
-        if (endless !== null) return goingOn(graph, endless);
+        const endless = findNonTerminatingRun(graph, crashed, waiting);
+        if (endless !== null) return nonTerminationResult(graph, endless);
       }
     }
   }
@@ -110,25 +113,25 @@ function withoutEnd(all: readonly Configurations[], most: number, steps: number)
   // Where one node has crashed there may be few: the case of the proof's lemma 2.
   for (const one of mixedFirst) {
     for (const crashed of one.system.inputs.keys()) {
-      const graph = graphOf(one, most / 20, crashed);
-      if (graph.wrong !== null) return brokenAfter(one, graph.wayTo(graph.wrong.place), graph.wrong);
-      const endless = graph.isComplete ? endlessRun(graph, crashed, null) : null;
-      if (endless !== null) return { ...goingOn(graph, endless), valences: null };
+      const graph = buildConfigurationGraph(one, most / 20, crashed);
+      if (graph.wrong !== null) return violationResult(one, graph.wayTo(graph.wrong.place), graph.wrong);
+      const endless = graph.isComplete ? findNonTerminatingRun(graph, crashed, null) : null;
+      if (endless !== null) return { ...nonTerminationResult(graph, endless), valences: null };
     }
   }
-  let longest: Kept | null = null;
-  const finders: WayFinder[] = [];
+  let longest: FoundSchedule | null = null;
+  const finders: DecisionSearch[] = [];
   for (const one of mixedFirst) {
-    const finder = new WayFinder(one);
+    const finder = new DecisionSearch(one);
     finders.push(finder);
-    const { wrong, events, stages } = undecidedSchedule(finder, steps);
-    if (wrong !== null) return brokenAfter(one, [...events, ...wrong.events], wrong, wrong.crashed);
+    const { wrong, events, stages } = findBivalentSchedule(finder, steps);
+    if (wrong !== null) return violationResult(one, [...events, ...wrong.events], wrong, wrong.crashed);
     if (longest === null || events.length > longest.events.length) {
       longest = { pair: [one, one], silent: null, events, stages };
     }
-    if (events.length >= steps) return keptUndecided(longest, steps);
+    if (events.length >= steps) return undecidedResult(longest, steps);
   }
-  const hanging = silentSchedule(finders, steps);
+  const hanging = findSilentSchedule(finders, steps);
   const isLonger = hanging !== null && hanging.events.length > (longest?.events.length ?? 0);
-  return keptUndecided(isLonger ? hanging : (longest as Kept), steps);
+  return undecidedResult(isLonger ? hanging : (longest as FoundSchedule), steps);
 }

@@ -1,11 +1,11 @@
-import { onlyOptions, wholeNumber, wordOf } from '../model/check.js';
+import { checkChoice, checkInteger, checkOptionNames } from '../model/check.js';
 import { withSigners } from '../model/signers.js';
-import { type Broken, brokenBy } from './covering/conditions.js';
-import { inReality } from './covering/in-reality.js';
-import { COINS, type Form, type Question } from './covering/question.js';
-import { type RingPlace, ringOf, scenariosOf } from './covering/ring.js';
-import { isOver, type Synchronous, synchronous } from './covering/synchronous.js';
-import { type Refutation, type Roles, refutation } from './refutation.js';
+import { findViolation, type Violation } from './covering/conditions.js';
+import { verifyScenario } from './covering/in-reality.js';
+import { COIN_SEQUENCES, type Form, type Problem } from './covering/question.js';
+import { buildRing, listScenarios, type RingPlace } from './covering/ring.js';
+import { isOver, runSynchronously, type SynchronousRun } from './covering/synchronous.js';
+import { createRefutation, type Refutation, type Roles } from './refutation.js';
 
 export interface CoveringOptions {
   /** n. */
@@ -36,7 +36,7 @@ export interface Scenario {
   /** The loyal nodes, as places of `ring`. All other nodes of the real system are traitors. */
   readonly loyal: readonly number[];
   /** What they break, if they break something. */
-  readonly broken: Broken | null;
+  readonly broken: Violation | null;
 }
 
 /** What the ring has made of a protocol. */
@@ -72,18 +72,18 @@ export interface Covering extends Refutation {
  * covering(oralGeneral(1, 2), { nodes: 4, traitors: 1, form: 'commander' }).assumption   // 'n ≤ 3k'
  */
 export function covering(protocol: Roles, options: CoveringOptions): Covering {
-  onlyOptions('covering', options, ['nodes', 'traitors', 'form', 'maxEvents']);
-  const nodes = wholeNumber('nodes of covering', options.nodes, 1, 1000);
-  const traitors = wholeNumber('traitors of covering', options.traitors, 0, nodes);
-  const form = wordOf('form of covering', options.form ?? 'consensus', [
+  checkOptionNames('covering', options, ['nodes', 'traitors', 'form', 'maxEvents']);
+  const nodes = checkInteger('nodes of covering', options.nodes, 1, 1000);
+  const traitors = checkInteger('traitors of covering', options.traitors, 0, nodes);
+  const form = checkChoice('form of covering', options.form ?? 'consensus', [
     'consensus',
     'commander',
     'weak',
   ]) as Form;
-  const maxEvents = wholeNumber('maxEvents of covering', options.maxEvents ?? 20_000, 1);
+  const maxEvents = checkInteger('maxEvents of covering', options.maxEvents ?? 20_000, 1);
 
   const outside = (assumption: string, why: string): Covering => ({
-    ...refutation({ verdict: 'outside', assumption, why, steps: 0 }),
+    ...createRefutation({ verdict: 'outside', assumption, why, steps: 0 }),
     ...NO_RING,
   });
   if (traitors === 0) return outside('k ≥ 1', 'There is no traitor.');
@@ -98,7 +98,7 @@ export function covering(protocol: Roles, options: CoveringOptions): Covering {
   // With coins: what goes wrong while they fall so can go wrong. If it does not end while all show 0, they fall otherwise.
   return withSigners((signers) => {
     let last: Covering | undefined;
-    for (const face of COINS) {
+    for (const face of COIN_SEQUENCES) {
       const { found, tosses } = withCoins({ protocol, nodes, form, maxEvents, face, signers });
       if (found.verdict !== 'open' || !tosses) return found;
       last ??= found;
@@ -109,48 +109,48 @@ export function covering(protocol: Roles, options: CoveringOptions): Covering {
 
 const NO_RING = { ring: [], scenarios: [], shown: null } as const;
 
-function withCoins(question: Question): { readonly found: Covering; readonly tosses: boolean } {
+function withCoins(question: Problem): { readonly found: Covering; readonly tosses: boolean } {
   const { form, maxEvents } = question;
   let copies = 2;
   if (form === 'weak') {
     // The ring must be so large that in the middle of each half nobody hears in time that others have another input.
     for (const input of [0, 1] as const) {
-      const places = ringOf(question, 1, () => input);
-      const ring = synchronous(places, maxEvents);
+      const places = buildRing(question, 1, () => input);
+      const ring = runSynchronously(places, maxEvents);
       const found = defeatedIn(question, places, ring, [[...places.keys()]]);
       if (found.verdict === 'defeated' || !isOver(ring)) return { found, tosses: ring.tosses };
       copies = Math.max(copies, 2 * Math.ceil((2 * ring.time) / 3 + 1));
     }
   }
   // The ring runs; scenarios are read off, and contradict each other.
-  const places = ringOf(question, copies);
-  const ring = synchronous(places, maxEvents * copies);
-  return { found: defeatedIn(question, places, ring, scenariosOf(places, form)), tosses: ring.tosses };
+  const places = buildRing(question, copies);
+  const ring = runSynchronously(places, maxEvents * copies);
+  return { found: defeatedIn(question, places, ring, listScenarios(places, form)), tosses: ring.tosses };
 }
 
 /** The scenario in which a condition is broken is run in the real system. */
 function defeatedIn(
-  question: Question,
+  question: Problem,
   places: readonly RingPlace[],
-  ring: Synchronous,
+  ring: SynchronousRun,
   parts: readonly (readonly number[])[],
 ): Covering {
   const { nodes, form, maxEvents } = question;
   const scenarios = parts.map((loyal): Scenario => {
     const ends = loyal.map((at) => ({ ...(places[at] as RingPlace), decisions: decisionsOf(ring, at) }));
-    return { loyal, broken: brokenBy(form, ends, isOver(ring), nodes - loyal.length) };
+    return { loyal, broken: findViolation(form, ends, isOver(ring), nodes - loyal.length) };
   });
   const about = aroundTheRing(places, ring, scenarios);
   const steps = scenarios.length;
   let forges = false;
   for (const [shown, { loyal, broken: isBroken }] of scenarios.entries()) {
     if (isBroken === null) continue;
-    const { real, broken } = inReality(question, { places, ring, loyal });
+    const { real, broken } = verifyScenario(question, { places, ring, loyal });
     forges ||= real.forges;
     if (broken === null) continue;
     const { witness } = real;
     return {
-      ...refutation({ verdict: 'defeated', ...broken, steps, run: real.run, witness }),
+      ...createRefutation({ verdict: 'defeated', ...broken, steps, run: real.run, witness }),
       ...about,
       shown,
     };
@@ -165,13 +165,13 @@ function defeatedIn(
         verdict: 'open',
         why: `The limit of ${maxEvents} events was reached, and not all nodes had decided.`,
       } as const);
-  return { ...refutation({ ...rest, steps }), ...about, shown: null };
+  return { ...createRefutation({ ...rest, steps }), ...about, shown: null };
 }
 
 /** For the reader, the nodes in the order in which they stand in the ring. */
 function aroundTheRing(
   places: readonly RingPlace[],
-  run: Synchronous,
+  run: SynchronousRun,
   scenarios: readonly Scenario[],
 ): Pick<Covering, 'ring' | 'scenarios'> {
   const rank = (at: number) => `${places[at]?.group}`.charCodeAt(0);
@@ -190,4 +190,4 @@ function aroundTheRing(
   };
 }
 
-const decisionsOf = ({ locals }: Synchronous, at: number) => locals[at]?.decisions ?? [];
+const decisionsOf = ({ locals }: SynchronousRun, at: number) => locals[at]?.decisions ?? [];

@@ -1,9 +1,9 @@
 import { refuseRandomTimer } from '../engines/constant-timers.js';
-import { limitsOf } from '../engines/limits.js';
-import { type Run, runner } from '../engines/run.js';
-import { onlyOptions, shown, wholeNumber } from '../model/check.js';
+import { resolveRunLimits } from '../engines/limits.js';
+import { createRunner, type Run } from '../engines/run.js';
+import { checkInteger, checkOptionNames, formatValue } from '../model/check.js';
 import { ArgumentError } from '../model/errors.js';
-import { renamed } from '../model/renamed.js';
+import { resolveAliases } from '../model/renamed.js';
 import { checkSystem, type System } from '../model/system.js';
 import { lossPatterns } from './loss-patterns.js';
 
@@ -60,10 +60,10 @@ export function defeat<Outcome extends string>(
   options: DefeatOptions = {},
 ): Defeat<Outcome> {
   checkSystem('defeat', system);
-  const given = renamed('defeat', options, OLD_NAMES);
-  onlyOptions('defeat', given, ['maxRuns', 'maxEvents']);
-  const maxRuns = wholeNumber('maxRuns', given.maxRuns ?? 100_000, 1);
-  const { maxEvents } = limitsOf(system, given);
+  const given = resolveAliases('defeat', options, OLD_NAMES);
+  checkOptionNames('defeat', given, ['maxRuns', 'maxEvents']);
+  const maxRuns = checkInteger('maxRuns', given.maxRuns ?? 100_000, 1);
+  const { maxEvents } = resolveRunLimits(system, given);
   const reached = reachedBy(system, goal);
   if (system.network.delay.law !== 'constant' || system.network.duplication > 0) {
     throw new ArgumentError(
@@ -77,7 +77,7 @@ export function defeat<Outcome extends string>(
     );
   }
 
-  const runs = runner(system, maxEvents, {
+  const runs = createRunner(system, maxEvents, {
     randomTimer: (node, name, delay) =>
       refuseRandomTimer('defeat chooses the losses and nothing else', node, name, delay),
   });
@@ -106,7 +106,7 @@ function reachedBy<Outcome extends string>(
       const answer: unknown = goal(one);
       if (typeof answer === 'boolean') return answer;
       throw new ArgumentError(
-        `The goal of defeat must answer true or false for a run, but answered ${shown(answer)}.`,
+        `The goal of defeat must answer true or false for a run, but answered ${formatValue(answer)}.`,
       );
     };
   }
@@ -114,6 +114,6 @@ function reachedBy<Outcome extends string>(
     return ({ outcomes }) => outcomes[goal];
   const names = Object.keys(system.outcomes).join(', ') || 'none';
   throw new ArgumentError(
-    `The goal of defeat is an outcome's name or a function of a run, but is ${shown(goal)}; ${system.name} has the outcomes ${names}.`,
+    `The goal of defeat is an outcome's name or a function of a run, but is ${formatValue(goal)}; ${system.name} has the outcomes ${names}.`,
   );
 }

@@ -1,10 +1,10 @@
-import { type Run, runner } from '../engines/run.js';
-import { sameDelays } from '../engines/same-delays.js';
-import type { Watch } from '../engines/watch.js';
-import { finiteNumber, onlyOptions, wholeNumber } from '../model/check.js';
+import { createRunner, type Run } from '../engines/run.js';
+import { createPairedDelays } from '../engines/same-delays.js';
+import type { TrialObserver } from '../engines/watch.js';
+import { checkInteger, checkNumber, checkOptionNames } from '../model/check.js';
 import { system } from '../model/system.js';
-import { givenValue, isSame, type Value } from '../model/value.js';
-import { type Refutation, type Roles, refutation, type Witness } from './refutation.js';
+import { checkPlainValue, deepEqual, type Value } from '../model/value.js';
+import { createRefutation, type Refutation, type Roles, type Witness } from './refutation.js';
 import { viewOf } from './view.js';
 
 export interface LastMessageOptions {
@@ -69,11 +69,11 @@ const RUNS_OF_FULL_LENGTH = 100;
  * chain.map(({ attacks }) => attacks)   // [[true, true], [true, false]]
  */
 export function lastMessage(plan: Roles, options: LastMessageOptions = {}): LastMessage {
-  onlyOptions('lastMessage', options, ['attack', 'deadline', 'maxEvents']);
+  checkOptionNames('lastMessage', options, ['attack', 'deadline', 'maxEvents']);
   const { attack = 'attack', deadline, maxEvents = 10_000 } = options;
-  if (deadline !== undefined) finiteNumber('deadline', deadline, 0);
-  wholeNumber('maxEvents', maxEvents, 1);
-  const given = { attack: givenValue('attack', attack), deadline, maxEvents };
+  if (deadline !== undefined) checkNumber('deadline', deadline, 0);
+  checkInteger('maxEvents', maxEvents, 1);
+  const given = { attack: checkPlainValue('attack', attack), deadline, maxEvents };
   const found = chainOf(plan, given, 0);
   // A plan that attacks only if chance has it so is defeated where it does.
   if (isTold(found) || !hasChance(found)) return found;
@@ -102,29 +102,32 @@ interface Given {
 
 function chainOf(plan: Roles, { attack, deadline, maxEvents }: Given, chance: Chance): LastMessage {
   const faces = Array<number>(maxEvents).fill(chance);
-  let delayOf = sameDelays(chance);
+  let delayOf = createPairedDelays(chance);
   let timers: number[] = [];
-  const pairs = new Map<string, { system: Witness['system']; runs: ReturnType<typeof runner> }>();
+  const pairs = new Map<string, { system: Witness['system']; runs: ReturnType<typeof createRunner> }>();
   const pairWith = (inputs: Link['inputs'], until: number) => {
     const key = `${inputs} ${until}`;
     const pair = system({ name: 'plan', nodes: 2, role: plan, inputs });
-    const randomTimer: Watch['randomTimer'] = (node, _, delay) => {
+    const randomTimer: TrialObserver['randomTimer'] = (node, _, delay) => {
       const runs = delayOf(node, delay);
       timers.push(runs);
       return runs;
     };
-    const known = pairs.get(key) ?? { system: pair, runs: runner(pair, maxEvents, { until, randomTimer }) };
+    const known = pairs.get(key) ?? {
+      system: pair,
+      runs: createRunner(pair, maxEvents, { until, randomTimer }),
+    };
     pairs.set(key, known);
     return known;
   };
   const runWith = ({ runs }: ReturnType<typeof pairWith>, lose: readonly number[]): Run => {
-    delayOf = sameDelays(chance);
+    delayOf = createPairedDelays(chance);
     timers = [];
     return runs({ lose, faces });
   };
 
   const attackOf = (run: Run, node: number) =>
-    run.events.find((event) => event.node === node && isSame(event.decided, attack));
+    run.events.find((event) => event.node === node && deepEqual(event.decided, attack));
   const attacksIn = (run: Run): Link['attacks'] => [
     attackOf(run, 0) !== undefined,
     attackOf(run, 1) !== undefined,
@@ -161,8 +164,8 @@ function chainOf(plan: Roles, { attack, deadline, maxEvents }: Given, chance: Ch
 
   const chain: Link[] = [];
   let events = 0;
-  const answer = (parts: Omit<Parameters<typeof refutation>[0], 'steps'>): LastMessage => ({
-    ...refutation({ ...parts, steps: chain.length, run: chain.at(-1)?.run ?? null }),
+  const answer = (parts: Omit<Parameters<typeof createRefutation>[0], 'steps'>): LastMessage => ({
+    ...createRefutation({ ...parts, steps: chain.length, run: chain.at(-1)?.run ?? null }),
     chain,
   });
 
@@ -202,7 +205,7 @@ function checkSameView(before: Run, now: Run, node: number): void {
   const [one, other] = [viewOf(before, node), viewOf(now, node)];
   // Where a run was cut off, the other one may go on.
   const length = before.finished && now.finished ? Infinity : Math.min(one.length, other.length);
-  if (isSame(one.slice(0, length), other.slice(0, length))) return;
+  if (deepEqual(one.slice(0, length), other.slice(0, length))) return;
   throw new Error(`a mistake in lastMessage: node ${node} can tell two neighbouring runs apart`);
 }
 
@@ -219,7 +222,7 @@ function brokenBy(
     const decisions = end.nodes[fickle]?.decisions.map((value) => JSON.stringify(value)).join(' and then ');
     return { condition: 'agreement', why: `General ${fickle} decides ${decisions}.` };
   }
-  const attacks = end.nodes.map(({ decided }) => isSame(decided, attack));
+  const attacks = end.nodes.map(({ decided }) => deepEqual(decided, attack));
   if (attacks[0] !== attacks[1]) {
     const alone = attacks[0] ? 0 : 1;
     const why = `${lost}${lost ? 'general' : 'General'} ${alone} attacks alone: general ${1 - alone} does not attack${by}.`;

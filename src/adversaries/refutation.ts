@@ -2,7 +2,7 @@ import type { Move } from '../engines/explore/move.js';
 import { replay } from '../engines/explore/replay.js';
 import type { ExploreFaults } from '../engines/explore/rules.js';
 import { type Run, type RunOptions, run } from '../engines/run.js';
-import { shown } from '../model/check.js';
+import { formatValue } from '../model/check.js';
 import { ArgumentError } from '../model/errors.js';
 import type { AnyRole } from '../model/role.js';
 import type { System } from '../model/system.js';
@@ -48,7 +48,7 @@ export interface Refutation {
 }
 
 /** An answer of which only some parts have something to say. */
-export const refutation = (
+export const createRefutation = (
   parts: Pick<Refutation, 'verdict' | 'steps' | 'why'> & Partial<Refutation>,
 ): Refutation => ({ condition: null, assumption: null, run: null, witness: null, ...parts });
 
@@ -63,7 +63,7 @@ export const refutation = (
 export function rerun(witness: Witness): Run {
   if (typeof witness !== 'object' || witness === null || !('system' in witness)) {
     throw new ArgumentError(
-      `rerun takes the witness of a refutation, such as lastMessage(plan).witness, but was given ${shown(witness)}.`,
+      `rerun takes the witness of a refutation, such as lastMessage(plan).witness, but was given ${formatValue(witness)}.`,
     );
   }
   if ('options' in witness) return run(witness.system, witness.options);

@@ -1,4 +1,4 @@
-import { shown } from '../model/check.js';
+import { formatValue } from '../model/check.js';
 import { type AnyRole, role } from '../model/role.js';
 import { type Local, localStep, UNSTARTED } from '../model/step.js';
 import { system } from '../model/system.js';
@@ -78,7 +78,7 @@ export function acceptorHandlers(answer: AcceptorHandlers): Feedback {
     if (got.decided !== undefined) {
       return {
         verdict: 'known mistake',
-        message: `On ${text(last)} yours decides ${shown(got.decided)}. An acceptor accepts and does not decide: it cannot know whether a majority has accepted. The leader, who counts the Accepts, decides.${says}`,
+        message: `On ${text(last)} yours decides ${formatValue(got.decided)}. An acceptor accepts and does not decide: it cannot know whether a majority has accepted. The leader, who counts the Accepts, decides.${says}`,
         ...gives,
       };
     }

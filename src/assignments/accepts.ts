@@ -1,4 +1,4 @@
-import { type Run, runner } from '../engines/run.js';
+import { createRunner, type Run } from '../engines/run.js';
 import { lockedCounter } from '../experiments/locked-counter.js';
 import { exponential } from '../model/network.js';
 import { fenced } from '../protocols/services/lock-user.js';
@@ -111,7 +111,7 @@ const MOST_EVENTS = 60;
 
 /** A run in which one of the additions is lost, the shortest of some; nothing where there is none among them. */
 function harm(rule: Rule): Pick<Finding, 'run' | 'names'> {
-  const runOnce = runner(lockedCounter({ accepts: rule, delay: exponential(2) }), MOST_EVENTS);
+  const runOnce = createRunner(lockedCounter({ accepts: rule, delay: exponential(2) }), MOST_EVENTS);
   const runs = Array.from({ length: 200 }, (_, trial) => runOnce({ trial }));
   const harmed = runs.filter(({ outcomes }) => outcomes.lost);
   const shortest = harmed.reduce<Run | null>(

@@ -1,5 +1,5 @@
 import { type Run, run } from '../engines/run.js';
-import { shown } from '../model/check.js';
+import { formatValue } from '../model/check.js';
 import type { AnyRole, Role } from '../model/role.js';
 import { system } from '../model/system.js';
 import {
@@ -59,7 +59,7 @@ export function acknowledge(
       if (arrivedAt(mine) !== copies) {
         return told(
           copies > 1 ? 'known mistake' : 'wrong',
-          `B must count every copy of the proposal. ${copies} arrived, and \`arrived\` is ${shown(arrivedAt(mine))}.`,
+          `B must count every copy of the proposal. ${copies} arrived, and \`arrived\` is ${formatValue(arrivedAt(mine))}.`,
           mine,
         );
       }

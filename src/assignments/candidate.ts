@@ -1,7 +1,7 @@
 import { run } from '../engines/run.js';
 import { type Claim, type Fault, type Judgement, judge } from '../experiments/candidates/judge.js';
-import { shown } from '../model/check.js';
-import { type AnyRole, checkedRole } from '../model/role.js';
+import { formatValue } from '../model/check.js';
+import { type AnyRole, checkRole } from '../model/role.js';
 import { system } from '../model/system.js';
 import { type Feedback, type Finding, feedback } from './feedback.js';
 
@@ -16,7 +16,7 @@ const YOURS = 'yours';
  */
 export function candidate(answer: AnyRole, others: readonly Judgement[] = []): Feedback {
   return feedback('3.3', 5, () => {
-    const role = checkedRole('Your candidate', answer);
+    const role = checkRole('Your candidate', answer);
     const noBit = decidesNoBit(role);
     if (noBit !== null) return noBit;
     const judged = judge({ [YOURS]: role });
@@ -116,7 +116,7 @@ function decidesNoBit(role: AnyRole): Finding | null {
     if (other === undefined) continue;
     return {
       verdict: 'wrong shape',
-      message: `A node decides ${shown(other)}; a decision is a bit: decide(0) or decide(1).`,
+      message: `A node decides ${formatValue(other)}; a decision is a bit: decide(0) or decide(1).`,
     };
   }
   return null;

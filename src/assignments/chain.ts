@@ -1,5 +1,5 @@
 import { type Run, run } from '../engines/run.js';
-import { shown } from '../model/check.js';
+import { formatValue } from '../model/check.js';
 import { type Stopping, stopping } from '../model/stopping.js';
 import { system } from '../model/system.js';
 import { floodSetNode } from '../protocols/flood-set.js';
@@ -74,7 +74,7 @@ function shapeOf(answer: unknown, { nodes }: Flood): Finding | null {
   if (off === undefined) return null;
   return {
     verdict: 'wrong shape',
-    message: `A node sends ${most} messages in all, so it stops after 0 to ${most} of them, but not after ${shown(off)}.`,
+    message: `A node sends ${most} messages in all, so it stops after 0 to ${most} of them, but not after ${formatValue(off)}.`,
   };
 }
 

@@ -1,4 +1,4 @@
-import { shown } from '../model/check.js';
+import { formatValue } from '../model/check.js';
 import { answered, answerTo, called, type Finding, notAFunction } from './feedback.js';
 import { pointsFor } from './own-questions.js';
 
@@ -62,6 +62,6 @@ export function chanceFinding(
     };
   }
   const beyond = answers.find(({ given }) => given < 0 || given > 1);
-  if (beyond !== undefined) return shapeless(beyond.at, shown(beyond.given));
+  if (beyond !== undefined) return shapeless(beyond.at, formatValue(beyond.given));
   return { verdict: 'wrong', message: `${story}. ${hint}` };
 }

@@ -1,4 +1,4 @@
-import { shown } from '../model/check.js';
+import { formatValue } from '../model/check.js';
 import { answered, type Feedback, type Finding, feedback, notAFunction } from './feedback.js';
 import { sameValueTwice } from './same-value-twice.js';
 
@@ -43,7 +43,7 @@ export function decidedValue(answer: Rule): Feedback {
         : 'In one round more than half of the acceptors have accepted it.';
     return {
       verdict: 'wrong',
-      message: `${told(off)} your function returns ${shown(given[off])}, and should return ${shown(wanted)}. ${why}`,
+      message: `${told(off)} your function returns ${formatValue(given[off])}, and should return ${formatValue(wanted)}. ${why}`,
     };
   });
 }

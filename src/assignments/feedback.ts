@@ -1,6 +1,6 @@
 import type { Run } from '../engines/run.js';
 import type { Judgement } from '../experiments/candidates/judge.js';
-import { shown } from '../model/check.js';
+import { formatValue } from '../model/check.js';
 import { ArgumentError, ProtocolError } from '../model/errors.js';
 
 /** How an answer stands, from nothing to right. */
@@ -99,7 +99,7 @@ export function thrown(error: unknown): string {
   try {
     return error instanceof Error ? `${error.name}: ${error.message}` : String(error);
   } catch {
-    return shown(error);
+    return formatValue(error);
   }
 }
 
@@ -108,7 +108,7 @@ export function notAFunction(given: unknown, call: string): Finding | null {
   if (typeof given === 'function') return null;
   return {
     verdict: 'wrong shape',
-    message: `The check needs a function, to be called as ${call}; it got ${shown(given)}.`,
+    message: `The check needs a function, to be called as ${call}; it got ${formatValue(given)}.`,
   };
 }
 
@@ -137,8 +137,8 @@ export const called = (name: string, ...given: readonly (number | readonly numbe
 /** What was answered instead of what was asked for. */
 export function answered(value: unknown): string {
   if (value === undefined) return 'undefined (is a return missing?)';
-  if (typeof value === 'string') return `${shown(value)}, a string`;
-  return isThenable(value) ? 'a Promise (the function may not be async)' : shown(value);
+  if (typeof value === 'string') return `${formatValue(value)}, a string`;
+  return isThenable(value) ? 'a Promise (the function may not be async)' : formatValue(value);
 }
 
 function isThenable(value: unknown): value is PromiseLike<unknown> {

@@ -1,4 +1,4 @@
-import { shown } from '../model/check.js';
+import { formatValue } from '../model/check.js';
 import { answered, type Feedback, type Finding, notAFunction } from './feedback.js';
 import { inOwnCase } from './own-case.js';
 
@@ -59,7 +59,9 @@ function heardFor(bit: number, draw: (below: number) => number): Votes {
 function shapeOf(answer: unknown): Finding | null {
   const isBit = (bit: unknown) => bit === 0 || bit === 1;
   if (Array.isArray(answer) && answer.length === USUAL.length && answer.every(isBit)) return null;
-  const said = Array.isArray(answer) ? `[${answer.map((bit) => shown(bit)).join(', ')}]` : answered(answer);
+  const said = Array.isArray(answer)
+    ? `[${answer.map((bit) => formatValue(bit)).join(', ')}]`
+    : answered(answer);
   return {
     verdict: 'wrong shape',
     message: `Four majorities are asked for, 0 or 1 each, such as [0, 0, 0, 0], but there is ${said}.`,

@@ -1,5 +1,5 @@
 import type { Run } from '../engines/run.js';
-import { shown } from '../model/check.js';
+import { formatValue } from '../model/check.js';
 import type { End } from '../model/system.js';
 import { A, B } from '../protocols/two-generals.js';
 import type { Finding } from './feedback.js';
@@ -23,7 +23,7 @@ export function told(verdict: 'known mistake' | 'wrong', message: string, run: R
 export function calledOff(one: Run): Finding | null {
   const who = one.end.nodes.findIndex(({ decisions }) => decisions.length > 1);
   if (who < 0) return null;
-  const decisions = one.end.nodes[who]?.decisions.map(shown).join(', then ');
+  const decisions = one.end.nodes[who]?.decisions.map(formatValue).join(', then ');
   return told('known mistake', `${NAMES[who]} decides twice: ${decisions}. A decision is final.`, one);
 }
 
@@ -31,7 +31,7 @@ export function calledOff(one: Run): Finding | null {
 export function otherWord(clean: Run): Finding | null {
   const who = clean.end.nodes.findIndex(({ decided }) => decided !== undefined && decided !== 'attack');
   if (who < 0) return null;
-  const decided = shown(clean.end.nodes[who]?.decided);
+  const decided = formatValue(clean.end.nodes[who]?.decided);
   return told(
     'known mistake',
     `${NAMES[who]} decides ${decided}. To attack, it must do decide('attack').`,

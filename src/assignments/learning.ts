@@ -1,7 +1,7 @@
 import { type Run, run } from '../engines/run.js';
-import { shown } from '../model/check.js';
+import { formatValue } from '../model/check.js';
 import { constant } from '../model/network.js';
-import { type AnyRole, checkedRole } from '../model/role.js';
+import { type AnyRole, checkRole } from '../model/role.js';
 import { system } from '../model/system.js';
 import { heartbeatSender } from '../protocols/failure-detector.js';
 import { type Feedback, type Finding, feedback } from './feedback.js';
@@ -25,7 +25,7 @@ const SOON = 50;
  */
 export function learning(answer: AnyRole): Feedback {
   return feedback('8.3', 4, () => {
-    const role = checkedRole('Your failure detector', answer);
+    const role = checkRole('Your failure detector', answer);
     const alive = watched(role);
     const shape = shapeOf(alive);
     if (shape !== null) return shape;
@@ -71,7 +71,7 @@ function shapeOf(alive: Run): Finding | null {
   if (odd !== undefined) {
     return {
       verdict: 'wrong shape',
-      message: `suspects of its state must be true or false, but at ${odd.time} ms it is ${shown(odd.suspects)}.`,
+      message: `suspects of its state must be true or false, but at ${odd.time} ms it is ${formatValue(odd.suspects)}.`,
     };
   }
   if (alive.finished) return null;
@@ -149,7 +149,7 @@ function findingOnLong(long: Run): Finding | null {
   if (late === undefined) return null;
   return {
     verdict: 'known mistake',
-    message: `A is alive, and B still suspects it at ${shown(late.time)} ms. Does the timeout become shorter again?`,
+    message: `A is alive, and B still suspects it at ${formatValue(late.time)} ms. Does the timeout become shorter again?`,
   };
 }
 

@@ -1,5 +1,5 @@
 /** The checks that take a student's name, for a case of their own: see own-case.ts. */
-export const NAMED = ['chain', 'folded'] as const;
+export const PER_STUDENT_CHECKS = ['chain', 'folded'] as const;
 
 /** Stands in the place of the name, until the student replaces it. */
-export const YOUR_NAME = 'your name';
+export const NAME_PLACEHOLDER = 'your name';

@@ -3,7 +3,7 @@ import { ImpurePredicateError } from '../engines/explore/monitor.js';
 import { always, consistency, type Property } from '../engines/explore/properties.js';
 import type { Run } from '../engines/run.js';
 import { referencePaxos } from '../experiments/reference-paxos.js';
-import { shown } from '../model/check.js';
+import { formatValue } from '../model/check.js';
 import type { End, System } from '../model/system.js';
 import { answered, type Feedback, type Finding, feedback, isNotStarted, thrown } from './feedback.js';
 import { MISTAKES } from './wrong-properties.js';
@@ -61,7 +61,7 @@ function noProperty(answer: unknown): Finding | null {
   if (typeof holds !== 'function' || asks === undefined) {
     return {
       verdict: 'wrong shape',
-      message: `The check needs a property, as always('one value', …) makes it; it got ${shown(answer)}.`,
+      message: `The check needs a property, as always('one value', …) makes it; it got ${formatValue(answer)}.`,
     };
   }
   if (kind === 'always') return null;
@@ -160,7 +160,7 @@ function namesOf({ nodes, parameters }: System): string[] {
 function decisionsOf({ nodes }: End, paxos: System): string {
   const names = namesOf(paxos);
   const decisions = nodes.flatMap(({ decided }, id) =>
-    decided === undefined ? [] : [`${names[id]} has decided ${shown(decided)}`],
+    decided === undefined ? [] : [`${names[id]} has decided ${formatValue(decided)}`],
   );
   return decisions.length === 0 ? 'nobody has decided' : decisions.join(' and ');
 }

@@ -2,7 +2,7 @@ import { everyRun } from '../engines/every-run.js';
 import type { Run } from '../engines/run.js';
 import { consistencyOutcomes } from '../experiments/byzantine/interactive-consistency.js';
 import { decide, send, setTimer } from '../model/actions.js';
-import { shown } from '../model/check.js';
+import { formatValue } from '../model/check.js';
 import { type AnyRole, role } from '../model/role.js';
 import { system } from '../model/system.js';
 import type { OrdersMessage } from '../protocols/oral-messages.js';
@@ -42,7 +42,7 @@ export function orderVote(answer: Vote): Feedback {
       const [own, others] = other;
       return {
         verdict: 'wrong',
-        message: `vote(${own}, [${others.join(', ')}]) is ${shown(ask(own, others))}, but that is not the majority of all these votes.`,
+        message: `vote(${own}, [${others.join(', ')}]) is ${formatValue(ask(own, others))}, but that is not the majority of all these votes.`,
       };
     }
     if (broken === null) {

@@ -1,7 +1,7 @@
 import { drawFrom, trialStreams } from '../engines/random.js';
-import { shown } from '../model/check.js';
+import { formatValue } from '../model/check.js';
 import { type Feedback, type Finding, feedback, type Task } from './feedback.js';
-import { YOUR_NAME } from './named.js';
+import { NAME_PLACEHOLDER } from './named.js';
 import { graded } from './own-questions.js';
 
 /** An assignment that asks for a value, and no function: with the same numbers for all, a neighbour's answer would fit. */
@@ -24,7 +24,7 @@ export function inOwnCase<Case>(assignment: string, of: number, name: unknown, c
   if (student === null) {
     return feedback(assignment, of, () => ({
       verdict: 'not started',
-      message: `Write your name in the place of '${YOUR_NAME}', as your teacher has it, and run the cell: it shows your case.`,
+      message: `Write your name in the place of '${NAME_PLACEHOLDER}', as your teacher has it, and run the cell: it shows your case.`,
     }));
   }
   const checked = (who: string): Feedback => {
@@ -36,11 +36,11 @@ export function inOwnCase<Case>(assignment: string, of: number, name: unknown, c
   const another = ['', plain(name)].find((who) => who !== student && checked(who).verdict === 'right');
   if (another === undefined) return found;
   const { run: _, names: __, ...rest } = found;
-  const whom = another === '' ? 'a notebook without a name' : shown(another);
+  const whom = another === '' ? 'a notebook without a name' : formatValue(another);
   return {
     ...rest,
     verdict: 'known mistake',
-    message: `That is right in the case of ${whom}, but not in that of ${shown(student)}.`,
+    message: `That is right in the case of ${whom}, but not in that of ${formatValue(student)}.`,
   };
 }
 
@@ -48,14 +48,14 @@ export function inOwnCase<Case>(assignment: string, of: number, name: unknown, c
 function whose(name: unknown): string | null {
   const grading = graded();
   if (grading !== null) return name === undefined && !grading.ownCases ? '' : plain(grading.student);
-  if (name !== YOUR_NAME) return plain(name);
+  if (name !== NAME_PLACEHOLDER) return plain(name);
   // On a JupyterHub everybody has logged in.
   return plain(globalThis.process?.env?.JUPYTERHUB_USER) || null;
 }
 
 /** The same name, however it is typed: `Lovelace, Ada` is `lovelaceada` in Canvas. */
 const plain = (name: unknown): string =>
-  typeof name === 'string' && name !== YOUR_NAME
+  typeof name === 'string' && name !== NAME_PLACEHOLDER
     ? name
         .normalize('NFC')
         .toLowerCase()

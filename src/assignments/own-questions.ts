@@ -13,7 +13,7 @@ let now: Graded | null = null;
 export const graded = (): Graded | null => now;
 
 /** Runs a check with some questions more, which are this student's own: nobody has a table of the answers to them. */
-export function askingAlso<Result>(whose: Graded, check: () => Result): Result {
+export function withStudentQuestions<Result>(whose: Graded, check: () => Result): Result {
   const before = now;
   now = whose;
   try {

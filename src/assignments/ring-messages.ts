@@ -1,5 +1,5 @@
 import { type Run, run } from '../engines/run.js';
-import { shown } from '../model/check.js';
+import { formatValue } from '../model/check.js';
 import type { AnyRole } from '../model/role.js';
 import { system } from '../model/system.js';
 import { ringElection } from '../protocols/ring-election.js';
@@ -60,7 +60,7 @@ export function ringMessages(answer: (names: readonly number[]) => number): Feed
       return { verdict: 'known mistake', message: `${mistake.message} ${story}`, ...shows };
     }
     const noCount = rings.find(({ given }) => !Number.isInteger(given) || given < 0);
-    if (noCount !== undefined) return wrongShape(noCount.names, shown(noCount.given));
+    if (noCount !== undefined) return wrongShape(noCount.names, formatValue(noCount.given));
     return {
       verdict: 'wrong',
       message: `${story} Follow one name after the other: where does it stop?`,

@@ -1,12 +1,12 @@
 import { bivalence } from '../adversaries/bivalence.js';
 import { covering } from '../adversaries/covering.js';
 import { lastMessage, neverAttacks } from '../adversaries/last-message.js';
-import { type Refutation, type Roles, refutation } from '../adversaries/refutation.js';
+import { createRefutation, type Refutation, type Roles } from '../adversaries/refutation.js';
 import { decisionsIn } from '../engines/explore/properties.js';
 import { type Run, run } from '../engines/run.js';
-import { shown } from '../model/check.js';
+import { formatValue } from '../model/check.js';
 import { exponential } from '../model/network.js';
-import { checkedRole } from '../model/role.js';
+import { checkRole } from '../model/role.js';
 import { system } from '../model/system.js';
 import { type Feedback, type Finding, feedback } from './feedback.js';
 
@@ -65,7 +65,7 @@ function brokenByChance(protocol: Roles): Refutation | null {
         const one = run(three, { trial });
         const broken = brokenIn(one, inputs);
         if (broken !== null)
-          return refutation({ verdict: 'defeated', ...broken, steps: trial + 1, run: one });
+          return createRefutation({ verdict: 'defeated', ...broken, steps: trial + 1, run: one });
       }
     }
   }
@@ -75,13 +75,13 @@ function brokenByChance(protocol: Roles): Refutation | null {
 function brokenIn({ end }: Run, inputs: readonly number[]): Pick<Refutation, 'condition' | 'why'> | null {
   const [first, second] = decisionsIn(end);
   if (second !== undefined) {
-    const why = `It tosses a coin, but it can decide two values: ${shown(first)} and ${shown(second)}.`;
+    const why = `It tosses a coin, but it can decide two values: ${formatValue(first)} and ${formatValue(second)}.`;
     return { condition: 'agreement', why };
   }
   if (first !== undefined && !inputs.includes(first as number)) {
     return {
       condition: 'validity',
-      why: `All nodes begin with ${inputs[0]}, and they decide ${shown(first)}.`,
+      why: `All nodes begin with ${inputs[0]}, and they decide ${formatValue(first)}.`,
     };
   }
   const waiting = end.nodes.findIndex(({ crashed, decided }) => !crashed && decided === undefined);
@@ -100,10 +100,10 @@ export function survives(theorem: keyof typeof challenges, protocol: Roles): Fee
       const names = Object.keys(challenges).join(', ');
       return {
         verdict: 'wrong shape',
-        message: `The theorem must be one of ${names}, but is ${shown(theorem)}.`,
+        message: `The theorem must be one of ${names}, but is ${formatValue(theorem)}.`,
       };
     }
-    if (typeof protocol !== 'function') checkedRole('Your protocol', protocol);
+    if (typeof protocol !== 'function') checkRole('Your protocol', protocol);
     return findingOn(challenge.refute(protocol), challenge.names);
   });
 }

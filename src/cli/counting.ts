@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
 import type { Seed } from '../engines/random.js';
 import { ArgumentError } from '../model/errors.js';
-import { type Flags, numberOf } from './parameters.js';
+import { type Flags, parseNumber } from './parameters.js';
 import { whole } from './table.js';
 
 export const QUEUE_FLAG = [
@@ -10,7 +10,7 @@ export const QUEUE_FLAG = [
 ] as const;
 
 /** The flags of every command that counts trials. */
-export function addCountingFlags(command: Command, trials: string, byDefault: number): void {
+export function addSamplingFlags(command: Command, trials: string, byDefault: number): void {
   command.option(
     '--trials <number>',
     `${trials} (default: ${whole(byDefault)}; with --precision, as many as it takes)`,
@@ -40,16 +40,16 @@ interface Running {
 }
 
 /** What those flags say. */
-export function runningOf({ seed, until, maxEvents }: Flags): Running {
+export function parseRunFlags({ seed, until, maxEvents }: Flags): Running {
   return {
     seed: seedOf(seed as string),
-    ...(typeof until === 'string' ? { until: numberOf('until', until) } : {}),
-    ...(typeof maxEvents === 'string' ? { maxEvents: numberOf('max-events', maxEvents) } : {}),
+    ...(typeof until === 'string' ? { until: parseNumber('until', until) } : {}),
+    ...(typeof maxEvents === 'string' ? { maxEvents: parseNumber('max-events', maxEvents) } : {}),
   };
 }
 
 /** What the flags of counting say; `trials` is absent only with `precision`. */
-export function countingOf(
+export function parseSamplingFlags(
   flags: Flags,
   byDefault: number,
 ): Running & {
@@ -60,12 +60,12 @@ export function countingOf(
 } {
   const { trials, precision, workers, queue } = flags;
   const isPrecise = typeof precision === 'string';
-  const most = typeof trials === 'string' ? numberOf('trials', trials) : isPrecise ? undefined : byDefault;
+  const most = typeof trials === 'string' ? parseNumber('trials', trials) : isPrecise ? undefined : byDefault;
   return {
     ...(most === undefined ? {} : { trials: most }),
-    ...(isPrecise ? { precision: numberOf('precision', precision) } : {}),
-    ...runningOf(flags),
-    workers: typeof workers === 'string' ? numberOf('workers', workers) : undefined,
+    ...(isPrecise ? { precision: parseNumber('precision', precision) } : {}),
+    ...parseRunFlags(flags),
+    workers: typeof workers === 'string' ? parseNumber('workers', workers) : undefined,
     queue: queue as string | undefined,
   };
 }

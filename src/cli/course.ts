@@ -4,11 +4,11 @@ import { basename, dirname, join } from 'node:path';
 import { stdout } from 'node:process';
 import { fileURLToPath } from 'node:url';
 import type { Command } from 'commander';
-import { replaceFile } from '../figures/replace-file.node.js';
-import { forStudents, type Notebook } from '../grading/release.js';
+import { writeFileAtomically } from '../figures/replace-file.node.js';
+import { createStudentCopy, type Notebook } from '../grading/release.js';
 import { serializeNotebook } from '../grading/serialize-notebook.js';
 import { ArgumentError } from '../model/errors.js';
-import { Failure } from './failure.js';
+import { CommandError } from './failure.js';
 import { readNotebook } from './notebook.js';
 import { whole } from './table.js';
 
@@ -68,8 +68,8 @@ async function newCourse(folder: string, flags: CopyFlags & { readonly from: str
     );
   }
   // Only here are the checks needed, which know how many points there are.
-  const { courseFiles } = await import('../grading/new-course.node.js');
-  const { sheetOf } = await import('../grading/sheet.js');
+  const { createCourseFiles: courseFiles } = await import('../grading/new-course.node.js');
+  const { createAssignmentSheet: sheetOf } = await import('../grading/sheet.js');
   const graded = notebooksAt(flags.from).flatMap((file): [string, Notebook][] => {
     const notebook = copyOf(file, flags);
     const sheet = sheetOf(notebook);
@@ -77,7 +77,7 @@ async function newCourse(folder: string, flags: CopyFlags & { readonly from: str
   });
   if (graded.length === 0) throw new ArgumentError(`No notebook in '${flags.from}' has a graded assignment.`);
   for (const [path, text] of courseFiles(folder, new Map(graded), flags))
-    await replaceFile(join(folder, path), text);
+    await writeFileAtomically(join(folder, path), text);
   stdout.write(`${folder}: ${counted(graded)}; ${join(folder, 'README.md')} says how to go on\n`);
 }
 
@@ -87,7 +87,7 @@ async function release(
 ): Promise<void> {
   const isZip = to.toLowerCase().endsWith('.zip');
   if (isZip && git) throw new ArgumentError(`--git needs a folder, but --to is '${to}'.`);
-  const { sheetOf } = await import('../grading/sheet.js');
+  const { createAssignmentSheet: sheetOf } = await import('../grading/sheet.js');
   const copies = notebooksAt(from).flatMap((file): [string, string][] => {
     if (!isZip && sameFolder(dirname(file), to)) {
       throw new ArgumentError(
@@ -99,12 +99,12 @@ async function release(
   });
   if (copies.length === 0) throw new ArgumentError(`No notebook in '${from}' has a graded assignment.`);
   if (isZip) {
-    await replaceFile(to, await zipped(copies));
+    await writeFileAtomically(to, await zipped(copies));
     stdout.write(`${to}: ${counted(copies)}\n`);
     return;
   }
   for (const [name, text] of copies) {
-    await replaceFile(join(to, name), text);
+    await writeFileAtomically(join(to, name), text);
     stdout.write(`${join(to, name)}\n`);
   }
   if (git)
@@ -115,7 +115,7 @@ async function release(
 }
 
 const copyOf = (file: string, { ownCases = false }: CopyFlags): Notebook =>
-  forStudents(readNotebook(file) as Notebook, { ownCases });
+  createStudentCopy(readNotebook(file) as Notebook, { ownCases });
 
 const counted = ({ length }: readonly unknown[]): string =>
   `${whole(length)} ${length === 1 ? 'notebook' : 'notebooks'}`;
@@ -132,7 +132,7 @@ function commit(folder: string, files: readonly string[]): void {
   const git = (...args: readonly string[]): string => {
     const { status, stdout, stderr, error } = spawnSync('git', ['-C', folder, ...args], { encoding: 'utf8' });
     if (status === 0) return stdout;
-    throw new Failure(`git ${args[0]} failed: ${error?.message ?? (stderr.trim() || stdout.trim())}`);
+    throw new CommandError(`git ${args[0]} failed: ${error?.message ?? (stderr.trim() || stdout.trim())}`);
   };
   if (!existsSync(join(folder, '.git'))) git('init', '--quiet');
   git('add', '--', ...files);

@@ -7,16 +7,16 @@ import { covering } from '../adversaries/covering.js';
 import { lastMessage } from '../adversaries/last-message.js';
 import type { Refutation, Roles } from '../adversaries/refutation.js';
 import { importFile } from '../experiments/files/import.node.js';
-import { placeOfLine, placeText } from '../experiments/files/place.node.js';
-import { isFileSource, sourceOf } from '../experiments/files/source.node.js';
-import { shown } from '../model/check.js';
+import { formatFileLocation, locateLine } from '../experiments/files/place.node.js';
+import { isFileSource, resolveSource } from '../experiments/files/source.node.js';
+import { formatValue } from '../model/check.js';
 import { ArgumentError, ProtocolError } from '../model/errors.js';
-import { checkedRole } from '../model/role.js';
+import { checkRole } from '../model/role.js';
 import { isSystem, system } from '../model/system.js';
 import { explain } from '../notebook/explain.js';
-import { Failure } from './failure.js';
-import { mistakeText } from './mistakes.js';
-import { numberOf } from './parameters.js';
+import { CommandError } from './failure.js';
+import { formatUserError } from './mistakes.js';
+import { parseNumber } from './parameters.js';
 
 interface DefeatFlags {
   readonly nodes?: string;
@@ -35,7 +35,7 @@ interface Theorem {
 }
 
 const number = (flags: DefeatFlags, name: 'nodes' | 'traitors' | 'steps', otherwise: number): number =>
-  flags[name] === undefined ? otherwise : numberOf(name, flags[name]);
+  flags[name] === undefined ? otherwise : parseNumber(name, flags[name]);
 
 const theorems: { readonly [name: string]: Theorem } = {
   'last-message': {
@@ -120,12 +120,12 @@ async function defeatCommand(name: string, file: string, flags: DefeatFlags): Pr
   const nodes = theorem.flags.includes('nodes') ? number(flags, 'nodes', 3) : 2;
   const found = withPlaces(protocol, nodes, () => theorem.refute(protocol, flags));
   stdout.write(flags.json ? `${JSON.stringify(asJson(found))}\n` : asText(found));
-  if (found.verdict === 'open') throw new Failure('A limit was reached: it is open.', OPEN);
+  if (found.verdict === 'open') throw new CommandError('A limit was reached: it is open.', OPEN);
 }
 
 /** @throws ArgumentError where there is no such file, or it exports something else, with its line */
 async function protocolIn(written: string): Promise<Roles> {
-  const url = sourceOf(written);
+  const url = resolveSource(written);
   if (!isFileSource(url)) {
     throw new ArgumentError(`defeat takes a file of yours, such as ./plan.ts, but was given '${written}'.`);
   }
@@ -135,9 +135,10 @@ async function protocolIn(written: string): Promise<Roles> {
   const module = await importFile(url);
   const write =
     'write `export default role({ start, on })`, or a function from the number of a node to its role';
-  if (!('default' in module)) throw new ArgumentError(`${placeText(url)} has no default export: ${write}.`);
+  if (!('default' in module))
+    throw new ArgumentError(`${formatFileLocation(url)} has no default export: ${write}.`);
   const exported = await module.default;
-  const place = placeOfLine(url, /^\s*export\s+default\b|\bas\s+default\b|\bmodule\.exports\b/);
+  const place = locateLine(url, /^\s*export\s+default\b|\bas\s+default\b|\bmodule\.exports\b/);
   const refuseSystem = (given: unknown, what: string): void => {
     if (!isSystem(given)) return;
     throw new ArgumentError(
@@ -149,13 +150,13 @@ async function protocolIn(written: string): Promise<Roles> {
     return (node) => {
       const role: unknown = (exported as (node: number) => unknown)(node);
       refuseSystem(role, 'The default export is a function that returns');
-      return checkedRole(`${place}: What the default export returns for node ${node}`, role);
+      return checkRole(`${place}: What the default export returns for node ${node}`, role);
     };
   }
   if (typeof exported === 'object' && exported !== null && 'start' in exported) {
-    return checkedRole(`${place}: The default export`, exported);
+    return checkRole(`${place}: The default export`, exported);
   }
-  throw new ArgumentError(`${place}: The default export is ${shown(exported)}, not a role: ${write}.`);
+  throw new ArgumentError(`${place}: The default export is ${formatValue(exported)}, not a role: ${write}.`);
 }
 
 /** Says of a mistake in a handler in which line it is. */
@@ -164,7 +165,7 @@ function withPlaces<Answer>(protocol: Roles, nodes: number, work: () => Answer):
     return work();
   } catch (error) {
     if (!(error instanceof ProtocolError)) throw error;
-    throw new Failure(mistakeText(error, system({ nodes, role: protocol })) ?? error.message);
+    throw new CommandError(formatUserError(error, system({ nodes, role: protocol })) ?? error.message);
   }
 }
 

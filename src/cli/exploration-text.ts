@@ -2,13 +2,13 @@ import type { Exploration, Verdict } from '../engines/explore/explore.js';
 import type { Move } from '../engines/explore/move.js';
 import type { ReduceOptions } from '../engines/explore/reduce.js';
 import type { ExploreFaults } from '../engines/explore/rules.js';
-import { messageText, valueText } from '../figures/value-words.js';
-import { counted } from '../figures/words.js';
+import { describeMessage, describeValue } from '../figures/value-words.js';
+import { formatQuantity } from '../figures/words.js';
 import type { Value } from '../model/value.js';
 import { whole } from './table.js';
 
 /** An exploration as it is read on a terminal. */
-export function explorationText(
+export function formatExploration(
   exploration: Exploration,
   faults: ExploreFaults,
   seconds: number,
@@ -19,10 +19,10 @@ export function explorationText(
   const lines = [
     [system, [...given, ...faultsText(faults)].join(', ')].filter((text) => text !== '').join(': '),
     '',
-    `${counted(states, 'state')}, ${counted(transitions, 'transition')}, ` +
-      `at most ${counted(depth, 'move')} from the first, in ${seconds.toFixed(2)} s`,
-    `${stopText(exploration)}.`,
-    ...growthLines(exploration),
+    `${formatQuantity(states, 'state')}, ${formatQuantity(transitions, 'transition')}, ` +
+      `at most ${formatQuantity(depth, 'move')} from the first, in ${seconds.toFixed(2)} s`,
+    `${formatStopReason(exploration)}.`,
+    ...formatGrowth(exploration),
     ...reductionLines(exploration),
     ...properties.flatMap((verdict) => ['', ...verdictLines(verdict, exploration, reduce)]),
     ...(exploration.warning === undefined ? [] : ['', `Warning: ${exploration.warning}`]),
@@ -30,13 +30,13 @@ export function explorationText(
   return `${lines.join('\n')}\n`;
 }
 
-/** Which handlers ran, to be printed after {@link explorationText}. */
+/** Which handlers ran, to be printed after {@link formatExploration}. */
 export function formatCoverage({ coverage: { ran, neverRan } }: Exploration): string {
   return `\nHandlers that ran: ${ran.join('; ') || 'none'}\nHandlers that never ran: ${neverRan.join('; ') || 'none'}\n`;
 }
 
 /** What ended the search. */
-export function stopText({ stopped, states, depth }: Exploration): string {
+export function formatStopReason({ stopped, states, depth }: Exploration): string {
   switch (stopped) {
     case null:
       return 'Every state was visited';
@@ -45,7 +45,7 @@ export function stopText({ stopped, states, depth }: Exploration): string {
     case 'states':
       return `The search was cut off by its limit, at ${whole(states)} states: not every one was visited`;
     case 'depth':
-      return `The search was cut off by its limit, ${counted(depth, 'move')} from the first state: not every one was visited`;
+      return `The search was cut off by its limit, ${formatQuantity(depth, 'move')} from the first state: not every one was visited`;
     case 'outside':
       return 'Every state was visited that can be reached within the constraint: what lies beyond it was not';
     case 'interrupted':
@@ -54,7 +54,7 @@ export function stopText({ stopped, states, depth }: Exploration): string {
 }
 
 /** Why there may be no end, and what helps. */
-export const growthLines = ({ growth }: { readonly growth: string | null }): string[] =>
+export const formatGrowth = ({ growth }: { readonly growth: string | null }): string[] =>
   growth === null ? [] : [`There may be no end: ${growth}`, 'Give it a bound in the protocol.'];
 
 /** What was left out, a line each. */
@@ -67,10 +67,14 @@ function faultsText({ lose = 0, duplicate = 0, crash = 0, recover = 0 }: Explore
   const [most, who] =
     typeof crash === 'number' ? [crash, ''] : [crash.atMost, ` of ${nodesText(crash.nodes)}`];
   return [
-    lose === 'any' ? 'any message may be lost' : lose > 0 ? `${counted(lose, 'message')} may be lost` : '',
-    duplicate > 0 ? `${counted(duplicate, 'message')} may be duplicated` : '',
+    lose === 'any'
+      ? 'any message may be lost'
+      : lose > 0
+        ? `${formatQuantity(lose, 'message')} may be lost`
+        : '',
+    duplicate > 0 ? `${formatQuantity(duplicate, 'message')} may be duplicated` : '',
     most > 0 ? `${most === 1 ? '1 crash' : `${whole(most)} crashes`}${who}` : '',
-    recover > 0 ? `${counted(recover, 'node')} may come back` : '',
+    recover > 0 ? `${formatQuantity(recover, 'node')} may come back` : '',
   ].filter((text) => text !== '');
 }
 
@@ -106,7 +110,7 @@ function verdictLines(verdict: Verdict, { stopped }: Exploration, { partialOrder
 }
 
 const wayText = ({ length }: readonly Move[], way: string): string =>
-  length === 0 ? ', in the first state.' : `; ${way} there takes ${counted(length, 'move')}:`;
+  length === 0 ? ', in the first state.' : `; ${way} there takes ${formatQuantity(length, 'move')}:`;
 
 /** Of what is claimed of every run: a run without it ends, or leads into a circle. */
 function verdictOnRunsLines(verdict: Verdict): string[] {
@@ -139,7 +143,7 @@ function movesText({ moves, run }: Verdict): string[] {
   return (moves ?? []).map((move, at) => {
     // A run that explore shows has a time for each move.
     const decided = run?.events.filter(({ time, decided }) => time === at && decided !== undefined) ?? [];
-    const decisions = decided.map((event) => `, and decides ${valueText(event.decided as Value)}`);
+    const decisions = decided.map((event) => `, and decides ${describeValue(event.decided as Value)}`);
     return `  ${String(at + 1).padStart(width)}. ${moveText(move)}${decisions.join('')}`;
   });
 }
@@ -155,13 +159,13 @@ function moveText(move: Move): string {
     case 'timer':
       return `node ${move.node} sees its timer ${move.name} run out${facesText(move.faces)}`;
     case 'deliver':
-      return `node ${move.to} gets ${messageText(move.message)} from node ${move.from}${facesText(move.faces)}`;
+      return `node ${move.to} gets ${describeMessage(move.message)} from node ${move.from}${facesText(move.faces)}`;
     case 'lie':
-      return `node ${move.from} makes up ${messageText(move.message)} for node ${move.to}`;
+      return `node ${move.from} makes up ${describeMessage(move.message)} for node ${move.to}`;
     case 'lose':
     case 'duplicate': {
       const what = move.move === 'lose' ? 'loses' : 'duplicates';
-      return `the network ${what} ${messageText(move.message)} from node ${move.from} to node ${move.to}`;
+      return `the network ${what} ${describeMessage(move.message)} from node ${move.from} to node ${move.to}`;
     }
   }
 }

@@ -1,29 +1,29 @@
 import { parentPort, workerData } from 'node:worker_threads';
 import type { ExploreProgress } from '../engines/explore/explore.js';
-import { type Failure, failureOf } from '../experiments/failure.js';
-import { type Explored, explored, type ToExplore } from './explored.js';
+import { type SerializedError, serializeError } from '../experiments/failure.js';
+import { type ExploreOutput, type ExploreRequest, runExploration } from './explored.js';
 
 // The thread that searches what is in a file; explore.ts starts it, and hears what it has to say.
 
-export interface Task extends ToExplore {
+export interface ExploreTask extends ExploreRequest {
   /** Its only word is 1 when the search is to stop. */
   readonly stopping: Int32Array;
 }
 
-export type Said =
+export type ExploreMessage =
   | { readonly progress: ExploreProgress }
-  | { readonly explored: Explored }
-  | { readonly failure: Failure };
+  | { readonly explored: ExploreOutput }
+  | { readonly failure: SerializedError };
 
-const say = (said: Said): void => parentPort?.postMessage(said);
-const { stopping, ...toExplore } = workerData as Task;
+const say = (said: ExploreMessage): void => parentPort?.postMessage(said);
+const { stopping, ...toExplore } = workerData as ExploreTask;
 
 try {
-  const found = await explored(toExplore, (progress) => {
+  const found = await runExploration(toExplore, (progress) => {
     say({ progress });
     return Atomics.load(stopping, 0) === 1;
   });
   say({ explored: found });
 } catch (error) {
-  say({ failure: failureOf(error) });
+  say({ failure: serializeError(error) });
 }

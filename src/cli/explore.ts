@@ -1,14 +1,14 @@
 import { stdout } from 'node:process';
 import { Worker } from 'node:worker_threads';
 import type { ExploreProgress } from '../engines/explore/explore.js';
-import { errorOf } from '../experiments/failure.js';
-import type { Said, Task } from './explore-thread.js';
-import { type Explored, explored, type ToExplore } from './explored.js';
-import { Failure } from './failure.js';
+import { deserializeError } from '../experiments/failure.js';
+import type { ExploreMessage, ExploreTask } from './explore-thread.js';
+import { type ExploreOutput, type ExploreRequest, runExploration } from './explored.js';
+import { CommandError } from './failure.js';
 import { INTERRUPTED } from './interrupt.js';
-import type { Lens } from './lens.js';
-import { type Flags, valuesGiven } from './parameters.js';
-import { progressLine } from './progress.js';
+import type { ProtocolCommand } from './lens.js';
+import { type Flags, parseParameters } from './parameters.js';
+import { createProgressLine } from './progress.js';
 import { whole } from './table.js';
 import type { Target } from './target.js';
 
@@ -17,7 +17,7 @@ const CUT_OFF = 3;
 /** How long after Ctrl-C a search may take to say what it found, in ms; it looks up many times a second. */
 const PATIENCE = 5_000;
 
-export const exploring: Lens = {
+export const exploreCommandSpec: ProtocolCommand = {
   command: 'explore',
   about: 'visit every state that a protocol can reach, and say whether a property holds in all',
   value: 'number',
@@ -79,26 +79,31 @@ or a warning), seconds.`,
 };
 
 async function exploreCommand(target: Target, flags: Flags, leftOut: readonly string[]): Promise<void> {
-  const given = valuesGiven(target.protocol, flags, leftOut);
+  const given = parseParameters(target.protocol, flags, leftOut);
   // Built here too: what it refuses, it refuses at once, and an error can be placed in its handlers.
   target.protocol(given);
-  const toExplore: ToExplore = { source: target.source, given, flags, leftOut: exploring.leftOut };
+  const toExplore: ExploreRequest = {
+    source: target.source,
+    given,
+    flags,
+    leftOut: exploreCommandSpec.leftOut,
+  };
   const { text, stopped, open } = await untilInterrupted(toExplore, target.isFile ? inThread : inTurns);
   stdout.write(text);
-  if (stopped !== '') throw new Failure(stopped, INTERRUPTED);
-  if (open !== '') throw new Failure(open, CUT_OFF);
+  if (stopped !== '') throw new CommandError(stopped, INTERRUPTED);
+  if (open !== '') throw new CommandError(open, CUT_OFF);
 }
 
 /** Searches, says how far it is, and stops when the first word of `stopping` is 1. */
 type Search = (
-  toExplore: ToExplore,
+  toExplore: ExploreRequest,
   stopping: Int32Array,
   tell: (progress: ExploreProgress) => void,
-) => Promise<Explored>;
+) => Promise<ExploreOutput>;
 
 /** What a search finds, or had found when Ctrl-C was pressed; meanwhile it says how far it has come. */
-async function untilInterrupted(toExplore: ToExplore, search: Search): Promise<Explored> {
-  const line = progressLine();
+async function untilInterrupted(toExplore: ExploreRequest, search: Search): Promise<ExploreOutput> {
+  const line = createProgressLine();
   const began = performance.now();
   const stopping = new Int32Array(new SharedArrayBuffer(4));
   let stuck = () => {};
@@ -116,7 +121,12 @@ async function untilInterrupted(toExplore: ToExplore, search: Search): Promise<E
     });
     const ended = new Promise<never>((_, fail) => {
       stuck = () =>
-        fail(new Failure('It was stopped in the middle of a step: a handler may never return.', INTERRUPTED));
+        fail(
+          new CommandError(
+            'It was stopped in the middle of a step: a handler may never return.',
+            INTERRUPTED,
+          ),
+        );
     });
     return await Promise.race([found, ended]);
   } finally {
@@ -128,7 +138,7 @@ async function untilInterrupted(toExplore: ToExplore, search: Search): Promise<E
 
 /** In this thread, which hears a signal between two turns of the event loop only. */
 const inTurns: Search = (toExplore, stopping, tell) =>
-  explored(toExplore, async (progress) => {
+  runExploration(toExplore, async (progress) => {
     tell(progress);
     await new Promise((resume) => setImmediate(resume));
     return Atomics.load(stopping, 0) === 1;
@@ -137,13 +147,13 @@ const inTurns: Search = (toExplore, stopping, tell) =>
 /** In a thread of its own: this one can then hear Ctrl-C where a handler of the user's never returns. */
 const inThread: Search = (toExplore, stopping, tell) =>
   new Promise((done, fail) => {
-    const workerData: Task = { ...toExplore, stopping };
+    const workerData: ExploreTask = { ...toExplore, stopping };
     const worker = new Worker(new URL('./explore-thread.js', import.meta.url), { workerData });
     worker.on('error', fail);
-    worker.on('message', (said: Said) => {
+    worker.on('message', (said: ExploreMessage) => {
       if ('progress' in said) tell(said.progress);
       else if ('explored' in said) done(said.explored);
-      else fail(errorOf(said.failure));
+      else fail(deserializeError(said.failure));
     });
   });
 

@@ -8,15 +8,15 @@ import {
 } from '../engines/explore/properties.js';
 import type { ReduceOptions } from '../engines/explore/reduce.js';
 import type { ExploreFaults } from '../engines/explore/rules.js';
-import { placeOfLine } from '../experiments/files/place.node.js';
-import { protocolFrom } from '../experiments/files/source.node.js';
+import { locateLine } from '../experiments/files/place.node.js';
+import { loadProtocol } from '../experiments/files/source.node.js';
 import { referencePaxos, referencePaxosFaults } from '../experiments/reference-paxos.js';
 import { ArgumentError } from '../model/errors.js';
 import type { System } from '../model/system.js';
-import { explorationText, formatCoverage, stopText } from './exploration-text.js';
-import { type Flags, numberOf } from './parameters.js';
+import { formatCoverage, formatExploration, formatStopReason } from './exploration-text.js';
+import { type Flags, parseNumber } from './parameters.js';
 
-export interface ToExplore {
+export interface ExploreRequest {
   readonly source: string;
   readonly given: { readonly [name: string]: number | string };
   readonly flags: Flags;
@@ -25,7 +25,7 @@ export interface ToExplore {
 }
 
 /** What to print, and why it was stopped, or what is open. */
-export interface Explored {
+export interface ExploreOutput {
   readonly text: string;
   readonly stopped: string;
   readonly open: string;
@@ -37,16 +37,16 @@ export interface Explored {
  * @param tell given now and then how far it is; answers whether it is to stop
  * @throws ArgumentError for a flag that cannot be, and ProtocolError for a handler that breaks a rule
  */
-export async function explored(
-  { source, given, flags, leftOut }: ToExplore,
+export async function runExploration(
+  { source, given, flags, leftOut }: ExploreRequest,
   tell: (progress: ExploreProgress) => boolean | Promise<boolean>,
-): Promise<Explored> {
-  const { protocol, properties: own } = await protocolFrom(source);
+): Promise<ExploreOutput> {
+  const { protocol, properties: own } = await loadProtocol(source);
   const system = protocol(given);
   const properties = propertiesOf(flags.property as string | undefined, system, ownProperties(own, source));
   const faults = faultsOf(flags, system);
   const reduce = reduceOf(flags, system, properties);
-  const threads = numberOf('threads', flags.threads as string);
+  const threads = parseNumber('threads', flags.threads as string);
   const began = performance.now();
   const exploration = await searched(
     exploreSteps(system, { properties, faults, reduce, threads, limits: limitsOf(flags) }),
@@ -59,13 +59,15 @@ export async function explored(
   const shown = { ...exploration, parameters };
   const isOpen = exploration.properties.some(({ verdict }) => verdict === 'open');
   const cutOff =
-    exploration.stopped === null ? 'The search for a run against it was cut off' : stopText(exploration);
+    exploration.stopped === null
+      ? 'The search for a run against it was cut off'
+      : formatStopReason(exploration);
   const showsCoverage = flags.coverage === true || exploration.warning !== undefined;
   return {
     text: flags.json
       ? `${JSON.stringify(asJson(shown, seconds, showsCoverage))}\n`
-      : explorationText(shown, faults, seconds, reduce) + (showsCoverage ? formatCoverage(shown) : ''),
-    stopped: exploration.stopped === 'interrupted' ? stopText(exploration) : '',
+      : formatExploration(shown, faults, seconds, reduce) + (showsCoverage ? formatCoverage(shown) : ''),
+    stopped: exploration.stopped === 'interrupted' ? formatStopReason(exploration) : '',
     open: isOpen ? `${cutOff}; what lies beyond it is open.` : '',
   };
 }
@@ -107,7 +109,7 @@ function ownProperties(exported: unknown, source: string): readonly Property[] {
   if (exported === undefined) return [];
   if (Array.isArray(exported) && exported.every((one) => typeof one?.holds === 'function')) return exported;
   throw new ArgumentError(
-    `${placeOfLine(source, /^\s*export\b.*\bproperties\b/)}: The export properties must be an array of claims, such as [always('one leader', ({ nodes }) => …)].`,
+    `${locateLine(source, /^\s*export\b.*\bproperties\b/)}: The export properties must be an array of claims, such as [always('one leader', ({ nodes }) => …)].`,
   );
 }
 
@@ -136,10 +138,10 @@ function faultsOf({ lose, duplicate, crash, recover }: Flags, system: System): E
   const mutants = system.name === referencePaxos.experiment ? referencePaxosFaults(system) : {};
   return {
     lose: losesOf(lose as string),
-    duplicate: numberOf('duplicate', duplicate as string),
+    duplicate: parseNumber('duplicate', duplicate as string),
     ...mutants,
-    ...(typeof crash === 'string' ? { crash: numberOf('crash', crash) } : {}),
-    ...(typeof recover === 'string' ? { recover: numberOf('recover', recover) } : {}),
+    ...(typeof crash === 'string' ? { crash: parseNumber('crash', crash) } : {}),
+    ...(typeof recover === 'string' ? { recover: parseNumber('recover', recover) } : {}),
   };
 }
 
@@ -167,7 +169,7 @@ function reduceOf(flags: Flags, { name, symmetry: groups }: System, properties: 
 
 function limitsOf({ states, depth }: Flags): { readonly states?: number; readonly depth?: number } {
   return {
-    ...(typeof states === 'string' ? { states: numberOf('states', states) } : {}),
-    ...(typeof depth === 'string' ? { depth: numberOf('depth', depth) } : {}),
+    ...(typeof states === 'string' ? { states: parseNumber('states', states) } : {}),
+    ...(typeof depth === 'string' ? { depth: parseNumber('depth', depth) } : {}),
   };
 }

@@ -4,7 +4,7 @@ import { loadSweepFile } from '../experiments/recorded.node.js';
 import { listMeasures } from '../experiments/sweep-table.js';
 import type { Figure } from '../figures/figure.js';
 import { lossCurve } from '../figures/loss-curve.js';
-import { slug } from '../figures/words.js';
+import { slugify } from '../figures/words.js';
 import { ArgumentError } from '../model/errors.js';
 
 /** A figure for each outcome and each measure of a saved sweep, against the parameter `xFlag`. */
@@ -20,7 +20,7 @@ export function plotSweepFile(path: string, xFlag: string | undefined): Figure[]
       `${path} has no x axis: no numeric parameter varies. Sweep over one, such as --loss 0:1:0.1.`,
     );
   }
-  const nameFigure = (subject: string): string => slug(`${parse(path).name} ${subject} by ${x}`);
+  const nameFigure = (subject: string): string => slugify(`${parse(path).name} ${subject} by ${x}`);
   const figures = [
     ...sweep.outcomes.map((outcome) => lossCurve(sweep, { x, outcomes: outcome, name: nameFigure(outcome) })),
     ...listMeasures(sweep).map((measure) => lossCurve(sweep, { x, measure, name: nameFigure(measure) })),

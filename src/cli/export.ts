@@ -8,7 +8,7 @@ import { parseSaveOptions, type SaveOptions, takesSize } from '../figures/save-o
 import { ArgumentError } from '../model/errors.js';
 import { plotSweepFile } from './export-sweep.js';
 import { executeNotebook, type Notebook, readNotebook } from './notebook.js';
-import { progressLine } from './progress.js';
+import { createProgressLine } from './progress.js';
 
 const PLOTLY = 'application/vnd.plotly.v1+json';
 
@@ -76,7 +76,7 @@ async function exportCommand(path: string, flags: ExportFlags): Promise<void> {
   const committed = readNotebook(path);
   // The kernel inherits this, and lays each chart out for the size.
   process.env.QUORUMLAB_EXPORT_SIZE = (width ?? height) ? JSON.stringify({ width, height }) : '';
-  const line = progressLine();
+  const line = createProgressLine();
   const { notebook, failed } = execute
     ? await executeNotebook(path, (cell, of) => line.draw(`${path}: cell ${cell} of ${of}`)).finally(
         line.clear,

@@ -1,5 +1,5 @@
 /** Something outside went wrong (a cell of a notebook, the set-up): said in a line, exit code 1 unless given. */
-export class Failure extends Error {
+export class CommandError extends Error {
   override readonly name = 'Failure';
   readonly exitCode: number;
 

@@ -2,19 +2,19 @@ import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { stderr, stdout } from 'node:process';
 import type { Command } from 'commander';
-import { remoteAt } from '../experiments/queue/remote.node.js';
-import { makeReadyFor, replaceFile } from '../figures/replace-file.node.js';
+import { connectCaller } from '../experiments/queue/remote.node.js';
+import { ensureWritable, writeFileAtomically } from '../figures/replace-file.node.js';
 import type { CourseGrade, CourseOptions } from '../grading/course.node.js';
-import type { Settings, settingsFrom } from '../grading/deadlines.js';
+import type { CourseSettings, parseCourseSettings } from '../grading/deadlines.js';
 import type { Grader } from '../grading/graders.node.js';
-import { wholeNumber } from '../model/check.js';
+import { checkInteger } from '../model/check.js';
 import { ArgumentError } from '../model/errors.js';
-import { grouped } from '../model/grouped.js';
+import { groupBy } from '../model/grouped.js';
 import { QUEUE_FLAG } from './counting.js';
-import { Failure } from './failure.js';
-import { exitCodeOf, signalOfInterrupt } from './interrupt.js';
-import { numberOf } from './parameters.js';
-import { progressLine } from './progress.js';
+import { CommandError } from './failure.js';
+import { getExitCode, listenForInterrupt } from './interrupt.js';
+import { parseNumber } from './parameters.js';
+import { createProgressLine } from './progress.js';
 import { whole } from './table.js';
 
 /** So many notebooks are handed out at once, as nobody knows how many workers there are. */
@@ -87,7 +87,7 @@ function filesOf(folder: string, flags: GradeFlags) {
 }
 
 /** Those of the course that a folder of submissions belongs to, if it does. */
-function settingsOf(submitted: string, read: typeof settingsFrom): Settings {
+function settingsOf(submitted: string, read: typeof parseCourseSettings): CourseSettings {
   const file = join(dirname(resolve(submitted)), 'course.json');
   return read(existsSync(file) ? readFileSync(file, 'utf8') : '{}', `'${file}'`);
 }
@@ -102,29 +102,37 @@ async function gradeCommand(folder: string, flags: GradeFlags): Promise<void> {
   const workers =
     flags.workers === undefined
       ? {}
-      : { workers: wholeNumber('--workers', numberOf('workers', flags.workers), 1) };
+      : { workers: checkInteger('--workers', parseNumber('workers', flags.workers), 1) };
   if (!/\.(csv|json)$/i.test(out))
     throw new ArgumentError(`--out must end in .csv or .json, but is '${out}'.`);
   if (flags.students !== undefined && totals === undefined)
     throw new ArgumentError('--students is for the table of --totals: say where that is to go.');
   // Better now than after all is graded.
   for (const file of [out, totals, canvas, report, feedback && join(feedback, 'a')])
-    if (file) await makeReadyFor(file);
+    if (file) await ensureWritable(file);
 
   // Loaded here, since no other command needs the libraries that it brings.
   const { gradeCourse, removeJournal } = await import('../grading/course.node.js');
-  const { canvasCsv, classPage, gradesCsv, studentPage, totalsCsv } = await import('../grading/tables.js');
-  const settings = settingsOf(from, (await import('../grading/deadlines.js')).settingsFrom);
-  const { addressesFrom } = await import('../grading/addresses.js');
+  const {
+    formatCanvasCsv: canvasCsv,
+    renderClassPage: classPage,
+    formatGradesCsv: gradesCsv,
+    renderStudentPage: studentPage,
+    formatTotalsCsv: totalsCsv,
+  } = await import('../grading/tables.js');
+  const settings = settingsOf(from, (await import('../grading/deadlines.js')).parseCourseSettings);
+  const { parseEmailAddresses: addressesFrom } = await import('../grading/addresses.js');
   const addressOf =
     flags.students === undefined ? undefined : addressesFrom(readText(flags.students), `'${flags.students}'`);
-  const { packsIn, submissionsIn } = await import('../grading/submissions.node.js');
+  const { findNestedDownloads: packsIn, findSubmissions: submissionsIn } = await import(
+    '../grading/submissions.node.js'
+  );
   for (const pack of packsIn(from))
     stderr.write(
       `${join(from, pack)} counts as one student. What Moodle or Canvas packs belongs into ${from} itself.\n`,
     );
   const journal = `${out}.unfinished`;
-  const line = progressLine();
+  const line = createProgressLine();
   const warn = (text: string): void => {
     line.clear();
     stderr.write(`${text}\n`);
@@ -151,13 +159,13 @@ async function gradeCommand(folder: string, flags: GradeFlags): Promise<void> {
     files.push([canvas, canvasCsv(grades, new Map(numbers))]);
   }
   if (report !== undefined) files.push([report, classPage(grades)]);
-  const students = grouped(grades, ({ student }) => student);
+  const students = groupBy(grades, ({ student }) => student);
   if (feedback !== undefined) {
     for (const [student, own] of students) {
       files.push([join(feedback, `${student}.html`), studentPage(student, own)]);
     }
   }
-  for (const [path, text] of files as [string, string][]) await replaceFile(path, text);
+  for (const [path, text] of files as [string, string][]) await writeFileAtomically(path, text);
   removeJournal(journal);
   const byHand = grades.filter(({ verdict }) => verdict === 'by hand').length;
   stdout.write(
@@ -175,14 +183,14 @@ async function withRemoteGrader(
   warn: (text: string) => void,
   grade: (grader: Grader) => Promise<CourseGrade[]>,
 ): Promise<CourseGrade[]> {
-  const remote = await remoteAt(queue, warn);
-  const { signal, release } = signalOfInterrupt();
+  const remote = await connectCaller(queue, warn);
+  const { signal, release } = listenForInterrupt();
   signal.addEventListener('abort', remote.close);
   try {
     return await grade({ grade: (job) => remote.ask('cell', job) });
   } catch (error) {
     throw signal.aborted
-      ? new Failure('Stopped. Run the same command to resume.', exitCodeOf(signal))
+      ? new CommandError('Stopped. Run the same command to resume.', getExitCode(signal))
       : error;
   } finally {
     await remote.close();

@@ -10,7 +10,7 @@ const SIGNALS = ['SIGINT', 'SIGTERM'] as const;
 const DUPLICATE_MS = 500;
 
 /** An abort signal for Ctrl-C and SIGTERM, until `release` is called. A second interrupt ends the process. */
-export function signalOfInterrupt(): { readonly signal: AbortSignal; release(): void } {
+export function listenForInterrupt(): { readonly signal: AbortSignal; release(): void } {
   const controller = new AbortController();
   const release = (): void => {
     for (const name of SIGNALS) process.off(name, interrupt);
@@ -24,5 +24,5 @@ export function signalOfInterrupt(): { readonly signal: AbortSignal; release(): 
 }
 
 /** The exit code of what such a signal has ended. */
-export const exitCodeOf = ({ reason }: AbortSignal): number =>
+export const getExitCode = ({ reason }: AbortSignal): number =>
   128 + constants.signals[reason as (typeof SIGNALS)[number]];

@@ -1,11 +1,11 @@
 import { Command } from 'commander';
 import { experiments } from '../experiments/registry.js';
-import { addParameterFlags, type Flags, flagOf } from './parameters.js';
-import { namingFlags } from './refusals.js';
+import { addParameterFlags, type Flags, toFlag } from './parameters.js';
+import { explainUsageErrors } from './refusals.js';
 import type { Target } from './target.js';
 
 /** A command that looks at a protocol in one way: it samples, sweeps, solves or explores it. */
-export interface Lens {
+export interface ProtocolCommand {
   readonly command: string;
   readonly about: string;
   /** What stands for a parameter's value in the help: `number`, or `numbers`. */
@@ -22,7 +22,7 @@ export interface Lens {
 }
 
 /** Adds the command, with the parameters of what it is to run as flags, where that is known. */
-export function addLens(program: Command, lens: Lens, target?: Target): void {
+export function addProtocolCommand(program: Command, lens: ProtocolCommand, target?: Target): void {
   const { command: name, about, examples, notes = '', details, run } = lens;
   const command = program
     .command(name)
@@ -52,7 +52,7 @@ Examples:\n${shown}`
       : `${hidden(target, lens, own)}\n${notes}${details}`,
   );
   command.action((_, flags: Flags) => run(target as Target, flags, [...lens.leftOut, ...own]));
-  namingFlags(command, target, [...lens.leftOut, ...own]);
+  explainUsageErrors(command, target, [...lens.leftOut, ...own]);
 }
 
 /** The names of all experiments, in lines that a terminal can hold. */
@@ -85,20 +85,20 @@ function outcomesOf(protocol: Target['protocol']): string {
 }
 
 /** The names of a command's own flags, which no parameter can have. */
-function ownFlags({ addOptions }: Lens): string[] {
+function ownFlags({ addOptions }: ProtocolCommand): string[] {
   const blank = new Command();
   addOptions(blank);
   return [...blank.options.map((option) => option.attributeName()), 'watch', 'help'];
 }
 
 /** Says of a file's parameter that it cannot be set, where its flag is the command's. */
-function hidden({ protocol, isFile }: Target, { command }: Lens, own: readonly string[]): string {
+function hidden({ protocol, isFile }: Target, { command }: ProtocolCommand, own: readonly string[]): string {
   if (!isFile) return '';
   const taken = Object.keys(protocol.parameters).filter((name) => own.includes(name));
   return taken
     .map(
       (name) =>
-        `\nThe parameter ${name} cannot be set here: ${flagOf(name)} is a flag of ${command} itself.\n`,
+        `\nThe parameter ${name} cannot be set here: ${toFlag(name)} is a flag of ${command} itself.\n`,
     )
     .join('');
 }

@@ -3,8 +3,8 @@ import { styleText } from 'node:util';
 import type { Command } from 'commander';
 import type { Experiment } from '../experiments/experiment.js';
 import { experiments } from '../experiments/registry.js';
-import { alignedLines } from '../stats/table.js';
-import { allowed } from './parameters.js';
+import { alignColumns } from '../stats/table.js';
+import { describeRange } from './parameters.js';
 
 export function addList(program: Command): void {
   program
@@ -31,11 +31,15 @@ function described(experiment: Experiment) {
 function listed(): string {
   const blocks = experiments.map((experiment) => {
     const { about, slide, parameters, outcomes } = described(experiment);
-    const flags = Object.entries(parameters).map(([name, spec]) => [`--${name}`, allowed(spec), spec.about]);
+    const flags = Object.entries(parameters).map(([name, spec]) => [
+      `--${name}`,
+      describeRange(spec),
+      spec.about,
+    ]);
     return [
       styleText('bold', experiment.experiment, { stream: stdout }),
       `  ${about} (slide "${slide}")`,
-      ...alignedLines(flags).map((line) => `  ${line}`),
+      ...alignColumns(flags).map((line) => `  ${line}`),
       `  outcomes: ${outcomes.join(', ')}`,
     ].join('\n');
   });

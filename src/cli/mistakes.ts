@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import { placeText } from '../experiments/files/place.node.js';
+import { formatFileLocation } from '../experiments/files/place.node.js';
 import { ProtocolError } from '../model/errors.js';
 import type { AnyRole } from '../model/role.js';
 import type { System } from '../model/system.js';
-import { placeOfFunction } from './place-of-function.js';
+import { locateFunction } from './place-of-function.js';
 
 /**
  * What to tell of an error that comes from a user's file, with the line that was typed: `lease.ts:12: …`.
@@ -12,7 +12,7 @@ import { placeOfFunction } from './place-of-function.js';
  * @param system whose handlers it may be about
  * @returns undefined where it does not come from there
  */
-export function mistakeText(error: unknown, system?: System): string | undefined {
+export function formatUserError(error: unknown, system?: System): string | undefined {
   if (!(error instanceof Error)) return undefined;
   const { message } = error;
   const ownPlace = /^(file:\S+?):(\d+): /.exec(message);
@@ -37,7 +37,7 @@ const KNOWN = ['ArgumentError', 'ProtocolError', 'SyntaxError', 'Error'];
 
 type Place = readonly [url: string, line: string];
 
-const at = (url = '', line = '', text = ''): string => `${placeText(url, Number(line))}: ${text}`;
+const at = (url = '', line = '', text = ''): string => `${formatFileLocation(url, Number(line))}: ${text}`;
 
 /** The library, as it was built. */
 const OURS = new URL('../', import.meta.url).href;
@@ -67,7 +67,7 @@ function placeOfHandler({ node, handler }: ProtocolError, system: System | undef
   const role = system?.roles[node] as (AnyRole & { readonly [part: string]: unknown }) | undefined;
   const found = role?.[part] as { readonly [name: string]: unknown } | undefined;
   const handling = name.length === 0 ? found : found?.[name.join(' ')];
-  const place = typeof handling === 'function' ? placeOfFunction(handling) : undefined;
+  const place = typeof handling === 'function' ? locateFunction(handling) : undefined;
   return place === undefined || place[0].startsWith(OURS) ? undefined : place;
 }
 
@@ -85,7 +85,7 @@ function missingImport(message: string): string | undefined {
   const isPackage = message.startsWith('Cannot find package');
   const said = isPackage
     ? `there is no package '${what}' here: ${adviseInstall(what)}.`
-    : `there is no file '${placeText(pathToFileURL(what).href)}' to import.`;
+    : `there is no file '${formatFileLocation(pathToFileURL(what).href)}' to import.`;
   return at(url, String(line + 1), said);
 }
 

@@ -5,9 +5,9 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { ArgumentError } from '../model/errors.js';
-import { textOfFile } from '../notebook/ipynb.js';
-import { Failure } from './failure.js';
-import { python } from './package.js';
+import { decodeTextFile } from '../notebook/ipynb.js';
+import { CommandError } from './failure.js';
+import { findPython } from './package.js';
 
 /** What is read of a notebook here; the rest is Jupyter's. */
 export interface Notebook {
@@ -27,16 +27,16 @@ type Result =
   | { readonly noKernel: string };
 
 /** A notebook after it was run, and what stopped it before its end; null where nothing did. */
-export interface Executed {
+export interface ExecutedNotebook {
   readonly notebook: Notebook;
-  readonly failed: Failure | null;
+  readonly failed: CommandError | null;
 }
 
 /** @throws ArgumentError where there is no such file, or it is no notebook */
 export function readNotebook(path: string): Notebook {
   let text: string;
   try {
-    text = textOfFile(readFileSync(path));
+    text = decodeTextFile(readFileSync(path));
   } catch (error) {
     if (error instanceof TypeError) throw new ArgumentError(`'${path}' is not a notebook: it is not a text.`);
     const { code, message } = error as NodeJS.ErrnoException;
@@ -65,8 +65,8 @@ export function readNotebook(path: string): Notebook {
 export async function executeNotebook(
   path: string,
   onCell: (cell: number, of: number) => void,
-): Promise<Executed> {
-  const program = python();
+): Promise<ExecutedNotebook> {
+  const program = findPython();
   if (program === undefined) throw notSetUp('the folder .venv is missing');
   const folder = mkdtempSync(join(tmpdir(), 'quorumlab-'));
   const target = join(folder, 'result.json');
@@ -76,14 +76,17 @@ export async function executeNotebook(
     try {
       result = JSON.parse(readFileSync(target, 'utf8')) as Result;
     } catch {
-      throw new Failure(`'${path}' could not be executed: ${said}`);
+      throw new CommandError(`'${path}' could not be executed: ${said}`);
     }
     if ('noKernel' in result) throw notSetUp(`Jupyter does not find the kernel '${result.noKernel}'`);
     const { notebook, failure } = result;
     if (failure === undefined) return { notebook, failed: null };
     const { cell, count, ename, evalue } = failure;
     const prompt = count === null ? '' : ` (In [${count}])`;
-    return { notebook, failed: new Failure(`${path}: cell ${cell}${prompt} failed: ${ename}: ${evalue}`) };
+    return {
+      notebook,
+      failed: new CommandError(`${path}: cell ${cell}${prompt} failed: ${ename}: ${evalue}`),
+    };
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }
@@ -91,7 +94,7 @@ export async function executeNotebook(
 
 const script = fileURLToPath(new URL('./execute-notebook.py', import.meta.url));
 
-const notSetUp = (what: string): Failure => new Failure(`${what}; run \`npm run setup\` first.`);
+const notSetUp = (what: string): CommandError => new CommandError(`${what}; run \`npm run setup\` first.`);
 
 /** Runs the script to its end, and gives the last line it wrote to stderr. */
 function run(program: string, args: string[], onCell: (cell: number, of: number) => void): Promise<string> {
@@ -117,11 +120,11 @@ function run(program: string, args: string[], onCell: (cell: number, of: number)
     createInterface(child.stderr).on('line', (line) => {
       if (line.trim() !== '') last = line.trim();
     });
-    child.on('error', (error) => fail(new Failure(`${program} could not be started: ${error.message}`)));
+    child.on('error', (error) => fail(new CommandError(`${program} could not be started: ${error.message}`)));
     child.on('close', (_, signal) => {
       for (const each of SIGNALS) process.off(each, stop);
       const by = stopped ?? signal;
-      if (by !== null) fail(new Failure(`stopped by ${by}.`, 128 + constants.signals[by]));
+      if (by !== null) fail(new CommandError(`stopped by ${by}.`, 128 + constants.signals[by]));
       else done(last);
     });
   });

@@ -6,12 +6,12 @@ import { fileURLToPath } from 'node:url';
 const root = fileURLToPath(new URL('../../', import.meta.url));
 
 /** Of this package. */
-export function version(): string {
+export function readVersion(): string {
   return (JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as { version: string }).version;
 }
 
 /** The Python that the set-up made; undefined before the set-up has run. */
-export function python(): string | undefined {
+export function findPython(): string | undefined {
   const path =
     process.platform === 'win32'
       ? join(root, '.venv', 'Scripts', 'python.exe')

@@ -1,13 +1,13 @@
 import type { Command } from 'commander';
 import { range } from '../engines/sweep.js';
 import type { ParameterSpec } from '../experiments/experiment.js';
-import type { Protocol, Undeclared } from '../experiments/files/protocol.js';
+import type { InferredParameter, Protocol } from '../experiments/files/protocol.js';
 import { ArgumentError } from '../model/errors.js';
 
 /** What commander read: the text after each flag. */
 export type Flags = { readonly [name: string]: string | boolean | undefined };
 
-type Spec = ParameterSpec | Undeclared;
+type Spec = ParameterSpec | InferredParameter;
 
 /** Whether its values are taken as the texts that they are. */
 const isOfWords = (spec: Spec): boolean =>
@@ -18,7 +18,7 @@ const isOfWords = (spec: Spec): boolean =>
 const isSwitch = (spec: Spec): boolean => spec.kind === 'undeclared' && typeof spec.default === 'boolean';
 
 /** What a parameter may be: `1 to 1000, default 5`; nothing where nothing is known. */
-export function allowed(spec: Spec): string {
+export function describeRange(spec: Spec): string {
   switch (spec.kind) {
     case 'whole':
       return `${spec.least} to ${spec.most}, default ${spec.default}`;
@@ -36,7 +36,7 @@ export function allowed(spec: Spec): string {
 }
 
 /** The flag of a parameter: `--max-term` of maxTerm. (To commander `--no-…` would mean something else.) */
-export const flagOf = (parameter: string): string =>
+export const toFlag = (parameter: string): string =>
   `--${/^no[A-Z]/.test(parameter) ? parameter : parameter.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
 
 /**
@@ -54,16 +54,16 @@ export function addParameterFlags(
   for (const [name, spec] of Object.entries(parameters)) {
     if (leftOut.includes(name)) continue;
     const value = isOfWords(spec) ? placeholder.replace('number', 'word') : placeholder;
-    const limits = allowed(spec);
+    const limits = describeRange(spec);
     command.option(
-      `${flagOf(name)} ${isSwitch(spec) ? '[true or false]' : `<${value}>`}`,
+      `${toFlag(name)} ${isSwitch(spec) ? '[true or false]' : `<${value}>`}`,
       spec.about === '' ? limits : `${spec.about}${limits === '' ? '' : ` (${limits})`}`,
     );
   }
 }
 
 /** The texts given for a protocol's parameters, in the order of its parameters. */
-export function parameterTexts(
+export function getParameterTexts(
   { parameters }: Pick<Protocol, 'parameters'>,
   flags: Flags,
   leftOut: readonly string[],
@@ -77,12 +77,12 @@ export function parameterTexts(
 }
 
 /** The values given for a protocol's parameters, one each, where it is run as it is and not swept. */
-export function valuesGiven(
+export function parseParameters(
   protocol: Pick<Protocol, 'parameters'>,
   flags: Flags,
   leftOut: readonly string[],
 ): { readonly [name: string]: number | string } {
-  const texts = [...parameterTexts(protocol, flags, leftOut)];
+  const texts = [...getParameterTexts(protocol, flags, leftOut)];
   return Object.fromEntries(
     texts.map(([name, text]) => [name, oneValue(name, text, protocol.parameters[name] as Spec)]),
   );
@@ -91,7 +91,7 @@ export function valuesGiven(
 const DECIMAL = /^[+-]?(\d+\.?\d*|\.\d+)(e[+-]?\d+)?$/i;
 
 /** The number a text is. @throws ArgumentError where it is none; the range is checked by whoever takes it */
-export function numberOf(flag: string, text: string): number {
+export function parseNumber(flag: string, text: string): number {
   if (DECIMAL.test(text.trim())) return Number(text);
   throw new ArgumentError(`--${flag} must be a number, but is '${text}'.`);
 }
@@ -99,15 +99,20 @@ export function numberOf(flag: string, text: string): number {
 /** One value, where a sweep would take several. A word is taken as it stands: the experiment knows its own. */
 function oneValue(name: string, text: string, spec: Spec): number | string {
   if (isOfWords(spec)) return text;
-  const flag = flagOf(name).slice(2);
+  const flag = toFlag(name).slice(2);
   return isWord(flag, text, spec) ? text : oneNumber(flag, text);
 }
 
-/** The values of a list: words, `none,half-quorum`, or what {@link numbersOf} takes. */
-export function valuesOf(name: string, text: string, spec: Spec): string | number | (number | string)[] {
-  const flag = flagOf(name).slice(2);
+/** The values of a list: words, `none,half-quorum`, or what {@link parseNumberList} takes. */
+export function parseValueList(
+  name: string,
+  text: string,
+  spec: Spec,
+): string | number | (number | string)[] {
+  const flag = toFlag(name).slice(2);
   const words = text.split(',').map((word) => word.trim());
-  if (!isOfWords(spec) && !words.every((word) => isWord(flag, word, spec))) return numbersOf(flag, text);
+  if (!isOfWords(spec) && !words.every((word) => isWord(flag, word, spec)))
+    return parseNumberList(flag, text);
   return words.length === 1 ? text : noneTwice(flag, words);
 }
 
@@ -130,7 +135,7 @@ function noneTwice<Item extends number | string>(flag: string, items: Item[]): I
 
 /** One number, where a sweep would take several. */
 function oneNumber(flag: string, text: string): number {
-  if (DECIMAL.test(text.trim()) || !/[,:]/.test(text)) return numberOf(flag, text);
+  if (DECIMAL.test(text.trim()) || !/[,:]/.test(text)) return parseNumber(flag, text);
   throw new ArgumentError(
     `--${flag} takes one number here, but is '${text}'; for several there is quorumlab sweep.`,
   );
@@ -141,7 +146,7 @@ function oneNumber(flag: string, text: string): number {
  *
  * @returns a single number where the text is one
  */
-export function numbersOf(flag: string, text: string): number | number[] {
+export function parseNumberList(flag: string, text: string): number | number[] {
   if (DECIMAL.test(text.trim())) return Number(text);
   const numbers = text.split(',').flatMap((item) => {
     const parts = item.split(':');

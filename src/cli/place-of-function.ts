@@ -1,7 +1,7 @@
 import { type Debugger, type Runtime, Session } from 'node:inspector';
 
 /** The file and the line in which a function was written. JavaScript itself does not tell, but its debugger does. */
-export function placeOfFunction(sought: unknown): readonly [url: string, line: string] | undefined {
+export function locateFunction(sought: unknown): readonly [url: string, line: string] | undefined {
   const session = new Session();
   session.connect();
   const urls = new Map<string, string>();

@@ -4,20 +4,20 @@ import { Command, CommanderError } from 'commander';
 import { ArgumentError } from '../model/errors.js';
 import { addCourse } from './course.js';
 import { addDefeat } from './defeat.js';
-import { exploring } from './explore.js';
+import { exploreCommandSpec } from './explore.js';
 import { addExport } from './export.js';
-import { Failure } from './failure.js';
+import { CommandError } from './failure.js';
 import { addGrade } from './grade.js';
-import { addLens, type Lens } from './lens.js';
+import { addProtocolCommand, type ProtocolCommand } from './lens.js';
 import { addList } from './list.js';
-import { mistakeText } from './mistakes.js';
-import { version } from './package.js';
-import { rarely } from './rare.js';
+import { formatUserError } from './mistakes.js';
+import { readVersion } from './package.js';
+import { rareCommandSpec } from './rare.js';
 import { addReport } from './report.js';
-import { sampling } from './sample.js';
-import { solving } from './solve.js';
-import { sweeping } from './sweep.js';
-import { asDeclared, type Target, targetIndex, targetNamed } from './target.js';
+import { sampleCommandSpec } from './sample.js';
+import { solveCommandSpec } from './solve.js';
+import { sweepCommandSpec } from './sweep.js';
+import { findTargetIndex, loadTarget, normalizeFlags, type Target } from './target.js';
 import { watch } from './watch.js';
 import { addWorker } from './worker.js';
 
@@ -37,8 +37,9 @@ export async function quorumlab(args: readonly string[]): Promise<number> {
     else {
       const { command, written, others } = partsOf(line);
       if (written !== undefined && others.includes('--watch')) return await watch(command, written, others);
-      target = written === undefined ? undefined : await targetNamed(written);
-      const parsed = target === undefined ? line : [command, target.written, ...asDeclared(others, target)];
+      target = written === undefined ? undefined : await loadTarget(written);
+      const parsed =
+        target === undefined ? line : [command, target.written, ...normalizeFlags(others, target)];
       await build(target).parseAsync(parsed, { from: 'user' });
     }
     return 0;
@@ -48,7 +49,13 @@ export async function quorumlab(args: readonly string[]): Promise<number> {
 }
 
 /** The commands that run a protocol; what it is, they have to know before its flags can be read. */
-const lenses: readonly Lens[] = [sampling, sweeping, rarely, solving, exploring];
+const lenses: readonly ProtocolCommand[] = [
+  sampleCommandSpec,
+  sweepCommandSpec,
+  rareCommandSpec,
+  solveCommandSpec,
+  exploreCommandSpec,
+];
 
 function partsOf(line: readonly string[]): {
   command: string;
@@ -58,7 +65,7 @@ function partsOf(line: readonly string[]): {
   const [command = '', ...others] = line;
   const lens = build().commands.find((one) => one.name() === command);
   const isLens = lenses.some((one) => one.command === command);
-  const at = isLens && lens !== undefined ? targetIndex(others, lens) : -1;
+  const at = isLens && lens !== undefined ? findTargetIndex(others, lens) : -1;
   const [written] = at === -1 ? [] : others.splice(at, 1);
   return { command, written, others };
 }
@@ -68,7 +75,7 @@ function build(target?: Target): Command {
     .description(
       'The classic results of distributed agreement, run: experiments sampled, swept, solved, explored and exported.',
     )
-    .version(version(), '--version', 'print the version')
+    .version(readVersion(), '--version', 'print the version')
     .helpOption('--help', 'print this help')
     .helpCommand(false)
     // Errors are thrown, not printed: complain() prints them all alike.
@@ -90,7 +97,7 @@ Examples:
   quorumlab report notebooks/04-two-generals.ipynb --out report.pdf`,
     );
   addList(program);
-  for (const lens of lenses) addLens(program, lens, target);
+  for (const lens of lenses) addProtocolCommand(program, lens, target);
   addDefeat(program);
   addExport(program);
   addReport(program);
@@ -106,11 +113,11 @@ function complain(error: unknown, target: Target | undefined): number {
     if (error.exitCode !== 0) say(error.message.replace(/^error: /, ''));
     return error.exitCode === 0 ? 0 : 2;
   }
-  if (error instanceof Failure) {
+  if (error instanceof CommandError) {
     say(error.message);
     return error.exitCode;
   }
-  const mistake = mistakeText(error, target?.latest());
+  const mistake = formatUserError(error, target?.latest());
   if (error instanceof ArgumentError) {
     say(mistake ?? error.message);
     return 2;

@@ -3,7 +3,7 @@ import { stderr } from 'node:process';
 const ERASE = '\r\u001b[2K';
 
 /** A line on stderr that is drawn over; none where stderr is not a terminal. */
-export function progressLine(): { draw(text: string): void; clear(): void } {
+export function createProgressLine(): { draw(text: string): void; clear(): void } {
   if (!stderr.isTTY) return { draw() {}, clear() {} };
   let drawn = 0;
   return {
@@ -20,8 +20,8 @@ export function progressLine(): { draw(text: string): void; clear(): void } {
 }
 
 /** The same for trials that are counted: how far it is, and how long it will take. */
-export function trialsProgress(): { onProgress(done: number, of: number): void; clear(): void } {
-  const line = progressLine();
+export function createTrialProgress(): { onProgress(done: number, of: number): void; clear(): void } {
+  const line = createProgressLine();
   const began = performance.now();
   // A checkpoint may have some already.
   let before: number | undefined;

@@ -1,14 +1,14 @@
 import { stdout } from 'node:process';
 import { type Rare, rare } from '../engines/rare.js';
 import type { System } from '../model/system.js';
-import { alignedLines } from '../stats/table.js';
-import { addRunFlags, runningOf } from './counting.js';
-import type { Lens } from './lens.js';
-import { type Flags, numberOf, valuesGiven } from './parameters.js';
+import { alignColumns } from '../stats/table.js';
+import { addRunFlags, parseRunFlags } from './counting.js';
+import type { ProtocolCommand } from './lens.js';
+import { type Flags, parseNumber, parseParameters } from './parameters.js';
 import { whole } from './table.js';
 import type { Target } from './target.js';
 
-export const rarely: Lens = {
+export const rareCommandSpec: ProtocolCommand = {
   command: 'rare',
   about: 'estimate a probability that is too small to sample, such as 1e-9, by importance splitting',
   value: 'number',
@@ -33,14 +33,14 @@ where the estimate is doubtful.`,
 };
 
 function rareCommand({ protocol }: Target, flags: Flags, leftOut: readonly string[]): void {
-  const system = protocol(valuesGiven(protocol, flags, leftOut));
+  const system = protocol(parseParameters(protocol, flags, leftOut));
   const { outcome, population, repetitions } = flags;
   const began = performance.now();
   const found = rare(system, {
     ...(typeof outcome === 'string' ? { outcome } : {}),
-    ...(typeof population === 'string' ? { population: numberOf('population', population) } : {}),
-    ...(typeof repetitions === 'string' ? { repetitions: numberOf('repetitions', repetitions) } : {}),
-    ...runningOf(flags),
+    ...(typeof population === 'string' ? { population: parseNumber('population', population) } : {}),
+    ...(typeof repetitions === 'string' ? { repetitions: parseNumber('repetitions', repetitions) } : {}),
+    ...parseRunFlags(flags),
   });
   const seconds = Number(((performance.now() - began) / 1000).toFixed(3));
   // The closed form is about whole runs.
@@ -72,7 +72,7 @@ function asTable(
     `${[system.name, parameters.join(', ')].filter((text) => text !== '').join(': ')}; seed ${seed}`,
     ...(warning === undefined ? [] : [warning]),
     '',
-    ...alignedLines([['outcome', 'probability', '95 % interval', 'exact'], row], [1, 3]),
+    ...alignColumns([['outcome', 'probability', '95 % interval', 'exact'], row], [1, 3]),
     '',
     `${whole(runs)} runs in ${seconds.toFixed(2)} s`,
   ];

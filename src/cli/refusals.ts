@@ -1,10 +1,14 @@
 import { type Command, CommanderError } from 'commander';
 import { experiments } from '../experiments/registry.js';
-import { flagOf } from './parameters.js';
+import { toFlag } from './parameters.js';
 import type { Target } from './target.js';
 
 /** Has a command that runs a protocol say which flags, or which experiments, there are. */
-export function namingFlags(command: Command, target: Target | undefined, leftOut: readonly string[]): void {
+export function explainUsageErrors(
+  command: Command,
+  target: Target | undefined,
+  leftOut: readonly string[],
+): void {
   command.exitOverride((error) => {
     if (error.code === 'commander.missingArgument') {
       const names = experiments.map((one) => one.experiment).join(', ');
@@ -21,7 +25,7 @@ export function namingFlags(command: Command, target: Target | undefined, leftOu
     );
     const name = target?.protocol.experiment ?? command.name();
     if (!target?.isFile && isOfAnother(flag) && !leftOut.includes(flag?.slice(2) ?? '')) {
-      throw said(error, `${name} has no ${flag}; it takes ${parameters.map(flagOf).join(', ')}.`);
+      throw said(error, `${name} has no ${flag}; it takes ${parameters.map(toFlag).join(', ')}.`);
     }
     const fixed = target?.isFile && suggestion.length === 0 && parameters.every((name) => name === 'loss');
     const all = command.options.map(({ long }) => long).join(', ');
@@ -33,7 +37,7 @@ export function namingFlags(command: Command, target: Target | undefined, leftOu
 }
 
 const isOfAnother = (flag: string | undefined): boolean =>
-  experiments.some(({ parameters }) => Object.keys(parameters).some((name) => flagOf(name) === flag));
+  experiments.some(({ parameters }) => Object.keys(parameters).some((name) => toFlag(name) === flag));
 
 /** How a system as it stands gets a parameter. */
 const asFunction = (flag = '--nodes'): string => {

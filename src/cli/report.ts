@@ -4,13 +4,13 @@ import { basename, dirname, extname, isAbsolute, join, relative, resolve, sep } 
 import { stderr, stdout } from 'node:process';
 import type { Command } from 'commander';
 import { figureFromPlotly } from '../figures/from-plotly.js';
-import { makeReadyFor, replaceFile } from '../figures/replace-file.node.js';
+import { ensureWritable, writeFileAtomically } from '../figures/replace-file.node.js';
 import { ArgumentError } from '../model/errors.js';
-import { installed } from '../model/installed.node.js';
-import { Failure } from './failure.js';
+import { loadOptional } from '../model/installed.node.js';
+import { CommandError } from './failure.js';
 import { executeNotebook, type Notebook, readNotebook } from './notebook.js';
-import { version } from './package.js';
-import { progressLine } from './progress.js';
+import { readVersion } from './package.js';
+import { createProgressLine } from './progress.js';
 
 export function addReport(program: Command): void {
   program
@@ -82,13 +82,13 @@ async function reportCommand(path: string, flags: ReportFlags): Promise<void> {
   if (!existsSync(resourcePath) || !statSync(resourcePath).isDirectory()) {
     throw new ArgumentError(`--resource-path must be a folder, but '${resourcePath}' is not one.`);
   }
-  const reporter = await installed<Reporter>('quorumlab-export/report');
+  const reporter = await loadOptional<Reporter>('quorumlab-export/report');
   if (!reporter) {
     throw new ArgumentError(
       `'${out}' was not written: reports need the package quorumlab-export, installed with npm install /path/to/clone/export.`,
     );
   }
-  await makeReadyFor(out);
+  await ensureWritable(out);
 
   const notebook = execute ? await runNotebook(path) : stored;
   await drawMissingPictures(notebook);
@@ -97,21 +97,23 @@ async function reportCommand(path: string, flags: ReportFlags): Promise<void> {
     name,
     format,
     handout,
-    version: version(),
+    version: readVersion(),
     readImage: (image: string) => readImage(resourcePath, image),
   });
-  await replaceFile(out, content);
+  await writeFileAtomically(out, content);
   for (const warning of warnings) stderr.write(`warning: ${warning}\n`);
   stdout.write(`${out}\n`);
 }
 
 async function runNotebook(path: string): Promise<Notebook> {
-  const line = progressLine();
+  const line = createProgressLine();
   const { notebook, failed } = await executeNotebook(path, (cell, of) =>
     line.draw(`${path}: cell ${cell} of ${of}`),
   ).finally(line.clear);
   if (failed)
-    throw new Failure(`${failed.message} (No report was written. Fix the cell, or leave out --execute.)`);
+    throw new CommandError(
+      `${failed.message} (No report was written. Fix the cell, or leave out --execute.)`,
+    );
   return notebook;
 }
 

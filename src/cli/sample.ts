@@ -1,32 +1,32 @@
 import { stderr, stdout } from 'node:process';
-import { cutOffText } from '../engines/cut-off.js';
+import { formatCutOffWarning } from '../engines/cut-off.js';
 import { MAX_EVENTS } from '../engines/limits.js';
 import type { Sample } from '../engines/sample.js';
 import { sampleInParallel } from '../experiments/parallel.node.js';
 import { extractKeyOrderWarning } from '../model/key-order.js';
 import type { System } from '../model/system.js';
 import type { Estimate } from '../stats/interval.js';
-import { impreciseText } from '../stats/precision.js';
-import { alignedLines } from '../stats/table.js';
-import { addCountingFlags, countingOf } from './counting.js';
-import { Failure } from './failure.js';
-import { exitCodeOf, signalOfInterrupt } from './interrupt.js';
-import type { Lens } from './lens.js';
-import { type Flags, valuesGiven } from './parameters.js';
-import { trialsProgress } from './progress.js';
+import { formatPrecisionWarning } from '../stats/precision.js';
+import { alignColumns } from '../stats/table.js';
+import { addSamplingFlags, parseSamplingFlags } from './counting.js';
+import { CommandError } from './failure.js';
+import { getExitCode, listenForInterrupt } from './interrupt.js';
+import type { ProtocolCommand } from './lens.js';
+import { type Flags, parseParameters } from './parameters.js';
+import { createTrialProgress } from './progress.js';
 import { whole } from './table.js';
 import type { Target } from './target.js';
 
 /** Unless a flag says otherwise. */
 const TRIALS = 100_000;
 
-export const sampling: Lens = {
+export const sampleCommandSpec: ProtocolCommand = {
   command: 'sample',
   about: 'run a protocol many times, and say how often each outcome came about',
   value: 'number',
   leftOut: [],
   addOptions: (command) => {
-    addCountingFlags(command, 'how many trials', TRIALS);
+    addSamplingFlags(command, 'how many trials', TRIALS);
     command.option('--json', 'as one JSON object');
   },
   examples: [
@@ -48,13 +48,13 @@ sent in a trial, on average; for oral-messages, how many orders.`,
 
 async function sampleCommand(target: Target, flags: Flags, leftOut: readonly string[]): Promise<void> {
   const { protocol } = target;
-  const given = valuesGiven(protocol, flags, leftOut);
+  const given = parseParameters(protocol, flags, leftOut);
   const system = protocol(given);
-  const counting = countingOf(flags, TRIALS);
+  const counting = parseSamplingFlags(flags, TRIALS);
 
-  const progress = trialsProgress();
+  const progress = createTrialProgress();
   const began = performance.now();
-  const { signal, release } = signalOfInterrupt();
+  const { signal, release } = listenForInterrupt();
   const sample = await sampleInParallel(target.source, given, {
     ...counting,
     onProgress: progress.onProgress,
@@ -62,7 +62,9 @@ async function sampleCommand(target: Target, flags: Flags, leftOut: readonly str
     signal,
   })
     .catch((error) => {
-      throw signal.aborted ? new Failure('Stopped before a trial was counted.', exitCodeOf(signal)) : error;
+      throw signal.aborted
+        ? new CommandError('Stopped before a trial was counted.', getExitCode(signal))
+        : error;
     })
     .finally(() => {
       progress.clear();
@@ -78,15 +80,15 @@ async function sampleCommand(target: Target, flags: Flags, leftOut: readonly str
   const { trials, precision } = counting;
   if (precision === undefined ? sample.trials < (trials as number) : signal.aborted) {
     const all = precision === undefined ? ` of ${whole(trials as number)}` : '';
-    throw new Failure(
+    throw new CommandError(
       `Stopped: these are the first ${whole(sample.trials)}${all} trials.`,
-      exitCodeOf(signal),
+      getExitCode(signal),
     );
   }
 }
 
 type Means = { readonly [name: string]: number };
-type Counting = ReturnType<typeof countingOf>;
+type Counting = ReturnType<typeof parseSamplingFlags>;
 
 function asJson(system: System, sample: Sample, seconds: number, means: Means, { precision }: Counting) {
   const outcomes = Object.keys(system.outcomes).map((outcome) => {
@@ -135,13 +137,14 @@ function asTable(
     ];
   });
   const judged = sample.until === undefined ? '' : `, judged at ${whole(sample.until)} ms`;
-  const cutOff = cutOffText(sample, maxEvents, '--until 1000');
-  const imprecise = precision === undefined ? null : impreciseText(Object.values(sample.outcomes), precision);
+  const cutOff = formatCutOffWarning(sample, maxEvents, '--until 1000');
+  const imprecise =
+    precision === undefined ? null : formatPrecisionWarning(Object.values(sample.outcomes), precision);
   const lines = [
     `${[system.name, parameters.join(', ')].filter((text) => text !== '').join(': ')}; ${whole(sample.trials)} trials, seed ${sample.seed}${judged}`,
     ...[extractKeyOrderWarning(sample.warning), cutOff, imprecise].filter((text) => text !== null),
     '',
-    ...alignedLines([['outcome', 'count', 'rate', '95 % interval', 'exact'], ...rows], [1, 2, 4]),
+    ...alignColumns([['outcome', 'count', 'rate', '95 % interval', 'exact'], ...rows], [1, 2, 4]),
     '',
     `${whole(sample.traffic.delivered)} messages delivered in ${seconds.toFixed(2)} s`,
     ...Object.entries(means).map(([name, mean]) => `${mean.toFixed(digits)} ${name} a trial, on average`),

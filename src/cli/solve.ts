@@ -2,20 +2,20 @@ import { stdout } from 'node:process';
 import type { Solution } from '../engines/solve/solution.js';
 import { type Solved, solve } from '../engines/solve/solve.js';
 import { DEFAULT_WORK_LIMIT, WorkLimitError } from '../engines/solve/work-limit.js';
-import { wholeNumber } from '../model/check.js';
+import { checkInteger } from '../model/check.js';
 import { ArgumentError } from '../model/errors.js';
 import type { System } from '../model/system.js';
-import { alignedLines } from '../stats/table.js';
-import { growthLines } from './exploration-text.js';
-import { Failure } from './failure.js';
-import type { Lens } from './lens.js';
-import { type Flags, numberOf, valuesGiven } from './parameters.js';
+import { alignColumns } from '../stats/table.js';
+import { formatGrowth } from './exploration-text.js';
+import { CommandError } from './failure.js';
+import type { ProtocolCommand } from './lens.js';
+import { type Flags, parseNumber, parseParameters } from './parameters.js';
 import { whole } from './table.js';
 import type { Target } from './target.js';
 
 const CUT_OFF = 3;
 
-export const solving: Lens = {
+export const solveCommandSpec: ProtocolCommand = {
   command: 'solve',
   about:
     'work out the exact probability of each outcome, as a polynomial in the loss rate, or in the chance of a crash',
@@ -47,7 +47,7 @@ is ${CUT_OFF}. A system that exceeds --max-work is refused, with exit code 2.`,
 };
 
 function solveCommand({ protocol }: Target, flags: Flags, leftOut: readonly string[]): void {
-  const system = protocol(valuesGiven(protocol, flags, leftOut));
+  const system = protocol(parseParameters(protocol, flags, leftOut));
   const began = performance.now();
   const solved = solveWithinLimits(system, flags);
   const seconds = (performance.now() - began) / 1000;
@@ -55,7 +55,7 @@ function solveCommand({ protocol }: Target, flags: Flags, leftOut: readonly stri
     flags.json ? `${JSON.stringify(asJson(system, solved, seconds))}\n` : asTable(system, solved, seconds),
   );
   if (!solved.complete) {
-    throw new Failure(
+    throw new CommandError(
       `It was cut off at ${whole(solved.states)} states: what is shown are bounds of the probabilities.`,
       CUT_OFF,
     );
@@ -64,8 +64,10 @@ function solveCommand({ protocol }: Target, flags: Flags, leftOut: readonly stri
 
 function solveWithinLimits(system: System, { states, maxWork }: Flags): Solved {
   const limits = {
-    ...(typeof states === 'string' && { states: numberOf('states', states) }),
-    ...(typeof maxWork === 'string' && { work: wholeNumber('--max-work', numberOf('max-work', maxWork), 1) }),
+    ...(typeof states === 'string' && { states: parseNumber('states', states) }),
+    ...(typeof maxWork === 'string' && {
+      work: checkInteger('--max-work', parseNumber('max-work', maxWork), 1),
+    }),
   };
   try {
     return solve(system, { limits, ...unknownsOf(system) });
@@ -98,7 +100,7 @@ function asJson(system: System, { outcomes, states, complete }: Solved, seconds:
     outcomes: Object.fromEntries(
       Object.entries(outcomes).map(([outcome, solution]) => [
         outcome,
-        solutionAsJson(solution, complete, point),
+        solutionToJson(solution, complete, point),
       ]),
     ),
     states,
@@ -107,7 +109,7 @@ function asJson(system: System, { outcomes, states, complete }: Solved, seconds:
 }
 
 /** An outcome as `--json` prints it: a polynomial, one over another, or bounds. */
-export function solutionAsJson(solution: Solution, complete: boolean, point: number): object {
+export function solutionToJson(solution: Solution, complete: boolean, point: number): object {
   if (!complete) return { low: valueAt(solution.lower, point), high: valueAt(solution.upper, point) };
   const value = valueAt(solution, point);
   if (solution.unknowns.length === 0) return { value };
@@ -149,10 +151,10 @@ function asTable(
   const lines = [
     [system.name, parameters.join(', ')].filter((text) => text !== '').join(': '),
     '',
-    ...alignedLines([['outcome', 'probability', degree], ...rows], [1, 2]),
+    ...alignColumns([['outcome', 'probability', degree], ...rows], [1, 2]),
     '',
     `${whole(states)} states in ${seconds.toFixed(2)} s${complete && unknowns.length > 0 ? '; --json has the coefficients' : ''}`,
-    ...growthLines({ growth }),
+    ...formatGrowth({ growth }),
   ];
   return `${lines.join('\n')}\n`;
 }

@@ -6,17 +6,17 @@ import { type Grid, gridPoints, type Sweep } from '../engines/sweep.js';
 import { sweepInParallel } from '../experiments/parallel.node.js';
 import { SWEEP_FORMATS, serializeSweep } from '../experiments/sweep-files.js';
 import { formatParameter, type Provenance } from '../experiments/sweep-table.js';
-import { makeReadyFor, replaceFile } from '../figures/replace-file.node.js';
+import { ensureWritable, writeFileAtomically } from '../figures/replace-file.node.js';
 import { ArgumentError } from '../model/errors.js';
 import { extractKeyOrderWarning } from '../model/key-order.js';
-import { impreciseText } from '../stats/precision.js';
-import { addCountingFlags, countingOf } from './counting.js';
-import { Failure } from './failure.js';
-import { exitCodeOf, signalOfInterrupt } from './interrupt.js';
-import type { Lens } from './lens.js';
-import { version } from './package.js';
-import { type Flags, flagOf, parameterTexts, valuesOf } from './parameters.js';
-import { trialsProgress } from './progress.js';
+import { formatPrecisionWarning } from '../stats/precision.js';
+import { addSamplingFlags, parseSamplingFlags } from './counting.js';
+import { CommandError } from './failure.js';
+import { getExitCode, listenForInterrupt } from './interrupt.js';
+import type { ProtocolCommand } from './lens.js';
+import { readVersion } from './package.js';
+import { type Flags, getParameterTexts, parseValueList, toFlag } from './parameters.js';
+import { createTrialProgress } from './progress.js';
 import { whole } from './table.js';
 import type { Target } from './target.js';
 
@@ -25,13 +25,13 @@ const MOST_POINTS = 100_000;
 /** At each point, unless a flag says otherwise. */
 const TRIALS = 10_000;
 
-export const sweeping: Lens = {
+export const sweepCommandSpec: ProtocolCommand = {
   command: 'sweep',
   about: 'sample a protocol at every point of a grid of its parameters',
   value: 'numbers',
   leftOut: [],
   addOptions: (command) => {
-    addCountingFlags(command, 'how many trials at each point', TRIALS);
+    addSamplingFlags(command, 'how many trials at each point', TRIALS);
     command
       .option(
         '--out <file>',
@@ -61,11 +61,11 @@ With --out, what is counted is kept in <file>.part until the end: where it is in
 
 async function sweepCommand(target: Target, flags: Flags, leftOut: readonly string[]): Promise<void> {
   const { protocol } = target;
-  const texts = parameterTexts(protocol, flags, leftOut);
+  const texts = getParameterTexts(protocol, flags, leftOut);
   const grid = Object.fromEntries(
     Object.entries(protocol.parameters).flatMap(([name, spec]) => {
       const text = texts.get(name);
-      const value = text === undefined ? spec.default : valuesOf(name, text, spec);
+      const value = text === undefined ? spec.default : parseValueList(name, text, spec);
       if (value === undefined) return [];
       return [[name, typeof value === 'boolean' ? String(value) : value]];
     }),
@@ -73,16 +73,16 @@ async function sweepCommand(target: Target, flags: Flags, leftOut: readonly stri
   checkSize(grid);
   // Every point is built once, so that one that cannot be is refused before anything runs.
   for (const point of gridPoints(grid)) protocol(point);
-  const counting = countingOf(flags, TRIALS);
+  const counting = parseSamplingFlags(flags, TRIALS);
   const out = flags.out as string | undefined;
   const format = formatOf(flags.format as string | undefined, out);
   // Better now than after an hour of counting.
-  if (out !== undefined) await makeReadyFor(out);
+  if (out !== undefined) await ensureWritable(out);
 
   const checkpoint = out === undefined ? undefined : `${out}.part`;
   if (checkpoint !== undefined && existsSync(checkpoint)) stderr.write(`Resuming from ${checkpoint}.\n`);
-  const progress = trialsProgress();
-  const { signal, release } = signalOfInterrupt();
+  const progress = createTrialProgress();
+  const { signal, release } = listenForInterrupt();
   const sweep = await sweepInParallel(target.source, grid, {
     ...counting,
     checkpoint,
@@ -94,7 +94,7 @@ async function sweepCommand(target: Target, flags: Flags, leftOut: readonly stri
       if (!signal.aborted) throw error;
       const advice =
         checkpoint === undefined ? 'With --out, a sweep can be resumed.' : 'Run the same command to resume.';
-      throw new Failure(`Interrupted. ${advice}`, exitCodeOf(signal));
+      throw new CommandError(`Interrupted. ${advice}`, getExitCode(signal));
     })
     .finally(() => {
       progress.clear();
@@ -114,7 +114,7 @@ async function sweepCommand(target: Target, flags: Flags, leftOut: readonly stri
     seed,
     trials,
     ...limits,
-    version: version(),
+    version: readVersion(),
     // A default of today may not be that of tomorrow.
     command: commandOf(target, texts, counting.precision ? flags : { trials: String(trials), ...flags }),
   };
@@ -125,7 +125,7 @@ async function sweepCommand(target: Target, flags: Flags, leftOut: readonly stri
     stdout.write(content);
     return;
   }
-  for (const [path, content] of files) await replaceFile(path, content);
+  for (const [path, content] of files) await writeFileAtomically(path, content);
   await rm(`${out}.part`, { force: true });
   stderr.write(`${files.map(([path]) => path).join(' and ')}: ${whole(sweep.points.length)} points\n`);
 }
@@ -137,7 +137,7 @@ function warn({ points }: Sweep, precision: number | undefined): void {
   }
   const imprecise = points.filter(
     ({ sample }) =>
-      precision !== undefined && impreciseText(Object.values(sample.outcomes), precision) !== null,
+      precision !== undefined && formatPrecisionWarning(Object.values(sample.outcomes), precision) !== null,
   ).length;
   if (imprecise > 0) {
     stderr.write(
@@ -182,9 +182,9 @@ function formatOf(given: string | undefined, out: string | undefined): string {
 function commandOf({ written }: Target, texts: ReadonlyMap<string, string>, flags: Flags): string {
   const parts = ['npx --no-install quorumlab sweep', quoted(written)];
   // A list may hold spaces, which mean nothing in it, but to a shell they do.
-  for (const [name, text] of texts) parts.push(`${flagOf(name)} ${text.replace(/\s/g, '')}`);
+  for (const [name, text] of texts) parts.push(`${toFlag(name)} ${text.replace(/\s/g, '')}`);
   for (const name of ['trials', 'precision', 'seed', 'until', 'maxEvents', 'out', 'format']) {
-    if (flags[name] !== undefined) parts.push(`${flagOf(name)} ${quoted(flags[name] as string)}`);
+    if (flags[name] !== undefined) parts.push(`${toFlag(name)} ${quoted(flags[name] as string)}`);
   }
   return parts.join(' ');
 }

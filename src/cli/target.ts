@@ -3,20 +3,20 @@ import { resolve } from 'node:path';
 import { stderr } from 'node:process';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import type { Command } from 'commander';
-import { fileMeant } from '../experiments/files/file-meant.node.js';
-import { placeOfLine, placeText } from '../experiments/files/place.node.js';
+import { resolveFile } from '../experiments/files/file-meant.node.js';
+import { formatFileLocation, locateLine } from '../experiments/files/place.node.js';
 import type { Protocol } from '../experiments/files/protocol.js';
 import {
-  type FromFile,
   isFileSource,
   isPath,
-  protocolFrom,
-  sourceOf,
+  type LoadedProtocol,
+  loadProtocol,
+  resolveSource,
 } from '../experiments/files/source.node.js';
 import { experiments } from '../experiments/registry.js';
 import { ArgumentError } from '../model/errors.js';
 import type { System } from '../model/system.js';
-import { flagOf } from './parameters.js';
+import { toFlag } from './parameters.js';
 
 /** What a command line says is to be run. */
 export interface Target {
@@ -35,7 +35,7 @@ export interface Target {
  *
  * @returns -1 where there is none
  */
-export function targetIndex(args: readonly string[], command: Command): number {
+export function findTargetIndex(args: readonly string[], command: Command): number {
   const withoutValue = command.options.filter((option) => !option.required).map(({ long }) => long as string);
   for (let i = 0; i < args.length; i++) {
     const arg = args[i] as string;
@@ -47,18 +47,18 @@ export function targetIndex(args: readonly string[], command: Command): number {
 }
 
 /** @throws ArgumentError for an unknown name, a missing file or a wrong export; and whatever the file throws */
-export async function targetNamed(written: string): Promise<Target> {
-  const source = sourceOf(written);
+export async function loadTarget(written: string): Promise<Target> {
+  const source = resolveSource(written);
   const isFile = isFileSource(source);
   // What the file prints must not get into what is printed of the result.
   if (isFile) globalThis.console = new Console(process.stderr);
   // It may read arguments, where it is a program as well: those here are not for it.
   if (isFile) process.argv.splice(1, Infinity, fileURLToPath(source));
   const { protocol } = await loaded(source).catch((error: unknown) => {
-    const beside = isFile ? undefined : fileMeant(pathToFileURL(resolve(written)).href);
+    const beside = isFile ? undefined : resolveFile(pathToFileURL(resolve(written)).href);
     if (beside === undefined || !(error instanceof ArgumentError)) throw error;
     throw new ArgumentError(
-      `${error.message} For the file ${placeText(beside)} write ./${placeText(beside)}.`,
+      `${error.message} For the file ${formatFileLocation(beside)} write ./${formatFileLocation(beside)}.`,
     );
   });
   let latest: System | undefined;
@@ -76,7 +76,7 @@ export async function targetNamed(written: string): Promise<Target> {
 }
 
 /** What a source names; where Node ends while a file is still being loaded, that is said. */
-async function loaded(source: string): Promise<FromFile> {
+async function loaded(source: string): Promise<LoadedProtocol> {
   let why = 'ends the program while it is loaded, by process.exit';
   // Nothing is left to wait for, and the file still waits.
   const drained = () => {
@@ -84,21 +84,21 @@ async function loaded(source: string): Promise<FromFile> {
   };
   const ending = () => {
     stderr.write(
-      `quorumlab: ${placeOfLine(source, /^(\w.*)?\b(await|process\.exit)\b/)}: This file ${why}.\n`,
+      `quorumlab: ${locateLine(source, /^(\w.*)?\b(await|process\.exit)\b/)}: This file ${why}.\n`,
     );
     process.exitCode = 1;
   };
   process.once('beforeExit', drained).once('exit', ending);
   try {
-    return await protocolFrom(source);
+    return await loadProtocol(source);
   } finally {
     process.off('beforeExit', drained).off('exit', ending);
   }
 }
 
 /** The arguments with each parameter's flag as it is declared: `--maxTerm 3` is `--max-term 3`. */
-export const asDeclared = (args: readonly string[], { protocol: { parameters } }: Target): string[] =>
+export const normalizeFlags = (args: readonly string[], { protocol: { parameters } }: Target): string[] =>
   args.map((arg) => {
     const [, name = '', rest = ''] = /^--(\w+)(=.*)?$/s.exec(arg) ?? [];
-    return Object.hasOwn(parameters, name) ? `${flagOf(name)}${rest}` : arg;
+    return Object.hasOwn(parameters, name) ? `${toFlag(name)}${rest}` : arg;
   });

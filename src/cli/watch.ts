@@ -5,8 +5,8 @@ import { stderr, stdin, stdout } from 'node:process';
 import { createInterface } from 'node:readline';
 import type { Readable } from 'node:stream';
 import { fileURLToPath } from 'node:url';
-import { placeText } from '../experiments/files/place.node.js';
-import { isFileSource, sourceOf } from '../experiments/files/source.node.js';
+import { formatFileLocation } from '../experiments/files/place.node.js';
+import { isFileSource, resolveSource } from '../experiments/files/source.node.js';
 import { ArgumentError } from '../model/errors.js';
 
 const PROGRAM = fileURLToPath(new URL('./main.js', import.meta.url));
@@ -36,7 +36,7 @@ function savedAs(url: string): Saved {
  * @returns when a signal ends it, 128 and its number
  */
 export function watch(command: string, written: string, others: readonly string[]): Promise<number> {
-  const source = sourceOf(written);
+  const source = resolveSource(written);
   if (!isFileSource(source)) {
     throw new ArgumentError(
       `--watch is for a file of yours; '${written}' is an experiment, which does not change.`,
@@ -68,7 +68,7 @@ export function watch(command: string, written: string, others: readonly string[
   const again = (saved: string): void => {
     running?.kill('SIGKILL');
     if (stdout.isTTY) stdout.write('\u001b[2J\u001b[3J\u001b[H');
-    stderr.write(`${stdout.isTTY ? '' : '\n'}--- ${placeText(saved)} was saved ---\n\n`);
+    stderr.write(`${stdout.isTTY ? '' : '\n'}--- ${formatFileLocation(saved)} was saved ---\n\n`);
     start();
   };
 
@@ -83,7 +83,7 @@ export function watch(command: string, written: string, others: readonly string[
     child.on('close', () => {
       if (running !== child) return;
       running = undefined;
-      stderr.write(`\n--- waiting for ${placeText(source)} to be saved; Ctrl-C ends ---\n`);
+      stderr.write(`\n--- waiting for ${formatFileLocation(source)} to be saved; Ctrl-C ends ---\n`);
     });
   };
 

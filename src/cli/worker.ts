@@ -2,15 +2,15 @@ import { once } from 'node:events';
 import { availableParallelism } from 'node:os';
 import { stderr } from 'node:process';
 import type { Command } from 'commander';
-import { AS_IT_IS, partCounter } from '../experiments/queue/parts.node.js';
-import { workOn } from '../experiments/queue/worker.node.js';
-import type { Job } from '../grading/graders.node.js';
-import { wholeNumber } from '../model/check.js';
+import { createBatchThreads, TRUSTED_BATCH_WORKER } from '../experiments/queue/parts.node.js';
+import { serveQueue } from '../experiments/queue/worker.node.js';
+import type { GradingJob } from '../grading/graders.node.js';
+import { checkInteger } from '../model/check.js';
 import { ArgumentError } from '../model/errors.js';
 import { QUEUE_FLAG } from './counting.js';
-import { signalOfInterrupt } from './interrupt.js';
-import { numberOf } from './parameters.js';
-import { progressLine } from './progress.js';
+import { listenForInterrupt } from './interrupt.js';
+import { parseNumber } from './parameters.js';
+import { createProgressLine } from './progress.js';
 import { whole } from './table.js';
 
 /** Counts a part whose code nobody trusts. */
@@ -49,21 +49,21 @@ async function workerCommand({ queue, workers, untrusted, trustCode }: Flags): P
   const atOnce =
     workers === undefined
       ? availableParallelism()
-      : wholeNumber('--workers', numberOf('workers', workers), 1, 256);
-  const counter = partCounter(atOnce, trustCode ? AS_IT_IS : untrusted ? BOXED : null);
+      : checkInteger('--workers', parseNumber('workers', workers), 1, 256);
+  const counter = createBatchThreads(atOnce, trustCode ? TRUSTED_BATCH_WORKER : untrusted ? BOXED : null);
   // Loaded here, since no other command needs what it brings.
-  const { Graders } = await import('../grading/graders.node.js');
+  const { GraderPool: Graders } = await import('../grading/graders.node.js');
   const graders = new Graders();
-  const line = progressLine();
+  const line = createProgressLine();
   let done = 0;
   const warn = (text: string) => {
     line.clear();
     stderr.write(`${text}\n`);
   };
-  const { signal, release } = signalOfInterrupt();
-  const { close } = await workOn(queue, {
+  const { signal, release } = listenForInterrupt();
+  const { close } = await serveQueue(queue, {
     atOnce,
-    work: { part: counter.count, cell: (job: Job) => graders.grade(job) },
+    work: { part: counter.count, cell: (job: GradingJob) => graders.grade(job) },
     warn,
     onAnswer: () => line.draw(`${whole(++done)} done`),
   });

@@ -1,6 +1,6 @@
 import type { SequentialObject } from '../model/sequential.js';
 import type { TimedCall } from './history.js';
-import { type LinearizeOptions, orderOf } from './linearize.js';
+import { findLinearization, type LinearizeOptions } from './linearize.js';
 
 /**
  * The operations of a history that contradict one another: no single machine could have given their answers at their
@@ -32,18 +32,18 @@ export function conflictIn<Timed extends TimedCall<unknown>>(
   object: SequentialObject<any, any>,
   options: LinearizeOptions = {},
 ): Timed[] {
-  return conflictOf('conflictIn', history, object, options);
+  return findConflict('conflictIn', history, object, options);
 }
 
 /** The same, for another function to call: errors name it as `what`. */
-export function conflictOf<Timed extends TimedCall<unknown>>(
+export function findConflict<Timed extends TimedCall<unknown>>(
   what: string,
   history: readonly Timed[],
   // biome-ignore lint/suspicious/noExplicitAny: as above
   object: SequentialObject<any, any>,
   options: LinearizeOptions,
 ): Timed[] {
-  const isPossible = (some: readonly Timed[]) => orderOf(what, some, object, options) !== null;
+  const isPossible = (some: readonly Timed[]) => findLinearization(what, some, object, options) !== null;
   if (isPossible(history)) return [];
   const contradict = (some: readonly Timed[]) =>
     !isPossible(history.map((call) => (some.includes(call) ? call : freed(call))));

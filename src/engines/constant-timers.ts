@@ -1,4 +1,4 @@
-import { delayText } from '../model/delay-text.js';
+import { serializeDelay } from '../model/delay-text.js';
 import { ArgumentError } from '../model/errors.js';
 import type { RandomDelay } from '../model/network.js';
 
@@ -9,7 +9,7 @@ import type { RandomDelay } from '../model/network.js';
  * @throws ArgumentError that names the node and the timer, and says what to write instead
  */
 export function refuseRandomTimer(does: string, node: number, name: string, delay: RandomDelay): never {
-  const [law, ...numbers] = delayText(delay).split(':');
+  const [law, ...numbers] = serializeDelay(delay).split(':');
   // The text has a Pareto delay's numbers in the order of the command line.
   const given = delay.law === 'pareto' ? numbers.reverse() : numbers;
   throw new ArgumentError(

@@ -1,14 +1,14 @@
-import { onlyOptions, wholeNumber } from '../model/check.js';
-import { quietly } from '../model/quietly.js';
-import { renamed } from '../model/renamed.js';
+import { checkInteger, checkOptionNames } from '../model/check.js';
+import { runMuted } from '../model/quietly.js';
+import { resolveAliases } from '../model/renamed.js';
 import type { Local } from '../model/step.js';
 import { checkSystem, type System } from '../model/system.js';
-import { addTo, numberOf } from '../stats/measured.js';
+import { addToHistogram, evaluateMeasure } from '../stats/measured.js';
 import type { Counts } from './counts.js';
-import { endOf, outcomesOf } from './end.js';
-import { limitsOf, OLD_NAMES, type RunLimits } from './limits.js';
+import { buildEnd, evaluateOutcomes } from './end.js';
+import { RUN_OPTION_ALIASES, type RunLimits, resolveRunLimits } from './limits.js';
 import { type Seed, type StreamState, trialStreams } from './random.js';
-import { Rows } from './rows.js';
+import { RowInterner } from './rows.js';
 import { Simulation } from './simulation.js';
 
 export interface SampleOptions extends RunLimits {
@@ -54,19 +54,23 @@ export const OPTIONS = [
 const MOST_ENDS = 1 << 20;
 
 /** The simulation of one part of a sample, to be used again for the next part with the same system and options. */
-export interface Learned {
+export interface SimulationCache {
   simulation?: Simulation;
 }
 
 /** Runs trials `from` to `from + trials − 1`, and counts; see {@link sample}. */
-export function countOutcomes(system: System, options: SampleOptions = {}, learned: Learned = {}): Counts {
+export function countOutcomes(
+  system: System,
+  options: SampleOptions = {},
+  learned: SimulationCache = {},
+): Counts {
   checkSystem('sample', system);
-  const given = renamed('sample', options, OLD_NAMES);
-  onlyOptions('sample', given, OPTIONS);
-  const trials = wholeNumber('trials', given.trials ?? 10_000, 1);
-  const from = wholeNumber('from', given.from ?? 0, 0);
-  const limits = limitsOf(system, given);
-  const maxCells = wholeNumber('maxCells', given.maxCells ?? 1 << 24, 1024, 1 << 28);
+  const given = resolveAliases('sample', options, RUN_OPTION_ALIASES);
+  checkOptionNames('sample', given, OPTIONS);
+  const trials = checkInteger('trials', given.trials ?? 10_000, 1);
+  const from = checkInteger('from', given.from ?? 0, 0);
+  const limits = resolveRunLimits(system, given);
+  const maxCells = checkInteger('maxCells', given.maxCells ?? 1 << 24, 1024, 1 << 28);
   const stream = trialStreams(given.seed ?? 1, given.point);
   learned.simulation ??= new Simulation(system, { ...limits, maxCells });
   const { simulation } = learned;
@@ -75,7 +79,7 @@ export function countOutcomes(system: System, options: SampleOptions = {}, learn
   simulation.keyOrder.clear();
 
   // Trials are counted by their end. Outcomes are asked only once for each different end.
-  const ends = new Rows(system.nodes);
+  const ends = new RowInterner(system.nodes);
   let times = new Float64Array(64);
   const outcomes = Object.fromEntries(Object.keys(system.outcomes).map((name) => [name, 0]));
   const measures = Object.entries(system.measures).map(([name, formula]) => ({
@@ -85,13 +89,13 @@ export function countOutcomes(system: System, options: SampleOptions = {}, learn
   }));
   let violations = 0;
   const judge = (locals: readonly Local[], trials: number): void => {
-    const end = endOf(system, locals);
-    for (const [name, holds] of Object.entries(outcomesOf(system, end))) {
+    const end = buildEnd(system, locals);
+    for (const [name, holds] of Object.entries(evaluateOutcomes(system, end))) {
       if (holds) outcomes[name] = (outcomes[name] as number) + trials;
     }
     for (const { name, formula, histogram } of measures) {
-      const value = numberOf(`The measure '${name}'`, formula, end);
-      if (value !== null) addTo(histogram, value, trials);
+      const value = evaluateMeasure(`The measure '${name}'`, formula, end);
+      if (value !== null) addToHistogram(histogram, value, trials);
     }
     if (end.nodes.some((node) => !node.byzantine && node.decisions.length > 1)) violations += trials;
   };
@@ -126,7 +130,7 @@ export function countOutcomes(system: System, options: SampleOptions = {}, learn
     if (ends.size * system.nodes >= MOST_ENDS) settle();
   };
   // The console is exchanged once, as to do so for each check of a handler would take longer than the check.
-  quietly(
+  runMuted(
     () => {
       for (let trial = from; trial < from + trials; trial++) count(trial);
     },

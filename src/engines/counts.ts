@@ -1,4 +1,4 @@
-import { bothOf, type Histogram } from '../stats/measured.js';
+import { type Histogram, mergeHistograms } from '../stats/measured.js';
 import type { Tally } from './simulation.js';
 
 /** The counts behind a sample. Those of two parts of it add up. */
@@ -26,7 +26,7 @@ export function addCounts(a: Counts, b: Counts): Counts {
     measures: Object.fromEntries(
       Object.entries(a.measures).map(([name, histogram]) => [
         name,
-        bothOf(histogram, b.measures[name] ?? {}),
+        mergeHistograms(histogram, b.measures[name] ?? {}),
       ]),
     ),
     traffic: {

@@ -3,7 +3,7 @@
  *
  * @param advice what to write to have them judged at a time, such as 'until: 1000'
  */
-export function cutOffText(
+export function formatCutOffWarning(
   { unfinished, trials }: { readonly unfinished: number; readonly trials: number },
   maxEvents: number,
   advice: string,

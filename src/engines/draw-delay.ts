@@ -1,6 +1,6 @@
 import type { RandomDelay } from '../model/network.js';
 import { exp } from '../stats/stdlib/special.js';
-import { certain, closerLook, pointDistance } from './exponential.js';
+import { certain, pointDistance, resolveEdgePoint } from './exponential.js';
 import { drawFrom, type StreamState } from './random.js';
 
 /**
@@ -26,7 +26,7 @@ function drawExponential(stream: StreamState): number {
     const [layer, point] = [bits & 255, bits >>> 8];
     const drawn = (pointDistance[layer] as number) * point;
     if (point < (certain[layer] as number)) return drawn;
-    const closer = closerLook(layer, drawn, drawFrom(stream));
+    const closer = resolveEdgePoint(layer, drawn, drawFrom(stream));
     if (closer >= 0) return closer;
   }
 }

@@ -1,10 +1,10 @@
-import { shown } from '../model/check.js';
+import { formatValue } from '../model/check.js';
 import { ArgumentError } from '../model/errors.js';
 import type { Local } from '../model/step.js';
 import type { End, System } from '../model/system.js';
 
 /** The end of a run, made from each node's last local state: outcomes are asked about this. */
-export function endOf(system: System, locals: readonly Local[]): End {
+export function buildEnd(system: System, locals: readonly Local[]): End {
   return {
     nodes: locals.map(({ state, decisions, up }, node) => ({
       state,
@@ -21,13 +21,13 @@ export function endOf(system: System, locals: readonly Local[]): End {
  *
  * @throws ArgumentError where an outcome throws or does not answer true or false
  */
-export function outcomesOf<Outcome extends string>(
+export function evaluateOutcomes<Outcome extends string>(
   system: System<Outcome>,
   end: End,
 ): { [name in Outcome]: boolean } {
   const answers = Object.entries(system.outcomes).map(([name, holds]) => [
     name,
-    yesOrNo(`The outcome '${name}'`, holds as (end: End) => unknown, end),
+    callPredicate(`The outcome '${name}'`, holds as (end: End) => unknown, end),
   ]);
   return Object.fromEntries(answers);
 }
@@ -38,7 +38,7 @@ export function outcomesOf<Outcome extends string>(
  * @param what the name of the function in errors
  * @throws ArgumentError where it throws or does not answer true or false
  */
-export function yesOrNo<Asked extends readonly unknown[]>(
+export function callPredicate<Asked extends readonly unknown[]>(
   what: string,
   question: (...asked: Asked) => unknown,
   ...asked: Asked
@@ -50,5 +50,5 @@ export function yesOrNo<Asked extends readonly unknown[]>(
     throw new ArgumentError(`${what} threw ${String(error)}.`, { cause: error });
   }
   if (typeof answer === 'boolean') return answer;
-  throw new ArgumentError(`${what} must answer true or false, but answered ${shown(answer)}.`);
+  throw new ArgumentError(`${what} must answer true or false, but answered ${formatValue(answer)}.`);
 }

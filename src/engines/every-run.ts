@@ -1,11 +1,11 @@
-import { onlyOptions, wholeNumber } from '../model/check.js';
+import { checkInteger, checkOptionNames } from '../model/check.js';
 import { ArgumentError } from '../model/errors.js';
 import type { RandomDelay } from '../model/network.js';
 import { checkSystem, type System } from '../model/system.js';
 import { refuseRandomTimer } from './constant-timers.js';
-import { endOf, outcomesOf } from './end.js';
-import { limitsOf } from './limits.js';
-import { Rows } from './rows.js';
+import { buildEnd, evaluateOutcomes } from './end.js';
+import { resolveRunLimits } from './limits.js';
+import { RowInterner } from './rows.js';
 import { type Run, run } from './run.js';
 import { Simulation } from './simulation.js';
 
@@ -59,7 +59,7 @@ export function everyRun<Outcome extends string>(
   const counts = new Map(names.map((name) => [name, 0]));
   const broken = new Map<Outcome, { readonly other: number; readonly faces: readonly number[] }>();
   let runs = 0;
-  for (const { faces, outcomes } of everyWay(system, options)) {
+  for (const { faces, outcomes } of enumerateTosses(system, options)) {
     runs++;
     for (const name of names) {
       if (outcomes[name]) counts.set(name, (counts.get(name) as number) + 1);
@@ -81,7 +81,7 @@ export function everyRun<Outcome extends string>(
 const MOST_EVENTS = 100_000;
 
 /** One combination of faces that all tosses can show. */
-export interface Way<Outcome extends string = string> {
+export interface TossSequence<Outcome extends string = string> {
   /** The face of each toss. The list changes when the next combination is asked for. */
   readonly faces: readonly number[];
   /** The node that made each toss. */
@@ -90,15 +90,15 @@ export interface Way<Outcome extends string = string> {
 }
 
 /** All combinations of faces; the last toss changes fastest. See {@link everyRun}. */
-export function* everyWay<Outcome extends string>(
+export function* enumerateTosses<Outcome extends string>(
   system: System<Outcome>,
   options: EveryRunOptions = {},
-): Generator<Way<Outcome>, void, void> {
-  onlyOptions('everyRun', options, ['most']);
-  const most = wholeNumber('most of everyRun', options.most ?? 1_000_000, 1);
+): Generator<TossSequence<Outcome>, void, void> {
+  checkOptionNames('everyRun', options, ['most']);
+  const most = checkInteger('most of everyRun', options.most ?? 1_000_000, 1);
   checkChance(system);
   const simulation = new Simulation(system, {
-    ...limitsOf(system, { maxEvents: MOST_EVENTS }),
+    ...resolveRunLimits(system, { maxEvents: MOST_EVENTS }),
     maxCells: 1 << 24,
   });
   const faces: number[] = [];
@@ -123,7 +123,7 @@ export function* everyWay<Outcome extends string>(
   };
 
   // Outcomes are asked once for each different end.
-  const ends = new Rows(system.nodes);
+  const ends = new RowInterner(system.nodes);
   let meanings: { readonly [name in Outcome]: boolean }[] = [];
   const forget = () => {
     ends.clear();
@@ -139,7 +139,7 @@ export function* everyWay<Outcome extends string>(
     tossers.length = tosses;
     const all = runs === 1 ? sides.slice(0, tosses).reduce((product, one) => product * one, 1) : runs;
     if (all > most) throw new ArgumentError(tooMany(system.name, all, most));
-    const judged = () => outcomesOf(system, endOf(system, simulation.locals()));
+    const judged = () => evaluateOutcomes(system, buildEnd(system, simulation.locals()));
     const end = simulation.remembers ? ends.number(simulation.now) : -1;
     if (end >= 0) meanings[end] ??= judged();
     yield { faces, tossers, outcomes: meanings[end] ?? judged() };

@@ -42,7 +42,7 @@ function layerEnds(): Float64Array {
  *
  * @param u another random number, from 0 to 1 (not 1)
  */
-export function closerLook(layer: number, x: number, u: number): number {
+export function resolveEdgePoint(layer: number, x: number, u: number): number {
   if (layer === 0) return TAIL - ln(1 - u);
   const low = heights[layer] as number;
   const high = heights[layer + 1] as number;

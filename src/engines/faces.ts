@@ -9,7 +9,7 @@ const MOST_FACES = 10_000;
  * @param does what an engine does with a toss, such as 'explore looks at every face of a toss'
  * @throws ArgumentError that names the node and the toss
  */
-export function checkFaces(
+export function checkTossSides(
   does: string,
   node: number,
   { name, sides }: { name: string; sides: number },

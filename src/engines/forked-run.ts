@@ -1,13 +1,13 @@
 import type { NodeEvent } from '../model/event.js';
 import type { End, System } from '../model/system.js';
-import { numberOf } from '../stats/measured.js';
-import { endOf, yesOrNo } from './end.js';
-import type { limitsOf } from './limits.js';
+import { evaluateMeasure } from '../stats/measured.js';
+import { buildEnd, callPredicate } from './end.js';
+import type { resolveRunLimits } from './limits.js';
 import { drawFrom, type StreamState } from './random.js';
-import { Rows } from './rows.js';
+import { RowInterner } from './rows.js';
 import { Simulation } from './simulation.js';
 import type { Course, Turn } from './splitting.js';
-import type { Watch } from './watch.js';
+import type { TrialObserver } from './watch.js';
 
 /** How far the nodes have got, as somebody says who knows the protocol; null is lower than any number. */
 export type Level = (end: End) => number | null;
@@ -29,7 +29,7 @@ interface Asked {
  * begins can get lost in it or not. In FIFO channels with random delays a lost one would hold up the others; there it is decided
  * when they are sent.
  */
-export class ForkedRun implements Watch {
+export class ForkedRun implements TrialObserver {
   /** How many runs there were, and how many of them were cut off. */
   played = 0;
   unfinished = 0;
@@ -40,7 +40,7 @@ export class ForkedRun implements Watch {
   readonly simulation: Simulation;
   private readonly isLate: boolean;
   /** What was asked before, by the nodes' states. */
-  private readonly met: Rows;
+  private readonly met: RowInterner;
   private answers: Asked[] = [];
 
   // The run under way.
@@ -57,7 +57,7 @@ export class ForkedRun implements Watch {
     system: System,
     outcome: string,
     level: Level | undefined,
-    limits: ReturnType<typeof limitsOf>,
+    limits: ReturnType<typeof resolveRunLimits>,
     streams: (number: number, state: StreamState) => void,
   ) {
     this.system = system;
@@ -66,7 +66,7 @@ export class ForkedRun implements Watch {
     this.streams = streams;
     this.simulation = new Simulation(system, { ...limits, maxCells: 1 << 24 });
     this.isLate = !(system.network.fifo && system.network.delay.law !== 'constant');
-    this.met = new Rows(system.nodes);
+    this.met = new RowInterner(system.nodes);
     this.simulation.beforeForgetting = () => this.forget();
   }
 
@@ -92,7 +92,7 @@ export class ForkedRun implements Watch {
     // What the last event has brought about leaves nothing to chance any more.
     this.rise(this.levelNow(), Infinity);
     const asked = this.asked();
-    asked.holds ??= yesOrNo(
+    asked.holds ??= callPredicate(
       `The outcome '${this.outcome}'`,
       this.system.outcomes[this.outcome] as (end: End) => boolean,
       this.end(),
@@ -134,7 +134,7 @@ export class ForkedRun implements Watch {
   private levelNow(): number {
     if (this.level === undefined) return this.oddities;
     const asked = this.asked();
-    asked.level ??= numberOf('The level', this.level, this.end()) ?? -Infinity;
+    asked.level ??= evaluateMeasure('The level', this.level, this.end()) ?? -Infinity;
     return asked.level;
   }
 
@@ -147,7 +147,7 @@ export class ForkedRun implements Watch {
   }
 
   private end(): End {
-    return endOf(this.system, this.simulation.locals());
+    return buildEnd(this.system, this.simulation.locals());
   }
 
   step(): void {}

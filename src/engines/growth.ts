@@ -15,7 +15,7 @@ const TIMES = 4;
  *
  * @param locals for each node its local states, in the order in which they were found
  */
-export function growthIn(locals: readonly (readonly Local[])[]): string | null {
+export function describeGrowth(locals: readonly (readonly Local[])[]): string | null {
   const growing = locals.flatMap((states, node) =>
     [...recordsIn(states)].flatMap(([what, records]) => {
       const last = records.at(-1) as Record;

@@ -1,9 +1,16 @@
-import { finiteNumber, functionOf, list, onlyOptions, shown, wholeNumber } from '../model/check.js';
+import {
+  checkArray,
+  checkFunction,
+  checkInteger,
+  checkNumber,
+  checkOptionNames,
+  formatValue,
+} from '../model/check.js';
 import { ArgumentError } from '../model/errors.js';
 import type { Call } from '../model/sequential.js';
-import { givenValue, type Value } from '../model/value.js';
-import { startedIn } from './observed/state.js';
-import { checkedRun, type Run } from './record.js';
+import { checkPlainValue, type Value } from '../model/value.js';
+import { listStartedClients } from './observed/state.js';
+import { type Run, requireRun } from './record.js';
 
 /** An operation as it can be seen from the outside: who asked for what, when, and what came back, and when. */
 export interface TimedCall<Operation = Value> extends Call<Operation> {
@@ -39,14 +46,14 @@ export function historyOf<State, Operation = Value>(
   run: Run,
   callsOf: (state: State) => readonly Call<Operation>[],
 ): TimedCall<Operation>[] {
-  const { events, byzantine, end } = checkedRun('historyOf', run);
-  functionOf('callsOf of historyOf', callsOf, "from a node's state to its calls");
+  const { events, byzantine, end } = requireRun('historyOf', run);
+  checkFunction('callsOf of historyOf', callsOf, "from a node's state to its calls");
   const history: Writable<TimedCall<Operation>>[] = [];
   const known = new Map<number, Writable<TimedCall<Operation>>[]>();
-  const isObserved = end.nodes.some(({ state }) => startedIn(state) !== null);
+  const isObserved = end.nodes.some(({ state }) => listStartedClients(state) !== null);
   const callers = events.flatMap(({ node, time, after }) => {
     if (after === null || byzantine.includes(node)) return [];
-    const states = isObserved ? (startedIn(after) ?? []) : [[node, after] as const];
+    const states = isObserved ? (listStartedClients(after) ?? []) : [[node, after] as const];
     return states.map(([caller, state]) => ({ node: caller, time, state }));
   });
   for (const { node, time, state } of callers) {
@@ -55,7 +62,7 @@ export function historyOf<State, Operation = Value>(
     const calls = callsOf(state as State);
     if (!Array.isArray(calls)) {
       throw new ArgumentError(
-        `callsOf of historyOf must give an array of calls, empty for a node that makes none, but gave ${shown(calls)} for node ${node}.`,
+        `callsOf of historyOf must give an array of calls, empty for a node that makes none, but gave ${formatValue(calls)} for node ${node}.`,
       );
     }
     if (calls.length < own.length) {
@@ -84,11 +91,11 @@ export function historyOf<State, Operation = Value>(
  * @param what the function that was given it
  * @throws ArgumentError saying which entry cannot be, and why
  */
-export function checkedHistory<Operation>(
+export function sortHistory<Operation>(
   what: string,
   history: readonly TimedCall<Operation>[],
 ): { readonly calls: readonly TimedCall<Operation>[]; readonly answered: number } {
-  list(`The history of ${what}`, history);
+  checkArray(`The history of ${what}`, history);
   for (const [i, call] of history.entries()) checkCall(`history[${i}]`, call);
   const byCall = [...history].sort((a, b) => a.called - b.called);
   const answered = byCall.filter((call) => call.answered !== null);
@@ -97,19 +104,19 @@ export function checkedHistory<Operation>(
 }
 
 function checkCall(what: string, given: unknown): void {
-  onlyOptions(what, given, ['node', 'operation', 'answer', 'called', 'answered']);
+  checkOptionNames(what, given, ['node', 'operation', 'answer', 'called', 'answered']);
   const { node, operation, answer, called, answered } = given as {
     readonly [key in keyof TimedCall]: unknown;
   };
-  wholeNumber(`node of ${what}`, node, 0);
-  givenValue(`operation of ${what}`, operation);
-  givenValue(`answer of ${what}`, answer);
-  finiteNumber(`called of ${what}`, called, 0);
+  checkInteger(`node of ${what}`, node, 0);
+  checkPlainValue(`operation of ${what}`, operation);
+  checkPlainValue(`answer of ${what}`, answer);
+  checkNumber(`called of ${what}`, called, 0);
   if ((answer === null) !== (answered === null)) {
     throw new ArgumentError(
-      `${what} has ${answer === null ? `no answer, but was answered at ${shown(answered)} ms` : 'an answer, but no time when it came'}: both are null, or neither.`,
+      `${what} has ${answer === null ? `no answer, but was answered at ${formatValue(answered)} ms` : 'an answer, but no time when it came'}: both are null, or neither.`,
     );
   }
   if (answered === null) return;
-  finiteNumber(`answered of ${what}, which was called at ${called} ms,`, answered, called as number);
+  checkNumber(`answered of ${what}, which was called at ${called} ms,`, answered, called as number);
 }

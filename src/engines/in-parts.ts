@@ -1,4 +1,4 @@
-import { wholeNumber } from '../model/check.js';
+import { checkInteger } from '../model/check.js';
 import type { SerializedClosure } from './threads/closure-serializer.node.js';
 import { threadsInNode } from './threads/in-node.js';
 import type { WorkerPool } from './threads/worker-pool.node.js';
@@ -41,7 +41,7 @@ const FIRST = 64;
 /** If so many parts wait for one that another thread has, it is counted here: that thread may be gone. */
 const MOST_WAITING = 256;
 
-export const MOST_WORKERS = 256;
+export const MAX_WORKERS = 256;
 
 /** Some stretches, that are counted together: here or in another thread. */
 interface Part<Found> {
@@ -72,7 +72,7 @@ export function* runWithWorkers<Found, Result>(
   workers: number,
   job: (count: CountRanges<Found>) => Generator<TrialsDone, Result>,
 ): Generator<TrialsDone, JobResult<Result>> {
-  wholeNumber('workers', workers, 1, MOST_WORKERS);
+  checkInteger('workers', workers, 1, MAX_WORKERS);
   let warning: string | undefined;
   const fallBack = (text: string): void => {
     warning = text;

@@ -1,4 +1,4 @@
-import { finiteNumber, wholeNumber } from '../model/check.js';
+import { checkInteger, checkNumber } from '../model/check.js';
 import type { System } from '../model/system.js';
 
 /** Where a run ends, whatever its nodes would still do. */
@@ -18,14 +18,14 @@ export interface RunLimits {
 export const MAX_EVENTS = 100_000;
 
 /** The present names of renamed options. */
-export const OLD_NAMES = { mostEvents: 'maxEvents', mostCells: 'maxCells' } as const;
+export const RUN_OPTION_ALIASES = { mostEvents: 'maxEvents', mostCells: 'maxCells' } as const;
 
 /**
  * The limits that the options set, under their present names; where they have no `until`, that of the system.
  *
  * @throws ArgumentError where one is out of range
  */
-export function limitsOf(
+export function resolveRunLimits(
   system: Pick<System, 'until'>,
   { until = system.until, maxEvents }: RunLimits,
 ): {
@@ -33,7 +33,7 @@ export function limitsOf(
   readonly maxEvents: number;
 } {
   return {
-    until: until === undefined ? Infinity : finiteNumber('until', until, 0),
-    maxEvents: wholeNumber('maxEvents', maxEvents ?? MAX_EVENTS, 1),
+    until: until === undefined ? Infinity : checkNumber('until', until, 0),
+    maxEvents: checkInteger('maxEvents', maxEvents ?? MAX_EVENTS, 1),
   };
 }

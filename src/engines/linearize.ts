@@ -1,8 +1,8 @@
-import { onlyOptions, wholeNumber } from '../model/check.js';
+import { checkInteger, checkOptionNames } from '../model/check.js';
 import { ArgumentError } from '../model/errors.js';
 import type { SequentialObject } from '../model/sequential.js';
-import { checkedHistory, type TimedCall } from './history.js';
-import { SingleMachine } from './single-machine.js';
+import { sortHistory, type TimedCall } from './history.js';
+import { MemoizedObject } from './single-machine.js';
 
 export interface LinearizeOptions {
   /** How many operations to try on the object, in whatever order, before giving up. Default 200,000: some seconds at most. */
@@ -46,11 +46,11 @@ export function linearize<Timed extends TimedCall<unknown>>(
   object: SequentialObject<any, any>,
   options: LinearizeOptions = {},
 ): Timed[] | null {
-  return orderOf('linearize', history, object, options);
+  return findLinearization('linearize', history, object, options);
 }
 
 /** The same, for another function to call: errors name it as `what`. */
-export function orderOf<Timed extends TimedCall<unknown>>(
+export function findLinearization<Timed extends TimedCall<unknown>>(
   what: string,
   history: readonly Timed[],
   // biome-ignore lint/suspicious/noExplicitAny: as above
@@ -58,10 +58,10 @@ export function orderOf<Timed extends TimedCall<unknown>>(
   options: LinearizeOptions,
 ): Timed[] | null {
   // Those with an answer have the numbers below `answered`, in the order of their calls; the rest follow.
-  const { calls, answered } = checkedHistory(what, history);
-  onlyOptions(what, options, ['mostSteps']);
-  const mostSteps = wholeNumber(`mostSteps of ${what}`, options.mostSteps ?? 200_000, 1);
-  const machine = new SingleMachine(object, calls);
+  const { calls, answered } = sortHistory(what, history);
+  checkOptionNames(what, options, ['mostSteps']);
+  const mostSteps = checkInteger(`mostSteps of ${what}`, options.mostSteps ?? 200_000, 1);
+  const machine = new MemoizedObject(object, calls);
 
   // Depth first, but with an operation that has no answer only when all goes wrong without it. So an order holds none that
   // could be left out. Beginnings with the same answered operations that leave the object in the same state go on alike, but
@@ -147,7 +147,7 @@ function mayBeNext(
   calls: readonly TimedCall<unknown>[],
   answered: number,
   { until, beyond, pending }: Beginning,
-  machine: SingleMachine,
+  machine: MemoizedObject,
 ): number[] {
   const next: number[] = [];
   // Of those that are not among them, the first that was over. What was called later comes after it.

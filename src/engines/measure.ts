@@ -1,21 +1,21 @@
-import { functionOf, onlyOptions, wholeNumber } from '../model/check.js';
+import { checkFunction, checkInteger, checkOptionNames } from '../model/check.js';
 import { ArgumentError } from '../model/errors.js';
-import { last } from '../model/last.js';
-import { renamed } from '../model/renamed.js';
+import { drain } from '../model/last.js';
+import { resolveAliases } from '../model/renamed.js';
 import { checkSystem, type System } from '../model/system.js';
 import {
-  addTo,
+  addToHistogram,
   areHistogramsEqual,
-  bothOf,
+  evaluateMeasure,
   type Histogram,
   type Measured,
-  measuredOf,
-  numberOf,
+  mergeHistograms,
+  summarizeHistogram,
 } from '../stats/measured.js';
 import { runWithWorkers, type Stretch } from './in-parts.js';
-import { limitsOf, OLD_NAMES, type RunLimits } from './limits.js';
+import { RUN_OPTION_ALIASES, type RunLimits, resolveRunLimits } from './limits.js';
 import type { Seed } from './random.js';
-import { type Run, runner } from './run.js';
+import { createRunner, type Run } from './run.js';
 import { recordOrigin } from './sample-origin.js';
 
 export interface MeasureOptions extends RunLimits {
@@ -51,22 +51,30 @@ export function measure<Name extends string>(
   options: MeasureOptions = {},
 ): { readonly [name in Name]: Measured } {
   checkSystem('measure', system);
-  onlyOptions('What to measure', of, Object.keys(of ?? {}));
+  checkOptionNames('What to measure', of, Object.keys(of ?? {}));
   const measures = Object.entries(of) as [Name, (run: Run) => number | null][];
   if (measures.length === 0) throw new ArgumentError('measure needs something to measure, by name.');
   for (const [name, formula] of measures)
-    functionOf(`The measure '${name}'`, formula, 'from a run to a number');
-  const given = renamed('measure', options, OLD_NAMES);
-  onlyOptions('measure', given, ['trials', 'seed', 'point', 'confidence', 'until', 'maxEvents', 'workers']);
+    checkFunction(`The measure '${name}'`, formula, 'from a run to a number');
+  const given = resolveAliases('measure', options, RUN_OPTION_ALIASES);
+  checkOptionNames('measure', given, [
+    'trials',
+    'seed',
+    'point',
+    'confidence',
+    'until',
+    'maxEvents',
+    'workers',
+  ]);
   const { seed = 1, point = 0, confidence = 0.95, workers = 1 } = given;
-  const trials = wholeNumber('trials', given.trials ?? 1_000, 1);
-  const limits = limitsOf(system, given);
+  const trials = checkInteger('trials', given.trials ?? 1_000, 1);
+  const limits = resolveRunLimits(system, given);
   const begin = () => measuring(system, measures, limits, { seed, point });
   const counter = { begin, add: addHistograms, isEqual: areAllEqual };
-  const { result } = last(runWithWorkers(counter, workers, (count) => count([{ point, from: 0, trials }])));
+  const { result } = drain(runWithWorkers(counter, workers, (count) => count([{ point, from: 0, trials }])));
   const [histograms] = result as [Histogram[]];
   const measured = Object.fromEntries(
-    measures.map(([name], i) => [name, measuredOf(histograms[i] as Histogram, confidence)]),
+    measures.map(([name], i) => [name, summarizeHistogram(histograms[i] as Histogram, confidence)]),
   ) as { [name in Name]: Measured };
   const until = given.until ?? system.until;
   recordOrigin(
@@ -80,17 +88,17 @@ export function measure<Name extends string>(
 export function measuring(
   system: System,
   measures: readonly [name: string, formula: (run: Run) => number | null][],
-  { maxEvents, until }: ReturnType<typeof limitsOf>,
+  { maxEvents, until }: ReturnType<typeof resolveRunLimits>,
   { seed, point }: { readonly seed: Seed; readonly point: number },
 ): (stretch: Stretch) => Histogram[] {
-  const next = runner(system, maxEvents, { until });
+  const next = createRunner(system, maxEvents, { until });
   return ({ from, trials }) => {
     const histograms = measures.map((): { [value: string]: number } => ({}));
     for (let trial = from; trial < from + trials; trial++) {
       const one = next({ seed, point, trial });
       for (const [i, [name, formula]] of measures.entries()) {
-        const value = numberOf(`The measure '${name}'`, formula, one);
-        if (value !== null) addTo(histograms[i] as { [value: string]: number }, value, 1);
+        const value = evaluateMeasure(`The measure '${name}'`, formula, one);
+        if (value !== null) addToHistogram(histograms[i] as { [value: string]: number }, value, 1);
       }
     }
     return histograms;
@@ -98,7 +106,7 @@ export function measuring(
 }
 
 const addHistograms = (a: readonly Histogram[], b: readonly Histogram[]): Histogram[] =>
-  a.map((one, i) => bothOf(one, b[i] as Histogram));
+  a.map((one, i) => mergeHistograms(one, b[i] as Histogram));
 
 const areAllEqual = (a: readonly Histogram[], b: readonly Histogram[]): boolean =>
   a.every((one, i) => areHistogramsEqual(one, b[i] as Histogram));

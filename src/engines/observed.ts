@@ -1,17 +1,17 @@
 import { markAsCache } from '../model/cache.js';
-import { functionOf, list, onlyOptions, wholeNumber } from '../model/check.js';
+import { checkArray, checkFunction, checkInteger, checkOptionNames } from '../model/check.js';
 import { ArgumentError } from '../model/errors.js';
 import type { NetworkOptions } from '../model/network.js';
 import type { AnyRole } from '../model/role.js';
-import { type Call, checkedObject, type SequentialObject } from '../model/sequential.js';
+import { type Call, checkSequentialObject, type SequentialObject } from '../model/sequential.js';
 import { checkSystem, type End, type System, system } from '../model/system.js';
 import { always, type Property } from './explore/properties.js';
 import type { TimedCall } from './history.js';
 import { linearize } from './linearize.js';
-import { clientsOf } from './observed/clients.js';
+import { mergeClients } from './observed/clients.js';
 import type { Order } from './observed/order.js';
-import { type Passage, serverAt } from './observed/passage.js';
-import { type CallsOf, type Clients, startedIn } from './observed/state.js';
+import { type ClientRouting, wrapServer } from './observed/passage.js';
+import { type CallsOf, type Clients, listStartedClients } from './observed/state.js';
 
 export interface ObservedOptions<State = unknown, Operation = unknown> {
   /** The nodes that use the object. They may send messages to the other nodes only. */
@@ -62,18 +62,18 @@ export function observed(
   options: ObservedOptions<any, any>,
 ): System<'linearizable'> {
   checkSystem('observed', plain);
-  onlyOptions('observed', options, ['clients', 'calls', 'object']);
+  checkOptionNames('observed', options, ['clients', 'calls', 'object']);
   const clients = checkedClients(options.clients, plain);
-  functionOf('calls of observed', options.calls, "from a client's state to its calls");
-  const object = checkedObject('observed', options.object);
+  checkFunction('calls of observed', options.calls, "from a client's state to its calls");
+  const object = checkSequentialObject('observed', options.object);
 
   const first = clients[0] as number;
   const isOther = (node: number) => node !== first && clients.includes(node);
   const nodes = plain.roles.flatMap((_, node) => (isOther(node) ? [] : [node]));
   const places = plain.roles.map((_, node) => nodes.indexOf(isOther(node) ? first : node));
-  const passage: Passage = { system: plain, clients, places };
+  const passage: ClientRouting = { system: plain, clients, places };
   const roles = nodes.map((node) =>
-    node === first ? clientsOf(passage, options.calls) : serverAt(node, passage),
+    node === first ? mergeClients(passage, options.calls) : wrapServer(node, passage),
   );
 
   // In many states of the system, its clients are in the same.
@@ -119,7 +119,7 @@ export const linearizable: Property = always('linearizable', (at, { outcomes }) 
 
 /** The history that the clients' node has seen. Its times tell only what was before what. */
 const historyIn = (state: Clients, callsOf: CallsOf): readonly TimedCall<unknown>[] =>
-  (startedIn(state) ?? []).flatMap(([node, own]) =>
+  (listStartedClients(state) ?? []).flatMap(([node, own]) =>
     callsOf(own as never).map(({ operation, answer }, i) => {
       const times = state.callOrder[node] as Order[number];
       const [called, answered] = times[i] as Order[number][number];
@@ -128,8 +128,8 @@ const historyIn = (state: Clients, callsOf: CallsOf): readonly TimedCall<unknown
   );
 
 function checkedClients(given: unknown, { nodes, faults }: System): readonly number[] {
-  const clients = list('clients of observed', given).map((client) =>
-    wholeNumber('A client of observed', client, 0, nodes - 1),
+  const clients = checkArray('clients of observed', given).map((client) =>
+    checkInteger('A client of observed', client, 0, nodes - 1),
   );
   if (clients.length === 0) throw new ArgumentError('clients of observed must name a node, but is empty.');
   for (const client of clients) {
@@ -149,7 +149,7 @@ function checkedClients(given: unknown, { nodes, faults }: System): readonly num
 }
 
 /** The same network between fewer nodes, as far as it treats all clients alike. */
-function networkOf({ system: { network, nodes }, clients, places }: Passage): NetworkOptions {
+function networkOf({ system: { network, nodes }, clients, places }: ClientRouting): NetworkOptions {
   const { loss, lifetime, partitions } = network;
   const refuse = (does: string, right: string): never => {
     throw new ArgumentError(

@@ -4,7 +4,7 @@ import type { System } from '../model/system.js';
  * Whether a partition lies between two nodes at a time; null where the network has none at all.
  * Nodes that a partition does not name form one more group.
  */
-export function partitionTest({
+export function createPartitionTest({
   nodes,
   network,
 }: System): ((from: number, to: number, time: number) => boolean) | null {

@@ -1,22 +1,22 @@
-import { DirectSteps, type Requests } from '../model/direct.js';
+import { DirectStepper, type EffectSink } from '../model/direct.js';
 import type { NodeEvent } from '../model/event.js';
 import type { RandomDelay } from '../model/network.js';
 import { findKeyOrderHandlers, type Local, localStep } from '../model/step.js';
 import type { System } from '../model/system.js';
 import type { Value } from '../model/value.js';
-import type { Special, Tables } from './tables.js';
+import type { LocalEffect, StepCache } from './tables.js';
 
-type Toss = Extract<Special, { readonly action: 'toss' }>;
+type Toss = Extract<LocalEffect, { readonly action: 'toss' }>;
 
 /**
  * Steps that do not recur, so that it would not pay to remember them: handlers are called each time. The simulation finds the
  * result where it finds a remembered one, in the tables, but only until the next step. A message has a number until it arrives.
  */
-export class PassingSteps implements Requests {
+export class UncachedSteps implements EffectSink {
   private readonly system: System;
-  private readonly tables: Tables;
+  private readonly tables: StepCache;
   private readonly step: typeof localStep;
-  private readonly direct: DirectSteps | null;
+  private readonly direct: DirectStepper | null;
   /** For each node, the number of its present state; −1 where it has none yet. */
   private readonly states: Int32Array;
   /** All numbers that messages can have, and those that are free. */
@@ -31,11 +31,11 @@ export class PassingSteps implements Requests {
   private readonly faces: readonly Map<string, Toss['faces']>[];
 
   /** @param step takes a node's step; any other than `localStep` is called for each, as its caller wants to know of it */
-  constructor(system: System, tables: Tables, step: typeof localStep) {
+  constructor(system: System, tables: StepCache, step: typeof localStep) {
     this.system = system;
     this.tables = tables;
     this.step = step;
-    this.direct = step === localStep ? new DirectSteps(system, this) : null;
+    this.direct = step === localStep ? new DirectStepper(system, this) : null;
     this.states = new Int32Array(system.nodes).fill(-1);
     this.timers = system.roles.map(() => new Map());
     this.faces = system.roles.map(() => new Map());
@@ -154,7 +154,7 @@ export class PassingSteps implements Requests {
     return timer;
   }
 
-  private add(special: Special): void {
+  private add(special: LocalEffect): void {
     const { specials } = this.tables;
     this.others[this.asked] ??= specials.push(special) - 1;
     const place = this.others[this.asked++] as number;

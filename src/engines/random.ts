@@ -1,5 +1,5 @@
 import alea from 'seedrandom/lib/alea.js';
-import { wholeNumber } from '../model/check.js';
+import { checkInteger } from '../model/check.js';
 import { ArgumentError } from '../model/errors.js';
 
 /** The start of all random numbers: a number or a text. The same seed gives the same bytes everywhere. */
@@ -31,7 +31,7 @@ export function trialStreams(seed: Seed, point = 0): (trial: number, state: Stre
   if (typeof seed !== 'string' && !(typeof seed === 'number' && Number.isFinite(seed))) {
     throw new ArgumentError(`seed must be a number or a text, but is ${String(seed)}.`);
   }
-  wholeNumber('point', point, 0);
+  checkInteger('point', point, 0);
   const words = alea(`${seed}/${point}`);
   const [a, b, d] = [words.int32(), words.int32(), words.int32()];
   return (trial, state) => {

@@ -1,12 +1,12 @@
-import { functionOf, onlyOptions, wholeNumber, wordOf } from '../model/check.js';
+import { checkChoice, checkFunction, checkInteger, checkOptionNames } from '../model/check.js';
 import { formatKeyOrderWarning } from '../model/key-order.js';
-import { quietly } from '../model/quietly.js';
+import { runMuted } from '../model/quietly.js';
 import { checkSystem, type End, type System } from '../model/system.js';
 import { checkConfidence, studentQuantile, wilson } from '../stats/interval.js';
 import { exp } from '../stats/stdlib/special.js';
-import { cutOffText } from './cut-off.js';
+import { formatCutOffWarning } from './cut-off.js';
 import { ForkedRun, type Level } from './forked-run.js';
-import { limitsOf, type RunLimits } from './limits.js';
+import { type RunLimits, resolveRunLimits } from './limits.js';
 import { drawFrom, type Seed, trialStreams } from './random.js';
 import { splitting } from './splitting.js';
 import { warnInCell } from './warn-in-cell.js';
@@ -81,17 +81,21 @@ export function rare<Outcome extends string, State>(
   options: RareOptions<Outcome, State> = {},
 ): Rare {
   checkSystem('rare', system);
-  onlyOptions('rare', options, [
+  checkOptionNames('rare', options, [
     ...['outcome', 'level', 'population', 'repetitions', 'seed', 'confidence', 'until', 'maxEvents'],
   ]);
   const names = Object.keys(system.outcomes);
-  const outcome = wordOf('outcome', options.outcome ?? (names.length === 1 ? names[0] : undefined), names);
+  const outcome = checkChoice(
+    'outcome',
+    options.outcome ?? (names.length === 1 ? names[0] : undefined),
+    names,
+  );
   const { level, seed = 1, confidence = 0.95 } = options;
-  if (level !== undefined) functionOf('level', level, 'from the states of all nodes to a number');
+  if (level !== undefined) checkFunction('level', level, 'from the states of all nodes to a number');
   checkConfidence(confidence);
-  const population = wholeNumber('population', options.population ?? 2_500, 2, 1_000_000);
-  const repetitions = wholeNumber('repetitions', options.repetitions ?? 20, 10, 1_000_000);
-  const limits = limitsOf(system, options);
+  const population = checkInteger('population', options.population ?? 2_500, 2, 1_000_000);
+  const repetitions = checkInteger('repetitions', options.repetitions ?? 20, 10, 1_000_000);
+  const limits = resolveRunLimits(system, options);
 
   // The first stream chooses whom to copy.
   const streams = trialStreams(seed, POINT);
@@ -100,7 +104,7 @@ export function rare<Outcome extends string, State>(
   let used = 0;
   const forked = new ForkedRun(system, outcome, level as Level | undefined, limits, streams);
   const estimates: number[] = [];
-  quietly(
+  runMuted(
     () => {
       while (estimates.length < repetitions) {
         estimates.push(
@@ -123,7 +127,11 @@ export function rare<Outcome extends string, State>(
   };
   const warning = [
     warnInCell(formatKeyOrderWarning(forked.simulation.keyOrder)),
-    cutOffText({ unfinished: forked.unfinished, trials: forked.played }, limits.maxEvents, 'until: 1000'),
+    formatCutOffWarning(
+      { unfinished: forked.unfinished, trials: forked.played },
+      limits.maxEvents,
+      'until: 1000',
+    ),
     doubtOf(interval, outcome),
   ].filter((text) => text !== null);
   return {

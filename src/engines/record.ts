@@ -1,4 +1,4 @@
-import { shown } from '../model/check.js';
+import { formatValue } from '../model/check.js';
 import { ArgumentError } from '../model/errors.js';
 import type { NodeEvent } from '../model/event.js';
 import type { HandlerCall } from '../model/step.js';
@@ -76,14 +76,14 @@ export interface Run<Outcome extends string = string> {
 }
 
 /** The part of a run that describes its system. */
-export function aboutSystem({ name, parameters, nodes, faults }: System) {
+export function describeRunSystem({ name, parameters, nodes, faults }: System) {
   return { system: name, parameters, nodes, byzantine: Object.keys(faults.byzantine).map(Number) };
 }
 
 export type Writable<T> = { -readonly [key in keyof T]: T[key] };
 
 /** One handler call as an event of a run. `number` is that of the message that arrived, if one did. */
-export function eventOf(
+export function toRunEvent(
   { event, before, after, effects }: HandlerCall,
   index: number,
   time: number,
@@ -111,9 +111,9 @@ export function eventOf(
 }
 
 /** Refuses anything but a run; `what` is the function that takes it. */
-export function checkedRun(what: string, given: unknown): Run {
+export function requireRun(what: string, given: unknown): Run {
   const { nodes, events, messages, end } = (given ?? {}) as Partial<Run>;
   const isRun = typeof nodes === 'number' && [events, messages, end?.nodes].every(Array.isArray);
   if (isRun) return given as Run;
-  throw new ArgumentError(`${what} takes a run, such as run(system), but was given ${shown(given)}.`);
+  throw new ArgumentError(`${what} takes a run, such as run(system), but was given ${formatValue(given)}.`);
 }

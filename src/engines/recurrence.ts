@@ -7,7 +7,7 @@ const FIRST_LOOK = 1024;
  * than to call the handlers. So where many steps are new, and hardly fewer than before, none are remembered for a
  * while. Then it tries again, since with many nodes it takes long until most steps are known.
  */
-export class Recurrence {
+export class StepCachePolicy {
   /** The present period: the event at which it began, how many steps were new since, and how many end it. */
   private from = 0;
   private misses = 0;

@@ -2,7 +2,7 @@
  * Numbers rows of small integers: equal rows, and no others, get the same number, counted from 0.
  * An open-addressed hash table over one long typed array; no object is made for a row.
  */
-export class Rows {
+export class RowInterner {
   private readonly width: number;
   private cells: Int32Array;
   private slots = new Int32Array(64).fill(-1);

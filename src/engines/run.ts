@@ -1,20 +1,27 @@
-import { onlyOptions, wholeNumber } from '../model/check.js';
+import { checkInteger, checkOptionNames } from '../model/check.js';
 import { ArgumentError } from '../model/errors.js';
 import type { NodeEvent } from '../model/event.js';
 import { formatKeyOrderWarning } from '../model/key-order.js';
-import { renamed } from '../model/renamed.js';
+import { resolveAliases } from '../model/renamed.js';
 import { type Local, type LocalStep, localStep } from '../model/step.js';
 import { checkSystem, type System } from '../model/system.js';
 import type { Value } from '../model/value.js';
-import { endOf, outcomesOf } from './end.js';
-import { limitsOf, OLD_NAMES, type RunLimits } from './limits.js';
+import { buildEnd, evaluateOutcomes } from './end.js';
+import { RUN_OPTION_ALIASES, type RunLimits, resolveRunLimits } from './limits.js';
 import { isMemoryNearlyFull } from './memory.node.js';
 import { type Seed, trialStreams } from './random.js';
-import { aboutSystem, eventOf, type Run, type RunEvent, type RunMessage, type Writable } from './record.js';
+import {
+  describeRunSystem,
+  type Run,
+  type RunEvent,
+  type RunMessage,
+  toRunEvent,
+  type Writable,
+} from './record.js';
 import { forcedChoices } from './sample-origin.js';
 import { Simulation } from './simulation.js';
 import { warnInCell } from './warn-in-cell.js';
-import type { Watch } from './watch.js';
+import type { TrialObserver } from './watch.js';
 
 export type { Run, RunEvent, RunMessage };
 
@@ -48,11 +55,11 @@ export interface RunOptions extends RunLimits {
  */
 export function run<Outcome extends string>(system: System<Outcome>, options: RunOptions = {}): Run<Outcome> {
   checkSystem('run', system);
-  const given = renamed('run', options, OLD_NAMES);
-  onlyOptions('run', given, ['seed', 'point', 'trial', 'lose', 'faces', 'timers', 'until', 'maxEvents']);
+  const given = resolveAliases('run', options, RUN_OPTION_ALIASES);
+  checkOptionNames('run', given, ['seed', 'point', 'trial', 'lose', 'faces', 'timers', 'until', 'maxEvents']);
   const { lose } = given;
-  const { maxEvents, until } = limitsOf(system, given);
-  wholeNumber('trial', given.trial ?? 0, 0);
+  const { maxEvents, until } = resolveRunLimits(system, given);
+  checkInteger('trial', given.trial ?? 0, 0);
   if (
     lose !== undefined &&
     !(Array.isArray(lose) && lose.every((number) => Number.isInteger(number) && number >= 1))
@@ -73,10 +80,10 @@ export function run<Outcome extends string>(system: System<Outcome>, options: Ru
   ) {
     throw new ArgumentError('timers must be an array of how long timers run, in ms, such as [150, 220.5].');
   }
-  return runner(system, maxEvents, { until, isAloud: true })(given);
+  return createRunner(system, maxEvents, { until, isAloud: true })(given);
 }
 
-interface RunnerOptions extends Pick<Watch, 'randomTimer'> {
+interface RunnerOptions extends Pick<TrialObserver, 'randomTimer'> {
   readonly until?: number;
   /** Whether a handler that prints is called again although its answer is known, so that it prints for each event. */
   readonly isAloud?: boolean;
@@ -86,7 +93,7 @@ interface RunnerOptions extends Pick<Watch, 'randomTimer'> {
  * Prepares a system to be run many times: the answers of its handlers are remembered from run to run. This is for
  * callers that try thousands of runs, such as an adversary; the options are not checked.
  */
-export function runner<Outcome extends string>(
+export function createRunner<Outcome extends string>(
   system: System<Outcome>,
   maxEvents: number,
   { until = system.until ?? Infinity, randomTimer, isAloud = false }: RunnerOptions = {},
@@ -122,7 +129,7 @@ export function runner<Outcome extends string>(
     const stream = { s0: 0, s1: 0, s2: 0, c: 1 };
     trialStreams(seed, point)(trial, stream);
     const finished = simulation.trial(stream, trace);
-    const end = endOf(system, simulation.locals());
+    const end = buildEnd(system, simulation.locals());
     const warning = trace.keyOrder && warnInCell(formatKeyOrderWarning(trace.keyOrder));
     if (lose || randomTimer || faces.length + timers.length > 0) {
       forcedChoices.set(trace.events, {
@@ -133,14 +140,14 @@ export function runner<Outcome extends string>(
       });
     }
     const result = {
-      ...aboutSystem(system),
+      ...describeRunSystem(system),
       seed,
       point,
       trial,
       events: trace.events,
       messages: trace.messages,
       end,
-      outcomes: outcomesOf(system, end),
+      outcomes: evaluateOutcomes(system, end),
       finished,
       ...(simulation.stopped ? { stoppedAt: until } : {}),
     };
@@ -152,12 +159,12 @@ export function runner<Outcome extends string>(
 const STEPS_BETWEEN_LOOKS = 1024;
 
 /** Records the events and messages of a run. */
-class Trace implements Watch {
+class Trace implements TrialObserver {
   readonly events: RunEvent[] = [];
   readonly messages: Writable<RunMessage>[] = [];
   /** The handlers that depend on key order; null as long as there are none. */
   keyOrder: Set<string> | null = null;
-  readonly randomTimer: NonNullable<Watch['randomTimer']>;
+  readonly randomTimer: NonNullable<TrialObserver['randomTimer']>;
   private readonly steps: (node: number, before: Local, event: NodeEvent) => LocalStep;
   private readonly lose: ReadonlySet<number> | null;
   private readonly faces: readonly number[];
@@ -171,7 +178,7 @@ class Trace implements Watch {
     steps: (node: number, before: Local, event: NodeEvent) => LocalStep,
     lose: ReadonlySet<number> | null,
     faces: readonly number[],
-    randomTimer: NonNullable<Watch['randomTimer']>,
+    randomTimer: NonNullable<TrialObserver['randomTimer']>,
   ) {
     this.randomTimer = randomTimer;
     this.steps = steps;
@@ -194,7 +201,7 @@ class Trace implements Watch {
         if (effect.action !== 'send' || effect.to !== node) this.sentBy.push(this.events.length);
       if (call.dependsOnKeyOrder) this.keyOrder = new Set(this.keyOrder).add(call.handler as string);
       const number = i === 0 ? arrived?.number : undefined;
-      this.events.push(eventOf(call, this.events.length, time, node, number));
+      this.events.push(toRunEvent(call, this.events.length, time, node, number));
     }
   }
 

@@ -6,7 +6,7 @@ import { type Seed, type StreamState, trialStreams } from './random.js';
  * Draws random delays for one of several runs that are compared: in each of them the first such timer of a node runs as long, the
  * second one, and so on, whatever the other nodes do.
  */
-export function sameDelays(seed: Seed): (node: number, delay: RandomDelay) => number {
+export function createPairedDelays(seed: Seed): (node: number, delay: RandomDelay) => number {
   const nodes: { readonly stream: ReturnType<typeof trialStreams>; set: number }[] = [];
   const state: StreamState = { s0: 0, s1: 0, s2: 0, c: 1 };
   return (node, delay) => {

@@ -1,20 +1,20 @@
-import { onlyOptions, wholeNumber } from '../model/check.js';
+import { checkInteger, checkOptionNames } from '../model/check.js';
 import { formatKeyOrderWarning } from '../model/key-order.js';
-import { last } from '../model/last.js';
-import { renamed } from '../model/renamed.js';
+import { drain } from '../model/last.js';
+import { resolveAliases } from '../model/renamed.js';
 import { checkSystem, type System } from '../model/system.js';
 import { checkConfidence, type Estimate, wilson } from '../stats/interval.js';
-import { type Measured, measuredOf } from '../stats/measured.js';
-import { impreciseText } from '../stats/precision.js';
-import { countOutcomes, type Learned, OPTIONS, type SampleOptions } from './count-outcomes.js';
+import { type Measured, summarizeHistogram } from '../stats/measured.js';
+import { formatPrecisionWarning } from '../stats/precision.js';
+import { countOutcomes, OPTIONS, type SampleOptions, type SimulationCache } from './count-outcomes.js';
 import { addCounts, type Counts } from './counts.js';
-import { cutOffText } from './cut-off.js';
+import { formatCutOffWarning } from './cut-off.js';
 import { type JobResult, runWithWorkers, type Stretch, type TrialsDone } from './in-parts.js';
-import { limitsOf, OLD_NAMES } from './limits.js';
+import { RUN_OPTION_ALIASES, resolveRunLimits } from './limits.js';
 import type { Seed } from './random.js';
 import { recordOrigin } from './sample-origin.js';
 import type { Tally } from './simulation.js';
-import { addStage, stageOf } from './stages.js';
+import { addStage, planStage } from './stages.js';
 import { warnInCell } from './warn-in-cell.js';
 import { areCountsEqual } from './worker-audit.js';
 
@@ -73,7 +73,7 @@ export function sample<Outcome extends string>(
   system: System<Outcome>,
   options: SampleOptions = {},
 ): Sample<Outcome> {
-  return last(sampleSteps(system, options));
+  return drain(sampleSteps(system, options));
 }
 
 /**
@@ -91,11 +91,11 @@ export function* sampleSteps<Outcome extends string>(
   options: SampleOptions = {},
 ): Generator<TrialsDone, Sample<Outcome>, undefined> {
   checkSystem('sample', system);
-  const given = renamed('sample', options, OLD_NAMES);
-  onlyOptions('sample', given, OPTIONS);
+  const given = resolveAliases('sample', options, RUN_OPTION_ALIASES);
+  checkOptionNames('sample', given, OPTIONS);
   const { point = 0 } = given;
   const { result, warning } = yield* countSteps(() => system, [point], given);
-  return sampleOf(system, result[0] as Counts, given, warning);
+  return buildSample(system, result[0] as Counts, given, warning);
 }
 
 /** Counts each point of a sweep; with `precision`, in stages, until it is precise enough. */
@@ -105,7 +105,7 @@ export function* countSteps(
   { trials, precision, confidence = 0.95, from = 0, workers = 1, ...options }: SampleOptions,
 ): Generator<TrialsDone, JobResult<Counts[]>, undefined> {
   checkConfidence(confidence);
-  wholeNumber('from', from, 0);
+  checkInteger('from', from, 0);
   const asked = { precision, confidence, trials };
   const begin = () => createRangeSimulator(systemAt, options);
   return yield* runWithWorkers(
@@ -114,7 +114,7 @@ export function* countSteps(
     function* (count) {
       const sums: Counts[] = [];
       for (;;) {
-        const stage = stageOf(points, sums, from, asked);
+        const stage = planStage(points, sums, from, asked);
         if (stage.length === 0) return sums;
         const counting = count(stage);
         let step = counting.next();
@@ -137,7 +137,7 @@ export function createRangeSimulator(
   systemAt: (point: number) => System,
   options: SampleOptions,
 ): (range: Stretch) => Counts {
-  let learned: Learned & { readonly point?: number } = {};
+  let learned: SimulationCache & { readonly point?: number } = {};
   return ({ point, from, trials }) => {
     const current = learned.point === point ? learned : { point };
     // A simulation that throws stops in the middle of a trial, and must not be reused.
@@ -149,7 +149,7 @@ export function createRangeSimulator(
 }
 
 /** The estimates that counts give; the options are those with which they were counted. */
-export function sampleOf<Outcome extends string>(
+export function buildSample<Outcome extends string>(
   system: System<Outcome>,
   counts: Counts,
   options: Pick<SampleOptions, 'seed' | 'point' | 'confidence' | 'until' | 'maxEvents' | 'precision'>,
@@ -163,8 +163,8 @@ export function sampleOf<Outcome extends string>(
   const { trials, traffic, violations, unfinished } = counts;
   const warning = [
     warnInCell(formatKeyOrderWarning(counts.keyOrder)),
-    cutOffText(counts, limitsOf(system, options).maxEvents, 'until: 1000'),
-    precision === undefined ? null : impreciseText(Object.values(outcomes), precision),
+    formatCutOffWarning(counts, resolveRunLimits(system, options).maxEvents, 'until: 1000'),
+    precision === undefined ? null : formatPrecisionWarning(Object.values(outcomes), precision),
     fallbackWarning ?? null,
   ].filter((text) => text !== null);
   const sample = {
@@ -176,7 +176,10 @@ export function sampleOf<Outcome extends string>(
     ...(until === undefined ? {} : { until }),
     traffic,
     measured: Object.fromEntries(
-      Object.entries(counts.measures).map(([name, histogram]) => [name, measuredOf(histogram, confidence)]),
+      Object.entries(counts.measures).map(([name, histogram]) => [
+        name,
+        summarizeHistogram(histogram, confidence),
+      ]),
     ),
     violations,
     unfinished,

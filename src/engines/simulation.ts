@@ -1,19 +1,19 @@
 import type { NodeEvent } from '../model/event.js';
-import { kept } from '../model/kept.js';
+import { freezeCanonical } from '../model/kept.js';
 import { isSpotChecked } from '../model/spot-check.js';
 import { type Local, localStep } from '../model/step.js';
 import type { System } from '../model/system.js';
 import { exp } from '../stats/stdlib/special.js';
 import { drawDelay } from './draw-delay.js';
-import { certain, closerLook, pointDistance } from './exponential.js';
-import { partitionTest } from './partitions.js';
-import { PassingSteps } from './passing.js';
+import { certain, pointDistance, resolveEdgePoint } from './exponential.js';
+import { createPartitionTest } from './partitions.js';
+import { UncachedSteps } from './passing.js';
 import { EventQueue } from './queue.js';
 import { drawFrom, type StreamState, UNIT } from './random.js';
-import { Recurrence } from './recurrence.js';
-import { Tables } from './tables.js';
+import { StepCachePolicy } from './recurrence.js';
+import { StepCache } from './tables.js';
 import { Timers } from './timers.js';
-import type { Watch } from './watch.js';
+import type { TrialObserver } from './watch.js';
 
 type Timer = Extract<NodeEvent, { event: 'timer' }>;
 
@@ -54,7 +54,7 @@ export class Simulation {
   stopped = false;
   /** Called before new tables replace the old ones, while their numbers are still valid. */
   beforeForgetting: () => void = () => {};
-  tables: Tables;
+  tables: StepCache;
   /**
    * False where steps seldom recur. Then the handlers are called each time, and a number in `now` says nothing in another trial.
    */
@@ -66,7 +66,7 @@ export class Simulation {
 
   private readonly system: System;
   private readonly options: SimulationOptions;
-  private readonly recurrence = new Recurrence();
+  private readonly recurrence = new StepCachePolicy();
   private eventsBefore = 0;
   private readonly queue = new EventQueue();
   private readonly timers = new Timers();
@@ -82,9 +82,9 @@ export class Simulation {
   private readonly recoveries: Int32Array;
   private readonly lossOf: Float64Array | null;
   private readonly lastDue: Float64Array | null;
-  private readonly parted: ReturnType<typeof partitionTest>;
+  private readonly parted: ReturnType<typeof createPartitionTest>;
   private readonly step: typeof localStep;
-  private passing: PassingSteps;
+  private passing: UncachedSteps;
 
   /** @param step takes a node's step; given by callers that know some of the results already */
   constructor(system: System, options: SimulationOptions, step = localStep) {
@@ -97,12 +97,12 @@ export class Simulation {
     this.crashes = new Int32Array(nodes);
     this.recoveries = new Int32Array(nodes);
     this.step = step;
-    this.tables = new Tables(system, options.maxCells, step);
-    this.passing = new PassingSteps(system, this.tables, step);
+    this.tables = new StepCache(system, options.maxCells, step);
+    this.passing = new UncachedSteps(system, this.tables, step);
     this.numberStarts();
     this.lossOf = typeof network.loss === 'number' ? null : Float64Array.from(network.loss.flat());
     this.lastDue = network.fifo ? new Float64Array(nodes * nodes) : null;
-    this.parted = partitionTest(system);
+    this.parted = createPartitionTest(system);
     this.eventsLeft = new Int32Array(nodes);
     this.crashesByCount = faults.crash.some((crash) => 'afterEvents' in crash);
   }
@@ -124,7 +124,7 @@ export class Simulation {
    *
    * @returns whether it came to an end, or to `until`; false where it was cut off after too many events
    */
-  trial(stream: StreamState, watch: Watch | null = null): boolean {
+  trial(stream: StreamState, watch: TrialObserver | null = null): boolean {
     this.stopped = false;
     this.remembers = this.recurrence.begins(this.eventsBefore);
     this.queue.clear();
@@ -316,7 +316,7 @@ export class Simulation {
                 s1 = s2;
                 c = y | 0;
                 s2 = y - c;
-                drawn = closerLook(bits & 255, drawn, s2);
+                drawn = resolveEdgePoint(bits & 255, drawn, s2);
                 if (drawn >= 0) break;
                 y = 2091639 * s0 + c * UNIT;
                 s0 = s1;
@@ -386,7 +386,7 @@ export class Simulation {
   locals(): Local[] {
     return Array.from(this.now, (number) => {
       const local = this.tables.locals[number] as Local;
-      return { ...local, state: kept(local.state, 'a state') };
+      return { ...local, state: freezeCanonical(local.state, 'a state') };
     });
   }
 
@@ -433,7 +433,7 @@ export class Simulation {
     const renumbered = (number: number): number =>
       tables.event(old.to[number] as number, old.events[number] as NodeEvent);
     this.tables = tables;
-    this.passing = new PassingSteps(this.system, tables, this.step);
+    this.passing = new UncachedSteps(this.system, tables, this.step);
     this.numberStarts();
     for (let node = 0; node < this.system.nodes; node++) {
       this.now[node] = tables.local(node, old.locals[this.now[node] as number] as Local);

@@ -1,13 +1,13 @@
-import { functionOf, shown } from '../model/check.js';
+import { checkFunction, formatValue } from '../model/check.js';
 import { ArgumentError } from '../model/errors.js';
 import type { Call, SequentialObject } from '../model/sequential.js';
-import { canonicalText, givenValue, type Value } from '../model/value.js';
+import { canonicalJson, checkPlainValue, type Value } from '../model/value.js';
 
 /**
  * An object on a single machine, and operations that are tried on it in many orders. Its states are numbers here, and
  * what it has once been asked it is not asked again.
  */
-export class SingleMachine {
+export class MemoizedObject {
   readonly first: number;
   private readonly object: SequentialObject;
   private readonly operations: readonly { readonly kind: number; readonly answer: string | null }[];
@@ -21,16 +21,16 @@ export class SingleMachine {
   /** @throws ArgumentError for what is no object; when it is used, also where the object gives no state and answer */
   constructor(object: SequentialObject, calls: readonly Call<unknown>[]) {
     const { first, apply } = (object ?? {}) as Partial<SequentialObject>;
-    functionOf('apply of a sequential object', apply, 'from a state and an operation to [state, answer]');
+    checkFunction('apply of a sequential object', apply, 'from a state and an operation to [state, answer]');
     this.object = object;
-    const texts = calls.map(({ operation }) => canonicalText(operation, 'an operation'));
+    const texts = calls.map(({ operation }) => canonicalJson(operation, 'an operation'));
     const kinds = new Map([...new Set(texts)].map((text, kind) => [text, kind]));
     this.kinds = [...kinds.keys()];
     this.operations = calls.map(({ answer }, i) => ({
       kind: kinds.get(texts[i] as string) as number,
-      answer: answer === null ? null : canonicalText(answer, 'an answer'),
+      answer: answer === null ? null : canonicalJson(answer, 'an answer'),
     }));
-    this.first = this.numberOf(givenValue('first of a sequential object', first));
+    this.first = this.numberOf(checkPlainValue('first of a sequential object', first));
   }
 
   /** The state after an operation, by its number; null where the object gives another answer than came. */
@@ -55,20 +55,22 @@ export class SingleMachine {
     const [next, answer] = Array.isArray(answered) ? answered : [];
     if (!Array.isArray(answered) || answered.length !== 2 || answer === null) {
       throw new ArgumentError(
-        `apply of ${shown(this.object.name)} must give [state, answer], with an answer that is not null, but gave ${shown(answered)} for ${operation}.`,
+        `apply of ${formatValue(this.object.name)} must give [state, answer], with an answer that is not null, but gave ${formatValue(answered)} for ${operation}.`,
       );
     }
     return {
-      state: this.numberOf(givenValue(`the state that apply of ${shown(this.object.name)} gave`, next)),
-      answer: canonicalText(
-        givenValue(`the answer that apply of ${shown(this.object.name)} gave`, answer),
+      state: this.numberOf(
+        checkPlainValue(`the state that apply of ${formatValue(this.object.name)} gave`, next),
+      ),
+      answer: canonicalJson(
+        checkPlainValue(`the answer that apply of ${formatValue(this.object.name)} gave`, answer),
         '',
       ),
     };
   }
 
   private numberOf(state: Value): number {
-    const text = canonicalText(state, 'a state');
+    const text = canonicalJson(state, 'a state');
     const number = this.numbers.get(text) ?? this.states.push(text) - 1;
     this.numbers.set(text, number);
     return number;

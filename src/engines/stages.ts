@@ -1,5 +1,5 @@
-import { wholeNumber } from '../model/check.js';
-import { checkPrecision, moreTrials, type Precision } from '../stats/precision.js';
+import { checkInteger } from '../model/check.js';
+import { checkPrecision, countRemainingTrials, type Precision } from '../stats/precision.js';
 import { addCounts, type Counts } from './counts.js';
 import type { Stretch } from './in-parts.js';
 
@@ -15,7 +15,7 @@ export interface StageStretch extends Stretch {
  *
  * @param from the number of the first trial
  */
-export function stageOf(
+export function planStage(
   points: readonly number[],
   sums: readonly Counts[],
   from: number,
@@ -25,14 +25,14 @@ export function stageOf(
     trials,
   }: Omit<Precision, 'precision'> & { readonly precision: number | undefined },
 ): StageStretch[] {
-  if (trials !== undefined) wholeNumber('trials', trials, 1);
+  if (trials !== undefined) checkInteger('trials', trials, 1);
   if (precision !== undefined) checkPrecision(precision);
   return points.flatMap((point, index) => {
     const { outcomes, trials: counted } = sums[index] ?? { outcomes: {}, trials: 0 };
     const more =
       precision === undefined
         ? (trials ?? 10_000) - counted
-        : moreTrials(outcomes, counted, { precision, confidence, trials });
+        : countRemainingTrials(outcomes, counted, { precision, confidence, trials });
     return more > 0 ? [{ point, index, from: from + counted, trials: more }] : [];
   });
 }

@@ -1,13 +1,13 @@
 import { markAsCache } from '../model/cache.js';
-import { finiteNumber, onlyOptions, shown } from '../model/check.js';
+import { checkNumber, checkOptionNames, formatValue } from '../model/check.js';
 import { ArgumentError } from '../model/errors.js';
 import { extractKeyOrderWarning } from '../model/key-order.js';
-import { last } from '../model/last.js';
-import { renamed } from '../model/renamed.js';
+import { drain } from '../model/last.js';
+import { resolveAliases } from '../model/renamed.js';
 import type { Parameters, System } from '../model/system.js';
-import { OLD_NAMES } from './limits.js';
+import { RUN_OPTION_ALIASES } from './limits.js';
 import type { Seed } from './random.js';
-import { type Counts, countSteps, type Sample, type SampleOptions, sampleOf } from './sample.js';
+import { buildSample, type Counts, countSteps, type Sample, type SampleOptions } from './sample.js';
 
 /** Builds a system from parameters: an experiment, or any function of one's own. */
 // biome-ignore lint/suspicious/noExplicitAny: each builder names its own parameters
@@ -67,7 +67,7 @@ export function sweep<Outcome extends string>(
   grid: Grid,
   options: SweepOptions = {},
 ): Sweep<Outcome> {
-  return last(sweepSteps(build, grid, options));
+  return drain(sweepSteps(build, grid, options));
 }
 
 /** How far a sweep is. */
@@ -91,11 +91,11 @@ export function* sweepSteps<Outcome extends string>(
 ): Generator<SweepProgress, Sweep<Outcome>, void> {
   if (typeof build !== 'function') {
     throw new ArgumentError(
-      `sweep takes an experiment, such as paxosRound, or a function from parameters to a system, but was given ${shown(build)}.`,
+      `sweep takes an experiment, such as paxosRound, or a function from parameters to a system, but was given ${formatValue(build)}.`,
     );
   }
-  const given = renamed('sweep', options, OLD_NAMES);
-  onlyOptions('sweep', given, [
+  const given = resolveAliases('sweep', options, RUN_OPTION_ALIASES);
+  checkOptionNames('sweep', given, [
     ...['trials', 'seed', 'precision', 'confidence', 'until', 'maxEvents', 'maxCells', 'workers'],
   ]);
   const combinations = gridPoints(grid);
@@ -122,16 +122,20 @@ export function* sweepSteps<Outcome extends string>(
   const { result: counts, warning } = step.value;
   const points = combinations.map((parameters, point) => {
     const system = systemAt(point);
-    return sweepPoint(system, parameters, sampleOf(system, counts[point] as Counts, { ...given, point }));
+    return buildSweepPoint(
+      system,
+      parameters,
+      buildSample(system, counts[point] as Counts, { ...given, point }),
+    );
   });
-  return sweepOf(build, grid, systemAt(of - 1), points, warning);
+  return buildSweep(build, grid, systemAt(of - 1), points, warning);
 }
 
 /** In ms. */
 const OFTEN = 100;
 
 /** One point of a sweep. */
-export function sweepPoint<Outcome extends string>(
+export function buildSweepPoint<Outcome extends string>(
   system: System<Outcome>,
   parameters: Parameters,
   sample: Sample<Outcome>,
@@ -140,7 +144,7 @@ export function sweepPoint<Outcome extends string>(
 }
 
 /** Makes a sweep of its points; `one` is the system at any of them. */
-export function sweepOf<Outcome extends string>(
+export function buildSweep<Outcome extends string>(
   build: Build<Outcome>,
   grid: Grid,
   one: System<Outcome>,
@@ -173,7 +177,7 @@ export function sweepOf<Outcome extends string>(
  * gridPoints({ nodes: [3, 5], loss: 0.1 })   // [{ nodes: 3, loss: 0.1 }, { nodes: 5, loss: 0.1 }]
  */
 export function gridPoints(grid: Grid): Parameters[] {
-  onlyOptions('A grid', grid, Object.keys(grid ?? {}));
+  checkOptionNames('A grid', grid, Object.keys(grid ?? {}));
   let points: Parameters[] = [{}];
   for (const [name, values] of Object.entries(grid)) {
     const list = Array.isArray(values) ? (values as (number | string)[]) : [values as number | string];
@@ -193,10 +197,10 @@ export function gridPoints(grid: Grid): Parameters[] {
  * range(3, 8, 2)      // [3, 5, 7]
  */
 export function range(first: number, last: number, step: number): number[] {
-  finiteNumber('The first number of a range', first, -1e9, 1e9);
-  finiteNumber('The last number of a range', last, first, 1e9);
+  checkNumber('The first number of a range', first, -1e9, 1e9);
+  checkNumber('The last number of a range', last, first, 1e9);
   if (!(step > 0 && step < Infinity)) {
-    throw new ArgumentError(`The step of a range must be a number above 0, but is ${shown(step)}.`);
+    throw new ArgumentError(`The step of a range must be a number above 0, but is ${formatValue(step)}.`);
   }
   const count = Math.floor((last - first) / step + 1e-9) + 1;
   if (count > 100_000)

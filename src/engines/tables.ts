@@ -1,11 +1,11 @@
-import { delayText } from '../model/delay-text.js';
+import { serializeDelay } from '../model/delay-text.js';
 import type { Effect, NodeEvent } from '../model/event.js';
 import type { RandomDelay } from '../model/network.js';
 import { findKeyOrderHandlers, type Local, localStep, UNSTARTED } from '../model/step.js';
 import type { System } from '../model/system.js';
 
 /** An effect that is not a message, in numbers. */
-export type Special =
+export type LocalEffect =
   | { readonly action: 'setTimer'; readonly timer: number; readonly delay: number }
   | { readonly action: 'setRandomTimer'; readonly timer: number; readonly delay: RandomDelay }
   | { readonly action: 'cancelTimer'; readonly timer: number }
@@ -33,10 +33,10 @@ export type Special =
  * - `effects[effectsFrom[result]]` up to `effects[effectsFrom[result + 1]]` are its effects: the
  *   number of a message's event to send, or `~i` for `specials[i]`
  */
-export class Tables {
+export class StepCache {
   readonly locals: Local[] = [];
   readonly events: NodeEvent[] = [];
-  readonly specials: Special[] = [];
+  readonly specials: LocalEffect[] = [];
   // The types are written out, since a cell's compiler does not know Int32Array<ArrayBuffer>, which TypeScript 7 infers.
 
   /** The node that an event happens to. */
@@ -89,8 +89,8 @@ export class Tables {
   }
 
   /** New, empty tables. */
-  successor(): Tables {
-    return new Tables(this.system, this.mostCells, this.step);
+  successor(): StepCache {
+    return new StepCache(this.system, this.mostCells, this.step);
   }
 
   /** The number of a node's local state. */
@@ -157,7 +157,7 @@ export class Tables {
   }
 
   /** The number of the event that a toss's face is. */
-  face({ node, name, faces }: Extract<Special, { action: 'toss' }>, face: number): number {
+  face({ node, name, faces }: Extract<LocalEffect, { action: 'toss' }>, face: number): number {
     const event = faces.get(face) ?? this.event(node, { event: 'toss', name, face });
     faces.set(face, event);
     return event;
@@ -222,7 +222,7 @@ export class Tables {
     return number;
   }
 
-  private newSpecial(node: number, effect: Exclude<Effect, { readonly action: 'send' }>): Special {
+  private newSpecial(node: number, effect: Exclude<Effect, { readonly action: 'send' }>): LocalEffect {
     const { name } = effect;
     if (effect.action === 'toss') {
       return { action: 'toss', node, name, sides: effect.sides, chance: effect.chance, faces: new Map() };
@@ -263,7 +263,7 @@ export class Tables {
 function detailsOf(effect: Exclude<Effect, { readonly action: 'send' }>): string {
   if (effect.action === 'cancelTimer') return ':';
   if (effect.action === 'toss') return `${effect.sides}:${effect.chance ?? ''}`;
-  return `${typeof effect.delay === 'number' ? effect.delay : delayText(effect.delay)}:`;
+  return `${typeof effect.delay === 'number' ? effect.delay : serializeDelay(effect.delay)}:`;
 }
 
 function grown(from: Int32Array, length: number, empty: number): Int32Array {

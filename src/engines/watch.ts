@@ -7,7 +7,7 @@ import type { StreamState } from './random.js';
  * An observer of a trial: `run` records events with one. Where it leaves all to chance, and has no `happens`, the trial is exactly
  * the one that was counted.
  */
-export interface Watch {
+export interface TrialObserver {
   /**
    * Asked before each event, and before `step`: false where it is a message that is lost on its way. It may draw from the
    * trial's random stream, or set it to the start of another one.

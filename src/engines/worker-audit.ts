@@ -3,7 +3,7 @@
  * reached them: a worker reports the first trials of each batch separately, and the caller re-simulates some of those.
  */
 
-import { quietly } from '../model/quietly.js';
+import { runMuted } from '../model/quietly.js';
 import { areHistogramsEqual } from '../stats/measured.js';
 import type { Counts } from './counts.js';
 
@@ -45,7 +45,7 @@ export class WorkerAudit<Result> {
   /** @param simulate runs the caller's own protocol, never a copy */
   constructor(simulate: (range: TrialRange) => Result, isEqual: (a: Result, b: Result) => boolean) {
     // The handlers' output for these trials is not printed a second time.
-    this.simulate = (range) => quietly(() => simulate(range)).answer;
+    this.simulate = (range) => runMuted(() => simulate(range)).answer;
     this.isEqual = isEqual;
   }
 

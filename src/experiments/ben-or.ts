@@ -1,5 +1,5 @@
 import { decisionsIn } from '../engines/explore/properties.js';
-import { onlyOptions, wholeNumber } from '../model/check.js';
+import { checkInteger, checkOptionNames } from '../model/check.js';
 import { ArgumentError } from '../model/errors.js';
 import { role } from '../model/role.js';
 import type { End } from '../model/system.js';
@@ -26,9 +26,9 @@ const mostTolerated = (nodes: number): number => Math.ceil(nodes / 2) - 1;
  * benOrRounds({ nodes: 9, crashed: 4 })   // 16
  */
 export function benOrRounds(options: { readonly nodes: number; readonly crashed: number }): number {
-  onlyOptions('benOrRounds', options, ['nodes', 'crashed']);
-  const nodes = wholeNumber('nodes of benOrRounds', options.nodes, 1);
-  const crashed = wholeNumber('crashed of benOrRounds', options.crashed, 0, mostTolerated(nodes));
+  checkOptionNames('benOrRounds', options, ['nodes', 'crashed']);
+  const nodes = checkInteger('nodes of benOrRounds', options.nodes, 1);
+  const crashed = checkInteger('crashed of benOrRounds', options.crashed, 0, mostTolerated(nodes));
   // More than half have a 1 as often as so few have one.
   return 1 / (2 * binomialCdf(nodes - crashed - (Math.floor(nodes / 2) + 1), nodes - crashed, 0.5));
 }

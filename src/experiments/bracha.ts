@@ -1,6 +1,6 @@
 import { type End, system } from '../model/system.js';
 import { brachaNode, SENDER } from '../protocols/bracha.js';
-import { loyalty, STRATEGY, TRAITORS, traitorNumbers, traitorsOf } from './byzantine/cast.js';
+import { chooseTraitorIds, createTraitors, loyaltyParameter, STRATEGY, TRAITORS } from './byzantine/cast.js';
 import { withRandomBit } from './byzantine/drawn.js';
 import type { Traitors } from './byzantine/worst.js';
 import { experiment } from './experiment.js';
@@ -45,7 +45,7 @@ export const bracha = experiment({
       ...TRAITORS,
       about: 'traitors: the sender, if it is one, and the nodes with the highest numbers',
     },
-    sender: loyalty('whether the sender, node 0, is loyal'),
+    sender: loyaltyParameter('whether the sender, node 0, is loyal'),
     strategy: STRATEGY,
   },
   system: ({ nodes, traitors, sender, strategy }, delay) => {
@@ -60,10 +60,10 @@ export const bracha = experiment({
       outcomes,
     });
     return parts(
-      traitorsOf({
+      createTraitors({
         ...{
           nodes,
-          traitors: traitorNumbers(NAME, nodes, traitors, sender, 'sender'),
+          traitors: chooseTraitorIds(NAME, nodes, traitors, sender, 'sender'),
           strategy,
           byClock: false,
         },

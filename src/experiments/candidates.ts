@@ -12,7 +12,7 @@ import {
 } from '../protocols/candidates.js';
 import { checkCrashed } from './crashed.js';
 import { experiment, LOSS } from './experiment.js';
-import { bounded } from './two-generals.js';
+import { requireDelayBound } from './two-generals.js';
 
 const NAME = 'candidates';
 
@@ -29,7 +29,7 @@ function roleOf(candidate: Candidate, delay: Delay): AnyRole {
       return waitForAll;
     case 'majority-by-deadline':
       // When every vote that was not lost has come.
-      return majorityByDeadline(bounded(delay, `${NAME} (${candidate})`) + 1);
+      return majorityByDeadline(requireDelayBound(delay, `${NAME} (${candidate})`) + 1);
     case 'leader-decides':
       return leaderDecides;
   }

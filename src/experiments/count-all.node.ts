@@ -1,8 +1,8 @@
 import { availableParallelism } from 'node:os';
 import Tinypool from 'tinypool';
-import { MOST_WORKERS } from '../engines/in-parts.js';
+import { MAX_WORKERS } from '../engines/in-parts.js';
 import { addCounts, type Counts, type SampleOptions } from '../engines/sample.js';
-import { execArgvOfThread } from '../engines/threads/exec-argv.node.js';
+import { workerExecArgv } from '../engines/threads/exec-argv.node.js';
 import {
   areCountsEqual,
   createMismatch,
@@ -10,14 +10,14 @@ import {
   type TrialRange,
   WorkerAudit,
 } from '../engines/worker-audit.js';
-import { wholeNumber } from '../model/check.js';
-import { quietly } from '../model/quietly.js';
+import { checkInteger } from '../model/check.js';
+import { runMuted } from '../model/quietly.js';
 import type { Checkpoint } from './counting/checkpoint.node.js';
 import { known, piecesOf, type Stretch, split } from './counting/stretches.js';
 import { Sums } from './counting/sums.js';
-import { errorOf } from './failure.js';
+import { deserializeError } from './failure.js';
 import { isFileSource, type Source } from './files/source.node.js';
-import type { AnyGiven, Found, Part } from './parallel-worker.node.js';
+import type { Found, ParameterValues, Part } from './parallel-worker.node.js';
 
 export interface ParallelOptions {
   /** How many threads count. Default: one for each core, fewer where there is little to do. */
@@ -69,7 +69,7 @@ export type Counter = (part: Part) => Promise<Found>;
 
 /** Trials of a point, for the random numbers of the point with this number. */
 export interface Asked {
-  readonly given: AnyGiven;
+  readonly given: ParameterValues;
   readonly point: number;
   /** Default: from the first trial on, as many as the options say. */
   readonly from?: number;
@@ -103,7 +103,7 @@ export async function countAll(
   options: SampleOptions,
   { workers, onProgress, signal, checkpoint, remote }: Ways,
 ): Promise<Counts[]> {
-  const byDefault = wholeNumber('trials', options.trials ?? 10_000, 1);
+  const byDefault = checkInteger('trials', options.trials ?? 10_000, 1);
   const asked = source === undefined ? 1 : workers;
   const wanted = points.map(({ from = 0, trials = byDefault }, index) => ({ index, from, trials }));
   const sums = new Sums(wanted);
@@ -124,7 +124,7 @@ export async function countAll(
       maxThreads: threads,
       // A protocol file that reads the arguments must see the caller's.
       argv: process.argv.slice(2),
-      ...execArgvOfThread(),
+      ...workerExecArgv(),
     });
     return (part) => (pool as Tinypool).run(part);
   };
@@ -138,9 +138,9 @@ export async function countAll(
       audit.checkResult(found.worker, splitHead(range)[0], found.counts[0] as Counts);
       return found.counts.reduce((a, b) => addCounts(a, b));
     }
-    if (found.isSandboxError) throw errorOf(found.failure);
+    if (found.isSandboxError) throw deserializeError(found.failure);
     // An error of the protocol itself is thrown here too.
-    quietly(() => simulate(range));
+    runMuted(() => simulate(range));
     throw createMismatch(`only a worker failed (${found.failure.message})`);
   };
   /** Set when this call ends, after which batches still in flight are dropped. */
@@ -181,7 +181,7 @@ export async function countAll(
         perTrial = Math.min(...timings.slice(-3));
       }
       if (asked === undefined && sums.left * perTrial > WORTH_THREADS) {
-        threads = Math.min(availableParallelism(), MOST_WORKERS);
+        threads = Math.min(availableParallelism(), MAX_WORKERS);
       }
     }
     const lanes = remote === undefined ? threads : MOST_REMOTE;

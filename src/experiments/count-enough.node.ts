@@ -1,7 +1,7 @@
 import type { Counts, SampleOptions } from '../engines/sample.js';
-import { addStage, stageOf } from '../engines/stages.js';
+import { addStage, planStage } from '../engines/stages.js';
 import { countAll, type Ways, type Workload } from './count-all.node.js';
-import type { AnyGiven } from './parallel-worker.node.js';
+import type { ParameterValues } from './parallel-worker.node.js';
 
 /**
  * The counts of each point: of `trials` trials or, with `precision`, of as many as each point needs. These are counted in the
@@ -9,7 +9,7 @@ import type { AnyGiven } from './parallel-worker.node.js';
  */
 export async function countEnough(
   workload: Workload,
-  points: readonly { given: AnyGiven; point: number }[],
+  points: readonly { given: ParameterValues; point: number }[],
   { precision, confidence = 0.95, ...options }: SampleOptions,
   { onProgress, ...parallel }: Ways,
 ): Promise<Counts[]> {
@@ -17,12 +17,12 @@ export async function countEnough(
   const numbers = points.map(({ point }) => point);
   const sums: Counts[] = [];
   for (let counted = 0; ; ) {
-    const stage = stageOf(numbers, sums, 0, asked);
+    const stage = planStage(numbers, sums, 0, asked);
     if (stage.length === 0 || parallel.signal?.aborted) return sums;
     const before = counted;
     const stretches = stage.map((one) => ({
       ...one,
-      given: (points[one.index] as { given: AnyGiven }).given,
+      given: (points[one.index] as { given: ParameterValues }).given,
     }));
     const found = await countAll(workload, stretches, options, {
       ...parallel,

@@ -4,7 +4,7 @@ import { together } from '../model/together.js';
 import { type Backoff, backoffs, type PaxosNode, paxosNode } from '../protocols/paxos-node.js';
 import { proposing } from '../protocols/proposing.js';
 import { experiment } from './experiment.js';
-import { bounded } from './two-generals.js';
+import { requireDelayBound } from './two-generals.js';
 
 /** Where the would-be leaders stand. */
 const leadersIn = ({ nodes }: End) =>
@@ -53,7 +53,7 @@ export const duel = experiment({
       );
     }
     const paxos = paxosNode({
-      timeout: 5 * bounded(delay, 'duel') + 1,
+      timeout: 5 * requireDelayBound(delay, 'duel') + 1,
       backoff: backoff as Backoff,
       // One more, which does not count: else nobody would be left to overtake the last one.
       rounds: rounds + 1,

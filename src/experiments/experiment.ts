@@ -1,18 +1,18 @@
 import type { Sample } from '../engines/sample.js';
 import {
-  finiteNumber,
-  functionOf,
-  list,
-  onlyOptions,
-  probability,
-  shown,
-  text,
-  wholeNumber,
-  wordOf,
+  checkArray,
+  checkChoice,
+  checkFunction,
+  checkInteger,
+  checkNumber,
+  checkOptionNames,
+  checkProbability,
+  checkString,
+  formatValue,
 } from '../model/check.js';
-import { delayOf, delayText } from '../model/delay-text.js';
+import { parseDelay, serializeDelay } from '../model/delay-text.js';
 import { ArgumentError } from '../model/errors.js';
-import { checkedDelay, constant, type Delay } from '../model/network.js';
+import { checkDelay, constant, type Delay } from '../model/network.js';
 import { type Parameters, type System, type SystemOptions, system } from '../model/system.js';
 
 /** What values a parameter may take. */
@@ -122,12 +122,15 @@ export function experiment<Specs extends ParameterSpecs, Outcome extends string,
   parts: ExperimentParts<Specs, Outcome, State>,
 ): Experiment<ValuesOf<Specs>, Outcome> {
   checkParts(parts);
-  const { name, about, slide, parameters, exact = () => ({}), means = meansOf } = parts;
+  const { name, about, slide, parameters, exact = () => ({}), means = defaultMeans } = parts;
   const build = (given: Given<ValuesOf<Specs>> = {} as Given<ValuesOf<Specs>>): System<Outcome> => {
-    onlyOptions(name, given, [...Object.keys(parameters), 'delay']);
+    checkOptionNames(name, given, [...Object.keys(parameters), 'delay']);
     const { delay: asked = parameters.delay?.default ?? constant(1), ...rest } = given as Given;
-    const delay = typeof asked === 'string' ? delayOf(asked) : checkedDelay(asked as Delay);
-    const values = checkedValues(name, parameters, { ...rest, delay: delayText(delay) }) as ValuesOf<Specs>;
+    const delay = typeof asked === 'string' ? parseDelay(asked) : checkDelay(asked as Delay);
+    const values = checkParameterValues(name, parameters, {
+      ...rest,
+      delay: serializeDelay(delay),
+    }) as ValuesOf<Specs>;
     const options: unknown = parts.system(values, delay);
     const formula: unknown = exact(values, delay);
     checkAnswer(`system of experiment '${name}'`, options, 'the options of a system');
@@ -150,33 +153,42 @@ export function experiment<Specs extends ParameterSpecs, Outcome extends string,
 }
 
 /** The delay among the values, where it is a parameter. */
-const delayIn = ({ delay }: Parameters): Delay => (typeof delay === 'string' ? delayOf(delay) : constant(1));
+const delayIn = ({ delay }: Parameters): Delay =>
+  typeof delay === 'string' ? parseDelay(delay) : constant(1);
 
 /** The mean of everything that the system measures. */
-export const meansOf = (_: unknown, { measured = {} }: Counted) =>
+export const defaultMeans = (_: unknown, { measured = {} }: Counted) =>
   Object.fromEntries(Object.entries(measured).map(([name, { mean }]) => [name, mean]));
 
 function checkAnswer(what: string, answer: unknown, wanted: string): void {
   if (typeof answer === 'object' && answer !== null && !Array.isArray(answer)) return;
-  throw new ArgumentError(`${what} must answer with ${wanted}, as an object, but answered ${shown(answer)}.`);
+  throw new ArgumentError(
+    `${what} must answer with ${wanted}, as an object, but answered ${formatValue(answer)}.`,
+  );
 }
 
 const PARTS = ['name', 'about', 'slide', 'parameters', 'system', 'exact', 'means'];
 
 function checkParts(parts: unknown): void {
-  onlyOptions('experiment', parts, PARTS);
+  checkOptionNames('experiment', parts, PARTS);
   const given = parts as { readonly [part: string]: unknown };
-  for (const words of ['name', 'about', 'slide']) text(`${words} of an experiment`, given[words]);
-  const what = `of experiment ${shown(given.name)}`;
-  functionOf(`system ${what}`, given.system, 'from parameters to the parts of a system');
+  for (const words of ['name', 'about', 'slide']) checkString(`${words} of an experiment`, given[words]);
+  const what = `of experiment ${formatValue(given.name)}`;
+  checkFunction(`system ${what}`, given.system, 'from parameters to the parts of a system');
   if (given.exact !== undefined)
-    functionOf(`exact ${what}`, given.exact, 'from parameters to a probability for each outcome');
+    checkFunction(`exact ${what}`, given.exact, 'from parameters to a probability for each outcome');
   if (given.means !== undefined) {
-    functionOf(`means ${what}`, given.means, 'from parameters and what was counted to a mean for each name');
+    checkFunction(
+      `means ${what}`,
+      given.means,
+      'from parameters and what was counted to a mean for each name',
+    );
   }
   const { parameters } = given;
   if (typeof parameters !== 'object' || parameters === null || Array.isArray(parameters)) {
-    throw new ArgumentError(`parameters ${what} must say by name what each is, but is ${shown(parameters)}.`);
+    throw new ArgumentError(
+      `parameters ${what} must say by name what each is, but is ${formatValue(parameters)}.`,
+    );
   }
   for (const [name, spec] of Object.entries(parameters)) checkSpec(name, spec, what);
 }
@@ -208,37 +220,39 @@ export function checkSpec(name: string, given: unknown, of: string): void {
     : null;
   if (own === null) {
     throw new ArgumentError(
-      `${what} must be { kind: 'whole', … }, { kind: 'probability', … }, { kind: 'number', … } or { kind: 'word', … }, but is ${shown(given)}` +
-        `${kind === undefined ? '' : ` of kind ${shown(kind)}`}.`,
+      `${what} must be { kind: 'whole', … }, { kind: 'probability', … }, { kind: 'number', … } or { kind: 'word', … }, but is ${formatValue(given)}` +
+        `${kind === undefined ? '' : ` of kind ${formatValue(kind)}`}.`,
     );
   }
-  onlyOptions(what, given, ['kind', ...own, 'default', 'about']);
+  checkOptionNames(what, given, ['kind', ...own, 'default', 'about']);
   const spec = given as { readonly [part: string]: unknown };
-  text(`${what}: about`, spec.about);
+  checkString(`${what}: about`, spec.about);
   if (kind === 'probability') {
-    probability(`${what}: default`, spec.default);
+    checkProbability(`${what}: default`, spec.default);
     return;
   }
   if (kind === 'delay') {
-    delayOf(text(`${what}: default`, spec.default));
+    parseDelay(checkString(`${what}: default`, spec.default));
     return;
   }
   if (kind === 'number') {
-    finiteNumber(`${what}: default`, spec.default, finiteNumber(`${what}: least`, spec.least, -Infinity));
+    checkNumber(`${what}: default`, spec.default, checkNumber(`${what}: least`, spec.least, -Infinity));
     return;
   }
   if (kind === 'word') {
-    const choices = list(`${what}: choices`, spec.choices).map((word) => text(`${what}: a choice`, word));
-    wordOf(`${what}: default`, spec.default, choices);
+    const choices = checkArray(`${what}: choices`, spec.choices).map((word) =>
+      checkString(`${what}: a choice`, word),
+    );
+    checkChoice(`${what}: default`, spec.default, choices);
     return;
   }
-  const least = wholeNumber(`${what}: least`, spec.least, Number.MIN_SAFE_INTEGER);
-  const most = wholeNumber(`${what}: most`, spec.most, least);
-  wholeNumber(`${what}: default`, spec.default, least, most);
+  const least = checkInteger(`${what}: least`, spec.least, Number.MIN_SAFE_INTEGER);
+  const most = checkInteger(`${what}: most`, spec.most, least);
+  checkInteger(`${what}: default`, spec.default, least, most);
 }
 
 /** The values given, and the defaults of all others. @throws ArgumentError for one out of range */
-export function checkedValues(
+export function checkParameterValues(
   name: string,
   specs: ParameterSpecs,
   given: { readonly [name: string]: unknown },
@@ -254,15 +268,15 @@ export function checkedValues(
 function checkedValue(what: string, spec: ParameterSpec, value: unknown): number | string {
   switch (spec.kind) {
     case 'whole':
-      return wholeNumber(what, value, spec.least, spec.most);
+      return checkInteger(what, value, spec.least, spec.most);
     case 'probability':
-      return probability(what, value);
+      return checkProbability(what, value);
     case 'number':
-      return finiteNumber(what, value, spec.least);
+      return checkNumber(what, value, spec.least);
     case 'delay':
       return value as string;
     case 'word':
-      return wordOf(what, value, spec.choices);
+      return checkChoice(what, value, spec.choices);
   }
 }
 

@@ -1,5 +1,5 @@
-import { finiteNumber } from '../model/check.js';
-import { checkedDelay, type Delay } from '../model/network.js';
+import { checkNumber } from '../model/check.js';
+import { checkDelay, type Delay } from '../model/network.js';
 import type { End } from '../model/system.js';
 import {
   type FailureDetectorNode,
@@ -18,8 +18,8 @@ import { experiment, LOSS } from './experiment.js';
  * slowerThan(pareto(1, 2), 4)     // 0.0625
  */
 export function slowerThan(delay: Delay, time: number): number {
-  checkedDelay(delay);
-  finiteNumber('time of slowerThan', time, 0);
+  checkDelay(delay);
+  checkNumber('time of slowerThan', time, 0);
   switch (delay.law) {
     case 'constant':
       return Number(delay.delay > time);

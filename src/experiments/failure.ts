@@ -1,7 +1,7 @@
 import { ArgumentError, ProtocolError } from '../model/errors.js';
 
 /** An error as plain data. Sent from thread to thread as itself it would lose its class and its name. */
-export interface Failure {
+export interface SerializedError {
   readonly name: string;
   readonly message: string;
   readonly stack: string | undefined;
@@ -9,24 +9,24 @@ export interface Failure {
   readonly node?: number;
   readonly handler?: string;
   /** What a handler threw, so that its line is known. */
-  readonly cause?: Failure;
+  readonly cause?: SerializedError;
 }
 
-export function failureOf(error: unknown): Failure {
+export function serializeError(error: unknown): SerializedError {
   if (!(error instanceof Error)) return { name: 'Error', message: String(error), stack: undefined };
   const { name, message, stack } = error;
-  const cause = error.cause instanceof Error ? { cause: failureOf(error.cause) } : {};
+  const cause = error.cause instanceof Error ? { cause: serializeError(error.cause) } : {};
   if (!(error instanceof ProtocolError)) return { name, message, stack, ...cause };
   return { name, message, stack, ...cause, node: error.node, handler: error.handler };
 }
 
 /** The error that a failure was made from, as it would have been thrown here. */
-export function errorOf({ name, message, stack, node, handler, cause }: Failure): Error {
+export function deserializeError({ name, message, stack, node, handler, cause }: SerializedError): Error {
   const error = made();
   // Its constructor puts node and handler before the message, which has them already.
   error.message = message;
   if (stack !== undefined) error.stack = stack;
-  if (cause !== undefined) error.cause = errorOf(cause);
+  if (cause !== undefined) error.cause = deserializeError(cause);
   return error;
 
   function made(): Error {

@@ -1,4 +1,4 @@
-import { checkedRun, type Run } from '../engines/record.js';
+import { type Run, requireRun } from '../engines/record.js';
 import type { CommitMessage } from '../protocols/two-phase-commit.js';
 
 /**
@@ -18,7 +18,7 @@ import type { CommitMessage } from '../protocols/two-phase-commit.js';
  * lockTimes(run(books))   // [52, 52]
  */
 export function lockTimes(run: Run): number[] {
-  const { events, messages } = checkedRun('lockTimes', run);
+  const { events, messages } = requireRun('lockTimes', run);
   return messages
     .filter(({ message }) => (message as unknown as CommitMessage).type === 'Yes')
     .map(({ from, sent }) => {

@@ -1,4 +1,4 @@
-import { finiteNumber, onlyOptions, wordOf } from '../model/check.js';
+import { checkChoice, checkNumber, checkOptionNames } from '../model/check.js';
 import type { Crash } from '../model/faults.js';
 import { constant, type Delay } from '../model/network.js';
 import { type End, type System, system } from '../model/system.js';
@@ -38,10 +38,10 @@ export interface LockedCounterOptions extends StoreOptions {
  * sample(lockedCounter({ delay: exponential(2), accepts: fenced })).lost.rate   // 0
  */
 export function lockedCounter(options: LockedCounterOptions = {}): System<'lost'> {
-  onlyOptions('lockedCounter', options, ['accepts', 'kept', 'timeout', 'delay', 'crash']);
+  checkOptionNames('lockedCounter', options, ['accepts', 'kept', 'timeout', 'delay', 'crash']);
   const { accepts, delay = constant(1), crash = [] } = options;
-  const kept = wordOf('kept of lockedCounter', options.kept ?? 'server', ['server', 'log']);
-  const timeout = finiteNumber('timeout of lockedCounter', options.timeout ?? 6, 0);
+  const kept = checkChoice('kept of lockedCounter', options.kept ?? 'server', ['server', 'log']);
+  const timeout = checkNumber('timeout of lockedCounter', options.timeout ?? 6, 0);
   const service =
     kept === 'log'
       ? { service: replicated(lock), log: replicatedLog({ timeout }) }

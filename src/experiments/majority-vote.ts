@@ -1,8 +1,8 @@
 import { majorityVoter } from '../protocols/majority-vote.js';
-import { STRATEGY, TRAITORS, traitorNumbers } from './byzantine/cast.js';
-import { voting } from './byzantine/voting.js';
+import { chooseTraitorIds, STRATEGY, TRAITORS } from './byzantine/cast.js';
+import { createVotingOptions } from './byzantine/voting.js';
 import { experiment } from './experiment.js';
-import { bounded } from './two-generals.js';
+import { requireDelayBound } from './two-generals.js';
 
 const NAME = 'majority-vote';
 
@@ -32,9 +32,9 @@ export const majorityVote = experiment({
     strategy: STRATEGY,
   },
   system: ({ nodes, traitors, strategy }, delay) =>
-    voting(NAME, majorityVoter(bounded(delay, NAME) + 1), {
+    createVotingOptions(NAME, majorityVoter(requireDelayBound(delay, NAME) + 1), {
       nodes,
-      traitors: traitorNumbers(NAME, nodes, traitors),
+      traitors: chooseTraitorIds(NAME, nodes, traitors),
       strategy,
       delay,
     }),

@@ -1,4 +1,4 @@
-import { onlyOptions, wholeNumber } from '../model/check.js';
+import { checkInteger, checkOptionNames } from '../model/check.js';
 import { ArgumentError } from '../model/errors.js';
 import { constant, type Delay } from '../model/network.js';
 import type { AnyRole } from '../model/role.js';
@@ -6,12 +6,12 @@ import { type System, system } from '../model/system.js';
 import type { Bit } from '../protocols/candidates.js';
 import { oralGeneral } from '../protocols/oral-messages.js';
 import { COMMANDER, ordersSent } from '../protocols/relayed-orders.js';
-import { GENERALS, MOST_GENERALS, STRATEGY, traitorNumbers, traitorsOf } from './byzantine/cast.js';
+import { chooseTraitorIds, createTraitors, GENERALS, MAX_GENERALS, STRATEGY } from './byzantine/cast.js';
 import { withRandomBit } from './byzantine/drawn.js';
 import { consistencyOutcomes } from './byzantine/interactive-consistency.js';
 import type { Traitors } from './byzantine/worst.js';
 import { experiment } from './experiment.js';
-import { bounded } from './two-generals.js';
+import { requireDelayBound } from './two-generals.js';
 
 const NAME = 'oral-messages';
 /** The number of orders grows with the nodes to the power of the depth. */
@@ -27,7 +27,7 @@ interface Plan {
 
 /** What a loyal general does; the commander's order is a random bit where none is given. */
 const loyalIn = ({ depth, delay = constant(1), order = null }: Plan) => {
-  const given = oralGeneral(depth, bounded(delay, NAME) + 1);
+  const given = oralGeneral(depth, requireDelayBound(delay, NAME) + 1);
   const drawing = withRandomBit(given);
   return { given, loyal: (id: number): AnyRole => (id === COMMANDER && order === null ? drawing : given) };
 };
@@ -84,11 +84,11 @@ export interface GeneralsOptions {
  * run(generals({ nodes: 3, depth: 1, order: 1, traitors })).outcomes   // { ic1: true, ic2: false, both: false }
  */
 export function generals(options: GeneralsOptions): System<'ic1' | 'ic2' | 'both'> {
-  onlyOptions('generals', options, ['nodes', 'depth', 'order', 'traitors', 'loss']);
-  const nodes = wholeNumber('nodes of generals', options.nodes, 2, MOST_GENERALS);
-  const depth = wholeNumber('depth of generals', options.depth, 0);
+  checkOptionNames('generals', options, ['nodes', 'depth', 'order', 'traitors', 'loss']);
+  const nodes = checkInteger('nodes of generals', options.nodes, 2, MAX_GENERALS);
+  const depth = checkInteger('depth of generals', options.depth, 0);
   const { order, traitors = {}, loss = 0 } = options;
-  if (order !== undefined) wholeNumber('order of generals', order, 0, 1);
+  if (order !== undefined) checkInteger('order of generals', order, 0, 1);
   const plan: Plan = { nodes, depth, loss, order: order ?? null };
   const { loyal } = loyalIn(plan);
   const roles = Object.entries(traitors).map(([id, one]) => [
@@ -137,14 +137,14 @@ export const oralMessages = experiment({
     loss: { kind: 'probability', default: 0, about: 'probability that a message is lost' },
   },
   system: ({ nodes, traitors, depth, commander, strategy, loss }, delay) => {
-    const numbers = traitorNumbers(NAME, nodes, traitors, commander, 'commander');
+    const numbers = chooseTraitorIds(NAME, nodes, traitors, commander, 'commander');
     const plan: Plan = { nodes, depth, loss, delay };
     const { given, loyal } = loyalIn(plan);
     const searched = { ...plan, loss: 0 };
     partsOf(plan, {});
     return partsOf(
       plan,
-      traitorsOf({
+      createTraitors({
         ...{ nodes, traitors: numbers, strategy, loyal, given: () => given, byClock: true, outcome: 'both' },
         build: (roles) => system({ name: NAME, ...partsOf(searched, roles) }),
       }),

@@ -1,23 +1,23 @@
 /** Decides where a parallel job runs: in threads, on a queue, or on this thread when workers cannot be trusted with it. */
 
-import { type JobResult, MOST_WORKERS } from '../engines/in-parts.js';
+import { type JobResult, MAX_WORKERS } from '../engines/in-parts.js';
 import { type Counts, createRangeSimulator, type SampleOptions } from '../engines/sample.js';
 import { serializeClosure } from '../engines/threads/closure-serializer.node.js';
 import { SerializationError } from '../engines/threads/serialization-error.js';
 import { formatFallback, WorkerMismatch } from '../engines/worker-audit.js';
-import { text, wholeNumber } from '../model/check.js';
+import { checkInteger, checkString } from '../model/check.js';
 import { ArgumentError } from '../model/errors.js';
-import { quietly } from '../model/quietly.js';
+import { runMuted } from '../model/quietly.js';
 import { isSystem, type System } from '../model/system.js';
 import type { Counter, StoppableOptions } from './count-all.node.js';
 import { countEnough } from './count-enough.node.js';
-import { basisOf } from './counting/basis.node.js';
+import { fingerprintJob } from './counting/basis.node.js';
 import { Checkpoint } from './counting/checkpoint.node.js';
 import { portable } from './files/program.node.js';
-import { type Protocol, protocolOf } from './files/protocol.js';
-import { ANONYMOUS, protocolFrom, type Source, sourceOf } from './files/source.node.js';
-import type { AnyGiven } from './parallel-worker.node.js';
-import { remoteAt } from './queue/remote.node.js';
+import { type Protocol, protocolFromExport } from './files/protocol.js';
+import { ANONYMOUS, loadProtocol, resolveSource, type Source } from './files/source.node.js';
+import type { ParameterValues } from './parallel-worker.node.js';
+import { connectCaller } from './queue/remote.node.js';
 import { experiments } from './registry.js';
 
 interface Target {
@@ -31,7 +31,7 @@ interface Target {
 
 interface Point {
   readonly point: number;
-  readonly given: AnyGiven;
+  readonly given: ParameterValues;
   readonly system: System;
 }
 
@@ -40,10 +40,10 @@ export async function loadTarget(what: unknown): Promise<Target> {
   const isClosure =
     isSystem(what) || (typeof what === 'function' && !experiments.some((one) => one === what));
   if (!isClosure) {
-    const source = sourceOf(what);
-    return { source, protocol: (await protocolFrom(source)).protocol };
+    const source = resolveSource(what);
+    return { source, protocol: (await loadProtocol(source)).protocol };
   }
-  const protocol = protocolOf(what, ANONYMOUS);
+  const protocol = protocolFromExport(what, ANONYMOUS);
   try {
     const { program, findChange } = serializeClosure(what);
     return { protocol, source: { program }, findChange };
@@ -65,7 +65,7 @@ export async function runJob(
   asked: SampleOptions & StoppableOptions,
 ): Promise<JobResult<Counts[]>> {
   const { workers, onProgress, signal, checkpoint: path, queue, onWarning = warn, ...options } = asked;
-  if (workers !== undefined) wholeNumber('workers', workers, 1, MOST_WORKERS);
+  if (workers !== undefined) checkInteger('workers', workers, 1, MAX_WORKERS);
   if (workers !== undefined && queue !== undefined) {
     throw new ArgumentError(
       'workers are threads of this machine, and with a queue other machines count: give one of the two.',
@@ -77,14 +77,18 @@ export async function runJob(
   const checkpoint =
     path === undefined
       ? undefined
-      : new Checkpoint(text('checkpoint', path), basisOf(source, parameters, options), onWarning);
+      : new Checkpoint(
+          checkString('checkpoint', path),
+          fingerprintJob(source, parameters, options),
+          onWarning,
+        );
   await checkpoint?.verify(simulate, signal);
 
   const run = (source: Source | undefined, remote?: Counter): Promise<Counts[]> =>
     countEnough({ simulate, source }, points, options, { workers, onProgress, signal, checkpoint, remote });
   const runOnQueue = async (source: Source): Promise<Counts[]> => {
     const sent = await portable(source);
-    const remote = await remoteAt(queue, onWarning);
+    const remote = await connectCaller(queue, onWarning);
     try {
       return await run(source, (batch) => remote.ask('part', { ...batch, source: sent }));
     } finally {
@@ -101,7 +105,7 @@ export async function runJob(
     if (source === undefined && workers !== 1) throw target.source;
     if (target.findChange !== undefined) {
       // One trial usually shows a protocol that modifies what it captures, before any work is wasted.
-      quietly(() => simulate({ point: (points[0] as Point).point, from: 0, trials: 1 }));
+      runMuted(() => simulate({ point: (points[0] as Point).point, from: 0, trials: 1 }));
       checkUnchanged();
     }
     const result = await (source === undefined || queue === undefined ? run(source) : runOnQueue(source));

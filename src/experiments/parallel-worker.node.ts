@@ -1,19 +1,19 @@
 import { randomUUID } from 'node:crypto';
-import { countOutcomes, type Learned, type SampleOptions } from '../engines/count-outcomes.js';
+import { countOutcomes, type SampleOptions, type SimulationCache } from '../engines/count-outcomes.js';
 import type { Counts } from '../engines/counts.js';
 import { splitHead, type TrialRange } from '../engines/worker-audit.js';
 import type { Delay } from '../model/network.js';
 import type { System } from '../model/system.js';
-import { type Failure, failureOf } from './failure.js';
-import { protocolFrom, type Source } from './files/source.node.js';
+import { type SerializedError, serializeError } from './failure.js';
+import { loadProtocol, type Source } from './files/source.node.js';
 
 /** Values for the parameters of some experiment, and the delay of its messages; the experiment checks them. */
-export type AnyGiven = { readonly [parameter: string]: number | string | boolean | Delay | undefined };
+export type ParameterValues = { readonly [parameter: string]: number | string | boolean | Delay | undefined };
 
 /** A part of a sample, for a worker to count. A system is made of functions, so it is sent by its name, or by its file. */
 export interface Part {
   readonly source: Source;
-  readonly given: AnyGiven;
+  readonly given: ParameterValues;
   readonly options: SampleOptions & TrialRange;
 }
 
@@ -22,11 +22,15 @@ export type Found =
   /** The counts of the batch's head, which the caller may audit, and of the rest. */
   | { readonly worker: string; readonly counts: readonly Counts[] }
   /** `isSandboxError` marks a failure in a sandbox. The caller reports it, and does not retry the batch without one. */
-  | { readonly failure: Failure; readonly isSandboxError?: boolean };
+  | { readonly failure: SerializedError; readonly isSandboxError?: boolean };
 
 const WORKER_ID = randomUUID();
 
-export function simulateBatch(system: System, options: Part['options'], learned: Learned = {}): Found {
+export function simulateBatch(
+  system: System,
+  options: Part['options'],
+  learned: SimulationCache = {},
+): Found {
   const counts = splitHead(options).map((range) => countOutcomes(system, range, learned));
   return { worker: WORKER_ID, counts };
 }
@@ -35,7 +39,7 @@ export function simulateBatch(system: System, options: Part['options'], learned:
 interface Before {
   point?: string;
   system?: System;
-  learned?: Learned;
+  learned?: SimulationCache;
 }
 
 const last: Before = {};
@@ -45,13 +49,13 @@ export default async function countPart(part: Part): Promise<Found> {
   try {
     const point = JSON.stringify([source, given]);
     if (last.point !== point || last.system === undefined) {
-      const { protocol } = await protocolFrom(source);
+      const { protocol } = await loadProtocol(source);
       Object.assign(last, { point, system: protocol(given), learned: {} });
     }
     return simulateBatch(last.system as System, options, last.learned);
   } catch (error) {
     // It may have stopped in the middle of a trial.
     last.point = '';
-    return { failure: failureOf(error) };
+    return { failure: serializeError(error) };
   }
 }

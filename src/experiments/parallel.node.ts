@@ -1,21 +1,21 @@
-import { OLD_NAMES } from '../engines/limits.js';
-import { type Counts, type Sample, type SampleOptions, sampleOf } from '../engines/sample.js';
+import { RUN_OPTION_ALIASES } from '../engines/limits.js';
+import { buildSample, type Counts, type Sample, type SampleOptions } from '../engines/sample.js';
 import {
   type Build,
+  buildSweep,
+  buildSweepPoint,
   type Grid,
   gridPoints,
   type Sweep,
   type SweepOptions,
-  sweepOf,
-  sweepPoint,
 } from '../engines/sweep.js';
-import { onlyOptions } from '../model/check.js';
-import { renamed } from '../model/renamed.js';
+import { checkOptionNames } from '../model/check.js';
+import { resolveAliases } from '../model/renamed.js';
 import type { System } from '../model/system.js';
 import { checkConfidence } from '../stats/interval.js';
 import type { ParallelOptions, StoppableOptions } from './count-all.node.js';
 import { loadTarget, runJob } from './parallel-job.node.js';
-import type { AnyGiven } from './parallel-worker.node.js';
+import type { ParameterValues } from './parallel-worker.node.js';
 
 export type { ParallelOptions, StoppableOptions };
 
@@ -42,11 +42,11 @@ const OPTIONS = [
  */
 export async function sampleInParallel(
   what: Runnable,
-  given: AnyGiven = {},
+  given: ParameterValues = {},
   options: Omit<SampleOptions, 'from'> & StoppableOptions = {},
 ): Promise<Sample> {
-  const asked = renamed('sampleInParallel', options, OLD_NAMES);
-  onlyOptions('sampleInParallel', asked, [...OPTIONS, 'point']);
+  const asked = resolveAliases('sampleInParallel', options, RUN_OPTION_ALIASES);
+  checkOptionNames('sampleInParallel', asked, [...OPTIONS, 'point']);
   const { point = 0, signal } = asked;
   checkConfidence(asked.confidence ?? 0.95);
   signal?.throwIfAborted();
@@ -56,7 +56,7 @@ export async function sampleInParallel(
   const [counts] = result;
   // Not one was counted.
   if (counts === undefined) signal?.throwIfAborted();
-  return sampleOf(system, counts as Counts, asked, warning);
+  return buildSample(system, counts as Counts, asked, warning);
 }
 
 /**
@@ -71,8 +71,8 @@ export async function sweepInParallel(
   grid: Grid,
   options: SweepOptions & StoppableOptions = {},
 ): Promise<Sweep> {
-  const asked = renamed('sweepInParallel', options, OLD_NAMES);
-  onlyOptions('sweepInParallel', asked, OPTIONS);
+  const asked = resolveAliases('sweepInParallel', options, RUN_OPTION_ALIASES);
+  checkOptionNames('sweepInParallel', asked, OPTIONS);
   checkConfidence(asked.confidence ?? 0.95);
   const target = await loadTarget(what);
   const build = target.protocol;
@@ -83,8 +83,8 @@ export async function sweepInParallel(
   asked.signal?.throwIfAborted();
   const points = combinations.map((parameters, point) => {
     const system = systems[point] as System;
-    const sample = sampleOf(system, counts[point] as Counts, { ...asked, point });
-    return sweepPoint(system, parameters, sample);
+    const sample = buildSample(system, counts[point] as Counts, { ...asked, point });
+    return buildSweepPoint(system, parameters, sample);
   });
-  return sweepOf(build, grid, systems[0] as System, points, warning);
+  return buildSweep(build, grid, systems[0] as System, points, warning);
 }

@@ -5,7 +5,7 @@ import { together } from '../model/together.js';
 import { acceptor, leader } from '../protocols/paxos.js';
 import { binomialCdf } from '../stats/stdlib/binomial-cdf.js';
 import { experiment, LOSS } from './experiment.js';
-import { bounded } from './two-generals.js';
+import { requireDelayBound } from './two-generals.js';
 
 const LEADER = 0;
 
@@ -30,7 +30,7 @@ const ROUNDS = {
 
 const paxosSystem = (nodes: number, rounds: number, loss: number, delay: Delay) => {
   const leading = together({
-    leader: leader(rounds, 4 * (rounds > 1 ? bounded(delay, 'paxos') : 0) + 1),
+    leader: leader(rounds, 4 * (rounds > 1 ? requireDelayBound(delay, 'paxos') : 0) + 1),
     acceptor,
   });
   return {
@@ -43,13 +43,13 @@ const paxosSystem = (nodes: number, rounds: number, loss: number, delay: Delay) 
 };
 
 /** The probability that at least so many of some nodes answer: each is reached and heard with q², q = 1 − loss. */
-export const answered = (least: number, of: number, loss: number): number =>
+export const replyProbability = (least: number, of: number, loss: number): number =>
   // Counted by those who do not answer: no digits are lost where that is likely.
   least > of ? 0 : binomialCdf(of - least, of, 1 - (1 - loss) ** 2);
 
 /** The probability that enough of the others answer, of whom some are down: ⌊n/2⌋ make a majority with the leader. */
 const quorumHeard = (nodes: number, loss: number, down = 0) =>
-  answered(Math.floor(nodes / 2), nodes - 1 - down, loss);
+  replyProbability(Math.floor(nodes / 2), nodes - 1 - down, loss);
 
 /**
  * One round of Paxos, led by node 0, which is an acceptor too; what it sends itself is never lost (slide

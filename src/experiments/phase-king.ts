@@ -1,9 +1,9 @@
 import { ArgumentError } from '../model/errors.js';
 import { phaseKingNode } from '../protocols/phase-king.js';
-import { loyalty, STRATEGY, TRAITORS, traitorNumbers } from './byzantine/cast.js';
-import { voting } from './byzantine/voting.js';
+import { chooseTraitorIds, loyaltyParameter, STRATEGY, TRAITORS } from './byzantine/cast.js';
+import { createVotingOptions } from './byzantine/voting.js';
 import { experiment } from './experiment.js';
-import { bounded } from './two-generals.js';
+import { requireDelayBound } from './two-generals.js';
 
 const NAME = 'phase-king';
 
@@ -36,7 +36,7 @@ export const phaseKing = experiment({
       default: 1,
       about: 'how many traitors it is made for: there is one phase more',
     },
-    king: loyalty('whether the first king, node 0, is loyal'),
+    king: loyaltyParameter('whether the first king, node 0, is loyal'),
     strategy: STRATEGY,
   },
   system: ({ nodes, traitors, depth, king, strategy }, delay) => {
@@ -45,9 +45,9 @@ export const phaseKing = experiment({
         `depth of ${NAME} must be at most ${nodes - 1} with ${nodes} nodes, but is ${depth}: each of its ${depth + 1} phases has a king of its own.`,
       );
     }
-    return voting(NAME, phaseKingNode(depth, bounded(delay, NAME) + 1), {
+    return createVotingOptions(NAME, phaseKingNode(depth, requireDelayBound(delay, NAME) + 1), {
       nodes,
-      traitors: traitorNumbers(NAME, nodes, traitors, king, 'first king'),
+      traitors: chooseTraitorIds(NAME, nodes, traitors, king, 'first king'),
       strategy,
       delay,
     });

@@ -1,7 +1,7 @@
 import { always, type Property } from '../engines/explore/properties.js';
-import { type AnyRole, listOf, type Self, type Step } from '../model/role.js';
+import { type AnyRole, normalizeStep, type Self, type Step } from '../model/role.js';
 import type { End } from '../model/system.js';
-import { isSame } from '../model/value.js';
+import { deepEqual } from '../model/value.js';
 import type { RaftNode } from '../protocols/raft.js';
 import type { RaftEntry, RaftLog } from '../protocols/raft-log.js';
 
@@ -32,7 +32,7 @@ export interface RaftHistory {
 export function withHistory(node: AnyRole): AnyRole {
   type Me = RaftNode & RaftHistory;
   const remember = (before: Me, step: Step<RaftNode, unknown>) => {
-    const [after, ...actions] = listOf(step);
+    const [after, ...actions] = normalizeStep(step);
     return [{ ...after, ...historyOf(before, after) }, ...actions];
   };
   const each = (handlers: object = {}) =>
@@ -73,7 +73,7 @@ function historyOf(before: RaftNode & RaftHistory, after: RaftNode): RaftHistory
 }
 
 const isSameEntry = (a: RaftEntry | undefined, b: RaftEntry | undefined): boolean =>
-  a?.term === b?.term && isSame(a?.command, b?.command);
+  a?.term === b?.term && deepEqual(a?.command, b?.command);
 /** Whether a log begins with another one. */
 const begins = (log: RaftLog, other: RaftLog): boolean =>
   other.every((entry, i) => isSameEntry(entry, log[i]));

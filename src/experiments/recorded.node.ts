@@ -1,4 +1,4 @@
-import { shown } from '../model/check.js';
+import { formatValue } from '../model/check.js';
 import { ArgumentError } from '../model/errors.js';
 import type { RecordedPoint, RecordedSweep } from './recorded-sweep.js';
 import { assembleSweep } from './sweep-reader/assemble.js';
@@ -48,7 +48,7 @@ export function recorded(name: string): RecordedSweep {
   if (typeof name === 'string' && (/\.\w+$/.test(name) || files().existsSync(name)))
     return loadSweepFile(name);
   throw new ArgumentError(
-    `There is no recorded sweep ${shown(name)}; there are ${names.join(', ')}. For your own, give its path, such as 'out/sweep.csv'.`,
+    `There is no recorded sweep ${formatValue(name)}; there are ${names.join(', ')}. For your own, give its path, such as 'out/sweep.csv'.`,
   );
 }
 

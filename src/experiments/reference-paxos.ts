@@ -1,10 +1,10 @@
 import { decisionsIn } from '../engines/explore/properties.js';
-import { shown } from '../model/check.js';
+import { formatValue } from '../model/check.js';
 import { ArgumentError } from '../model/errors.js';
 import type { End, System } from '../model/system.js';
 import { type Mutant, mutants, referenceAcceptor, referenceLeader } from '../protocols/reference-paxos.js';
 import { experiment, LOSS } from './experiment.js';
-import { answered } from './paxos.js';
+import { replyProbability } from './paxos.js';
 
 const NAME = 'reference-paxos';
 
@@ -17,7 +17,7 @@ const outcomes = {
 /** The probability that a quorum of the acceptors is reached and heard. */
 function quorumHeard(acceptors: number, mutant: Mutant, loss: number): number {
   const quorum = mutant === 'half-quorum' ? Math.ceil(acceptors / 2) : Math.floor(acceptors / 2) + 1;
-  return answered(quorum, acceptors, loss);
+  return replyProbability(quorum, acceptors, loss);
 }
 
 /**
@@ -90,7 +90,7 @@ export function referencePaxosFaults(system: System): ReferenceFaults {
   const { name, nodes, parameters } = (system ?? {}) as Partial<System>;
   if (name !== NAME || nodes === undefined || parameters === undefined) {
     throw new ArgumentError(
-      `referencePaxosFaults takes a system that referencePaxos made, but was given ${shown(name ?? system)}.`,
+      `referencePaxosFaults takes a system that referencePaxos made, but was given ${formatValue(name ?? system)}.`,
     );
   }
   if (parameters.mutant !== 'forget-promise') return {};

@@ -1,4 +1,4 @@
-import { shown } from '../model/check.js';
+import { formatValue } from '../model/check.js';
 import { ArgumentError } from '../model/errors.js';
 import { benOr } from './ben-or.js';
 import { bracha } from './bracha.js';
@@ -66,5 +66,5 @@ export function experimentNamed(name: string): Experiment {
   const found = experiments.find((one) => one.experiment === name);
   if (found !== undefined) return found;
   const names = experiments.map((one) => one.experiment).join(', ');
-  throw new ArgumentError(`There is no experiment ${shown(name)}; there are ${names}.`);
+  throw new ArgumentError(`There is no experiment ${formatValue(name)}; there are ${names}.`);
 }

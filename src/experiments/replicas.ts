@@ -2,14 +2,14 @@ import { send, setTimer, toss } from '../model/actions.js';
 import { type AnyRole, role } from '../model/role.js';
 import type { End } from '../model/system.js';
 import { together } from '../model/together.js';
-import { isSame, type Value } from '../model/value.js';
+import { deepEqual, type Value } from '../model/value.js';
 import { replicatedLog } from '../protocols/replicated-log.js';
 import { localCopies } from '../protocols/services/local-copies.js';
 import { list } from '../protocols/services/objects.js';
 import { replicated } from '../protocols/services/replicated.js';
 import { Ask, type AskMessage, type Service } from '../protocols/services/service.js';
 import { experiment } from './experiment.js';
-import { bounded } from './two-generals.js';
+import { requireDelayBound } from './two-generals.js';
 
 /** Updates are made at random moments of so many ms. */
 const WINDOW = 10;
@@ -38,7 +38,7 @@ function writer(nodes: number, updates: number): AnyRole {
  * has not diverged.
  */
 const differ = (a: readonly Value[], b: readonly Value[]): boolean =>
-  a.some((item, i) => i < b.length && !isSame(item, b[i]));
+  a.some((item, i) => i < b.length && !deepEqual(item, b[i]));
 
 /**
  * Replicas of a list that is updated at several nodes (slide "Consensus Problem"): do they stay the same? Each update is made at
@@ -84,7 +84,7 @@ export const replicas = experiment({
           ? together({
               user,
               service: replicated(list),
-              log: replicatedLog({ timeout: 5 * bounded(delay, 'replicas') + 1 }),
+              log: replicatedLog({ timeout: 5 * requireDelayBound(delay, 'replicas') + 1 }),
             })
           : together({ user, service: localCopies(list) }),
       network: { delay },

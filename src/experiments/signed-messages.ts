@@ -1,13 +1,13 @@
 import { system } from '../model/system.js';
 import { COMMANDER } from '../protocols/relayed-orders.js';
 import { signatureKinds, signingWith } from '../protocols/signatures.js';
-import { plainGeneral, signed } from '../protocols/signed-messages.js';
-import { GENERALS, STRATEGY, traitorNumbers, traitorsOf } from './byzantine/cast.js';
+import { unsignedGeneral, withSignatures } from '../protocols/signed-messages.js';
+import { chooseTraitorIds, createTraitors, GENERALS, STRATEGY } from './byzantine/cast.js';
 import { withRandomBit } from './byzantine/drawn.js';
 import { consistencyOutcomes } from './byzantine/interactive-consistency.js';
 import type { Traitors } from './byzantine/worst.js';
 import { experiment } from './experiment.js';
-import { bounded } from './two-generals.js';
+import { requireDelayBound } from './two-generals.js';
 
 const NAME = 'signed-messages';
 
@@ -46,25 +46,27 @@ export const signedMessages = experiment({
     },
   },
   system: ({ nodes, traitors, depth, commander, strategy, signatures }, delay) => {
-    const plain = plainGeneral(depth, bounded(delay, NAME) + 1);
+    const plain = unsignedGeneral(depth, requireDelayBound(delay, NAME) + 1);
     const loyal = (id: number) => (id === COMMANDER ? withRandomBit(plain) : plain);
     const signing = signingWith(signatures);
     const parts = (byzantine: Traitors, by = signing) => ({
       nodes,
-      role: (id: number) => signed(loyal(id), by),
+      role: (id: number) => withSignatures(loyal(id), by),
       inputs: Array.from({ length: nodes }, () => 0),
       network: { delay },
       // Traitors lie first, and sign then.
       faults: {
-        byzantine: Object.fromEntries(Object.entries(byzantine).map(([id, role]) => [id, signed(role, by)])),
+        byzantine: Object.fromEntries(
+          Object.entries(byzantine).map(([id, role]) => [id, withSignatures(role, by)]),
+        ),
       },
       outcomes: consistencyOutcomes,
     });
     return parts(
-      traitorsOf({
+      createTraitors({
         ...{
           nodes,
-          traitors: traitorNumbers(NAME, nodes, traitors, commander, 'commander'),
+          traitors: chooseTraitorIds(NAME, nodes, traitors, commander, 'commander'),
           strategy,
           byClock: false,
           outcome: 'both',

@@ -5,7 +5,7 @@ import { snapshotting } from '../protocols/chandy-lamport.js';
 import { channelsOf, type Topology, topology, topologyShapes } from '../protocols/topology.js';
 import { experiment, LOSS } from './experiment.js';
 import { booksAgree, moneyIn } from './snapshots/books.js';
-import { losingMarkers } from './snapshots/lossy-markers.js';
+import { withMarkerLoss } from './snapshots/lossy-markers.js';
 import { type Snapshot, snapshotIn } from './snapshots/snapshot-of.js';
 
 /** Each account makes so many payments of 1, a ms apart, and has the money for them. */
@@ -66,7 +66,7 @@ export const snapshot = experiment({
     const takers = Array.from({ length: initiators }, (_, node) => ({ node, at: TAKEN }));
     return {
       nodes,
-      role: losingMarkers(snapshotting(branch, { topology: channels, initiators: takers }), loss),
+      role: withMarkerLoss(snapshotting(branch, { topology: channels, initiators: takers }), loss),
       // The network itself loses nothing on any link. (One rate for all would be an unknown to solve for.)
       network: { fifo: true, delay, loss: channels.out.map(() => channels.out.map(() => 0)) },
       outcomes: {

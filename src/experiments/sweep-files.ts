@@ -1,9 +1,9 @@
-import { shown } from '../model/check.js';
+import { formatValue } from '../model/check.js';
 import { ArgumentError } from '../model/errors.js';
 import { sweepParquet } from './sweep-parquet.js';
 import {
   csvMetadata,
-  type Described,
+  type ExperimentDescription,
   formatParameter,
   listOutcomes,
   type Provenance,
@@ -22,7 +22,7 @@ export async function serializeSweep(
   path: string,
   format: string,
   origin: Provenance,
-  described: Described = { experiment: origin.experiment, about: '', parameters: {} },
+  described: ExperimentDescription = { experiment: origin.experiment, about: '', parameters: {} },
 ): Promise<[SweepFile, ...SweepFile[]]> {
   const rows = sweepRows(sweep);
   const outcomes = [...new Set(sweep.points.flatMap(listOutcomes))];
@@ -61,7 +61,7 @@ export function deriveProvenance(
   for (const tuple of tuples) {
     const key = JSON.stringify(tuple.map(String));
     if (seen.has(key)) {
-      const point = names.map((name, i) => `${name} ${shown(tuple[i])}`).join(', ');
+      const point = names.map((name, i) => `${name} ${formatValue(tuple[i])}`).join(', ');
       throw new ArgumentError(`The sweep has the point ${point} twice. Remove one of them before saving it.`);
     }
     seen.add(key);

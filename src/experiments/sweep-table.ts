@@ -1,7 +1,7 @@
 import type { Seed } from '../engines/random.js';
 import type { Sample } from '../engines/sample.js';
 import type { Grid, Sweep } from '../engines/sweep.js';
-import { delayText } from '../model/delay-text.js';
+import { serializeDelay } from '../model/delay-text.js';
 import type { Delay } from '../model/network.js';
 import type { Parameters } from '../model/system.js';
 import { type Estimate, isEstimate } from '../stats/interval.js';
@@ -78,7 +78,7 @@ export function listMeasures({ points }: SweepData): string[] {
 export function formatParameter(value: unknown): number | string {
   if (typeof value === 'number' && Number.isFinite(value)) return value;
   if (typeof value !== 'object' || value === null) return String(value);
-  return 'law' in value ? delayText(value as Delay) : JSON.stringify(value);
+  return 'law' in value ? serializeDelay(value as Delay) : JSON.stringify(value);
 }
 
 /** The unrounded rows of a point: one for each of `outcomes`, or a single one if there are none. */
@@ -148,7 +148,7 @@ const DATATYPES = {
 } as const;
 
 /** What a file of results says of the experiment, or of a protocol of one's own. */
-export type Described = Pick<Protocol, 'experiment' | 'about' | 'parameters'>;
+export type ExperimentDescription = Pick<Protocol, 'experiment' | 'about' | 'parameters'>;
 
 /** A sweep as CSV (RFC 4180, lines ended by \n): a line of names, then the rows. */
 export function sweepCsv(sweep: SweepData): string {
@@ -168,7 +168,7 @@ export function sweepCsv(sweep: SweepData): string {
  */
 export function csvMetadata(
   file: string,
-  { experiment, about, parameters: specs }: Described,
+  { experiment, about, parameters: specs }: ExperimentDescription,
   provenance: Provenance,
   sweep?: SweepData,
 ): string {
@@ -200,7 +200,7 @@ const percentEncode = (character: string): string => `%${character.charCodeAt(0)
 
 function describeColumn(
   heading: string,
-  specs: Described['parameters'],
+  specs: ExperimentDescription['parameters'],
   rows: readonly SweepRow[],
 ): [datatype: string, description: string] {
   const column = parseHeading(heading);

@@ -7,10 +7,10 @@ import { COMMANDER } from '../protocols/relayed-orders.js';
 import { binomialCdf } from '../stats/stdlib/binomial-cdf.js';
 import { withRandomBit } from './byzantine/drawn.js';
 import { agreementOutcomes, consistencyOutcomes } from './byzantine/interactive-consistency.js';
-import { traitor } from './byzantine/strategies.js';
+import { createTraitor } from './byzantine/strategies.js';
 import { experiment } from './experiment.js';
 import { checkOrders } from './oral-messages.js';
-import { bounded } from './two-generals.js';
+import { requireDelayBound } from './two-generals.js';
 
 const NAME = 'traitor-probability';
 
@@ -61,7 +61,7 @@ export const traitorProbability = experiment({
     protocol: { kind: 'word', choices: protocols, default: 'oral-messages', about: 'how they are to agree' },
   },
   system: ({ nodes, probability, protocol }, delay) => {
-    const round = bounded(delay, NAME) + 1;
+    const round = requireDelayBound(delay, NAME) + 1;
     const made = threshold(protocol, nodes);
     if (protocol === 'oral-messages') checkOrders(nodes, made);
     const given = {
@@ -75,7 +75,7 @@ export const traitorProbability = experiment({
       nodes,
       role: (id: number) => {
         const loyal = isGeneral && id !== COMMANDER ? given : withRandomBit(given);
-        return perhaps(probability, traitor('equivocate', loyal, nodes, []), loyal);
+        return perhaps(probability, createTraitor('equivocate', loyal, nodes, []), loyal);
       },
       inputs: Array.from({ length: nodes }, () => 0),
       network: { delay },

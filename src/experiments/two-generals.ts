@@ -62,7 +62,7 @@ export const twoGeneralsResend = experiment({
     loss: LOSS,
   },
   system: ({ tries, loss }, delay) => {
-    const resending = resendingGeneral(tries, 2 * bounded(delay, 'two-generals-resend') + 1);
+    const resending = resendingGeneral(tries, 2 * requireDelayBound(delay, 'two-generals-resend') + 1);
     return {
       nodes: 2,
       role: (id) => (id === A ? resending : acknowledgingGeneral),
@@ -82,7 +82,7 @@ export const twoGeneralsResend = experiment({
  *
  * @throws ArgumentError where the delay has no bound
  */
-export function bounded(delay: Delay, name: string): number {
+export function requireDelayBound(delay: Delay, name: string): number {
   const longest = longestDelay(delay);
   if (longest < Infinity) return longest;
   throw new ArgumentError(

@@ -1,16 +1,16 @@
 import type { Run } from '../engines/run.js';
-import { list, shown } from '../model/check.js';
+import { checkArray, formatValue } from '../model/check.js';
 import { ArgumentError } from '../model/errors.js';
 import { createDiagram } from './chart/diagram.js';
 import { FIGURE_OPTIONS, type FigureOptions, parseStyle } from './chart/options.js';
 import type { Figure } from './figure.js';
 import { checkRun } from './given.js';
-import { nodeNames } from './node-names.js';
-import { Drawing } from './proofs/drawing.js';
-import { COMMON, drawSmallRun } from './proofs/small-run.js';
+import { resolveNodeNames } from './node-names.js';
+import { DrawingBuilder } from './proofs/drawing.js';
+import { drawSmallRun, SHARED_VIEW } from './proofs/small-run.js';
 import { describeRunSource } from './sources.js';
 import { FAINT, HAIRLINE, INK, WIDTH } from './theme.js';
-import { counted, slug } from './words.js';
+import { formatQuantity, slugify } from './words.js';
 
 /** A run of a chain, as `lastMessage` makes it. */
 export interface ChainedRun {
@@ -49,23 +49,25 @@ export function chainOfRuns(
   found: { readonly chain: readonly ChainedRun[] },
   options: ChainOfRunsOptions = {},
 ): Figure {
-  const chain = list(
+  const chain = checkArray(
     'The chain of chainOfRuns',
     (found as typeof found | undefined)?.chain,
   ) as readonly ChainedRun[];
   const [first] = chain;
   if (first === undefined)
-    throw new ArgumentError(`chainOfRuns draws one run at least, but was given ${shown(found)} without any.`);
+    throw new ArgumentError(
+      `chainOfRuns draws one run at least, but was given ${formatValue(found)} without any.`,
+    );
   for (const { run } of chain) checkRun('chainOfRuns', run);
   const style = parseStyle('chainOfRuns', options, ['names', 'name', ...FIGURE_OPTIONS]);
-  const names = nodeNames(2, options.names ?? ['A', 'B']);
+  const names = resolveNodeNames(2, options.names ?? ['A', 'B']);
   const whoAttacks = ({ attacks }: ChainedRun) =>
     names.filter((_, node) => attacks[node]).join(' and ') || 'nobody';
 
   // Long ones: the first two, and the last ones, where it breaks.
   const panels = chain.length <= MOST ? [...chain] : [...chain.slice(0, 2), null, ...chain.slice(3 - MOST)];
   const until = timeShown(panels.flatMap((one) => one?.run ?? []));
-  const drawing = new Drawing();
+  const drawing = new DrawingBuilder();
   const width = Math.min(WIDTH / panels.length, 160);
   for (const [i, one] of panels.entries()) {
     const left = (WIDTH - width * panels.length) / 2 + width * i;
@@ -100,7 +102,7 @@ export function chainOfRuns(
       drawing.text(
         name,
         { x: place(node, 0).x, y: 48 },
-        one.inputs[node] === 1 ? (isSame ? COMMON.text : INK) : FAINT,
+        one.inputs[node] === 1 ? (isSame ? SHARED_VIEW.text : INK) : FAINT,
       );
     }
     const attack = whoAttacks(one);
@@ -113,11 +115,11 @@ export function chainOfRuns(
   return createDiagram(style, {
     sources: chain.map(({ run }) => describeRunSource(run)),
     needsColour: true,
-    name: options.name ?? slug(`${first.run.system} chain`),
+    name: options.name ?? slugify(`${first.run.system} chain`),
     data: drawing.data(),
     layout: drawing.layout(WIDTH, TOP + HEIGHT + BOTTOM),
     alt:
-      `A chain of ${counted(chain.length, 'run')} of two generals side by side, in each of which the last message that arrived in the one before is lost, and all after it. ` +
+      `A chain of ${formatQuantity(chain.length, 'run')} of two generals side by side, in each of which the last message that arrived in the one before is lost, and all after it. ` +
       `In the first ${whoAttacks(first)} attack${whoAttacks(first).includes(' ') ? '' : 's'}, in the last ${whoAttacks(last)}.`,
     caption:
       'Blue: as in the run to the left. Below the dashed line nothing arrives. A dot: attacks. At the bottom: who does. A grey name: does not want to.',

@@ -1,17 +1,17 @@
 import type { Run } from '../engines/run.js';
-import { shown } from '../model/check.js';
+import { formatValue } from '../model/check.js';
 import { ArgumentError } from '../model/errors.js';
-import { listed } from '../model/listed.js';
+import { formatList } from '../model/listed.js';
 import { createDiagram } from './chart/diagram.js';
 import { FIGURE_OPTIONS, type FigureOptions, parseStyle } from './chart/options.js';
 import type { Figure } from './figure.js';
-import type { Spot } from './geometry.js';
-import { nodeNames } from './node-names.js';
-import { Drawing } from './proofs/drawing.js';
-import { COMMON, drawSmallRun } from './proofs/small-run.js';
+import type { Point } from './geometry.js';
+import { resolveNodeNames } from './node-names.js';
+import { DrawingBuilder } from './proofs/drawing.js';
+import { drawSmallRun, SHARED_VIEW } from './proofs/small-run.js';
 import { describeRunSource } from './sources.js';
 import { FAINT, HAIRLINE, INK, LINE, PAPER, WIDTH } from './theme.js';
-import { slug } from './words.js';
+import { slugify } from './words.js';
 
 /** What `covering` returns, as far as it is drawn. */
 export interface Covered {
@@ -29,7 +29,7 @@ export interface CoveringRingOptions extends FigureOptions {
 }
 
 const HEIGHT = 380;
-const CENTRE: Spot = { x: 185, y: HEIGHT / 2 };
+const CENTRE: Point = { x: 185, y: HEIGHT / 2 };
 const RADIUS = 100;
 
 /**
@@ -46,13 +46,16 @@ export function coveringRing(found: Covered, options: CoveringRingOptions = {}):
   const { ring, scenarios, shown: arc, run } = (found ?? {}) as Partial<Covered>;
   if (!Array.isArray(ring) || ring.length === 0 || !scenarios || run == null || typeof arc !== 'number') {
     throw new ArgumentError(
-      `coveringRing draws what covering has defeated by a ring, but was given ${shown(found)} without one.`,
+      `coveringRing draws what covering has defeated by a ring, but was given ${formatValue(found)} without one.`,
     );
   }
   const style = parseStyle('coveringRing', options, ['names', 'name', ...FIGURE_OPTIONS]);
-  const names = nodeNames(run.nodes, options.names ?? Array.from({ length: run.nodes }, (_, id) => `${id}`));
-  const drawing = new Drawing();
-  const spot = (at: number, radius: number): Spot => {
+  const names = resolveNodeNames(
+    run.nodes,
+    options.names ?? Array.from({ length: run.nodes }, (_, id) => `${id}`),
+  );
+  const drawing = new DrawingBuilder();
+  const spot = (at: number, radius: number): Point => {
     const angle = (2 * Math.PI * (at - (ring.length / 2 - 1) / 2)) / ring.length;
     return { x: CENTRE.x + radius * Math.sin(angle), y: CENTRE.y - radius * Math.cos(angle) };
   };
@@ -65,7 +68,7 @@ export function coveringRing(found: Covered, options: CoveringRingOptions = {}):
     const begin = loyal.find((at) => !loyal.includes((at + ring.length - 1) % ring.length)) ?? 0;
     const isShown = which === arc;
     const look = isShown
-      ? { meta: 'same', colour: COMMON.colour, width: 2 * LINE }
+      ? { meta: 'same', colour: SHARED_VIEW.colour, width: 2 * LINE }
       : { meta: 'scenario', colour: INK, width: HAIRLINE };
     drawing.line(look, ...arcAlong(begin - 0.3, loyal.length - 0.4, spot, RADIUS + 32 + 14 * i));
   }
@@ -74,13 +77,13 @@ export function coveringRing(found: Covered, options: CoveringRingOptions = {}):
     const isShown = scenarios[arc]?.loyal.includes(at) === true;
     const look = {
       meta: `input ${input}`,
-      colour: isShown ? COMMON.colour : INK,
+      colour: isShown ? SHARED_VIEW.colour : INK,
       symbol: input === 1 ? 'square' : 'circle',
     };
     drawing.mark({ ...look, size, fill: PAPER }, spot(at, RADIUS));
     if (size < 24) continue;
-    drawing.text(names[id] as string, spot(at, RADIUS), isShown ? COMMON.text : INK);
-    drawing.text(decisionText(decided), spot(at, RADIUS - 38), isShown ? COMMON.text : FAINT);
+    drawing.text(names[id] as string, spot(at, RADIUS), isShown ? SHARED_VIEW.text : INK);
+    drawing.text(decisionText(decided), spot(at, RADIUS - 38), isShown ? SHARED_VIEW.text : FAINT);
   }
 
   // The real run.
@@ -92,12 +95,12 @@ export function coveringRing(found: Covered, options: CoveringRingOptions = {}):
   for (const [id, name] of names.entries()) {
     const { x } = place(id, 0);
     const isLoyal = loyal.includes(id);
-    drawing.text(name, { x, y: top - 20 }, isLoyal ? COMMON.text : FAINT);
+    drawing.text(name, { x, y: top - 20 }, isLoyal ? SHARED_VIEW.text : FAINT);
     if (width / run.nodes < 50) continue;
     drawing.text(
       isLoyal ? decisionText(run.end.nodes[id]?.decided) : 'traitor',
       { x, y: top + height + 22 },
-      isLoyal ? COMMON.text : FAINT,
+      isLoyal ? SHARED_VIEW.text : FAINT,
     );
   }
 
@@ -106,12 +109,12 @@ export function coveringRing(found: Covered, options: CoveringRingOptions = {}):
   return createDiagram(style, {
     sources: found.run ? [describeRunSource(found.run)] : [],
     needsColour: true,
-    name: options.name ?? slug(`${run.system} ring`),
+    name: options.name ?? slugify(`${run.system} ring`),
     data: drawing.data(),
     layout: drawing.layout(WIDTH, HEIGHT),
     alt:
       `On the left a ring of ${ring.length} nodes, copies of ${run.nodes}, with arcs around it that overlap. ` +
-      `On the right the real run of one of them: ${listed(traitors) || 'nobody'} as traitor; ${listed(decisions)}.`,
+      `On the right the real run of one of them: ${formatList(traitors) || 'nobody'} as traitor; ${formatList(decisions)}.`,
     caption:
       'Left: the ring; circles have the input 0, squares 1; inside is what each decides. In each arc all looks as in the real system. ' +
       'Right: the real run of the blue arc, time from top to bottom. What is blue is the same in both.',
@@ -131,6 +134,6 @@ const decisionText = (decided: unknown): string => (decided === undefined ? '–
 const arcAlong = (
   begin: number,
   length: number,
-  spot: (at: number, radius: number) => Spot,
+  spot: (at: number, radius: number) => Point,
   radius: number,
-): Spot[] => Array.from({ length: 65 }, (_, i) => spot(begin + (length * i) / 64, radius));
+): Point[] => Array.from({ length: 65 }, (_, i) => spot(begin + (length * i) / 64, radius));

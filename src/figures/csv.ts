@@ -8,7 +8,7 @@ import type { FigureParts } from './parts.js';
  *
  * @throws ArgumentError for a figure that has no numbers
  */
-export function csv({ name, rows }: FigureParts): string {
+export function formatFigureCsv({ name, rows }: FigureParts): string {
   if (rows.length === 0) {
     throw new ArgumentError(`Figure '${name}' has no numbers, so there is no CSV file to write.`);
   }

@@ -1,17 +1,17 @@
-import { functionOf, list, onlyOptions, shown, text } from '../model/check.js';
+import { checkArray, checkFunction, checkOptionNames, checkString, formatValue } from '../model/check.js';
 import { ArgumentError } from '../model/errors.js';
-import { listed } from '../model/listed.js';
+import { formatList } from '../model/listed.js';
 import { type Estimate, isEstimate } from '../stats/interval.js';
 import { isMeasured, type Measured } from '../stats/measured.js';
 import { CHART_OPTIONS, type ChartOptions, checkFlag, parseStyle } from './chart/options.js';
 import type { Figure, Row } from './figure.js';
-import { finding } from './findings.js';
-import { answerTo, type Guess } from './guess.js';
-import { judgedWords } from './judged.js';
+import { describeTrends } from './findings.js';
+import { evaluateGuess, type Guess } from './guess.js';
+import { formatCutoffNote } from './judged.js';
 import { formatNotes, formatRange, resolveAxes } from './line-chart/axes.js';
 import {
-  barsWithin,
   type ChartPoint,
+  formatHiddenBarsNote,
   type Mark,
   PERCENT_AXIS,
   type Series,
@@ -20,22 +20,22 @@ import {
 } from './line-chart/chart.js';
 import { complementEstimate, complementExact, FAILURE_AXIS, nameFailure } from './line-chart/failure.js';
 import { createLineChart } from './line-chart.js';
-import { formulaOf, shareOf } from './share.js';
+import { evaluateFormula, nameFormula } from './share.js';
 import { describeRowSources } from './sources.js';
 import {
-  axisName,
-  capital,
-  counted,
+  capitalize,
+  formatAxisName,
   formatAxisTitle,
+  formatNumeral,
+  formatQuantity,
   formatRateTitle,
-  hundred,
+  formatSetting,
+  formatShare,
   isShare,
-  numeral,
-  onAxis,
-  percent,
-  setting,
-  slug,
+  slugify,
   stripTitle,
+  toAxisUnits,
+  toPercent,
 } from './words.js';
 
 /** A row as a formula over its columns sees it: an estimate is its rate. */
@@ -96,25 +96,27 @@ export function curve<R extends object>(rows: readonly R[], options: CurveOption
   );
   const { failure } = options;
   if (!Array.isArray(rows) || rows.length === 0) {
-    throw new ArgumentError(`curve draws an array of rows, one at least, but was given ${shown(rows)}.`);
+    throw new ArgumentError(
+      `curve draws an array of rows, one at least, but was given ${formatValue(rows)}.`,
+    );
   }
   for (const [i, row] of rows.entries()) {
     if (typeof row !== 'object' || row === null) {
       throw new ArgumentError(
-        `Row ${i} of a curve must be an object such as { nodes: 3 }, but is ${shown(row)}.`,
+        `Row ${i} of a curve must be an object such as { nodes: 3 }, but is ${formatValue(row)}.`,
       );
     }
   }
-  if (options.name !== undefined) text('name', options.name);
+  if (options.name !== undefined) checkString('name', options.name);
   checkFlag('percent', options.percent);
   checkFlag('failure', failure);
   const marks = checkedMarks(options.marks ?? []).map((mark) =>
     failure ? { ...mark, y: 1 - mark.y } : mark,
   );
-  const x = text('x of a curve', options.x) as keyof R & string;
+  const x = checkString('x of a curve', options.x) as keyof R & string;
   const drawn = [options.y].flat() as readonly Drawn<R>[];
   for (const y of drawn) {
-    if (typeof y !== 'function') text('y of a curve (a formula, or the name of a column)', y);
+    if (typeof y !== 'function') checkString('y of a curve (a formula, or the name of a column)', y);
   }
   if (drawn.length === 0) throw new ArgumentError('y is empty; name a column, several, or give a formula.');
   const lines = drawn
@@ -133,13 +135,13 @@ export function curve<R extends object>(rows: readonly R[], options: CurveOption
   const isRate = shares && estimates && (lines.length > 1 || typeof drawn[0] === 'string');
   const quantity = failure
     ? FAILURE_AXIS.title
-    : capital(lines.length === 1 ? (labels[0] as string) : estimates ? 'share of runs' : 'value');
+    : capitalize(lines.length === 1 ? (labels[0] as string) : estimates ? 'share of runs' : 'value');
   const xTitle = options.xTitle || formatAxisTitle(x);
   const yTitle = options.yTitle || (isRate ? formatRateTitle(labels) : `${quantity}${shares ? ' (%)' : ''}`);
   const yAxis = shares ? PERCENT_AXIS : plainAxis(series);
   const places = series.flatMap(({ points }) => points.map((point) => point.x));
-  const say = (value: number) => (shares ? percent(value / 100) : numeral(value));
-  const guessed = answerTo(options.guess, series[0] as Series, lines.length > 1, { shares, say });
+  const say = (value: number) => (shares ? formatShare(value / 100) : formatNumeral(value));
+  const guessed = evaluateGuess(options.guess, series[0] as Series, lines.length > 1, { shares, say });
   const chart = resolveAxes(
     {
       series,
@@ -151,43 +153,48 @@ export function curve<R extends object>(rows: readonly R[], options: CurveOption
         ...(isShare(x) && { unit: ' %' }),
       },
       y: { title: yTitle, ...yAxis },
-      marks: marks.map((mark) => ({ ...mark, x: onAxis(x, mark.x), y: shares ? hundred(mark.y) : mark.y })),
+      marks: marks.map((mark) => ({
+        ...mark,
+        x: toAxisUnits(x, mark.x),
+        y: shares ? toPercent(mark.y) : mark.y,
+      })),
       ...guessed,
     },
     style,
   );
 
-  const found = finding(series, {
+  const found = describeTrends(series, {
     subject: lines.length === 1 ? stripTitle(yTitle) : null,
     x: (value, alone) =>
       isShare(x)
         ? `${Math.round(value)} %${alone ? '' : ` ${x}`}`
         : alone
-          ? numeral(value)
-          : setting(x, value),
+          ? formatNumeral(value)
+          : formatSetting(x, value),
     y: say,
     least: 0.01 * Math.abs(chart.y.high - chart.y.low),
     half: null,
   });
-  const marked = marks.length === 0 ? '' : `; marked: ${listed(marks.map(({ label }) => label))}`;
+  const marked = marks.length === 0 ? '' : `; marked: ${formatList(marks.map(({ label }) => label))}`;
   // Lines that the rows do not already have as a column of that name.
   const derived = lines.filter(({ label, values }) =>
     values.some(({ row, y }) => rowOf(rows[row] as R, [])[label] !== y),
   );
   return createLineChart(chart, style, {
     name:
-      options.name ?? slug(`${drawn.map((y) => (typeof y === 'string' ? y : 'formula')).join(' ')} by ${x}`),
+      options.name ??
+      slugify(`${drawn.map((y) => (typeof y === 'string' ? y : 'formula')).join(' ')} by ${x}`),
     sources: describeRowSources(rows),
     alt:
-      `Line chart, ${lines.length === 1 ? 'one line' : `${lines.length} lines (${listed(lines.map(({ label }) => label))})`}: ` +
+      `Line chart, ${lines.length === 1 ? 'one line' : `${lines.length} lines (${formatList(lines.map(({ label }) => label))})`}: ` +
       `${stripTitle(yTitle)}, ${formatRange(chart.y)}, against ${stripTitle(xTitle)}, ` +
-      `${formatRange(chart.x)}. ${capital(found)}${marked}.`,
+      `${formatRange(chart.x)}. ${capitalize(found)}${marked}.`,
     caption: [
       captionOf(
         rows,
         lines.map(({ values }) => values),
         x,
-        barsWithin(chart),
+        formatHiddenBarsNote(chart),
       ) + formatNotes(chart),
       ...(series.every(({ exact }) => exact.length > 0) ? ['Lines: exact.'] : []),
       ...(guessed.answer === undefined ? [] : [guessed.answer]),
@@ -222,24 +229,26 @@ function checkedExact(given: unknown, lines: number): readonly (Exactly | null)[
   if (all.length > lines) {
     throw new ArgumentError(`exact of a curve gives ${all.length} lines, but there are ${lines} to draw.`);
   }
-  for (const one of all) if (one !== null) functionOf('exact of a curve', one, 'from x to a number');
+  for (const one of all) if (one !== null) checkFunction('exact of a curve', one, 'from x to a number');
   return all;
 }
 
 function checkedMarks(given: readonly Mark[]): readonly Mark[] {
-  for (const [i, mark] of list('marks of a curve', given).entries()) {
+  for (const [i, mark] of checkArray('marks of a curve', given).entries()) {
     const what = `marks[${i}] of a curve`;
-    onlyOptions(what, mark, ['x', 'y', 'label']);
+    checkOptionNames(what, mark, ['x', 'y', 'label']);
     const { x, y, label } = mark as Mark;
-    text(`label of ${what}`, label);
+    checkString(`label of ${what}`, label);
     if (Number.isFinite(x) && Number.isFinite(y)) continue;
-    throw new ArgumentError(`${what} must have numbers x and y, but they are ${shown(x)} and ${shown(y)}.`);
+    throw new ArgumentError(
+      `${what} must have numbers x and y, but they are ${formatValue(x)} and ${formatValue(y)}.`,
+    );
   }
   return given;
 }
 
 function labelOf<R>(y: Drawn<R>): string {
-  return typeof y === 'string' ? axisName(y) : formulaOf(y);
+  return typeof y === 'string' ? formatAxisName(y) : nameFormula(y);
 }
 
 function valuesOf<R extends object>(rows: readonly R[], x: keyof R & string, y: Drawn<R>): Value[] {
@@ -247,14 +256,15 @@ function valuesOf<R extends object>(rows: readonly R[], x: keyof R & string, y: 
     .map((row, i) => {
       const at = row[x] as unknown;
       if (typeof at !== 'number' || !Number.isFinite(at)) refuse(row, i, x, at);
-      const value = typeof y === 'string' ? (row[y] as unknown) : shareOf(row, y as (row: object) => number);
+      const value =
+        typeof y === 'string' ? (row[y] as unknown) : evaluateFormula(row, y as (row: object) => number);
       const place = { row: i, x: at as number, estimate: null, interval: null };
       if (isEstimate(value)) return { ...place, y: value.rate, estimate: value, interval: value };
       if (isMeasured(value) && Number.isFinite(value.mean)) {
         return { ...place, y: value.mean, interval: value };
       }
       if (typeof value === 'number' && Number.isFinite(value)) return { ...place, y: value };
-      return refuse(row, i, typeof y === 'string' ? y : formulaOf(y), value);
+      return refuse(row, i, typeof y === 'string' ? y : nameFormula(y), value);
     })
     .sort((a, b) => a.x - b.x);
 }
@@ -264,7 +274,7 @@ function refuse(row: object, i: number, column: string, value: unknown): never {
     typeof of === 'number' || isEstimate(of) ? [name] : [],
   );
   throw new ArgumentError(
-    `Row ${i} has no number to draw for '${column}', but ${shown(value)}; its columns with numbers are ${listed(there) || 'none'}.`,
+    `Row ${i} has no number to draw for '${column}', but ${formatValue(value)}; its columns with numbers are ${formatList(there) || 'none'}.`,
   );
 }
 
@@ -280,25 +290,25 @@ function seriesOf(
   exact: Exactly | null,
   logX: boolean,
 ): Series {
-  const scaled = (value: number) => (shares ? hundred(value) : value);
+  const scaled = (value: number) => (shares ? toPercent(value) : value);
   const points = values.map(({ x: at, y, interval }): ChartPoint => {
-    const say = (value: number) => (shares ? percent(value) : numeral(value));
+    const say = (value: number) => (shares ? formatShare(value) : formatNumeral(value));
     const between =
       interval === null
         ? ''
-        : `\n${percent(interval.confidence)} interval: ${say(interval.low)} to ${say(interval.high)}`;
+        : `\n${formatShare(interval.confidence)} interval: ${say(interval.low)} to ${say(interval.high)}`;
     return {
-      x: onAxis(x, at),
+      x: toAxisUnits(x, at),
       y: scaled(y),
       ...(interval === null ? {} : { low: scaled(interval.low), high: scaled(interval.high) }),
-      hover: `${label}, ${setting(x, at)}\n${say(y)}${between}`,
+      hover: `${label}, ${formatSetting(x, at)}\n${say(y)}${between}`,
     };
   });
   const [first, last] = [values.find((value) => !logX || value.x > 0)?.x ?? 0, values.at(-1)?.x ?? 0];
   const spots =
     exact === null
       ? []
-      : spreadValues(first, last, FINE, logX).map((at) => ({ x: onAxis(x, at), y: scaled(exact(at)) }));
+      : spreadValues(first, last, FINE, logX).map((at) => ({ x: toAxisUnits(x, at), y: scaled(exact(at)) }));
   return { label, points, exact: spots.filter(({ y }) => Number.isFinite(y)), recorded: [] };
 }
 
@@ -322,7 +332,8 @@ function captionOf(
   const all = values.flat();
   const intervals = all.flatMap(({ interval }) => (interval === null ? [] : [interval]));
   const [first] = intervals;
-  if (first === undefined) return `${counted(rows.length, 'point')}, joined along ${axisName(x)}.`;
+  if (first === undefined)
+    return `${formatQuantity(rows.length, 'point')}, joined along ${formatAxisName(x)}.`;
   const seeds = [
     ...new Set(rows.map((row) => (row as { seed?: unknown }).seed).filter((seed) => seed !== undefined)),
   ];
@@ -330,11 +341,11 @@ function captionOf(
   const trials = [...new Set(told.filter((count) => typeof count === 'number'))] as number[];
   const from =
     trials.length === 1
-      ? `${counted(trials[0] as number, 'trial')} per point`
-      : `${counted(rows.length, 'point')}`;
+      ? `${formatQuantity(trials[0] as number, 'trial')} per point`
+      : `${formatQuantity(rows.length, 'point')}`;
   const bars = intervals.length === all.length ? 'Bars show' : 'Bars on sampled values show';
   const method = all.some(({ estimate }) => estimate !== null) ? ' (Wilson)' : '';
-  return `${capital(from)}${seeds.length > 0 ? `, seed ${listed(seeds.map(String))}` : ''}. ${bars} ${percent(first.confidence)} intervals${method}${within}.${judgedWords(rows)}`;
+  return `${capitalize(from)}${seeds.length > 0 ? `, seed ${formatList(seeds.map(String))}` : ''}. ${bars} ${formatShare(first.confidence)} intervals${method}${within}.${formatCutoffNote(rows)}`;
 }
 
 /** A row's plain values, estimates and measures, side by side. */

@@ -1,6 +1,6 @@
 import { extname } from 'node:path';
 import { ArgumentError } from '../model/errors.js';
-import { installed } from '../model/installed.node.js';
+import { loadOptional } from '../model/installed.node.js';
 import type { FigureParts, PlotlyPart } from './parts.js';
 import type { Output } from './save-plan.js';
 
@@ -24,11 +24,11 @@ export interface Exporter {
 const NAME = 'quorumlab-export';
 
 /** Undefined where it is not installed. */
-export const installedExporter = (): Promise<Exporter | undefined> => installed<Exporter>(NAME);
+export const findExporter = (): Promise<Exporter | undefined> => loadOptional<Exporter>(NAME);
 
 /** @throws ArgumentError where it is not installed, saying what to do for the file at `path` */
-export async function exporterFor(path: string): Promise<Exporter> {
-  const exporter = await installedExporter();
+export async function requireExporter(path: string): Promise<Exporter> {
+  const exporter = await findExporter();
   if (exporter) return exporter;
   throw new ArgumentError(
     `'${path}' was not written: pictures (${extname(path)}) need the package ${NAME}, installed with npm install /path/to/clone/export; .json and .csv need nothing.`,

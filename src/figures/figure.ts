@@ -1,4 +1,4 @@
-import { list, onlyOptions, shown } from '../model/check.js';
+import { checkArray, checkOptionNames, formatValue } from '../model/check.js';
 import { ArgumentError } from '../model/errors.js';
 import { applyFontSize } from './chart/redraw.js';
 import type { FigureParts, FigureProvenance, PlotlyPart, Row } from './parts.js';
@@ -29,7 +29,7 @@ export class Figure implements FigureParts {
 
   /** @throws ArgumentError where a part is missing or of another kind, or the name could not be a file's */
   constructor(parts: FigureParts) {
-    onlyOptions('Figure', parts, [
+    checkOptionNames('Figure', parts, [
       'name',
       'data',
       'layout',
@@ -53,19 +53,19 @@ export class Figure implements FigureParts {
     };
     if (typeof name !== 'string' || !/^[a-z0-9]+(-[a-z0-9]+)*$/.test(name)) {
       throw new ArgumentError(
-        `A figure's name is made of lower-case letters, digits and hyphens, such as 'loss-curve', but is ${shown(name)}.`,
+        `A figure's name is made of lower-case letters, digits and hyphens, such as 'loss-curve', but is ${formatValue(name)}.`,
       );
     }
-    list('data of a figure', data);
-    list('rows of a figure', rows);
+    checkArray('data of a figure', data);
+    checkArray('rows of a figure', rows);
     for (const [what, part] of Object.entries({ layout, live })) {
       if (typeof part !== 'object' || part === null || Array.isArray(part)) {
-        throw new ArgumentError(`${what} of a figure must be an object, but is ${shown(part)}.`);
+        throw new ArgumentError(`${what} of a figure must be an object, but is ${formatValue(part)}.`);
       }
     }
     for (const [what, words] of Object.entries({ alt, caption })) {
       if (typeof words !== 'string')
-        throw new ArgumentError(`${what} of a figure must be a text, but is ${shown(words)}.`);
+        throw new ArgumentError(`${what} of a figure must be a text, but is ${formatValue(words)}.`);
     }
     const { provenance, relayout } = parts;
     if (
@@ -73,11 +73,11 @@ export class Figure implements FigureParts {
       !(typeof provenance?.version === 'string' && Array.isArray(provenance.sources))
     ) {
       throw new ArgumentError(
-        `provenance of a figure must be { version, sources }, but is ${shown(provenance)}.`,
+        `provenance of a figure must be { version, sources }, but is ${formatValue(provenance)}.`,
       );
     }
     if (relayout !== undefined && typeof relayout !== 'function') {
-      throw new ArgumentError(`relayout of a figure must be a function, but is ${shown(relayout)}.`);
+      throw new ArgumentError(`relayout of a figure must be a function, but is ${formatValue(relayout)}.`);
     }
     const plot = applyFontSize(parts);
     this.name = parts.name;

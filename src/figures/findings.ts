@@ -1,9 +1,9 @@
-import { listed } from '../model/listed.js';
-import type { Spot } from './geometry.js';
+import { formatList } from '../model/listed.js';
+import type { Point } from './geometry.js';
 import { pathOf, type Series } from './line-chart/chart.js';
 
 /** How a finding speaks of the axes. */
-export interface Terms {
+export interface TrendTerms {
   /** What the lines are lines of, such as `success`; null where each line's label says it. */
   readonly subject: string | null;
   /** A place on the x axis, such as `32 % loss`, or the number alone: `32 %`. */
@@ -16,28 +16,28 @@ export interface Terms {
 }
 
 /** What a chart shows, in one clause: where its lines begin and end, their peaks, and where they pass the half. */
-export function finding(series: readonly Series[], terms: Terms): string {
+export function describeTrends(series: readonly Series[], terms: TrendTerms): string {
   const { subject, half } = terms;
   const told = series.length > 4 ? [series[0] as Series, series.at(-1) as Series] : series;
   const shapes = told.map((one) => shape(pathOf(one), terms));
   const same = new Set(shapes).size === 1;
   if (subject !== null && same) {
-    const where = told.map((one) => (half === null ? null : whereIs(pathOf(one), half)));
+    const where = told.map((one) => (half === null ? null : findCrossing(pathOf(one), half)));
     if (half === null || where.some((x) => x === null)) return `${subject} ${shapes[0]}`;
     const at = where.map((x, i) => {
       const place = terms.x(x as number, i > 0);
       return told.length === 1 ? place : `${place} with ${told[i]?.label}`;
     });
-    return `${subject} ${shapes[0]} and passes ${terms.y(half)} at ${listed(at)}`;
+    return `${subject} ${shapes[0]} and passes ${terms.y(half)} at ${formatList(at)}`;
   }
-  if (subject === null) return listed(told.map(({ label }, i) => `${label} ${shapes[i]}`));
-  return listed(told.map(({ label }, i) => `with ${label} ${i === 0 ? subject : 'it'} ${shapes[i]}`));
+  if (subject === null) return formatList(told.map(({ label }, i) => `${label} ${shapes[i]}`));
+  return formatList(told.map(({ label }, i) => `with ${label} ${i === 0 ? subject : 'it'} ${shapes[i]}`));
 }
 
-function shape(path: readonly Spot[], { x, y, least }: Terms): string {
-  const first = path[0] as Spot;
-  const last = path.at(-1) as Spot;
-  const by = (better: (a: number, b: number) => boolean): Spot =>
+function shape(path: readonly Point[], { x, y, least }: TrendTerms): string {
+  const first = path[0] as Point;
+  const last = path.at(-1) as Point;
+  const by = (better: (a: number, b: number) => boolean): Point =>
     path.reduce((a, b) => (better(b.y, a.y) ? b : a));
   const peak = by((a, b) => a > b);
   const dip = by((a, b) => a < b);
@@ -52,9 +52,9 @@ function shape(path: readonly Spot[], { x, y, least }: Terms): string {
 }
 
 /** The first x at which a path has the height `y`, or null. */
-export function whereIs(path: readonly Spot[], y: number): number | null {
+export function findCrossing(path: readonly Point[], y: number): number | null {
   for (let i = 1; i < path.length; i++) {
-    const [a, b] = [path[i - 1] as Spot, path[i] as Spot];
+    const [a, b] = [path[i - 1] as Point, path[i] as Point];
     if (a.y === b.y || (a.y - y) * (b.y - y) > 0) continue;
     return a.x + ((y - a.y) / (b.y - a.y)) * (b.x - a.x);
   }
@@ -62,9 +62,9 @@ export function whereIs(path: readonly Spot[], y: number): number | null {
 }
 
 /** The height of a path at `x`, or null outside it. */
-export function heightAt(path: readonly Spot[], x: number): number | null {
+export function heightAt(path: readonly Point[], x: number): number | null {
   for (let i = 0; i < path.length; i++) {
-    const b = path[i] as Spot;
+    const b = path[i] as Point;
     if (b.x === x) return b.y;
     const a = path[i - 1];
     if (a !== undefined && a.x < x && x < b.x) return a.y + ((x - a.x) / (b.x - a.x)) * (b.y - a.y);

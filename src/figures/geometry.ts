@@ -1,11 +1,11 @@
 /** Plane geometry in px, y downwards: where a label can go without covering anything. */
 
-export interface Spot {
+export interface Point {
   readonly x: number;
   readonly y: number;
 }
 
-export type Segment = readonly [Spot, Spot];
+export type Segment = readonly [Point, Point];
 
 /** A rectangle turned about its centre by `angle` (radians, clockwise as seen). */
 export interface Box {
@@ -25,7 +25,7 @@ export interface Region {
 }
 
 /** Its corners, in order around it. */
-export function corners({ x, y, width, height, angle }: Box): Spot[] {
+export function corners({ x, y, width, height, angle }: Box): Point[] {
   const [cos, sin] = [Math.cos(angle), Math.sin(angle)];
   return [
     [-1, -1],
@@ -39,10 +39,10 @@ export function corners({ x, y, width, height, angle }: Box): Spot[] {
 }
 
 /** Whether two boxes share a point: they do unless a side of one of them separates them. */
-export function boxesMeet(a: Box, b: Box): boolean {
+export function boxesOverlap(a: Box, b: Box): boolean {
   const [first, second] = [corners(a), corners(b)];
   return [a.angle, a.angle + Math.PI / 2, b.angle, b.angle + Math.PI / 2].every((angle) => {
-    const along = ({ x, y }: Spot): number => x * Math.cos(angle) + y * Math.sin(angle);
+    const along = ({ x, y }: Point): number => x * Math.cos(angle) + y * Math.sin(angle);
     const [p, q] = [first.map(along), second.map(along)];
     return Math.max(...p) >= Math.min(...q) && Math.max(...q) >= Math.min(...p);
   });
@@ -82,7 +82,7 @@ export function distanceTo(box: Box, [from, to]: Segment, beyond = Infinity): nu
 }
 
 /** The square of a spot's distance from the frame, in the frame's own directions. */
-function toFrame({ x, y }: Spot, halfWidth: number, halfHeight: number): number {
+function toFrame({ x, y }: Point, halfWidth: number, halfHeight: number): number {
   return Math.max(0, Math.abs(x) - halfWidth) ** 2 + Math.max(0, Math.abs(y) - halfHeight) ** 2;
 }
 
@@ -91,13 +91,13 @@ export function isWithin(box: Box, { left, top, right, bottom }: Region): boolea
   return corners(box).every(({ x, y }) => x >= left && x <= right && y >= top && y <= bottom);
 }
 
-function inFrameOf(box: Box, { x, y }: Spot, cos: number, sin: number): Spot {
+function inFrameOf(box: Box, { x, y }: Point, cos: number, sin: number): Point {
   const [dx, dy] = [x - box.x, y - box.y];
   return { x: dx * cos + dy * sin, y: dy * cos - dx * sin };
 }
 
 /** Liang and Barsky's clipping: is anything of the segment left inside the frame? */
-function crossesFrame(a: Spot, b: Spot, halfWidth: number, halfHeight: number): boolean {
+function crossesFrame(a: Point, b: Point, halfWidth: number, halfHeight: number): boolean {
   const [dx, dy] = [b.x - a.x, b.y - a.y];
   if ((dx === 0 && Math.abs(a.x) > halfWidth) || (dy === 0 && Math.abs(a.y) > halfHeight)) return false;
   const [left, right] = dx === 0 ? [0, 1] : [(-halfWidth - a.x) / dx, (halfWidth - a.x) / dx];
@@ -107,7 +107,7 @@ function crossesFrame(a: Spot, b: Spot, halfWidth: number, halfHeight: number): 
 }
 
 /** The square of a spot's distance from a segment. */
-function fromSegment(x: number, y: number, a: Spot, b: Spot): number {
+function fromSegment(x: number, y: number, a: Point, b: Point): number {
   const [dx, dy] = [b.x - a.x, b.y - a.y];
   const length = dx * dx + dy * dy;
   const t = length === 0 ? 0 : Math.min(1, Math.max(0, ((x - a.x) * dx + (y - a.y) * dy) / length));

@@ -1,7 +1,7 @@
 import type { Run } from '../engines/run.js';
 import type { Sweep } from '../engines/sweep.js';
 import type { SweepData } from '../experiments/sweep-table.js';
-import { shown } from '../model/check.js';
+import { formatValue } from '../model/check.js';
 import { ArgumentError } from '../model/errors.js';
 
 /** A sweep with any outcomes, sampled or loaded from a file. */
@@ -16,7 +16,7 @@ export function checkRun(what: string, given: unknown): void {
   const { nodes, events, messages } = (given ?? {}) as Partial<Run>;
   if (typeof nodes === 'number' && Array.isArray(events) && Array.isArray(messages)) return;
   throw new ArgumentError(
-    `${what} takes a run, such as run(paxosRound()), but was given ${shown(given)}${hint(given, 'run')}.`,
+    `${what} takes a run, such as run(paxosRound()), but was given ${formatValue(given)}${hint(given, 'run')}.`,
   );
 }
 
@@ -30,7 +30,7 @@ export function checkSweep(what: string, given: unknown): void {
   if ([points, varied, outcomes].every(Array.isArray) && (points as readonly unknown[]).length > 0) return;
   throw new ArgumentError(
     `${what} takes a sweep, such as sweep(paxosRound, { loss: range(0, 1, 0.1) }), but was given ` +
-      `${shown(given)}${hint(given, 'sweep')}.`,
+      `${formatValue(given)}${hint(given, 'sweep')}.`,
   );
 }
 

@@ -1,6 +1,6 @@
-import { shown } from '../model/check.js';
+import { formatValue } from '../model/check.js';
 import { ArgumentError } from '../model/errors.js';
-import type { Spot } from './geometry.js';
+import type { Point } from './geometry.js';
 import type { ChartPoint, Series } from './line-chart/chart.js';
 
 /**
@@ -10,10 +10,10 @@ import type { ChartPoint, Series } from './line-chart/chart.js';
 export type Guess = string | number;
 
 /** Begins each answer, so that a figure can be saved without. */
-export const ANSWER = 'You guessed';
+export const ANSWER_PREFIX = 'You guessed';
 
 /** How to speak of the values. */
-export interface Spoken {
+export interface ValueFormat {
   readonly shares: boolean;
   readonly say: (value: number) => string;
 }
@@ -24,29 +24,29 @@ export interface Spoken {
  *
  * @throws ArgumentError for a guess that is none of the allowed
  */
-export function answerTo(
+export function evaluateGuess(
   guess: Guess | null | undefined,
   { label, points }: Series,
   named: boolean,
-  { shares, say }: Spoken,
-): { answer?: string; guess?: Spot } {
+  { shares, say }: ValueFormat,
+): { answer?: string; guess?: Point } {
   if (guess === undefined || guess === null) return {};
   const first = points[0] as ChartPoint;
   const last = points.at(-1) as ChartPoint;
   const from = `${named ? `${label}: ` : ''}${say(first.y)} to ${say(last.y)}`;
   if (typeof guess === 'number') {
     if (!Number.isFinite(guess) || (shares && (guess < 0 || guess > 1))) {
-      throw new ArgumentError(`A guessed share must be a number from 0 to 1, but is ${shown(guess)}.`);
+      throw new ArgumentError(`A guessed share must be a number from 0 to 1, but is ${formatValue(guess)}.`);
     }
     const height = shares ? guess * 100 : guess;
     return {
-      answer: `${ANSWER} ${say(height)} at the end; it is ${say(last.y)}${named ? ` (${label})` : ''}.`,
+      answer: `${ANSWER_PREFIX} ${say(height)} at the end; it is ${say(last.y)}${named ? ` (${label})` : ''}.`,
       guess: { x: last.x, y: height },
     };
   }
   if (!['more', 'fewer', 'less', 'same'].includes(guess)) {
     throw new ArgumentError(
-      `guess must be 'more', 'fewer' (or 'less'), 'same' or a number, but is ${shown(guess)}.`,
+      `guess must be 'more', 'fewer' (or 'less'), 'same' or a number, but is ${formatValue(guess)}.`,
     );
   }
   const fewer = guess === 'less' ? 'less' : 'fewer';
@@ -54,8 +54,8 @@ export function answerTo(
   return {
     answer:
       guess === found
-        ? `${ANSWER} ${guess}, and so it is (${from}).`
-        : `${ANSWER} ${guess}; it is ${found} (${from}).`,
+        ? `${ANSWER_PREFIX} ${guess}, and so it is (${from}).`
+        : `${ANSWER_PREFIX} ${guess}; it is ${found} (${from}).`,
   };
 }
 

@@ -1,9 +1,9 @@
 import type { RunEvent, RunMessage } from '../engines/run.js';
-import { grouped } from '../model/grouped.js';
+import { groupBy } from '../model/grouped.js';
 import type { Value } from '../model/value.js';
 
 /** What happened to a node, in words that follow its name: `gets Collect(round 1) from node 0`. */
-export function happening(
+export function describeEvent(
   { kind, from, node, message, name, face }: RunEvent,
   names: readonly string[],
   told: (message: Value) => string,
@@ -25,15 +25,15 @@ export function happening(
 }
 
 /** The messages that each event sent, by its index. */
-export function sentByEvent(messages: readonly RunMessage[]): Map<number | null, RunMessage[]> {
+export function groupBySendingEvent(messages: readonly RunMessage[]): Map<number | null, RunMessage[]> {
   // A copy that the network made was not sent.
-  return grouped(
+  return groupBy(
     messages.filter(({ duplicatedAt }) => duplicatedAt === undefined),
     ({ sentBy }) => sentBy,
   );
 }
 
 /** Copies of the same message from the same node together, in the order of their first. */
-export function copiesTogether(messages: readonly RunMessage[]): RunMessage[][] {
-  return [...grouped(messages, ({ from, message }) => JSON.stringify([from, message])).values()];
+export function groupCopies(messages: readonly RunMessage[]): RunMessage[][] {
+  return [...groupBy(messages, ({ from, message }) => JSON.stringify([from, message])).values()];
 }

@@ -1,22 +1,22 @@
 import type { Sweep } from '../engines/sweep.js';
-import { functionOf, shown, text } from '../model/check.js';
+import { checkFunction, checkString, formatValue } from '../model/check.js';
 import { ArgumentError } from '../model/errors.js';
 import { createFigure } from './chart/create.js';
 import { findTickOverride } from './chart/layout.js';
 import { checkRange, parseStyle, refuseLayout, type Style } from './chart/options.js';
 import type { Figure } from './figure.js';
 import { type AnySweep, checkSweep } from './given.js';
-import { cellsOf, distinct, listCategories } from './heat-map/cells.js';
+import { buildCells, distinct, listCategories } from './heat-map/cells.js';
 import { chooseScale } from './heat-map/colours.js';
 import { drawHeatMap } from './heat-map/draw.js';
 import { type PointRow, readResult, tabulateSweep } from './heat-map/from-sweep.js';
 import { type HeatMapOptions, OPTIONS } from './heat-map/options.js';
-import { altOf, captionOf, rowOf } from './heat-map/words.js';
+import { formatAltText, formatCaption, tabulateCell } from './heat-map/words.js';
 import { describeSystem, formatWarning } from './loss-curve/words.js';
-import { formulaOf } from './share.js';
+import { nameFormula } from './share.js';
 import { describeRowSources, describeSweepSource } from './sources.js';
 import { isPlain } from './theme.js';
-import { axisName, setting, slug } from './words.js';
+import { formatAxisName, formatSetting, slugify } from './words.js';
 
 export type { HeatMapOptions };
 
@@ -56,7 +56,9 @@ export function heatMap(
   if (options.zRange !== undefined) checkRange('zRange', options.zRange);
   if (Array.isArray(given)) return plotRows(given, options as HeatMapOptions<PointRow>, style);
   if (!isPlain(given))
-    throw new ArgumentError(`heatMap takes a sweep or an array of rows, but was given ${shown(given)}.`);
+    throw new ArgumentError(
+      `heatMap takes a sweep or an array of rows, but was given ${formatValue(given)}.`,
+    );
   checkSweep('heatMap', given);
   const sweep = given as unknown as Sweep;
   const table = tabulateSweep(sweep, options);
@@ -71,11 +73,13 @@ function plotRows(
 ): Figure {
   if (all.length === 0) throw new ArgumentError('heatMap draws one row at least, but there are none.');
   const { x, y, value, beside, boundary, boundaryLabel } = options;
-  text('x of a heat map', x);
-  text('y of a heat map', y);
-  if (typeof value !== 'function') text('value of a heat map (a formula, or the name of a column)', value);
-  if (boundary !== undefined) functionOf('boundary of a heat map', boundary, 'from a row to true or false');
-  const label = typeof value === 'string' ? axisName(value) : formulaOf(value);
+  checkString('x of a heat map', x);
+  checkString('y of a heat map', y);
+  if (typeof value !== 'function')
+    checkString('value of a heat map (a formula, or the name of a column)', value);
+  if (boundary !== undefined)
+    checkFunction('boundary of a heat map', boundary, 'from a row to true or false');
+  const label = typeof value === 'string' ? formatAxisName(value) : nameFormula(value);
   const [xs, ys] = [listCategories(all, x, style.xRange), listCategories(all, y, style.yRange)];
   const rows = all.filter((row) => xs.includes(row[x]) && ys.includes(row[y]));
   if (rows.length === 0)
@@ -88,7 +92,7 @@ function plotRows(
       `heatMap has room for three maps, but '${beside}' has ${maps.length} values. Use it as x or y.`,
     );
   const cells = maps.map((map) =>
-    cellsOf(
+    buildCells(
       rows.filter((row) => map === null || row[beside as string] === map),
       { x, y, value, label, xs, ys },
       sweep && readResult,
@@ -97,18 +101,18 @@ function plotRows(
   const headings =
     beside === undefined
       ? []
-      : maps.map((map) => setting(beside, typeof map === 'number' ? map : String(map)));
+      : maps.map((map) => formatSetting(beside, typeof map === 'number' ? map : String(map)));
   const scale = chooseScale(cells.flat(), options.zRange);
   const map = { x, y, xs, ys, label, cells, headings, scale, boundary, boundaryLabel };
   return createFigure(
     {
-      name: options.name ?? slug(`${typeof value === 'string' ? value : 'formula'} by ${x} and ${y}`),
-      alt: altOf(map),
+      name: options.name ?? slugify(`${typeof value === 'string' ? value : 'formula'} by ${x} and ${y}`),
+      alt: formatAltText(map),
       caption: sweep
-        ? `${describeSystem(sweep)}, seed ${sweep.seed}. ${captionOf(map)}${formatWarning(sweep)}`
-        : captionOf(map),
+        ? `${describeSystem(sweep)}, seed ${sweep.seed}. ${formatCaption(map)}${formatWarning(sweep)}`
+        : formatCaption(map),
       rows: cells.flatMap((group, i) =>
-        group.map((cell) => rowOf(cell, { x, y, label, beside, map: maps[i] })),
+        group.map((cell) => tabulateCell(cell, { x, y, label, beside, map: maps[i] })),
       ),
       sources: sweep ? [describeSweepSource(sweep)] : describeRowSources(rows),
     },

@@ -1,5 +1,5 @@
 import type { Claim, Fault, Judgement } from '../experiments/candidates/judge.js';
-import { list, onlyOptions, text } from '../model/check.js';
+import { checkArray, checkOptionNames, checkString } from '../model/check.js';
 import { ArgumentError } from '../model/errors.js';
 import { FIGURE_OPTIONS, type FigureOptions } from './chart/options.js';
 import type { Figure } from './figure.js';
@@ -24,8 +24,8 @@ export interface JudgedRunOptions extends FigureOptions, Pick<SpaceTimeOptions, 
  * judgedRun(judged, { candidate: 'own bit', claim: 'consistency' }).name   // 'candidate-run'
  */
 export function judgedRun(judged: readonly Judgement[], options: JudgedRunOptions): Figure {
-  list('What judgedRun draws', judged);
-  onlyOptions('judgedRun', options, [
+  checkArray('What judgedRun draws', judged);
+  checkOptionNames('judgedRun', options, [
     'candidate',
     'claim',
     'fault',
@@ -35,7 +35,7 @@ export function judgedRun(judged: readonly Judgement[], options: JudgedRunOption
     ...FIGURE_OPTIONS,
   ]);
   const { candidate, claim, fault = 'no fault', label = 'bit', ...named } = options;
-  text('candidate of judgedRun', candidate);
+  checkString('candidate of judgedRun', candidate);
   const found = judged.find(
     (one) => one?.candidate === candidate && one.claim === claim && one.fault === fault,
   );

@@ -1,4 +1,4 @@
-import { numeral, percent } from './words.js';
+import { formatNumeral, formatShare } from './words.js';
 
 /** What a row or a point says of how its trials ended, if it is a sample. */
 interface Ends {
@@ -11,17 +11,17 @@ interface Ends {
  * For a caption: when trials were judged, where that was not at their end; and where some were cut off, so that nobody
  * takes their rates for those of whole runs. Nothing where all came to their end.
  */
-export function judgedWords(samples: readonly object[]): string {
+export function formatCutoffNote(samples: readonly object[]): string {
   const ends = samples as readonly Ends[];
   const times = new Set(ends.map(({ until }) => until).filter((until) => typeof until === 'number'));
   const shares = ends.flatMap(({ unfinished, trials }) =>
     typeof unfinished === 'number' && typeof trials === 'number' && unfinished > 0 ? unfinished / trials : [],
   );
   const judged =
-    times.size === 0 ? '' : ` Judged at ${[...times].map((time) => numeral(time)).join(', ')} ms.`;
+    times.size === 0 ? '' : ` Judged at ${[...times].map((time) => formatNumeral(time)).join(', ')} ms.`;
   if (shares.length === 0) return judged;
   return (
-    `${judged} At ${numeral(shares.length)} of ${numeral(ends.length)} points, up to ${percent(Math.max(...shares))} of the trials were ` +
+    `${judged} At ${formatNumeral(shares.length)} of ${formatNumeral(ends.length)} points, up to ${formatShare(Math.max(...shares))} of the trials were ` +
     'cut off before their end, and count with what they had reached.'
   );
 }

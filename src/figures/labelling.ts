@@ -1,4 +1,4 @@
-import { shown } from '../model/check.js';
+import { formatValue } from '../model/check.js';
 import { ArgumentError } from '../model/errors.js';
 import type { Value } from '../model/value.js';
 
@@ -10,18 +10,20 @@ export type Labelling = ((message: Value) => string) | string;
  *
  * @throws ArgumentError for what is neither a function nor a field's name, and later where the answer is no text
  */
-export function labelling(label: Labelling): (message: Value) => string {
+export function createLabeller(label: Labelling): (message: Value) => string {
   if (typeof label === 'string') {
     return (message) => String((message as { readonly [field: string]: Value })[label] ?? '');
   }
   if (typeof label !== 'function') {
     throw new ArgumentError(
-      `label must be a function from a message to its text, or the name of a field, but is ${shown(label)}.`,
+      `label must be a function from a message to its text, or the name of a field, but is ${formatValue(label)}.`,
     );
   }
   return (message) => {
     const text: unknown = label(message);
     if (typeof text === 'string') return text;
-    throw new ArgumentError(`label must answer with a text for each message, but answered ${shown(text)}.`);
+    throw new ArgumentError(
+      `label must answer with a text for each message, but answered ${formatValue(text)}.`,
+    );
   };
 }

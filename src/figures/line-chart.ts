@@ -13,8 +13,16 @@ import { computeRange, hasBreak } from './line-chart/ticks.js';
 import { drawTraces } from './line-chart/traces.js';
 import type { PlotlyPart } from './parts.js';
 import { textWidth } from './text-width.js';
-import { ANSWER_ROOM, HAIRLINE, INK, type SeriesStyle, seriesStyle, TEXT, themed } from './theme.js';
-import { escaped } from './words.js';
+import {
+  ANSWER_HEIGHT,
+  applyTheme,
+  FONT_SIZE,
+  HAIRLINE,
+  INK,
+  type SeriesStyle,
+  seriesStyle,
+} from './theme.js';
+import { escapeMarkup } from './words.js';
 
 /** More lines than this are told apart by a legend, fewer by labels on them. */
 const MOST_LABELS = 4;
@@ -35,8 +43,8 @@ function drawLineChart(chart: LineChart, style: Style): Plot {
   const { plan, labels, showlegend } = arrange(chart, style, styles);
   const { width, height, margin, fontSize, notes } = plan;
   return {
-    data: drawTraces(chart, styles, showlegend, Math.min(1, Math.max(0.5, fontSize / TEXT))),
-    layout: themed({
+    data: drawTraces(chart, styles, showlegend, Math.min(1, Math.max(0.5, fontSize / FONT_SIZE))),
+    layout: applyTheme({
       width,
       height,
       margin,
@@ -91,7 +99,7 @@ function arrange(
 
 function drawAxis(name: 'x' | 'y', chart: LineChart, plan: Plan, style: Style): PlotlyPart {
   const { title, ticks } = plan[name];
-  const stroke = Math.min(1, plan.fontSize / TEXT);
+  const stroke = Math.min(1, plan.fontSize / FONT_SIZE);
   return {
     ...drawAxisText(title, plan.fontSize),
     ...(chart[name].log && { type: 'log', exponentformat: 'power' }),
@@ -151,7 +159,7 @@ function drawAxisBreak(fontSize: number): PlotlyPart {
 function drawAnswer(answer: string, { width, margin, fontSize, legend, notes }: Plan): PlotlyPart {
   const size = Math.max(1, Math.min(fontSize, Math.floor(width / textWidth(answer, 1))));
   return {
-    ...annotateAbove({ text: escaped(answer), size }, ANSWER_ROOM + legend.height + notes.height),
+    ...annotateAbove({ text: escapeMarkup(answer), size }, ANSWER_HEIGHT + legend.height + notes.height),
     yanchor: 'middle',
     xshift: Math.min(0, Math.round(width - margin.l - textWidth(answer, size))),
   };

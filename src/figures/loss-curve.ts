@@ -1,19 +1,19 @@
 import type { Sweep } from '../engines/sweep.js';
 import type { RecordedSweep } from '../experiments/recorded-sweep.js';
 import { listMeasures } from '../experiments/sweep-table.js';
-import { shown, text } from '../model/check.js';
+import { checkString, formatValue } from '../model/check.js';
 import { ArgumentError } from '../model/errors.js';
-import { listed } from '../model/listed.js';
+import { formatList } from '../model/listed.js';
 import { checkFlag, parseStyle } from './chart/options.js';
 import type { Figure } from './figure.js';
 import type { AnySweep } from './given.js';
 import { type ChartAxis, PERCENT_AXIS, ticksAt } from './line-chart/chart.js';
 import { parseDatasets } from './loss-curve/datasets.js';
-import { at, type Recorded } from './loss-curve/lines.js';
+import { type Recorded, readParameter } from './loss-curve/lines.js';
 import { plotMeasure } from './loss-curve/measure.js';
 import { type LossCurveOptions, OPTIONS } from './loss-curve/options.js';
 import { plotOutcomes } from './loss-curve/outcomes.js';
-import { formatAxisTitle, isShare, onAxis } from './words.js';
+import { formatAxisTitle, isShare, toAxisUnits } from './words.js';
 
 export type { LossCurveOptions };
 
@@ -59,13 +59,13 @@ function chooseMeasure(sweep: Sweep, options: LossCurveOptions): string | undefi
   );
   if (measure === undefined || conflict === undefined) return measure;
   throw new ArgumentError(
-    `The option ${conflict} does not apply to a measure: remove it to plot { measure: ${shown(measure)} }.`,
+    `The option ${conflict} does not apply to a measure: remove it to plot { measure: ${formatValue(measure)} }.`,
   );
 }
 
 function checkOptions(options: LossCurveOptions, sweepCount: number): void {
   for (const name of ['x', 'measure', 'asked', 'name'] as const) {
-    if (options[name] !== undefined) text(name, options[name]);
+    if (options[name] !== undefined) checkString(name, options[name]);
   }
   checkFlag('failure', options.failure);
   if (options.failure && options.guess) {
@@ -80,13 +80,14 @@ function checkOptions(options: LossCurveOptions, sweepCount: number): void {
   const { recorded } = options;
   if (recorded !== undefined && !Array.isArray((recorded as Partial<Recorded> | null)?.points)) {
     throw new ArgumentError(
-      `recorded must be a sweep with more trials, such as recorded('paxos-round'), but is ${shown(recorded)}.`,
+      `recorded must be a sweep with more trials, such as recorded('paxos-round'), but is ${formatValue(recorded)}.`,
     );
   }
 }
 
 function checkVaries(sweep: Sweep, x: string, label: string): void {
-  const varied = sweep.varied.length > 0 ? `what varies is ${listed(sweep.varied)}` : 'nothing varies in it';
+  const varied =
+    sweep.varied.length > 0 ? `what varies is ${formatList(sweep.varied)}` : 'nothing varies in it';
   if (!sweep.varied.includes(x)) {
     throw new ArgumentError(
       `'${x}' does not vary in ${label ? `the sweep '${label}'` : 'this sweep'}; ${varied}. Name a parameter for x, or sweep over '${x}'.`,
@@ -99,7 +100,9 @@ function checkVaries(sweep: Sweep, x: string, label: string): void {
 
 /** The range of the x axis: the whole of it for a probability, swept far enough. */
 function extent(sweeps: readonly Sweep[], x: string): Omit<ChartAxis, 'title'> {
-  const values = sweeps.flatMap(({ points }) => points.map((point) => onAxis(x, at(point, x))));
+  const values = sweeps.flatMap(({ points }) =>
+    points.map((point) => toAxisUnits(x, readParameter(point, x))),
+  );
   const [low, high] = [Math.min(...values), Math.max(...values)];
   if (isShare(x) && high - low > 60) return PERCENT_AXIS;
   if (isShare(x))

@@ -1,4 +1,4 @@
-import { shown } from '../model/check.js';
+import { formatValue } from '../model/check.js';
 import { ArgumentError } from '../model/errors.js';
 
 /**
@@ -6,10 +6,12 @@ import { ArgumentError } from '../model/errors.js';
  *
  * @throws ArgumentError where they are not one text a node
  */
-export function nodeNames(nodes: number, names: readonly string[] | undefined): readonly string[] {
+export function resolveNodeNames(nodes: number, names: readonly string[] | undefined): readonly string[] {
   if (names === undefined) return Array.from({ length: nodes }, (_, node) => `node ${node}`);
   if (Array.isArray(names) && names.length === nodes && names.every((name) => typeof name === 'string')) {
     return names;
   }
-  throw new ArgumentError(`names must be an array of ${nodes} texts, one a node, but is ${shown(names)}.`);
+  throw new ArgumentError(
+    `names must be an array of ${nodes} texts, one a node, but is ${formatValue(names)}.`,
+  );
 }

@@ -1,16 +1,16 @@
 import type { Run } from '../engines/run.js';
-import { type Told, type Vote, voteOf } from '../experiments/byzantine/heard.js';
-import { wholeNumber } from '../model/check.js';
+import { buildOrderTree, type OrderSubtree, type ReceivedOrder } from '../experiments/byzantine/heard.js';
+import { checkInteger } from '../model/check.js';
 import { ArgumentError } from '../model/errors.js';
 import { createDiagram } from './chart/diagram.js';
 import { FIGURE_OPTIONS, type FigureOptions, parseStyle } from './chart/options.js';
 import type { Figure } from './figure.js';
 import { checkRun } from './given.js';
-import { nodeNames } from './node-names.js';
+import { resolveNodeNames } from './node-names.js';
 import type { PlotlyPart } from './parts.js';
 import { describeRunSource } from './sources.js';
-import { HAIRLINE, INK, PAPER, TEXT, themed, WIDTH } from './theme.js';
-import { counted, escaped, slug } from './words.js';
+import { applyTheme, FONT_SIZE, HAIRLINE, INK, PAPER, WIDTH } from './theme.js';
+import { escapeMarkup, formatQuantity, slugify } from './words.js';
 
 export interface OrderTreeOptions extends FigureOptions {
   /** Whose tree it is: the number of a lieutenant. */
@@ -35,7 +35,7 @@ interface Placed {
   readonly x: number;
   readonly y: number;
   /** Null for a majority. */
-  readonly told: Told | null;
+  readonly told: ReceivedOrder | null;
   readonly bit: number;
   readonly parts: readonly Placed[];
   readonly path: readonly number[];
@@ -56,9 +56,9 @@ interface Placed {
 export function orderTree(run: Run, options: OrderTreeOptions): Figure {
   checkRun('orderTree', run);
   const style = parseStyle('orderTree', options, ['lieutenant', 'names', 'name', ...FIGURE_OPTIONS]);
-  const lieutenant = wholeNumber('lieutenant of orderTree', options.lieutenant, 1, run.nodes - 1);
-  const names = nodeNames(run.nodes, options.names);
-  const vote = voteOf(run, lieutenant);
+  const lieutenant = checkInteger('lieutenant of orderTree', options.lieutenant, 1, run.nodes - 1);
+  const names = resolveNodeNames(run.nodes, options.names);
+  const vote = buildOrderTree(run, lieutenant);
   const leaves = leavesOf(vote);
   const depth = depthOf(vote);
   if (leaves * LEAST > WIDEST) {
@@ -72,7 +72,7 @@ export function orderTree(run: Run, options: OrderTreeOptions): Figure {
   const left = (width - leaves * spacing) / 2;
   const height = TOP + depth * LEVEL + LARGEST + FOOT;
   let next = 0;
-  const placed = (one: Vote, level: number): Placed => {
+  const placed = (one: OrderSubtree, level: number): Placed => {
     const leaf = (at: number): Placed => ({
       x: left + (next++ + 0.5) * spacing,
       y: TOP + at * LEVEL,
@@ -85,12 +85,12 @@ export function orderTree(run: Run, options: OrderTreeOptions): Figure {
   };
   const root = placed(vote, 0);
   const all = everything(root);
-  const told = all.filter((one): one is Placed & { told: Told } => one.told !== null);
+  const told = all.filter((one): one is Placed & { told: ReceivedOrder } => one.told !== null);
   const majorities = all.filter((one) => one.told === null);
   const levels = [...new Set(majorities.map(({ y }) => y))].sort((a, b) => b - a);
-  const said = (one: Told) => sentenceOf(one, names);
+  const said = (one: ReceivedOrder) => sentenceOf(one, names);
 
-  const layout = themed({
+  const layout = applyTheme({
     width,
     height,
     margin: { l: 0, r: 0, t: 0, b: 0 },
@@ -106,11 +106,11 @@ export function orderTree(run: Run, options: OrderTreeOptions): Figure {
           yref: 'y',
           showarrow: false,
           yanchor: 'top',
-          font: { size: TEXT, color: INK },
+          font: { size: FONT_SIZE, color: INK },
         },
       })),
       {
-        text: escaped(`${names[lieutenant]} ${root.bit === 1 ? 'attacks' : 'retreats'}`),
+        text: escapeMarkup(`${names[lieutenant]} ${root.bit === 1 ? 'attacks' : 'retreats'}`),
         ...{
           x: root.x,
           y: root.y - size / 2 - 4,
@@ -118,7 +118,7 @@ export function orderTree(run: Run, options: OrderTreeOptions): Figure {
           yref: 'y',
           showarrow: false,
           yanchor: 'bottom',
-          font: { size: TEXT, color: INK },
+          font: { size: FONT_SIZE, color: INK },
         },
       },
     ],
@@ -132,7 +132,7 @@ export function orderTree(run: Run, options: OrderTreeOptions): Figure {
       'circle',
       PAPER,
       INK,
-      (one) => said(one.told as Told),
+      (one) => said(one.told as ReceivedOrder),
     ),
     marks(
       size,
@@ -141,7 +141,7 @@ export function orderTree(run: Run, options: OrderTreeOptions): Figure {
       'circle',
       LIE_GROUND,
       LIE,
-      (one) => said(one.told as Told),
+      (one) => said(one.told as ReceivedOrder),
     ),
     ...levels.map((y) =>
       marks(
@@ -158,12 +158,12 @@ export function orderTree(run: Run, options: OrderTreeOptions): Figure {
   const lies = told.filter((one) => one.told.lie).length;
   return createDiagram(style, {
     sources: [describeRunSource(run)],
-    name: options.name ?? slug(`${run.system} orders`),
+    name: options.name ?? slugify(`${run.system} orders`),
     data,
     layout,
     live: folding(data, layout, root),
     alt:
-      `Tree of the ${counted(told.length, 'order')} that ${names[lieutenant]} was told, with majorities folded upwards in ${counted(levels.length, 'level')}. ` +
+      `Tree of the ${formatQuantity(told.length, 'order')} that ${names[lieutenant]} was told, with majorities folded upwards in ${formatQuantity(levels.length, 'level')}. ` +
       `${lies === 0 ? 'None is a lie' : `${lies} ${lies === 1 ? 'is a lie' : 'are lies'}`}, and ${names[lieutenant]} ${root.bit === 1 ? 'attacks (1)' : 'retreats (0)'}.`,
     caption: `Circles: orders as ${names[lieutenant]} heard them, over the number of who said it. Squares: majorities.`,
     rows: told.map((one) => ({
@@ -174,13 +174,14 @@ export function orderTree(run: Run, options: OrderTreeOptions): Figure {
   });
 }
 
-const leavesOf = ({ others }: Vote): number => others.reduce((sum, other) => sum + leavesOf(other), 1);
-const depthOf = ({ others }: Vote): number =>
+const leavesOf = ({ others }: OrderSubtree): number =>
+  others.reduce((sum, other) => sum + leavesOf(other), 1);
+const depthOf = ({ others }: OrderSubtree): number =>
   others.length === 0 ? 0 : 1 + Math.max(...others.map(depthOf));
 const everything = (one: Placed): Placed[] => [one, ...one.parts.flatMap(everything)];
 
 /** `node 3 says that node 2 says that node 0 said 1`. */
-function sentenceOf({ path, bit, silent, lie }: Told, names: readonly string[]): string {
+function sentenceOf({ path, bit, silent, lie }: ReceivedOrder, names: readonly string[]): string {
   const [commander, ...others] = path.map((node) => names[node]);
   const way = others
     .reverse()
@@ -221,10 +222,10 @@ const marks = (
   y: those.map(({ y }) => y),
   text: those.map(({ bit }) => String(bit)),
   textposition: 'middle center',
-  textfont: { size: TEXT, color: colour },
+  textfont: { size: FONT_SIZE, color: colour },
   marker: { symbol, size, color: ground, opacity: 1, line: { color: colour, width: HAIRLINE } },
   hoverinfo: 'text',
-  hovertext: those.map((one) => escaped(hover(one))),
+  hovertext: those.map((one) => escapeMarkup(hover(one))),
 });
 
 /** A slider that folds the tree: first what was heard, then one level of majorities after the other. */

@@ -1,4 +1,4 @@
-import { list, shown, wholeNumber } from '../model/check.js';
+import { checkArray, checkInteger, formatValue } from '../model/check.js';
 import { ArgumentError } from '../model/errors.js';
 import { createFigure } from './chart/create.js';
 import { readPart } from './chart/layout.js';
@@ -13,9 +13,9 @@ import {
 import { findRecipe, type Recipe } from './chart/redraw.js';
 import type { Figure } from './figure.js';
 import { drawPanels, formatPanelLabel } from './panels/draw.js';
-import { isPlain, themed } from './theme.js';
+import { applyTheme, isPlain } from './theme.js';
 import { withoutGuess } from './without-guess.js';
-import { slug } from './words.js';
+import { slugify } from './words.js';
 
 export interface PanelsOptions extends FigureOptions, Pick<ChartOptions, 'fontSize' | 'width' | 'height'> {
   /** Panels per row. Default: 2. */
@@ -35,12 +35,17 @@ const MAX_PANELS = 26;
  * panels([lossCurve(swept), lossCurve(swept, { failure: true })]).rows.length   // 6
  */
 export function panels(figures: readonly Figure[], options: PanelsOptions = {}): Figure {
-  wholeNumber('The number of panels', list('The first argument of panels', figures).length, 1, MAX_PANELS);
+  checkInteger(
+    'The number of panels',
+    checkArray('The first argument of panels', figures).length,
+    1,
+    MAX_PANELS,
+  );
   const style = parseStyle('panels', options, ['columns', 'name', ...SIZE_OPTIONS, ...FIGURE_OPTIONS]);
   for (const key of ['xaxis', 'yaxis', 'legend', 'margin', 'colorway']) {
     if (key in style.layout) refuseLayout('panels', key);
   }
-  const columns = Math.min(figures.length, wholeNumber('columns of panels', options.columns ?? 2, 1));
+  const columns = Math.min(figures.length, checkInteger('columns of panels', options.columns ?? 2, 1));
   const recipes = Array.from(figures, preparePanel).map((recipe) =>
     style.greyscale ? { ...recipe, style: { ...recipe.style, greyscale: true } } : recipe,
   );
@@ -55,7 +60,7 @@ export function panels(figures: readonly Figure[], options: PanelsOptions = {}):
     figures.map((figure, i) => `${formatPanelLabel(i)} ${withoutGuess(figure)[key]}`).join(' ');
   return createFigure(
     {
-      name: options.name ?? slug(`${figures[0]?.name} panels`),
+      name: options.name ?? slugify(`${figures[0]?.name} panels`),
       alt: join('alt'),
       caption: join('caption'),
       rows: figures.flatMap(({ rows }, i) => rows.map((row) => ({ panel: formatPanelLabel(i), ...row }))),
@@ -69,7 +74,7 @@ function preparePanel(figure: Figure, index: number): Recipe {
   const subject = `Panel ${formatPanelLabel(index)}`;
   if (!Array.isArray(figure?.data) || !isPlain(figure.layout) || !Array.isArray(figure.rows)) {
     throw new ArgumentError(
-      `${subject} must be a figure, such as lossCurve(swept), but is ${shown(figure)}.`,
+      `${subject} must be a figure, such as lossCurve(swept), but is ${formatValue(figure)}.`,
     );
   }
   const isCartesian = figure.data.every(({ type = 'scatter' }) =>
@@ -89,5 +94,5 @@ function preparePanel(figure: Figure, index: number): Recipe {
   const style = { layout: {}, title: String(readPart(layout, 'title').text ?? '') };
   const recipe = findRecipe(figure);
   if (recipe !== undefined) return { ...recipe, style: { ...style, ...recipe.style } };
-  return { style, draw: () => ({ data, layout: themed(layout) }), resizable: false };
+  return { style, draw: () => ({ data, layout: applyTheme(layout) }), resizable: false };
 }

@@ -25,7 +25,7 @@ import { ArgumentError } from '../model/errors.js';
  *
  * @throws ArgumentError where it cannot be written
  */
-export async function replaceFile(path: string, content: string | Uint8Array): Promise<void> {
+export async function writeFileAtomically(path: string, content: string | Uint8Array): Promise<void> {
   await orRefused(path, async () => {
     const target = await targetOf(path);
     await makeFolder(dirname(target));
@@ -57,7 +57,7 @@ export async function replaceFile(path: string, content: string | Uint8Array): P
  *
  * @throws ArgumentError where it cannot be
  */
-export async function makeReadyFor(path: string): Promise<void> {
+export async function ensureWritable(path: string): Promise<void> {
   await orRefused(path, async () => {
     const target = await targetOf(path);
     await makeFolder(dirname(target));

@@ -1,20 +1,20 @@
 import type { Run } from '../engines/run.js';
-import { list, wholeNumber } from '../model/check.js';
+import { checkArray, checkInteger } from '../model/check.js';
 import { ArgumentError } from '../model/errors.js';
-import { listed } from '../model/listed.js';
-import { canonicalText, type Value } from '../model/value.js';
+import { formatList } from '../model/listed.js';
+import { canonicalJson, type Value } from '../model/value.js';
 import { createDiagram } from './chart/diagram.js';
 import { FIGURE_OPTIONS, type FigureOptions, parseStyle } from './chart/options.js';
 import type { Figure } from './figure.js';
 import { checkRun } from './given.js';
-import { type Labelling, labelling } from './labelling.js';
-import { nodeNames } from './node-names.js';
+import { createLabeller, type Labelling } from './labelling.js';
+import { resolveNodeNames } from './node-names.js';
 import type { PlotlyPart } from './parts.js';
 import { describeRunSource } from './sources.js';
 import { textWidth } from './text-width.js';
-import { FAINT, HAIRLINE, INK, LINE, PAPER, seriesStyle, TEXT, themed, WIDTH } from './theme.js';
+import { applyTheme, FAINT, FONT_SIZE, HAIRLINE, INK, LINE, PAPER, seriesStyle, WIDTH } from './theme.js';
 import { messageLabel } from './value-words.js';
-import { escaped, slug } from './words.js';
+import { escapeMarkup, slugify } from './words.js';
 
 export interface SameViewOptions extends FigureOptions {
   /** Whose view it is. */
@@ -53,7 +53,7 @@ interface Sent {
  * sameView([liar, commander], { node: 1 }).alt.includes('node 1 hears the same in both')   // true
  */
 export function sameView(runs: readonly [Run, Run], options: SameViewOptions): Figure {
-  if (list('What sameView draws', runs).length !== 2) {
+  if (checkArray('What sameView draws', runs).length !== 2) {
     throw new ArgumentError(`sameView draws two runs, but was given ${runs.length}.`);
   }
   for (const run of runs) checkRun('sameView', run);
@@ -64,12 +64,12 @@ export function sameView(runs: readonly [Run, Run], options: SameViewOptions): F
       `The runs of sameView must have as many nodes, but have ${nodes} and ${other.nodes}.`,
     );
   }
-  const viewer = wholeNumber('node of sameView', options.node, 0, nodes - 1);
-  const names = nodeNames(nodes, options.names);
-  const label = labelling(options.label ?? messageLabel);
+  const viewer = checkInteger('node of sameView', options.node, 0, nodes - 1);
+  const names = resolveNodeNames(nodes, options.names);
+  const label = createLabeller(options.label ?? messageLabel);
   const sent = runs.map((run) => sentIn(run, label));
   const heard = (run: Run): string =>
-    canonicalText(
+    canonicalJson(
       run.messages.flatMap(({ from, to, message, arrived }) =>
         to === viewer && arrived !== null ? [[arrived, from, message]] : [],
       ),
@@ -108,7 +108,9 @@ export function sameView(runs: readonly [Run, Run], options: SameViewOptions): F
         to: at(along(1) - NODE / 2 - 3, aside),
         text: at(
           along(0.5),
-          aside + 11 + Math.abs(right) * (textWidth(one.texts.join(', '), TEXT) / 2 + (isHeard ? 14 : 0)),
+          aside +
+            11 +
+            Math.abs(right) * (textWidth(one.texts.join(', '), FONT_SIZE) / 2 + (isHeard ? 14 : 0)),
         ),
       };
     }),
@@ -116,13 +118,13 @@ export function sameView(runs: readonly [Run, Run], options: SameViewOptions): F
   const highlight = seriesStyle(0);
   const text = (words: string, x: number, y: number, colour = INK): PlotlyPart => ({
     ...{
-      text: escaped(words),
+      text: escapeMarkup(words),
       x,
       y,
       xref: 'x',
       yref: 'y',
       showarrow: false,
-      font: { size: TEXT, color: colour },
+      font: { size: FONT_SIZE, color: colour },
     },
   });
   const everyone = runs.flatMap((run, i) =>
@@ -138,11 +140,11 @@ export function sameView(runs: readonly [Run, Run], options: SameViewOptions): F
       ?.filter(({ to }) => to === viewer)
       .map(({ from, texts }) => `${texts.join(', ')} from ${names[from]}`) ?? [];
   const traitors = runs.map(
-    ({ byzantine }) => listed(byzantine.map((node) => names[node] as string)) || 'nobody',
+    ({ byzantine }) => formatList(byzantine.map((node) => names[node] as string)) || 'nobody',
   );
   return createDiagram(style, {
     sources: runs.map(describeRunSource),
-    name: options.name ?? slug(`${system} same view`),
+    name: options.name ?? slugify(`${system} same view`),
     data: [
       ...[false, true].map((isHeard) =>
         arrowTrace(
@@ -158,7 +160,7 @@ export function sameView(runs: readonly [Run, Run], options: SameViewOptions): F
         ),
       ),
     ].filter((trace) => (trace.x as readonly unknown[]).length > 0),
-    layout: themed({
+    layout: applyTheme({
       width: WIDTH,
       height: HEIGHT,
       margin: { l: 0, r: 0, t: 0, b: 0 },
@@ -196,7 +198,7 @@ export function sameView(runs: readonly [Run, Run], options: SameViewOptions): F
     }),
     alt:
       `Two runs side by side, with the same ${nodes} nodes and arrows for what they say; the traitors are ${traitors[0]} on the left and ${traitors[1]} on the right. ` +
-      `${names[viewer]} hears ${isSame ? `the same in both: ${listed(heardWords)}` : 'different things in them'}.`,
+      `${names[viewer]} hears ${isSame ? `the same in both: ${formatList(heardWords)}` : 'different things in them'}.`,
     caption: `Thick: what ${names[viewer]} hears; = the same in both runs.`,
     rows: sent.flatMap((those, run) =>
       those.map(({ from, to, texts }) => ({ run: run + 1, from, to, said: texts.join(', ') })),
@@ -249,7 +251,7 @@ const nodeTrace = (
   x: those.map(({ x }) => x),
   y: those.map(({ y }) => y),
   text: those.map(({ node }) => String(node)),
-  textfont: { size: TEXT, color: isTraitor ? PAPER : INK },
+  textfont: { size: FONT_SIZE, color: isTraitor ? PAPER : INK },
   marker: {
     symbol: isTraitor ? 'triangle-down' : 'circle',
     size: isTraitor ? NODE + 6 : NODE,

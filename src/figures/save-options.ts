@@ -1,4 +1,4 @@
-import { onlyOptions, shown } from '../model/check.js';
+import { checkOptionNames, formatValue } from '../model/check.js';
 import { ArgumentError } from '../model/errors.js';
 
 /** The options of {@link Figure.save}. */
@@ -26,19 +26,21 @@ export const MM_PER_UNIT = { mm: 1, cm: 10, in: 25.4, pt: 25.4 / 72 };
 
 /** @throws ArgumentError for an unknown option or an invalid value */
 export function parseSaveOptions(options: SaveOptions): SaveRequest {
-  onlyOptions('save', options, ['width', 'height', 'dpi', 'guess']);
+  checkOptionNames('save', options, ['width', 'height', 'dpi', 'guess']);
   const { dpi, guess = false } = options;
   if (typeof guess !== 'boolean') {
-    throw new ArgumentError(`guess of save must be true or false, but is ${shown(guess)}.`);
+    throw new ArgumentError(`guess of save must be true or false, but is ${formatValue(guess)}.`);
   }
   if (dpi !== undefined && !(typeof dpi === 'number' && dpi >= 30 && dpi <= 2400)) {
-    throw new ArgumentError(`dpi must be a number from 30 to 2,400, such as 300, but is ${shown(dpi)}.`);
+    throw new ArgumentError(
+      `dpi must be a number from 30 to 2,400, such as 300, but is ${formatValue(dpi)}.`,
+    );
   }
   const width = parseLength('width', options.width);
   const height = parseLength('height', options.height);
   if (width && height && width.unit !== height.unit) {
     throw new ArgumentError(
-      `width ${shown(options.width)} and height ${shown(options.height)} mix pixels with a length on paper. Give both in pixels, or both in cm, mm or in.`,
+      `width ${formatValue(options.width)} and height ${formatValue(options.height)} mix pixels with a length on paper. Give both in pixels, or both in cm, mm or in.`,
     );
   }
   return { width: width?.value, height: height?.value, unit: (width ?? height)?.unit ?? 'px', dpi, guess };
@@ -53,12 +55,14 @@ function parseLength(side: string, given: unknown): { value: number; unit: 'mm' 
     const value = Number(number);
     if (value >= 50 && value <= 10_000) return { value, unit };
     throw new ArgumentError(
-      `A picture's ${side} is 50 to 10,000 pixels, but ${shown(given)} was given. Write a length on paper as '8.5cm', '85mm' or '3.5in'.`,
+      `A picture's ${side} is 50 to 10,000 pixels, but ${formatValue(given)} was given. Write a length on paper as '8.5cm', '85mm' or '3.5in'.`,
     );
   }
   const value = Number(number) * MM_PER_UNIT[unit.slice(0, 2) as keyof typeof MM_PER_UNIT];
   if (value >= 10 && value <= 1200) return { value, unit: 'mm' };
-  throw new ArgumentError(`A picture's ${side} on paper is 1 to 120 cm, but ${shown(given)} was given.`);
+  throw new ArgumentError(
+    `A picture's ${side} on paper is 1 to 120 cm, but ${formatValue(given)} was given.`,
+  );
 }
 
 /** Whether a format can have a size in this unit. A plotly specification knows only pixels. */
@@ -73,7 +77,7 @@ export const takesSize = (ending: string, unit: SaveRequest['unit']): boolean =>
 export function parseEnding(what: 'figure' | 'table', path: string, endings: readonly string[]): string {
   if (typeof path !== 'string' || path === '') {
     throw new ArgumentError(
-      `save takes the path of a file, such as 'out/${what}${endings[0]}', but was given ${shown(path)}.`,
+      `save takes the path of a file, such as 'out/${what}${endings[0]}', but was given ${formatValue(path)}.`,
     );
   }
   const ending = /[^/\\](\.[^./\\]*)$/.exec(path)?.[1]?.toLowerCase();

@@ -9,7 +9,7 @@ import {
   type SaveRequest,
   takesSize,
 } from './save-options.js';
-import { HEIGHT, TEXT, WIDTH } from './theme.js';
+import { FONT_SIZE, HEIGHT, WIDTH } from './theme.js';
 import { withoutGuess } from './without-guess.js';
 
 /** The size that plotly lays out, and how that becomes a file. */
@@ -30,7 +30,7 @@ export interface SavePlan {
 /** A figure of the default width fills a column of a paper; its text is then 7 pt. */
 const MM_PER_PIXEL = 85 / WIDTH;
 /** On larger paper, text grows up to 10 pt; beyond that only the plot does. */
-const MAX_MM_PER_PIXEL = (10 * MM_PER_UNIT.pt) / TEXT;
+const MAX_MM_PER_PIXEL = (10 * MM_PER_UNIT.pt) / FONT_SIZE;
 const MIN_LEGIBLE = { pt: 6, px: 9 };
 /** The renderer needs 4 bytes for each. */
 const MAX_PIXELS = 250e6;

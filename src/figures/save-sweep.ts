@@ -1,7 +1,7 @@
 import type { Sweep } from '../engines/sweep.js';
 import type { RecordedSweep } from '../experiments/recorded-sweep.js';
 import { deriveProvenance, SWEEP_FORMATS, serializeSweep } from '../experiments/sweep-files.js';
-import { shown, text } from '../model/check.js';
+import { checkString, formatValue } from '../model/check.js';
 import { ArgumentError } from '../model/errors.js';
 import { checkSweep } from './given.js';
 import { VERSION } from './provenance.js';
@@ -22,11 +22,11 @@ export async function saveSweep<Outcome extends string>(
   path: string,
 ): Promise<string> {
   checkSweep('saveSweep', sweep);
-  text('path of saveSweep', path);
+  checkString('path of saveSweep', path);
   const format = SWEEP_FORMATS.find((name) => path.toLowerCase().endsWith(`.${name}`));
   if (format === undefined) {
     throw new ArgumentError(
-      `The path of a sweep must end in .csv, .json or .parquet, but is ${shown(path)}.`,
+      `The path of a sweep must end in .csv, .json or .parquet, but is ${formatValue(path)}.`,
     );
   }
   const { saveFile } = await import('./save.node.js');

@@ -1,7 +1,7 @@
-import { csv } from './csv.js';
-import { exporterFor, installedExporter } from './exporter.node.js';
+import { formatFigureCsv } from './csv.js';
+import { findExporter, requireExporter } from './exporter.node.js';
 import type { FigureParts } from './parts.js';
-import { replaceFile } from './replace-file.node.js';
+import { writeFileAtomically } from './replace-file.node.js';
 import { parseEnding, type SaveOptions } from './save-options.js';
 import { type Output, planSave, printWarnings, sizeOf } from './save-plan.js';
 import { livePlot, plotlySpecification } from './specification.js';
@@ -18,7 +18,7 @@ export async function saveFigure(
   const ending = parseEnding('figure', path, endings);
   const { figure, output, warnings } = planSave(given, ending, options);
   printWarnings(path, warnings);
-  await replaceFile(path, await render(figure, output, ending, path));
+  await writeFileAtomically(path, await render(figure, output, ending, path));
   return path;
 }
 
@@ -28,9 +28,9 @@ async function render(
   ending: string,
   path: string,
 ): Promise<string | Uint8Array> {
-  if (ending === '.csv') return csv(figure);
+  if (ending === '.csv') return formatFigureCsv(figure);
   if (ending === '.json') return `${JSON.stringify(plotlySpecification(figure), null, 1)}\n`;
-  const exporter = await exporterFor(path);
+  const exporter = await requireExporter(path);
   printWarnings(path, await exporter.checkPicture(figure, output));
   printWarnings(path, await exporter.checkLayout(figure));
   if (ending === '.html') return exporter.html(figure, output, livePlot(figure));
@@ -42,7 +42,7 @@ export async function displayBundle(given: FigureParts): Promise<Record<string, 
   // Set by `quorumlab export`: only the kernel still has the chart that can place labels for another size.
   const size = process.env.QUORUMLAB_EXPORT_SIZE;
   const figure = size ? planSave(given, '.svg', JSON.parse(size)).figure : given;
-  const exporter = await installedExporter();
+  const exporter = await findExporter();
   const still = await exporter?.svg(figure, sizeOf(figure));
   if (exporter) printWarnings(`figure '${figure.name}'`, await exporter.checkLayout(figure));
   return {
@@ -57,4 +57,4 @@ export async function svgOf(figure: FigureParts): Promise<string> {
   return (await render(figure, sizeOf(figure), '.svg', `${figure.name}.svg`)) as string;
 }
 
-export { replaceFile as saveFile };
+export { writeFileAtomically as saveFile };

@@ -1,9 +1,9 @@
 import type { Run, RunEvent, RunMessage } from '../engines/run.js';
-import { listed } from '../model/listed.js';
+import { formatList } from '../model/listed.js';
 import type { Value } from '../model/value.js';
-import { copiesTogether, happening, sentByEvent } from './happenings.js';
-import { differences, inParentheses, valueText } from './value-words.js';
-import { capital, counted } from './words.js';
+import { describeEvent, groupBySendingEvent, groupCopies } from './happenings.js';
+import { describeNested, describeValue, diffStates } from './value-words.js';
+import { capitalize, formatQuantity } from './words.js';
 
 /** One thing that happened in a run, in one sentence. */
 export interface Sentence {
@@ -24,12 +24,12 @@ const MOST_LETTERS = 48;
 const MOST_NAMED = 6;
 
 /** What happened, in order: a sentence an event, and one for messages that were lost or came to nothing. */
-export function sentencesOf(
+export function narrateRun(
   run: Pick<Run, 'events' | 'messages'>,
   names: readonly string[],
   told: Told,
 ): Sentence[] {
-  const sent = sentByEvent(run.messages);
+  const sent = groupBySendingEvent(run.messages);
   const next = nextOfNode(run.events);
   const events = run.events.map((event, i) => ({
     time: event.time,
@@ -44,12 +44,12 @@ export function sentencesOf(
 }
 
 /** What is under way when a run ends, in a sentence; null where nothing is. */
-export function underWayText(run: Run, names: readonly string[], told: Told): string | null {
-  const groups = copiesTogether(run.messages.filter(({ lost, arrived }) => !lost && arrived === null));
+export function describeInFlight(run: Run, names: readonly string[], told: Told): string | null {
+  const groups = groupCopies(run.messages.filter(({ lost, arrived }) => !lost && arrived === null));
   if (groups.length === 0) return null;
   const named = groups.slice(0, MOST_NAMED).map((copies) => routed(copies, names, told));
   const more = groups.slice(MOST_NAMED).flat().length;
-  return `Still under way at the end: ${listed(more > 0 ? [...named, counted(more, 'more message')] : named)}.`;
+  return `Still under way at the end: ${formatList(more > 0 ? [...named, formatQuantity(more, 'more message')] : named)}.`;
 }
 
 interface Ordered extends Sentence {
@@ -68,7 +68,7 @@ function happenedToMessages(messages: readonly RunMessage[], names: readonly str
     }
   }
   return [...moments.values()].flatMap(({ time, order, fate, messages: those }): Ordered[] =>
-    copiesTogether(those).map((copies) => {
+    groupCopies(those).map((copies) => {
       return { time, order, event: null, messages: copies, text: FATES[fate](copies, names, told) };
     }),
   );
@@ -112,23 +112,23 @@ function routed(copies: readonly RunMessage[], names: readonly string[], told: T
 
 function receivers(copies: readonly RunMessage[], names: readonly string[]): string {
   if (copies.length > MOST_NAMED) {
-    return copies.length === names.length - 1 ? 'all other nodes' : counted(copies.length, 'node');
+    return copies.length === names.length - 1 ? 'all other nodes' : formatQuantity(copies.length, 'node');
   }
   const each = new Set(copies.map((copy) => copy.to));
   if (each.size < copies.length) {
     const copiesTo = (node: number) => copies.filter(({ to }) => to === node).length;
-    return listed(
+    return formatList(
       [...each].map((node) => `${names[node]}${copiesTo(node) > 1 ? ` (${copiesTo(node)} times)` : ''}`),
     );
   }
   const to = copies.map((copy) => names[copy.to] as string);
   const numbers = to.map((name) => /^node (\d+)$/.exec(name)?.[1]);
-  if (to.length < 2 || numbers.includes(undefined)) return listed(to);
-  return `nodes ${listed(numbers as string[])}`;
+  if (to.length < 2 || numbers.includes(undefined)) return formatList(to);
+  return `nodes ${formatList(numbers as string[])}`;
 }
 
 /** A name that begins a sentence; one that a reader gave stays as it is. */
-const subject = (name: string): string => (/^node \d+$/.test(name) ? capital(name) : name);
+const subject = (name: string): string => (/^node \d+$/.test(name) ? capitalize(name) : name);
 
 function eventText(
   event: RunEvent,
@@ -141,29 +141,31 @@ function eventText(
     ...(event.before === null ? [] : sets(event.before, event.after)),
     ...timers('sets', event.setTimers),
     ...timers('stops', event.cancelTimers),
-    ...copiesTogether(sent).map((copies) => {
+    ...groupCopies(sent).map((copies) => {
       const what = told((copies[0] as RunMessage).message);
       const answer = event.kind === 'message' && copies.length === 1 && copies[0]?.to === event.from;
       return answer ? `answers ${what}` : `sends ${what} to ${receivers(copies, names)}`;
     }),
-    ...(event.decided === undefined ? [] : [`decides ${shortened(valueText(event.decided))}`]),
+    ...(event.decided === undefined ? [] : [`decides ${shortened(describeValue(event.decided))}`]),
   ];
   // That a handler tosses is seen only in what follows.
   if (event.kind === 'message' && does.length === 0 && next?.kind !== 'toss') does.push('ignores it');
   const last = does.pop();
-  const begin = [`${subject(names[event.node] as string)} ${happening(event, names, told)}`, ...does].join(
-    ', ',
-  );
+  const begin = [
+    `${subject(names[event.node] as string)} ${describeEvent(event, names, told)}`,
+    ...does,
+  ].join(', ');
   return `${begin}${last === undefined ? '' : `, and ${last}`}.`;
 }
 
 /** `sets promised to 1 and accepted to (round 1, value tea)`, `forgets lasts`. */
 function sets(before: Value, after: Value): string[] {
-  const places = differences(before, after);
+  const places = diffStates(before, after);
   const set = places
     .filter(({ gone }) => !gone)
     .map(
-      ({ path, after: value }) => `${path === '' ? 'its state' : path} to ${shortened(inParentheses(value))}`,
+      ({ path, after: value }) =>
+        `${path === '' ? 'its state' : path} to ${shortened(describeNested(value))}`,
     );
   const forgotten = places.filter(({ gone }) => gone).map(({ path }) => path);
   return [
@@ -182,7 +184,7 @@ function timers(verb: 'sets' | 'stops', names: readonly string[] = []): string[]
 /** Fields or timers, the first few of them by name. */
 function some(names: readonly string[], what = 'field'): string {
   const more = names.length - MOST_NAMED;
-  return listed(more > 0 ? [...names.slice(0, MOST_NAMED), counted(more, `more ${what}`)] : names);
+  return formatList(more > 0 ? [...names.slice(0, MOST_NAMED), formatQuantity(more, `more ${what}`)] : names);
 }
 
 const shortened = (text: string): string =>

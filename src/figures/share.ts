@@ -8,7 +8,7 @@ import { type Estimate, isEstimate, wilson } from '../stats/interval.js';
  * and a share of p = a/b then answers p + (1 − p)/(b + 1) for a run among a, and p − p/(b + 1) for another
  * among b. Where all answers agree on one whole b, it is such a share, and Wilson's interval for a of b holds.
  */
-export function shareOf(row: object, formula: (row: object) => number): number | Estimate {
+export function evaluateFormula(row: object, formula: (row: object) => number): number | Estimate {
   const counted = Object.entries(row).filter(([, value]) => isEstimate(value)) as [string, Estimate][];
   const value = formula({ ...row, ...Object.fromEntries(counted.map(([name, { rate }]) => [name, rate])) });
   const counts = Object.fromEntries(counted.map(([name, { count }]) => [name, count]));
@@ -33,7 +33,7 @@ export function shareOf(row: object, formula: (row: object) => number): number |
 }
 
 /** How a formula is called: by its own text, `alone / (alone + both)`, where that is short; else 'value'. */
-export function formulaOf(formula: unknown): string {
+export function nameFormula(formula: unknown): string {
   const text = String(formula).replace(/\s+/g, ' ');
   const parts = /^\(?\s*([A-Za-z_$][\w$]*)\s*\)?\s*=>\s*(.+)$/.exec(text);
   const [, row = '', body = ''] = parts ?? [];

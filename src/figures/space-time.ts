@@ -1,32 +1,39 @@
 import type { Run } from '../engines/run.js';
 import type { Cut, TimedCut } from '../experiments/snapshots/cut.js';
-import { list } from '../model/check.js';
+import { checkArray } from '../model/check.js';
 import { ArgumentError } from '../model/errors.js';
 import { createDiagram } from './chart/diagram.js';
 import { FIGURE_OPTIONS, type FigureOptions, parseStyle } from './chart/options.js';
 import type { Figure } from './figure.js';
 import { distanceTo } from './geometry.js';
 import { checkRun } from './given.js';
-import { type Labelling, labelling } from './labelling.js';
-import { nodeNames } from './node-names.js';
+import { createLabeller, type Labelling } from './labelling.js';
+import { resolveNodeNames } from './node-names.js';
 import type { PlotlyPart } from './parts.js';
 import { describeRunSource } from './sources.js';
-import { type Arrow, arrowsOf, arrowTraces, hoverTrace, legendEntry, typeOf } from './space-time/arrows.js';
+import {
+  type Arrow,
+  arrowTraces,
+  buildArrows,
+  hoverTrace,
+  legendEntry,
+  typeOf,
+} from './space-time/arrows.js';
 import { cutBands } from './space-time/cut-bands.js';
-import { cutTraces, lineOf, type Passages, passagesOf, styleOf } from './space-time/cut-lines.js';
-import { type CutEnd, placeNames } from './space-time/cut-names.js';
-import { cutKeys, cutLabel, cutWords, messageAtCuts } from './space-time/cut-words.js';
-import { type JudgedCut, judgedCuts } from './space-time/cuts.js';
+import { buildCutLine, type CutTimes, computeCutTimes, cutTraces, styleOf } from './space-time/cut-lines.js';
+import { type CutEnd, placeCutLabels } from './space-time/cut-names.js';
+import { cutKeys, cutLabel, describeCut, messageAtCuts } from './space-time/cut-words.js';
+import { type AnalysedCut, analyseCuts } from './space-time/cuts.js';
 import { placeTexts } from './space-time/labels.js';
-import { marksOf, markTraces, nodeLines, traitorMarks } from './space-time/marks.js';
-import { rowsOf } from './space-time/rows.js';
-import { Sheet } from './space-time/sheet.js';
-import { curtain, ring, stepping, stopsOf } from './space-time/steps.js';
-import { type Window, windowOf } from './space-time/window.js';
+import { buildMarks, markTraces, nodeLines, traitorMarks } from './space-time/marks.js';
+import { tabulateRun } from './space-time/rows.js';
+import { PixelLayout } from './space-time/sheet.js';
+import { createCurtain, createRing, createStepSlider, listSliderSteps } from './space-time/steps.js';
+import { selectWindow, type TimeWindow } from './space-time/window.js';
 import { spaceTimeAlt, spaceTimeCaption } from './space-time/words.js';
-import { INK, seriesStyle, TEXT } from './theme.js';
-import { messageLabel, messageText } from './value-words.js';
-import { slug } from './words.js';
+import { FONT_SIZE, INK, seriesStyle } from './theme.js';
+import { describeMessage, messageLabel } from './value-words.js';
+import { slugify } from './words.js';
 
 /** More than this is no picture any more, and would keep a page busy for minutes. */
 const MOST_DRAWN = 20_000;
@@ -96,19 +103,19 @@ export function spaceTime(run: Run, options: SpaceTimeOptions = {}): Figure {
     'xTitle',
     ...FIGURE_OPTIONS,
   ]);
-  const label = labelling(options.label ?? messageLabel);
-  const window = windowOf(run, arrowsOf(run), options.from, options.to);
+  const label = createLabeller(options.label ?? messageLabel);
+  const window = selectWindow(run, buildArrows(run), options.from, options.to);
   checkLength(run, window);
-  const names = nodeNames(run.nodes, options.names);
-  const cuts = judgedCuts(run, options.cuts ?? {});
+  const names = resolveNodeNames(run.nodes, options.names);
+  const cuts = analyseCuts(run, options.cuts ?? {});
   const { run: part, arrows } = window;
-  const sheet = new Sheet(window, names, label, cuts);
+  const sheet = new PixelLayout(window, names, label, cuts);
   const sent = [...new Set(part.messages.map(({ message }) => typeOf(message)))];
-  const types = [...new Set([...(list('types', options.types ?? []) as readonly string[]), ...sent])];
-  const marks = marksOf(part);
+  const types = [...new Set([...(checkArray('types', options.types ?? []) as readonly string[]), ...sent])];
+  const marks = buildMarks(part);
   const { above, below } = sheet.reach;
-  const passages = passagesOf(run, cuts, Math.min(sheet.start, 0), Math.max(sheet.end, window.length));
-  const cutLines = passages.map((times) => lineOf(times, above, below));
+  const passages = computeCutTimes(run, cuts, Math.min(sheet.start, 0), Math.max(sheet.end, window.length));
+  const cutLines = passages.map((times) => buildCutLine(times, above, below));
 
   const worded = marks.flatMap(({ text, ...at }) => (text === null ? [] : [{ text, at: sheet.px(at) }]));
   const told = part.messages.map(({ message, sent }, i) => ({
@@ -144,17 +151,17 @@ export function spaceTime(run: Run, options: SpaceTimeOptions = {}): Figure {
   const layout = sheet.layout(
     names,
     part,
-    [...annotations, curtain(sheet.room)],
-    [...edges, ring()],
+    [...annotations, createCurtain(sheet.room)],
+    [...edges, createRing()],
     legend ? sent : [],
   );
-  const words = options.label === undefined ? messageText : label;
-  const live = stepping(stopsOf(run, window, names, words), layout);
-  const said = cuts.map((cut) => cutWords(cut, names, label));
+  const words = options.label === undefined ? describeMessage : label;
+  const live = createStepSlider(listSliderSteps(run, window, names, words), layout);
+  const said = cuts.map((cut) => describeCut(cut, names, label));
   return createDiagram(style, {
     sources: [describeRunSource(run)],
     needsColour: cuts.length > 0,
-    name: options.name ?? slug(`${run.system} run`),
+    name: options.name ?? slugify(`${run.system} run`),
     data: [
       ...cutBands(part, arrows, cuts, passages, (spot) => sheet.px(spot)),
       ...nodeLines(run, sheet.from, sheet.end),
@@ -169,11 +176,11 @@ export function spaceTime(run: Run, options: SpaceTimeOptions = {}): Figure {
     ...(live === undefined ? {} : { live }),
     alt: [spaceTimeAlt(window, names, label), ...said].join(' '),
     caption: [spaceTimeCaption(window, names, marks), ...said, ...cutKeys(cuts)].join(' '),
-    rows: rowsOf(part, run.events, cuts),
+    rows: tabulateRun(part, run.events, cuts),
   });
 }
 
-function cutNames(cuts: readonly JudgedCut[], passages: Passages, sheet: Sheet): PlotlyPart[] {
+function cutNames(cuts: readonly AnalysedCut[], passages: CutTimes, sheet: PixelLayout): PlotlyPart[] {
   const inPicture = (time: number | undefined) =>
     time !== undefined && sheet.shows(time) ? sheet.px({ x: time, y: 0 }).x : null;
   const ends = cuts.map((cut, i) => ({
@@ -181,12 +188,12 @@ function cutNames(cuts: readonly JudgedCut[], passages: Passages, sheet: Sheet):
     top: inPicture(passages[i]?.[0]),
     bottom: inPicture(passages[i]?.at(-1)),
   }));
-  return placeNames(ends, sheet.nameRoom, TEXT).flatMap((box, i) =>
-    box === null ? [] : [sheet.text(box, (ends[i] as CutEnd).text, styleOf(cuts[i] as JudgedCut).colour)],
+  return placeCutLabels(ends, sheet.nameRoom, FONT_SIZE).flatMap((box, i) =>
+    box === null ? [] : [sheet.text(box, (ends[i] as CutEnd).text, styleOf(cuts[i] as AnalysedCut).colour)],
   );
 }
 
-function checkLength(run: Run, { run: { events, messages } }: Window): void {
+function checkLength(run: Run, { run: { events, messages } }: TimeWindow): void {
   if (events.length + messages.length <= MOST_DRAWN) return;
   throw new ArgumentError(
     `This run has ${events.length} events and ${messages.length} messages${run.finished ? '' : ', and was cut off'}; ` +

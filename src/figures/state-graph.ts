@@ -1,20 +1,25 @@
 import type { Exploration } from '../engines/explore/explore.js';
-import { depthWithin, graphOf, type Searched, searchedBy } from '../engines/explore/explored.js';
-import { shown } from '../model/check.js';
+import {
+  buildStateGraph,
+  findDepthWithin,
+  getSearchSetup,
+  type SearchSetup,
+} from '../engines/explore/explored.js';
+import { formatValue } from '../model/check.js';
 import { ArgumentError } from '../model/errors.js';
 import type { Value } from '../model/value.js';
 import { createDiagram } from './chart/diagram.js';
 import { FIGURE_OPTIONS, type FigureOptions, parseStyle } from './chart/options.js';
 import type { Figure } from './figure.js';
-import { labelling } from './labelling.js';
-import { nodeNames } from './node-names.js';
-import { beginning, edgeHovers, edgeTraces } from './state-graph/arrows.js';
-import { decidedClasses, valencyClasses } from './state-graph/classes.js';
+import { createLabeller } from './labelling.js';
+import { resolveNodeNames } from './node-names.js';
+import { edgeHovers, edgeTraces, initialArrow } from './state-graph/arrows.js';
+import { classifyByDecision, classifyByValency } from './state-graph/classes.js';
 import { stateTraces } from './state-graph/dots.js';
 import { edgeLabels } from './state-graph/labels.js';
-import { layoutOf } from './state-graph/layout.js';
-import { rowsOf } from './state-graph/rows.js';
-import { Sheet } from './state-graph/sheet.js';
+import { layOutGraph } from './state-graph/layout.js';
+import { tabulateGraph } from './state-graph/rows.js';
+import { PixelLayout } from './state-graph/sheet.js';
 import {
   edgeHover,
   edgeLabel,
@@ -23,9 +28,9 @@ import {
   stateGraphCaption,
   stateHover,
 } from './state-graph/words.js';
-import { themed } from './theme.js';
-import { messageLabel, messageText } from './value-words.js';
-import { numeral, slug } from './words.js';
+import { applyTheme } from './theme.js';
+import { describeMessage, messageLabel } from './value-words.js';
+import { formatNumeral, slugify } from './words.js';
 
 /** More than this is a cloud, in which nobody finds anything. */
 const MOST_STATES = 300;
@@ -65,17 +70,19 @@ export function stateGraph(exploration: Exploration, options: StateGraphOptions 
   const style = parseStyle('stateGraph', options, ['colour', 'names', 'label', 'name', ...FIGURE_OPTIONS]);
   const { colour = 'decided' } = options;
   if (colour !== 'decided' && colour !== 'valency') {
-    throw new ArgumentError(`colour of stateGraph must be 'decided' or 'valency', but is ${shown(colour)}.`);
+    throw new ArgumentError(
+      `colour of stateGraph must be 'decided' or 'valency', but is ${formatValue(colour)}.`,
+    );
   }
   const { system } = searched;
-  const names = nodeNames(system.nodes, options.names);
-  const short = { names, label: labelling(options.label ?? messageLabel) };
-  const calling = { names, label: options.label === undefined ? messageText : short.label };
+  const names = resolveNodeNames(system.nodes, options.names);
+  const short = { names, label: createLabeller(options.label ?? messageLabel) };
+  const calling = { names, label: options.label === undefined ? describeMessage : short.label };
   checkDrawable(exploration, searched, colour);
-  const graph = graphOf(searched, exploration);
-  const classes = colour === 'valency' ? valencyClasses(graph) : decidedClasses(graph);
+  const graph = buildStateGraph(searched, exploration);
+  const classes = colour === 'valency' ? classifyByValency(graph) : classifyByDecision(graph);
   const faults = faultKey(graph);
-  const sheet = new Sheet(layoutOf(graph), graph.edges, [
+  const sheet = new PixelLayout(layOutGraph(graph), graph.edges, [
     ...classes.classes.map(({ name }) => name),
     'end',
     faults,
@@ -83,14 +90,14 @@ export function stateGraph(exploration: Exploration, options: StateGraphOptions 
   const { width, height, above } = sheet;
   return createDiagram(style, {
     needsColour: true,
-    name: options.name ?? slug(`${exploration.system} states`),
+    name: options.name ?? slugify(`${exploration.system} states`),
     data: [
       ...edgeTraces(graph, sheet, faults),
-      beginning(sheet),
+      initialArrow(sheet),
       edgeHovers(graph, sheet, (edge) => edgeHover(edge, calling)),
       ...stateTraces(graph, classes, sheet, (i, group) => stateHover(i, graph, system, group, calling)),
     ],
-    layout: themed({
+    layout: applyTheme({
       width,
       height,
       margin: { l: 0, r: 0, t: above, b: 0 },
@@ -102,20 +109,20 @@ export function stateGraph(exploration: Exploration, options: StateGraphOptions 
     }),
     alt: stateGraphAlt(exploration, graph, classes),
     caption: stateGraphCaption(exploration, graph, searched),
-    rows: rowsOf(graph, classes, calling),
+    rows: tabulateGraph(graph, classes, calling),
   });
 }
 
-function searchedFor(exploration: unknown): Searched {
+function searchedFor(exploration: unknown): SearchSetup {
   const searched =
     typeof exploration === 'object' && exploration !== null
-      ? searchedBy(exploration as Exploration)
+      ? getSearchSetup(exploration as Exploration)
       : undefined;
   if (searched !== undefined) return searched;
   const copied = typeof (exploration as Partial<Exploration> | null | undefined)?.states === 'number';
   throw new ArgumentError(
     `stateGraph takes an exploration as explore returned it, such as explore(twoGenerals({ messages: 3 })), but was given ` +
-      `${copied ? 'a copy of one' : shown(exploration)}${hint(exploration)}.`,
+      `${copied ? 'a copy of one' : formatValue(exploration)}${hint(exploration)}.`,
   );
 }
 
@@ -127,7 +134,7 @@ function hint(given: unknown): string {
     : '';
 }
 
-function checkDrawable(exploration: Exploration, searched: Searched, colour: 'decided' | 'valency'): void {
+function checkDrawable(exploration: Exploration, searched: SearchSetup, colour: 'decided' | 'valency'): void {
   const { states, complete, stopped } = exploration;
   if (!searched.isWhole) {
     throw new ArgumentError(
@@ -136,17 +143,17 @@ function checkDrawable(exploration: Exploration, searched: Searched, colour: 'de
     );
   }
   if (states > MOST_STATES) {
-    const { depth, states: within } = depthWithin(searched, MOST_STATES);
+    const { depth, states: within } = findDepthWithin(searched, MOST_STATES);
     const losses = searched.rules.lose > 0 && !searched.system.network.fifo;
     throw new ArgumentError(
-      `This graph has ${numeral(states)} states${complete ? '' : ' and more'}; a picture can show ${MOST_STATES}. Explore ` +
-        `fewer nodes; or a part: explore(system, { limits: { depth: ${depth} } }) has ${numeral(within)} states` +
+      `This graph has ${formatNumeral(states)} states${complete ? '' : ' and more'}; a picture can show ${MOST_STATES}. Explore ` +
+        `fewer nodes; or a part: explore(system, { limits: { depth: ${depth} } }) has ${formatNumeral(within)} states` +
         `${losses ? '; or leave out losses that cannot matter: explore(system, { reduce: { dropDead: true } })' : ''}.`,
     );
   }
   if (stopped === 'states' || stopped === 'interrupted') {
     throw new ArgumentError(
-      `This search was stopped ${stopped === 'states' ? `at its limit of states, after ${numeral(states)}` : 'while it went on'}, ` +
+      `This search was stopped ${stopped === 'states' ? `at its limit of states, after ${formatNumeral(states)}` : 'while it went on'}, ` +
         'maybe in the middle of a level, so its graph has no clear edge. Stop it at a depth: explore(system, { limits: { depth: 5 } }).',
     );
   }

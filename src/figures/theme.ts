@@ -8,7 +8,7 @@ import type { PlotlyPart } from './parts.js';
 export const WIDTH = 640;
 export const HEIGHT = 400;
 /** Text: 7.2 pt in print. */
-export const TEXT = 19;
+export const FONT_SIZE = 19;
 /** The thinnest line that carries something: 1 pt in print. */
 export const HAIRLINE = 2.7;
 /** A curve. */
@@ -23,7 +23,7 @@ export const FAINT = '#8a8a8a';
 export const GRID = '#ececec';
 
 /** The room above a plot for the answer to a reader's guess. */
-export const ANSWER_ROOM = 32;
+export const ANSWER_HEIGHT = 32;
 /** Around the plot: room for its axes. */
 export const MARGIN = { l: 84, r: 24, t: 18, b: 70 };
 
@@ -75,8 +75,8 @@ const CUTS: readonly [CutStyle, CutStyle] = [
 export const cutStyle = (consistent: boolean): CutStyle => CUTS[consistent ? 0 : 1];
 
 /** The layout under every figure, with `changes` over it. */
-export function themed(changes: PlotlyPart): PlotlyPart {
-  return merged(BASE, changes) as PlotlyPart;
+export function applyTheme(changes: PlotlyPart): PlotlyPart {
+  return deepMerge(BASE, changes) as PlotlyPart;
 }
 
 const AXIS = {
@@ -87,7 +87,7 @@ const AXIS = {
   ticklen: 7,
   tickwidth: HAIRLINE,
   tickcolor: INK,
-  tickfont: { size: TEXT, color: INK },
+  tickfont: { size: FONT_SIZE, color: INK },
   zeroline: false,
   gridcolor: GRID,
   gridwidth: HAIRLINE,
@@ -100,7 +100,7 @@ const BASE: PlotlyPart = {
   height: HEIGHT,
   paper_bgcolor: PAPER,
   plot_bgcolor: PAPER,
-  font: { family: FONT, size: TEXT, color: INK },
+  font: { family: FONT, size: FONT_SIZE, color: INK },
   margin: { ...MARGIN, pad: 0 },
   showlegend: false,
   hovermode: 'closest',
@@ -111,15 +111,15 @@ const BASE: PlotlyPart = {
     font: { family: FONT, size: 15, color: INK },
     namelength: -1,
   },
-  xaxis: { ...AXIS, showgrid: false, title: { standoff: 10, font: { size: TEXT, color: INK } } },
-  yaxis: { ...AXIS, showgrid: true, title: { standoff: 10, font: { size: TEXT, color: INK } } },
+  xaxis: { ...AXIS, showgrid: false, title: { standoff: 10, font: { size: FONT_SIZE, color: INK } } },
+  yaxis: { ...AXIS, showgrid: true, title: { standoff: 10, font: { size: FONT_SIZE, color: INK } } },
 };
 
-export function merged(under: unknown, over: unknown): unknown {
+export function deepMerge(under: unknown, over: unknown): unknown {
   if (!isPlain(under) || !isPlain(over)) return over;
   const both: Record<string, unknown> = { ...under };
   for (const [key, value] of Object.entries(over))
-    both[key] = key in under ? merged(under[key], value) : value;
+    both[key] = key in under ? deepMerge(under[key], value) : value;
   return both;
 }
 

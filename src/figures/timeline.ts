@@ -1,23 +1,23 @@
-import { conflictOf } from '../engines/conflict.js';
+import { findConflict } from '../engines/conflict.js';
 import type { TimedCall } from '../engines/history.js';
 import type { LinearizeOptions } from '../engines/linearize.js';
-import { functionOf, shown, wordOf } from '../model/check.js';
+import { checkChoice, checkFunction, formatValue } from '../model/check.js';
 import { ArgumentError } from '../model/errors.js';
-import { listed } from '../model/listed.js';
+import { formatList } from '../model/listed.js';
 import type { SequentialObject } from '../model/sequential.js';
 import type { Value } from '../model/value.js';
 import { createDiagram } from './chart/diagram.js';
 import { FIGURE_OPTIONS, type FigureOptions, parseStyle } from './chart/options.js';
 import type { Figure } from './figure.js';
-import { nodeNames } from './node-names.js';
+import { resolveNodeNames } from './node-names.js';
 import type { PlotlyPart } from './parts.js';
-import { type Clock, clockIn } from './space-time/clock.js';
+import { type TimeAxis, timeAxisFor } from './space-time/clock.js';
 import { textWidth } from './text-width.js';
-import { FAINT, HAIRLINE, INK, TEXT, themed, WIDTH } from './theme.js';
-import { lanesOf } from './timeline/lanes.js';
-import { placedTexts } from './timeline/texts.js';
-import { valueText } from './value-words.js';
-import { counted, escaped } from './words.js';
+import { applyTheme, FAINT, FONT_SIZE, HAIRLINE, INK, WIDTH } from './theme.js';
+import { assignLanes } from './timeline/lanes.js';
+import { placeBarTexts } from './timeline/texts.js';
+import { describeValue } from './value-words.js';
+import { escapeMarkup, formatQuantity } from './words.js';
 
 export interface TimelineOptions extends FigureOptions, Pick<LinearizeOptions, 'mostSteps'> {
   /** Default: 'Time (ms)' or 'Step'. */
@@ -80,12 +80,12 @@ export function timeline(
     ...FIGURE_OPTIONS,
   ]);
   const { mostSteps, label = callText } = options;
-  functionOf('label of timeline', label, 'from a call to its text');
-  const clock = clockIn(wordOf('unit of timeline', options.unit ?? 'ms', ['ms', 'steps']));
-  const conflict = conflictOf('timeline', history, object, mostSteps === undefined ? {} : { mostSteps });
+  checkFunction('label of timeline', label, 'from a call to its text');
+  const clock = timeAxisFor(checkChoice('unit of timeline', options.unit ?? 'ms', ['ms', 'steps']));
+  const conflict = findConflict('timeline', history, object, mostSteps === undefined ? {} : { mostSteps });
   if (history.length === 0)
     throw new ArgumentError('timeline needs a history with an operation; it is empty.');
-  const names = nodeNames(
+  const names = resolveNodeNames(
     options.names?.length ?? Math.max(...history.map(({ node }) => node)) + 1,
     options.names,
   );
@@ -98,10 +98,10 @@ export function timeline(
   const textOf = (call: TimedCall): string => {
     const text: unknown = label(call);
     if (typeof text === 'string') return text;
-    throw new ArgumentError(`label of timeline must answer with a text, but answered ${shown(text)}.`);
+    throw new ArgumentError(`label of timeline must answer with a text, but answered ${formatValue(text)}.`);
   };
 
-  const lanes = lanesOf(history);
+  const lanes = assignLanes(history);
   const nodes = [...new Set(lanes.map(({ node }) => node))];
   const heights = lanes.map(({ node }, lane) => TOP + lane * LANE + nodes.indexOf(node) * GAP);
   const [from, last] = [
@@ -111,7 +111,7 @@ export function timeline(
   const span = last - from || 1;
   // Bars without an end go on a little.
   const [start, end] = [from - 0.02 * span, last + 0.08 * span];
-  const left = Math.ceil(Math.max(...nodes.map((node) => textWidth(names[node] as string, TEXT)))) + 18;
+  const left = Math.ceil(Math.max(...nodes.map((node) => textWidth(names[node] as string, FONT_SIZE)))) + 18;
   const bars = lanes.flatMap(({ calls }, lane) =>
     calls.map((call) => {
       const look = LOOKS[conflict.includes(call) ? 'conflict' : 'other'];
@@ -119,8 +119,12 @@ export function timeline(
       return { call, lane, look, text, from: call.called, to: call.answered ?? end };
     }),
   );
-  const { width, texts } = placedTexts(
-    bars.map((bar) => ({ ...bar, length: textWidth(bar.text, TEXT), first: bar.look === LOOKS.conflict })),
+  const { width, texts } = placeBarTexts(
+    bars.map((bar) => ({
+      ...bar,
+      length: textWidth(bar.text, FONT_SIZE),
+      first: bar.look === LOOKS.conflict,
+    })),
     { start, end, least: WIDTH - left - RIGHT, most: WIDEST - left - RIGHT },
   );
   const height = (heights.at(-1) as number) + FOOT;
@@ -137,7 +141,7 @@ export function timeline(
             (bar) => bar.look === look && (bar.call.answered !== null) === isAnswered,
           );
           if (those.length === 0) return [];
-          const hover = those.map(({ call }) => escaped(toldOf(call, names, textOf, clock)));
+          const hover = those.map(({ call }) => escapeMarkup(toldOf(call, names, textOf, clock)));
           return [
             {
               type: 'scatter',
@@ -161,7 +165,7 @@ export function timeline(
         }),
       ),
     ],
-    layout: themed({
+    layout: applyTheme({
       width: left + width + RIGHT,
       height: height + AXIS,
       margin: { l: left, r: RIGHT, t: 0, b: AXIS },
@@ -173,10 +177,10 @@ export function timeline(
         ticks: '',
         tickmode: 'array',
         tickvals: nodes.map((node) => middle(heights.filter((_, lane) => lanes[lane]?.node === node))),
-        ticktext: nodes.map((node) => `${escaped(names[node] as string)} `),
+        ticktext: nodes.map((node) => `${escapeMarkup(names[node] as string)} `),
       },
       annotations: texts.map(({ text, lane, look, x }) => ({
-        text: escaped(text),
+        text: escapeMarkup(text),
         x,
         y: (heights[lane] as number) - 23,
         xref: 'x',
@@ -184,11 +188,11 @@ export function timeline(
         showarrow: false,
         xanchor: 'center',
         yanchor: 'middle',
-        font: { size: TEXT, color: look === LOOKS.conflict ? look.colour : INK },
+        font: { size: FONT_SIZE, color: look === LOOKS.conflict ? look.colour : INK },
       })),
     }),
     alt:
-      `History of ${counted(history.length, 'operation')} on ${listed(nodes.map((node) => names[node] as string))}: time from ` +
+      `History of ${formatQuantity(history.length, 'operation')} on ${formatList(nodes.map((node) => names[node] as string))}: time from ` +
       `left to right from ${clock.span(from, last)}, a bar from each call to its answer. ${found}`,
     caption: [
       found,
@@ -211,14 +215,16 @@ const middle = (heights: readonly number[]): number =>
   ((heights[0] as number) + (heights.at(-1) as number)) / 2;
 
 const callText = ({ operation, answer }: TimedCall): string =>
-  answer === null ? valueText(operation) : `${valueText(operation)} → ${valueText(answer as Value)}`;
+  answer === null
+    ? describeValue(operation)
+    : `${describeValue(operation)} → ${describeValue(answer as Value)}`;
 
 /** `node 1: read → 0, 6 to 8 ms`. */
 function toldOf(
   call: TimedCall,
   names: readonly string[],
   textOf: (call: TimedCall) => string,
-  clock: Clock,
+  clock: TimeAxis,
 ): string {
   const { node, called, answered } = call;
   const when =
@@ -234,7 +240,7 @@ function findingOf(
   told: (call: TimedCall) => string,
 ): string {
   if (conflict.length === 0) {
-    return `Linearizable: a single machine with the ${object} could have given all answers to ${counted(operations, 'operation')}.`;
+    return `Linearizable: a single machine with the ${object} could have given all answers to ${formatQuantity(operations, 'operation')}.`;
   }
   const those = conflict.map(told).join('; ');
   return `Not linearizable. Whatever else was done, no single machine with the ${object} could have answered so: ${those}.`;

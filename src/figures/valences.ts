@@ -1,14 +1,14 @@
 import type { StateGraph } from '../engines/explore/explored.js';
-import { shown } from '../model/check.js';
+import { formatValue } from '../model/check.js';
 import { ArgumentError } from '../model/errors.js';
 import { createDiagram } from './chart/diagram.js';
 import { FIGURE_OPTIONS, type FigureOptions, parseStyle, type Style } from './chart/options.js';
 import type { Figure } from './figure.js';
-import type { Spot } from './geometry.js';
-import { Drawing } from './proofs/drawing.js';
-import { layoutOf } from './state-graph/layout.js';
+import type { Point } from './geometry.js';
+import { DrawingBuilder } from './proofs/drawing.js';
+import { layOutGraph } from './state-graph/layout.js';
 import { FAINT, HAIRLINE, INK, LINE, seriesStyle, WIDTH } from './theme.js';
-import { counted, numeral } from './words.js';
+import { formatNumeral, formatQuantity } from './words.js';
 
 type Valence = 'none' | '0' | '1' | 'both';
 
@@ -75,7 +75,7 @@ export function valences(found: WithValences, options: ValencesOptions = {}): Fi
   if (all) return graphOf(all, name, style);
   if (undecided) return scheduleOf(undecided, (found as WithValences).steps, name, style);
   throw new ArgumentError(
-    `valences draws what bivalence has kept from deciding, but was given ${shown(found)} without configurations or a schedule.`,
+    `valences draws what bivalence has kept from deciding, but was given ${formatValue(found)} without configurations or a schedule.`,
   );
 }
 
@@ -86,7 +86,7 @@ function graphOf(
 ): Figure {
   if (valence.length > MOST) {
     throw new ArgumentError(
-      `There are ${numeral(valence.length)} configurations; a picture can show ${MOST}. Take fewer nodes.`,
+      `There are ${formatNumeral(valence.length)} configurations; a picture can show ${MOST}. Take fewer nodes.`,
     );
   }
   const depth = [0];
@@ -94,19 +94,19 @@ function graphOf(
     for (const to of next[from] ?? []) depth[to] ??= (depth[from] as number) + 1;
   const edges = next.flatMap((those, from) => those.filter((to) => to !== from).map((to) => ({ from, to })));
   const graph = { states: valence.map((_, i) => ({ depth: depth[i] ?? 0 })), edges } as unknown as StateGraph;
-  const { states, ways, columns, rows } = layoutOf(graph);
+  const { states, ways, columns, rows } = layOutGraph(graph);
   const height = Math.min(460, 90 + 34 * rows);
-  const px = ({ x, y }: Spot): Spot => ({
+  const px = ({ x, y }: Point): Point => ({
     x: 26 + ((WIDTH - 52) * x) / Math.max(1, columns - 1),
     y: 62 + ((height - 84) * (y + 0.5)) / rows,
   });
-  const drawing = new Drawing();
+  const drawing = new DrawingBuilder();
   for (const [i, way] of ways.entries()) {
     const { from, to } = edges[i] as (typeof edges)[number];
-    const spots = way ?? [states[from] as Spot, states[to] as Spot];
+    const spots = way ?? [states[from] as Point, states[to] as Point];
     drawing.line({ meta: 'next', colour: PALE, width: HAIRLINE / 2 }, ...spots.map(px));
   }
-  drawing.line({ meta: 'run', colour: RUN, width: 2 * LINE }, ...path.map((at) => px(states[at] as Spot)));
+  drawing.line({ meta: 'run', colour: RUN, width: 2 * LINE }, ...path.map((at) => px(states[at] as Point)));
   for (const [i, spot] of states.entries()) {
     const { colour, symbol } = LOOKS[valence[i] as Valence];
     drawing.mark(
@@ -123,8 +123,8 @@ function graphOf(
     name,
     data: drawing.data(),
     layout: drawing.layout(WIDTH, height),
-    alt: `A graph of ${counted(valence.length, 'configuration')}, the first at the left, coloured by what can still be decided: ${counts.join(', ')}. A run that never decides is a thick line.`,
-    caption: `All ${numeral(valence.length)} configurations, by what can still be decided. Thick: the run in which nobody decides, or somebody never does.`,
+    alt: `A graph of ${formatQuantity(valence.length, 'configuration')}, the first at the left, coloured by what can still be decided: ${counts.join(', ')}. A run that never decides is a thick line.`,
+    caption: `All ${formatNumeral(valence.length)} configurations, by what can still be decided. Thick: the run in which nobody decides, or somebody never does.`,
     rows: valence.map((one, i) => ({
       configuration: i,
       valence: one,
@@ -134,7 +134,7 @@ function graphOf(
 }
 
 /** The marks with their words, above the picture. */
-function key(drawing: Drawing, kinds: readonly Valence[]): void {
+function key(drawing: DrawingBuilder, kinds: readonly Valence[]): void {
   drawing.text('can decide:', { x: 14, y: 22 }, INK, 'left');
   for (const [i, kind] of (Object.keys(LOOKS) as Valence[]).filter((one) => kinds.includes(one)).entries()) {
     const { colour, text, symbol, words } = LOOKS[kind];
@@ -155,7 +155,7 @@ function scheduleOf(
   const [height, left, right] = [300, 30, WIDTH - 250];
   const middle = height / 2;
   const x = (at: number) => left + ((right - left) * at) / Math.max(1, steps);
-  const drawing = new Drawing();
+  const drawing = new DrawingBuilder();
   const spaced = Array.from(
     { length: BRANCHES },
     (_, i) => stages[Math.floor((i * stages.length) / BRANCHES)],
@@ -183,20 +183,20 @@ function scheduleOf(
       drawing.mark({ meta: value, colour, symbol, size: isLast ? 16 : 9 }, end);
       if (isLast)
         drawing.text(
-          `${value} after ${counted(way.length, 'step')}`,
+          `${value} after ${formatQuantity(way.length, 'step')}`,
           { x: end.x + 14, y: end.y },
           text,
           'left',
         );
     }
   }
-  drawing.text(`undecided for ${numeral(steps)} steps`, { x: left, y: height - 18 }, INK, 'left');
+  drawing.text(`undecided for ${formatNumeral(steps)} steps`, { x: left, y: height - 18 }, INK, 'left');
   return createDiagram(style, {
     needsColour: true,
     name,
     data: drawing.data(),
     layout: drawing.layout(WIDTH, height),
-    alt: `A line for a schedule of ${counted(steps, 'step')}, in which nothing is decided. Ways branch off it to the decisions 0 and 1; from its end they take ${last.toZero.length} and ${last.toOne.length} steps.`,
+    alt: `A line for a schedule of ${formatQuantity(steps, 'step')}, in which nothing is decided. Ways branch off it to the decisions 0 and 1; from its end they take ${last.toZero.length} and ${last.toOne.length} steps.`,
     caption: `The schedule keeps the protocol undecided. At its end, as before, one way on leads to 0 and another to 1, after so many more steps.`,
     rows: stages.map(({ at, toZero, toOne }) => ({ steps: at, 'to 0': toZero.length, 'to 1': toOne.length })),
   });

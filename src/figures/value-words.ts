@@ -1,20 +1,20 @@
 import type { Value } from '../model/value.js';
 
 /** States, messages and decisions in words: `round 1, accepted (round 1, value 7)`. */
-export function valueText(value: Value): string {
+export function describeValue(value: Value): string {
   if (value === null) return 'none';
-  if (Array.isArray(value)) return value.length === 0 ? 'empty' : `[${value.map(inParentheses).join(', ')}]`;
+  if (Array.isArray(value)) return value.length === 0 ? 'empty' : `[${value.map(describeNested).join(', ')}]`;
   if (typeof value !== 'object') return value === '' ? "''" : String(value);
   const entries = Object.entries(value);
   return entries.length === 0
     ? 'empty'
-    : entries.map(([name, inner]) => `${name} ${inParentheses(inner as Value)}`).join(', ');
+    : entries.map(([name, inner]) => `${name} ${describeNested(inner as Value)}`).join(', ');
 }
 
 /** A message in words: its type, and its fields in parentheses. */
-export function messageText(message: Value): string {
+export function describeMessage(message: Value): string {
   const { type, ...fields } = message as { readonly type: string; readonly [name: string]: Value };
-  return Object.keys(fields).length === 0 ? type : `${type}(${valueText(fields)})`;
+  return Object.keys(fields).length === 0 ? type : `${type}(${describeValue(fields)})`;
 }
 
 /**
@@ -46,7 +46,7 @@ export interface Difference {
 }
 
 /** What changed from one state to the next, in the order of the state's places. Empty where nothing did. */
-export function differences(before: Value, after: Value): Difference[] {
+export function diffStates(before: Value, after: Value): Difference[] {
   return under('', before, after);
 }
 
@@ -64,10 +64,10 @@ function under(path: string, before: Value | undefined, after: Value | undefined
  * What changed from one state to the next, each place with its old and its new value:
  * `lasts 1 → 2`, `accepted none → (round 1, value 7)`. Empty where nothing did.
  */
-export function changes(before: Value, after: Value): string[] {
-  return differences(before, after).map(
+export function describeChanges(before: Value, after: Value): string[] {
+  return diffStates(before, after).map(
     (place) =>
-      `${place.path === '' ? '' : `${place.path} `}${inParentheses(place.before)} → ${inParentheses(place.after)}`,
+      `${place.path === '' ? '' : `${place.path} `}${describeNested(place.before)} → ${describeNested(place.after)}`,
   );
 }
 
@@ -76,6 +76,8 @@ function isRecord(value: Value | undefined): value is { readonly [key: string]: 
 }
 
 /** The same words, in parentheses where they are several fields'. */
-export function inParentheses(value: Value): string {
-  return isRecord(value) && Object.keys(value).length > 0 ? `(${valueText(value)})` : valueText(value);
+export function describeNested(value: Value): string {
+  return isRecord(value) && Object.keys(value).length > 0
+    ? `(${describeValue(value)})`
+    : describeValue(value);
 }

@@ -1,14 +1,14 @@
 import { type Claim, claims, type Fault, faults, type Judgement } from '../experiments/candidates/judge.js';
-import { shown } from '../model/check.js';
+import { formatValue } from '../model/check.js';
 import { ArgumentError } from '../model/errors.js';
-import { listed } from '../model/listed.js';
+import { formatList } from '../model/listed.js';
 import { createDiagram } from './chart/diagram.js';
 import { FIGURE_OPTIONS, type FigureOptions, parseStyle } from './chart/options.js';
 import type { Figure } from './figure.js';
 import type { PlotlyPart } from './parts.js';
 import { textWidth } from './text-width.js';
-import { INK, PAPER, TEXT, themed, WIDTH } from './theme.js';
-import { escaped, lines } from './words.js';
+import { applyTheme, FONT_SIZE, INK, PAPER, WIDTH } from './theme.js';
+import { escapeLines, escapeMarkup } from './words.js';
 
 export interface VerdictMatrixOptions extends FigureOptions {
   /** Names the figure's files. Default 'verdict-matrix'. */
@@ -46,7 +46,7 @@ export function verdictMatrix(judgements: readonly Judgement[], options: Verdict
   checkJudgements(judgements);
   const style = parseStyle('verdictMatrix', options, ['name', ...FIGURE_OPTIONS]);
   const candidates = [...new Set(judgements.map(({ candidate }) => candidate))];
-  const names = Math.ceil(Math.max(...candidates.map((name) => textWidth(name, TEXT)))) + 12;
+  const names = Math.ceil(Math.max(...candidates.map((name) => textWidth(name, FONT_SIZE)))) + 12;
   const columns = claims.length * faults.length * CELL + (claims.length - 1) * GAP;
   const width = Math.max(WIDTH, EDGE + names + columns + EDGE);
   const left = width - EDGE - columns;
@@ -58,7 +58,7 @@ export function verdictMatrix(judgements: readonly Judgement[], options: Verdict
     y: HEAD + (candidates.indexOf(candidate) + 0.5) * ROW,
   });
   const text = (words: string, x: number, y: number, more: PlotlyPart = {}): PlotlyPart => ({
-    text: lines(words),
+    text: escapeLines(words),
     x,
     y,
     xref: 'x',
@@ -66,7 +66,7 @@ export function verdictMatrix(judgements: readonly Judgement[], options: Verdict
     showarrow: false,
     xanchor: 'center',
     yanchor: 'middle',
-    font: { size: TEXT, color: INK },
+    font: { size: FONT_SIZE, color: INK },
     ...more,
   });
   return createDiagram(style, {
@@ -85,10 +85,10 @@ export function verdictMatrix(judgements: readonly Judgement[], options: Verdict
         textfont: { size: SIGN, color: colour },
         marker: { symbol: 'square', size: SQUARE, color: ground, opacity: 1 },
         hoverinfo: 'text',
-        hovertext: those.map((one) => escaped(hoverOf(one))),
+        hovertext: those.map((one) => escapeMarkup(hoverOf(one))),
       };
     }),
-    layout: themed({
+    layout: applyTheme({
       width,
       height,
       margin: { l: 0, r: 0, t: 0, b: 0 },
@@ -134,13 +134,13 @@ function altOf(candidates: readonly string[], judgements: readonly Judgement[]):
       const those = judgements.filter(
         (one) => one.candidate === candidate && one.claim === claim && one.verdict === 'violated',
       );
-      const when = those.length === faults.length ? '' : ` (${listed(those.map(({ fault }) => fault))})`;
+      const when = those.length === faults.length ? '' : ` (${formatList(those.map(({ fault }) => fault))})`;
       return those.length === 0 ? [] : [`${claim}${when}`];
     });
-    return `${candidate} breaks ${listed(against) || 'nothing'}`;
+    return `${candidate} breaks ${formatList(against) || 'nothing'}`;
   });
   return (
-    `Matrix of ${listed(candidates)} against ${listed(claims)}, each with ${listed(faults)}. ` +
+    `Matrix of ${formatList(candidates)} against ${formatList(claims)}, each with ${formatList(faults)}. ` +
     `In it ${broken.join('; ')}.`
   );
 }
@@ -157,6 +157,6 @@ function checkJudgements(given: unknown): void {
   };
   if (Array.isArray(given) && given.length > 0 && given.every(isJudgement)) return;
   throw new ArgumentError(
-    `verdictMatrix takes judgements, such as judge({ 'always 0': alwaysZero }) returns, but was given ${shown(given)}.`,
+    `verdictMatrix takes judgements, such as judge({ 'always 0': alwaysZero }) returns, but was given ${formatValue(given)}.`,
   );
 }

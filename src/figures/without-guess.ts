@@ -1,28 +1,28 @@
-import { ANSWER } from './guess.js';
+import { ANSWER_PREFIX } from './guess.js';
 import { GUESS } from './line-chart/traces.js';
 import type { FigureParts, PlotlyPart } from './parts.js';
-import { ANSWER_ROOM } from './theme.js';
+import { ANSWER_HEIGHT } from './theme.js';
 
 /** A figure for others than the reader who guessed: without the star, its label and the answer, and the room it took. */
 export function withoutGuess(figure: FigureParts): FigureParts {
   const { data, layout } = figure;
   const annotations = (layout.annotations ?? []) as readonly PlotlyPart[];
   const texts = annotations.map(({ text }) => String(text ?? ''));
-  if (!texts.some((text) => text.startsWith(ANSWER))) return figure;
+  if (!texts.some((text) => text.startsWith(ANSWER_PREFIX))) return figure;
   const margin = layout.margin as { readonly t: number };
   return {
     ...figure,
     data: data.filter(({ meta }) => meta !== 'guess'),
     layout: {
       ...layout,
-      height: (layout.height as number) - ANSWER_ROOM,
-      margin: { ...margin, t: margin.t - ANSWER_ROOM },
+      height: (layout.height as number) - ANSWER_HEIGHT,
+      margin: { ...margin, t: margin.t - ANSWER_HEIGHT },
       annotations: annotations.filter((_, i) => {
         const isLeader = texts[i] === '' && texts[i - 1] === GUESS;
-        return texts[i] !== GUESS && !texts[i]?.startsWith(ANSWER) && !isLeader;
+        return texts[i] !== GUESS && !texts[i]?.startsWith(ANSWER_PREFIX) && !isLeader;
       }),
     },
     // The answer is the last that a caption says.
-    caption: figure.caption.replace(new RegExp(` ${ANSWER}.*$`, 's'), ''),
+    caption: figure.caption.replace(new RegExp(` ${ANSWER_PREFIX}.*$`, 's'), ''),
   };
 }

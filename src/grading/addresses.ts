@@ -9,7 +9,7 @@ import { ArgumentError } from '../model/errors.js';
  * @returns by what a student may be called: any cell of the row, or two that stand side by side. A name that two have is nobody's.
  * @throws ArgumentError where no column has addresses
  */
-export function addressesFrom(text: string, name: string): (student: string) => string | null {
+export function parseEmailAddresses(text: string, name: string): (student: string) => string | null {
   const [header = [], ...rows] = csvParseRows(text.replace(/^\ufeff/, ''));
   const column = header.findIndex(
     (_, i) => rows.length > 0 && rows.every((row) => /^[^@\s]+@[^@\s]+$/.test(row[i]?.trim() ?? '')),

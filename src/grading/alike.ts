@@ -1,19 +1,19 @@
 import { type Token, tokenizer, tokTypes } from 'acorn';
 import { transform } from 'sucrase';
-import { grouped } from '../model/grouped.js';
+import { groupBy } from '../model/grouped.js';
 import type { CourseGrade } from './course.node.js';
 
 /** Shorter answers are alike by themselves: there are not many ways to write a formula. Counted in words and signs. */
 const SHORTEST = 80;
 
 /** Groups of students whose answers to an assignment are the same but for names, comments and spaces; the longest answers first. */
-export function alike(grades: readonly CourseGrade[]): CourseGrade[][] {
+export function findSimilarAnswers(grades: readonly CourseGrade[]): CourseGrade[][] {
   const compared = grades.flatMap((grade) => {
     if (grade.answer === undefined || grade.verdict === 'not started') return [];
     const words = withoutNames(grade.answer);
     return words.length < SHORTEST ? [] : [{ grade, words, same: `${grade.assignment} ${words.join(' ')}` }];
   });
-  return [...grouped(compared, ({ same }) => same).values()]
+  return [...groupBy(compared, ({ same }) => same).values()]
     .filter((group) => group.length > 1)
     .sort((a, b) => (b[0]?.words.length ?? 0) - (a[0]?.words.length ?? 0))
     .map((group) => group.map(({ grade }) => grade));

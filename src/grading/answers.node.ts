@@ -1,13 +1,13 @@
 import type { Verdict } from '../assignments/feedback.js';
-import { askingAlso } from '../assignments/own-questions.js';
-import { escaped } from '../figures/words.js';
+import { withStudentQuestions } from '../assignments/own-questions.js';
+import { escapeMarkup } from '../figures/words.js';
 import * as library from '../index.js';
 import { ArgumentError } from '../model/errors.js';
 import { displaySymbol } from '../notebook/display.js';
-import type { ShownFeedback } from '../notebook/feedback.js';
-import { assignmentsIn, checkNamed } from './assignments.js';
-import { type Box, type HandedIn, openBox } from './box.node.js';
-import { neededOf, type Statement, statementsOf } from './cells.js';
+import type { DisplayableFeedback } from '../notebook/feedback.js';
+import { findAssignments, findCheck } from './assignments.js';
+import { type CheckCall, createSandbox, type Sandbox } from './box.node.js';
+import { findDependencies, parseStatements, type Statement } from './cells.js';
 
 /** How an answer was graded. */
 export interface Grade {
@@ -39,7 +39,7 @@ export interface GradingOptions {
 const ASKED_AGAIN = 300;
 
 /** Whether a cell hands something in. */
-export const isAssignment = (cell: string): boolean => assignmentsIn(cell).length > 0;
+export const isAssignment = (cell: string): boolean => findAssignments(cell).length > 0;
 
 /**
  * Grades what a cell hands in: the checks and engines run out here, and ask the functions of the cell in a box.
@@ -51,15 +51,15 @@ export async function gradeCell(
   cell: string,
   { student = '', ownCases = false, pictures = false }: GradingOptions = {},
 ): Promise<Grade[]> {
-  const all = (verdict: Grade['verdict'], message: string) => ungraded(cell, verdict, message);
+  const all = (verdict: Grade['verdict'], message: string) => zeroGrades(cell, verdict, message);
 
   let own: Statement[];
   try {
-    own = statementsOf(cell);
+    own = parseStatements(cell);
   } catch (error) {
     return all('wrong shape', `The cell is no TypeScript: ${(error as Error).message}`);
   }
-  const needed = neededOf(above.flatMap(readable), own);
+  const needed = findDependencies(above.flatMap(readable), own);
   const open = () => opened(needed, own);
   const { box, threw, lacked } = await open();
   const handedIn = box.limit() === null ? handedInTo(box) : [];
@@ -78,10 +78,10 @@ export async function gradeCell(
   }
   const grades: Grade[] = [];
   for (const one of handedIn) {
-    const called = checkNamed(one.name);
+    const called = findCheck(one.name);
     if (called === undefined) continue;
     box.asked.length = 0;
-    const feedback = askingAlso({ student, ownCases }, () => called(...one.given));
+    const feedback = withStudentQuestions({ student, ownCases }, () => called(...one.given));
     const { assignment, verdict, points, of, message } = feedback;
     const grade: Grade = { assignment, verdict, points, of, message };
     const [limit, missing] = [box.limit(), box.lacked()];
@@ -96,8 +96,8 @@ export async function gradeCell(
 }
 
 /** The same grade for all that a cell should hand in. */
-export const ungraded = (cell: string, verdict: Grade['verdict'], message: string): Grade[] =>
-  assignmentsIn(cell).map((one) => ({ ...one, verdict, points: 0, message }));
+export const zeroGrades = (cell: string, verdict: Grade['verdict'], message: string): Grade[] =>
+  findAssignments(cell).map((one) => ({ ...one, verdict, points: 0, message }));
 
 const lacks = (name: string): string =>
   `Your answer needs ${name}, which the grader does not have. Somebody will look at it.`;
@@ -107,12 +107,12 @@ const UNSTEADY =
   'Somebody will look at it.';
 
 /** As the notebook shows it; without the picture where the package that draws it is not installed. */
-async function htmlOf(feedback: ShownFeedback): Promise<string> {
+async function htmlOf(feedback: DisplayableFeedback): Promise<string> {
   try {
     return String((await feedback[displaySymbol]())['text/html']);
   } catch (error) {
     if (!(error instanceof ArgumentError)) throw error;
-    return escaped(feedback.message);
+    return escapeMarkup(feedback.message);
   }
 }
 
@@ -126,7 +126,7 @@ function readable(cell: string): Statement[] {
   if (known !== undefined) return known;
   let statements: Statement[] = [];
   try {
-    statements = statementsOf(cell);
+    statements = parseStatements(cell);
   } catch {}
   if (read.size >= MOST_READ) read.clear();
   read.set(cell, statements);
@@ -137,8 +137,8 @@ function readable(cell: string): Statement[] {
 async function opened(
   needed: readonly Statement[],
   own: readonly Statement[],
-): Promise<{ readonly box: Box; readonly threw: Error | null; readonly lacked: string | null }> {
-  const box = await openBox(NAMES);
+): Promise<{ readonly box: Sandbox; readonly threw: Error | null; readonly lacked: string | null }> {
+  const box = await createSandbox(NAMES);
   let lacked: string | null = null;
   /** What needs an engine is not here, nor what is made from that. */
   const run = ({ code, names, foreign }: Statement): Error | null => {
@@ -166,7 +166,7 @@ async function opened(
 /** Names that mean something in a notebook: those of the library, and Node's. */
 const NAMES = [...Object.keys(library), ...Object.getOwnPropertyNames(globalThis)];
 
-function handedInTo(box: Box): HandedIn[] {
+function handedInTo(box: Sandbox): CheckCall[] {
   try {
     return box.handedIn();
   } catch {
@@ -175,7 +175,7 @@ function handedInTo(box: Box): HandedIn[] {
 }
 
 /** Whether an answer says the same in a box of its own, asked backwards: one that counts the calls does not. */
-async function isSteady({ asked }: Box, open: () => ReturnType<typeof opened>): Promise<boolean> {
+async function isSteady({ asked }: Sandbox, open: () => ReturnType<typeof opened>): Promise<boolean> {
   const { box } = await open();
   handedInTo(box);
   const every = Math.max(1, Math.floor(asked.length / ASKED_AGAIN));

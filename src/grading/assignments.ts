@@ -1,10 +1,10 @@
 import { check } from '../notebook/check.js';
-import type { ShownFeedback } from '../notebook/feedback.js';
+import type { DisplayableFeedback } from '../notebook/feedback.js';
 
-export type Check = (...given: readonly unknown[]) => ShownFeedback;
+export type Check = (...given: readonly unknown[]) => DisplayableFeedback;
 
 const checks = check as unknown as { readonly [name: string]: Check | undefined };
-export const checkNamed = (name: string): Check | undefined =>
+export const findCheck = (name: string): Check | undefined =>
   Object.hasOwn(checks, name) ? checks[name] : undefined;
 
 /** An assignment that a cell hands in. */
@@ -16,11 +16,11 @@ export interface Assignment {
 }
 
 /** What a cell hands in, as it stands there: `check.bothAttack(mine)`, `check.survives('covering', mine)`. */
-export function assignmentsIn(cell: string): Assignment[] {
+export function findAssignments(cell: string): Assignment[] {
   return [...cell.matchAll(/\bcheck\s*\.\s*(\w+)\s*\(\s*(?:'([^']*)'|"([^"]*)")?/g)].flatMap(
     ([, name = '', ...words]) => {
       // The check says which one it is, even of nothing.
-      const feedback = checkNamed(name)?.(...words.filter((word) => word !== undefined));
+      const feedback = findCheck(name)?.(...words.filter((word) => word !== undefined));
       return feedback === undefined ? [] : [{ assignment: feedback.assignment, of: feedback.of }];
     },
   );

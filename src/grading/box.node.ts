@@ -5,7 +5,7 @@ import { newQuickJSWASMModuleFromVariant, newVariant, type QuickJSHandle } from 
 import { todo } from '../assignments/feedback.js';
 import { ArgumentError } from '../model/errors.js';
 import { code as INSIDE } from './inside-text.js';
-import { Values, writeBack } from './values.js';
+import { HostSerializer, writeBack } from './values.js';
 
 /** What ends an answer, and what the student is told. */
 const LIMITS = {
@@ -24,13 +24,13 @@ const MOST_STACK = 128 * 1024;
 const LONGEST = 1_000_000;
 
 /** A call of `check.NAME(…)` in a cell. */
-export interface HandedIn {
+export interface CheckCall {
   readonly name: string;
   readonly given: readonly unknown[];
 }
 
 /** A question that an answer was asked, and what it said. */
-export interface Asked {
+export interface RecordedCall {
   readonly id: number;
   readonly given: string;
   readonly said: string;
@@ -40,10 +40,10 @@ export interface Asked {
  * A box for the code of one submission: QuickJS in WebAssembly. It has no files, no network, no clock, and limits; nothing in it can
  * reach what is outside, but for functions that it was lent.
  */
-export interface Box {
+export interface Sandbox {
   /** @throws Error by whatever the code throws, or a limit */
   run(code: string): void;
-  handedIn(): HandedIn[];
+  handedIn(): CheckCall[];
   /** These names mean nothing from now on, since what they stand for is not to be had in here. */
   lack(names: readonly string[]): void;
   /** Such a name that was read since this was last asked, if one was. */
@@ -51,9 +51,9 @@ export interface Box {
   /** What ended it, in words for the student. A check may have caught what the box threw: this stays. */
   limit(): string | null;
   /** The questions from now on, in order. */
-  readonly asked: Asked[];
+  readonly asked: RecordedCall[];
   /** Asks what another box was asked; the text that it says. */
-  again(question: Asked): string;
+  again(question: RecordedCall): string;
 }
 
 /** So many questions are kept, to be asked again. */
@@ -78,7 +78,7 @@ const quickJS = newVariant(variant as never, {
  * @param names all that a notebook has: of the library, and of Node
  * @param isLasting whether each question has the whole limit of steps, and not all of them together: for code that is asked without end
  */
-export async function openBox(names: readonly string[], isLasting = false): Promise<Box> {
+export async function createSandbox(names: readonly string[], isLasting = false): Promise<Sandbox> {
   // A module of its own: who breaks the memory of one breaks nobody else's.
   const module = await newQuickJSWASMModuleFromVariant(quickJS);
   const runtime = module.newRuntime();
@@ -92,8 +92,8 @@ export async function openBox(names: readonly string[], isLasting = false): Prom
     return true;
   });
   const context = runtime.newContext();
-  const values = new Values(ask);
-  const asked: Asked[] = [];
+  const values = new HostSerializer(ask);
+  const asked: RecordedCall[] = [];
   /** Those functions that were handed in; others are made while they answer. */
   let handed = 0;
 
@@ -201,7 +201,7 @@ export async function openBox(names: readonly string[], isLasting = false): Prom
   }
 }
 
-const isHandedIn = (told: unknown): told is HandedIn => {
+const isHandedIn = (told: unknown): told is CheckCall => {
   const { name, given } = (told ?? {}) as { readonly name?: unknown; readonly given?: unknown };
   return typeof name === 'string' && Array.isArray(given);
 };

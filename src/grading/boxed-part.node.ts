@@ -1,11 +1,11 @@
-import { failureOf } from '../experiments/failure.js';
-import { literalsIn } from '../experiments/files/literals.js';
-import { type Protocol, protocolOf } from '../experiments/files/protocol.js';
-import { asCommonJs } from '../experiments/files/syntax.node.js';
+import { serializeError } from '../experiments/failure.js';
+import { inferParametersFromSource } from '../experiments/files/literals.js';
+import { type Protocol, protocolFromExport } from '../experiments/files/protocol.js';
+import { toCommonJs } from '../experiments/files/syntax.node.js';
 import { type Found, type Part, simulateBatch } from '../experiments/parallel-worker.node.js';
 import { ArgumentError } from '../model/errors.js';
 import { type System, system } from '../model/system.js';
-import { type Box, openBox } from './box.node.js';
+import { createSandbox, type Sandbox } from './box.node.js';
 
 /**
  * Counts a part whose protocol came as a text that nobody here trusts: its functions run in a box, one call at a time, and the
@@ -13,7 +13,7 @@ import { type Box, openBox } from './box.node.js';
  */
 export default async function countBoxed({ source, given, options }: Part): Promise<Found> {
   try {
-    const box = await openBox(NAMES, true);
+    const box = await createSandbox(NAMES, true);
     try {
       return simulateBatch(protocolIn(box, (source as { program: string }).program)(given), options);
     } catch (error) {
@@ -23,7 +23,7 @@ export default async function countBoxed({ source, given, options }: Part): Prom
       throw error;
     }
   } catch (error) {
-    return { failure: failureOf(error), isSandboxError: true };
+    return { failure: serializeError(error), isSandboxError: true };
   }
 }
 
@@ -58,15 +58,19 @@ interface Told {
   readonly parameters: unknown;
 }
 
-function protocolIn(box: Box, program: string): Protocol {
-  box.run(BEFORE + asCommonJs(program, 'protocol.js') + AFTER);
+function protocolIn(box: Sandbox, program: string): Protocol {
+  box.run(BEFORE + toCommonJs(program, 'protocol.js') + AFTER);
   // It may hand in whatever it likes, but as data: these are the parts that are read here.
   const { make, read, text, parameters } = (box.handedIn()[0]?.given[0] ?? {}) as Partial<Told>;
   const names = [read].flat().filter((name) => typeof name === 'string' && /^[\w$]{1,100}$/.test(name));
   const made =
     typeof make === 'function' ? (given: object): unknown => systemOf(make(given)) : systemOf(make);
-  const from = { name: 'protocol', place: 'protocol.js', reads: literalsIn(String(text), names as string[]) };
-  return protocolOf(made, from, parameters);
+  const from = {
+    name: 'protocol',
+    place: 'protocol.js',
+    reads: inferParametersFromSource(String(text), names as string[]),
+  };
+  return protocolFromExport(made, from, parameters);
 }
 
 /** Anything else is refused by whoever gets it. */

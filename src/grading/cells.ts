@@ -1,7 +1,7 @@
 import { type Node, parse } from 'acorn';
 import { transform } from 'sucrase';
 import { namesIn } from '../engines/threads/code.js';
-import type { Tree } from '../engines/threads/uses.js';
+import type { SyntaxNode } from '../engines/threads/uses.js';
 
 /**
  * A statement at the top of a cell, for a script in sloppy mode. Its declarations have become assignments to global variables: cells
@@ -18,7 +18,7 @@ export interface Statement {
 }
 
 /** @throws SyntaxError where it is no TypeScript */
-export function statementsOf(cell: string): Statement[] {
+export function parseStatements(cell: string): Statement[] {
   const { code } = transform(cell, {
     transforms: ['typescript'],
     disableESTransforms: true,
@@ -31,27 +31,31 @@ export function statementsOf(cell: string): Statement[] {
     allowAwaitOutsideFunction: true,
   });
   const textOf = ({ start, end }: Node) => code.slice(start, end);
-  return (body as unknown as Tree[]).flatMap((node): Statement[] => {
-    const statement = (node.type === 'ExportNamedDeclaration' && (node.declaration as Tree | null)) || node;
+  return (body as unknown as SyntaxNode[]).flatMap((node): Statement[] => {
+    const statement =
+      (node.type === 'ExportNamedDeclaration' && (node.declaration as SyntaxNode | null)) || node;
     const uses = namesIn(statement);
     const text = textOf(statement);
     switch (statement.type) {
       case 'ImportDeclaration':
         return [imported(statement)];
       case 'VariableDeclaration': {
-        const declared = statement.declarations as readonly (Tree & { id: Tree; init: Tree | null })[];
+        const declared = statement.declarations as readonly (SyntaxNode & {
+          id: SyntaxNode;
+          init: SyntaxNode | null;
+        })[];
         const names = declared.flatMap(({ id }) => [...namesIn(id)]);
         const set = declared.map(({ id, init }) => `(${textOf(id)} = ${init ? textOf(init) : 'undefined'});`);
         return [{ code: set.join(' '), names, uses }];
       }
       case 'ClassDeclaration': {
-        const name = (statement.id as Tree).name as string;
+        const name = (statement.id as SyntaxNode).name as string;
         return [{ code: `${name} = ${text}`, names: [name], uses }];
       }
       case 'FunctionDeclaration':
-        return [{ code: text, names: [(statement.id as Tree).name as string], uses }];
+        return [{ code: text, names: [(statement.id as SyntaxNode).name as string], uses }];
       case 'ExpressionStatement': {
-        const { type, left } = statement.expression as Tree;
+        const { type, left } = statement.expression as SyntaxNode;
         return [{ code: text, names: type === 'AssignmentExpression' ? [...namesIn(left)] : [], uses }];
       }
       default:
@@ -61,11 +65,11 @@ export function statementsOf(cell: string): Statement[] {
 }
 
 /** In the box all names of the library are there without an import. */
-function imported({ source, specifiers }: Tree): Statement {
-  const module = (source as Tree).value as string;
-  const pairs = (specifiers as Tree[]).map(({ imported, local }) => ({
-    name: (imported as Tree | undefined)?.name as string | undefined,
-    as: (local as Tree).name as string,
+function imported({ source, specifiers }: SyntaxNode): Statement {
+  const module = (source as SyntaxNode).value as string;
+  const pairs = (specifiers as SyntaxNode[]).map(({ imported, local }) => ({
+    name: (imported as SyntaxNode | undefined)?.name as string | undefined,
+    as: (local as SyntaxNode).name as string,
   }));
   const names = pairs.map(({ as }) => as);
   if (!/^quorumlab(\/|$)/.test(module)) return { code: '', names, uses: new Set(), foreign: module };
@@ -82,7 +86,7 @@ function imported({ source, specifiers }: Tree): Statement {
  * Of the cells above an assignment, the statements that its own need, directly or through others: the last one that declares a name
  * is the one that counts.
  */
-export function neededOf(above: readonly Statement[], own: readonly Statement[]): Statement[] {
+export function findDependencies(above: readonly Statement[], own: readonly Statement[]): Statement[] {
   const wanted = new Set(own.flatMap(({ uses }) => [...uses]));
   const done = new Set<string>();
   return above

@@ -2,15 +2,15 @@ import { createHash } from 'node:crypto';
 import { appendFileSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { dirname, join } from 'node:path';
-import { onlyOptions, wholeNumber } from '../model/check.js';
+import { checkInteger, checkOptionNames } from '../model/check.js';
 import { ArgumentError } from '../model/errors.js';
-import { grouped } from '../model/grouped.js';
-import { cellsOfFile, type FileCell } from '../notebook/ipynb.js';
+import { groupBy } from '../model/grouped.js';
+import { type FileCell, parseNotebookCells } from '../notebook/ipynb.js';
 import type { Grade, GradingOptions } from './answers.node.js';
-import { type Deadlines, daysLate, kept, timeOf } from './deadlines.js';
-import { type Grader, Graders } from './graders.node.js';
-import { bestOf, gradeNotebook } from './notebook.node.js';
-import { type Submission, submissionsIn } from './submissions.node.js';
+import { applyLatePenalty, countDaysLate, type Deadlines, parseTime } from './deadlines.js';
+import { type Grader, GraderPool } from './graders.node.js';
+import { gradeNotebook, pickBestGrade } from './notebook.node.js';
+import { findSubmissions, type Submission } from './submissions.node.js';
 
 /** What one student has got for one assignment. `missing`: most have handed it in, and this student has not. */
 export interface CourseGrade extends Omit<Grade, 'verdict'> {
@@ -48,10 +48,10 @@ const MOST_BYTES = 200_000_000;
  * grades.filter(({ verdict }) => verdict === 'by hand').length   // to be looked at
  */
 export async function gradeCourse(folder: string, options: CourseOptions = {}): Promise<CourseGrade[]> {
-  onlyOptions('gradeCourse', options, [
+  checkOptionNames('gradeCourse', options, [
     ...['workers', 'pictures', 'journal', 'deadlines', 'ownCases', 'onProgress', 'grader'],
   ]);
-  if (options.workers !== undefined) wholeNumber('workers', options.workers, 1);
+  if (options.workers !== undefined) checkInteger('workers', options.workers, 1);
   const {
     workers = availableParallelism(),
     pictures = false,
@@ -61,10 +61,10 @@ export async function gradeCourse(folder: string, options: CourseOptions = {}): 
     onProgress,
     grader,
   } = options;
-  const submissions = submissionsIn(folder);
+  const submissions = findSubmissions(folder);
   const known = journal === undefined ? new Map<string, CourseGrade[]>() : journalled(journal);
   const found: CourseGrade[][] = [];
-  const graders = new Graders();
+  const graders = new GraderPool();
   const waiting = submissions.entries();
   let done = 0;
   const work = async (): Promise<void> => {
@@ -90,14 +90,14 @@ export async function gradeCourse(folder: string, options: CourseOptions = {}): 
   }
   const all = found.flatMap((grades, i) => {
     const { path } = submissions[i] as Submission;
-    const handedIn = deadlines === null ? null : handedInAt(path);
+    const handedIn = deadlines === null ? null : readSubmissionTime(path);
     return grades.map((grade) => ({ ...grade, handedIn }));
   });
   return classOf(submissions, all, deadlines);
 }
 
 /** nbgrader writes the time beside the notebook; that of the file would be another one on each machine. */
-export function handedInAt(notebook: string): Date | null {
+export function readSubmissionTime(notebook: string): Date | null {
   const path = join(dirname(notebook), 'timestamp.txt');
   let text: string;
   try {
@@ -105,7 +105,7 @@ export function handedInAt(notebook: string): Date | null {
   } catch {
     return null;
   }
-  return timeOf(text, `'${path}'`);
+  return parseTime(text, `'${path}'`);
 }
 
 interface Content {
@@ -135,15 +135,15 @@ async function gradesOf(
   if (problem !== null) return unreadable(problem);
   let cells: FileCell[];
   try {
-    cells = cellsOfFile(bytes);
+    cells = parseNotebookCells(bytes);
   } catch (error) {
     if (!(error instanceof ArgumentError)) throw error;
     return unreadable(error.message);
   }
   const code = cells.filter(({ isCode }) => isCode);
   const grades = await gradeNotebook(cells, grader, { student, ...options });
-  return [...grouped(grades, ({ assignment }) => assignment).values()].map((same) => {
-    const { cell, ...grade } = bestOf(same);
+  return [...groupBy(grades, ({ assignment }) => assignment).values()].map((same) => {
+    const { cell, ...grade } = pickBestGrade(same);
     return { student, notebook, ...grade, answer: code[cell]?.source ?? '' };
   });
 }
@@ -162,13 +162,13 @@ function classOf(
   deadlines: Deadlines | null,
 ): CourseGrade[] {
   const students = new Set(submissions.map(({ student }) => student));
-  const assignments = grouped(
+  const assignments = groupBy(
     grades.filter(({ verdict }) => verdict !== 'unreadable'),
     ({ assignment }) => assignment,
   );
   /** Whoever renames a file has not written another notebook. */
   const homes = new Map([...assignments].map(([name, all]) => [name, mostCommon(all)]));
-  const ofStudent = grouped(grades, ({ student }) => student);
+  const ofStudent = groupBy(grades, ({ student }) => student);
   return [...students].flatMap((student) => {
     const own = ofStudent.get(student) ?? [];
     const unreadable = own.filter(({ verdict }) => verdict === 'unreadable');
@@ -176,7 +176,7 @@ function classOf(
       const notebook = homes.get(assignment) as string;
       const handedIn = own.filter((grade) => grade.assignment === assignment);
       if (handedIn.length > 0) {
-        return [bestOf(handedIn.map((grade) => inTime({ ...grade, notebook }, deadlines)))];
+        return [pickBestGrade(handedIn.map((grade) => inTime({ ...grade, notebook }, deadlines)))];
       }
       if (2 * new Set(all.map((grade) => grade.student)).size <= students.size) return [];
       const { verdict, message } = unreadable.find((one) => one.notebook === notebook) ?? MISSING;
@@ -191,13 +191,13 @@ function classOf(
 /** A grade with what is left of its points after the deadline of its notebook. */
 function inTime({ handedIn, ...grade }: HandedInGrade, deadlines: Deadlines | null): CourseGrade {
   if (deadlines === null) return grade;
-  const late = daysLate(deadlines, grade.notebook, handedIn);
-  return { ...grade, late, points: kept(deadlines, late, grade.points) };
+  const late = countDaysLate(deadlines, grade.notebook, handedIn);
+  return { ...grade, late, points: applyLatePenalty(deadlines, late, grade.points) };
 }
 
 /** The notebook that most have it in. */
 function mostCommon(grades: readonly CourseGrade[]): string {
-  const notebooks = [...grouped(grades, ({ notebook }) => notebook)];
+  const notebooks = [...groupBy(grades, ({ notebook }) => notebook)];
   return notebooks.reduce((a, b) => (b[1].length > a[1].length ? b : a))[0];
 }
 

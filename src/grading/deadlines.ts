@@ -1,8 +1,8 @@
-import { shown } from '../model/check.js';
+import { formatValue } from '../model/check.js';
 import { ArgumentError } from '../model/errors.js';
 
 /** What stands in the file `course.json` of a course. */
-export interface Settings {
+export interface CourseSettings {
   /** Null where no notebook has one. */
   readonly deadlines: Deadlines | null;
   /** Whether an assignment that asks for a value asks each student for that of their own case. */
@@ -27,7 +27,7 @@ const DAY = 24 * 60 * 60 * 1000;
  * @param name of the file, for errors
  * @throws ArgumentError that says what is wrong
  */
-export function settingsFrom(text: string, name: string): Settings {
+export function parseCourseSettings(text: string, name: string): CourseSettings {
   let file: { readonly due?: unknown; readonly late?: unknown; readonly ownCases?: unknown } | null;
   try {
     file = JSON.parse(text) as typeof file;
@@ -36,16 +36,18 @@ export function settingsFrom(text: string, name: string): Settings {
   }
   const { freeDays = 0, lostPerDay = 0 } = (file?.late ?? {}) as { freeDays?: unknown; lostPerDay?: unknown };
   if (typeof freeDays !== 'number' || freeDays < 0)
-    throw new ArgumentError(`late.freeDays in ${name} must be a number of days, but is ${shown(freeDays)}.`);
+    throw new ArgumentError(
+      `late.freeDays in ${name} must be a number of days, but is ${formatValue(freeDays)}.`,
+    );
   if (typeof lostPerDay !== 'number' || lostPerDay < 0 || lostPerDay > 1)
     throw new ArgumentError(
-      `late.lostPerDay in ${name} must be a share of the points, such as 0.1, but is ${shown(lostPerDay)}.`,
+      `late.lostPerDay in ${name} must be a share of the points, such as 0.1, but is ${formatValue(lostPerDay)}.`,
     );
   const ownCases = file?.ownCases ?? false;
   if (typeof ownCases !== 'boolean')
-    throw new ArgumentError(`ownCases in ${name} must be true or false, but is ${shown(ownCases)}.`);
+    throw new ArgumentError(`ownCases in ${name} must be true or false, but is ${formatValue(ownCases)}.`);
   const due = Object.entries(file?.due ?? {}).map(
-    ([notebook, time]) => [notebook, timeOf(time, `The deadline of ${notebook} in ${name}`)] as const,
+    ([notebook, time]) => [notebook, parseTime(time, `The deadline of ${notebook} in ${name}`)] as const,
   );
   return { ownCases, deadlines: due.length === 0 ? null : { due: new Map(due), freeDays, lostPerDay } };
 }
@@ -57,22 +59,24 @@ const TIME = /^(\d{4}-\d\d-\d\d)[ T](\d\d:\d\d(?::\d\d)?)(?:\.\d+)? ?(Z|UTC|[+-]
  *
  * @throws ArgumentError where it is none
  */
-export function timeOf(text: unknown, what: string): Date {
+export function parseTime(text: unknown, what: string): Date {
   const [, day, clock, zone = 'Z'] = TIME.exec(String(text)) ?? [];
   const time = new Date(`${day}T${clock}${zone === 'UTC' ? 'Z' : zone}`);
   if (!Number.isNaN(time.getTime())) return time;
-  throw new ArgumentError(`${what} must be a time, such as 2027-02-01 23:59 +01:00, but is ${shown(text)}.`);
+  throw new ArgumentError(
+    `${what} must be a time, such as 2027-02-01 23:59 +01:00, but is ${formatValue(text)}.`,
+  );
 }
 
 /** How many days too late a notebook came: 1 from the first second on. Whose time is not known was in time. */
-export function daysLate({ due }: Deadlines, notebook: string, handedIn: Date | null): number {
+export function countDaysLate({ due }: Deadlines, notebook: string, handedIn: Date | null): number {
   const until = due.get(notebook);
   if (until === undefined || handedIn === null) return 0;
   return Math.max(0, Math.ceil((handedIn.getTime() - until.getTime()) / DAY));
 }
 
 /** What is left of the points, to the hundredth. */
-export function kept({ freeDays, lostPerDay }: Deadlines, late: number, points: number): number {
+export function applyLatePenalty({ freeDays, lostPerDay }: Deadlines, late: number, points: number): number {
   const share = Math.max(0, 1 - lostPerDay * Math.max(0, late - freeDays));
   return Math.round(100 * share * points) / 100;
 }

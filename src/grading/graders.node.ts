@@ -1,16 +1,16 @@
 import { type ChildProcess, fork } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
-import { type Grade, type GradingOptions, ungraded } from './answers.node.js';
+import { type Grade, type GradingOptions, zeroGrades } from './answers.node.js';
 
 /** A cell to be graded, with the cells above it. */
-export interface Job extends Required<GradingOptions> {
+export interface GradingJob extends Required<GradingOptions> {
   readonly above: readonly string[];
   readonly cell: string;
 }
 
 /** Whoever grades a cell: a process of this machine, or another machine. */
 export interface Grader {
-  readonly grade: (job: Job) => Promise<readonly Grade[]>;
+  readonly grade: (job: GradingJob) => Promise<readonly Grade[]>;
 }
 
 const CHILD = fileURLToPath(new URL('./child.node.js', import.meta.url));
@@ -22,11 +22,11 @@ const PATIENCE = 300_000;
  * Grades in processes of their own, so that no submission can end the one that keeps the points. They have no environment, and may
  * write no file and start no program, where Node can forbid it. One that is late or dead is replaced.
  */
-export class Graders implements Grader {
+export class GraderPool implements Grader {
   private readonly children = new Set<ChildProcess>();
   private readonly idle = new Set<ChildProcess>();
 
-  async grade(job: Job): Promise<readonly Grade[]> {
+  async grade(job: GradingJob): Promise<readonly Grade[]> {
     const [idle] = this.idle;
     const child = idle ?? this.start();
     this.idle.delete(child);
@@ -45,7 +45,7 @@ export class Graders implements Grader {
     if (!isReady) throw new Error('The grading process did not start.');
     const message =
       reply === 'timeout' ? 'Your code did not come to an end.' : 'Your code used more memory than there is.';
-    return ungraded(job.cell, 'stopped', message);
+    return zeroGrades(job.cell, 'stopped', message);
   }
 
   /** Kills all processes. Unfinished calls of `grade` reject. */

@@ -2,10 +2,10 @@
  * Grades notebooks for another program, which is nbgrader (`nbgrader/`): for each line that it reads, a notebook as JSON, it writes one.
  */
 import { createInterface } from 'node:readline';
-import { grouped } from '../model/grouped.js';
-import { Graders } from './graders.node.js';
-import { bestOf, gradeNotebook } from './notebook.node.js';
-import { shownGrade } from './tables.js';
+import { groupBy } from '../model/grouped.js';
+import { GraderPool } from './graders.node.js';
+import { gradeNotebook, pickBestGrade } from './notebook.node.js';
+import { renderGrade } from './tables.js';
 
 interface Asked {
   readonly student: string;
@@ -15,15 +15,15 @@ interface Asked {
   readonly cells: readonly string[];
 }
 
-const graders = new Graders();
+const graders = new GraderPool();
 for await (const line of createInterface({ input: process.stdin })) {
   const { student, ownCases, cells } = JSON.parse(line) as Asked;
   const code = cells.map((source) => ({ isCode: true, source, printed: '' }));
   const grades = await gradeNotebook(code, graders, { student, ownCases, pictures: true });
   const answer = {
-    outputs: grades.map((grade) => ({ cell: grade.cell, html: shownGrade(grade) })),
-    grades: [...grouped(grades, ({ assignment }) => assignment).values()].map((same) => {
-      const { assignment, verdict, points } = bestOf(same);
+    outputs: grades.map((grade) => ({ cell: grade.cell, html: renderGrade(grade) })),
+    grades: [...groupBy(grades, ({ assignment }) => assignment).values()].map((same) => {
+      const { assignment, verdict, points } = pickBestGrade(same);
       return { assignment, verdict, points };
     }),
   };

@@ -1,7 +1,7 @@
 import { basename, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { ArgumentError } from '../model/errors.js';
-import { assignmentsIn } from './assignments.js';
+import { findAssignments } from './assignments.js';
 import type { Cell, Notebook } from './release.js';
 import { serializeNotebook } from './serialize-notebook.js';
 
@@ -15,7 +15,7 @@ const PACKAGE = fileURLToPath(new URL('../../', import.meta.url));
  * @param notebooks by their names, without `.ipynb`
  * @returns texts, by their paths in the folder
  */
-export function courseFiles(
+export function createCourseFiles(
   folder: string,
   notebooks: ReadonlyMap<string, Notebook>,
   { ownCases = false } = {},
@@ -39,7 +39,7 @@ export function courseFiles(
 function withPoints(notebook: Notebook, name: string): Notebook {
   const cells = notebook.cells.map((cell): Cell => {
     if (cell.cell_type !== 'code') return cell;
-    const [one, another] = assignmentsIn([cell.source].flat().join('')).filter(({ of }) => of > 0);
+    const [one, another] = findAssignments([cell.source].flat().join('')).filter(({ of }) => of > 0);
     if (one === undefined) return cell;
     if (another !== undefined) {
       throw new ArgumentError(

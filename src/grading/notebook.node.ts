@@ -38,7 +38,7 @@ function disputed(grade: Grade, printed: string): Grade {
  * Of several grades for the same assignment the one that counts: who has copied a cell, and gone on in one of them, gets what the
  * better one is worth.
  */
-export const bestOf = <One extends Counted>(grades: readonly One[]): One =>
+export const pickBestGrade = <One extends Counted>(grades: readonly One[]): One =>
   grades.reduce((best, one) => (isBetter(one, best) ? one : best));
 
 type Counted = { readonly verdict: string; readonly points: number };

@@ -1,4 +1,4 @@
-import { NAMED, YOUR_NAME } from '../assignments/named.js';
+import { NAME_PLACEHOLDER, PER_STUDENT_CHECKS } from '../assignments/named.js';
 
 /** What is changed of a notebook's file; all else stays. */
 export interface Notebook {
@@ -20,7 +20,7 @@ const GUESS = '**Guess.**';
  * @param notebook of format 4
  * @param options.ownCases whether answers that are values are asked for with the student's name, which makes the case
  */
-export function forStudents<Given extends Notebook>(notebook: Given, { ownCases = false } = {}): Given {
+export function createStudentCopy<Given extends Notebook>(notebook: Given, { ownCases = false } = {}): Given {
   /** Whether a guess is asked for, and whether a cell after it has shown the result. */
   let [isAsked, isShown] = [false, false];
   const cells = notebook.cells.map((cell) => {
@@ -53,7 +53,10 @@ const importsCheck = (cell: string): boolean =>
 
 /** `check.chain(stops)` becomes `check.chain(stops, 'your name')`. */
 const withName = (cell: string): string =>
-  cell.replace(new RegExp(`(\\bcheck\\.(?:${NAMED.join('|')})\\(\\w+)\\)`, 'g'), `$1, '${YOUR_NAME}')`);
+  cell.replace(
+    new RegExp(`(\\bcheck\\.(?:${PER_STUDENT_CHECKS.join('|')})\\(\\w+)\\)`, 'g'),
+    `$1, '${NAME_PLACEHOLDER}')`,
+  );
 
 const withoutSolutions = (text: string): string =>
   text.replace(/<details>\s*<summary>Solution<\/summary>[\s\S]*?<\/details>\s*/g, '');

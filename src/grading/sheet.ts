@@ -1,4 +1,4 @@
-import { assignmentsIn } from './assignments.js';
+import { findAssignments } from './assignments.js';
 import * as constructors from './library.js';
 import type { Cell, Notebook } from './release.js';
 
@@ -8,10 +8,10 @@ import type { Cell, Notebook } from './release.js';
  *
  * @returns null where it has none
  */
-export function sheetOf<Given extends Notebook>(notebook: Given): Given | null {
+export function createAssignmentSheet<Given extends Notebook>(notebook: Given): Given | null {
   const { cells } = notebook;
   const isGraded = (cell: Cell | undefined): boolean =>
-    cell?.cell_type === 'code' && assignmentsIn(textOf(cell)).some(({ of }) => of > 0);
+    cell?.cell_type === 'code' && findAssignments(textOf(cell)).some(({ of }) => of > 0);
   const own = cells.filter(
     (cell, i) => isGraded(cell) || (cell.cell_type === 'markdown' && isGraded(cells[i + 1])),
   );

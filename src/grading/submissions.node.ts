@@ -1,7 +1,7 @@
 import { readdirSync } from 'node:fs';
 import { basename, join, relative, sep } from 'node:path';
 import { ArgumentError } from '../model/errors.js';
-import { grouped } from '../model/grouped.js';
+import { groupBy } from '../model/grouped.js';
 
 /** A notebook that a student has handed in. */
 export interface Submission {
@@ -17,7 +17,7 @@ export interface Submission {
  *
  * @throws ArgumentError where the folder cannot be read, or has no notebook in it
  */
-export function submissionsIn(folder: string): Submission[] {
+export function findSubmissions(folder: string): Submission[] {
   const submissions = notebooksIn(folder).flatMap((path): InFolder[] => {
     const parts = relative(folder, path).split(sep);
     const [place = ''] = parts;
@@ -34,11 +34,11 @@ export function submissionsIn(folder: string): Submission[] {
  * Folders that stand where a student's would, and hold nothing but what a platform packs: many programs unpack into a folder of their own.
  * They count as a student's all the same, since students choose what is in theirs.
  */
-export function packsIn(folder: string): string[] {
+export function findNestedDownloads(folder: string): string[] {
   const paths = notebooksIn(folder).map((path) => relative(folder, path).split(sep));
   const isPacked = ([, inside = '', ...deeper]: readonly string[]): boolean =>
     deeper.length === 0 ? CANVAS.test(inside) : MOODLE.test(inside);
-  const places = grouped(
+  const places = groupBy(
     paths.filter(({ length }) => length > 1),
     ([place = '']) => place,
   );
@@ -69,10 +69,10 @@ function fromCanvas(file: string, path: string): InFolder[] {
 function distinct(submissions: readonly InFolder[]): Submission[] {
   const isShared = (own: readonly InFolder[]): boolean =>
     new Set(own.map(({ canvas }) => canvas)).size > 1 ||
-    [...grouped(own, ({ notebook }) => notebook).values()].some(
+    [...groupBy(own, ({ notebook }) => notebook).values()].some(
       (same) => new Set(same.map(({ place }) => place)).size > 1,
     );
-  return [...grouped(submissions, ({ student }) => student).values()].flatMap((own) => {
+  return [...groupBy(submissions, ({ student }) => student).values()].flatMap((own) => {
     const shared = isShared(own);
     return own.map(({ place, ...one }) => (shared ? { ...one, student: place } : one));
   });

@@ -1,12 +1,12 @@
 import { csvFormat, csvFormatRows } from 'd3-dsv';
-import { escaped } from '../figures/words.js';
-import { grouped } from '../model/grouped.js';
-import { alike } from './alike.js';
+import { escapeMarkup } from '../figures/words.js';
+import { groupBy } from '../model/grouped.js';
+import { findSimilarAnswers } from './alike.js';
 import type { Grade } from './answers.node.js';
 import type { CourseGrade } from './course.node.js';
 
 /** A row for each student and assignment. */
-export function gradesCsv(grades: readonly CourseGrade[]): string {
+export function formatGradesCsv(grades: readonly CourseGrade[]): string {
   return `${csvFormat(
     grades.map(({ student, notebook, assignment, points, of, verdict, message, late }) => ({
       student: asText(student),
@@ -26,12 +26,12 @@ export function gradesCsv(grades: readonly CourseGrade[]): string {
  *
  * @param addressOf adds a column with e-mail addresses. Who has none is left out: Moodle takes no file with somebody it does not know.
  */
-export function totalsCsv(
+export function formatTotalsCsv(
   grades: readonly CourseGrade[],
   addressOf?: (student: string) => string | null,
 ): string {
   const notebooks = notebooksOf(grades);
-  const rows = [...grouped(grades, ({ student }) => student)].flatMap(([student, own]) => {
+  const rows = [...groupBy(grades, ({ student }) => student)].flatMap(([student, own]) => {
     const address = addressOf?.(student);
     if (address === null) return [];
     const names = address === undefined ? [student] : [student, address];
@@ -47,12 +47,12 @@ export function totalsCsv(
  *
  * @param numbers those of students, where they are known
  */
-export function canvasCsv(
+export function formatCanvasCsv(
   grades: readonly CourseGrade[],
   numbers: ReadonlyMap<string, string | undefined> = new Map(),
 ): string {
   const notebooks = notebooksOf(grades);
-  const students = [...grouped(grades, ({ student }) => student)];
+  const students = [...groupBy(grades, ({ student }) => student)];
   /** What can be had in a notebook: whoever has not handed it all in has less to show. */
   const most = notebooks.map((_, i) =>
     Math.max(
@@ -118,23 +118,23 @@ ${body}
 `;
 
 /** For the teacher: what went wrong, and how often. */
-export function classPage(grades: readonly CourseGrade[]): string {
+export function renderClassPage(grades: readonly CourseGrade[]): string {
   const students = new Set(grades.map(({ student }) => student)).size;
-  const assignments = grouped(
+  const assignments = groupBy(
     grades,
     ({ notebook, assignment }) => `${notebook}: ${assignment || 'unreadable'}`,
   );
   const sections = [...assignments].sort(byName).map(([name, all]) => {
     const mistakes = [
-      ...grouped(all, ({ verdict, message }) => `${verdict}\n${verdict === 'right' ? '' : message}`),
+      ...groupBy(all, ({ verdict, message }) => `${verdict}\n${verdict === 'right' ? '' : message}`),
     ]
       .map(([, same]) => same as [CourseGrade, ...CourseGrade[]])
       .sort((a, b) => b.length - a.length)
       .map(([{ verdict, message }, ...others]) => {
-        const said = verdict === 'right' ? '' : escaped(message);
+        const said = verdict === 'right' ? '' : escapeMarkup(message);
         return `<tr><td class="number">${others.length + 1} of ${all.length}</td><td>${verdict}</td><td>${said}</td></tr>`;
       });
-    return `<h2>${escaped(name)}</h2>\n<table>${mistakes.join('\n')}</table>`;
+    return `<h2>${escapeMarkup(name)}</h2>\n<table>${mistakes.join('\n')}</table>`;
   });
   return page(
     'What the class has handed in',
@@ -147,7 +147,7 @@ const MOST_BESIDE = 3;
 
 /** Answers that are the same but for names, side by side. */
 function alikeSection(grades: readonly CourseGrade[]): string {
-  const groups = alike(grades);
+  const groups = findSimilarAnswers(grades);
   if (groups.length === 0) return '';
   const shown = groups.map((group) => {
     const [{ assignment }] = group as [CourseGrade];
@@ -155,10 +155,10 @@ function alikeSection(grades: readonly CourseGrade[]): string {
       .slice(0, MOST_BESIDE)
       .map(
         ({ student, answer = '' }) =>
-          `<figure><figcaption><strong>${escaped(student)}</strong></figcaption><pre>${escaped(answer)}</pre></figure>`,
+          `<figure><figcaption><strong>${escapeMarkup(student)}</strong></figcaption><pre>${escapeMarkup(answer)}</pre></figure>`,
       );
-    const others = group.slice(MOST_BESIDE).map(({ student }) => escaped(student));
-    return `<h3>Assignment ${escaped(assignment)}, ${group.length} students</h3>
+    const others = group.slice(MOST_BESIDE).map(({ student }) => escapeMarkup(student));
+    return `<h3>Assignment ${escapeMarkup(assignment)}, ${group.length} students</h3>
 <div class="beside">${beside.join('')}</div>${others.length === 0 ? '' : `\n<p>And: ${others.join(', ')}.</p>`}`;
   });
   return `<h2>The same but for names</h2>
@@ -171,25 +171,25 @@ const byName = ([a]: readonly [string, unknown], [b]: readonly [string, unknown]
   a.localeCompare(b, 'en', { numeric: true });
 
 /** For a student: each assignment with what the check has to say. */
-export function studentPage(student: string, grades: readonly CourseGrade[]): string {
+export function renderStudentPage(student: string, grades: readonly CourseGrade[]): string {
   const of = grades.reduce((sum, one) => sum + one.of, 0);
   const sections = grades.map(
     (grade) =>
-      `<h2>${escaped(grade.notebook)}${grade.assignment && `, assignment ${escaped(grade.assignment)}`}</h2>\n` +
-      `${shownGrade(grade)}${lateness(grade)}`,
+      `<h2>${escapeMarkup(grade.notebook)}${grade.assignment && `, assignment ${escapeMarkup(grade.assignment)}`}</h2>\n` +
+      `${renderGrade(grade)}${lateness(grade)}`,
   );
-  return page(escaped(student), `<p>${pointsOf(grades)} of ${of} points.</p>\n${sections.join('\n')}`);
+  return page(escapeMarkup(student), `<p>${pointsOf(grades)} of ${of} points.</p>\n${sections.join('\n')}`);
 }
 
 /** What the check has to say: with the run that shows it, where there is one. */
-export const shownGrade = ({
+export const renderGrade = ({
   verdict,
   points,
   of,
   message,
   html,
 }: Omit<Grade, 'verdict'> & { readonly verdict: string }): string =>
-  html ?? `<p><strong>${verdict}</strong> (${points} of ${of} points). ${escaped(message)}</p>`;
+  html ?? `<p><strong>${verdict}</strong> (${points} of ${of} points). ${escapeMarkup(message)}</p>`;
 
 const lateness = ({ late = 0, points }: CourseGrade): string =>
   late === 0 ? '' : `\n<p>${late} ${late === 1 ? 'day' : 'days'} late: ${points} points count.</p>`;

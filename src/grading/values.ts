@@ -6,7 +6,7 @@
 type Call = (...given: unknown[]) => unknown;
 type Told = null | boolean | number | string | readonly Told[] | { readonly [key: string]: Told };
 
-export class Values {
+export class HostSerializer {
   /** So many functions of the box are known here. */
   functions = 0;
   /** Functions of the outside that the box may call. */

@@ -1,4 +1,4 @@
-import { shown } from './check.js';
+import { formatValue } from './check.js';
 import { ArgumentError } from './errors.js';
 import type { Delay } from './network.js';
 import type { Value } from './value.js';
@@ -51,7 +51,7 @@ export const broadcast = <Message>(message: Message): Action<Message> => ({ acti
 export const toEveryone = <Message>(self: { readonly id: number }, message: Message): Action<Message>[] => {
   if (typeof (self as { id?: unknown } | null | undefined)?.id !== 'number') {
     throw new ArgumentError(
-      `toEveryone takes the handler's self and then the message, but for self was given ${shown(self)}.`,
+      `toEveryone takes the handler's self and then the message, but for self was given ${formatValue(self)}.`,
     );
   }
   return [broadcast(message), send(self.id, message)];

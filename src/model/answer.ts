@@ -1,11 +1,11 @@
 import type { Action } from './actions.js';
-import { shown } from './check.js';
+import { formatValue } from './check.js';
 import { ArgumentError, ProtocolError } from './errors.js';
 import type { Effect } from './event.js';
-import { kept, NotAValue, refuseHidden } from './kept.js';
-import { checkedDelay, type Delay, type RandomDelay } from './network.js';
+import { freezeCanonical, NotAValue, rejectHiddenProperties } from './kept.js';
+import { checkDelay, type Delay, type RandomDelay } from './network.js';
 import type { System } from './system.js';
-import { firstDifference, isSame, type Value } from './value.js';
+import { deepEqual, firstDifference, type Value } from './value.js';
 
 const ACTIONS: readonly unknown[] = [
   'send',
@@ -27,7 +27,7 @@ export const isChance = (chance: unknown): boolean =>
   typeof chance === 'number' && chance >= 0 && chance <= 1;
 
 /** What a handler returned, read and checked. */
-export interface Answer {
+export interface HandlerResult {
   readonly state: Value;
   readonly decisions: readonly Value[];
   readonly effects: readonly Effect[];
@@ -41,14 +41,14 @@ export interface Answer {
  *   copy would lose
  * @throws ProtocolError saying which part of the answer is not allowed, and what is
  */
-export function readAnswer(
+export function parseHandlerResult(
   system: System,
   id: number,
   handler: string,
   answer: unknown,
   earlier: readonly Value[],
   isKnown = false,
-): Answer {
+): HandlerResult {
   const by: Handler = { system, id, handler, isKnown };
   const isList = Array.isArray(answer);
   const next: unknown = isList ? answer[0] : answer;
@@ -96,7 +96,7 @@ function readAction(by: Handler, given: unknown, number: number, read: Reading):
       if (!Number.isInteger(action.to) || action.to < 0 || action.to >= by.system.nodes) {
         refuse(
           by,
-          `${where(number)} sends to node ${shown(action.to)}; the nodes are 0 to ${by.system.nodes - 1}.`,
+          `${where(number)} sends to node ${formatValue(action.to)}; the nodes are 0 to ${by.system.nodes - 1}.`,
         );
       }
       effects.push({
@@ -124,7 +124,7 @@ function readAction(by: Handler, given: unknown, number: number, read: Reading):
       if (!isSides(action.sides)) {
         refuse(
           by,
-          `${where(number)} tosses ${action.name} with ${shown(action.sides)} sides; it needs a whole number from 1.`,
+          `${where(number)} tosses ${action.name} with ${formatValue(action.sides)} sides; it needs a whole number from 1.`,
         );
       }
       effects.push({ action: 'toss', name: action.name, sides: action.sides });
@@ -134,7 +134,7 @@ function readAction(by: Handler, given: unknown, number: number, read: Reading):
       if (!isChance(action.chance)) {
         refuse(
           by,
-          `${where(number)} flips ${action.name} with the chance ${shown(action.chance)}; it needs a number from 0 to 1.`,
+          `${where(number)} flips ${action.name} with the chance ${formatValue(action.chance)}; it needs a number from 0 to 1.`,
         );
       }
       effects.push({ action: 'toss', name: action.name, sides: 2, chance: action.chance });
@@ -148,7 +148,7 @@ function readAction(by: Handler, given: unknown, number: number, read: Reading):
     default:
       refuse(
         by,
-        `${where(number)} is ${shown(given)}; actions are made by send, broadcast, setTimer, cancelTimer, toss, flip and decide` +
+        `${where(number)} is ${formatValue(given)}; actions are made by send, broadcast, setTimer, cancelTimer, toss, flip and decide` +
           `${Array.isArray(given) ? ' (spread a list of them: ...list)' : ''}.`,
       );
   }
@@ -166,11 +166,11 @@ function delayOf(
   if (typeof delay !== 'object' || delay === null || !('law' in delay)) {
     return refuse(
       by,
-      `${where(number)} sets timer ${name} to ${shown(delay)} ms; a delay is a number of at least 0, or random, such as uniform(150, 300).`,
+      `${where(number)} sets timer ${name} to ${formatValue(delay)} ms; a delay is a number of at least 0, or random, such as uniform(150, 300).`,
     );
   }
   try {
-    const law = checkedDelay(plain(by, delay, `the delay of timer ${name}`) as unknown as Delay);
+    const law = checkDelay(plain(by, delay, `the delay of timer ${name}`) as unknown as Delay);
     return law.law === 'constant' ? law.delay : law;
   } catch (error) {
     if (!(error instanceof ArgumentError)) throw error;
@@ -181,7 +181,7 @@ function delayOf(
 /** Many nodes are often sent equal messages, one by one: then one copy does for all. */
 function sentMessage(by: Handler, message: unknown, number: number, before: readonly Effect[]): Value {
   const last = before[before.length - 1];
-  const isCopied = !by.isKnown && last?.action === 'send' && isSame(last.message, message);
+  const isCopied = !by.isKnown && last?.action === 'send' && deepEqual(last.message, message);
   return isCopied ? last.message : messageOf(by, message, number);
 }
 
@@ -204,14 +204,14 @@ function known(by: Handler, kind: 'timer' | 'toss', name: unknown, number: numbe
   const instead = handlers.length > 0 ? `it has ${handlers.join(', ')}` : `it has none (add ${kind}: { … })`;
   refuse(
     by,
-    `${where(number)} names the ${kind} ${shown(name)}, for which the role has no handler; ${instead}.`,
+    `${where(number)} names the ${kind} ${formatValue(name)}, for which the role has no handler; ${instead}.`,
   );
 }
 
 function plain(by: Handler, value: unknown, what: string): Value {
   try {
-    if (!by.isKnown) return kept(value, what);
-    refuseHidden(value, what);
+    if (!by.isKnown) return freezeCanonical(value, what);
+    rejectHiddenProperties(value, what);
     return value as Value;
   } catch (error) {
     if (!(error instanceof NotAValue)) throw error;

@@ -4,7 +4,7 @@ import type { NodeEvent } from './event.js';
 import { reverseKeys } from './key-order.js';
 import type { AnyRole, Self } from './role.js';
 import type { System } from './system.js';
-import { copied, firstDifference, type Value } from './value.js';
+import { deepCopy, firstDifference, type Value } from './value.js';
 
 /**
  * A handler with its arguments, ready to be called. All ways throw a ProtocolError where it throws. (A class, since three
@@ -12,10 +12,10 @@ import { copied, firstDifference, type Value } from './value.js';
  */
 export class BoundHandler {
   private readonly call: Call;
-  private readonly given: Given;
+  private readonly given: HandlerArguments;
   private readonly name: string;
 
-  constructor(call: Call, given: Given, name: string) {
+  constructor(call: Call, given: HandlerArguments, name: string) {
     this.call = call;
     this.given = given;
     this.name = name;
@@ -54,11 +54,11 @@ export class BoundHandler {
     });
   }
 
-  private lend(): Given {
-    return copied(this.given as unknown as Value) as unknown as Given;
+  private lend(): HandlerArguments {
+    return deepCopy(this.given as unknown as Value) as unknown as HandlerArguments;
   }
 
-  private callWith(lent: Given): unknown {
+  private callWith(lent: HandlerArguments): unknown {
     try {
       return this.call(lent);
     } catch (error) {
@@ -69,23 +69,23 @@ export class BoundHandler {
 }
 
 /** The handler for an event; null where the role has none for it. */
-export function boundHandler(
+export function bindHandler(
   system: System,
   id: number,
   state: Value,
   event: NodeEvent,
   handler: string,
 ): BoundHandler | null {
-  const call = callFor(system.roles[id] as AnyRole, event);
+  const call = findHandler(system.roles[id] as AnyRole, event);
   if (call === null) return null;
   const message = event.event === 'message' ? event.message : null;
-  return new BoundHandler(call, { state, message, self: selfOf(system, id) }, handler);
+  return new BoundHandler(call, { state, message, self: getSelf(system, id) }, handler);
 }
 
 const selves = markAsCache(new WeakMap<System, Self[]>());
 
 /** What node `id` knows of itself: the same frozen object each time. */
-export function selfOf(system: System, id: number): Self {
+export function getSelf(system: System, id: number): Self {
   let known = selves.get(system);
   if (known === undefined) {
     known = Array.from({ length: system.nodes }, (_, node) =>
@@ -96,15 +96,15 @@ export function selfOf(system: System, id: number): Self {
   return known[id] as Self;
 }
 
-export type Call = (given: Given) => unknown;
+export type Call = (given: HandlerArguments) => unknown;
 
-export interface Given {
+export interface HandlerArguments {
   readonly state: Value;
   readonly message: Value;
   readonly self: Self;
 }
 
-export function callFor(role: AnyRole, event: NodeEvent): Call | null {
+export function findHandler(role: AnyRole, event: NodeEvent): Call | null {
   switch (event.event) {
     case 'start':
       return ({ self }) => role.start(self);

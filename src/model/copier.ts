@@ -1,8 +1,8 @@
-import { kept } from './kept.js';
+import { freezeCanonical } from './kept.js';
 import type { Value } from './value.js';
 
 /**
- * Copies the values that one place in a program makes, such as the states of a role. It does what {@link kept} does, many times
+ * Copies the values that one place in a program makes, such as the states of a role. It does what {@link freezeCanonical} does, many times
  * faster: for each set of keys it generates a function, in which an access by name is a single instruction.
  *
  * A copy belongs to whoever asked for it, since only its large or deep parts are shared, and those are frozen.
@@ -17,7 +17,7 @@ export class Copier {
       const copied = copy(value);
       if (copied !== undefined) return copied;
     }
-    const checked = kept(value, 'a value');
+    const checked = freezeCanonical(value, 'a value');
     if (canGenerate && this.copies.length < MOST_KINDS && isSmallRecord(checked)) {
       this.copies.push(copyOf(Object.keys(checked), Object.getPrototypeOf(value)));
     }
@@ -68,7 +68,7 @@ function copyOf(keys: readonly string[], prototype: unknown): Copy {
 }
 
 const part = (value: unknown): Value =>
-  isAsItIs(value) ? value : Array.isArray(value) ? list(value) : kept(value, 'a value', 1);
+  isAsItIs(value) ? value : Array.isArray(value) ? list(value) : freezeCanonical(value, 'a value', 1);
 
 /** A zero is not, since it may be a negative one. */
 const isAsItIs = (value: unknown): value is Value =>
@@ -77,17 +77,18 @@ const isAsItIs = (value: unknown): value is Value =>
   typeof value === 'boolean' ||
   value === null;
 
-const EMPTY: Value = kept([], 'a value');
+const EMPTY: Value = freezeCanonical([], 'a value');
 
 /** Short lists of numbers and texts are copied each time, which takes less than to freeze them once. */
 function list(given: readonly unknown[]): Value {
   if (given === EMPTY) return EMPTY;
-  if (given.length > MOST_PARTS || (given.constructor as unknown) !== Array) return kept(given, 'a value', 1);
+  if (given.length > MOST_PARTS || (given.constructor as unknown) !== Array)
+    return freezeCanonical(given, 'a value', 1);
   if (given.length === 0) return EMPTY;
   const copy = given.slice();
   for (let i = 0; i < copy.length; i++) {
     if (copy[i] === 0) copy[i] = 0;
-    else if (!isAsItIs(copy[i])) return kept(given, 'a value', 1);
+    else if (!isAsItIs(copy[i])) return freezeCanonical(given, 'a value', 1);
   }
   return copy as Value;
 }

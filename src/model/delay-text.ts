@@ -1,6 +1,6 @@
-import { shown } from './check.js';
+import { formatValue } from './check.js';
 import { ArgumentError } from './errors.js';
-import { checkedDelay, type Delay } from './network.js';
+import { checkDelay, type Delay } from './network.js';
 
 /** Of each law, the numbers that its text has, in their order. */
 const NUMBERS: { readonly [law: string]: readonly string[] } = {
@@ -20,22 +20,22 @@ const DECIMAL = /^[+-]?(\d+\.?\d*|\.\d+)(e[+-]?\d+)?$/i;
  * @example
  * delayOf('uniform:1:4')   // { law: 'uniform', low: 1, high: 4 }
  */
-export function delayOf(text: string): Delay {
+export function parseDelay(text: string): Delay {
   const [law = '', ...given] = text.split(':').map((part) => part.trim());
   const names = Object.hasOwn(NUMBERS, law) ? (NUMBERS[law] as readonly string[]) : null;
   if (names?.length !== given.length || !given.every((number) => DECIMAL.test(number))) {
     throw new ArgumentError(
-      `delay must be constant:MS, uniform:FROM:TO, exponential:MEAN or pareto:SHAPE:MINIMUM, but is ${shown(text)}.`,
+      `delay must be constant:MS, uniform:FROM:TO, exponential:MEAN or pareto:SHAPE:MINIMUM, but is ${formatValue(text)}.`,
     );
   }
-  return checkedDelay({
+  return checkDelay({
     law,
     ...Object.fromEntries(names.map((name, i) => [name, Number(given[i])])),
   } as Delay);
 }
 
-/** The text that {@link delayOf} reads as this delay. */
-export const delayText = (delay: Delay): string =>
+/** The text that {@link parseDelay} reads as this delay. */
+export const serializeDelay = (delay: Delay): string =>
   [
     delay.law,
     ...(NUMBERS[delay.law] as readonly string[]).map(

@@ -2,16 +2,16 @@ import type { Action } from './actions.js';
 import { isAction, isChance, isSides } from './answer.js';
 import { Copier } from './copier.js';
 import { handlerName, type NodeEvent } from './event.js';
-import { kept } from './kept.js';
-import { checkedDelay, type Delay, type RandomDelay } from './network.js';
-import { ask, type Player, playersOf, UNHEARD } from './player.js';
+import { freezeCanonical } from './kept.js';
+import { checkDelay, type Delay, type RandomDelay } from './network.js';
+import { callHandler, createHandlerTables, type HandlerTable, NO_HANDLER } from './player.js';
 import { spotCheck } from './spot-check.js';
-import { type Local, MOST_TO_ITSELF } from './step.js';
+import { type Local, MAX_SELF_MESSAGES } from './step.js';
 import type { System } from './system.js';
-import { isSame, type Value } from './value.js';
+import { deepEqual, type Value } from './value.js';
 
 /** Who does what handlers ask for: it is told at once, in the order of the actions. */
-export interface Requests {
+export interface EffectSink {
   send(from: number, to: number, message: Value): void;
   setTimer(node: number, name: string, delay: number | RandomDelay): void;
   cancelTimer(node: number, name: string): void;
@@ -30,10 +30,10 @@ export interface Requests {
  * after some 64 n steps: so it escapes only where few trials meet it, and then it hardly moves a rate. The first steps of a
  * sample, a thousand or more, are all checked, as they are remembered.
  */
-export class DirectSteps {
+export class DirectStepper {
   private readonly system: System;
-  private readonly players: readonly Player[];
-  private readonly requests: Requests;
+  private readonly players: readonly HandlerTable[];
+  private readonly requests: EffectSink;
   private readonly messages = new Map<string, Copier>();
   private readonly toItself: NodeEvent[] = [];
   /** The type of the last message, and who copies such messages; and the last random delay. Often the next is like it. */
@@ -41,10 +41,10 @@ export class DirectSteps {
   private copier = new Copier();
   private delay: RandomDelay | null = null;
 
-  constructor(system: System, requests: Requests) {
+  constructor(system: System, requests: EffectSink) {
     this.system = system;
     this.requests = requests;
-    this.players = playersOf(system);
+    this.players = createHandlerTables(system);
   }
 
   /**
@@ -54,19 +54,19 @@ export class DirectSteps {
    */
   take(node: number, before: Local, event: NodeEvent, keyOrder: Set<string> | null): Local | null {
     if (!before.up || event.event === 'crash' || event.event === 'recover') return null;
-    const player = this.players[node] as Player;
+    const player = this.players[node] as HandlerTable;
     if (this.toItself.length > 0) this.toItself.length = 0;
     let after = this.attempt(player, before, event, keyOrder);
     // Messages to itself arrive in the same step, in order.
     for (let i = 0; after !== null && i < this.toItself.length; i++) {
       after =
-        i < MOST_TO_ITSELF ? this.attempt(player, after, this.toItself[i] as NodeEvent, keyOrder) : null;
+        i < MAX_SELF_MESSAGES ? this.attempt(player, after, this.toItself[i] as NodeEvent, keyOrder) : null;
     }
     return after;
   }
 
   private attempt(
-    player: Player,
+    player: HandlerTable,
     before: Local,
     event: NodeEvent,
     keyOrder: Set<string> | null,
@@ -80,9 +80,9 @@ export class DirectSteps {
   }
 
   /** Calls a handler; null, or an error, where anything about its answer is wrong. */
-  private call(player: Player, before: Local, event: NodeEvent): Local | null {
-    const answer = ask(player, event, before.state);
-    if (answer === UNHEARD) return before;
+  private call(player: HandlerTable, before: Local, event: NodeEvent): Local | null {
+    const answer = callHandler(player, event, before.state);
+    if (answer === NO_HANDLER) return before;
     if (!Array.isArray(answer)) {
       const state = player.states.copy(answer);
       return isState(state) ? { state, decisions: before.decisions, up: true, started: true } : null;
@@ -93,15 +93,15 @@ export class DirectSteps {
     for (let i = 1; i < answer.length; i++) {
       const action = answer[i] as Action;
       if (action.action === 'decide') {
-        const value = kept(action.value, 'a value');
-        if (!decisions.some((other) => isSame(other, value))) decisions = [...decisions, value];
+        const value = freezeCanonical(action.value, 'a value');
+        if (!decisions.some((other) => deepEqual(other, value))) decisions = [...decisions, value];
       } else if (!this.request(player, action)) return null;
     }
     return { state, decisions, up: true, started: true };
   }
 
   /** Passes an action on; false where it is not allowed. */
-  private request(player: Player, action: Exclude<Action, { readonly action: 'decide' }>): boolean {
+  private request(player: HandlerTable, action: Exclude<Action, { readonly action: 'decide' }>): boolean {
     const { requests } = this;
     const { nodes } = this.system;
     const { id } = player.self;
@@ -155,7 +155,7 @@ export class DirectSteps {
   private delayOf(delay: number | Delay): number | RandomDelay {
     if (typeof delay === 'number' && delay >= 0 && delay < Infinity) return delay;
     if (this.delay !== null && isSameDelay(this.delay, delay as Delay)) return this.delay;
-    const law = checkedDelay(kept(delay, 'a delay') as unknown as Delay);
+    const law = checkDelay(freezeCanonical(delay, 'a delay') as unknown as Delay);
     if (law.law === 'constant') return law.delay;
     this.delay = law;
     return law;
@@ -165,7 +165,7 @@ export class DirectSteps {
 /** A message that several handlers get, so it is frozen. */
 function shared(message: unknown): Value {
   typeOf(message);
-  return kept(message, 'a message');
+  return freezeCanonical(message, 'a message');
 }
 
 function typeOf(message: unknown): string {

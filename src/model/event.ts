@@ -29,7 +29,7 @@ export interface Toss {
 }
 
 /** Whether a toss may show that face: a flip with chance 0 never shows 1, and one with chance 1 never 0. */
-export const mayShow = ({ sides, chance }: Toss, face: number): boolean =>
+export const isPossibleFace = ({ sides, chance }: Toss, face: number): boolean =>
   Number.isInteger(face) && face >= 0 && face < sides && chance !== 1 - face;
 
 /** The name of a handler in messages: `start`, `on Collect`, `timer resend`, `toss coin`. */

@@ -1,6 +1,13 @@
-import { finiteNumber, list, onlyOptions, probability, shown, wholeNumber } from './check.js';
+import {
+  checkArray,
+  checkInteger,
+  checkNumber,
+  checkOptionNames,
+  checkProbability,
+  formatValue,
+} from './check.js';
 import { ArgumentError } from './errors.js';
-import { type AnyRole, checkedRole } from './role.js';
+import { type AnyRole, checkRole } from './role.js';
 
 /**
  * A node stops: at a time, or after it has seen so many events. Its start is the first. A message to itself
@@ -33,10 +40,10 @@ export interface Faults {
  *
  * @throws ArgumentError naming the fault and what is allowed
  */
-export function faults(options: FaultOptions, nodes: number): Faults {
-  onlyOptions('faults', options, ['crash', 'byzantine']);
+export function createFaults(options: FaultOptions, nodes: number): Faults {
+  checkOptionNames('faults', options, ['crash', 'byzantine']);
   const { crash = [], byzantine = {} } = options;
-  const crashes = Array.from(list('crash', crash), (one) => checkedCrash(one, nodes));
+  const crashes = Array.from(checkArray('crash', crash), (one) => checkedCrash(one, nodes));
   const crashing = new Set<number>();
   for (const { node } of crashes) {
     if (crashing.has(node)) throw new ArgumentError(`Node ${node} has two crashes; it can have one.`);
@@ -44,7 +51,7 @@ export function faults(options: FaultOptions, nodes: number): Faults {
   }
   if (typeof byzantine !== 'object' || byzantine === null || Array.isArray(byzantine)) {
     throw new ArgumentError(
-      `byzantine must give a strategy by node, such as { 2: liar }, but is ${shown(byzantine)}.`,
+      `byzantine must give a strategy by node, such as { 2: liar }, but is ${formatValue(byzantine)}.`,
     );
   }
   for (const [key, strategy] of Object.entries(byzantine)) {
@@ -52,30 +59,31 @@ export function faults(options: FaultOptions, nodes: number): Faults {
     if (String(Number(key)) !== key) {
       throw new ArgumentError(`byzantine goes by numbers of nodes, such as 1, but names '${key}'.`);
     }
-    wholeNumber('A Byzantine node', Number(key), 0, nodes - 1);
-    checkedRole(`The strategy of Byzantine node ${key}`, strategy);
+    checkInteger('A Byzantine node', Number(key), 0, nodes - 1);
+    checkRole(`The strategy of Byzantine node ${key}`, strategy);
   }
   return Object.freeze({ crash: Object.freeze(crashes), byzantine: Object.freeze({ ...byzantine }) });
 }
 
 /** A checked crash. It has no keys without a value, since engines ask which keys there are. */
 function checkedCrash(given: unknown, nodes: number): Crash {
-  onlyOptions('A crash', given, ['node', 'at', 'afterEvents', 'recoverAfter', 'chance']);
+  checkOptionNames('A crash', given, ['node', 'at', 'afterEvents', 'recoverAfter', 'chance']);
   const one = given as {
     readonly [key in 'node' | 'at' | 'afterEvents' | 'recoverAfter' | 'chance']?: unknown;
   };
-  const node = wholeNumber('node of a crash', one.node, 0, nodes - 1);
+  const node = checkInteger('node of a crash', one.node, 0, nodes - 1);
   if ((one.at === undefined) === (one.afterEvents === undefined)) {
     throw new ArgumentError(`The crash of node ${node} needs either at (ms) or afterEvents.`);
   }
   const when =
     one.at !== undefined
-      ? { at: finiteNumber('at of a crash', one.at, 0) }
-      : { afterEvents: wholeNumber('afterEvents of a crash', one.afterEvents, 0) };
+      ? { at: checkNumber('at of a crash', one.at, 0) }
+      : { afterEvents: checkInteger('afterEvents of a crash', one.afterEvents, 0) };
   const back =
     one.recoverAfter === undefined
       ? {}
-      : { recoverAfter: finiteNumber('recoverAfter of a crash', one.recoverAfter, 0) };
-  const random = one.chance === undefined ? {} : { chance: probability('chance of a crash', one.chance) };
+      : { recoverAfter: checkNumber('recoverAfter of a crash', one.recoverAfter, 0) };
+  const random =
+    one.chance === undefined ? {} : { chance: checkProbability('chance of a crash', one.chance) };
   return Object.freeze({ node, ...when, ...back, ...random });
 }

@@ -11,7 +11,7 @@ const places = (): readonly string[] => [import.meta.url, pathToFileURL(join(pro
  * It is loaded in one go: an `import()` that is under way when a cell is ended by force is never done, and neither is any later
  * one of the same package.
  */
-export async function installed<Module>(name: string): Promise<Module | undefined> {
+export async function loadOptional<Module>(name: string): Promise<Module | undefined> {
   for (const place of places()) {
     const require = createRequire(place);
     let path: string;

@@ -1,4 +1,4 @@
-import { shown } from './check.js';
+import { formatValue } from './check.js';
 
 /**
  * What states, messages, inputs and decisions are made of. Values are compared by structure: two
@@ -29,9 +29,9 @@ const DEEPEST = 200;
  *
  * @param path what to call the value in an error, such as `state`
  * @param depth how deep it is nested in something else
- * @throws NotAValue for anything that is not a {@link Value}, at any depth, but for what {@link refuseHidden} finds
+ * @throws NotAValue for anything that is not a {@link Value}, at any depth, but for what {@link rejectHiddenProperties} finds
  */
-export function kept(value: unknown, path: string, depth = 0): Value {
+export function freezeCanonical(value: unknown, path: string, depth = 0): Value {
   return keptPart(value, depth, [path]);
 }
 
@@ -43,7 +43,7 @@ function keptPart(value: unknown, depth: number, way: Way): Value {
     case 'number':
       // There is no negative zero in JSON.
       if (Number.isFinite(value)) return value === 0 ? 0 : value;
-      throw new NotAValue(pathOf(way), shown(value));
+      throw new NotAValue(pathOf(way), formatValue(value));
     case 'string':
     case 'boolean':
       return value;
@@ -78,7 +78,7 @@ function keptPart(value: unknown, depth: number, way: Way): Value {
     }
     return keep(copy, height + 1);
   }
-  if (!isPlainObject(value)) throw new NotAValue(pathOf(way), shown(value));
+  if (!isPlainObject(value)) throw new NotAValue(pathOf(way), formatValue(value));
   const keys = Object.keys(value);
   const copy = isSorted(keys) ? { ...value } : copyInOrder(value, sorted(keys));
   let height = 0;
@@ -146,7 +146,7 @@ const Any = class {
 ) => object;
 
 /**
- * A private mark on each object that {@link kept} has made: how deep it is nested. A WeakMap would do the same, and take ten
+ * A private mark on each object that {@link freezeCanonical} has made: how deep it is nested. A WeakMap would do the same, and take ten
  * times as long.
  */
 class Kept extends Any {
@@ -170,7 +170,7 @@ class Kept extends Any {
  * @param path what to call the value in an error
  * @throws NotAValue naming the property
  */
-export function refuseHidden(value: unknown, path: string): void {
+export function rejectHiddenProperties(value: unknown, path: string): void {
   lookInto(value, [path]);
 }
 
@@ -182,7 +182,7 @@ function lookInto(value: unknown, way: Way): void {
   const hidden = Array.isArray(value) ? besideElements(value, keys) : hiddenIn(value, keys);
   if (hidden !== undefined) {
     // A regular expression is refused for what it is, and not for its hidden property.
-    if (!Array.isArray(value) && !isPlainObject(value)) throw new NotAValue(pathOf(way), shown(value));
+    if (!Array.isArray(value) && !isPlainObject(value)) throw new NotAValue(pathOf(way), formatValue(value));
     const what = Array.isArray(value) ? 'an array with the property' : 'an object with the hidden property';
     throw new NotAValue(pathOf(way), `${what} ${String(hidden)}`);
   }

@@ -2,9 +2,9 @@
  * Engines sort the keys of every object, so that equal states are stored once. A real program keeps them in insertion order.
  * A handler that can tell the difference, for example by breaking a tie with `Object.entries`, may hide a bug from the engines.
  */
-import type { Answer } from './answer.js';
+import type { HandlerResult } from './answer.js';
 import type { Effect } from './event.js';
-import { listed } from './listed.js';
+import { formatList } from './listed.js';
 import type { Value } from './value.js';
 
 type Entries = { [key: string]: Value };
@@ -30,8 +30,8 @@ export function reverseKeys(value: Value): Value {
 }
 
 /** Whether two answers of a node differ at most in rounding and in the order of independent effects. */
-export function areEquivalent(a: Answer, b: Answer, node: number, fifo: boolean): boolean {
-  const normalize = ({ state, decisions, effects }: Answer): unknown => {
+export function areEquivalent(a: HandlerResult, b: HandlerResult, node: number, fifo: boolean): boolean {
+  const normalize = ({ state, decisions, effects }: HandlerResult): unknown => {
     const sequences: { [name: string]: Effect[] } = {};
     for (const effect of effects) {
       const name = nameSequence(effect, node, fifo);
@@ -76,7 +76,7 @@ const ADVICE =
 export function formatKeyOrderWarning(handlers: Iterable<string> = []): string | null {
   const names = [...handlers].sort().map((name) => `'${name}'`);
   if (names.length === 0) return null;
-  const subject = names.length === 1 ? `handler ${names[0]} depends` : `handlers ${listed(names)} depend`;
+  const subject = names.length === 1 ? `handler ${names[0]} depends` : `handlers ${formatList(names)} depend`;
   return `The ${subject} on the order of object keys. ${ADVICE}`;
 }
 

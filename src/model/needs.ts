@@ -1,4 +1,4 @@
-import { onlyOptions, text } from './check.js';
+import { checkOptionNames, checkString } from './check.js';
 import { ArgumentError } from './errors.js';
 import type { Network } from './network.js';
 
@@ -17,8 +17,9 @@ const NEEDS = ['noDuplicates', 'inOrder'] as const;
 
 /** @throws ArgumentError that names the part of the needs that is wrong */
 export function checkNeeds(what: string, needs: unknown): void {
-  onlyOptions(`${what}: needs`, needs, NEEDS);
-  for (const [need, reason] of Object.entries(needs as Needs)) text(`${what}: ${need} of needs`, reason);
+  checkOptionNames(`${what}: needs`, needs, NEEDS);
+  for (const [need, reason] of Object.entries(needs as Needs))
+    checkString(`${what}: ${need} of needs`, reason);
 }
 
 /** A role, as far as it matters here. */
@@ -27,7 +28,7 @@ interface Needing {
 }
 
 /** The needs of several roles together, to be spread into the role that is made of them. */
-export function needsOf(...roles: readonly Needing[]): { readonly needs?: Needs } {
+export function mergeNeeds(...roles: readonly Needing[]): { readonly needs?: Needs } {
   const needs: Needs = Object.assign({}, ...roles.map((role) => role.needs));
   return Object.keys(needs).length > 0 ? { needs } : {};
 }
@@ -47,15 +48,20 @@ interface Networked {
 export function checkNetwork(system: Networked): void {
   const { duplication, fifo, delay } = system.network;
   if (duplication > 0) {
-    refuseFor('noDuplicates', system, `duplicates messages (duplication: ${duplication})`, 'duplication: 0');
+    rejectUnmetNeed(
+      'noDuplicates',
+      system,
+      `duplicates messages (duplication: ${duplication})`,
+      'duplication: 0',
+    );
   }
   if (!fifo && delay.law !== 'constant') {
-    refuseFor('inOrder', system, 'lets messages overtake each other (fifo: false)', 'fifo: true');
+    rejectUnmetNeed('inOrder', system, 'lets messages overtake each other (fifo: false)', 'fifo: true');
   }
 }
 
 /** Refuses a network, or an engine, that does not meet a need of some node. The needs of Byzantine nodes do not count. */
-export function refuseFor(need: keyof Needs, system: Networked, does: string, right: string): void {
+export function rejectUnmetNeed(need: keyof Needs, system: Networked, does: string, right: string): void {
   const node = system.roles.findIndex(
     ({ needs }, id) => needs?.[need] !== undefined && !(id in system.faults.byzantine),
   );

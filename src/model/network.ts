@@ -1,4 +1,11 @@
-import { finiteNumber, list, numberAbove, onlyOptions, probability, shown } from './check.js';
+import {
+  checkArray,
+  checkNumber,
+  checkNumberAbove,
+  checkOptionNames,
+  checkProbability,
+  formatValue,
+} from './check.js';
 import { ArgumentError } from './errors.js';
 
 /** How long a message is in flight, or a timer runs, in ms. */
@@ -18,7 +25,7 @@ export type RandomDelay = Exclude<Delay, { readonly law: 'constant' }>;
  * @example
  * longestDelay(constant(5))   // 5
  */
-export const constant = (delay: number): Delay => checkedDelay({ law: 'constant', delay });
+export const constant = (delay: number): Delay => checkDelay({ law: 'constant', delay });
 
 /**
  * Between `low` and `high` ms, all equally likely: bounded.
@@ -28,7 +35,7 @@ export const constant = (delay: number): Delay => checkedDelay({ law: 'constant'
  * const late = run(twoGenerals({ messages: 1, loss: 0, delay: uniform(2, 4) })).messages[0].arrived ?? 0;
  * late >= 2 && late <= 4   // true
  */
-export const uniform = (low: number, high: number): Delay => checkedDelay({ law: 'uniform', low, high });
+export const uniform = (low: number, high: number): Delay => checkDelay({ law: 'uniform', low, high });
 
 /**
  * Exponentially distributed with the given mean in ms: short as a rule, but without a bound.
@@ -37,7 +44,7 @@ export const uniform = (low: number, high: number): Delay => checkedDelay({ law:
  * @example
  * run(paxosRound({ nodes: 3, loss: 0, delay: exponential(10) })).outcomes.success   // true
  */
-export const exponential = (mean: number): Delay => checkedDelay({ law: 'exponential', mean });
+export const exponential = (mean: number): Delay => checkDelay({ law: 'exponential', mean });
 
 /**
  * At least `least` ms, then a heavy tail: P(delay > t) = (least / t)^shape.
@@ -48,7 +55,7 @@ export const exponential = (mean: number): Delay => checkedDelay({ law: 'exponen
  * @example
  * run(twoGenerals({ messages: 1, loss: 0, delay: pareto(3, 1.5) })).messages[0].arrived! >= 3   // true
  */
-export const pareto = (least: number, shape: number): Delay => checkedDelay({ law: 'pareto', least, shape });
+export const pareto = (least: number, shape: number): Delay => checkDelay({ law: 'pareto', least, shape });
 
 /**
  * The longest a message can be under way, in ms; Infinity where nothing bounds it.
@@ -59,7 +66,7 @@ export const pareto = (least: number, shape: number): Delay => checkedDelay({ la
  * longestDelay(exponential(1)) === Infinity  // true
  */
 export function longestDelay(delay: Delay): number {
-  checkedDelay(delay);
+  checkDelay(delay);
   switch (delay.law) {
     case 'constant':
       return delay.delay;
@@ -113,51 +120,51 @@ export interface Network {
  *
  * @throws ArgumentError naming the option, what was given and what is allowed
  */
-export function network(options: NetworkOptions, nodes: number): Network {
-  onlyOptions('network', options, ['loss', 'delay', 'lifetime', 'fifo', 'duplication', 'partitions']);
+export function createNetwork(options: NetworkOptions, nodes: number): Network {
+  checkOptionNames('network', options, ['loss', 'delay', 'lifetime', 'fifo', 'duplication', 'partitions']);
   const { loss = 0, delay = constant(1), fifo = false, duplication = 0, partitions = [] } = options;
   if (typeof fifo !== 'boolean')
-    throw new ArgumentError(`fifo must be true or false, but is ${shown(fifo)}.`);
+    throw new ArgumentError(`fifo must be true or false, but is ${formatValue(fifo)}.`);
   return Object.freeze({
     loss: checkedLoss(loss, nodes),
-    delay: Object.freeze({ ...checkedDelay(delay) }),
+    delay: Object.freeze({ ...checkDelay(delay) }),
     lifetime:
-      options.lifetime === undefined ? Infinity : finiteNumber('lifetime of a message', options.lifetime, 0),
+      options.lifetime === undefined ? Infinity : checkNumber('lifetime of a message', options.lifetime, 0),
     fifo,
-    duplication: probability('duplication', duplication),
+    duplication: checkProbability('duplication', duplication),
     partitions: Object.freeze(
-      Array.from(list('partitions', partitions), (partition) => checkedPartition(partition, nodes)),
+      Array.from(checkArray('partitions', partitions), (partition) => checkedPartition(partition, nodes)),
     ),
   });
 }
 
 function checkedLoss(loss: unknown, nodes: number): Network['loss'] {
-  if (!Array.isArray(loss)) return probability('loss', loss);
+  if (!Array.isArray(loss)) return checkProbability('loss', loss);
   const rows = Array.from(loss as unknown[]);
   if (rows.length !== nodes || rows.some((row) => !Array.isArray(row) || row.length !== nodes)) {
     throw new ArgumentError(
-      `loss must be one number, or ${nodes} rows of ${nodes} numbers, loss[from][to], but is ${shown(loss)}.`,
+      `loss must be one number, or ${nodes} rows of ${nodes} numbers, loss[from][to], but is ${formatValue(loss)}.`,
     );
   }
   return Object.freeze(
     (rows as unknown[][]).map((row, from) =>
-      Object.freeze(Array.from(row, (one, to) => probability(`loss[${from}][${to}]`, one))),
+      Object.freeze(Array.from(row, (one, to) => checkProbability(`loss[${from}][${to}]`, one))),
     ),
   );
 }
 
 function checkedPartition(given: unknown, nodes: number): Partition {
-  onlyOptions('A partition', given, ['from', 'until', 'groups']);
+  checkOptionNames('A partition', given, ['from', 'until', 'groups']);
   const partition = given as { readonly [key in keyof Partition]?: unknown };
-  const from = finiteNumber('from of a partition', partition.from, 0);
-  const until = finiteNumber('until of a partition', partition.until, from);
+  const from = checkNumber('from of a partition', partition.from, 0);
+  const until = checkNumber('until of a partition', partition.until, from);
   const seen = new Set<unknown>();
-  const groups = Array.from(list('groups of a partition', partition.groups), (group) =>
+  const groups = Array.from(checkArray('groups of a partition', partition.groups), (group) =>
     Object.freeze(
-      Array.from(list('A group of a partition', group), (node) => {
+      Array.from(checkArray('A group of a partition', group), (node) => {
         if (!Number.isInteger(node) || (node as number) < 0 || (node as number) >= nodes || seen.has(node)) {
           throw new ArgumentError(
-            `A partition's groups must name nodes from 0 to ${nodes - 1}, each at most once, but hold ${shown(node)}.`,
+            `A partition's groups must name nodes from 0 to ${nodes - 1}, each at most once, but hold ${formatValue(node)}.`,
           );
         }
         seen.add(node);
@@ -169,26 +176,26 @@ function checkedPartition(given: unknown, nodes: number): Partition {
 }
 
 /** Refuses what is not a delay. @throws ArgumentError saying what is allowed */
-export function checkedDelay(delay: Delay): Delay {
+export function checkDelay(delay: Delay): Delay {
   switch (delay?.law) {
     case 'constant':
-      finiteNumber('A constant delay', delay.delay, 0);
+      checkNumber('A constant delay', delay.delay, 0);
       break;
     case 'uniform':
-      finiteNumber('The shortest of a uniform delay', delay.low, 0);
-      finiteNumber('The longest of a uniform delay', delay.high, delay.low);
+      checkNumber('The shortest of a uniform delay', delay.low, 0);
+      checkNumber('The longest of a uniform delay', delay.high, delay.low);
       break;
     case 'exponential':
-      finiteNumber('The mean of an exponential delay', delay.mean, 0);
+      checkNumber('The mean of an exponential delay', delay.mean, 0);
       break;
     case 'pareto':
-      numberAbove('The shortest of a Pareto delay', delay.least, 0);
+      checkNumberAbove('The shortest of a Pareto delay', delay.least, 0);
       // Below that, a single delay can exceed all numbers.
-      finiteNumber('The shape of a Pareto delay', delay.shape, 0.1);
+      checkNumber('The shape of a Pareto delay', delay.shape, 0.1);
       break;
     default:
       throw new ArgumentError(
-        `delay must be constant(ms), uniform(low, high), exponential(mean) or pareto(least, shape), but is ${shown(delay)}.`,
+        `delay must be constant(ms), uniform(low, high), exponential(mean) or pareto(least, shape), but is ${formatValue(delay)}.`,
       );
   }
   return delay;

@@ -1,7 +1,15 @@
 import { flip } from './actions.js';
-import { probability } from './check.js';
-import { needsOf } from './needs.js';
-import { type AnyRole, checkedRole, listOf, type Role, type Self, type StateOf, type Step } from './role.js';
+import { checkProbability } from './check.js';
+import { mergeNeeds } from './needs.js';
+import {
+  type AnyRole,
+  checkRole,
+  normalizeStep,
+  type Role,
+  type Self,
+  type StateOf,
+  type Step,
+} from './role.js';
 
 /** The state of a node that may be a traitor: whether it is, and the state of the role that it plays. */
 export interface Perhaps<State = unknown> {
@@ -46,9 +54,9 @@ export function perhaps<Strategy extends AnyRole, Loyal extends AnyRole>(
   role: Loyal,
   // biome-ignore lint/suspicious/noExplicitAny: the messages of both are a union that only their handlers know
 ): Role<Perhaps<StateOf<Strategy> | StateOf<Loyal>>, any, any> {
-  probability('The chance of perhaps', chance);
-  checkedRole('The strategy of perhaps', strategy);
-  checkedRole('The role of perhaps', role);
+  checkProbability('The chance of perhaps', chance);
+  checkRole('The strategy of perhaps', strategy);
+  checkRole('The role of perhaps', role);
 
   type State = Perhaps | null;
   type Handler = (...given: unknown[]) => Step<unknown, unknown>;
@@ -57,7 +65,7 @@ export function perhaps<Strategy extends AnyRole, Loyal extends AnyRole>(
 
   /** Turns an answer of the role that is played into an answer of the node. */
   const answered = (traitor: boolean, answer: unknown): Step<State, unknown> => {
-    const [state, ...actions] = listOf<unknown, never>(answer);
+    const [state, ...actions] = normalizeStep<unknown, never>(answer);
     // A missing state is passed on, so that the engine refuses it with its usual error.
     return state === undefined ? (state as never) : [{ traitor, state }, ...actions];
   };
@@ -78,7 +86,7 @@ export function perhaps<Strategy extends AnyRole, Loyal extends AnyRole>(
   const tosses = handlers('toss');
 
   return {
-    ...needsOf(role),
+    ...mergeNeeds(role),
     start: decideWho,
     on: handlers('on'),
     timer: handlers('timer'),

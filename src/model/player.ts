@@ -1,4 +1,4 @@
-import { callFor, selfOf } from './call.js';
+import { findHandler, getSelf } from './call.js';
 import { Copier } from './copier.js';
 import type { NodeEvent } from './event.js';
 import type { AnyRole, Self } from './role.js';
@@ -6,7 +6,7 @@ import type { System } from './system.js';
 import type { Value } from './value.js';
 
 /** A node's role, with what is looked up in it at each step. */
-export interface Player extends Parts {
+export interface HandlerTable extends Parts {
   readonly self: Self;
 }
 
@@ -22,9 +22,9 @@ interface Parts {
 
 type Handler = (state: Value, message: Value, from: number, self: Self) => unknown;
 
-export function playersOf(system: System): readonly Player[] {
+export function createHandlerTables(system: System): readonly HandlerTable[] {
   const parts = new Map(system.roles.map((role) => [role, partsOf(role)]));
-  return system.roles.map((role, id) => ({ ...(parts.get(role) as Parts), self: selfOf(system, id) }));
+  return system.roles.map((role, id) => ({ ...(parts.get(role) as Parts), self: getSelf(system, id) }));
 }
 
 const partsOf = (role: AnyRole): Parts => ({
@@ -36,22 +36,23 @@ const partsOf = (role: AnyRole): Parts => ({
 });
 
 /** The answer where there is no handler for an event. */
-export const UNHEARD = Symbol('unheard');
+export const NO_HANDLER = Symbol('unheard');
 
 /** Calls the handler for an event, and returns what it answers. */
-export function ask(
-  { role, on, self }: Player,
+export function callHandler(
+  { role, on, self }: HandlerTable,
   event: NodeEvent,
   state: Value,
-  message = messageOf(event),
+  message = getEventMessage(event),
 ): unknown {
   if (event.event === 'message') {
     const handler = on.get((message as { readonly type: string }).type);
-    return handler === undefined ? UNHEARD : handler(state, message, event.from, self);
+    return handler === undefined ? NO_HANDLER : handler(state, message, event.from, self);
   }
-  const call = callFor(role, event);
-  return call === null ? UNHEARD : call({ state, message, self });
+  const call = findHandler(role, event);
+  return call === null ? NO_HANDLER : call({ state, message, self });
 }
 
 /** The message of an event; null where it is none. */
-export const messageOf = (event: NodeEvent): Value => (event.event === 'message' ? event.message : null);
+export const getEventMessage = (event: NodeEvent): Value =>
+  event.event === 'message' ? event.message : null;

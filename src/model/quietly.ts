@@ -38,7 +38,7 @@ const listening = new Proxy(
  * @param isHeard asked when it first tries to print
  * @returns the answer of the work, and whether it tried to print
  */
-export function quietly<Answer>(
+export function runMuted<Answer>(
   work: () => Answer,
   isHeard: () => boolean = () => false,
 ): { readonly answer: Answer; readonly prints: boolean } {

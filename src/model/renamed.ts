@@ -7,7 +7,7 @@ import { ArgumentError } from './errors.js';
  * @param names the new name of each old one
  * @throws ArgumentError where one is given by both names
  */
-export function renamed<Options>(
+export function resolveAliases<Options>(
   what: string,
   given: Options,
   names: { readonly [old: string]: string },

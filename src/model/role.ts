@@ -1,5 +1,5 @@
 import type { Action } from './actions.js';
-import { onlyOptions, shown } from './check.js';
+import { checkOptionNames, formatValue } from './check.js';
 import { ArgumentError } from './errors.js';
 import { checkNeeds, type Needs } from './needs.js';
 
@@ -20,7 +20,9 @@ export interface Self<Input = unknown> {
 export type Step<State, Message> = State | readonly [State, ...Action<Message>[]];
 
 /** What a handler returned, as a list in any case: the next state, and then the actions. */
-export const listOf = <State, Message>(step: Step<State, Message>): readonly [State, ...Action<Message>[]] =>
+export const normalizeStep = <State, Message>(
+  step: Step<State, Message>,
+): readonly [State, ...Action<Message>[]] =>
   (Array.isArray(step) ? step : [step]) as readonly [State, ...Action<Message>[]];
 
 /**
@@ -78,14 +80,14 @@ const PARTS = ['start', 'on', 'timer', 'toss', 'stable', 'recover', 'needs'];
  * @param what what to call it in an error
  * @throws ArgumentError where it is none, or holds something that is not a handler
  */
-export function checkedRole(what: string, given: unknown): AnyRole {
+export function checkRole(what: string, given: unknown): AnyRole {
   if (typeof given !== 'object' || given === null || Array.isArray(given)) {
-    throw new ArgumentError(`${what} must be a role, with start and on, but is ${shown(given)}.`);
+    throw new ArgumentError(`${what} must be a role, with start and on, but is ${formatValue(given)}.`);
   }
-  onlyOptions(what, given, PARTS);
+  checkOptionNames(what, given, PARTS);
   if ((given as Partial<AnyRole>).start === undefined) {
     throw new ArgumentError(
-      `${what} must be a role, with start and on, but is ${shown(given)} without start.`,
+      `${what} must be a role, with start and on, but is ${formatValue(given)} without start.`,
     );
   }
   for (const part of PARTS) {
@@ -94,7 +96,7 @@ export function checkedRole(what: string, given: unknown): AnyRole {
     if (part === 'needs') checkNeeds(what, held);
     else if (part === 'on' || part === 'timer' || part === 'toss') {
       if (typeof held !== 'object' || held === null || Array.isArray(held)) {
-        throw new ArgumentError(`${what}: ${part} must hold handlers by name, but is ${shown(held)}.`);
+        throw new ArgumentError(`${what}: ${part} must hold handlers by name, but is ${formatValue(held)}.`);
       }
       for (const [name, handler] of Object.entries(held)) handlerOf(`${part} ${name}`, handler);
     } else {
@@ -105,7 +107,9 @@ export function checkedRole(what: string, given: unknown): AnyRole {
 
   function handlerOf(name: string, handler: unknown): void {
     if (typeof handler === 'function') return;
-    throw new ArgumentError(`${what}: the handler ${name} must be a function, but is ${shown(handler)}.`);
+    throw new ArgumentError(
+      `${what}: the handler ${name} must be a function, but is ${formatValue(handler)}.`,
+    );
   }
 }
 
@@ -130,6 +134,6 @@ export function checkedRole(what: string, given: unknown): AnyRole {
 export function role<State, Message extends { readonly type: string }, Input = unknown>(
   handlers: Role<State, Message, Input>,
 ): Role<State, Message, Input> {
-  checkedRole('The argument of role', handlers);
+  checkRole('The argument of role', handlers);
   return handlers;
 }

@@ -1,4 +1,4 @@
-import { functionOf } from './check.js';
+import { checkFunction } from './check.js';
 import type { Value } from './value.js';
 
 /**
@@ -25,11 +25,11 @@ export interface Call<Operation = Value> {
  * @param what the function that was given it
  * @throws ArgumentError where it has no apply
  */
-export function checkedObject<State, Operation>(
+export function checkSequentialObject<State, Operation>(
   what: string,
   given: SequentialObject<State, Operation>,
 ): SequentialObject<State, Operation> {
-  functionOf(
+  checkFunction(
     `apply of the object of ${what}`,
     given?.apply,
     'from a state and an operation to [state, answer]',

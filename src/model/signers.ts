@@ -4,7 +4,7 @@ export type Signers = ReadonlyMap<string, number>;
 let signers: Map<string, number> | null = null;
 
 /** Called for each signature that a node makes. */
-export function noteSignature(node: number, signature: string): void {
+export function recordSignature(node: number, signature: string): void {
   signers?.set(signature, node);
 }
 

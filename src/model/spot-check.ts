@@ -1,10 +1,10 @@
 import { handlerName, type NodeEvent } from './event.js';
 import { reverseKeys } from './key-order.js';
-import { ask, messageOf, type Player } from './player.js';
-import { quietly } from './quietly.js';
-import { answeredDifferently, type Local, localStep } from './step.js';
+import { callHandler, getEventMessage, type HandlerTable } from './player.js';
+import { runMuted } from './quietly.js';
+import { createImpurityError, type Local, localStep } from './step.js';
 import type { System } from './system.js';
-import { copied, firstDifference, isSame, type Value } from './value.js';
+import { deepCopy, deepEqual, firstDifference, type Value } from './value.js';
 
 /**
  * Whether a step is spot-checked: the first steps of the first trials, and one in 64 of all others. The choice depends only
@@ -19,35 +19,35 @@ export const isSpotChecked = (trial: number, step: number): boolean =>
  * @returns whether the handler depends on key order
  * @throws ProtocolError if the handler is not pure
  */
-export function spotCheck(system: System, player: Player, before: Local, event: NodeEvent): boolean {
+export function spotCheck(system: System, player: HandlerTable, before: Local, event: NodeEvent): boolean {
   const { state } = before;
-  const message = messageOf(event);
+  const message = getEventMessage(event);
   const { self } = player;
   const reversed = { ...player, self: { ...self, input: reverseKeys(self.input as Value) } };
-  const askReversed = (): unknown => ask(reversed, event, reverseKeys(state), reverseKeys(message));
+  const askReversed = (): unknown => callHandler(reversed, event, reverseKeys(state), reverseKeys(message));
   let impurity: string | null = null;
   const passes = (): boolean => {
     // Copies, since the handler may change also what is frozen for it, or what it was given earlier.
-    const [lent, lentMessage] = [copied(state), copied(message)];
+    const [lent, lentMessage] = [deepCopy(state), deepCopy(message)];
     try {
-      const first = ask(player, event, lent, lentMessage);
-      if (!isSame(state, lent) || !isSame(message, lentMessage)) {
+      const first = callHandler(player, event, lent, lentMessage);
+      if (!deepEqual(state, lent) || !deepEqual(message, lentMessage)) {
         impurity = 'what it was given';
         return false;
       }
       const second = askReversed();
-      if (isSame(first, second)) return true;
+      if (deepEqual(first, second)) return true;
       impurity =
         firstDifference(second, askReversed(), 'its answer') ??
-        firstDifference(first, ask(player, event, copied(state), copied(message)), 'its answer');
+        firstDifference(first, callHandler(player, event, deepCopy(state), deepCopy(message)), 'its answer');
     } catch {
       // The full check reports the error, unless it came from a harmless write to frozen data.
     }
     return false;
   };
-  if (quietly(passes).answer) return false;
-  const step = quietly(() => localStep(system, self.id, before, event)).answer;
+  if (runMuted(passes).answer) return false;
+  const step = runMuted(() => localStep(system, self.id, before, event)).answer;
   // The full check can miss a handler that answers differently only now and then.
-  if (impurity !== null) throw answeredDifferently(self.id, handlerName(event), impurity);
+  if (impurity !== null) throw createImpurityError(self.id, handlerName(event), impurity);
   return step.calls[0]?.dependsOnKeyOrder === true;
 }

@@ -1,11 +1,11 @@
-import { type Answer, readAnswer } from './answer.js';
-import { type BoundHandler, boundHandler } from './call.js';
+import { type HandlerResult, parseHandlerResult } from './answer.js';
+import { type BoundHandler, bindHandler } from './call.js';
 import { ProtocolError } from './errors.js';
 import { type Effect, handlerName, type NodeEvent } from './event.js';
 import { areEquivalent } from './key-order.js';
-import { quietly } from './quietly.js';
+import { runMuted } from './quietly.js';
 import type { System } from './system.js';
-import { canonicalText, FRAME, firstDifference, isSame, type Value } from './value.js';
+import { canonicalJson, deepEqual, firstDifference, type Value, WRAPPER_DEPTH } from './value.js';
 
 /** All that an engine knows of one node: plain data, like the state in it. */
 export interface Local {
@@ -52,7 +52,7 @@ export interface LocalStep {
 }
 
 /** A node that sends itself more messages than this in one step is refused: the step might never end. */
-export const MOST_TO_ITSELF = 10_000;
+export const MAX_SELF_MESSAGES = 10_000;
 
 /**
  * What node `id` does on an event. A pure function of its arguments: engines remember its answers.
@@ -89,11 +89,11 @@ function withMessagesToItself(system: System, id: number, first: HandlerCall): L
         effects.push(effect);
       }
     }
-    if (calls.length > MOST_TO_ITSELF) {
+    if (calls.length > MAX_SELF_MESSAGES) {
       throw new ProtocolError(
         id,
         handlerName(call.event),
-        `sends itself messages without end (more than ${MOST_TO_ITSELF} in one step).`,
+        `sends itself messages without end (more than ${MAX_SELF_MESSAGES} in one step).`,
       );
     }
     const next = waiting.shift();
@@ -108,7 +108,7 @@ function handle(system: System, id: number, before: Local, event: NodeEvent): Ha
 
   const called: NodeEvent = event.event === 'recover' && !before.started ? { event: 'start' } : event;
   const handler = handlerName(called);
-  const bound = boundHandler(system, id, before.state, called, handler);
+  const bound = bindHandler(system, id, before.state, called, handler);
   if (bound === null) return without(event, before, before);
   const { answer, prints, dependsOnKeyOrder } = checkedAnswer(system, id, before, event, bound, handler);
   const { state, decisions, effects } = answer;
@@ -140,12 +140,12 @@ function checkedAnswer(
   event: NodeEvent,
   bound: BoundHandler,
   handler: string,
-): { readonly answer: Answer; readonly prints: boolean; readonly dependsOnKeyOrder: boolean } {
-  const ask = () => readAnswer(system, id, handler, bound.checked(), before.decisions);
-  const { answer, prints } = quietly(ask, () => isNews(system, [id, before as unknown as Value, event]));
-  const askReversed = (isKnown: boolean): Answer | null => {
+): { readonly answer: HandlerResult; readonly prints: boolean; readonly dependsOnKeyOrder: boolean } {
+  const ask = () => parseHandlerResult(system, id, handler, bound.checked(), before.decisions);
+  const { answer, prints } = runMuted(ask, () => isNews(system, [id, before as unknown as Value, event]));
+  const askReversed = (isKnown: boolean): HandlerResult | null => {
     try {
-      return readAnswer(system, id, handler, bound.reversed(), before.decisions, isKnown);
+      return parseHandlerResult(system, id, handler, bound.reversed(), before.decisions, isKnown);
     } catch (error) {
       // If key order is not the cause, the next call in sorted order throws it again.
       if (error instanceof ProtocolError) return null;
@@ -154,25 +154,25 @@ function checkedAnswer(
   };
   const dependsOnKeyOrder = (): boolean => {
     const second = askReversed(true);
-    if (isSame(answer, second)) return false;
+    if (deepEqual(answer, second)) return false;
     for (let i = 0; i < CONFIRMATIONS; i++) {
       const reversed = askReversed(false);
-      const sorted = readAnswer(system, id, handler, bound.again(), before.decisions, true);
+      const sorted = parseHandlerResult(system, id, handler, bound.again(), before.decisions, true);
       const different =
         firstDifference(answer, sorted, 'its answer') ?? firstDifference(second, reversed, 'its answer');
-      if (different !== null) throw answeredDifferently(id, handler, different);
+      if (different !== null) throw createImpurityError(id, handler, different);
       if (reversed !== null && areEquivalent(answer, reversed, id, system.network.fifo)) return false;
     }
     return true;
   };
-  return { answer, prints, dependsOnKeyOrder: quietly(dependsOnKeyOrder).answer };
+  return { answer, prints, dependsOnKeyOrder: runMuted(dependsOnKeyOrder).answer };
 }
 
 /** How often both answers must repeat before key order is blamed, and not a random number. */
 const CONFIRMATIONS = 5;
 
 /** @param what what changed when the handler was called again */
-export const answeredDifferently = (id: number, handler: string, what: string): ProtocolError =>
+export const createImpurityError = (id: number, handler: string, what: string): ProtocolError =>
   new ProtocolError(
     id,
     handler,
@@ -187,7 +187,7 @@ const heard = new WeakMap<System, Set<string>>();
  * The same system, for an engine that takes the same step again and again: what a handler prints in a step is printed
  * only the first time.
  */
-export function heardOnce<Given extends System>(system: Given): Given {
+export function withPrintOnce<Given extends System>(system: Given): Given {
   const same = { ...system };
   heard.set(same, heard.get(system) ?? new Set());
   return same;
@@ -195,7 +195,7 @@ export function heardOnce<Given extends System>(system: Given): Given {
 
 function isNews(system: System, step: Value): boolean {
   const known = heard.get(system);
-  const key = canonicalText(step, 'a step', FRAME);
+  const key = canonicalJson(step, 'a step', WRAPPER_DEPTH);
   if (known?.has(key)) return false;
   known?.add(key);
   return true;

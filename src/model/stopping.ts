@@ -1,8 +1,16 @@
 import { type Action, send, toss } from './actions.js';
-import { onlyOptions, wholeNumber } from './check.js';
+import { checkInteger, checkOptionNames } from './check.js';
 import { ArgumentError } from './errors.js';
-import { needsOf } from './needs.js';
-import { type AnyRole, checkedRole, listOf, type Role, type Self, type StateOf, type Step } from './role.js';
+import { mergeNeeds } from './needs.js';
+import {
+  type AnyRole,
+  checkRole,
+  normalizeStep,
+  type Role,
+  type Self,
+  type StateOf,
+  type Step,
+} from './role.js';
 
 /** The state of a node that is going to stop. */
 export interface Stopping<State = unknown> {
@@ -44,14 +52,14 @@ export function stopping<Part extends AnyRole>(
   options: StoppingOptions,
   // biome-ignore lint/suspicious/noExplicitAny: the messages are those of the role, which only its handlers know
 ): Role<Stopping<StateOf<Part> | null> | null, any, any> {
-  checkedRole('The role of stopping', role);
-  onlyOptions('stopping', options, ['after', 'within']);
+  checkRole('The role of stopping', role);
+  checkOptionNames('stopping', options, ['after', 'within']);
   const { after, within } = options as { readonly after?: unknown; readonly within?: unknown };
   if ((after === undefined) === (within === undefined)) {
     throw new ArgumentError('stopping needs either after or within, a number of messages.');
   }
-  if (after !== undefined) wholeNumber('after of stopping', after, 0);
-  const sides = within === undefined ? 0 : wholeNumber('within of stopping', within, 0, 100_000) + 1;
+  if (after !== undefined) checkInteger('after of stopping', after, 0);
+  const sides = within === undefined ? 0 : checkInteger('within of stopping', within, 0, 100_000) + 1;
 
   type State = Stopping | null;
   type Handler = (...given: unknown[]) => Step<unknown, unknown>;
@@ -71,7 +79,7 @@ export function stopping<Part extends AnyRole>(
       ]),
     );
   return {
-    ...needsOf(role),
+    ...mergeNeeds(role),
     start,
     on: handlers('on'),
     timer: handlers('timer'),
@@ -96,7 +104,7 @@ export function stopping<Part extends AnyRole>(
 
 /** The part of a handler's answer that happens before the node stops. */
 function cutShort(left: number, answer: unknown, self: Self): Step<Stopping, unknown> {
-  const [state, ...actions] = listOf<unknown, unknown>(answer);
+  const [state, ...actions] = normalizeStep<unknown, unknown>(answer);
   const done: Action[] = [];
   let more = left;
   for (const action of actions.flatMap((one) => oneByOne(one, self))) {

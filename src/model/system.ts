@@ -1,10 +1,18 @@
-import { finiteNumber, functionOf, list, onlyOptions, shown, text, wholeNumber } from './check.js';
+import {
+  checkArray,
+  checkFunction,
+  checkInteger,
+  checkNumber,
+  checkOptionNames,
+  checkString,
+  formatValue,
+} from './check.js';
 import { ArgumentError } from './errors.js';
-import { type FaultOptions, type Faults, faults } from './faults.js';
+import { createFaults, type FaultOptions, type Faults } from './faults.js';
 import { checkNetwork } from './needs.js';
-import { type Network, type NetworkOptions, network } from './network.js';
-import { type AnyRole, checkedRole } from './role.js';
-import { givenValue, type Value } from './value.js';
+import { createNetwork, type Network, type NetworkOptions } from './network.js';
+import { type AnyRole, checkRole } from './role.js';
+import { checkPlainValue, type Value } from './value.js';
 
 /** One node at the end of a run. */
 export interface NodeEnd<State = unknown> {
@@ -124,7 +132,7 @@ const RESERVED = [
 export function system<Outcome extends string = never, State = any>(
   options: SystemOptions<Outcome, State>,
 ): System<Outcome, State> {
-  onlyOptions('system', options, [
+  checkOptionNames('system', options, [
     ...[
       'name',
       'nodes',
@@ -142,23 +150,23 @@ export function system<Outcome extends string = never, State = any>(
   ]);
   const { name = 'system', role, outcomes = {}, measures = {}, exact = {} } = options;
   const { parameters = {}, symmetry = [], until } = options;
-  const nodes = wholeNumber('nodes', options.nodes, 1, 10_000);
-  const failing = faults(options.faults ?? {}, nodes);
+  const nodes = checkInteger('nodes', options.nodes, 1, 10_000);
+  const failing = createFaults(options.faults ?? {}, nodes);
   const counted = checkedOutcomes(outcomes);
   // All parts are frozen copies: a later change of the options does not change the system.
   const made = Object.freeze({
-    name: text('name of a system', name),
+    name: checkString('name of a system', name),
     nodes,
     roles: Object.freeze(Array.from({ length: nodes }, (_, id) => failing.byzantine[id] ?? roleOf(role, id))),
     inputs: Object.freeze(inputsOf(options.inputs, nodes)),
-    network: network(options.network ?? {}, nodes),
+    network: createNetwork(options.network ?? {}, nodes),
     faults: failing,
     outcomes: counted as System<Outcome, State>['outcomes'],
     measures: checkedMeasures(measures),
     exact: checkedExact(exact, Object.keys(counted)) as System<Outcome, State>['exact'],
     parameters: checkedParameters(parameters),
     symmetry: checkedSymmetry(symmetry, nodes),
-    ...(until === undefined ? {} : { until: finiteNumber('until of a system', until, 0) }),
+    ...(until === undefined ? {} : { until: checkNumber('until of a system', until, 0) }),
   });
   checkNetwork(made);
   return made;
@@ -177,7 +185,7 @@ export function checkSystem(what: string, given: unknown): void {
   }
   const hint = typeof given === 'function' ? ' (call it: paxosRound(), not paxosRound)' : '';
   throw new ArgumentError(
-    `${what} takes a system, such as paxosRound({ nodes: 5 }), but was given ${shown(given)}${hint}.`,
+    `${what} takes a system, such as paxosRound({ nodes: 5 }), but was given ${formatValue(given)}${hint}.`,
   );
 }
 
@@ -194,20 +202,22 @@ export function isSystem(given: unknown): given is System {
 }
 
 function roleOf(role: AnyRole | ((node: number) => AnyRole), id: number): AnyRole {
-  return checkedRole(`The role of node ${id}`, typeof role === 'function' ? role(id) : role);
+  return checkRole(`The role of node ${id}`, typeof role === 'function' ? role(id) : role);
 }
 
 function inputsOf(inputs: readonly unknown[] | undefined, nodes: number): readonly Value[] {
   if (inputs === undefined) return Array.from({ length: nodes }, () => null);
-  if (list('inputs', inputs).length !== nodes) {
-    throw new ArgumentError(`inputs must be an array of ${nodes}, one a node, but is ${shown(inputs)}.`);
+  if (checkArray('inputs', inputs).length !== nodes) {
+    throw new ArgumentError(
+      `inputs must be an array of ${nodes}, one a node, but is ${formatValue(inputs)}.`,
+    );
   }
-  return Array.from(inputs, (input, id) => givenValue(`inputs[${id}]`, input));
+  return Array.from(inputs, (input, id) => checkPlainValue(`inputs[${id}]`, input));
 }
 
 function checkedOutcomes(outcomes: object): object {
   if (typeof outcomes !== 'object' || outcomes === null || Array.isArray(outcomes)) {
-    throw new ArgumentError(`outcomes must hold functions by name, but is ${shown(outcomes)}.`);
+    throw new ArgumentError(`outcomes must hold functions by name, but is ${formatValue(outcomes)}.`);
   }
   for (const [name, holds] of Object.entries(outcomes)) {
     if (RESERVED.includes(name)) {
@@ -217,7 +227,7 @@ function checkedOutcomes(outcomes: object): object {
     }
     if (typeof holds !== 'function') {
       throw new ArgumentError(
-        `The outcome '${name}' must be a function of how the run ended, but is ${shown(holds)}.`,
+        `The outcome '${name}' must be a function of how the run ended, but is ${formatValue(holds)}.`,
       );
     }
   }
@@ -225,9 +235,9 @@ function checkedOutcomes(outcomes: object): object {
 }
 
 function checkedMeasures<State>(measures: Measures<State>): Measures<State> {
-  onlyOptions('measures', measures, Object.keys(measures ?? {}));
+  checkOptionNames('measures', measures, Object.keys(measures ?? {}));
   for (const [name, measure] of Object.entries(measures)) {
-    functionOf(`The measure '${name}'`, measure, 'from how a run ended to a number');
+    checkFunction(`The measure '${name}'`, measure, 'from how a run ended to a number');
   }
   return Object.freeze({ ...measures });
 }
@@ -237,7 +247,7 @@ const ROUNDING = 1e-9;
 
 function checkedExact(exact: object, outcomes: readonly string[]): object {
   if (typeof exact !== 'object' || exact === null || Array.isArray(exact)) {
-    throw new ArgumentError(`exact must give a probability by outcome, but is ${shown(exact)}.`);
+    throw new ArgumentError(`exact must give a probability by outcome, but is ${formatValue(exact)}.`);
   }
   const given = Object.entries(exact).filter(([, value]) => value !== undefined);
   for (const [name, value] of given) {
@@ -246,7 +256,9 @@ function checkedExact(exact: object, outcomes: readonly string[]): object {
       throw new ArgumentError(`exact is about '${name}', which is no outcome; ${there}.`);
     }
     if (!(typeof value === 'number' && value >= -ROUNDING && value <= 1 + ROUNDING)) {
-      throw new ArgumentError(`exact of '${name}' must be a number from 0 to 1, but is ${shown(value)}.`);
+      throw new ArgumentError(
+        `exact of '${name}' must be a number from 0 to 1, but is ${formatValue(value)}.`,
+      );
     }
   }
   return Object.freeze(
@@ -256,12 +268,14 @@ function checkedExact(exact: object, outcomes: readonly string[]): object {
 
 function checkedParameters(parameters: Parameters): Parameters {
   if (typeof parameters !== 'object' || parameters === null || Array.isArray(parameters)) {
-    throw new ArgumentError(`parameters must hold numbers and texts by name, but is ${shown(parameters)}.`);
+    throw new ArgumentError(
+      `parameters must hold numbers and texts by name, but is ${formatValue(parameters)}.`,
+    );
   }
   for (const [name, value] of Object.entries(parameters)) {
     if (typeof value === 'string' || Number.isFinite(value)) continue;
     throw new ArgumentError(
-      `The parameter '${name}' must be a finite number or a text, but is ${shown(value)}.`,
+      `The parameter '${name}' must be a finite number or a text, but is ${formatValue(value)}.`,
     );
   }
   return Object.freeze({ ...parameters });
@@ -269,13 +283,16 @@ function checkedParameters(parameters: Parameters): Parameters {
 
 function checkedSymmetry(given: unknown, nodes: number): readonly (readonly number[])[] {
   const seen = new Set<number>();
-  const groups = Array.from(list('symmetry', given), (group, i) => {
-    const members = Array.from(list(`symmetry[${i}], a group of interchangeable nodes,`, group), (node) => {
-      const member = wholeNumber('A node of symmetry', node, 0, nodes - 1);
-      if (seen.has(member)) throw new ArgumentError(`symmetry names node ${member} twice.`);
-      seen.add(member);
-      return member;
-    });
+  const groups = Array.from(checkArray('symmetry', given), (group, i) => {
+    const members = Array.from(
+      checkArray(`symmetry[${i}], a group of interchangeable nodes,`, group),
+      (node) => {
+        const member = checkInteger('A node of symmetry', node, 0, nodes - 1);
+        if (seen.has(member)) throw new ArgumentError(`symmetry names node ${member} twice.`);
+        seen.add(member);
+        return member;
+      },
+    );
     if (members.length < 2) {
       throw new ArgumentError(`symmetry[${i}] must name two nodes or more, but names ${members.length}.`);
     }

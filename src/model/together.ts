@@ -1,8 +1,16 @@
 import type { Action } from './actions.js';
-import { onlyOptions } from './check.js';
+import { checkOptionNames } from './check.js';
 import { ArgumentError } from './errors.js';
-import { needsOf } from './needs.js';
-import { type AnyRole, checkedRole, listOf, type Role, type Self, type StateOf, type Step } from './role.js';
+import { mergeNeeds } from './needs.js';
+import {
+  type AnyRole,
+  checkRole,
+  normalizeStep,
+  type Role,
+  type Self,
+  type StateOf,
+  type Step,
+} from './role.js';
 
 /**
  * One node that plays several roles at once, such as a leader that is an acceptor too. Its state
@@ -24,9 +32,9 @@ export function together<const Parts extends { readonly [name: string]: AnyRole 
   // biome-ignore lint/suspicious/noExplicitAny: the message types of the parts are a union that only their handlers know
 ): Role<{ readonly [Name in keyof Parts]: StateOf<Parts[Name]> }, any, any> {
   type State = Record<string, unknown>;
-  onlyOptions('together', parts, Object.keys(parts ?? {}));
+  checkOptionNames('together', parts, Object.keys(parts ?? {}));
   const names = Object.keys(parts);
-  for (const name of names) checkedRole(`The part ${name} of together`, parts[name]);
+  for (const name of names) checkRole(`The part ${name} of together`, parts[name]);
   const part = (name: string): AnyRole => parts[name] as AnyRole;
 
   /** Lets each of `named` answer in turn, and joins their states and actions. */
@@ -38,7 +46,7 @@ export function together<const Parts extends { readonly [name: string]: AnyRole 
     const states = { ...me };
     const actions: Action[] = [];
     for (const name of named) {
-      const [state, ...more] = listOf(answer(name));
+      const [state, ...more] = normalizeStep(answer(name));
       states[name] = state;
       actions.push(...more);
     }
@@ -69,7 +77,7 @@ export function together<const Parts extends { readonly [name: string]: AnyRole 
   };
 
   return {
-    ...needsOf(...Object.values(parts)),
+    ...mergeNeeds(...Object.values(parts)),
     start: (self: Self) => each(names, {}, (name) => part(name).start(self)),
     on: handlers('on', true),
     timer: handlers('timer', false),

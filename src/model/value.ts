@@ -1,12 +1,12 @@
 import { ArgumentError } from './errors.js';
-import { kept, NotAValue, refuseHidden, type Value } from './kept.js';
+import { freezeCanonical, NotAValue, rejectHiddenProperties, type Value } from './kept.js';
 
 export { NotAValue, type Value } from './kept.js';
 
 /**
  * The depth at which an engine's own records around a value begin, so that they do not count towards the limit on its depth.
  */
-export const FRAME = -3;
+export const WRAPPER_DEPTH = -3;
 
 /**
  * One text for each value: equal values, and no others, have the same text, whatever the order of
@@ -17,14 +17,14 @@ export const FRAME = -3;
  * @example
  * canonicalText({ b: 1, a: [null] }, 'state')   // '{"a":[null],"b":1}'
  */
-export function canonicalText(value: unknown, path: string, depth = 0): string {
-  refuseHidden(value, path);
-  return JSON.stringify(kept(value, path, depth));
+export function canonicalJson(value: unknown, path: string, depth = 0): string {
+  rejectHiddenProperties(value, path);
+  return JSON.stringify(freezeCanonical(value, path, depth));
 }
 
-/** The value behind a canonical text, {@link kept}. */
-export function frozenValue(text: string): Value {
-  return kept(JSON.parse(text), 'the text');
+/** The value behind a canonical text, {@link freezeCanonical}. */
+export function parseCanonical(text: string): Value {
+  return freezeCanonical(JSON.parse(text), 'the text');
 }
 
 /**
@@ -33,10 +33,10 @@ export function frozenValue(text: string): Value {
  * @param what what to call it in an error, such as `inputs[0]`
  * @throws ArgumentError for anything that is not a {@link Value}, at any depth
  */
-export function givenValue(what: string, given: unknown): Value {
+export function checkPlainValue(what: string, given: unknown): Value {
   try {
-    refuseHidden(given, what);
-    return kept(given, what);
+    rejectHiddenProperties(given, what);
+    return freezeCanonical(given, what);
   } catch (error) {
     if (error instanceof NotAValue) throw new ArgumentError(error.message);
     throw error;
@@ -44,19 +44,19 @@ export function givenValue(what: string, given: unknown): Value {
 }
 
 /** A copy of a value that may be changed. Every step of every node asks for one. */
-export function copied(value: Value): Value {
+export function deepCopy(value: Value): Value {
   if (typeof value !== 'object' || value === null) return value;
   if (Array.isArray(value)) {
     // One by one: to spread a frozen list, or to go through its keys, takes several times as long.
     const list: Value[] = [];
-    for (const one of value) list.push(copied(one));
+    for (const one of value) list.push(deepCopy(one));
     return list;
   }
   // Spread, as an assignment to a key called __proto__ would make no entry.
   const copy = { ...value } as { [key: string]: Value };
   for (const key in copy) {
     const inner = copy[key] as Value;
-    if (typeof inner === 'object' && inner !== null) copy[key] = copied(inner);
+    if (typeof inner === 'object' && inner !== null) copy[key] = deepCopy(inner);
   }
   return copy;
 }
@@ -66,16 +66,16 @@ export function copied(value: Value): Value {
  * Used to say *what* a handler changed or answered differently.
  */
 export function firstDifference(a: unknown, b: unknown, path: string): string | null {
-  return isSame(a, b) ? null : difference(a, b, path);
+  return deepEqual(a, b) ? null : difference(a, b, path);
 }
 
 /** Whether two values are equal. This is asked very often, so it does not note where they differ. */
-export function isSame(a: unknown, b: unknown): boolean {
+export function deepEqual(a: unknown, b: unknown): boolean {
   if (a === b) return true;
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return Object.is(a, b);
   if (Array.isArray(a)) {
     if (!Array.isArray(b) || a.length !== b.length) return false;
-    for (let i = 0; i < a.length; i++) if (!isSame(a[i], b[i])) return false;
+    for (let i = 0; i < a.length; i++) if (!deepEqual(a[i], b[i])) return false;
     return true;
   }
   if (Array.isArray(b)) return false;
@@ -84,7 +84,7 @@ export function isSame(a: unknown, b: unknown): boolean {
     more++;
     const mine = (a as Record<string, unknown>)[key];
     const other = (b as Record<string, unknown>)[key];
-    if (!isSame(mine, other) || (mine === undefined && !Object.hasOwn(b, key))) return false;
+    if (!deepEqual(mine, other) || (mine === undefined && !Object.hasOwn(b, key))) return false;
   }
   for (const _ in b) more--;
   return more === 0;

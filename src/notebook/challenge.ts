@@ -1,4 +1,4 @@
-import { wordOf } from '../model/check.js';
+import { checkChoice } from '../model/check.js';
 import { type Challenge, challenges } from './challenges.js';
 import { type Play, play } from './play.js';
 
@@ -12,7 +12,7 @@ import { type Play, play } from './play.js';
  * challenge('lone attack').moves   // []: it is yours
  */
 export function challenge(name: keyof typeof challenges): Play {
-  wordOf('The challenge', name, Object.keys(challenges));
+  checkChoice('The challenge', name, Object.keys(challenges));
   const { system, options, fewest }: Challenge = challenges[name];
   const moves = options.lasting === undefined ? ` Fewest moves: ${fewest}.` : '';
   return play(system, { ...options, goal: `${options.goal}${moves}` });

@@ -1,4 +1,4 @@
-import { functionOf, text } from '../model/check.js';
+import { checkFunction, checkString } from '../model/check.js';
 import { ArgumentError } from '../model/errors.js';
 import { type Comm, type CommBridge, type CommMessage, kernel } from './kernel.js';
 
@@ -18,7 +18,7 @@ import { type Comm, type CommBridge, type CommMessage, kernel } from './kernel.j
  * const hear = () => ask().onMessage(({ data }) => console.log(data));
  */
 export function openComm(target: string, message: CommMessage = { data: {} }): Comm {
-  text('target of openComm', target);
+  checkString('target of openComm', target);
   return bridge('openComm').open(target, message);
 }
 
@@ -34,8 +34,8 @@ export function openComm(target: string, message: CommMessage = { data: {} }): C
  *   });
  */
 export function registerComm(target: string, opened: (comm: Comm, message: CommMessage) => void): void {
-  text('target of registerComm', target);
-  functionOf('opened of registerComm', opened, '(comm, message) => …');
+  checkString('target of registerComm', target);
+  checkFunction('opened of registerComm', opened, '(comm, message) => …');
   bridge('registerComm').register(target, opened);
 }
 

@@ -1,7 +1,7 @@
 import type { Run } from '../engines/run.js';
 import { checkRun } from '../figures/given.js';
-import { nodeNames } from '../figures/node-names.js';
-import { valueText } from '../figures/value-words.js';
+import { resolveNodeNames } from '../figures/node-names.js';
+import { describeValue } from '../figures/value-words.js';
 
 /**
  * What each node of a run has decided, as a row of a table; 'nothing' where it has not.
@@ -14,11 +14,11 @@ import { valueText } from '../figures/value-words.js';
  */
 export function decisions(run: Run, names?: readonly string[]): { readonly [node: string]: string } {
   checkRun('decisions', run);
-  const called = nodeNames(run.nodes, names);
+  const called = resolveNodeNames(run.nodes, names);
   return Object.fromEntries(
     run.end.nodes.map(({ decided }, id) => [
       called[id],
-      decided === undefined ? 'nothing' : valueText(decided),
+      decided === undefined ? 'nothing' : describeValue(decided),
     ]),
   );
 }

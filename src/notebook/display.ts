@@ -1,4 +1,4 @@
-import { shown } from '../model/check.js';
+import { formatValue } from '../model/check.js';
 import { ArgumentError } from '../model/errors.js';
 import { type DisplayOptions, type KernelBridge, kernel, type MimeBundle } from './kernel.js';
 
@@ -81,7 +81,7 @@ export function newDisplay(): Display {
  */
 export function clearOutput(wait = false): void {
   if (typeof wait !== 'boolean') {
-    throw new ArgumentError(`wait of clearOutput must be true or false, but is ${shown(wait)}.`);
+    throw new ArgumentError(`wait of clearOutput must be true or false, but is ${formatValue(wait)}.`);
   }
   kernel()?.clearOutput(wait);
 }
@@ -114,7 +114,7 @@ let displays = 0;
 
 function checkText(what: string, given: unknown): void {
   if (typeof given === 'string') return;
-  throw new ArgumentError(`${what} takes a text, but was given ${shown(given)}.`);
+  throw new ArgumentError(`${what} takes a text, but was given ${formatValue(given)}.`);
 }
 
 function displayable(bundle: MimeBundle): Displayable {

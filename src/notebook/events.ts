@@ -1,10 +1,10 @@
 import type { Run, RunEvent, RunMessage } from '../engines/run.js';
 import { checkRun } from '../figures/given.js';
-import { copiesTogether, happening, sentByEvent } from '../figures/happenings.js';
-import { nodeNames } from '../figures/node-names.js';
-import { changes, messageText, valueText } from '../figures/value-words.js';
-import { counted, escaped, numeral } from '../figures/words.js';
-import { onlyOptions, wholeNumber } from '../model/check.js';
+import { describeEvent, groupBySendingEvent, groupCopies } from '../figures/happenings.js';
+import { resolveNodeNames } from '../figures/node-names.js';
+import { describeChanges, describeMessage, describeValue } from '../figures/value-words.js';
+import { escapeMarkup, formatNumeral, formatQuantity } from '../figures/words.js';
+import { checkInteger, checkOptionNames } from '../model/check.js';
 import { type Displayable, displaySymbol, type MimeBundle } from './display.js';
 
 export interface EventListOptions {
@@ -43,7 +43,7 @@ export class EventList implements Displayable {
   readonly left: number;
 
   constructor(run: Run, { names, most }: { readonly names: readonly string[]; readonly most: number }) {
-    const sent = sentByEvent(run.messages);
+    const sent = groupBySendingEvent(run.messages);
     this.events = run.events.slice(0, most).map((event) => told(event, sent.get(event.index) ?? [], names));
     this.left = run.events.length - this.events.length;
   }
@@ -51,7 +51,7 @@ export class EventList implements Displayable {
   get text(): string {
     const lines = this.events.map(({ step, time, node, what, does, state }) => {
       const changed = state.length > 0 ? `; state: ${state.join(', ')}` : '';
-      return `${step}. t = ${numeral(time)} ms: ${[`${node} ${what}`, ...does].join(', ')}${changed}`;
+      return `${step}. t = ${formatNumeral(time)} ms: ${[`${node} ${what}`, ...does].join(', ')}${changed}`;
     });
     return [...lines, ...(this.left > 0 ? [this.rest] : [])].join('\n');
   }
@@ -59,11 +59,11 @@ export class EventList implements Displayable {
   get html(): string {
     const cell = (text: string, style = '') =>
       `<td style="text-align:left;vertical-align:top${style}">${text}</td>`;
-    const lines = (texts: readonly string[]) => texts.map(escaped).join('<br>');
+    const lines = (texts: readonly string[]) => texts.map(escapeMarkup).join('<br>');
     const rows = this.events.map(
       ({ step, time, node, what, does, state }) =>
-        `<tr>${cell(String(step), ';text-align:right')}${cell(escaped(numeral(time)), ';text-align:right')}` +
-        `${cell(escaped(node), ';white-space:nowrap')}${cell(lines([what, ...does]))}${cell(lines(state))}</tr>`,
+        `<tr>${cell(String(step), ';text-align:right')}${cell(escapeMarkup(formatNumeral(time)), ';text-align:right')}` +
+        `${cell(escapeMarkup(node), ';white-space:nowrap')}${cell(lines([what, ...does]))}${cell(lines(state))}</tr>`,
     );
     const heads = ['', 'time, ms', 'node', 'what happens', 'state'];
     const head = heads
@@ -77,7 +77,7 @@ export class EventList implements Displayable {
   }
 
   private get rest(): string {
-    return `… and ${counted(this.left, 'more event')}`;
+    return `… and ${formatQuantity(this.left, 'more event')}`;
   }
 
   toString(): string {
@@ -101,9 +101,9 @@ export class EventList implements Displayable {
  */
 export function eventList(run: Run, options: EventListOptions = {}): EventList {
   checkRun('eventList', run);
-  onlyOptions('eventList', options, ['names', 'most']);
-  const names = nodeNames(run.nodes, options.names);
-  return new EventList(run, { names, most: wholeNumber('most', options.most ?? 200, 1) });
+  checkOptionNames('eventList', options, ['names', 'most']);
+  const names = resolveNodeNames(run.nodes, options.names);
+  return new EventList(run, { names, most: checkInteger('most', options.most ?? 200, 1) });
 }
 
 function told(event: RunEvent, sent: readonly RunMessage[], names: readonly string[]): ToldEvent {
@@ -112,16 +112,19 @@ function told(event: RunEvent, sent: readonly RunMessage[], names: readonly stri
     step: index + 1,
     time,
     node: names[node] as string,
-    what: happening(event, names, messageText),
-    does: [...sends(sent, names), ...(decided === undefined ? [] : [`decides ${valueText(decided)}`])],
-    state: event.kind === 'start' || event.kind === 'recover' ? [valueText(after)] : changes(before, after),
+    what: describeEvent(event, names, describeMessage),
+    does: [...sends(sent, names), ...(decided === undefined ? [] : [`decides ${describeValue(decided)}`])],
+    state:
+      event.kind === 'start' || event.kind === 'recover'
+        ? [describeValue(after)]
+        : describeChanges(before, after),
   };
 }
 
 /** The same message to several nodes is one sentence; those it was lost on the way to are named. */
 function sends(sent: readonly RunMessage[], names: readonly string[]): string[] {
-  return copiesTogether(sent).map((copies) => {
+  return groupCopies(sent).map((copies) => {
     const to = copies.map((copy) => `${names[copy.to]}${copy.lost ? ' (lost)' : ''}`);
-    return `sends ${messageText((copies[0] as RunMessage).message)} to ${to.join(', ')}`;
+    return `sends ${describeMessage((copies[0] as RunMessage).message)} to ${to.join(', ')}`;
   });
 }

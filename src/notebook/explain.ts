@@ -1,11 +1,11 @@
 import type { Run } from '../engines/run.js';
 import { checkRun } from '../figures/given.js';
-import { labelling } from '../figures/labelling.js';
-import { nodeNames } from '../figures/node-names.js';
-import { sentencesOf, underWayText } from '../figures/sentences.js';
-import { messageText } from '../figures/value-words.js';
-import { counted, escaped, numeral } from '../figures/words.js';
-import { onlyOptions, wholeNumber } from '../model/check.js';
+import { createLabeller } from '../figures/labelling.js';
+import { resolveNodeNames } from '../figures/node-names.js';
+import { describeInFlight, narrateRun } from '../figures/sentences.js';
+import { describeMessage } from '../figures/value-words.js';
+import { escapeMarkup, formatNumeral, formatQuantity } from '../figures/words.js';
+import { checkInteger, checkOptionNames } from '../model/check.js';
 import type { Value } from '../model/value.js';
 import { type Displayable, displaySymbol, type MimeBundle } from './display.js';
 
@@ -35,8 +35,8 @@ export class Explanation implements Displayable {
   }
 
   [displaySymbol](): MimeBundle {
-    const items = this.lines.map((line) => `<li>${escaped(line)}</li>`).join('');
-    const after = this.closing.map((line) => `<p>${escaped(line)}</p>`).join('');
+    const items = this.lines.map((line) => `<li>${escapeMarkup(line)}</li>`).join('');
+    const after = this.closing.map((line) => `<p>${escapeMarkup(line)}</p>`).join('');
     return { 'text/html': `<ol>${items}</ol>${after}`, 'text/plain': String(this) };
   }
 }
@@ -57,18 +57,18 @@ export class Explanation implements Displayable {
  */
 export function explain(run: Run, options: ExplainOptions = {}): Explanation {
   checkRun('explain', run);
-  onlyOptions('explain', options, ['names', 'label', 'most']);
-  const names = nodeNames(run.nodes, options.names);
-  const label = labelling(options.label ?? messageText);
-  const most = wholeNumber('most', options.most ?? 200, 1);
-  const lines = sentencesOf(run, names, label).map(({ text }) => text);
+  checkOptionNames('explain', options, ['names', 'label', 'most']);
+  const names = resolveNodeNames(run.nodes, options.names);
+  const label = createLabeller(options.label ?? describeMessage);
+  const most = checkInteger('most', options.most ?? 200, 1);
+  const lines = narrateRun(run, names, label).map(({ text }) => text);
   const left = lines.length - most;
-  const underWay = underWayText(run, names, label);
+  const underWay = describeInFlight(run, names, label);
   return new Explanation(lines.slice(0, most), [
-    ...(left > 0 ? [`… and ${counted(left, 'more sentence')}.`] : []),
+    ...(left > 0 ? [`… and ${formatQuantity(left, 'more sentence')}.`] : []),
     ...(underWay === null ? [] : [underWay]),
     // A run that was found by exploring ends where it is shown; what is under way says that it could go on.
-    ...(run.stoppedAt === undefined ? [] : [`The run was stopped at ${numeral(run.stoppedAt)} ms.`]),
+    ...(run.stoppedAt === undefined ? [] : [`The run was stopped at ${formatNumeral(run.stoppedAt)} ms.`]),
     ...(run.finished || underWay !== null ? [] : ['The run was cut off here, before its end.']),
   ]);
 }

@@ -2,12 +2,12 @@ import type { Feedback, Task, Verdict } from '../assignments/feedback.js';
 import type { Figure } from '../figures/figure.js';
 import { spaceTime } from '../figures/space-time.js';
 import { verdictMatrix } from '../figures/verdict-matrix.js';
-import { escaped } from '../figures/words.js';
+import { escapeMarkup } from '../figures/words.js';
 import { type Displayable, displaySymbol } from './display.js';
 import { tableOf } from './table.js';
 
 /** Feedback that shows itself in a cell: a mark, a word, an explanation, and a run where there is one. */
-export type ShownFeedback = Feedback & Displayable;
+export type DisplayableFeedback = Feedback & Displayable;
 
 const MARKS: { readonly [verdict in Verdict]: string } = {
   'not started': '○',
@@ -28,7 +28,7 @@ const COLOURS: { readonly [verdict in Verdict]: string } = {
 /** Makes a check show what it finds. */
 export function shown<Given extends unknown[]>(
   check: (...given: Given) => Feedback,
-): (...given: Given) => ShownFeedback {
+): (...given: Given) => DisplayableFeedback {
   return (...given) => {
     const feedback = check(...given);
     return { ...feedback, [displaySymbol]: () => bundle(feedback) };
@@ -41,7 +41,7 @@ async function bundle(feedback: Feedback): Promise<Record<string, unknown>> {
   const box =
     `<div style="border-left:6px solid ${COLOURS[verdict]};padding:.5em 1em;background:#f7f7f7;color:#1a1a1a">` +
     `<strong style="color:${COLOURS[verdict]}">${MARKS[verdict]} ${verdict}</strong> <span>(${score})</span><br>` +
-    `${escaped(message)}</div>`;
+    `${escapeMarkup(message)}</div>`;
   const plain = `${MARKS[verdict]} ${verdict} (${score}). ${message}`;
   const name = `assignment-${assignment.replace('.', '-')}`;
   const figures = [
@@ -59,12 +59,12 @@ async function bundle(feedback: Feedback): Promise<Record<string, unknown>> {
 function shownTask({ text, given }: Task): { readonly html: string; readonly text: readonly string[] } {
   const says = `Your case: ${text}`;
   const rows = given ? tableOf(given) : { html: '', text: '' };
-  return { html: `<p>${escaped(says)}</p>${rows.html}`, text: [says, rows.text].filter(Boolean) };
+  return { html: `<p>${escapeMarkup(says)}</p>${rows.html}`, text: [says, rows.text].filter(Boolean) };
 }
 
 /** As an image, so that nothing in the picture can reach the page's styles or ids. */
 async function pictureOf(figure: Figure): Promise<string> {
-  return `<img alt="${escaped(figure.alt)}" src="data:image/svg+xml;base64,${base64(await figure.svg())}">`;
+  return `<img alt="${escapeMarkup(figure.alt)}" src="data:image/svg+xml;base64,${base64(await figure.svg())}">`;
 }
 
 function base64(text: string): string {

@@ -1,5 +1,5 @@
 import { Figure } from '../figures/figure.js';
-import { FAINT, INK, PAPER, TEXT, themed, WIDTH } from '../figures/theme.js';
+import { applyTheme, FAINT, FONT_SIZE, INK, PAPER, WIDTH } from '../figures/theme.js';
 import { HALF, judgeDecisions, layOutTree, type Placed } from './generals-view.js';
 import { type GeneralsState, heardBy, loyalOf } from './told-orders.js';
 
@@ -22,7 +22,7 @@ export function drawGenerals(state: GeneralsState): Figure {
   const { plan, lies } = state;
   const trees = loyalOf(plan).map((id) => ({ id, ...layOutTree(heardBy(id, plan, lies)) }));
   const columnWidth = Math.max(MIN_COLUMN, ...trees.map((tree) => tree.width + 2 * HALF));
-  const rowHeight = TITLE_HEIGHT + Math.max(...trees.map((tree) => tree.height)) + TEXT;
+  const rowHeight = TITLE_HEIGHT + Math.max(...trees.map((tree) => tree.height)) + FONT_SIZE;
   const width = Math.max(WIDTH, columnWidth);
   const columns = Math.min(trees.length, Math.floor(width / columnWidth));
   const height = Math.ceil(trees.length / columns) * rowHeight;
@@ -54,12 +54,12 @@ export function drawGenerals(state: GeneralsState): Figure {
       shapes.push({ type: told ? 'circle' : 'rect', ...box, fillcolor, line: { color: INK } });
       labels.push({ x, y, text: String(bit) });
       if (told) labels.push({ x, y: y + 2 * HALF, text: String(told.path.at(-1)) });
-      if (told?.isLie) labels.push({ x, y: y + 2 * HALF + TEXT, text: 'lie' });
+      if (told?.isLie) labels.push({ x, y: y + 2 * HALF + FONT_SIZE, text: 'lie' });
     };
     drawNode(tree.top);
   }
 
-  const layout = themed({
+  const layout = applyTheme({
     width,
     height,
     margin: { l: 0, r: 0, t: 0, b: 0 },

@@ -1,5 +1,5 @@
-import { escaped } from '../figures/words.js';
-import { finiteNumber, onlyOptions, shown, text } from '../model/check.js';
+import { escapeMarkup } from '../figures/words.js';
+import { checkNumber, checkOptionNames, checkString, formatValue } from '../model/check.js';
 import { ArgumentError } from '../model/errors.js';
 import { type Displayable, html } from './display.js';
 import { percent } from './table.js';
@@ -33,20 +33,20 @@ export function guessed(
   actual: number | string,
   options: GuessedOptions = {},
 ): Displayable {
-  onlyOptions('guessed', options, ['unit', 'why', 'close']);
+  checkOptionNames('guessed', options, ['unit', 'why', 'close']);
   if (
     typeof guess !== typeof actual ||
     !(typeof guess === 'string' || (Number.isFinite(guess) && Number.isFinite(actual)))
   ) {
     throw new ArgumentError(
-      `guessed compares two numbers or two texts, but was given ${shown(guess)} and ${shown(actual)}.`,
+      `guessed compares two numbers or two texts, but was given ${formatValue(guess)} and ${formatValue(actual)}.`,
     );
   }
   const { unit = '', why = '' } = options;
-  if (unit !== '') text('unit of guessed', unit);
-  if (why !== '') text('why of guessed', why);
+  if (unit !== '') checkString('unit of guessed', unit);
+  if (why !== '') checkString('why of guessed', why);
   const answer = (verdict: string, words: string) =>
-    html(`<b>${verdict}</b>: ${escaped(why === '' ? `${words}.` : `${words}. ${why}`)}`);
+    html(`<b>${verdict}</b>: ${escapeMarkup(why === '' ? `${words}.` : `${words}. ${why}`)}`);
   const say = (value: number | string) => written(value, unit);
   if (say(guess) === say(actual)) return answer('Right', `it is ${say(actual)}`);
   const verdict = isClose(guess, actual, unit, options.close) ? 'Close' : 'Not so';
@@ -63,6 +63,6 @@ function written(value: number | string, unit: string): string {
 function isClose(guess: unknown, actual: unknown, unit: string, close: number | undefined): boolean {
   if (typeof guess !== 'number' || typeof actual !== 'number') return false;
   const most = close ?? (unit === '%' ? 0.05 : Math.abs(actual) / 5);
-  finiteNumber('close of guessed', most, 0);
+  checkNumber('close of guessed', most, 0);
   return Math.abs(guess - actual) <= most;
 }

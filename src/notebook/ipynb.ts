@@ -20,7 +20,7 @@ interface Ipynb {
  *
  * @throws TypeError where it is neither
  */
-export function textOfFile(bytes: Uint8Array): string {
+export function decodeTextFile(bytes: Uint8Array): string {
   const [first, second] = bytes;
   const encoding =
     first === 0xff && second === 0xfe ? 'utf-16le' : first === 0xfe && second === 0xff ? 'utf-16be' : 'utf-8';
@@ -32,11 +32,11 @@ export function textOfFile(bytes: Uint8Array): string {
  *
  * @throws ArgumentError that says what is wrong with the file
  */
-export function cellsOfFile(bytes: Uint8Array): FileCell[] {
+export function parseNotebookCells(bytes: Uint8Array): FileCell[] {
   if (bytes.length === 0) throw new ArgumentError('The file is empty.');
   let text: string;
   try {
-    text = textOfFile(bytes);
+    text = decodeTextFile(bytes);
   } catch {
     throw new ArgumentError('The file is not a text, so it is no notebook.');
   }

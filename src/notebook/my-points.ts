@@ -1,7 +1,7 @@
 import { ArgumentError } from '../model/errors.js';
 import { type Displayable, displaySymbol } from './display.js';
-import { cellsOfFile, type FileCell } from './ipynb.js';
-import { notebooksHere, type Saved } from './notebooks.node.js';
+import { type FileCell, parseNotebookCells } from './ipynb.js';
+import { notebooksHere, type SavedNotebook } from './notebooks.node.js';
 import { table } from './table.js';
 
 /**
@@ -23,7 +23,7 @@ type Row = {
 };
 
 /** A row for each notebook that has assignments, and one for all of them. */
-export function pointsIn(notebooks: readonly Saved[]): Row[] {
+export function pointsIn(notebooks: readonly SavedNotebook[]): Row[] {
   const all = notebooks.flatMap(({ file, bytes }) => {
     const assignments = assignmentsIn(bytes);
     return assignments.length > 0 ? [{ notebook: file.replace(/\.ipynb$/, ''), assignments }] : [];
@@ -63,7 +63,7 @@ function assignmentsIn(bytes: Uint8Array): Assignment[] {
 /** A notebook that is just being written, or is none, has no cells. */
 function cellsIn(bytes: Uint8Array): FileCell[] {
   try {
-    return cellsOfFile(bytes);
+    return parseNotebookCells(bytes);
   } catch (error) {
     if (error instanceof ArgumentError) return [];
     throw error;

@@ -1,13 +1,13 @@
 import { ArgumentError } from '../model/errors.js';
 
 /** A notebook as it was last saved. */
-export interface Saved {
+export interface SavedNotebook {
   readonly file: string;
   readonly bytes: Uint8Array;
 }
 
 /** The notebooks in this one's folder, by name. On the site the page is asked for them. */
-export async function notebooksHere(): Promise<readonly Saved[]> {
+export async function notebooksHere(): Promise<readonly SavedNotebook[]> {
   const fs = globalThis.process?.getBuiltinModule?.('node:fs');
   if (fs === undefined)
     throw new ArgumentError('Notebooks are read from the disk, so myPoints works in Node only.');

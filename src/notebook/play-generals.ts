@@ -1,4 +1,4 @@
-import { list, onlyOptions, wholeNumber } from '../model/check.js';
+import { checkArray, checkInteger, checkOptionNames } from '../model/check.js';
 import { ArgumentError } from '../model/errors.js';
 import type { Bit } from '../protocols/candidates.js';
 import { type Displayable, displaySymbol } from './display.js';
@@ -34,14 +34,14 @@ export interface PlayedGenerals extends Displayable {
  * playGenerals({ nodes: 4, depth: 1, traitors: [3] }).decided   // { 1: 1, 2: 1 }: nobody has lied yet
  */
 export function playGenerals(options: PlayGeneralsOptions): PlayedGenerals {
-  onlyOptions('playGenerals', options, ['nodes', 'depth', 'order', 'traitors']);
-  const nodes = wholeNumber('nodes of playGenerals', options.nodes, 3, 7);
+  checkOptionNames('playGenerals', options, ['nodes', 'depth', 'order', 'traitors']);
+  const nodes = checkInteger('nodes of playGenerals', options.nodes, 3, 7);
   const plan: OrdersPlan = {
     nodes,
-    depth: wholeNumber('depth of playGenerals', options.depth, 0, Math.min(2, nodes - 2)),
-    order: wholeNumber('order of playGenerals', options.order ?? 1, 0, 1) as Bit,
-    traitors: list('traitors of playGenerals', options.traitors).map((one) =>
-      wholeNumber('A traitor of playGenerals', one, 0, nodes - 1),
+    depth: checkInteger('depth of playGenerals', options.depth, 0, Math.min(2, nodes - 2)),
+    order: checkInteger('order of playGenerals', options.order ?? 1, 0, 1) as Bit,
+    traitors: checkArray('traitors of playGenerals', options.traitors).map((one) =>
+      checkInteger('A traitor of playGenerals', one, 0, nodes - 1),
     ),
   };
   if (loyalOf(plan).length === 0) {

@@ -1,9 +1,9 @@
-import { checkedMoves } from '../engines/explore/given-moves.js';
+import { checkMoves } from '../engines/explore/given-moves.js';
 import type { Move } from '../engines/explore/move.js';
 import { replay } from '../engines/explore/replay.js';
 import type { Run } from '../engines/run.js';
 import { spaceTime } from '../figures/space-time.js';
-import { onlyOptions } from '../model/check.js';
+import { checkOptionNames } from '../model/check.js';
 import type { System } from '../model/system.js';
 import { type GameOptions, gameOf } from '../play/game.js';
 import { linkOf, movesOf } from '../play/link.js';
@@ -52,14 +52,14 @@ export function play<Outcome extends string>(
   system: System<Outcome>,
   options: PlayOptions = {},
 ): Play<Outcome> {
-  onlyOptions('play', options, [
+  checkOptionNames('play', options, [
     ...['faults', 'properties', 'atRest', 'lasting', 'names', 'shows', 'goal', 'from'],
   ]);
   const { from = [], ...others } = options;
   const game = gameOf(system, others);
   const begun = stageOf(
     game,
-    typeof from === 'string' ? movesOf(game, from) : checkedMoves(from, system, 'play'),
+    typeof from === 'string' ? movesOf(game, from) : checkMoves(from, system, 'play'),
   );
   const state: Shared = {
     moves: begun.moves,

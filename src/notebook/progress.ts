@@ -1,6 +1,6 @@
 import type { ExploreProgress } from '../engines/explore/explore.js';
 import type { SolveProgress } from '../engines/solve/walk.js';
-import { shown as given } from '../model/check.js';
+import { formatValue as given } from '../model/check.js';
 import { ArgumentError } from '../model/errors.js';
 import { clearOutput, html, newDisplay } from './display.js';
 import { kernel } from './kernel.js';

@@ -1,6 +1,6 @@
 import { Figure } from '../figures/figure.js';
-import { FAINT, HAIRLINE, LINE, MARKER, seriesStyle, themed } from '../figures/theme.js';
-import { escaped } from '../figures/words.js';
+import { applyTheme, FAINT, HAIRLINE, LINE, MARKER, seriesStyle } from '../figures/theme.js';
+import { escapeMarkup } from '../figures/words.js';
 
 /** What the page draws from: all that the sliders can ask for. */
 export interface Curves {
@@ -41,7 +41,7 @@ export function drawSliders(state: SlidersState): Figure {
     const line = { color, dash, width: LINE };
     const marker = { color, symbol, size: MARKER };
     return [
-      { type: 'scatter', mode: 'lines', name: escaped(outcome), x: [...y.keys()], y, line },
+      { type: 'scatter', mode: 'lines', name: escapeMarkup(outcome), x: [...y.keys()], y, line },
       {
         type: 'scatter',
         mode: 'markers',
@@ -54,7 +54,7 @@ export function drawSliders(state: SlidersState): Figure {
     ];
   });
   const line = { color: FAINT, width: HAIRLINE, dash: 'dot' };
-  const layout = themed({
+  const layout = applyTheme({
     showlegend: true,
     legend: { orientation: 'h', x: 0, y: 1.02, yanchor: 'bottom' },
     xaxis: { range: [0, 100], title: { text: 'Message loss (%)' } },

@@ -1,7 +1,7 @@
 import { solve } from '../engines/solve/solve.js';
 import type { Experiment } from '../experiments/experiment.js';
-import { capital, setting } from '../figures/words.js';
-import { list, onlyOptions, shown, wordOf } from '../model/check.js';
+import { capitalize, formatSetting } from '../figures/words.js';
+import { checkArray, checkChoice, checkOptionNames, formatValue } from '../model/check.js';
 import { ArgumentError } from '../model/errors.js';
 import type { Parameters } from '../model/system.js';
 import { type Displayable, displaySymbol } from './display.js';
@@ -52,7 +52,7 @@ export function sliders<Values extends Parameters, Outcome extends string>(
     },
     {
       input: 'values',
-      describe: (state) => `${capital(experiment.about)}. ${describeSliders(state)}`,
+      describe: (state) => `${capitalize(experiment.about)}. ${describeSliders(state)}`,
       draw: drawSliders,
     },
   );
@@ -72,13 +72,13 @@ export function curvesOf<Values extends Parameters, Outcome extends string>(
 ): Curves {
   if (typeof experiment !== 'function') {
     throw new ArgumentError(
-      `sliders takes an experiment, such as paxosRound, but was given ${shown(experiment)}.`,
+      `sliders takes an experiment, such as paxosRound, but was given ${formatValue(experiment)}.`,
     );
   }
-  onlyOptions('sliders', options, ['outcomes']);
+  checkOptionNames('sliders', options, ['outcomes']);
   const parameters = Object.entries(grid ?? {}).map(([name, values]) => ({
     name,
-    values: list(`${name} of sliders`, values) as readonly number[],
+    values: checkArray(`${name} of sliders`, values) as readonly number[],
   }));
   const empty = parameters.find(({ name, values }) => values.length === 0 || name === 'loss');
   if (empty) {
@@ -104,10 +104,10 @@ export function curvesOf<Values extends Parameters, Outcome extends string>(
     >;
     if (names.length === 0) names = Object.keys(solved);
     const rows = names.map((name) => {
-      const curve = solved[wordOf('outcomes of sliders', name, Object.keys(solved))];
+      const curve = solved[checkChoice('outcomes of sliders', name, Object.keys(solved))];
       return LOSSES.map((loss) => curve?.at(loss).value as number);
     });
-    const words = parameters.map(({ name }, i) => setting(name, values[i] as number)).join(', ');
+    const words = parameters.map(({ name }, i) => formatSetting(name, values[i] as number)).join(', ');
     return [values.join(), { words, rows }] as const;
   });
   return { outcomes: names, parameters, curves: Object.fromEntries(curves) };

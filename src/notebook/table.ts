@@ -1,9 +1,9 @@
 import { formatCsv } from '../experiments/csv-text.js';
 import { parseEnding } from '../figures/save-options.js';
-import { escaped } from '../figures/words.js';
-import { onlyOptions, shown, wholeNumber } from '../model/check.js';
+import { escapeMarkup } from '../figures/words.js';
+import { checkInteger, checkOptionNames, formatValue } from '../model/check.js';
 import { ArgumentError } from '../model/errors.js';
-import { alignedLines } from '../stats/table.js';
+import { alignColumns } from '../stats/table.js';
 import { type Displayable, displaySymbol } from './display.js';
 import { formatLatex, formatMarkdown, type TableText } from './table-formats.js';
 
@@ -35,10 +35,10 @@ export interface Table extends Displayable {
 export function percent(share: number, digits = 1): string {
   if (!Number.isFinite(share)) {
     throw new ArgumentError(
-      `percent takes a share, a finite number such as 0.746, but was given ${shown(share)}.`,
+      `percent takes a share, a finite number such as 0.746, but was given ${formatValue(share)}.`,
     );
   }
-  wholeNumber('digits of percent', digits, 0, 20);
+  checkInteger('digits of percent', digits, 0, 20);
   return `${(100 * share).toFixed(digits)} %`;
 }
 
@@ -53,12 +53,12 @@ export function percent(share: number, digits = 1): string {
  */
 export function table(rows: readonly TableRow[]): Table {
   if (!Array.isArray(rows) || rows.length === 0) {
-    throw new ArgumentError(`table takes an array of at least one row, but was given ${shown(rows)}.`);
+    throw new ArgumentError(`table takes an array of at least one row, but was given ${formatValue(rows)}.`);
   }
   for (const [i, row] of rows.entries()) {
     if (typeof row !== 'object' || row === null || Array.isArray(row)) {
       throw new ArgumentError(
-        `Row ${i + 1} of a table must be an object such as { nodes: 3 }, but is ${shown(row)}.`,
+        `Row ${i + 1} of a table must be an object such as { nodes: 3 }, but is ${formatValue(row)}.`,
       );
     }
   }
@@ -78,7 +78,7 @@ export function table(rows: readonly TableRow[]): Table {
     [displaySymbol]: () => ({ 'text/html': html, 'text/plain': text }),
     async save(path, options: object = {}) {
       const ending = parseEnding('table', path, Object.keys(FORMATS)) as keyof typeof FORMATS;
-      onlyOptions('save of a table', options, []);
+      checkOptionNames('save of a table', options, []);
       const { saveFile } = await import('../figures/save.node.js');
       await saveFile(path, FORMATS[ending](snapshot));
       return path;
@@ -103,11 +103,11 @@ function formatCells(rows: readonly TableRow[]): TableText {
 export function tableOf(rows: readonly TableRow[]): { readonly html: string; readonly text: string } {
   const { columns, cells, numeric } = formatCells(rows);
   const tag = (name: 'th' | 'td') => (text: string, i: number) =>
-    `<${name} style="text-align:${numeric.includes(i) ? 'right' : 'left'}">${escaped(text)}</${name}>`;
+    `<${name} style="text-align:${numeric.includes(i) ? 'right' : 'left'}">${escapeMarkup(text)}</${name}>`;
   const html =
     `<table><thead><tr>${columns.map(tag('th')).join('')}</tr></thead>` +
     `<tbody>${cells.map((row) => `<tr>${row.map(tag('td')).join('')}</tr>`).join('')}</tbody></table>`;
-  return { html, text: alignedLines([columns, ...cells], numeric).join('\n') };
+  return { html, text: alignColumns([columns, ...cells], numeric).join('\n') };
 }
 
 /** A number, or a text that begins as one does, such as '74.6 %'. */
@@ -119,6 +119,6 @@ function cellText(column: string, value: unknown): string {
     return Number.isInteger(value) ? String(value) : String(Number(value.toPrecision(6)));
   if (typeof value === 'string' || typeof value === 'boolean') return String(value);
   throw new ArgumentError(
-    `The column '${column}' of a table holds ${shown(value)}; a cell is a number, a text or a boolean.`,
+    `The column '${column}' of a table holds ${formatValue(value)}; a cell is a number, a text or a boolean.`,
   );
 }

@@ -1,5 +1,5 @@
 import { ArgumentError } from '../model/errors.js';
-import { canonicalText, NotAValue } from '../model/value.js';
+import { canonicalJson, NotAValue } from '../model/value.js';
 
 /*
  * What a widget's state is made of: JSON values, and bytes anywhere in them. Bytes travel beside the JSON, each
@@ -42,7 +42,7 @@ export function pack(path: string, of: string, value: unknown): Packed {
   };
   const json = without(value, []);
   try {
-    return { text: canonicalText(json, path), data: JSON.parse(JSON.stringify(json)), paths, buffers };
+    return { text: canonicalJson(json, path), data: JSON.parse(JSON.stringify(json)), paths, buffers };
   } catch (error) {
     if (!(error instanceof NotAValue)) throw error;
     throw new ArgumentError(

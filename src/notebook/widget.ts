@@ -1,4 +1,4 @@
-import { functionOf, onlyOptions, shown, text } from '../model/check.js';
+import { checkFunction, checkOptionNames, checkString, formatValue } from '../model/check.js';
 import { ArgumentError } from '../model/errors.js';
 import { type Displayable, displaySymbol, type MimeBundle } from './display.js';
 import { kernel } from './kernel.js';
@@ -69,16 +69,16 @@ export interface Widget<State extends object> extends Displayable {
  * round.get('success')   // 0
  */
 export function widget<State extends object>(options: WidgetOptions<State>): Widget<State> {
-  onlyOptions('widget', options, ['esm', 'state', 'css', 'about']);
+  checkOptionNames('widget', options, ['esm', 'state', 'css', 'about']);
   const { esm, state, css, about } = options;
-  text('esm of widget', esm);
+  checkString('esm of widget', esm);
   if (!/\bexport\s+default\b|\bas\s+default\b|\bexport\s*\{\s*default\b/.test(esm)) {
     throw new ArgumentError(
-      `esm of widget must be the text of an ES module with \`export default { render({ model, el }) { … } }\`, but is ${shown(esm)}.`,
+      `esm of widget must be the text of an ES module with \`export default { render({ model, el }) { … } }\`, but is ${formatValue(esm)}.`,
     );
   }
   for (const [name, given] of Object.entries({ css, about })) {
-    if (given !== undefined) text(`${name} of widget`, given);
+    if (given !== undefined) checkString(`${name} of widget`, given);
   }
   return new SharedState(
     esm,
@@ -126,7 +126,7 @@ class SharedState implements Displayable {
 
   on(...given: [key: string, changed: Handler] | [changed: Handler]): () => void {
     const changed = given.at(-1);
-    functionOf('changed of widget.on', changed, "('loss', (loss) => …)");
+    checkFunction('changed of widget.on', changed, "('loss', (loss) => …)");
     if (given.length < 2) return listen(this.#anything, changed as Handler);
     const key = this.#known(given[0] as string);
     const heard = this.#byKey.get(key) ?? new Set();
@@ -139,7 +139,7 @@ class SharedState implements Displayable {
   }
 
   onMessage(heard: Handler): () => void {
-    functionOf('heard of widget.onMessage', heard, '(content) => …');
+    checkFunction('heard of widget.onMessage', heard, '(content) => …');
     return listen(this.#messages, heard);
   }
 
@@ -175,18 +175,18 @@ class SharedState implements Displayable {
 
   #without(key: string, more: string): string {
     const names = this.#values.size > 0 ? `it has ${[...this.#values.keys()].join(', ')}` : 'it is empty';
-    return `The state of this widget has no ${shown(key)}: ${names}. ${more}`.trim();
+    return `The state of this widget has no ${formatValue(key)}: ${names}. ${more}`.trim();
   }
 
   #words(): string {
-    const pairs = [...this.#values.keys()].map((key) => `${key}: ${shown(this.get(key))}`);
+    const pairs = [...this.#values.keys()].map((key) => `${key}: ${formatValue(this.get(key))}`);
     return `A widget with ${pairs.length > 0 ? pairs.join(', ') : 'no state'}`;
   }
 }
 
 function packAll(rule: string, values: unknown): Map<string, Packed> {
   if (typeof values !== 'object' || values === null || Array.isArray(values) || ArrayBuffer.isView(values)) {
-    throw new ArgumentError(`${rule} an object such as { loss: 0.2 }, but is ${shown(values)}.`);
+    throw new ArgumentError(`${rule} an object such as { loss: 0.2 }, but is ${formatValue(values)}.`);
   }
   return new Map(
     Object.entries(values).map(([key, value]) => {

@@ -1,14 +1,14 @@
 import type { Move } from '../engines/explore/move.js';
 import type { Position } from '../engines/explore/position.js';
 import { possibleMoves } from '../engines/explore/possible-moves.js';
-import { eventOf } from '../engines/record.js';
+import { toRunEvent } from '../engines/record.js';
 import type { Run, RunMessage } from '../engines/run.js';
-import { sentencesOf } from '../figures/sentences.js';
-import { messageLabel, messageText } from '../figures/value-words.js';
-import { capital } from '../figures/words.js';
+import { narrateRun } from '../figures/sentences.js';
+import { describeMessage, messageLabel } from '../figures/value-words.js';
+import { capitalize } from '../figures/words.js';
 import type { NodeEvent } from '../model/event.js';
 import { type Local, localStep } from '../model/step.js';
-import { canonicalText, isSame } from '../model/value.js';
+import { canonicalJson, deepEqual } from '../model/value.js';
 import type { Game } from './game.js';
 
 /** Something that waits at the end of a node's line. */
@@ -72,7 +72,7 @@ export function choicesOf(
     else {
       const waits = locals[to]?.started
         ? 'An older message of this channel has to arrive first.'
-        : `${capital(names[to] as string)} has not started yet.`;
+        : `${capitalize(names[to] as string)} has not started yet.`;
       add(key, to, {
         numbers: [number],
         from,
@@ -100,7 +100,7 @@ export function choicesOf(
           to: move.to,
           label: messageLabel(move.message),
           move,
-          tells: `${capital(names[move.from] as string)} sends ${messageText(move.message)} to ${names[move.to]}.`,
+          tells: `${capitalize(names[move.from] as string)} sends ${describeMessage(move.message)} to ${names[move.to]}.`,
           // What it would be worth if it arrived at once.
           idle:
             locals[move.to]?.started === true &&
@@ -145,7 +145,7 @@ export function choicesOf(
 }
 
 const keyOf = ({ from, to, message }: Pick<RunMessage, 'from' | 'to' | 'message'>): string =>
-  canonicalText([from, to, message], 'a message');
+  canonicalJson([from, to, message], 'a message');
 
 /** What a node would do on an event, as the sentences of a run tell it. */
 function foreseen({ system, names }: Game, locals: readonly Local[], node: number, event: NodeEvent) {
@@ -162,10 +162,10 @@ function foreseen({ system, names }: Game, locals: readonly Local[], node: numbe
   const messages = sent.map((one, i): RunMessage => {
     return { ...one, number: i + 1, from: node, sent: 0, lost: false, arrived: null, receivedBy: null };
   });
-  const events = calls.map((call, i) => eventOf(call, i, 0, node, undefined));
-  const told = sentencesOf({ events, messages }, names, messageText);
+  const events = calls.map((call, i) => toRunEvent(call, i, 0, node, undefined));
+  const told = narrateRun({ events, messages }, names, describeMessage);
   return {
-    tells: told.map(({ text }) => capital(text)).join(' '),
-    idle: effects.length === 0 && isSame(after, before),
+    tells: told.map(({ text }) => capitalize(text)).join(' '),
+    idle: effects.length === 0 && deepEqual(after, before),
   };
 }

@@ -1,9 +1,14 @@
-import { ask, checkedProperties, type Property } from '../engines/explore/properties.js';
-import { type ExploreFaults, type Rules, rulesOf, withLiars } from '../engines/explore/rules.js';
-import { nodeNames } from '../figures/node-names.js';
-import { list, onlyOptions, text, wholeNumber } from '../model/check.js';
+import { checkProperties, evaluatePredicate, type Property } from '../engines/explore/properties.js';
+import {
+  type ExploreFaults,
+  type FaultRules,
+  resolveFaults,
+  silenceByzantineNodes,
+} from '../engines/explore/rules.js';
+import { resolveNodeNames } from '../figures/node-names.js';
+import { checkArray, checkInteger, checkOptionNames, checkString } from '../model/check.js';
 import { ArgumentError } from '../model/errors.js';
-import { heardOnce } from '../model/step.js';
+import { withPrintOnce } from '../model/step.js';
 import { checkSystem, type End, type System } from '../model/system.js';
 import { isUnknown } from './recorded.js';
 
@@ -34,7 +39,7 @@ export interface Game {
   readonly faults: ExploreFaults;
   /** With its Byzantine nodes silent: the player speaks for them. */
   readonly system: System;
-  readonly rules: Rules;
+  readonly rules: FaultRules;
   readonly properties: readonly Property[];
   readonly atRest: readonly Property[];
   readonly lasting: number | null;
@@ -54,12 +59,12 @@ export interface Game {
  */
 export function gameOf(system: System, options: GameOptions): Game {
   checkSystem('play', system);
-  onlyOptions('play', options, ['faults', 'properties', 'atRest', 'lasting', 'names', 'shows', 'goal']);
+  checkOptionNames('play', options, ['faults', 'properties', 'atRest', 'lasting', 'names', 'shows', 'goal']);
   const { faults = { lose: 'any' }, shows = null, goal = '' } = options;
-  if (goal !== '') text('goal of play', goal);
-  for (const [name, part] of Object.entries(shows ?? {})) text(`${name} of shows`, part);
+  if (goal !== '') checkString('goal of play', goal);
+  for (const [name, part] of Object.entries(shows ?? {})) checkString(`${name} of shows`, part);
   const [properties, atRest] = [options.properties ?? [], options.atRest ?? []].map((those) =>
-    checkedProperties(list('properties of play', those) as readonly Property[]),
+    checkProperties(checkArray('properties of play', those) as readonly Property[]),
   ) as [readonly Property[], readonly Property[]];
   const endless = [...properties, ...atRest].find(({ kind }) => kind === 'eventually');
   if (endless) {
@@ -68,17 +73,17 @@ export function gameOf(system: System, options: GameOptions): Game {
     );
   }
   const lasting =
-    options.lasting === undefined ? null : wholeNumber('lasting of play', options.lasting, 1, 1_000);
-  const rules = rulesOf(faults, system);
+    options.lasting === undefined ? null : checkInteger('lasting of play', options.lasting, 1, 1_000);
+  const rules = resolveFaults(faults, system);
   return {
     given: system,
     faults,
-    system: heardOnce(withLiars(system, rules)),
+    system: withPrintOnce(silenceByzantineNodes(system, rules)),
     rules,
     properties,
     atRest,
     lasting,
-    names: nodeNames(system.nodes, options.names),
+    names: resolveNodeNames(system.nodes, options.names),
     shows,
     goal,
     asks: lasting === null ? questionOn([...properties, ...atRest]) : 'Can it go on?',
@@ -92,12 +97,12 @@ function questionOn(properties: readonly Property[]): string {
 }
 
 /** The property that ends the game where the nodes stand, if one does. */
-export function endedBy(
+export function findEndingProperty(
   { system, properties, atRest, isAll }: Game,
   at: End,
   isAtRest: boolean,
 ): Property | null {
   if (!isAll && at.nodes.some(({ state }) => isUnknown(state))) return null;
   const asked = isAtRest ? [...properties, ...atRest] : properties;
-  return asked.find((one) => ask(one, at, system) === (one.kind === 'sometimes')) ?? null;
+  return asked.find((one) => evaluatePredicate(one, at, system) === (one.kind === 'sometimes')) ?? null;
 }

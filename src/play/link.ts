@@ -1,14 +1,14 @@
 import type { Move } from '../engines/explore/move.js';
 import { possibleMoves } from '../engines/explore/possible-moves.js';
 import { ArgumentError } from '../model/errors.js';
-import { isSame } from '../model/value.js';
+import { deepEqual } from '../model/value.js';
 import type { Game } from './game.js';
 
 /** A play as a short text: for each move its place among those that were possible. */
 export function linkOf({ given, faults }: Game, moves: readonly Move[]): string {
   return moves
     .map((move, i) =>
-      possibleMoves(given, moves.slice(0, i), { faults }).findIndex((one) => isSame(one, move)),
+      possibleMoves(given, moves.slice(0, i), { faults }).findIndex((one) => deepEqual(one, move)),
     )
     .join('.');
 }

@@ -1,10 +1,10 @@
 import { Behaviour, CRASH, RECOVER, START } from '../engines/explore/behaviour.js';
-import { liesOf } from '../engines/explore/lies.js';
-import type { Rules } from '../engines/explore/rules.js';
+import { listByzantineMessages } from '../engines/explore/lies.js';
+import type { FaultRules } from '../engines/explore/rules.js';
 import { ArgumentError, ProtocolError } from '../model/errors.js';
-import { type AnyRole, listOf, type Step } from '../model/role.js';
+import { type AnyRole, normalizeStep, type Step } from '../model/role.js';
 import type { System } from '../model/system.js';
-import { canonicalText, isSame, type Value } from '../model/value.js';
+import { canonicalJson, deepEqual, type Value } from '../model/value.js';
 
 /*
  * A system as plain data: what its handlers answer, whatever may happen to them. Handlers are pure functions, so a table of their
@@ -41,10 +41,10 @@ type Answers = (asked: Asked, self: never) => Step<unknown, unknown>;
  * @param system with its Byzantine nodes silent
  * @param most how many answers are enough
  */
-export function record(system: System, rules: Rules, most: number = MOST_ANSWERS): Recorded {
+export function record(system: System, rules: FaultRules, most: number = MOST_ANSWERS): Recorded {
   const numbers = new Map<string, number>();
   const numberOf = (value: unknown): number => {
-    const text = canonicalText(value, 'a value');
+    const text = canonicalJson(value, 'a value');
     const number = numbers.get(text) ?? numbers.size;
     numbers.set(text, number);
     return number;
@@ -54,7 +54,7 @@ export function record(system: System, rules: Rules, most: number = MOST_ANSWERS
   const roles = system.roles.map((role, node) =>
     roleOf(handlersOf(role), (asked, self) => {
       const answer = answerOf(role, asked, self);
-      const numbers = [...asked, ...listOf(answer)].map(numberOf);
+      const numbers = [...asked, ...normalizeStep(answer)].map(numberOf);
       const known = answers[node] as Map<string, readonly number[]>;
       const key = numbers.slice(0, asked.length).join();
       if (!known.has(key)) count++;
@@ -63,7 +63,7 @@ export function record(system: System, rules: Rules, most: number = MOST_ANSWERS
     }),
   );
   const behaviour = new Behaviour({ ...system, roles });
-  liesOf(behaviour, rules);
+  listByzantineMessages(behaviour, rules);
   const isAll = askAll(behaviour, rules, () => count < most);
   return {
     nodes: system.nodes,
@@ -78,7 +78,7 @@ export function record(system: System, rules: Rules, most: number = MOST_ANSWERS
 }
 
 /** @returns whether it came to an end before it had to stop */
-function askAll(behaviour: Behaviour, rules: Rules, mayGoOn: () => boolean): boolean {
+function askAll(behaviour: Behaviour, rules: FaultRules, mayGoOn: () => boolean): boolean {
   const asked = new Set<string>();
   for (let before = -1; before < asked.size; ) {
     before = asked.size;
@@ -108,7 +108,7 @@ function askAll(behaviour: Behaviour, rules: Rules, mayGoOn: () => boolean): boo
 /** What a node is in where its page does not know what its handler answers. */
 const UNKNOWN = { 'not in this page': 'run its cell in a notebook to go on' };
 
-export const isUnknown = (state: unknown): boolean => isSame(state, UNKNOWN);
+export const isUnknown = (state: unknown): boolean => deepEqual(state, UNKNOWN);
 
 /** The system that was recorded. */
 export function recalled({ nodes, inputs, fifo, byzantine, handlers, values, answers }: Recorded): System {
@@ -116,7 +116,7 @@ export function recalled({ nodes, inputs, fifo, byzantine, handlers, values, ans
   const roles = answers.map((those, node) => {
     const known = new Map(those.map((numbers) => [numbers.slice(0, 4).join(), numbers.slice(4)]));
     return roleOf(handlers[node] as readonly string[], (asked) => {
-      const key = asked.map((value) => numbers.get(canonicalText(value, 'a value'))).join();
+      const key = asked.map((value) => numbers.get(canonicalJson(value, 'a value'))).join();
       return (known.get(key)?.map((number) => values[number]) ?? UNKNOWN) as Step<unknown, unknown>;
     });
   });

@@ -1,4 +1,4 @@
-import { beginningOf } from '../engines/explore/beginning.js';
+import { initialLocals } from '../engines/explore/beginning.js';
 import type { Move } from '../engines/explore/move.js';
 import { possibleMoves } from '../engines/explore/possible-moves.js';
 import { consistency, type Property, validity } from '../engines/explore/properties.js';
@@ -65,7 +65,7 @@ const functionFrom = (source: string): Property['holds'] => new Function(`return
 
 /** How the nodes stand along a run, to try functions on. */
 function endsOf({ given, system, faults }: Game): readonly End[] {
-  const replayed = new Replay(system, beginningOf(system));
+  const replayed = new Replay(system, initialLocals(system));
   const moves: Move[] = [];
   const ends = [replayed.end()];
   for (let time = 0; time < 20; time++) {

@@ -1,14 +1,14 @@
-import { beginningOf } from '../engines/explore/beginning.js';
+import { initialLocals } from '../engines/explore/beginning.js';
 import type { Move } from '../engines/explore/move.js';
 import { Replay } from '../engines/explore/replay.js';
 import type { Run } from '../engines/run.js';
-import { sentencesOf } from '../figures/sentences.js';
-import { messageLabel, messageText, valueText } from '../figures/value-words.js';
-import { capital } from '../figures/words.js';
+import { narrateRun } from '../figures/sentences.js';
+import { describeMessage, describeValue, messageLabel } from '../figures/value-words.js';
+import { capitalize } from '../figures/words.js';
 import type { Local } from '../model/step.js';
-import { isSame, type Value } from '../model/value.js';
+import { deepEqual, type Value } from '../model/value.js';
 import { type Choice, choicesOf } from './choices.js';
-import { endedBy, type Game } from './game.js';
+import { findEndingProperty, type Game } from './game.js';
 import { isUnknown } from './recorded.js';
 import { threadsOf } from './threads.js';
 
@@ -79,10 +79,10 @@ export interface Ended {
  */
 export function stageOf(game: Game, moves: readonly Move[]): Stage {
   const { system, names } = game;
-  const replayed = new Replay(system, beginningOf(system));
+  const replayed = new Replay(system, initialLocals(system));
   const ended = (after: number): Ended | null => {
     const { messages, timers } = replayed.position();
-    const by = endedBy(game, replayed.end(), messages.length + timers.length === 0);
+    const by = findEndingProperty(game, replayed.end(), messages.length + timers.length === 0);
     if (by) return { name: by.name, kind: by.kind, after };
     return after === game.lasting ? { name: `${after} moves`, kind: 'sometimes', after } : null;
   };
@@ -97,7 +97,7 @@ export function stageOf(game: Game, moves: readonly Move[]): Stage {
   const run = replayed.run();
   const shorts = shortened(names);
   const threads = threadsOf(run);
-  const sentences = sentencesOf(run, names, messageText);
+  const sentences = narrateRun(run, names, describeMessage);
   const { choices, crashes } = choicesOf(game, moves, now, run, threads);
   return {
     moves,
@@ -124,7 +124,7 @@ export function stageOf(game: Game, moves: readonly Move[]): Stage {
     choices,
     said: sentences
       .filter(({ time }) => time === moves.length - 1)
-      .map(({ text }) => capital(text))
+      .map(({ text }) => capitalize(text))
       .join(' '),
     ended: end,
   };
@@ -137,7 +137,7 @@ function shortened(names: readonly string[]): readonly string[] {
 }
 
 const decidedIn = (decisions: readonly Value[]): string | null =>
-  decisions.length === 0 ? null : decisions.map(valueText).join(', then ');
+  decisions.length === 0 ? null : decisions.map(describeValue).join(', then ');
 
 /** Of a state what the game shows: parts that it has not are left out. */
 function seen({ shows }: Game, state: Value): Value {
@@ -160,17 +160,17 @@ function partsOf(state: Value, before: Value): StageNode['state'] {
   const had = fields(before);
   return [...fields(state)].map(([name, value]) => {
     const old = had.get(name);
-    const isNew = before !== null && (old === undefined || !isSame(old, value));
+    const isNew = before !== null && (old === undefined || !deepEqual(old, value));
     return {
       name,
-      text: valueText(value),
-      ...(isNew ? { was: old === undefined ? '' : valueText(old) } : {}),
+      text: describeValue(value),
+      ...(isNew ? { was: old === undefined ? '' : describeValue(old) } : {}),
     };
   });
 }
 
 /** One for each move and node: what follows at once, such as a toss, is a part of it. */
-function eventsOf(run: Run, sentences: ReturnType<typeof sentencesOf>): StageEvent[] {
+function eventsOf(run: Run, sentences: ReturnType<typeof narrateRun>): StageEvent[] {
   const steps = new Map<string, Run['events'][number][]>();
   for (const event of run.events) {
     const key = `${event.time} ${event.node}`;
@@ -183,11 +183,11 @@ function eventsOf(run: Run, sentences: ReturnType<typeof sentencesOf>): StageEve
       time: first.time,
       node: first.node,
       kind: first.kind === 'crash' || first.kind === 'recover' ? first.kind : 'other',
-      idle: decided.length === 0 && isSame(first.before, last.after),
+      idle: decided.length === 0 && deepEqual(first.before, last.after),
       decided: decidedIn(decided),
       text: sentences
         .filter(({ event }) => event !== null && those.includes(event))
-        .map(({ text }) => capital(text))
+        .map(({ text }) => capitalize(text))
         .join(' '),
     };
   });

@@ -1,14 +1,14 @@
-import { endOf } from '../engines/end.js';
+import { buildEnd } from '../engines/end.js';
 import { Behaviour, CRASH, RECOVER, START } from '../engines/explore/behaviour.js';
-import { closureOf } from '../engines/explore/closure.js';
-import { deadEvents } from '../engines/explore/dead.js';
+import { computeClosure } from '../engines/explore/closure.js';
+import { findDeadEvents } from '../engines/explore/dead.js';
 import { initialState } from '../engines/explore/graph.js';
-import { KINDS, MOVE, type Move, madeFrom } from '../engines/explore/move.js';
+import { decodeMove, KINDS, MOVE, type Move } from '../engines/explore/move.js';
 import type { PendingEvent } from '../engines/explore/pending-event.js';
-import type { Rules } from '../engines/explore/rules.js';
-import { rulesAfter } from '../engines/explore/rules-after.js';
-import { last } from '../model/last.js';
-import { endedBy, type Game } from './game.js';
+import type { FaultRules } from '../engines/explore/rules.js';
+import { advanceRules } from '../engines/explore/rules-after.js';
+import { drain } from '../model/last.js';
+import { findEndingProperty, type Game } from './game.js';
 
 /** Whether a play can still come to what ends it, and how. */
 export interface WayOn {
@@ -25,7 +25,7 @@ const MOST = 500_000;
 
 /** Looks for the shortest way from where some moves lead to what ends the game. */
 export function wayOn(game: Game, moves: readonly Move[], most: number = MOST): WayOn {
-  return last(looksFor(game, moves, most));
+  return drain(searchForHint(game, moves, most));
 }
 
 /**
@@ -35,19 +35,19 @@ export function wayOn(game: Game, moves: readonly Move[], most: number = MOST): 
  * are the numbers of the local states, what is left of each kind of fault, and the events that are pending. Unlike `explore`, it
  * can ask whether something is in flight.
  */
-export function* looksFor(
+export function* searchForHint(
   game: Game,
   moves: readonly Move[],
   most: number = MOST,
 ): Generator<undefined, WayOn> {
   const { system, atRest, lasting } = game;
-  const rules = rulesAfter(system, game.rules, moves);
+  const rules = advanceRules(system, game.rules, moves);
   // What can no longer matter is left out, and so are losses: a lost message is as good as one that never arrives. But
   // while it is in flight nothing is at rest, and in an ordered channel it holds up the next one.
   const isReduced = atRest.length === 0 && lasting === null && !system.network.fifo;
-  const closure = isReduced ? closureOf(system, game.rules) : '';
+  const closure = isReduced ? computeClosure(system, game.rules) : '';
   const behaviour = typeof closure === 'string' ? new Behaviour(system) : closure.behaviour;
-  const isDead = typeof closure === 'string' ? () => false : deadEvents(closure).isDead;
+  const isDead = typeof closure === 'string' ? () => false : findDeadEvents(closure).isDead;
   const coding = codingOf(behaviour, isReduced ? { ...rules, lose: 0 } : rules, isDead);
 
   const ends = new Map<string, boolean>();
@@ -56,14 +56,14 @@ export function* looksFor(
     const key = state.slice(0, system.nodes) + (isAtRest ? ' ' : '');
     const known = ends.get(key);
     if (known !== undefined) return known;
-    const end = endOf(system, behaviour.localStates(coding.locals(state)));
-    const answer = endedBy(game, end, isAtRest) !== null;
+    const end = buildEnd(system, behaviour.localStates(coding.locals(state)));
+    const answer = findEndingProperty(game, end, isAtRest) !== null;
     ends.set(key, answer);
     return answer;
   };
   const movesAlong = (steps: readonly Step[]): readonly Move[] =>
     steps.map(
-      ({ before, code, choice }) => madeFrom(behaviour, coding.locals(before), { code, choice }).move,
+      ({ before, code, choice }) => decodeMove(behaviour, coding.locals(before), { code, choice }).move,
     );
   const search = lasting === null ? shortest : long(lasting - moves.length);
   const { steps, states, isAll } = yield* search(coding, hasEnded, most);
@@ -148,7 +148,7 @@ const ANY = 0xffff;
 /** States as texts, and what can happen in them. */
 function codingOf(
   behaviour: Behaviour,
-  rules: Rules,
+  rules: FaultRules,
   isDead: (node: number, local: number, pending: number) => boolean,
 ) {
   const { nodes, network } = behaviour.system;

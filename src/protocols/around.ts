@@ -1,16 +1,16 @@
 import type { Action } from '../model/actions.js';
 import { ArgumentError } from '../model/errors.js';
-import { type AnyRole, listOf, type Self, type Step } from '../model/role.js';
+import { type AnyRole, normalizeStep, type Self, type Step } from '../model/role.js';
 import type { Value } from '../model/value.js';
 import type { Topology } from './topology.js';
 
 /** The state of a node around a computation: the computation's own, and whatever else. */
-export interface Around {
+export interface WrapperState {
   readonly own: unknown;
 }
 
 /** A state, and what is to be done. */
-export type Answer<Me> = readonly [Me, ...Action[]];
+export type WrapperStep<Me> = readonly [Me, ...Action[]];
 
 /**
  * The handlers of a role that stands around another one, the computation, and lets it go on as it would by itself: its
@@ -19,14 +19,14 @@ export type Answer<Me> = readonly [Me, ...Action[]];
  * @param first what the node's state holds besides the computation's
  * @param heard the node's state, when a message of the computation came through a channel
  */
-export function around<Me extends Around>(
+export function wrapComputation<Me extends WrapperState>(
   computation: AnyRole,
   topology: Topology,
   first: Omit<Me, 'own'>,
   heard: (me: Me, message: Value, from: number) => Me,
 ) {
-  const goesOn = (me: Omit<Me, 'own'>, answer: Step<unknown, unknown>, { id }: Self): Answer<Me> => {
-    const [own, ...actions] = listOf(answer);
+  const goesOn = (me: Omit<Me, 'own'>, answer: Step<unknown, unknown>, { id }: Self): WrapperStep<Me> => {
+    const [own, ...actions] = normalizeStep(answer);
     for (const action of actions) checkChannels(topology, action, id);
     return [{ ...me, own } as Me, ...actions];
   };

@@ -1,8 +1,8 @@
 import { type Action, send, setTimer, toss } from '../model/actions.js';
-import { finiteNumber, list, onlyOptions, wholeNumber } from '../model/check.js';
+import { checkArray, checkInteger, checkNumber, checkOptionNames } from '../model/check.js';
 import { ArgumentError } from '../model/errors.js';
 import { type Role, role, type Self } from '../model/role.js';
-import { checkedTopology, type Topology } from './topology.js';
+import { checkTopology, type Topology } from './topology.js';
 
 /*
  * A bank with a branch at each node, whose transfers neither make money nor lose any: what is missing in one account is in
@@ -77,9 +77,9 @@ const receive = <Payee extends Account>(me: Payee, { number, amount }: Transfer)
  * run(system({ nodes: 2, role: pair })).end.nodes.map(({ state }) => (state as Account).balance)   // [6, 4]
  */
 export function bank(options: BankOptions): Role<Account, Transfer> {
-  onlyOptions('bank', options, ['topology', 'balances', 'transfers']);
+  checkOptionNames('bank', options, ['topology', 'balances', 'transfers']);
   const { topology, balances } = checkedAccounts('bank', options);
-  const transfers = list('transfers of bank', options.transfers).map((given, i) => ({
+  const transfers = checkArray('transfers of bank', options.transfers).map((given, i) => ({
     ...checkedTransfer(given, topology),
     number: i + 1,
   }));
@@ -137,11 +137,11 @@ export interface RandomBankOptions {
  * messages.length                                                             // 12
  */
 export function randomBank(options: RandomBankOptions): Role<RandomAccount, Transfer> {
-  onlyOptions('randomBank', options, ['topology', 'balances', 'payments', 'every', 'most']);
+  checkOptionNames('randomBank', options, ['topology', 'balances', 'payments', 'every', 'most']);
   const { topology, balances } = checkedAccounts('randomBank', options);
-  const payments = wholeNumber('payments of randomBank', options.payments, 0);
-  const every = finiteNumber('every of randomBank', options.every, 0);
-  const most = wholeNumber('most of randomBank', options.most, 1, 1_000_000);
+  const payments = checkInteger('payments of randomBank', options.payments, 0);
+  const every = checkNumber('every of randomBank', options.every, 0);
+  const most = checkInteger('most of randomBank', options.most, 1, 1_000_000);
   const targets = ({ id }: Self) => topology.out[id] as readonly number[];
   return role<RandomAccount, Transfer>({
     start: (self) => {
@@ -168,9 +168,9 @@ function checkedAccounts(
   what: string,
   options: { readonly topology: unknown; readonly balances: unknown },
 ): { readonly topology: Topology; readonly balances: readonly number[] } {
-  const topology = checkedTopology(what, options.topology);
-  const balances = list(`balances of ${what}`, options.balances).map((balance, id) =>
-    wholeNumber(`balances[${id}] of ${what}`, balance, 0),
+  const topology = checkTopology(what, options.topology);
+  const balances = checkArray(`balances of ${what}`, options.balances).map((balance, id) =>
+    checkInteger(`balances[${id}] of ${what}`, balance, 0),
   );
   if (balances.length === topology.out.length) return { topology, balances };
   throw new ArgumentError(
@@ -179,12 +179,12 @@ function checkedAccounts(
 }
 
 function checkedTransfer(given: unknown, { out }: Topology): ScheduledTransfer {
-  onlyOptions('A transfer of bank', given, ['at', 'from', 'to', 'amount']);
+  checkOptionNames('A transfer of bank', given, ['at', 'from', 'to', 'amount']);
   const one = given as { readonly [part in keyof ScheduledTransfer]?: unknown };
-  const at = finiteNumber('at of a transfer', one.at, 0);
-  const from = wholeNumber('from of a transfer', one.from, 0, out.length - 1);
-  const to = wholeNumber('to of a transfer', one.to, 0, out.length - 1);
-  const amount = wholeNumber('amount of a transfer', one.amount, 0);
+  const at = checkNumber('at of a transfer', one.at, 0);
+  const from = checkInteger('from of a transfer', one.from, 0, out.length - 1);
+  const to = checkInteger('to of a transfer', one.to, 0, out.length - 1);
+  const amount = checkInteger('amount of a transfer', one.amount, 0);
   if (out[from]?.includes(to)) return { at, from, to, amount };
   throw new ArgumentError(`A transfer goes from ${from} to ${to}, but the topology has no such channel.`);
 }

@@ -1,9 +1,9 @@
 import { broadcast, decide, toEveryone, toss } from '../model/actions.js';
-import { onlyOptions, shown, wholeNumber, wordOf } from '../model/check.js';
+import { checkChoice, checkInteger, checkOptionNames, formatValue } from '../model/check.js';
 import { ArgumentError } from '../model/errors.js';
 import { type Role, role, type Self, type Step } from '../model/role.js';
 import { type Voters, withVoter } from '../model/voters.js';
-import { type Bit, bitOf } from './candidates.js';
+import { type Bit, readInputBit } from './candidates.js';
 
 /** First half of a round: a node's bit. */
 export interface ReportMessage {
@@ -78,15 +78,17 @@ const NOTHING: HalfRound = { from: [], count: [0, 0, 0] };
  * run(three).end.nodes.map(({ decided }) => decided)   // [1, 1, 1]
  */
 export function benOrNode(options: BenOrOptions): Role<BenOrNode, BenOrMessage> {
-  onlyOptions('benOrNode', options, ['tolerates', 'rounds', 'otherwise', 'recurring']);
-  const tolerates = wholeNumber('tolerates of benOrNode', options.tolerates, 0);
+  checkOptionNames('benOrNode', options, ['tolerates', 'rounds', 'otherwise', 'recurring']);
+  const tolerates = checkInteger('tolerates of benOrNode', options.tolerates, 0);
   const rounds =
-    options.rounds === undefined ? Infinity : wholeNumber('rounds of benOrNode', options.rounds, 1);
-  const otherwise = wordOf('otherwise of benOrNode', options.otherwise ?? 'toss', ['toss', 'keep']);
+    options.rounds === undefined ? Infinity : checkInteger('rounds of benOrNode', options.rounds, 1);
+  const otherwise = checkChoice('otherwise of benOrNode', options.otherwise ?? 'toss', ['toss', 'keep']);
 
   const { recurring = false } = options;
   if (typeof recurring !== 'boolean') {
-    throw new ArgumentError(`recurring of benOrNode must be true or false, but is ${shown(recurring)}.`);
+    throw new ArgumentError(
+      `recurring of benOrNode must be true or false, but is ${formatValue(recurring)}.`,
+    );
   }
 
   type Answer = Step<BenOrNode, BenOrMessage>;
@@ -156,7 +158,7 @@ export function benOrNode(options: BenOrOptions): Role<BenOrNode, BenOrMessage> 
     start: (self) => {
       checkTolerance(tolerates, self);
       const me: BenOrNode = { round: 0, awaits: null, bit: null, heard: {} };
-      return self.input === null ? [me, toss('coin', 2)] : beginRound(me, 1, bitOf(self), self);
+      return self.input === null ? [me, toss('coin', 2)] : beginRound(me, 1, readInputBit(self), self);
     },
     on: {
       Report: hear,

@@ -1,5 +1,5 @@
 import { type Action, decide, toEveryone } from '../model/actions.js';
-import { wholeNumber } from '../model/check.js';
+import { checkInteger } from '../model/check.js';
 import { type Role, role, type Self } from '../model/role.js';
 import { type Voters, withVoter } from '../model/voters.js';
 import type { Bit } from './candidates.js';
@@ -44,7 +44,7 @@ export interface BrachaNode {
  * messages.length                           // 27
  */
 export function brachaNode(traitors: number): Role<BrachaNode, BrachaMessage, Bit> {
-  wholeNumber('traitors of brachaNode', traitors, 0);
+  checkInteger('traitors of brachaNode', traitors, 0);
   /** What is to be done after something was heard about a bit. */
   const react = (me: BrachaNode, bit: Bit, isInitial: boolean, self: Self) => {
     const [echoes, readies] = [me.echoes[bit].length, me.readies[bit].length];

@@ -1,8 +1,8 @@
 import { cancelTimer, send, setTimer } from '../model/actions.js';
-import { finiteNumber, onlyOptions, wholeNumber } from '../model/check.js';
-import { renamed } from '../model/renamed.js';
+import { checkInteger, checkNumber, checkOptionNames } from '../model/check.js';
+import { resolveAliases } from '../model/renamed.js';
 import { type Role, role, type Self } from '../model/role.js';
-import { checkedInitiators, type Initiator, initiations } from './initiators.js';
+import { checkInitiators, createInitiatorTimers, type Initiator } from './initiators.js';
 
 /*
  * Who should be the leader? Of the nodes that are up, the one with the highest number: the bully (H. Garcia-Molina,
@@ -53,10 +53,10 @@ export interface BullyOptions {
  * run(crashed).end.nodes.map(({ state }) => (state as BullyNode | null)?.leader)   // [2, 2, 2, undefined]
  */
 export function bully(options: BullyOptions): Role<BullyNode, BullyMessage> {
-  const given = renamed('bully', options, { patience: 'timeout' });
-  onlyOptions('bully', given, ['timeout', 'initiators']);
-  const timeout = finiteNumber('timeout of bully', given.timeout, 0);
-  const initiators = given.initiators === undefined ? null : checkedInitiators('bully', given.initiators);
+  const given = resolveAliases('bully', options, { patience: 'timeout' });
+  checkOptionNames('bully', given, ['timeout', 'initiators']);
+  const timeout = checkNumber('timeout of bully', given.timeout, 0);
+  const initiators = given.initiators === undefined ? null : checkInitiators('bully', given.initiators);
 
   const numbers = ({ nodes }: Self) => Array.from({ length: nodes }, (_, node) => node);
   // The highest of all has nobody to ask. It waits all the same: so it announces itself once, to all who ask meanwhile.
@@ -71,7 +71,7 @@ export function bully(options: BullyOptions): Role<BullyNode, BullyMessage> {
     return [{ asking: false, leader: self.id }, ...orders] as const;
   };
 
-  const notice = initiations(
+  const notice = createInitiatorTimers(
     'notice',
     initiators ?? [],
     () => (_: BullyNode, self: Self) => holdElection(self),
@@ -115,8 +115,8 @@ export function bully(options: BullyOptions): Role<BullyNode, BullyMessage> {
  * bullyMessages(5, 0, 4)   // 19: node 4 has crashed
  */
 export function bullyMessages(nodes: number, first: number, up: number = nodes): number {
-  wholeNumber('nodes of bullyMessages', nodes, 1);
-  wholeNumber('up of bullyMessages', up, 1, nodes);
-  const electing = up - wholeNumber('first of bullyMessages', first, 0, up - 1);
+  checkInteger('nodes of bullyMessages', nodes, 1);
+  checkInteger('up of bullyMessages', up, 1, nodes);
+  const electing = up - checkInteger('first of bullyMessages', first, 0, up - 1);
   return electing * (electing - 1) + electing * (nodes - up) + up - 1;
 }

@@ -1,5 +1,5 @@
 import { type Action, decide, setTimer, toEveryone } from '../model/actions.js';
-import { finiteNumber, shown } from '../model/check.js';
+import { checkNumber, formatValue } from '../model/check.js';
 import { ArgumentError } from '../model/errors.js';
 import { type Role, role, type Self } from '../model/role.js';
 
@@ -43,7 +43,7 @@ export const alwaysZero = role<Forgetful, never>({ start: () => [{}, decide(0)] 
  * @example
  * run(system({ nodes: 2, role: ownBit, inputs: [0, 1] })).end.nodes.map(({ decided }) => decided)   // [0, 1]
  */
-export const ownBit = role<Forgetful, never>({ start: (self) => [{}, decide(bitOf(self))] });
+export const ownBit = role<Forgetful, never>({ start: (self) => [{}, decide(readInputBit(self))] });
 
 /**
  * "Tell everyone your bit. When you have heard from all, decide what most of them say." A tie is a 0.
@@ -74,7 +74,7 @@ export const waitForAll = role<Votes, Vote>({
  * run(three, { lose: [1] }).end.nodes.map(({ decided }) => decided)   // [1, 0, 1]
  */
 export function majorityByDeadline(deadline: number): Role<Votes, Vote> {
-  finiteNumber('deadline of majorityByDeadline', deadline, 0);
+  checkNumber('deadline of majorityByDeadline', deadline, 0);
   return role<Votes, Vote>({
     needs: COUNTING,
     start: (self) => [NOTHING_HEARD, ...tellBit(self), setTimer('deadline', deadline)],
@@ -101,12 +101,12 @@ const counted = ({ heard, ones }: Votes, { bit }: Vote): Votes => ({ heard: hear
 
 const mostOf = ({ heard, ones }: Votes): Bit => (ones > heard / 2 ? 1 : 0);
 
-const tellBit = (self: Self): Action<Vote>[] => toEveryone(self, { type: 'Vote', bit: bitOf(self) });
+const tellBit = (self: Self): Action<Vote>[] => toEveryone(self, { type: 'Vote', bit: readInputBit(self) });
 
 /** @throws ArgumentError for a node whose input is no bit */
-export function bitOf({ input }: Self): Bit {
+export function readInputBit({ input }: Self): Bit {
   if (input === 0 || input === 1) return input;
   throw new ArgumentError(
-    `its input must be a bit, 0 or 1, but is ${shown(input)}; give the system one a node, such as inputs: [0, 1, 1]`,
+    `its input must be a bit, 0 or 1, but is ${formatValue(input)}; give the system one a node, such as inputs: [0, 1, 1]`,
   );
 }

@@ -1,8 +1,8 @@
 import type { Action } from '../model/actions.js';
-import { shown } from '../model/check.js';
+import { formatValue } from '../model/check.js';
 import { ArgumentError } from '../model/errors.js';
 import type { AnyRole, Role } from '../model/role.js';
-import type { Answer } from './around.js';
+import type { WrapperStep } from './around.js';
 import {
   type MarkerMessage,
   type Recording,
@@ -10,7 +10,7 @@ import {
   type Snapshotting,
   snapshotting,
 } from './chandy-lamport.js';
-import { initiation } from './initiators.js';
+import { initiatorTimerName } from './initiators.js';
 
 /*
  * Snapshots with one rule broken: what the marker rule is for is seen where it is missing.
@@ -27,7 +27,7 @@ interface Owing extends Snapshotting {
 /** One handler call of the unbroken role: the node before (undefined at its start), and what it answered. */
 interface Called {
   readonly me: Owing | undefined;
-  readonly answer: Answer<Owing>;
+  readonly answer: WrapperStep<Owing>;
   /** The snapshot that it initiates with this call, or of which it gets a marker, and by which channel; or null. */
   readonly initiates: number | null;
   readonly marker: { readonly snapshot: number; readonly from: number } | null;
@@ -36,7 +36,7 @@ interface Called {
 const isMarker = (action: Action): boolean =>
   action.action === 'send' && (action.message as { readonly type: string }).type === 'Marker';
 
-const broken: { readonly [mutant in SnapshotMutant]: (called: Called) => Answer<Owing> } = {
+const broken: { readonly [mutant in SnapshotMutant]: (called: Called) => WrapperStep<Owing> } = {
   none: ({ answer }) => answer,
   // The markers are sent with the next thing that the node does, after its messages.
   'late-marker': ({ me, answer: [next, ...actions] }) => [
@@ -93,16 +93,18 @@ export function mutantSnapshotting<State, Message extends { readonly type: strin
 ): Role<Snapshotting<State>, Message | MarkerMessage, Input> {
   if (!snapshotMutants.includes(mutant)) {
     throw new ArgumentError(
-      `There is no mutant ${shown(mutant)} of snapshotting; there are ${snapshotMutants.join(', ')}.`,
+      `There is no mutant ${formatValue(mutant)} of snapshotting; there are ${snapshotMutants.join(', ')}.`,
     );
   }
   // Without its needs: what goes wrong in channels that keep no order is to be seen as well.
   const { needs: _, ...right } = snapshotting(computation, options);
   if (mutant === 'none') return right;
   const change = broken[mutant];
-  const initiations = new Map(options.initiators.map((_, i) => [initiation('snapshot', i + 1), i + 1]));
+  const initiations = new Map(
+    options.initiators.map((_, i) => [initiatorTimerName('snapshot', i + 1), i + 1]),
+  );
 
-  type Handler = (...given: unknown[]) => Answer<Owing> | Owing;
+  type Handler = (...given: unknown[]) => WrapperStep<Owing> | Owing;
   const changed =
     (handler: Handler, about: (given: unknown[]) => Partial<Called>): Handler =>
     (...given) => {
@@ -110,7 +112,7 @@ export function mutantSnapshotting<State, Message extends { readonly type: strin
       const called = { me: given[0] as Owing, initiates: null, marker: null, ...about(given) };
       return change({
         ...called,
-        answer: Array.isArray(answer) ? (answer as unknown as Answer<Owing>) : [answer as Owing],
+        answer: Array.isArray(answer) ? (answer as unknown as WrapperStep<Owing>) : [answer as Owing],
       });
     };
   const each = (

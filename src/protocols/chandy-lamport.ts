@@ -1,12 +1,12 @@
 import { send } from '../model/actions.js';
-import { onlyOptions } from '../model/check.js';
+import { checkOptionNames } from '../model/check.js';
 import { ArgumentError } from '../model/errors.js';
-import { needsOf } from '../model/needs.js';
-import { type AnyRole, checkedRole, type Role, type Self, type Step } from '../model/role.js';
+import { mergeNeeds } from '../model/needs.js';
+import { type AnyRole, checkRole, type Role, type Self, type Step } from '../model/role.js';
 import type { Value } from '../model/value.js';
-import { type Answer, around } from './around.js';
-import { checkedInitiators, type Initiator, initiations } from './initiators.js';
-import { checkedTopology, sendersTo, type Topology } from './topology.js';
+import { type WrapperStep, wrapComputation } from './around.js';
+import { checkInitiators, createInitiatorTimers, type Initiator } from './initiators.js';
+import { checkTopology, sendersTo, type Topology } from './topology.js';
 
 /*
  * Distributed snapshots (K. M. Chandy and L. Lamport, "Distributed snapshots: determining global states of distributed
@@ -106,7 +106,7 @@ export function snapshotting<State, Message extends { readonly type: string }, I
 
   // Records its own state, and sends a marker into each outgoing channel. From now on it records what comes in on all
   // incoming channels.
-  const record = (me: Me, snapshot: number, { id }: Self): Answer<Me> => {
+  const record = (me: Me, snapshot: number, { id }: Self): WrapperStep<Me> => {
     const recording = sendersTo(topology, id);
     const channels = Object.fromEntries(recording.map((from) => [from, []]));
     const mine = { state: me.own, channels, recording, finished: recording.length === 0 };
@@ -122,7 +122,7 @@ export function snapshotting<State, Message extends { readonly type: string }, I
   };
 
   // Whoever likes may begin: here a timer tells it when.
-  const taken = initiations(
+  const taken = createInitiatorTimers(
     'snapshot',
     initiators,
     (snapshot) => (me: Me, self: Self) => record(me, snapshot, self),
@@ -150,10 +150,10 @@ export function snapshotting<State, Message extends { readonly type: string }, I
     return { ...me, snapshots: Object.fromEntries(snapshots) };
   };
 
-  const { start, on, timer, ...others } = around<Me>(own, topology, { snapshots: {} }, keep);
+  const { start, on, timer, ...others } = wrapComputation<Me>(own, topology, { snapshots: {} }, keep);
   const wrapped = {
     ...others,
-    ...needsOf(own, { needs: CHANNELS }),
+    ...mergeNeeds(own, { needs: CHANNELS }),
     start: (self: Self) => [...start(self), ...taken.set(self)],
     on: { ...on, Marker: onMarker },
     timer: { ...timer, ...taken.timer },
@@ -162,7 +162,7 @@ export function snapshotting<State, Message extends { readonly type: string }, I
 }
 
 function checkedComputation(given: unknown): AnyRole {
-  const own = checkedRole('The computation of snapshotting', given);
+  const own = checkRole('The computation of snapshotting', given);
   const timer = Object.keys(own.timer ?? {}).find((name) => /^snapshot \d+$/.test(name));
   if (own.on !== undefined && 'Marker' in own.on) {
     throw new ArgumentError(
@@ -176,8 +176,8 @@ function checkedComputation(given: unknown): AnyRole {
 }
 
 function checkedOptions(options: SnapshotOptions): SnapshotOptions {
-  onlyOptions('snapshotting', options, ['topology', 'initiators']);
-  const topology = checkedTopology('snapshotting', options.topology);
-  const initiators = checkedInitiators('snapshotting', options.initiators, topology.out.length);
+  checkOptionNames('snapshotting', options, ['topology', 'initiators']);
+  const topology = checkTopology('snapshotting', options.topology);
+  const initiators = checkInitiators('snapshotting', options.initiators, topology.out.length);
   return { topology, initiators };
 }

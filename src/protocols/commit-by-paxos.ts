@@ -1,5 +1,5 @@
 import { broadcast, cancelTimer, send, setTimer } from '../model/actions.js';
-import { renamed } from '../model/renamed.js';
+import { resolveAliases } from '../model/renamed.js';
 import { type Role, role } from '../model/role.js';
 import { together } from '../model/together.js';
 import {
@@ -52,7 +52,7 @@ type Message = CommitMessage | PaxosNodeMessage;
  * run(books).end.nodes.map(({ decided }) => decided)   // [undefined, 'abort', 'abort']
  */
 export function commitByPaxos(options: PaxosNodeOptions): Role<CommitByPaxos, Message, CommitVote | null> {
-  const given = renamed('commitByPaxos', options, { patience: 'timeout' });
+  const given = resolveAliases('commitByPaxos', options, { patience: 'timeout' });
   const paxos = paxosNode(given);
   const wait = setTimer('timeout', given.timeout as number);
   const commit = role<CommitByPaxos['commit'], Message, CommitVote | null>({

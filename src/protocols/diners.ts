@@ -1,5 +1,5 @@
 import { type Action, send, setTimer } from '../model/actions.js';
-import { finiteNumber, onlyOptions, wholeNumber } from '../model/check.js';
+import { checkInteger, checkNumber, checkOptionNames } from '../model/check.js';
 import { type Role, role, type Self } from '../model/role.js';
 
 /*
@@ -53,10 +53,10 @@ export interface DinersOptions {
  * doing(3)   // ['waits for the next', 'waits for the next', 'waits for the next']
  */
 export function diners(options: DinersOptions): Role<Diner, ForkMessage> {
-  onlyOptions('diners', options, ['meals', 'rest', 'eat']);
-  const meals = wholeNumber('meals of diners', options.meals, 0);
-  const rest = finiteNumber('rest of diners', options.rest, 0);
-  const eat = finiteNumber('eat of diners', options.eat, 0);
+  checkOptionNames('diners', options, ['meals', 'rest', 'eat']);
+  const meals = checkInteger('meals of diners', options.meals, 0);
+  const rest = checkNumber('rest of diners', options.rest, 0);
+  const eat = checkNumber('eat of diners', options.eat, 0);
   const next = ({ id, nodes }: Self) => (id + 1) % nodes;
   type Answer = readonly [Diner, ...Action<ForkMessage>[]];
 

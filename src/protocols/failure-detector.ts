@@ -1,5 +1,5 @@
 import { broadcast, cancelTimer, setTimer } from '../model/actions.js';
-import { finiteNumber, onlyOptions, wholeNumber } from '../model/check.js';
+import { checkInteger, checkNumber, checkOptionNames } from '../model/check.js';
 import { type Role, role } from '../model/role.js';
 
 /** "I am alive", for the first, second, … time. */
@@ -33,9 +33,9 @@ export interface HeartbeatSenderOptions {
 export function heartbeatSender(
   options: HeartbeatSenderOptions = {},
 ): Role<HeartbeatSender, HeartbeatMessage> {
-  onlyOptions('heartbeatSender', options, ['beats', 'every']);
-  const beats = wholeNumber('beats of heartbeatSender', options.beats ?? 1, 1);
-  const every = finiteNumber('every of heartbeatSender', options.every ?? 1, 0);
+  checkOptionNames('heartbeatSender', options, ['beats', 'every']);
+  const beats = checkInteger('beats of heartbeatSender', options.beats ?? 1, 1);
+  const every = checkNumber('every of heartbeatSender', options.every ?? 1, 0);
   const beat = ({ sent }: HeartbeatSender) =>
     [
       { sent: sent + 1 },
@@ -92,10 +92,10 @@ export interface FailureDetectorNodeOptions {
 export function failureDetectorNode(
   options: FailureDetectorNodeOptions,
 ): Role<FailureDetectorNode, HeartbeatMessage> {
-  onlyOptions('failureDetectorNode', options, ['timeout', 'beats', 'grows']);
-  const timeout = finiteNumber('timeout of failureDetectorNode', options.timeout, 0);
-  const beats = wholeNumber('beats of failureDetectorNode', options.beats ?? 1, 1);
-  const grows = finiteNumber('grows of failureDetectorNode', options.grows ?? 0, 0);
+  checkOptionNames('failureDetectorNode', options, ['timeout', 'beats', 'grows']);
+  const timeout = checkNumber('timeout of failureDetectorNode', options.timeout, 0);
+  const beats = checkInteger('beats of failureDetectorNode', options.beats ?? 1, 1);
+  const grows = checkNumber('grows of failureDetectorNode', options.grows ?? 0, 0);
   return role<FailureDetectorNode, HeartbeatMessage>({
     start: () => [{ suspects: false, mistakes: 0, timeout, latest: 0 }, setTimer('silence', timeout)],
     timer: { silence: (me) => ({ ...me, suspects: true }) },

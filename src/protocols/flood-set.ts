@@ -1,5 +1,5 @@
 import { broadcast, decide, setTimer } from '../model/actions.js';
-import { finiteNumber, onlyOptions, shown, wholeNumber } from '../model/check.js';
+import { checkInteger, checkNumber, checkOptionNames, formatValue } from '../model/check.js';
 import { ArgumentError } from '../model/errors.js';
 import { type Role, role, type Self, type Step } from '../model/role.js';
 
@@ -40,9 +40,9 @@ export interface FloodSetOptions {
  * run(three, { lose: [3, 4] }).end.nodes.map(({ decided }) => decided)   // [0, 0, 0]: told again in round 2
  */
 export function floodSetNode(options: FloodSetOptions): Role<FloodSetNode, KnownMessage> {
-  onlyOptions('floodSetNode', options, ['rounds', 'step']);
-  const rounds = wholeNumber('rounds of floodSetNode', options.rounds, 1);
-  const step = finiteNumber('step of floodSetNode', options.step, 0);
+  checkOptionNames('floodSetNode', options, ['rounds', 'step']);
+  const rounds = checkInteger('rounds of floodSetNode', options.rounds, 1);
+  const step = checkNumber('step of floodSetNode', options.step, 0);
 
   const beginRound = (me: FloodSetNode): Step<FloodSetNode, KnownMessage> => [
     me,
@@ -65,6 +65,6 @@ const union = (some: readonly number[], more: readonly number[]): number[] =>
 function inputOf({ input }: Self): number {
   if (typeof input === 'number') return input;
   throw new ArgumentError(
-    `its input must be a number, but is ${shown(input)}; give the system one a node, such as inputs: [0, 1, 1]`,
+    `its input must be a number, but is ${formatValue(input)}; give the system one a node, such as inputs: [0, 1, 1]`,
   );
 }

@@ -1,5 +1,5 @@
 import { type Action, cancelTimer, send, setTimer, toss } from '../model/actions.js';
-import { finiteNumber, onlyOptions, wholeNumber, wordOf } from '../model/check.js';
+import { checkChoice, checkInteger, checkNumber, checkOptionNames } from '../model/check.js';
 import { type Role, role, type Self, type Step } from '../model/role.js';
 
 /*
@@ -59,11 +59,11 @@ export interface GossipOptions {
  * sample(spread, { trials: 10_000 }).measured.reached?.mean   // about 0.94
  */
 export function gossip(options: GossipOptions): Role<GossipNode, GossipMessage> {
-  onlyOptions('gossip', options, ['exchange', 'fanout', 'rounds', 'every']);
-  const exchange = wordOf('exchange of gossip', options.exchange ?? 'push', exchanges);
-  const fanout = wholeNumber('fanout of gossip', options.fanout, 1, 1000);
-  const rounds = wholeNumber('rounds of gossip', options.rounds ?? 1, 1);
-  const every = finiteNumber('every of gossip', options.every ?? 1, 0);
+  checkOptionNames('gossip', options, ['exchange', 'fanout', 'rounds', 'every']);
+  const exchange = checkChoice('exchange of gossip', options.exchange ?? 'push', exchanges);
+  const fanout = checkInteger('fanout of gossip', options.fanout, 1, 1000);
+  const rounds = checkInteger('rounds of gossip', options.rounds ?? 1, 1);
+  const every = checkNumber('every of gossip', options.every ?? 1, 0);
   const others = Array.from({ length: fanout }, (_, i) => `other ${i + 1}`);
 
   const speaks = ({ heard }: GossipNode) =>

@@ -1,5 +1,5 @@
 import { type Action, setTimer } from '../model/actions.js';
-import { finiteNumber, list, onlyOptions, wholeNumber } from '../model/check.js';
+import { checkArray, checkInteger, checkNumber, checkOptionNames } from '../model/check.js';
 import type { Self } from '../model/role.js';
 
 /** Who begins something of its own accord, and when: `at` so many ms after its node has started. */
@@ -15,19 +15,19 @@ export interface Initiator {
  * @param nodes how many nodes there are, where that is known
  * @throws ArgumentError for what is no list of them
  */
-export function checkedInitiators(what: string, initiators: unknown, nodes?: number): readonly Initiator[] {
-  return list(`initiators of ${what}`, initiators).map((given) => {
-    onlyOptions(`An initiator of ${what}`, given, ['node', 'at']);
+export function checkInitiators(what: string, initiators: unknown, nodes?: number): readonly Initiator[] {
+  return checkArray(`initiators of ${what}`, initiators).map((given) => {
+    checkOptionNames(`An initiator of ${what}`, given, ['node', 'at']);
     const { node, at } = given as { readonly node?: unknown; readonly at?: unknown };
     return {
-      node: wholeNumber('node of an initiator', node, 0, nodes === undefined ? undefined : nodes - 1),
-      at: finiteNumber('at of an initiator', at, 0),
+      node: checkInteger('node of an initiator', node, 0, nodes === undefined ? undefined : nodes - 1),
+      at: checkNumber('at of an initiator', at, 0),
     };
   });
 }
 
 /** How the timer is called on which the first, second, … initiator begins. */
-export const initiation = (name: string, number: number): string => `${name} ${number}`;
+export const initiatorTimerName = (name: string, number: number): string => `${name} ${number}`;
 
 /**
  * The timers on which initiators begin: what a node sets at its start, and a handler for each.
@@ -35,7 +35,7 @@ export const initiation = (name: string, number: number): string => `${name} ${n
  * @param name what they begin, such as `snapshot`
  * @param begin the handler, by the initiator's number
  */
-export function initiations<Handler>(
+export function createInitiatorTimers<Handler>(
   name: string,
   initiators: readonly Initiator[],
   begin: (number: number) => Handler,
@@ -44,8 +44,10 @@ export function initiations<Handler>(
   return {
     set: ({ id }) =>
       numbered.flatMap(({ node, at, number }) =>
-        node === id ? [setTimer(initiation(name, number), at)] : [],
+        node === id ? [setTimer(initiatorTimerName(name, number), at)] : [],
       ),
-    timer: Object.fromEntries(numbered.map(({ number }) => [initiation(name, number), begin(number)])),
+    timer: Object.fromEntries(
+      numbered.map(({ number }) => [initiatorTimerName(name, number), begin(number)]),
+    ),
   };
 }

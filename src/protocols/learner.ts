@@ -1,7 +1,7 @@
 import { decide, send } from '../model/actions.js';
-import { list, wholeNumber } from '../model/check.js';
+import { checkArray, checkInteger } from '../model/check.js';
 import { ArgumentError } from '../model/errors.js';
-import { listOf, type Role, role } from '../model/role.js';
+import { normalizeStep, type Role, role } from '../model/role.js';
 import { type Voters, withVoter } from '../model/voters.js';
 import { Accept, type Acceptor, acceptor, majority, type PaxosMessage } from './paxos.js';
 
@@ -24,9 +24,9 @@ import { Accept, type Acceptor, acceptor, majority, type PaxosMessage } from './
  */
 export function acceptorTelling(learners: readonly number[]): Role<Acceptor, PaxosMessage> {
   const told = new Set<unknown>();
-  for (const id of list('learners of acceptorTelling', learners)) {
+  for (const id of checkArray('learners of acceptorTelling', learners)) {
     // Once is enough: a learner goes by who has accepted, not by how often it is told.
-    if (told.has(wholeNumber('A learner', id, 0))) {
+    if (told.has(checkInteger('A learner', id, 0))) {
       throw new ArgumentError(`learners of acceptorTelling names node ${id} twice.`);
     }
     told.add(id);
@@ -37,7 +37,7 @@ export function acceptorTelling(learners: readonly number[]): Role<Acceptor, Pax
     on: {
       Collect,
       Begin: (me, message, from, self) => {
-        const [after, ...answer] = listOf(Begin(me, message, from, self));
+        const [after, ...answer] = normalizeStep(Begin(me, message, from, self));
         const others = answer.length === 0 ? [] : learners.filter((id) => id !== from);
         return [after, ...answer, ...others.map((id) => send(id, Accept(message.round, message.value)))];
       },

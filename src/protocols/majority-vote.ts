@@ -1,5 +1,5 @@
 import { broadcast, decide, setTimer } from '../model/actions.js';
-import { finiteNumber } from '../model/check.js';
+import { checkNumber } from '../model/check.js';
 import { type Role, role } from '../model/role.js';
 import { type Voters, withVoter } from '../model/voters.js';
 import type { Bit, Vote } from './candidates.js';
@@ -29,7 +29,7 @@ export interface Voter {
  * run(three).end.nodes.map(({ decided }) => decided)   // [1, 1, undefined]
  */
 export function majorityVoter(deadline: number): Role<Voter, Vote, Bit> {
-  finiteNumber('deadline of majorityVoter', deadline, 0);
+  checkNumber('deadline of majorityVoter', deadline, 0);
   return role<Voter, Vote, Bit>({
     start: ({ id, input }) => [
       { input, ones: input === 1 ? [id] : [] },

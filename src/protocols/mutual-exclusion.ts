@@ -1,7 +1,7 @@
 import { broadcast, send, setTimer } from '../model/actions.js';
-import { finiteNumber, onlyOptions } from '../model/check.js';
-import { listOf, type Role, role, type Self, type Step } from '../model/role.js';
-import { checkedInitiators, type Initiator, initiations } from './initiators.js';
+import { checkNumber, checkOptionNames } from '../model/check.js';
+import { normalizeStep, type Role, role, type Self, type Step } from '../model/role.js';
+import { checkInitiators, createInitiatorTimers, type Initiator } from './initiators.js';
 
 /*
  * Mutual exclusion without a server (L. Lamport, "Time, clocks, and the ordering of events in a distributed system", CACM 21
@@ -67,10 +67,10 @@ const before = (a: ResourceRequest, b: ResourceRequest) => a.time - b.time || a.
 export function mutualExclusion(
   options: MutualExclusionOptions,
 ): Role<MutualExclusionNode, MutualExclusionMessage> {
-  onlyOptions('mutualExclusion', options, ['use', 'initiators']);
-  const use = finiteNumber('use of mutualExclusion', options.use, 0);
+  checkOptionNames('mutualExclusion', options, ['use', 'initiators']);
+  const use = checkNumber('use of mutualExclusion', options.use, 0);
   const initiators =
-    options.initiators === undefined ? null : checkedInitiators('mutualExclusion', options.initiators);
+    options.initiators === undefined ? null : checkInitiators('mutualExclusion', options.initiators);
 
   // 1. To request the resource, it puts the request on its queue, and sends it to every other node.
   const request = (me: MutualExclusionNode, self: Self) => {
@@ -106,7 +106,7 @@ export function mutualExclusion(
   const without = (queue: readonly ResourceRequest[], gone: number) =>
     queue.filter(({ node }) => node !== gone);
 
-  const notice = initiations('request', initiators ?? [], () => want);
+  const notice = createInitiatorTimers('request', initiators ?? [], () => want);
   return role<MutualExclusionNode, MutualExclusionMessage>({
     start: (self) => {
       const heard = Array.from({ length: self.nodes }, () => 0);
@@ -135,7 +135,7 @@ export function mutualExclusion(
         const time = me.clock + 1;
         const queue = without(me.queue, self.id);
         const done = { ...me, clock: time, queue, uses: false, released: me.released + 1 };
-        const [after, ...more] = listOf(done.wants > 0 ? request(done, self) : done);
+        const [after, ...more] = normalizeStep(done.wants > 0 ? request(done, self) : done);
         return [after, broadcast({ type: 'Release', time }), ...more];
       },
     },

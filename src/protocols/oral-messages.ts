@@ -1,16 +1,16 @@
 import { decide, send, setTimer } from '../model/actions.js';
-import { finiteNumber, wholeNumber } from '../model/check.js';
+import { checkInteger, checkNumber } from '../model/check.js';
 import { type Role, role, type Self } from '../model/role.js';
 import { type Voters, withVoter } from '../model/voters.js';
 import type { Bit } from './candidates.js';
 import {
   COMMANDER,
+  childIndexes,
+  indexesFrom,
+  indexesWithout,
   lieutenants,
   type Path,
   pathsTo,
-  placesAbout,
-  placesFrom,
-  placesWithout,
 } from './relayed-orders.js';
 
 /*
@@ -66,8 +66,8 @@ const Orders = (orders: string): OrdersMessage => ({ type: 'Orders', orders });
  * messages.length                           // 9
  */
 export function oralGeneral(depth: number, round: number): Role<OralGeneral, OrdersMessage, Bit> {
-  wholeNumber('depth of oralGeneral', depth, 0);
-  finiteNumber('round of oralGeneral', round, 0);
+  checkInteger('depth of oralGeneral', depth, 0);
+  checkNumber('round of oralGeneral', round, 0);
   return role<OralGeneral, OrdersMessage, Bit>({
     start: ({ id, nodes, input }) =>
       id === COMMANDER
@@ -81,7 +81,7 @@ export function oralGeneral(depth: number, round: number): Role<OralGeneral, Ord
       Orders: (me, { orders }, from, { id, nodes }) => {
         const isLast = me.votes !== '';
         const now = isLast ? me.heard.length : me.heard.length - 1;
-        const places = isLast ? placesWithout(id, nodes, now, from) : placesFrom(id, nodes, now, from);
+        const places = isLast ? indexesWithout(id, nodes, now, from) : indexesFrom(id, nodes, now, from);
         // A traitor may say anything, at any time: what is no answer in this round is none.
         const spoken = withVoter(me.spoken, from);
         if (spoken === me.spoken || orders.length !== places.length || /[^01]/.test(orders)) return me;
@@ -115,7 +115,7 @@ export function oralGeneral(depth: number, round: number): Role<OralGeneral, Ord
             send(
               to,
               Orders(
-                placesWithout(self.id, self.nodes, now, to)
+                indexesWithout(self.id, self.nodes, now, to)
                   .map((place) => last[place])
                   .join(''),
               ),
@@ -134,7 +134,7 @@ function majorities({ heard, votes }: OralGeneral, { id, nodes }: Self): Bit {
     (vote): Bit => (vote === (votes === '' ? '1' : '+') ? 1 : 0),
   );
   for (let round = heard.length - 1; round >= 0 && votes !== ''; round--) {
-    const about = placesAbout(id, nodes, round);
+    const about = childIndexes(id, nodes, round);
     values = [...(heard[round] as string)].map((own, place) => {
       const others = (about[place] as number[]).map((other) => values[other] as Bit);
       const ones = others.reduce<number>((sum, one) => sum + one, Number(own));

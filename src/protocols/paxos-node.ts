@@ -1,7 +1,7 @@
 import { cancelTimer, decide, setTimer, toEveryone, toss } from '../model/actions.js';
-import { finiteNumber, onlyOptions, wholeNumber, wordOf } from '../model/check.js';
-import { renamed } from '../model/renamed.js';
-import { listOf, type Role, role, type Self, type Step } from '../model/role.js';
+import { checkChoice, checkInteger, checkNumber, checkOptionNames } from '../model/check.js';
+import { resolveAliases } from '../model/renamed.js';
+import { normalizeStep, type Role, role, type Self, type Step } from '../model/role.js';
 import { together } from '../model/together.js';
 import type { Value } from '../model/value.js';
 import { type Voters, withVoter } from '../model/voters.js';
@@ -151,12 +151,12 @@ const ended = (round: number): Leader => ({ ...startOfRound(round), phase: 'done
  * new Set(end.nodes.map(({ decided }) => decided)).size   // 1: three leaders, one value
  */
 export function paxosNode(options: PaxosNodeOptions): Role<PaxosNode, PaxosNodeMessage> {
-  const given = renamed('paxosNode', options, { patience: 'timeout' });
-  onlyOptions('paxosNode', given, ['timeout', 'backoff', 'rounds']);
+  const given = resolveAliases('paxosNode', options, { patience: 'timeout' });
+  checkOptionNames('paxosNode', given, ['timeout', 'backoff', 'rounds']);
   const { backoff } = given;
-  if (backoff !== undefined) wordOf('backoff of paxosNode', backoff, backoffs);
-  const timeout = finiteNumber('timeout of paxosNode', given.timeout, 0);
-  const rounds = given.rounds === undefined ? Infinity : wholeNumber('rounds of paxosNode', given.rounds, 1);
+  if (backoff !== undefined) checkChoice('backoff of paxosNode', backoff, backoffs);
+  const timeout = checkNumber('timeout of paxosNode', given.timeout, 0);
+  const rounds = given.rounds === undefined ? Infinity : checkInteger('rounds of paxosNode', given.rounds, 1);
 
   // Node 0 of three has the rounds 1, 4, 7, …; node 1 has 2, 5, 8, …: no two leaders ever share one.
   const lead = (me: WouldBeLeader, { id, nodes }: Self): Step<WouldBeLeader, PaxosNodeMessage> => {
@@ -196,7 +196,7 @@ export function paxosNode(options: PaxosNodeOptions): Role<PaxosNode, PaxosNodeM
   ) => {
     const heard = withVoter(me.heard, from);
     if (heard === me.heard) return [me] as const;
-    const [leading, ...sent] = listOf(step(me.leading, answer, from, { ...self, input: me.wants }));
+    const [leading, ...sent] = normalizeStep(step(me.leading, answer, from, { ...self, input: me.wants }));
     // An answer that is not of this phase counts for nothing; and the next phase begins with none.
     if (leading === me.leading) return [me] as const;
     return [{ ...me, leading, heard: leading.phase === me.leading.phase ? heard : [] }, ...sent] as const;

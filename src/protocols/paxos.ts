@@ -1,5 +1,5 @@
 import { cancelTimer, decide, send, setTimer, toEveryone } from '../model/actions.js';
-import { finiteNumber, functionOf, wholeNumber } from '../model/check.js';
+import { checkFunction, checkInteger, checkNumber } from '../model/check.js';
 import { type Role, role, type Self } from '../model/role.js';
 import type { Value } from '../model/value.js';
 
@@ -171,9 +171,9 @@ export function leader(
   timeout: number,
   isQuorum = majority,
 ): Role<Leader, PaxosMessage, Value> {
-  wholeNumber('rounds of leader', rounds, 1);
-  finiteNumber('timeout of leader', timeout, 0);
-  functionOf('isQuorum of leader', isQuorum, 'from votes and nodes to true or false');
+  checkInteger('rounds of leader', rounds, 1);
+  checkNumber('timeout of leader', timeout, 0);
+  checkFunction('isQuorum of leader', isQuorum, 'from votes and nodes to true or false');
   // 1. Initiates a round: sends Collect to everyone.
   const collect = (round: number, self: Self<Value>) =>
     [

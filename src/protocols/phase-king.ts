@@ -1,5 +1,5 @@
 import { broadcast, decide, setTimer } from '../model/actions.js';
-import { finiteNumber, wholeNumber } from '../model/check.js';
+import { checkInteger, checkNumber } from '../model/check.js';
 import { type Role, role } from '../model/role.js';
 import { type Voters, withVoter } from '../model/voters.js';
 import type { Bit } from './candidates.js';
@@ -45,8 +45,8 @@ export interface PhaseKingNode {
  * messages.length                           // 48
  */
 export function phaseKingNode(traitors: number, round: number): Role<PhaseKingNode, PhaseKingMessage, Bit> {
-  wholeNumber('traitors of phaseKingNode', traitors, 0);
-  finiteNumber('round of phaseKingNode', round, 0);
+  checkInteger('traitors of phaseKingNode', traitors, 0);
+  checkNumber('round of phaseKingNode', round, 0);
   const beginPhase = (me: PhaseKingNode, id: number) =>
     [
       { ...me, ones: me.preference === 1 ? [id] : [], sure: false, king: 0 },

@@ -1,8 +1,8 @@
 import { type Action, cancelTimer, send, setTimer } from '../model/actions.js';
-import { finiteNumber, onlyOptions, wholeNumber, wordOf } from '../model/check.js';
-import { checkedDelay, type Delay, uniform } from '../model/network.js';
+import { checkChoice, checkInteger, checkNumber, checkOptionNames } from '../model/check.js';
+import { checkDelay, type Delay, uniform } from '../model/network.js';
 import { type Role, role, type Self, type Step } from '../model/role.js';
-import { isSame, type Value } from '../model/value.js';
+import { deepEqual, type Value } from '../model/value.js';
 import { type Voters, withVoter } from '../model/voters.js';
 import { majority } from './paxos.js';
 import {
@@ -138,11 +138,11 @@ export interface RaftOptions {
  * new Set(logs).size   // 1: all have the same log
  */
 export function raft(options: RaftOptions = {}): Role<RaftNode, RaftMessage, Value> {
-  onlyOptions('raft', options, ['election', 'heartbeat', 'terms', 'mutant']);
-  const election = checkedDelay(options.election ?? uniform(150, 300));
-  const heartbeat = finiteNumber('heartbeat of raft', options.heartbeat ?? 50, 0);
-  const terms = options.terms === undefined ? Infinity : wholeNumber('terms of raft', options.terms, 0);
-  const mutant = wordOf('mutant of raft', options.mutant ?? 'none', raftMutants) as RaftMutant;
+  checkOptionNames('raft', options, ['election', 'heartbeat', 'terms', 'mutant']);
+  const election = checkDelay(options.election ?? uniform(150, 300));
+  const heartbeat = checkNumber('heartbeat of raft', options.heartbeat ?? 50, 0);
+  const terms = options.terms === undefined ? Infinity : checkInteger('terms of raft', options.terms, 0);
+  const mutant = checkChoice('mutant of raft', options.mutant ?? 'none', raftMutants) as RaftMutant;
   const rules: Rules = { ...rulesOfRaft, ...broken[mutant] };
 
   type Actions = readonly Action<RaftMessage>[];
@@ -186,7 +186,7 @@ export function raft(options: RaftOptions = {}): Role<RaftNode, RaftMessage, Val
   const lead = (me: RaftNode, self: Self<Value>): Step<RaftNode, RaftMessage> => {
     const { log, currentTerm: term } = me;
     const command = self.input;
-    const isNew = command !== null && !log.some((entry) => isSame(entry.command, command));
+    const isNew = command !== null && !log.some((entry) => deepEqual(entry.command, command));
     const leader: RaftNode = {
       ...me,
       role: 'leader',

@@ -1,5 +1,5 @@
 import { decide, send } from '../model/actions.js';
-import { shown, wholeNumber } from '../model/check.js';
+import { checkInteger, formatValue } from '../model/check.js';
 import { ArgumentError } from '../model/errors.js';
 import { type Role, role, type Self } from '../model/role.js';
 import { type Voters, withVoter } from '../model/voters.js';
@@ -92,7 +92,7 @@ export const mutants = Object.freeze(Object.keys(broken)) as readonly Mutant[];
 
 function rulesOf(mutant: Mutant): Rules {
   if (mutants.includes(mutant)) return { ...paxos, ...broken[mutant] };
-  throw new ArgumentError(`There is no mutant ${shown(mutant)}; there are ${mutants.join(', ')}.`);
+  throw new ArgumentError(`There is no mutant ${formatValue(mutant)}; there are ${mutants.join(', ')}.`);
 }
 
 /**
@@ -111,7 +111,7 @@ export function referenceLeader(
   leaders: number,
   mutant: Mutant = 'none',
 ): Role<ReferenceLeader, PaxosMessage> {
-  wholeNumber('leaders of referenceLeader', leaders, 1);
+  checkInteger('leaders of referenceLeader', leaders, 1);
   const { enough, keep, newest } = rulesOf(mutant);
   const roundOf = ({ id }: Self) => id + 1;
   const ownValue = ({ id }: Self) => id + 1;

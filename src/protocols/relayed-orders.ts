@@ -1,5 +1,5 @@
 import { markAsCache } from '../model/cache.js';
-import { wholeNumber } from '../model/check.js';
+import { checkInteger } from '../model/check.js';
 /*
  * The tree of relayed orders of the Byzantine generals. An order is known by all who have passed it on: [0, 1, 3] is "3
  * says that 1 says that the commander said …". A lieutenant hears the orders of a round in one fixed order, so that a text
@@ -31,17 +31,17 @@ function pathsAmong(tellers: readonly number[], round: number): Path[] {
 }
 
 /** The places, among the orders that a lieutenant hears in a round, of those that `from` tells it. */
-export const placesFrom = remembered((lieutenant: number, nodes: number, round: number, from: number) =>
+export const indexesFrom = remembered((lieutenant: number, nodes: number, round: number, from: number) =>
   pathsTo(lieutenant, nodes, round).flatMap((path, place) => (path.at(-1) === from ? [place] : [])),
 );
 
 /** The places, among the orders that a lieutenant hears in a round, of those that have not gone through `other`. */
-export const placesWithout = remembered((lieutenant: number, nodes: number, round: number, other: number) =>
+export const indexesWithout = remembered((lieutenant: number, nodes: number, round: number, other: number) =>
   pathsTo(lieutenant, nodes, round).flatMap((path, place) => (path.includes(other) ? [] : [place])),
 );
 
 /** For each order that a lieutenant hears in a round, the places in the next round of what others say about it. */
-export const placesAbout = remembered((lieutenant: number, nodes: number, round: number) => {
+export const childIndexes = remembered((lieutenant: number, nodes: number, round: number) => {
   const next = new Map(
     pathsTo(lieutenant, nodes, round + 1).map((path, place) => [path.join(' '), place] as const),
   );
@@ -59,8 +59,8 @@ export const placesAbout = remembered((lieutenant: number, nodes: number, round:
  * [ordersSent(4, 1), ordersSent(7, 2), ordersSent(10, 3)]   // [9, 156, 3609]
  */
 export function ordersSent(nodes: number, depth: number): number {
-  wholeNumber('nodes of ordersSent', nodes, 2);
-  wholeNumber('depth of ordersSent', depth, 0);
+  checkInteger('nodes of ordersSent', nodes, 2);
+  checkInteger('depth of ordersSent', depth, 0);
   let sum = 0;
   let orders = 1;
   for (let round = 0; round <= depth; round++) {

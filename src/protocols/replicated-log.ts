@@ -1,8 +1,8 @@
 import { type Action, send } from '../model/actions.js';
-import { onlyOptions, shown } from '../model/check.js';
+import { checkOptionNames, formatValue } from '../model/check.js';
 import { ArgumentError } from '../model/errors.js';
-import { renamed } from '../model/renamed.js';
-import { listOf, type Role, role, type Self, type Step } from '../model/role.js';
+import { resolveAliases } from '../model/renamed.js';
+import { normalizeStep, type Role, role, type Self, type Step } from '../model/role.js';
 import type { Value } from '../model/value.js';
 import {
   type PaxosNode,
@@ -98,18 +98,18 @@ export interface ReplicatedLog {
  * new Set(read.map(String)).size   // 1: all three read the same
  */
 export function replicatedLog(options: ReplicatedLogOptions): Role<ReplicatedLog, LogMessage> {
-  const given = renamed('replicatedLog', options, { patience: 'timeout' });
-  onlyOptions('replicatedLog', given, ['timeout', 'backoff', 'rounds', 'steady']);
+  const given = resolveAliases('replicatedLog', options, { patience: 'timeout' });
+  checkOptionNames('replicatedLog', given, ['timeout', 'backoff', 'rounds', 'steady']);
   const { steady = false, ...ofPaxosNode } = given;
   if (typeof steady !== 'boolean') {
-    throw new ArgumentError(`steady of replicatedLog must be true or false, but is ${shown(steady)}.`);
+    throw new ArgumentError(`steady of replicatedLog must be true or false, but is ${formatValue(steady)}.`);
   }
   const paxos = paxosNode(ofPaxosNode);
-  const untouched = listOf(paxos.start({ id: 0, nodes: 1, input: null }))[0];
+  const untouched = normalizeStep(paxos.start({ id: 0, nodes: 1, input: null }))[0];
 
   /** The Paxos of an open slot goes on; what it says goes out with the number of the slot. */
   const goOn = (me: ReplicatedLog, place: number, step: Step<PaxosNode, PaxosNodeMessage>, self: Self) => {
-    const [state, ...actions] = listOf(step);
+    const [state, ...actions] = normalizeStep(step);
     const slot = me.entries.length + place;
     const open = Array.from({ length: Math.max(me.open.length, place + 1) }, (_, i) =>
       i === place ? state : (me.open[i] ?? untouched),

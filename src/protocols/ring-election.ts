@@ -1,7 +1,7 @@
 import { send } from '../model/actions.js';
-import { onlyOptions, wholeNumber } from '../model/check.js';
+import { checkInteger, checkOptionNames } from '../model/check.js';
 import { type Role, role, type Self } from '../model/role.js';
-import { checkedInitiators, type Initiator, initiations } from './initiators.js';
+import { checkInitiators, createInitiatorTimers, type Initiator } from './initiators.js';
 
 /*
  * Who should be the leader? Nodes in a circle find the largest of their names (E. Chang and R. Roberts, "An improved
@@ -47,16 +47,16 @@ export interface RingElectionOptions {
  * messages.filter(({ message }) => (message as RingMessage).type === 'Candidate').length   // 8
  */
 export function ringElection(options: RingElectionOptions = {}): Role<RingNode, RingMessage, number | null> {
-  onlyOptions('ringElection', options, ['initiators']);
+  checkOptionNames('ringElection', options, ['initiators']);
   const initiators =
-    options.initiators === undefined ? null : checkedInitiators('ringElection', options.initiators);
+    options.initiators === undefined ? null : checkInitiators('ringElection', options.initiators);
 
   const nameOf = ({ id, input }: Self<number | null>) => input ?? id;
   const toNext = ({ id, nodes }: Self, message: RingMessage) => send((id + 1) % nodes, message);
   const stand = (self: Self<number | null>) =>
     [{ takesPart: true, leader: null }, toNext(self, { type: 'Candidate', name: nameOf(self) })] as const;
 
-  const notice = initiations(
+  const notice = createInitiatorTimers(
     'notice',
     initiators ?? [],
     () => (me: RingNode, self: Self<number | null>) => (me.takesPart ? me : stand(self)),
@@ -101,7 +101,7 @@ export function ringElectionMessages(nodes: number): {
   readonly mean: number;
   readonly most: number;
 } {
-  wholeNumber('nodes of ringElectionMessages', nodes, 2);
+  checkInteger('nodes of ringElectionMessages', nodes, 2);
   // The k-th largest name goes n/k nodes far on average.
   const ways = Array.from({ length: nodes }, (_, i) => nodes / (i + 1));
   return {

@@ -1,6 +1,6 @@
 import { markAsCache } from '../model/cache.js';
-import { wordOf } from '../model/check.js';
-import { noteSignature } from '../model/signers.js';
+import { checkChoice } from '../model/check.js';
+import { recordSignature } from '../model/signers.js';
 import { ed25519 } from './curve.js';
 
 /*
@@ -30,11 +30,11 @@ export type SignatureKind = (typeof signatureKinds)[number];
  */
 export function signingWith(kind: SignatureKind): Signing {
   const { sign, isSignedBy } =
-    wordOf('the kind of signingWith', kind, signatureKinds) === 'ed25519' ? REAL : SYMBOLIC;
+    checkChoice('the kind of signingWith', kind, signatureKinds) === 'ed25519' ? REAL : SYMBOLIC;
   return {
     sign: (node, text) => {
       const signature = sign(node, text);
-      noteSignature(node, signature);
+      recordSignature(node, signature);
       return signature;
     },
     isSignedBy,

@@ -1,7 +1,7 @@
 import { type Action, decide, send, setTimer } from '../model/actions.js';
-import { finiteNumber, wholeNumber, wordOf } from '../model/check.js';
-import { needsOf } from '../model/needs.js';
-import { type AnyRole, listOf, type Role, role, type Self, type Step } from '../model/role.js';
+import { checkChoice, checkInteger, checkNumber } from '../model/check.js';
+import { mergeNeeds } from '../model/needs.js';
+import { type AnyRole, normalizeStep, type Role, role, type Self, type Step } from '../model/role.js';
 import type { Bit } from './candidates.js';
 import { COMMANDER, lieutenants } from './relayed-orders.js';
 import { type SignatureKind, type Signing, signatureKinds, signingWith } from './signatures.js';
@@ -58,14 +58,18 @@ export function signedGeneral(
   round: number,
   signatures: SignatureKind = 'ed25519',
 ): Role<SignedGeneral, SignedOrder, Bit> {
-  wordOf('signatures of signedGeneral', signatures, signatureKinds);
-  return signed(plainGeneral(depth, round), signingWith(signatures)) as Role<SignedGeneral, SignedOrder, Bit>;
+  checkChoice('signatures of signedGeneral', signatures, signatureKinds);
+  return withSignatures(unsignedGeneral(depth, round), signingWith(signatures)) as Role<
+    SignedGeneral,
+    SignedOrder,
+    Bit
+  >;
 }
 
-/** The same without signatures: for those who lie first, and sign what they say with {@link signed}. */
-export function plainGeneral(depth: number, round: number): Role<SignedGeneral, SignedOrder, Bit> {
-  wholeNumber('depth of signedGeneral', depth, 0);
-  finiteNumber('round of signedGeneral', round, 0);
+/** The same without signatures: for those who lie first, and sign what they say with {@link withSignatures}. */
+export function unsignedGeneral(depth: number, round: number): Role<SignedGeneral, SignedOrder, Bit> {
+  checkInteger('depth of signedGeneral', depth, 0);
+  checkNumber('round of signedGeneral', round, 0);
   return role<SignedGeneral, SignedOrder, Bit>({
     start: ({ id, nodes, input }) => {
       if (id !== COMMANDER) return [{ round: 1, orders: [] }, setTimer('round', round)];
@@ -100,7 +104,7 @@ export function plainGeneral(depth: number, round: number): Role<SignedGeneral, 
  * The same role, which signs each order that it sends, and refuses each that is not properly signed. It can sign for itself
  * only: where it has changed an order that others have signed, their signatures are no longer good.
  */
-export function signed(role: AnyRole, { sign, isSignedBy }: Signing): AnyRole {
+export function withSignatures(role: AnyRole, { sign, isSignedBy }: Signing): AnyRole {
   const text = ({ bit, signers }: SignedOrder, upTo: number): string =>
     `${bit}:${signers.slice(0, upTo + 1).join(':')}`;
   const isProper = (order: SignedOrder, from: number): boolean =>
@@ -110,7 +114,7 @@ export function signed(role: AnyRole, { sign, isSignedBy }: Signing): AnyRole {
     order.signatures.length === order.signers.length &&
     order.signers.every((signer, i) => isSignedBy(signer, text(order, i), order.signatures[i] as string));
   const signing = (answer: Step<unknown, unknown>, { id }: Self) => {
-    const [state, ...actions] = listOf(answer);
+    const [state, ...actions] = normalizeStep(answer);
     return [
       state,
       ...actions.map((action: Action) => {
@@ -135,7 +139,7 @@ export function signed(role: AnyRole, { sign, isSignedBy }: Signing): AnyRole {
     );
   const Order = role.on?.Order;
   return {
-    ...needsOf(role),
+    ...mergeNeeds(role),
     start: (self: Self) => signing(role.start(self), self),
     on:
       Order === undefined

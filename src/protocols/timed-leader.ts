@@ -1,5 +1,5 @@
 import { setTimer, toEveryone, toss } from '../model/actions.js';
-import { finiteNumber, onlyOptions, wholeNumber } from '../model/check.js';
+import { checkInteger, checkNumber, checkOptionNames } from '../model/check.js';
 import { type Role, role } from '../model/role.js';
 import type { Value } from '../model/value.js';
 import { Collect, type Leader, leader, type PaxosMessage, startOfRound } from './paxos.js';
@@ -30,10 +30,10 @@ const FACES = 11;
  * end.nodes.map(({ decided }) => decided)   // [undefined, undefined, undefined]: they overtake each other
  */
 export function timedLeader(options: TimedLeaderOptions): Role<Leader, PaxosMessage, Value> {
-  onlyOptions('timedLeader', options, ['leaders', 'wait', 'spread']);
-  const leaders = wholeNumber('leaders of timedLeader', options.leaders, 1);
-  const wait = finiteNumber('wait of timedLeader', options.wait, 0);
-  const spread = finiteNumber('spread of timedLeader', options.spread ?? 0, 0);
+  checkOptionNames('timedLeader', options, ['leaders', 'wait', 'spread']);
+  const leaders = checkInteger('leaders of timedLeader', options.leaders, 1);
+  const wait = checkNumber('wait of timedLeader', options.wait, 0);
+  const spread = checkNumber('spread of timedLeader', options.spread ?? 0, 0);
   return role<Leader, PaxosMessage, Value>({
     start: ({ id }) => [startOfRound(id + 1 - leaders), setTimer('next round', (id * wait) / leaders)],
     timer: {

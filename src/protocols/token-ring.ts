@@ -1,8 +1,8 @@
 import { send, setTimer } from '../model/actions.js';
-import { finiteNumber, onlyOptions, wholeNumber } from '../model/check.js';
+import { checkInteger, checkNumber, checkOptionNames } from '../model/check.js';
 import { ArgumentError } from '../model/errors.js';
 import { type Role, role } from '../model/role.js';
-import { checkedTopology, type Topology } from './topology.js';
+import { checkTopology, type Topology } from './topology.js';
 
 /*
  * A token that goes round: whoever has it may use what only one may use at a time. There is one, at a node or under way. A
@@ -42,10 +42,10 @@ export interface TokenRingOptions {
  * end.nodes.map(({ state }) => (state as TokenHolder).token)   // [null, 0, null]
  */
 export function tokenRing(options: TokenRingOptions): Role<TokenHolder, Token> {
-  onlyOptions('tokenRing', options, ['topology', 'hold', 'passes']);
-  const { out } = checkedTopology('tokenRing', options.topology);
-  const hold = finiteNumber('hold of tokenRing', options.hold, 0);
-  const passes = wholeNumber('passes of tokenRing', options.passes, 0);
+  checkOptionNames('tokenRing', options, ['topology', 'hold', 'passes']);
+  const { out } = checkTopology('tokenRing', options.topology);
+  const hold = checkNumber('hold of tokenRing', options.hold, 0);
+  const passes = checkInteger('passes of tokenRing', options.passes, 0);
   const stuck = out.findIndex((targets) => targets.length === 0);
   if (stuck >= 0) throw new ArgumentError(`In tokenRing, node ${stuck} has no channel to pass the token on.`);
 

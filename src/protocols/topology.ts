@@ -1,5 +1,12 @@
 import alea from 'seedrandom/lib/alea.js';
-import { list, onlyOptions, probability, shown, wholeNumber, wordOf } from '../model/check.js';
+import {
+  checkArray,
+  checkChoice,
+  checkInteger,
+  checkOptionNames,
+  checkProbability,
+  formatValue,
+} from '../model/check.js';
 import { ArgumentError } from '../model/errors.js';
 
 /*
@@ -43,8 +50,8 @@ export const topologyShapes = Object.freeze(Object.keys(shapes)) as readonly Sha
  * topology('star', 3).out   // [[1, 2], [0], [0]]
  */
 export function topology(shape: Shape, nodes: number): Topology {
-  wordOf('shape of topology', shape, topologyShapes);
-  wholeNumber('nodes of topology', nodes, 1, 1000);
+  checkChoice('shape of topology', shape, topologyShapes);
+  checkInteger('nodes of topology', nodes, 1, 1000);
   return { out: numbers(nodes).map((node) => shapes[shape](node, nodes)) };
 }
 
@@ -62,10 +69,12 @@ export function topology(shape: Shape, nodes: number): Topology {
  * randomTopology(3, 1).out   // [[1, 2], [0, 2], [0, 1]]
  */
 export function randomTopology(nodes: number, chance: number, seed: number | string = 1): Topology {
-  wholeNumber('nodes of randomTopology', nodes, 1, 1000);
-  probability('chance of randomTopology', chance);
+  checkInteger('nodes of randomTopology', nodes, 1, 1000);
+  checkProbability('chance of randomTopology', chance);
   if (typeof seed !== 'string' && !Number.isFinite(seed)) {
-    throw new ArgumentError(`seed of randomTopology must be a number or a text, but is ${shown(seed)}.`);
+    throw new ArgumentError(
+      `seed of randomTopology must be a number or a text, but is ${formatValue(seed)}.`,
+    );
   }
   const random = alea(`topology ${seed}`);
   return { out: numbers(nodes).map((node) => shapes.complete(node, nodes).filter(() => random() < chance)) };
@@ -80,7 +89,7 @@ export function randomTopology(nodes: number, chance: number, seed: number | str
  * channelsOf(topology('ring', 2))          // [{ from: 0, to: 1 }, { from: 1, to: 0 }]
  */
 export function channelsOf(given: Topology): { from: number; to: number }[] {
-  return checkedTopology('channelsOf', given).out.flatMap((out, from) => out.map((to) => ({ from, to })));
+  return checkTopology('channelsOf', given).out.flatMap((out, from) => out.map((to) => ({ from, to })));
 }
 
 /**
@@ -93,8 +102,8 @@ export function channelsOf(given: Topology): { from: number; to: number }[] {
  * Math.max(...distancesFrom(topology('star', 9), 5))   // 2
  */
 export function distancesFrom(given: Topology, from: number): number[] {
-  const { out } = checkedTopology('distancesFrom', given);
-  wholeNumber('from of distancesFrom', from, 0, out.length - 1);
+  const { out } = checkTopology('distancesFrom', given);
+  checkInteger('from of distancesFrom', from, 0, out.length - 1);
   const distances = out.map((_, node) => (node === from ? 0 : Infinity));
   const reached = [from];
   for (const node of reached) {
@@ -116,7 +125,7 @@ export function distancesFrom(given: Topology, from: number): number[] {
  * isStronglyConnected({ out: [[1], []] })     // false
  */
 export function isStronglyConnected(given: Topology): boolean {
-  const { out } = checkedTopology('isStronglyConnected', given);
+  const { out } = checkTopology('isStronglyConnected', given);
   // From node 0 to everyone, and, against all arrows, from node 0 to everyone.
   const back = { out: out.map((_, to) => sendersTo(given, to)) };
   return [given, back].every((way) => !distancesFrom(way, 0).includes(Infinity));
@@ -132,19 +141,19 @@ export const sendersTo = ({ out }: Topology, node: number): number[] =>
  * @param what what was given it
  * @throws ArgumentError where it is none; it says which channel cannot be
  */
-export function checkedTopology(what: string, given: unknown): Topology {
+export function checkTopology(what: string, given: unknown): Topology {
   if (!Array.isArray((given as Topology | null | undefined)?.out)) {
     throw new ArgumentError(
-      `${what} takes a topology, such as topology('ring', 3), but was given ${shown(given)}.`,
+      `${what} takes a topology, such as topology('ring', 3), but was given ${formatValue(given)}.`,
     );
   }
-  onlyOptions('A topology', given, ['out']);
+  checkOptionNames('A topology', given, ['out']);
   const { out } = given as Topology;
-  wholeNumber('The number of nodes of a topology', out.length, 1);
+  checkInteger('The number of nodes of a topology', out.length, 1);
   for (const [from, targets] of out.entries()) {
     const seen = new Set([from]);
-    for (const to of list(`out[${from}] of a topology`, targets) as readonly number[]) {
-      wholeNumber(`A node in out[${from}] of a topology`, to, 0, out.length - 1);
+    for (const to of checkArray(`out[${from}] of a topology`, targets) as readonly number[]) {
+      checkInteger(`A node in out[${from}] of a topology`, to, 0, out.length - 1);
       if (seen.has(to)) {
         const why = to === from ? 'a node needs no channel to itself' : 'it is there twice';
         throw new ArgumentError(`out[${from}] of a topology must not name node ${to}: ${why}.`);

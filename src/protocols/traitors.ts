@@ -1,7 +1,7 @@
 import { type Action, toss } from '../model/actions.js';
-import { functionOf, list, shown } from '../model/check.js';
+import { checkArray, checkFunction, formatValue } from '../model/check.js';
 import { ArgumentError } from '../model/errors.js';
-import { type AnyRole, checkedRole, listOf, role, type Self, type Step } from '../model/role.js';
+import { type AnyRole, checkRole, normalizeStep, role, type Self, type Step } from '../model/role.js';
 import type { Bit } from './candidates.js';
 
 /*
@@ -39,8 +39,8 @@ export type Tale = (bit: Bit, to: number, self: Self) => number | null;
  * run(three).end.nodes[1].decided   // 0: the commander said 1, and node 2 says that it said 0
  */
 export function lying(role: AnyRole, tale: Tale): AnyRole {
-  checkedRole('The role of lying', role);
-  functionOf('tale of lying', tale, 'from a bit, a listener and the speaker to a bit');
+  checkRole('The role of lying', role);
+  checkFunction('tale of lying', tale, 'from a bit, a listener and the speaker to a bit');
   return speaking(role, {
     first: {},
     say: (me, said, self) => {
@@ -55,7 +55,7 @@ export function lying(role: AnyRole, tale: Tale): AnyRole {
 
 function toldBit(told: unknown): Bit | null {
   if (told === 0 || told === 1 || told === null) return told;
-  throw new ArgumentError(`a traitor's tale must be 0, 1, or null for silence, but is ${shown(told)}`);
+  throw new ArgumentError(`a traitor's tale must be 0, 1, or null for silence, but is ${formatValue(told)}`);
 }
 
 /**
@@ -78,8 +78,8 @@ function toldBit(told: unknown): Bit | null {
  * [runs, outcomes.obeys.count]   // [2, 1]
  */
 export function anything(role: AnyRole, to: Listeners | null = null): AnyRole {
-  checkedRole('The role of anything', role);
-  if (to !== null) list('to of anything', to);
+  checkRole('The role of anything', role);
+  if (to !== null) checkArray('to of anything', to);
   const groups = to?.map((one) => [one].flat()) ?? null;
   const next = (me: Speaker & Deliberating): readonly [Speaker & Deliberating, ...Action[]] => {
     const [first] = me.toSay;
@@ -131,7 +131,7 @@ const coinsFor = ({ said, isGroup, told }: Undecided): number =>
  * What one run of {@link anything} was, as a strategy: the same traitor with a list of what its tosses show, one for each
  * message to somebody it may lie to. After the list's end it says the truth.
  */
-export function scripted(role: AnyRole, faces: readonly number[], to: readonly number[]): AnyRole {
+export function scriptedTraitor(role: AnyRole, faces: readonly number[], to: readonly number[]): AnyRole {
   return speaking<{ readonly lies: number }>(role, {
     first: { lies: 0 },
     say: (me, said) => {
@@ -204,7 +204,7 @@ function speaking<More extends object>(
 ): AnyRole {
   type Me = Speaker & More;
   const answered = (me: Omit<Me, 'plays'>, answer: Step<unknown, unknown>, self: Self) => {
-    const [plays, ...actions] = listOf(answer);
+    const [plays, ...actions] = normalizeStep(answer);
     // It does not lie to itself.
     const isToOthers = (one: Action) =>
       one.action === 'broadcast' || (one.action === 'send' && one.to !== self.id);

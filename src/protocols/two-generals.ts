@@ -1,5 +1,5 @@
 import { cancelTimer, decide, send, setTimer } from '../model/actions.js';
-import { finiteNumber, wholeNumber } from '../model/check.js';
+import { checkInteger, checkNumber } from '../model/check.js';
 import { type Role, role } from '../model/role.js';
 
 /** What the messengers carry: an hour is proposed, and every message after it confirms the one before. */
@@ -29,7 +29,7 @@ export const B = 1;
  * run(generals, { lose: [3] }).end.nodes.map(({ decided }) => decided)   // ['attack', undefined]
  */
 export function general(messages: number): Role<General, Letter> {
-  wholeNumber('messages of general', messages, 1);
+  checkInteger('messages of general', messages, 1);
   const addressedTo = (id: number) => (id === A ? Math.floor(messages / 2) : Math.ceil(messages / 2));
   const attackIfAllCame = (id: number, arrived: number) =>
     arrived === addressedTo(id) ? [decide('attack')] : [];
@@ -82,8 +82,8 @@ export type ResentLetter = { readonly type: 'Propose' } | { readonly type: 'Ackn
  * run(generals, { lose: [1, 3] }).end.nodes[0].decided   // 'attack'
  */
 export function resendingGeneral(tries: number, timeout: number): Role<Resender, ResentLetter> {
-  wholeNumber('tries of resendingGeneral', tries, 1);
-  finiteNumber('timeout of resendingGeneral', timeout, 0);
+  checkInteger('tries of resendingGeneral', tries, 1);
+  checkNumber('timeout of resendingGeneral', timeout, 0);
   const propose = (me: Resender) =>
     [
       { ...me, tries: me.tries + 1 },

@@ -1,7 +1,7 @@
 import { broadcast, cancelTimer, decide, send, setTimer } from '../model/actions.js';
-import { finiteNumber, functionOf, onlyOptions, wordOf } from '../model/check.js';
-import { renamed } from '../model/renamed.js';
-import { listOf, type Role, role, type Step } from '../model/role.js';
+import { checkChoice, checkFunction, checkNumber, checkOptionNames } from '../model/check.js';
+import { resolveAliases } from '../model/renamed.js';
+import { normalizeStep, type Role, role, type Step } from '../model/role.js';
 
 /*
  * Two-phase commit: a transaction has a part at each of several nodes, and is to be committed by all of them, or by none
@@ -132,7 +132,7 @@ export function participant(
   const conclude = (me: Participant, decided: Decision): Step<Participant, CommitMessage> =>
     me.decided !== null ? me : [{ ...me, decided }, decide(decided), cancelTimer('timeout')];
   const refuse = (me: Participant): Step<Participant, CommitMessage> => {
-    const [after, ...actions] = listOf(conclude({ ...me, vote: 'no' }, 'abort'));
+    const [after, ...actions] = normalizeStep(conclude({ ...me, vote: 'no' }, 'abort'));
     return [after, send(COORDINATOR, { type: 'No' }), ...actions];
   };
   return role<Participant, CommitMessage, CommitVote | null>({
@@ -168,20 +168,22 @@ export function participant(
  * @throws ArgumentError for any other input
  */
 export const voteOf = ({ id, input }: { readonly id: number; readonly input: unknown }): CommitVote =>
-  wordOf(`The input of participant ${id}, its vote,`, input ?? 'yes', ['yes', 'no']) as CommitVote;
+  checkChoice(`The input of participant ${id}, its vote,`, input ?? 'yes', ['yes', 'no']) as CommitVote;
 
 const told = (decided: Decision): CommitMessage => ({ type: decided === 'commit' ? 'Commit' : 'Abort' });
 
 /** What a node does to wait, and what it does by itself when it has waited in vain. */
 function timeoutOf(what: string, options: CommitOptions) {
-  const given = renamed(what, options, { patience: 'timeout' });
-  onlyOptions(what, given, ['timeout', 'onTimeout']);
+  const given = resolveAliases(what, options, { patience: 'timeout' });
+  checkOptionNames(what, given, ['timeout', 'onTimeout']);
   const { timeout, onTimeout = (awaited) => (awaited === 'decision' ? 'wait' : 'abort') } = given;
-  functionOf(`onTimeout of ${what}`, onTimeout, 'of what it waits for');
-  const ms = timeout === undefined ? null : finiteNumber(`timeout of ${what}`, timeout, 0);
+  checkFunction(`onTimeout of ${what}`, onTimeout, 'of what it waits for');
+  const ms = timeout === undefined ? null : checkNumber(`timeout of ${what}`, timeout, 0);
   return {
     waits: ms === null ? [] : [setTimer('timeout', ms)],
     alone: (awaited: Awaited) =>
-      wordOf(`onTimeout('${awaited}')`, onTimeout(awaited), ['abort', 'commit', 'wait']) as Decision | 'wait',
+      checkChoice(`onTimeout('${awaited}')`, onTimeout(awaited), ['abort', 'commit', 'wait']) as
+        | Decision
+        | 'wait',
   };
 }

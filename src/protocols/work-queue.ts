@@ -1,7 +1,7 @@
 import { send, setTimer } from '../model/actions.js';
-import { finiteNumber, onlyOptions, wholeNumber } from '../model/check.js';
+import { checkInteger, checkNumber, checkOptionNames } from '../model/check.js';
 import { type Role, role } from '../model/role.js';
-import { checkedTopology, type Topology } from './topology.js';
+import { checkTopology, type Topology } from './topology.js';
 
 /*
  * Work that is shared out: a node that gets some keeps one half and hands the other on. All is done when every node is
@@ -43,10 +43,10 @@ export interface WorkQueueOptions {
  * end.nodes.map(({ state }) => (state as QueueWorker).pending)   // [0, 0, 0]
  */
 export function workQueue(options: WorkQueueOptions): Role<QueueWorker, Job> {
-  onlyOptions('workQueue', options, ['topology', 'work', 'each']);
-  const { out } = checkedTopology('workQueue', options.topology);
-  const work = wholeNumber('work of workQueue', options.work, 0);
-  const each = finiteNumber('each of workQueue', options.each, 0);
+  checkOptionNames('workQueue', options, ['topology', 'work', 'each']);
+  const { out } = checkTopology('workQueue', options.topology);
+  const work = checkInteger('work of workQueue', options.work, 0);
+  const each = checkNumber('each of workQueue', options.each, 0);
 
   const take = (me: QueueWorker, units: number, id: number) => {
     const targets = out[id] as readonly number[];

@@ -1,5 +1,5 @@
 import { send, setTimer } from '../model/actions.js';
-import { finiteNumber, onlyOptions, wholeNumber } from '../model/check.js';
+import { checkInteger, checkNumber, checkOptionNames } from '../model/check.js';
 import { type Role, role } from '../model/role.js';
 import type { Value } from '../model/value.js';
 import { Append, type AppendMessage } from './replicated-log.js';
@@ -23,9 +23,9 @@ export interface WritingOptions {
  * log.entries.map(({ command }) => command)   // ['tea 0', 'tea 1']
  */
 export function writing(options: WritingOptions): Role<number, AppendMessage, Value> {
-  onlyOptions('writing', options, ['entries', 'every']);
-  const entries = wholeNumber('entries of writing', options.entries, 1);
-  const every = finiteNumber('every of writing', options.every, 0);
+  checkOptionNames('writing', options, ['entries', 'every']);
+  const entries = checkInteger('entries of writing', options.entries, 1);
+  const every = checkNumber('every of writing', options.every, 0);
   return role<number, AppendMessage, Value>({
     start: ({ input }) => (input === null ? 0 : [0, setTimer('write', 0)]),
     timer: {

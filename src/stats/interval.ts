@@ -1,4 +1,4 @@
-import { shown, wholeNumber } from '../model/check.js';
+import { checkInteger, formatValue } from '../model/check.js';
 import { ArgumentError } from '../model/errors.js';
 import { erfinv } from './stdlib/special.js';
 
@@ -17,7 +17,7 @@ export interface Estimate {
 /** Refuses what is not a confidence, such as 0.95. */
 export function checkConfidence(confidence: unknown): void {
   if (typeof confidence === 'number' && confidence > 0 && confidence < 1) return;
-  throw new ArgumentError(`confidence must be a number between 0 and 1, but is ${shown(confidence)}.`);
+  throw new ArgumentError(`confidence must be a number between 0 and 1, but is ${formatValue(confidence)}.`);
 }
 
 /** How many standard deviations to either side of the mean hold the share `confidence` of a normal distribution. */
@@ -61,8 +61,8 @@ export function isEstimate(value: unknown): value is Estimate {
  * wilson(0, 10).high   // 0.2775…: ten failures in ten trials do not prove that it never works
  */
 export function wilson(count: number, trials: number, confidence = 0.95): Estimate {
-  wholeNumber('trials', trials, 1);
-  wholeNumber('count', count, 0, trials);
+  checkInteger('trials', trials, 1);
+  checkInteger('count', count, 0, trials);
   checkConfidence(confidence);
   const rate = count / trials;
   const z = normalQuantile(confidence);

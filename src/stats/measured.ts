@@ -1,4 +1,4 @@
-import { shown } from '../model/check.js';
+import { formatValue } from '../model/check.js';
 import { ArgumentError } from '../model/errors.js';
 import { checkConfidence, normalQuantile } from './interval.js';
 
@@ -30,7 +30,7 @@ export function isMeasured(value: unknown): value is Measured {
 }
 
 /** What a histogram comes to. */
-export function measuredOf(histogram: Histogram, confidence: number): Measured {
+export function summarizeHistogram(histogram: Histogram, confidence: number): Measured {
   checkConfidence(confidence);
   const values = Object.entries(histogram)
     .map(([value, times]) => ({ value: Number(value), times }))
@@ -48,14 +48,14 @@ export function measuredOf(histogram: Histogram, confidence: number): Measured {
 }
 
 /** Counts one more, or several, of a value. */
-export function addTo(histogram: { [value: string]: number }, value: number, times: number): void {
+export function addToHistogram(histogram: { [value: string]: number }, value: number, times: number): void {
   histogram[value] = (histogram[value] ?? 0) + times;
 }
 
 /** The histogram of two parts of a sample together. */
-export function bothOf(a: Histogram, b: Histogram): Histogram {
+export function mergeHistograms(a: Histogram, b: Histogram): Histogram {
   const both = { ...a };
-  for (const [value, times] of Object.entries(b)) addTo(both, Number(value), times);
+  for (const [value, times] of Object.entries(b)) addToHistogram(both, Number(value), times);
   return both;
 }
 
@@ -68,7 +68,7 @@ export const areHistogramsEqual = (a: Histogram, b: Histogram): boolean =>
  *
  * @throws ArgumentError where it throws, or answers neither with a number nor with null
  */
-export function numberOf<Asked>(
+export function evaluateMeasure<Asked>(
   what: string,
   formula: (asked: Asked) => unknown,
   asked: Asked,
@@ -81,6 +81,6 @@ export function numberOf<Asked>(
   }
   if (answer === null || (typeof answer === 'number' && Number.isFinite(answer))) return answer;
   throw new ArgumentError(
-    `${what} must answer with a number, or with null for none, but answered ${shown(answer)}.`,
+    `${what} must answer with a number, or with null for none, but answered ${formatValue(answer)}.`,
   );
 }

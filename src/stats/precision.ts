@@ -1,4 +1,4 @@
-import { shown } from '../model/check.js';
+import { formatValue } from '../model/check.js';
 import { ArgumentError } from '../model/errors.js';
 import { type Estimate, normalQuantile } from './interval.js';
 
@@ -19,7 +19,7 @@ const FINEST = 1e-7;
 export function checkPrecision(precision: unknown): void {
   if (typeof precision === 'number' && precision >= FINEST && precision < 0.5) return;
   throw new ArgumentError(
-    `precision must be a number from ${FINEST} to below 0.5, such as 0.01, but is ${shown(precision)}.`,
+    `precision must be a number from ${FINEST} to below 0.5, such as 0.01, but is ${formatValue(precision)}.`,
   );
 }
 
@@ -32,7 +32,7 @@ export function checkPrecision(precision: unknown): void {
  *
  * @param counts how often each outcome came about
  */
-export function moreTrials(
+export function countRemainingTrials(
   counts: { readonly [outcome: string]: number },
   counted: number,
   { precision, confidence, trials = Number.MAX_SAFE_INTEGER }: Precision,
@@ -53,7 +53,7 @@ function trialsFor(rate: number, precision: number, confidence: number): number 
 }
 
 /** Says that the trials did not suffice for the precision, and what was reached; null where they did. */
-export function impreciseText(estimates: readonly Estimate[], precision: number): string | null {
+export function formatPrecisionWarning(estimates: readonly Estimate[], precision: number): string | null {
   const wide = estimates.filter(
     ({ rate, trials, confidence }) => trialsFor(rate, precision, confidence) > trials,
   );

@@ -1,5 +1,5 @@
 /** A table's cells as aligned lines; `right` names the columns, from 0, whose cells are numbers. */
-export function alignedLines(rows: readonly (readonly string[])[], right: readonly number[] = []): string[] {
+export function alignColumns(rows: readonly (readonly string[])[], right: readonly number[] = []): string[] {
   const widths: number[] = [];
   for (const row of rows) {
     for (const [i, cell] of row.entries()) widths[i] = Math.max(widths[i] ?? 0, cell.length);

@@ -2,8 +2,8 @@ import { afterEach, expect, test, vi } from 'vitest';
 import { chain } from '../../src/assignments/chain.js';
 import { type Feedback, todo } from '../../src/assignments/feedback.js';
 import { folded } from '../../src/assignments/folded.js';
-import { YOUR_NAME } from '../../src/assignments/named.js';
-import { askingAlso } from '../../src/assignments/own-questions.js';
+import { NAME_PLACEHOLDER } from '../../src/assignments/named.js';
+import { withStudentQuestions } from '../../src/assignments/own-questions.js';
 import { check } from '../../src/notebook/check.js';
 import { displaySymbol } from '../../src/notebook/display.js';
 
@@ -66,14 +66,14 @@ test('the case is the same on every machine, and however the name is typed', () 
 
 test('a cell that asks for a name gets that of the JupyterHub, or none', () => {
   vi.stubEnv('JUPYTERHUB_USER', '');
-  const nameless = chain(todo, YOUR_NAME);
+  const nameless = chain(todo, NAME_PLACEHOLDER);
   expect(nameless).toMatchObject({
     verdict: 'not started',
     message: expect.stringContaining("in the place of 'your name'"),
   });
   expect(nameless.task).toBeUndefined();
   vi.stubEnv('JUPYTERHUB_USER', 'ada');
-  expect(chain(todo, YOUR_NAME).task).toEqual(chain(todo, 'ada').task);
+  expect(chain(todo, NAME_PLACEHOLDER).task).toEqual(chain(todo, 'ada').task);
   // A notebook from before there were cases.
   expect(chain(() => [1, 5]).verdict).toBe('right');
 });
@@ -82,8 +82,8 @@ test.each(both)('%s: the grader believes the name of the folder', (name, check) 
   const answerOf = (student?: string) => says(solved[name](givenTo(check, student)));
   const [ada, bob, usual] = [answerOf('ada'), answerOf('bob'), answerOf()];
   const graded = (ownCases: boolean, answer: () => never, typed?: string) =>
-    askingAlso({ student: 'ada', ownCases }, () => check(answer, typed));
-  for (const typed of ['ada', YOUR_NAME]) expect(graded(false, ada, typed).verdict).toBe('right');
+    withStudentQuestions({ student: 'ada', ownCases }, () => check(answer, typed));
+  for (const typed of ['ada', NAME_PLACEHOLDER]) expect(graded(false, ada, typed).verdict).toBe('right');
   expect(graded(false, bob, 'bob')).toMatchObject({
     points: 0,
     message: "That is right in the case of 'bob', but not in that of 'ada'.",

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import type { Page } from 'playwright-core';
-import { listening } from '../../scripts/lib/start.mjs';
+import { waitUntilListening } from '../../scripts/lib/start.mjs';
 import { PATIENCE } from '../patience.js';
 import { openBrowser } from './chromium.js';
 
@@ -58,7 +58,7 @@ export async function startLab(folder: string): Promise<Lab> {
     },
   );
   const address = await addressOf(server);
-  await listening(address.href, server);
+  await waitUntilListening(address.href, server);
   const page = await browser.newPage({ viewport: { width: 1280, height: 900 } });
   page.setDefaultTimeout(PATIENCE);
   let last: Kernel | undefined;

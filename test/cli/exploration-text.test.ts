@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { explorationText } from '../../src/cli/exploration-text.js';
+import { formatExploration } from '../../src/cli/exploration-text.js';
 import {
   decide,
   decides,
@@ -18,7 +18,7 @@ import {
 } from '../../src/index.js';
 
 const text = (of: System, properties: Parameters<typeof explore>[1], faults: ExploreFaults = {}) =>
-  explorationText(explore(of, { ...properties, faults }), faults, 0);
+  formatExploration(explore(of, { ...properties, faults }), faults, 0);
 
 /** Node 0 wakes up, throws dice, and tells node 1, which decides how many pips it saw. */
 const dice = system({
@@ -82,7 +82,7 @@ test('a node that comes back, a message that is lost, one that is made up', () =
     { move: 'lie', from: 0, to: 1, message },
   ] as const;
   const shown = { ...result, properties: [{ ...open, verdict: 'found', moves } as const] };
-  expect(explorationText(shown, {}, 0).split('\n').slice(-4, -1)).toEqual([
+  expect(formatExploration(shown, {}, 0).split('\n').slice(-4, -1)).toEqual([
     '  1. node 1 comes back',
     '  2. the network loses Pips(pips 3) from node 0 to node 1',
     '  3. node 0 makes up Pips(pips 3) for node 1',
@@ -141,12 +141,12 @@ test('what was left out, or why nothing was; and a way that may not be a shortes
     network: { fifo: true },
   });
   const reduce = { dropDead: true, partialOrder: true };
-  expect(explorationText(explore(inOrder, { reduce }), {}, 0, reduce)).toMatch(
+  expect(formatExploration(explore(inOrder, { reduce }), {}, 0, reduce)).toMatch(
     /\nLeft out, as it can change no verdict:\n {2}nothing: channels keep the order of their messages\n$/,
   );
   const found = explore(paxosRound({ nodes: 3 }), { properties: [decides('v0')], reduce });
-  expect(explorationText(found, {}, 0, reduce)).toMatch(
+  expect(formatExploration(found, {}, 0, reduce)).toMatch(
     /\ndecides 'v0' can come about; a way there takes \d moves:\n/,
   );
-  expect(explorationText(found, {}, 0)).toMatch(/; a shortest way there takes \d moves:\n/);
+  expect(formatExploration(found, {}, 0)).toMatch(/; a shortest way there takes \d moves:\n/);
 });

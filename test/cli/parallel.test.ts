@@ -4,7 +4,7 @@ import { pathToFileURL } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { sample } from '../../src/engines/sample.js';
 import { range, sweep } from '../../src/engines/sweep.js';
-import { errorOf, failureOf } from '../../src/experiments/failure.js';
+import { deserializeError, serializeError } from '../../src/experiments/failure.js';
 import { paxos } from '../../src/experiments/paxos.js';
 import { broadcast, decide } from '../../src/model/actions.js';
 import { ArgumentError, ProtocolError } from '../../src/model/errors.js';
@@ -170,7 +170,7 @@ describe('an error that crosses threads', () => {
     new ProtocolError(2, 'on.Collect', 'returned undefined'),
     new RangeError('too long'),
   ])('is the same on the other side: %s', (error) => {
-    const there = errorOf(structuredClone(failureOf(error)));
+    const there = deserializeError(structuredClone(serializeError(error)));
     expect(there).toMatchObject({ name: error.name, message: error.message, stack: error.stack });
     if (!(error instanceof RangeError)) expect(there).toBeInstanceOf(error.constructor);
     if (error instanceof ProtocolError) expect(there).toMatchObject({ node: 2, handler: 'on.Collect' });

@@ -7,8 +7,8 @@ import { join } from 'node:path';
 import { pipeline } from 'node:stream';
 import { Worker } from 'bullmq';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { remoteAt } from '../../src/experiments/queue/remote.node.js';
-import { workOn } from '../../src/experiments/queue/worker.node.js';
+import { connectCaller } from '../../src/experiments/queue/remote.node.js';
+import { serveQueue } from '../../src/experiments/queue/worker.node.js';
 import { right } from '../grading/right.js';
 import { type Running, startCommand } from './background.js';
 import { folderWith } from './folder.js';
@@ -23,7 +23,7 @@ async function startRedis(): Promise<Redis> {
 
 async function startCaller(address: string) {
   const warnings: string[] = [];
-  const remote = await remoteAt(address, (text) => warnings.push(text));
+  const remote = await connectCaller(address, (text) => warnings.push(text));
   onTestFinished(remote.close);
   return {
     ask: (text: string) => remote.ask('shout', text),
@@ -44,7 +44,7 @@ async function startWorker(address: string) {
     return text.toUpperCase();
   };
   const warn = (text: string) => warnings.push(text);
-  const { close } = await workOn(address, { atOnce: 1, work: { shout }, warn, onAnswer: () => {} });
+  const { close } = await serveQueue(address, { atOnce: 1, work: { shout }, warn, onAnswer: () => {} });
   onTestFinished(() => {
     release();
     return close();

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { solutionAsJson } from '../../src/cli/solve.js';
+import { solutionToJson } from '../../src/cli/solve.js';
 import { solve } from '../../src/engines/solve/solve.js';
 import { cancelTimer, decide, send, setTimer } from '../../src/model/actions.js';
 import { role } from '../../src/model/role.js';
@@ -46,7 +46,7 @@ describe('an outcome of a protocol without an end', () => {
 
   it('is printed as one polynomial over another', () => {
     // a (1 + (1 − a)² + …) = 1 / (2 − a) with a = (1 − p)²
-    expect(solutionAsJson(odd, true, 0.5)).toEqual({
+    expect(solutionToJson(odd, true, 0.5)).toEqual({
       numerator: ['1'],
       denominator: ['1', '2', '-1'],
       value: 4 / 7,
@@ -54,7 +54,7 @@ describe('an outcome of a protocol without an end', () => {
   });
 
   it('has no value where all is lost', () => {
-    expect(solutionAsJson(odd, true, 1)).toEqual({
+    expect(solutionToJson(odd, true, 1)).toEqual({
       numerator: ['1'],
       denominator: ['1', '2', '-1'],
       value: null,
@@ -64,7 +64,7 @@ describe('an outcome of a protocol without an end', () => {
   it('is printed as bounds where a limit was hit', () => {
     const cut = solve(resending(), { limits: { draws: 3 } }).outcomes.odd;
     // The first try, and of the second the first message.
-    expect(solutionAsJson(cut, false, 0.5)).toEqual({ low: 0.25, high: 1 });
+    expect(solutionToJson(cut, false, 0.5)).toEqual({ low: 0.25, high: 1 });
   });
 });
 

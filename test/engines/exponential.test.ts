@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { certain, closerLook, pointDistance } from '../../src/engines/exponential.js';
+import { certain, pointDistance, resolveEdgePoint } from '../../src/engines/exponential.js';
 
 /*
  * The ziggurat worked out instead of sampled: what it draws has, at each x, the density that its layers give it.
@@ -13,7 +13,7 @@ function passing(layer: number, x: number): number {
   let [low, high] = [0, 1];
   for (let i = 0; i < 50; i++) {
     const u = (low + high) / 2;
-    if (closerLook(layer, x, u) >= 0) low = u;
+    if (resolveEdgePoint(layer, x, u) >= 0) low = u;
     else high = u;
   }
   return low;
@@ -46,6 +46,6 @@ test('the tail is as likely as it should be, and exponential again', () => {
   const reached = (1 - (certain[0] as number) / POINTS) / 256;
   expect(reached / density(0) / Math.exp(-TAIL)).toBeCloseTo(1, 3);
   for (const u of [0, 0.1, 0.5, 0.999]) {
-    expect(closerLook(0, 99, u) - TAIL).toBeCloseTo(-Math.log(1 - u), 5);
+    expect(resolveEdgePoint(0, 99, u) - TAIL).toBeCloseTo(-Math.log(1 - u), 5);
   }
 });

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { defeat } from '../../src/adversaries/defeat.js';
 import { everyRun } from '../../src/engines/every-run.js';
 import { explore } from '../../src/engines/explore/explore.js';
-import { run, runner } from '../../src/engines/run.js';
+import { createRunner, run } from '../../src/engines/run.js';
 import { sample } from '../../src/engines/sample.js';
 import { solve } from '../../src/engines/solve/solve.js';
 import { broadcast, cancelTimer, setTimer } from '../../src/model/actions.js';
@@ -20,7 +20,7 @@ const waiting = (delay: number | Delay) =>
 const alone = (delay: number | Delay) => system({ nodes: 1, role: waiting(delay) });
 /** When it rings, in each of the first trials. */
 const times = (delay: Delay, trials: number) => {
-  const one = runner(alone(delay), 10);
+  const one = createRunner(alone(delay), 10);
   return Array.from({ length: trials }, (_, trial) => one({ trial }).events[1]?.time as number);
 };
 
@@ -39,7 +39,7 @@ describe('a timer with a random delay', () => {
       start: ({ id }) => (id === 0 ? [{}, broadcast({ type: 'Hey' })] : {}),
     });
     for (const delay of [uniform(0, 7), exponential(3), pareto(2, 1.2)]) {
-      const one = runner(system({ nodes: 2, role: sending, network: { delay } }), 10);
+      const one = createRunner(system({ nodes: 2, role: sending, network: { delay } }), 10);
       const arrivals = Array.from({ length: 300 }, (_, trial) => one({ trial }).messages[0]?.arrived);
       expect(times(delay, 300)).toEqual(arrivals);
     }

@@ -1,6 +1,6 @@
 import exp from '@stdlib/math-base-special-exp';
 import seedrandom from 'seedrandom';
-import { certain, closerLook, pointDistance } from '../../src/engines/exponential.js';
+import { certain, pointDistance, resolveEdgePoint } from '../../src/engines/exponential.js';
 import { trialStreams } from '../../src/engines/random.js';
 import type { RunEvent, RunMessage } from '../../src/engines/run.js';
 import type { Action } from '../../src/model/actions.js';
@@ -253,7 +253,7 @@ export function referenceRun(
       const [layer, point] = [bits % 256, Math.floor(bits / 256)];
       const x = (pointDistance[layer] as number) * point;
       if (point < (certain[layer] as number)) return x;
-      const closer = closerLook(layer, x, draw());
+      const closer = resolveEdgePoint(layer, x, draw());
       if (closer >= 0) return closer;
     }
   }

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { Rows } from '../../src/engines/rows.js';
+import { RowInterner } from '../../src/engines/rows.js';
 
 test('numbers rows as a Map would', () => {
   const small = fc.integer({ min: -1, max: 2 });
@@ -16,7 +16,7 @@ test('numbers rows as a Map would', () => {
         });
       }),
       ({ width, first, second }) => {
-        const rows = new Rows(width);
+        const rows = new RowInterner(width);
         for (const list of [first, second]) {
           const map = new Map<string, number>();
           for (const row of list) {
@@ -35,7 +35,7 @@ test('numbers rows as a Map would', () => {
 });
 
 test('rows that differ only in high bits, or are shifted, stay apart', () => {
-  const rows = new Rows(3);
+  const rows = new RowInterner(3);
   const given = Array.from({ length: 32 * 3 }, (_, i) => {
     const row = new Int32Array(3);
     row[i % 3] = 1 << Math.floor(i / 3);

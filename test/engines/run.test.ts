@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { run } from '../../src/engines/run.js';
-import { countOutcomes, sample, sampleOf } from '../../src/engines/sample.js';
+import { buildSample, countOutcomes, sample } from '../../src/engines/sample.js';
 import { gridPoints, range, sweep, sweepSteps } from '../../src/engines/sweep.js';
 import { paxosRound } from '../../src/experiments/paxos.js';
 import { twoGenerals } from '../../src/experiments/two-generals.js';
@@ -271,7 +271,7 @@ test('a run calls a handler twice for each event, to check its answer, and no mo
 
 test('counts of parts make the same estimates as the whole', () => {
   const counts = countOutcomes(round, { trials: 100 });
-  expect(sampleOf(round, counts, { seed: 1, point: 0, confidence: 0.95 })).toEqual(
+  expect(buildSample(round, counts, { seed: 1, point: 0, confidence: 0.95 })).toEqual(
     sample(round, { trials: 100 }),
   );
 });

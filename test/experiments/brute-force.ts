@@ -1,4 +1,4 @@
-import { runner } from '../../src/engines/run.js';
+import { createRunner } from '../../src/engines/run.js';
 import type { System } from '../../src/model/system.js';
 
 /** How often an outcome comes about with so many messages lost and so many kept, over all patterns of losses. */
@@ -15,7 +15,7 @@ const MOST_EVENTS = 100_000;
  * loses; what comes after the last of them arrives. Losing one more of those gives the next patterns.
  */
 export function allPatterns(system: System): Patterns {
-  const run = runner(system, MOST_EVENTS);
+  const run = createRunner(system, MOST_EVENTS);
   const patterns: Patterns = [];
   const open: (readonly number[])[] = [[]];
   // The list grows while it is gone through.

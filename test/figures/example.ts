@@ -1,6 +1,6 @@
 import { Figure } from '../../src/figures/figure.js';
 import type { FigureParts, PlotlyPart } from '../../src/figures/parts.js';
-import { themed } from '../../src/figures/theme.js';
+import { applyTheme } from '../../src/figures/theme.js';
 
 /** A small figure with a bit of everything: sub- and superscripts, bold, two lines, bars, arrows, shapes. */
 export function example(changes: Partial<FigureParts> = {}, layout: PlotlyPart = {}): Figure {
@@ -22,7 +22,7 @@ export function example(changes: Partial<FigureParts> = {}, layout: PlotlyPart =
       },
       { x: [0, 0.5, 1], y: [1, 0.5, 0], mode: 'lines', name: 'q<sub>2</sub> and q<sup>10</sup>' },
     ],
-    layout: themed({
+    layout: applyTheme({
       showlegend: true,
       xaxis: { title: { text: 'messages lost, %' }, automargin: true },
       yaxis: { title: { text: 'joint attacks,<br>share of <i>all</i> runs, %' }, automargin: true },

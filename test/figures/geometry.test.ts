@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { type Box, boxesMeet, corners, distanceTo, isWithin } from '../../src/figures/geometry.js';
+import { type Box, boxesOverlap, corners, distanceTo, isWithin } from '../../src/figures/geometry.js';
 
 const box = (x: number, y: number, width: number, height: number, angle = 0): Box => ({
   x,
@@ -20,17 +20,17 @@ const anyBox = fc
   .map(({ angle, ...rest }) => ({ ...rest, angle: (angle * Math.PI) / 180 }));
 
 test('boxes side by side meet when they touch, and not when there is a gap', () => {
-  expect(boxesMeet(box(0, 0, 10, 10), box(10, 0, 10, 10))).toBe(true);
-  expect(boxesMeet(box(0, 0, 10, 10), box(10.1, 0, 10, 10))).toBe(false);
+  expect(boxesOverlap(box(0, 0, 10, 10), box(10, 0, 10, 10))).toBe(true);
+  expect(boxesOverlap(box(0, 0, 10, 10), box(10.1, 0, 10, 10))).toBe(false);
 });
 
 test('a turned box reaches farther than its width', () => {
-  expect(boxesMeet(box(0, 0, 10, 10), box(11.5, 0, 10, 10))).toBe(false);
-  expect(boxesMeet(box(0, 0, 10, 10), box(11.5, 0, 10, 10, Math.PI / 4))).toBe(true);
+  expect(boxesOverlap(box(0, 0, 10, 10), box(11.5, 0, 10, 10))).toBe(false);
+  expect(boxesOverlap(box(0, 0, 10, 10), box(11.5, 0, 10, 10, Math.PI / 4))).toBe(true);
 });
 
 test('meeting is mutual', () => {
-  fc.assert(fc.property(anyBox, anyBox, (a, b) => boxesMeet(a, b) === boxesMeet(b, a)));
+  fc.assert(fc.property(anyBox, anyBox, (a, b) => boxesOverlap(a, b) === boxesOverlap(b, a)));
 });
 
 test('a segment through a box is at distance 0; one beside it at its distance', () => {

@@ -7,14 +7,14 @@ import type { Size } from '../../src/figures/parts.js';
 import { createProvenance } from '../../src/figures/provenance.js';
 import { planSave } from '../../src/figures/save-plan.js';
 import { livePlot } from '../../src/figures/specification.js';
-import { TEXT, themed } from '../../src/figures/theme.js';
+import { applyTheme, FONT_SIZE } from '../../src/figures/theme.js';
 import { example } from './example.js';
 
 /** A chart whose label names the size that it was placed for. */
 function createChart(): Figure {
   const relayout = (size: Size) => ({
     data: [{ y: [1, 2] }],
-    layout: themed({ ...size, annotations: [{ text: `${size.width} by ${size.height}` }] }),
+    layout: applyTheme({ ...size, annotations: [{ text: `${size.width} by ${size.height}` }] }),
   });
   return example({ ...relayout({ width: 640, height: 400 }), relayout });
 }
@@ -43,7 +43,7 @@ test.each([50, 85, 100, 160, 400])(
   'a chart %d mm wide keeps its proportions, with text of 7 to 10 pt',
   (width) => {
     const { output, warnings } = planSave(createChart(), '.pdf', { width: `${width}mm` });
-    const points = ((TEXT * width) / output.width) * (72 / 25.4);
+    const points = ((FONT_SIZE * width) / output.width) * (72 / 25.4);
     expect(points).toBeGreaterThan(7);
     expect(points).toBeLessThan(10.05);
     expect(output.page?.height).toBeCloseTo((width * 400) / 640);

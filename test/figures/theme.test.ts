@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest';
 import {
+  applyTheme,
   cutStyle,
+  FONT_SIZE,
   HAIRLINE,
   INK,
   LINE,
   PAPER,
   seriesStyle,
-  TEXT,
-  themed,
   WIDTH,
 } from '../../src/figures/theme.js';
 
@@ -17,8 +17,8 @@ describe('printed 85 mm wide', () => {
   const points = ((85 / 25.4) * 72) / WIDTH;
 
   test('text has 7 pt or more', () => {
-    expect(TEXT * points).toBeGreaterThanOrEqual(7);
-    const { xaxis, font } = themed({}) as {
+    expect(FONT_SIZE * points).toBeGreaterThanOrEqual(7);
+    const { xaxis, font } = applyTheme({}) as {
       xaxis: { tickfont: { size: number }; title: { font: { size: number } } };
       font: { size: number };
     };
@@ -81,14 +81,14 @@ describe('cuts', () => {
 });
 
 test('the paper is white and the ink dark, whatever surrounds them', () => {
-  expect(themed({})).toMatchObject({ paper_bgcolor: PAPER, plot_bgcolor: PAPER, font: { color: INK } });
+  expect(applyTheme({})).toMatchObject({ paper_bgcolor: PAPER, plot_bgcolor: PAPER, font: { color: INK } });
 });
 
 test('what a figure changes lies over the theme, at any depth', () => {
-  const { xaxis } = themed({ xaxis: { title: { text: 'x' } } }) as {
+  const { xaxis } = applyTheme({ xaxis: { title: { text: 'x' } } }) as {
     xaxis: { title: { text: string; font: { size: number } }; linewidth: number };
   };
-  expect(xaxis.title).toMatchObject({ text: 'x', font: { size: TEXT } });
+  expect(xaxis.title).toMatchObject({ text: 'x', font: { size: FONT_SIZE } });
   expect(xaxis.linewidth).toBe(HAIRLINE);
 });
 

@@ -1,15 +1,15 @@
 import { expect, test } from 'vitest';
 import {
-  axisName,
-  counted,
-  distinction,
-  escaped,
-  numeral,
-  percent,
-  setting,
-  slug,
+  escapeMarkup,
+  formatAxisName,
+  formatLineLabel,
+  formatNumeral,
+  formatQuantity,
+  formatSetting,
+  formatShare,
+  slugify,
 } from '../../src/figures/words.js';
-import { listed } from '../../src/model/listed.js';
+import { formatList } from '../../src/model/listed.js';
 
 test.each([
   [0, '0 %'],
@@ -21,7 +21,7 @@ test.each([
   [0.999999, '> 99.99 %'],
   [1, '100 %'],
 ])('a share of %s is said to be %s', (share, words) => {
-  expect(percent(share)).toBe(words);
+  expect(formatShare(share)).toBe(words);
 });
 
 test.each([
@@ -33,16 +33,16 @@ test.each([
   ['class', 2, 'class 2'],
   ['mode', 'eager', 'eager'],
 ])('the parameter %s at %s is called %s', (name, value, words) => {
-  expect(setting(name, value)).toBe(words);
+  expect(formatSetting(name, value)).toBe(words);
 });
 
 test('what tells a line from others is short: a word speaks for itself, a number does not', () => {
-  expect(distinction({ candidate: 'wait for all', nodes: 3 })).toBe('wait for all, 3 nodes');
-  expect(distinction({ loss: 0.1 })).toBe('loss 10 %');
+  expect(formatLineLabel({ candidate: 'wait for all', nodes: 3 })).toBe('wait for all, 3 nodes');
+  expect(formatLineLabel({ loss: 0.1 })).toBe('loss 10 %');
 });
 
 test('axes are called by whole words', () => {
-  expect([axisName('loss'), axisName('mostEvents'), axisName('nodes')]).toEqual([
+  expect([formatAxisName('loss'), formatAxisName('mostEvents'), formatAxisName('nodes')]).toEqual([
     'message loss',
     'most events',
     'nodes',
@@ -50,9 +50,13 @@ test('axes are called by whole words', () => {
 });
 
 test('numbers, counts and lists read as in prose', () => {
-  expect([numeral(1_000_000), numeral(1 / 3), numeral(-12)]).toEqual(['1,000,000', '0.3333', '-12']);
-  expect([counted(1, 'trial'), counted(2_000, 'trial')]).toEqual(['1 trial', '2,000 trials']);
-  expect([listed([]), listed(['a']), listed(['a', 'b']), listed(['a', 'b', 'c'])]).toEqual([
+  expect([formatNumeral(1_000_000), formatNumeral(1 / 3), formatNumeral(-12)]).toEqual([
+    '1,000,000',
+    '0.3333',
+    '-12',
+  ]);
+  expect([formatQuantity(1, 'trial'), formatQuantity(2_000, 'trial')]).toEqual(['1 trial', '2,000 trials']);
+  expect([formatList([]), formatList(['a']), formatList(['a', 'b']), formatList(['a', 'b', 'c'])]).toEqual([
     '',
     'a',
     'a and b',
@@ -61,8 +65,8 @@ test('numbers, counts and lists read as in prose', () => {
 });
 
 test('HTML is made plain, and names fit for files', () => {
-  expect(escaped('<b a="1">&')).toBe('&lt;b a=&quot;1&quot;&gt;&amp;');
-  expect([slug('Two generals (m = 3)'), slug('Fünf'), slug('…')]).toEqual([
+  expect(escapeMarkup('<b a="1">&')).toBe('&lt;b a=&quot;1&quot;&gt;&amp;');
+  expect([slugify('Two generals (m = 3)'), slugify('Fünf'), slugify('…')]).toEqual([
     'two-generals-m-3',
     'funf',
     'figure',

@@ -1,6 +1,6 @@
 import { transform } from 'sucrase';
 import { expect, test } from 'vitest';
-import { askingAlso } from '../../src/assignments/own-questions.js';
+import { withStudentQuestions } from '../../src/assignments/own-questions.js';
 import { gradeCell } from '../../src/grading/answers.node.js';
 import { check } from '../../src/notebook/check.js';
 import { hostile } from './hostile.js';
@@ -80,7 +80,7 @@ check.${name}((...given: any[]) => table[JSON.stringify(given)]);`;
     ]);
     // The same questions as in a box, which takes a hundred times as long.
     for (let student = 0; student < 20; student++) {
-      const asked = askingAlso({ student: `student ${student}` }, () => called(exact));
+      const asked = withStudentQuestions({ student: `student ${student}` }, () => called(exact));
       expect(asked, `student ${student}`).toMatchObject({ verdict: 'right' });
     }
   },

@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { forStudents, type Notebook } from '../../src/grading/release.js';
-import { sheetOf } from '../../src/grading/sheet.js';
+import { createStudentCopy, type Notebook } from '../../src/grading/release.js';
+import { createAssignmentSheet } from '../../src/grading/sheet.js';
 import { problemsIn } from '../examples/claims.js';
 
 const markdown = (source: string) => ({ cell_type: 'markdown', source, metadata: {} });
@@ -33,7 +33,7 @@ test('a copy for students has no outputs, no solutions, and folds what a guess w
       markdown('<details><summary>Solution</summary>\n\n`42`\n\n</details>\n\nThe next one.'),
     ],
   };
-  const copy = forStudents(notebook);
+  const copy = createStudentCopy(notebook);
   expect(copy).toMatchObject({ nbformat: 4, metadata: notebook.metadata });
   for (const cell of copy.cells) {
     if (cell.cell_type === 'code')
@@ -59,8 +59,8 @@ test('of each notebook of the course a copy leaves out the solutions, and folds 
   expect(files.length).toBeGreaterThan(9);
   const sheets = new Map<string, string>();
   for (const file of files) {
-    const copy = forStudents(JSON.parse(readFileSync(join(folder, file), 'utf8')) as Notebook);
-    const sheet = sheetOf(copy);
+    const copy = createStudentCopy(JSON.parse(readFileSync(join(folder, file), 'utf8')) as Notebook);
+    const sheet = createAssignmentSheet(copy);
     const cells = sheet?.cells.filter(({ cell_type }) => cell_type === 'code') ?? [];
     // A cell may declare again what is there: each is checked with the first one, which has what all of them use.
     const [first, ...answers] = cells.map(({ source }) => [source].flat().join(''));

@@ -1,11 +1,11 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { packsIn, submissionsIn } from '../../src/grading/submissions.node.js';
+import { findNestedDownloads, findSubmissions } from '../../src/grading/submissions.node.js';
 import { folderWith } from '../cli/folder.js';
 
 const found = (...paths: readonly string[]) => {
   const folder = folderWith(Object.fromEntries(paths.map((path) => [join('all', path), ''])));
-  return submissionsIn(join(folder, 'all')).map(({ student, notebook, canvas }) =>
+  return findSubmissions(join(folder, 'all')).map(({ student, notebook, canvas }) =>
     [student, notebook, canvas].filter(Boolean).join(' | '),
   );
 };
@@ -51,5 +51,5 @@ test('a pack that was unpacked into a folder of its own is noticed', () => {
     'eve/more/a.ipynb': '',
     'smithbob_5177_90212_a.ipynb': '',
   });
-  expect(packsIn(folder)).toEqual(['CS1-Two generals-9', 'submissions']);
+  expect(findNestedDownloads(folder)).toEqual(['CS1-Two generals-9', 'submissions']);
 });

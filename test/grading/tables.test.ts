@@ -1,8 +1,8 @@
 import { csvParseRows } from 'd3-dsv';
 import { expect, test } from 'vitest';
-import { addressesFrom } from '../../src/grading/addresses.js';
+import { parseEmailAddresses } from '../../src/grading/addresses.js';
 import type { CourseGrade } from '../../src/grading/course.node.js';
-import { canvasCsv, totalsCsv } from '../../src/grading/tables.js';
+import { formatCanvasCsv, formatTotalsCsv } from '../../src/grading/tables.js';
 
 const grade = (student: string, notebook: string, points: number): CourseGrade => ({
   student,
@@ -27,7 +27,7 @@ const grades = [
  */
 
 test('Canvas finds its columns in their places, the points, and students by their logins', () => {
-  const [header, possible, ...students] = csvParseRows(canvasCsv(grades));
+  const [header, possible, ...students] = csvParseRows(formatCanvasCsv(grades));
   expect(header?.slice(0, 5)).toEqual(['Student', 'ID', 'SIS User ID', 'SIS Login ID', 'Section']);
   expect(header?.slice(5)).toEqual(['10', '9, again']);
   expect(possible).toEqual(['Points Possible', '', '', '', '', '5', '5']);
@@ -40,13 +40,13 @@ test('Canvas finds its columns in their places, the points, and students by thei
 });
 
 test('Canvas gets the numbers of students whose notebooks came from there', () => {
-  const [, , ada, other] = csvParseRows(canvasCsv(grades, new Map([['ada@example.org', '5176']])));
+  const [, , ada, other] = csvParseRows(formatCanvasCsv(grades, new Map([['ada@example.org', '5176']])));
   expect(ada?.slice(0, 5)).toEqual(['ada@example.org', '5176', '', '', '']);
   expect(other?.slice(0, 5)).toEqual(['+49123', '', '', '+49123', '']);
 });
 
 test('Moodle gets as many cells in each row, the names as they are, and numbers alone', () => {
-  const text = totalsCsv(grades);
+  const text = formatTotalsCsv(grades);
   const [header, ...students] = csvParseRows(text);
   expect(header).toEqual(['student', '10', '9, again', 'total']);
   expect(students.map(([student]) => student).slice(0, 2)).toEqual(['ada@example.org', '+49123']);
@@ -64,7 +64,7 @@ Zoë,"O'Hara, B.",18,zoe@example.org
 Bob,Smith,19,bob@example.org
 Bob,Smith,20,other-bob@example.org
 `;
-  const addressOf = addressesFrom(list, "'class.csv'");
+  const addressOf = parseEmailAddresses(list, "'class.csv'");
   for (const name of ['Ada Lovelace', 'Lovelace ada', '17', 'ADA@example.org']) {
     expect(addressOf(name), name).toBe('ada@example.org');
   }
@@ -72,8 +72,8 @@ Bob,Smith,20,other-bob@example.org
   expect(addressOf('Bob Smith')).toBeNull();
   expect(addressOf('Eve')).toBeNull();
   const all = [grade('Ada Lovelace', 'a', 4), grade('Bob Smith', 'a', 5)];
-  expect(totalsCsv(all, addressOf)).toBe('student,email,a,total\nAda Lovelace,ada@example.org,4,4\n');
-  expect(() => addressesFrom('name\nada\n', "'class.csv'")).toThrow(
+  expect(formatTotalsCsv(all, addressOf)).toBe('student,email,a,total\nAda Lovelace,ada@example.org,4,4\n');
+  expect(() => parseEmailAddresses('name\nada\n', "'class.csv'")).toThrow(
     /'class.csv' must be a .csv file with a row/,
   );
 });

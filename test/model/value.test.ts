@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { canonicalText, firstDifference, frozenValue, type Value } from '../../src/model/value.js';
+import { canonicalJson, firstDifference, parseCanonical, type Value } from '../../src/model/value.js';
 
 /** Any value the model allows. */
 const value = fc.letrec<{ value: Value }>((tie) => ({
@@ -26,7 +26,7 @@ describe('values are compared by structure', () => {
   test('the order of keys makes no difference', () => {
     fc.assert(
       fc.property(value, (one) => {
-        expect(canonicalText(reversed(one), '')).toBe(canonicalText(one, ''));
+        expect(canonicalJson(reversed(one), '')).toBe(canonicalJson(one, ''));
       }),
     );
   });
@@ -34,7 +34,7 @@ describe('values are compared by structure', () => {
   test('equal values, and no others, have the same text', () => {
     fc.assert(
       fc.property(value, value, (a, b) => {
-        expect(canonicalText(a, '') === canonicalText(b, '')).toBe(firstDifference(a, b, '') === null);
+        expect(canonicalJson(a, '') === canonicalJson(b, '')).toBe(firstDifference(a, b, '') === null);
       }),
     );
   });
@@ -42,7 +42,7 @@ describe('values are compared by structure', () => {
   test('the text gives the value back, frozen all the way down', () => {
     fc.assert(
       fc.property(value, (one) => {
-        const back = frozenValue(canonicalText(one, ''));
+        const back = parseCanonical(canonicalJson(one, ''));
         expect(firstDifference(back, one, 'value')).toBeNull();
         const frozen = (inner: unknown): boolean =>
           typeof inner !== 'object' ||
@@ -54,7 +54,7 @@ describe('values are compared by structure', () => {
   });
 
   test('0 and −0 are one value; 1 and "1", [] and {}, null and "null" are not', () => {
-    expect(canonicalText(-0, '')).toBe(canonicalText(0, ''));
+    expect(canonicalJson(-0, '')).toBe(canonicalJson(0, ''));
     for (const [a, b] of [
       [1, '1'],
       [[], {}],
@@ -65,7 +65,7 @@ describe('values are compared by structure', () => {
       ],
       [{ a: 1 }, { a: 1, b: null }],
     ]) {
-      expect(canonicalText(a, '')).not.toBe(canonicalText(b, ''));
+      expect(canonicalJson(a, '')).not.toBe(canonicalJson(b, ''));
     }
   });
 
@@ -113,14 +113,14 @@ test.each<[string, unknown, RegExp]>([
   ['something that contains itself', cycle, /^state\.self\.self\..* contain itself/],
   ['a place whose name needs quotes', { 'a b': [undefined] }, /^state\["a b"\]\[0\] is undefined/],
 ])('%s is refused, with the place', (_, given, message) => {
-  expect(() => canonicalText(given, 'state')).toThrow(message);
-  expect(() => canonicalText(given, 'state')).toThrow(
+  expect(() => canonicalJson(given, 'state')).toThrow(message);
+  expect(() => canonicalJson(given, 'state')).toThrow(
     /null, booleans, finite numbers, strings, arrays and plain objects/,
   );
 });
 
 test('an object without a prototype, and one from another realm, are plain', async () => {
   const { runInNewContext } = await import('node:vm');
-  expect(canonicalText(Object.assign(Object.create(null) as object, { a: 1 }), '')).toBe('{"a":1}');
-  expect(canonicalText(runInNewContext('({ a: [1, { b: 2 }] })'), '')).toBe('{"a":[1,{"b":2}]}');
+  expect(canonicalJson(Object.assign(Object.create(null) as object, { a: 1 }), '')).toBe('{"a":1}');
+  expect(canonicalJson(runInNewContext('({ a: [1, { b: 2 }] })'), '')).toBe('{"a":[1,{"b":2}]}');
 });

@@ -1,9 +1,9 @@
 /** Generals whose traitors one plays: what lieutenants make of it is what they do in a run of the protocol. */
 import { expect, test } from 'vitest';
 import { type Action, type AnyRole, generals, run, type Self } from '../../src/index.js';
-import { listOf } from '../../src/model/role.js';
+import { normalizeStep } from '../../src/model/role.js';
 import { heardBy, loyalOf, type OrdersPlan } from '../../src/notebook/told-orders.js';
-import { type Path, pathsTo, placesFrom } from '../../src/protocols/relayed-orders.js';
+import { indexesFrom, type Path, pathsTo } from '../../src/protocols/relayed-orders.js';
 
 /** Turns round the orders that `lies` names, in the messages of a loyal general. */
 function telling(general: AnyRole, lies: readonly string[]): AnyRole {
@@ -11,9 +11,9 @@ function telling(general: AnyRole, lies: readonly string[]): AnyRole {
     if (action.action !== 'send') return action;
     const { to, message } = action as { to: number; message: { type: string; orders: string } };
     const round = [0, 1, 2].find(
-      (one) => placesFrom(to, nodes, one, id).length === message.orders.length && (one === 0) === (id === 0),
+      (one) => indexesFrom(to, nodes, one, id).length === message.orders.length && (one === 0) === (id === 0),
     ) as number;
-    const paths = placesFrom(to, nodes, round, id).map((place) => pathsTo(to, nodes, round)[place] as Path);
+    const paths = indexesFrom(to, nodes, round, id).map((place) => pathsTo(to, nodes, round)[place] as Path);
     const orders = [...message.orders]
       .map((bit, i) => (lies.includes(`${(paths[i] as Path).join('-')}>${to}`) ? 1 - Number(bit) : bit))
       .join('');
@@ -24,7 +24,7 @@ function telling(general: AnyRole, lies: readonly string[]): AnyRole {
       Object.entries(handlers).map(([name, handler]) => [
         name,
         (...given: unknown[]) => {
-          const [state, ...actions] = listOf(handler(...given));
+          const [state, ...actions] = normalizeStep(handler(...given));
           return [state, ...actions.map((action) => told(action as Action, given.at(-1) as Self))];
         },
       ]),

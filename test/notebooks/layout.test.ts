@@ -2,10 +2,10 @@ import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { courseFiles } from '../../src/grading/new-course.node.js';
-import { forStudents, type Notebook } from '../../src/grading/release.js';
+import { createCourseFiles } from '../../src/grading/new-course.node.js';
+import { createStudentCopy, type Notebook } from '../../src/grading/release.js';
 import { serializeNotebook } from '../../src/grading/serialize-notebook.js';
-import { sheetOf } from '../../src/grading/sheet.js';
+import { createAssignmentSheet } from '../../src/grading/sheet.js';
 import { folder, notebooks, python } from './workbook.js';
 
 const LIST_CHANGED = `
@@ -15,15 +15,15 @@ print(json.dumps([name for name, text in files.items() if nbformat.writes(nbform
 
 test("Jupyter saves the workbook's notebooks and the students' copies back unchanged", () => {
   const read = (file: string): string => readFileSync(join(folder, file), 'utf8');
-  const released = forStudents<Notebook>(JSON.parse(read('04-two-generals.ipynb')), { ownCases: true });
+  const released = createStudentCopy<Notebook>(JSON.parse(read('04-two-generals.ipynb')), { ownCases: true });
   const cells = ['', '\n\n', 'a\r\nb\rc\fd\u2028é\x85😀\n', ['one ', 'line\nand another']].map(
     (source, i) => ({ source, metadata: {}, id: `cell-${i}`, cell_type: 'markdown' }),
   );
   const files = {
     ...Object.fromEntries(notebooks.map(({ file }) => [file, read(file)])),
     released: serializeNotebook(released),
-    sheet: serializeNotebook(sheetOf(released) as Notebook),
-    course: courseFiles('course', new Map([['a', released]])).get('source/a/a.ipynb') ?? '',
+    sheet: serializeNotebook(createAssignmentSheet(released) as Notebook),
+    course: createCourseFiles('course', new Map([['a', released]])).get('source/a/a.ipynb') ?? '',
     lineBreaks: serializeNotebook({ ...released, cells }),
   };
   const changed = execFileSync(python, ['-c', LIST_CHANGED], { input: JSON.stringify(files) });

@@ -5,7 +5,7 @@ import { execFileSync } from 'node:child_process';
 import { cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { located } from '../../scripts/lib/step-npm.mjs';
+import { addTarballUrls } from '../../scripts/lib/step-npm.mjs';
 import { readCommands, Terminal } from './documented.js';
 import { npm, Project, repository } from './project.js';
 
@@ -40,7 +40,10 @@ beforeAll(async () => {
   }
   const registry = (await npm(repository, 'config', 'get', 'registry')).trim();
   clone.write('package.json', JSON.stringify(manifest));
-  clone.write('package-lock.json', JSON.stringify({ ...lock, packages: located(lock.packages, registry) }));
+  clone.write(
+    'package-lock.json',
+    JSON.stringify({ ...lock, packages: addTarballUrls(lock.packages, registry) }),
+  );
   git(clone.folder, 'init', '--quiet');
   git(clone.folder, 'add', '--all');
   const somebody = ['-c', 'user.name=Somebody', '-c', 'user.email=somebody@example.org'];

@@ -3,7 +3,7 @@ import { execFile } from 'node:child_process';
 import { mkdtempSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, dirname, join, resolve } from 'node:path';
-import { machineNpm } from '../../scripts/lib/node-runtime.mjs';
+import { findSystemNpm } from '../../scripts/lib/node-runtime.mjs';
 
 export const repository = resolve(import.meta.dirname, '..', '..');
 
@@ -38,7 +38,7 @@ function run(node: string, args: readonly string[], cwd: string): Promise<Ran> {
 
 /** npm, which has to end well; resolves to what it printed. */
 export async function npm(cwd: string, ...args: readonly string[]): Promise<string> {
-  const program = machineNpm();
+  const program = findSystemNpm();
   if (program === undefined) throw new Error('There is no npm beside Node.');
   const { code, stdout, stderr } = await run(process.execPath, [program, ...args], cwd);
   if (code !== 0) throw new Error(`npm ${args.join(' ')} ended with exit code ${code}.\n${stdout}${stderr}`);

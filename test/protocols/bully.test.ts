@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { explore } from '../../src/engines/explore/explore.js';
-import { endsOf, graphOf, searchedBy } from '../../src/engines/explore/explored.js';
+import { buildStateGraph, findTerminalStates, getSearchSetup } from '../../src/engines/explore/explored.js';
 import { always } from '../../src/engines/explore/properties.js';
 import { run } from '../../src/engines/run.js';
 import { uniform } from '../../src/model/network.js';
@@ -105,9 +105,9 @@ describe('a message that is slower than its timeout', () => {
 
   test('leaves one in the end, but not everyone need follow it', () => {
     const exploration = explore(three);
-    const searched = searchedBy(exploration) as NonNullable<ReturnType<typeof searchedBy>>;
-    const graph = graphOf(searched, exploration);
-    const ends = endsOf(graph).map((i) =>
+    const searched = getSearchSetup(exploration) as NonNullable<ReturnType<typeof getSearchSetup>>;
+    const graph = buildStateGraph(searched, exploration);
+    const ends = findTerminalStates(graph).map((i) =>
       graph.states[i]?.locals.map(({ state }) => (state as unknown as BullyNode).leader),
     );
     expect(exploration.complete).toBe(true);

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { explore } from '../../src/engines/explore/explore.js';
 import { always, eventually } from '../../src/engines/explore/properties.js';
-import { type Run, runner } from '../../src/engines/run.js';
+import { createRunner, type Run } from '../../src/engines/run.js';
 import { uniform } from '../../src/model/network.js';
 import { system } from '../../src/model/system.js';
 import {
@@ -64,7 +64,7 @@ describe('over a run with slow messages', () => {
     role: mutualExclusion({ use: 3, initiators }),
     network: { fifo: true, delay: uniform(0, 12) },
   });
-  const runs = Array.from({ length: 40 }, (_, trial) => runner(busy, 10_000)({ trial }));
+  const runs = Array.from({ length: 40 }, (_, trial) => createRunner(busy, 10_000)({ trial }));
 
   test('each use takes 3 (n − 1) messages', () => {
     for (const { messages } of runs) expect(messages).toHaveLength(3 * (4 - 1) * initiators.length);

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { explore } from '../../src/engines/explore/explore.js';
 import { always } from '../../src/engines/explore/properties.js';
-import { run, runner } from '../../src/engines/run.js';
+import { createRunner, run } from '../../src/engines/run.js';
 import type { FaultOptions } from '../../src/model/faults.js';
 import { exponential, type NetworkOptions, uniform } from '../../src/model/network.js';
 import { type AnyRole, role } from '../../src/model/role.js';
@@ -61,7 +61,7 @@ describe('what the nodes read is one log', () => {
         timeout: 12,
         network: { delay },
       });
-      const runOnce = runner(three, 10_000);
+      const runOnce = createRunner(three, 10_000);
       for (let trial = 0; trial < 15; trial++) {
         const copies = copiesIn(runOnce({ trial }).end);
         expect(isOneLog(copies)).toBe(true);
@@ -73,7 +73,7 @@ describe('what the nodes read is one log', () => {
   test('where messages are lost: some may know less, nobody anything else, and all is there', () => {
     const lossy = logged({ nodes: 3, at: all.slice(0, 3), timeout: 12, network: { loss: 0.2 } });
     let behind = 0;
-    const runOnce = runner(lossy, 10_000);
+    const runOnce = createRunner(lossy, 10_000);
     for (let trial = 0; trial < 60; trial++) {
       const { end, finished } = runOnce({ trial });
       const copies = copiesIn(end);
@@ -98,7 +98,7 @@ describe('what the nodes read is one log', () => {
         ],
       },
     });
-    const runOnce = runner(crashing, 10_000);
+    const runOnce = createRunner(crashing, 10_000);
     for (let trial = 0; trial < 20; trial++) {
       const { end, events } = runOnce({ trial });
       expect(isOneLog(copiesIn(end))).toBe(true);

@@ -37,7 +37,7 @@ import {
 } from '../../src/protocols/reference-paxos.js';
 import { ringElection } from '../../src/protocols/ring-election.js';
 import { signingWith } from '../../src/protocols/signatures.js';
-import { plainGeneral, signed } from '../../src/protocols/signed-messages.js';
+import { unsignedGeneral, withSignatures } from '../../src/protocols/signed-messages.js';
 import { type Shape, topology } from '../../src/protocols/topology.js';
 import { lying } from '../../src/protocols/traitors.js';
 import { coordinator, participant } from '../../src/protocols/two-phase-commit.js';
@@ -225,7 +225,7 @@ const systems: {
   king: (settings) => withLiar(settings, phaseKingNode(1, 2)),
   bracha: (settings) => withLiar(settings, brachaNode(1)),
   signed: (settings) =>
-    withLiar(settings, plainGeneral(1, 2), (general) => signed(general, signingWith('symbolic'))),
+    withLiar(settings, unsignedGeneral(1, 2), (general) => withSignatures(general, signingWith('symbolic'))),
   'flood-set': ({ values = '', rounds, stops = '' }) => {
     const flooding = floodSetNode({ rounds: Number(rounds), step: 2 });
     const after = new Map(

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { historyOf } from '../../src/engines/history.js';
 import { linearize } from '../../src/engines/linearize.js';
-import { run, runner } from '../../src/engines/run.js';
+import { createRunner, run } from '../../src/engines/run.js';
 import { sample } from '../../src/engines/sample.js';
 import { lockedCounter } from '../../src/experiments/locked-counter.js';
 import { exponential, uniform } from '../../src/model/network.js';
@@ -46,7 +46,7 @@ function linearizable(how: string, [object, operations]: (typeof uses)[number], 
     role: together({ user: asking(questions), ...parts }),
     network: { delay: uniform(0, 4) },
   });
-  const runOnce = runner(three, 10_000);
+  const runOnce = createRunner(three, 10_000);
   return Array.from({ length: trials }, (_, trial) => {
     const calls = historyOf(runOnce({ trial }), ({ service }: { service: Service }) => service.calls);
     expect(calls.filter(({ answered }) => answered === null)).toEqual([]);

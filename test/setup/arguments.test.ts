@@ -1,7 +1,7 @@
 import { resolve } from 'node:path';
 import { expect, test } from 'vitest';
 import { parse } from '../../scripts/lib/arguments.mjs';
-import { Complaint } from '../../scripts/lib/complaint.mjs';
+import { UserError } from '../../scripts/lib/complaint.mjs';
 
 test('the defaults of start: a browser, and whichever port is free', () => {
   expect(parse(['start'])).toEqual({ command: 'start', browser: true, port: undefined });
@@ -61,11 +61,11 @@ test.each([{ npm_config_port: 'true' }, { npm_config_browser: '' }])(
   },
 );
 
-function caught(work: () => unknown): Complaint {
+function caught(work: () => unknown): UserError {
   try {
     work();
   } catch (error) {
-    if (error instanceof Complaint) return error;
+    if (error instanceof UserError) return error;
     throw error;
   }
   throw new Error('nothing was thrown');

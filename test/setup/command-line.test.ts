@@ -3,7 +3,7 @@ import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { countLine, settle } from '../../scripts/lib/test.mjs';
+import { countLine, reconcileCounts } from '../../scripts/lib/test.mjs';
 
 const scripts = resolve(import.meta.dirname, '..', '..', 'scripts');
 let root: string;
@@ -50,6 +50,10 @@ test('the line that counts', () => {
 });
 
 test('a run that broke off counts as a failure', () => {
-  expect(settle(1, undefined)).toEqual({ passed: 0, failed: 1, skipped: 0 });
-  expect(settle(1, { passed: 3, failed: 2, skipped: 0 })).toEqual({ passed: 3, failed: 2, skipped: 0 });
+  expect(reconcileCounts(1, undefined)).toEqual({ passed: 0, failed: 1, skipped: 0 });
+  expect(reconcileCounts(1, { passed: 3, failed: 2, skipped: 0 })).toEqual({
+    passed: 3,
+    failed: 2,
+    skipped: 0,
+  });
 });

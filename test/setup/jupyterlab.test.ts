@@ -6,7 +6,7 @@ import { join, resolve } from 'node:path';
 import { createInterface } from 'node:readline';
 import { pathToFileURL } from 'node:url';
 import { expect, test } from 'vitest';
-import { placesOf } from '../../scripts/lib/places.mjs';
+import { resolvePaths } from '../../scripts/lib/places.mjs';
 
 const root = resolve(import.meta.dirname, '..', '..');
 const moduleOf = (name: string) => JSON.stringify(pathToFileURL(join(root, 'scripts', 'lib', name)).href);
@@ -25,7 +25,7 @@ c.PasswordIdentityProvider.hashed_password = 'argon2:x'
 test('the real JupyterLab: at the address that is told, behind its token, with its layout in the project, whatever the user has configured', async () => {
   const home = mkdtempSync(join(tmpdir(), 'quorumlab-home-'));
   writeFileSync(join(home, 'jupyter_server_config.py'), configuration);
-  const places = { ...placesOf(root), jupyterState: join(home, 'project') };
+  const places = { ...resolvePaths(root), jupyterState: join(home, 'project') };
   expect(existsSync(places.python), 'npm test sets .venv up before it runs this test').toBe(true);
   const program = `
     import { environment } from ${moduleOf('environment.mjs')};

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { diagnose } from '../../scripts/lib/diagnose.mjs';
-import { machineNpm, satisfies } from '../../scripts/lib/node-runtime.mjs';
+import { findSystemNpm, satisfies } from '../../scripts/lib/node-runtime.mjs';
 import { findPython } from '../../scripts/lib/python.mjs';
 
 const repository = resolve(import.meta.dirname, '..', '..');
@@ -73,7 +73,7 @@ test('a newer Node than asked serves, an older one does not', () => {
 });
 
 test('another package manager is not taken for npm', () => {
-  expect(machineNpm({ npm_execpath: process.execPath, PATH: empty })).not.toBe(process.execPath);
+  expect(findSystemNpm({ npm_execpath: process.execPath, PATH: empty })).not.toBe(process.execPath);
 });
 
 test.each([

@@ -11,7 +11,13 @@ import {
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { commandsOf, type Places, placesOf, pythonOf, sitePackagesOf } from '../../scripts/lib/places.mjs';
+import {
+  commandsOf,
+  type Places,
+  pythonOf,
+  resolvePaths,
+  sitePackagesOf,
+} from '../../scripts/lib/places.mjs';
 import { setUp } from '../../scripts/lib/setup.mjs';
 
 /** The set-up in a folder of its own: the real steps around pretended pip, uv, npm and build. */
@@ -22,7 +28,7 @@ let ran: string[];
 let failing: string[];
 
 beforeEach(() => {
-  places = placesOf(realpathSync(mkdtempSync(join(tmpdir(), 'quorumlab set-up é '))));
+  places = resolvePaths(realpathSync(mkdtempSync(join(tmpdir(), 'quorumlab set-up é '))));
   ran = [];
   failing = [];
   vi.spyOn(process.stderr, 'write').mockReturnValue(true);
@@ -157,7 +163,7 @@ test.each([
 
 test('a checkout that was moved gets a new .venv, for the old one is full of old paths', async () => {
   await run();
-  const moved = placesOf(`${places.root} moved`);
+  const moved = resolvePaths(`${places.root} moved`);
   renameSync(places.root, moved.root);
   places = moved;
   expect(await run()).toEqual(python);

@@ -4,10 +4,10 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { environment } from '../../scripts/lib/environment.mjs';
-import { machineNpm } from '../../scripts/lib/node-runtime.mjs';
-import { settingsFor } from '../../scripts/lib/pip-settings.mjs';
-import { placesOf } from '../../scripts/lib/places.mjs';
-import { isInstalled, located, npmStep } from '../../scripts/lib/step-npm.mjs';
+import { findSystemNpm } from '../../scripts/lib/node-runtime.mjs';
+import { buildInstallEnvironment } from '../../scripts/lib/pip-settings.mjs';
+import { resolvePaths } from '../../scripts/lib/places.mjs';
+import { addTarballUrls, isInstalled, npmStep } from '../../scripts/lib/step-npm.mjs';
 
 /* A user's own settings do not change what is installed; how packages are reached is up to them. */
 
@@ -53,7 +53,11 @@ test("pip's mirror, certificates and proxy hold for uv too, and nothing else of 
     `install.find-links='${folder} /not/there'`,
     "install.proxy='http://proxy.test:3128'",
   ].join('\n');
-  const env = settingsFor(list, { PIP_USER: '1', UV_EXCLUDE_NEWER: '2020-01-01', HOME: '/home/me' });
+  const env = buildInstallEnvironment(list, {
+    PIP_USER: '1',
+    UV_EXCLUDE_NEWER: '2020-01-01',
+    HOME: '/home/me',
+  });
   expect(env).toMatchObject({
     HOME: '/home/me',
     PIP_INDEX_URL: 'https://mirror.test/simple',
@@ -72,7 +76,7 @@ test("pip's mirror, certificates and proxy hold for uv too, and nothing else of 
 test('npm is told where a package is, on the registry of the user', () => {
   const entry = { version: '1.2.3', integrity: 'sha512-x' };
   const packages = { '': {}, 'node_modules/a/node_modules/@b/c': entry, 'node_modules/own': { link: true } };
-  expect(located(packages, 'https://mirror.test/npm/')).toEqual({
+  expect(addTarballUrls(packages, 'https://mirror.test/npm/')).toEqual({
     ...packages,
     'node_modules/a/node_modules/@b/c': { ...entry, resolved: 'https://mirror.test/npm/@b/c/-/c-1.2.3.tgz' },
   });
@@ -103,8 +107,8 @@ test('the real npm leaves nothing out, whatever is set for it', async () => {
     npm_config_omit: 'dev',
     npm_config_install_links: 'true',
   };
-  const places = placesOf(folder);
-  const step = npmStep(places, () => [process.execPath, String(machineNpm())]);
+  const places = resolvePaths(folder);
+  const step = npmStep(places, () => [process.execPath, String(findSystemNpm())]);
   expect(step.isDone()).toBe(false);
   await step.run(async (file, args, { cwd = folder } = {}) => {
     const { status, stdout, stderr } = spawnSync(file, args, { cwd, env, encoding: 'utf8' });

@@ -1,11 +1,11 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { expect, test } from 'vitest';
-import { placesOf } from '../../scripts/lib/places.mjs';
-import { jupyterArguments, listening, teller } from '../../scripts/lib/start.mjs';
+import { resolvePaths } from '../../scripts/lib/places.mjs';
+import { createLogFilter, jupyterArguments, waitUntilListening } from '../../scripts/lib/start.mjs';
 
 test('Jupyter listens on loopback, with its token, on the port asked for and no other', () => {
-  const args = jupyterArguments(placesOf('/some where/quorumlab'), { browser: false, port: 8899 });
+  const args = jupyterArguments(resolvePaths('/some where/quorumlab'), { browser: false, port: 8899 });
   expect(args).toContain('--ServerApp.ip=127.0.0.1');
   expect(args).toContain('--ServerApp.port=8899');
   expect(args).toContain('--ServerApp.port_retries=0');
@@ -15,7 +15,7 @@ test('Jupyter listens on loopback, with its token, on the port asked for and no 
 
 test('the address is told once, last, and ordinary chatter is not', () => {
   const said: string[] = [];
-  const tell = teller(false, (text) => said.push(...text.split('\n')));
+  const tell = createLogFilter(false, (text) => said.push(...text.split('\n')));
   tell('[I 2026-01-01 10:00:00.000 ServerApp] jupyterlab | extension was successfully loaded.');
   tell('[W 2026-01-01 10:00:00.000 ServerApp] something odd');
   tell('    and its second line');
@@ -52,9 +52,9 @@ test('a server that tells its address before it listens there is waited for, and
     });`;
   const server = spawn(process.execPath, ['-e', program]);
   const [address] = await once(server.stdout.setEncoding('utf8'), 'data');
-  expect(await listening(address, server)).toBe(true);
+  expect(await waitUntilListening(address, server)).toBe(true);
   expect(await (await fetch(address)).text()).toBe('here');
   server.kill();
   await once(server, 'exit');
-  expect(await listening(address, server)).toBe(false);
+  expect(await waitUntilListening(address, server)).toBe(false);
 });

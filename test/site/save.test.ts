@@ -2,11 +2,11 @@ import { expect, test } from 'vitest';
 import { curve } from '../../dist/figures/curve.js';
 import { saveFigure } from '../../lite/src/quorumlab/save.node.js';
 import type { File } from '../../lite/src/site/save.js';
-import { usePage } from '../../lite/src/worker/page.js';
+import { setPage } from '../../lite/src/worker/page.js';
 
 test('a figure that is saved in a page has no guess in it either, unless it is asked for', async () => {
   const saved: string[] = [];
-  usePage({ save: async ({ content }: File) => void saved.push(content) } as never);
+  setPage({ save: async ({ content }: File) => void saved.push(content) } as never);
   const rows = [0, 1].map((x) => ({ x, y: x / 2 }));
   const figure = curve(rows, { x: 'x', y: 'y', guess: 'more' });
   await saveFigure(figure, 'report.json');

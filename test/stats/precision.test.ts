@@ -1,7 +1,7 @@
 import cdf from '@stdlib/stats-base-dists-binomial-cdf';
 import { describe, expect, test } from 'vitest';
 import { wilson } from '../../src/stats/interval.js';
-import { moreTrials } from '../../src/stats/precision.js';
+import { countRemainingTrials } from '../../src/stats/precision.js';
 
 const PRECISION = 0.05;
 const asked = { precision: PRECISION, confidence: 0.95 };
@@ -35,7 +35,7 @@ function followed(p: number) {
     const now = Math.min(...stages.keys());
     const next = new Map<number, [number, number][]>();
     for (const [count, share] of stages.get(now) as Map<number, number>) {
-      const more = moreTrials({ outcome: count }, now, asked);
+      const more = countRemainingTrials({ outcome: count }, now, asked);
       if (share < 1e-10) continue;
       if (more > 0) next.set(more, [...(next.get(more) ?? []), [count, share]]);
       else {
@@ -78,9 +78,9 @@ describe('counting until an interval is as narrow as asked', () => {
 
   test('looks at all outcomes, and spends no more than allowed', () => {
     const [rare, even] = [{ a: 0 }, { a: 0, b: 100 }];
-    expect(moreTrials(rare, 200, asked)).toBe(0);
-    expect(moreTrials(even, 200, asked)).toBeGreaterThan(100);
-    expect(moreTrials(even, 200, { ...asked, trials: 250 })).toBe(50);
-    expect(moreTrials(even, 200, { ...asked, trials: 200 })).toBe(0);
+    expect(countRemainingTrials(rare, 200, asked)).toBe(0);
+    expect(countRemainingTrials(even, 200, asked)).toBeGreaterThan(100);
+    expect(countRemainingTrials(even, 200, { ...asked, trials: 250 })).toBe(50);
+    expect(countRemainingTrials(even, 200, { ...asked, trials: 200 })).toBe(0);
   });
 });

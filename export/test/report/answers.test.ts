@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { forStudents, type Notebook } from '../../../src/grading/release.js';
+import { createStudentCopy, type Notebook } from '../../../src/grading/release.js';
 import { fingerprint } from '../../src/report/answers.js';
 import { asText } from '../../src/report/notebook.js';
 import { code, display, markdown, openReport } from './notebooks.js';
@@ -13,7 +13,7 @@ it.each(readdirSync(folder).filter((name) => /^\d.*\.ipynb$/.test(name)))(
   'knows every cell of %s',
   (name) => {
     const recorded = readFileSync(join(import.meta.dirname, '../../src/report/handouts.txt'), 'utf8');
-    const sources = [...read(name).cells, ...forStudents(read(name)).cells].map(({ source }) =>
+    const sources = [...read(name).cells, ...createStudentCopy(read(name)).cells].map(({ source }) =>
       asText(source),
     );
     expect(
@@ -27,7 +27,7 @@ const generals = read('04-two-generals.ipynb');
 
 it.each([
   ['the workbook', generals],
-  ['a released copy', forStudents(generals)],
+  ['a released copy', createStudentCopy(generals)],
 ])('keeps assignments, added cells and edited cells of %s', async (_, notebook) => {
   const verdict = display({ 'text/plain': '✓ right (assignment 4.1, 2 of 2 points). Good.' });
   const cells: object[] = notebook.cells.map((cell) => {

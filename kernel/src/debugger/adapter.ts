@@ -1,7 +1,7 @@
 /** The debug adapter: answers the requests of the protocol, and those that Jupyter adds to it. */
-import { makeRoom } from '../make-room.js';
+import { evictOldest } from '../make-room.js';
 import { type Content, isRecord } from '../wire.js';
-import type { Asked } from './breakpoints.js';
+import type { RequestedBreakpoint } from './breakpoints.js';
 import { cellPath, HASH_SEED, PREFIX, SUFFIX } from './cell-path.js';
 import type { Connection } from './connection.js';
 import { type Emit, THREAD } from './protocol.js';
@@ -109,7 +109,7 @@ export class Adapter {
     dumpCell: ({ code }) => {
       if (typeof code !== 'string') throw new Error('dumpCell needs the text of a cell, as code.');
       const sourcePath = cellPath(code);
-      makeRoom(this.#dumped, DUMPED);
+      evictOldest(this.#dumped, DUMPED);
       this.#dumped.set(sourcePath, code);
       return { sourcePath };
     },
@@ -187,6 +187,6 @@ function pathIn({ source }: Content): string {
   throw new Error('This request needs the path of a source: { source: { path } }.');
 }
 
-function isAsked(given: unknown): given is Asked {
+function isAsked(given: unknown): given is RequestedBreakpoint {
   return isRecord(given) && typeof given.line === 'number';
 }

@@ -3,26 +3,26 @@
  * each time that it runs it is a new script: V8 gets them for every one.
  */
 import { pathToFileURL } from 'node:url';
-import { inKernel } from '../places.js';
-import type { Place } from '../source-map.js';
+import { distUrl } from '../places.js';
+import type { Position } from '../source-map.js';
 import { PREFIX } from './cell-path.js';
-import type { Text } from './inside.js';
-import { type Inspector, typedCode } from './inspector.js';
+import type { SourceText } from './inside.js';
+import { type Inspector, wrapUserCode } from './inspector.js';
 import type { Breakpoint, Source } from './protocol.js';
 
 /** Code that no one steps through: Node's, the kernel's, and that of packages. */
-export const OTHERS = ['^node:', `^${escaped(inKernel('.').href)}`, '/node_modules/'];
-const OTHER = new RegExp(OTHERS.join('|'));
+export const SKIPPED_SCRIPTS = ['^node:', `^${escaped(distUrl('.').href)}`, '/node_modules/'];
+const OTHER = new RegExp(SKIPPED_SCRIPTS.join('|'));
 /** Where the thread stops before a module runs: in `loader.ts`. */
 export const BEFORE_MODULE = 'quorumlab-before-module';
 
 /** What a client asks for. */
-export interface Asked {
+export interface RequestedBreakpoint {
   readonly line: number;
   readonly condition?: string;
 }
 
-interface Kept extends Asked {
+interface Kept extends RequestedBreakpoint {
   readonly id: number;
   /** V8's names for it, one for each script. */
   readonly set: string[];
@@ -35,7 +35,7 @@ export class Breakpoints {
   readonly #kept = new Map<string, Kept[]>();
   /** The addresses of scripts, by V8's numbers. */
   readonly #scripts = new Map<string, string>();
-  readonly #sources = new Map<string, Text | null>();
+  readonly #sources = new Map<string, SourceText | null>();
   /** V8's names for breakpoints that are for one stop. */
   readonly #once: string[] = [];
   /** The last script of a file that V8 has told of. */
@@ -58,7 +58,7 @@ export class Breakpoints {
   }
 
   /** What was typed, if anyone typed a script. */
-  async source(scriptId: string): Promise<Text | null> {
+  async source(scriptId: string): Promise<SourceText | null> {
     const url = this.urlOf(scriptId);
     const known = url === '' ? null : this.#sources.get(scriptId);
     if (known !== undefined) return known;
@@ -96,7 +96,7 @@ export class Breakpoints {
   }
 
   /** All that there are, by their sources. */
-  list(): { source: string; breakpoints: Asked[] }[] {
+  list(): { source: string; breakpoints: RequestedBreakpoint[] }[] {
     return [...this.#kept].map(([source, kept]) => ({
       source,
       breakpoints: kept.map(({ line, condition, found }) => ({
@@ -107,7 +107,7 @@ export class Breakpoints {
   }
 
   /** Has these breakpoints in the source `path`, and no others. */
-  async set(path: string, asked: readonly Asked[]): Promise<Breakpoint[]> {
+  async set(path: string, asked: readonly RequestedBreakpoint[]): Promise<Breakpoint[]> {
     const before = this.#kept.get(path) ?? [];
     await this.#remove(before.flatMap(({ set }) => set));
     const kept = asked.map((one): Kept => {
@@ -162,7 +162,7 @@ export class Breakpoints {
       const location = locations[best];
       if (!location) continue;
       one.found = (typed[best]?.line ?? 0) + 1;
-      const condition = one.condition ? { condition: typedCode(one.condition) } : {};
+      const condition = one.condition ? { condition: wrapUserCode(one.condition) } : {};
       try {
         one.set.push((await session.post('Debugger.setBreakpoint', { location, ...condition })).breakpointId);
       } catch {
@@ -173,7 +173,7 @@ export class Breakpoints {
 }
 
 /** Which of `places` is the first in `line`, or in the next line that has one; -1 where there is none. */
-function firstFrom(places: readonly (Place | null)[], line: number): number {
+function firstFrom(places: readonly (Position | null)[], line: number): number {
   let best = -1;
   places.forEach((place, at) => {
     if (place && place.line >= line && place.line < (places[best]?.line ?? Number.POSITIVE_INFINITY))

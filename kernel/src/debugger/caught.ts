@@ -2,7 +2,7 @@
 import type * as Ts from '@tslab/typescript-for-tslab';
 
 /** Whether the function that `offset` is in has a `catch` for it. */
-export function isTried(ts: typeof Ts, source: Ts.SourceFile, offset: number): boolean {
+export function isInsideTry(ts: typeof Ts, source: Ts.SourceFile, offset: number): boolean {
   let isTried = false;
   const contains = ({ pos, end }: Ts.Node): boolean => pos <= offset && offset < end;
   const visit = (node: Ts.Node): void => {

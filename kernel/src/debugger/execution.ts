@@ -1,11 +1,11 @@
 /** Where the main thread stands, as far as it is in code that someone typed; and what makes it go on. */
 import type { Debugger, InspectorNotification, Runtime } from 'node:inspector';
-import { BEFORE_MODULE, type Breakpoints, OTHERS } from './breakpoints.js';
-import { type Frame, typedFrames } from './frames.js';
+import { BEFORE_MODULE, type Breakpoints, SKIPPED_SCRIPTS } from './breakpoints.js';
+import { type Frame, findUserFrames } from './frames.js';
 import type { Call } from './inside.js';
 import type { Inspector } from './inspector.js';
 import { type Emit, THREAD } from './protocol.js';
-import { begun, nextOf, type Step, type Stepping } from './steps.js';
+import { beginStep, nextStep, type Step, type Stepping } from './steps.js';
 
 /** Which exceptions are stopped at: all, or those that what was typed does not catch. */
 export type Exceptions = 'none' | 'uncaught' | 'all';
@@ -50,7 +50,7 @@ export class Execution {
     });
     session.on('Debugger.resumed', () => this.#resumed());
     await session.post('Debugger.enable');
-    await session.post('Debugger.setBlackboxPatterns', { patterns: OTHERS });
+    await session.post('Debugger.setBlackboxPatterns', { patterns: SKIPPED_SCRIPTS });
     // A cell stops before it begins, so that it gets its breakpoints.
     const instrumentation = 'beforeScriptWithSourceMapExecution';
     await session.post('Debugger.setInstrumentationBreakpoint', { instrumentation });
@@ -70,7 +70,7 @@ export class Execution {
     }
     const isThrown = reason === 'exception' || reason === 'promiseRejection';
     const hasReason = isThrown || hitBreakpoints.length > 0;
-    const frames = await typedFrames(this.#inspector, this.#breakpoints, callFrames);
+    const frames = await findUserFrames(this.#inspector, this.#breakpoints, callFrames);
     if (frames.length === 0) {
       // A step ends with its cell.
       this.#step = undefined;
@@ -79,7 +79,7 @@ export class Execution {
     if (isThrown && this.#exceptions === 'uncaught' && (await this.#isCaught(event)))
       return await this.#go(this.#step?.kind);
     const isTyped = frames[0]?.callFrameId === callFrames[0]?.callFrameId;
-    const more = this.#step && !hasReason ? nextOf(this.#step, frames, isTyped) : undefined;
+    const more = this.#step && !hasReason ? nextStep(this.#step, frames, isTyped) : undefined;
     if (more) return await this.#go(more);
     const asked = this.#step ? 'step' : 'pause';
     const isBreakpoint = hitBreakpoints.length > 0 && !this.#isPausing;
@@ -141,7 +141,7 @@ export class Execution {
 
   async step(kind: Step): Promise<void> {
     if (this.frames.length === 0) return;
-    this.#step = begun(kind, this.frames);
+    this.#step = beginStep(kind, this.frames);
     await this.#go(kind);
   }
 

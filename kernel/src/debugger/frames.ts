@@ -1,15 +1,15 @@
 /** The functions that are being called, as far as someone typed them. */
 import type { Debugger, Runtime } from 'node:inspector';
-import type { Place } from '../source-map.js';
+import type { Position } from '../source-map.js';
 import type { Breakpoints } from './breakpoints.js';
-import type { Text } from './inside.js';
+import type { SourceText } from './inside.js';
 import type { Inspector } from './inspector.js';
 
 export interface Frame {
   readonly callFrameId: string;
   readonly name: string;
-  readonly source: Text;
-  readonly place: Place;
+  readonly source: SourceText;
+  readonly place: Position;
   readonly scopes: readonly Debugger.Scope[];
   readonly self: Runtime.RemoteObject;
 }
@@ -18,7 +18,7 @@ export interface Frame {
 const MOST = 200;
 
 /** The innermost first. */
-export async function typedFrames(
+export async function findUserFrames(
   inspector: Inspector,
   breakpoints: Breakpoints,
   callFrames: readonly Debugger.CallFrame[],

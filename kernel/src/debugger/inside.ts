@@ -4,30 +4,30 @@
  * `bundle`.
  */
 import { fileURLToPath } from 'node:url';
-import { bundleOf, inspectText } from '../bundle.js';
+import { inspectText, toMimeBundle } from '../bundle.js';
 import type { Compiler } from '../compiler.js';
 import type { MimeBundle } from '../contract.js';
-import { parsed } from '../form.js';
-import { makeRoom } from '../make-room.js';
-import { richly } from '../rich.js';
-import type { Place } from '../source-map.js';
+import { parseCell } from '../form.js';
+import { evictOldest } from '../make-room.js';
+import { inferRichBundle } from '../rich.js';
+import type { Position } from '../source-map.js';
 import { currentOutput } from '../streams.js';
 import type { Tslab } from '../tslab.js';
 import type { Scope } from '../variables.js';
 import { notebookVariables } from '../who.js';
-import { isTried } from './caught.js';
+import { isInsideTry } from './caught.js';
 import { cellPath } from './cell-path.js';
 import type { Source, Variable } from './protocol.js';
-import { Held } from './shown.js';
+import { ValueRegistry } from './shown.js';
 
-export interface Text extends Source {
+export interface SourceText extends Source {
   readonly text: string;
 }
 
 /** A place in a script, where a function was called. */
 export interface Call {
   readonly url: string;
-  readonly place: Place;
+  readonly place: Position;
 }
 
 /** How many conditions and watched expressions are kept as JavaScript. */
@@ -36,12 +36,12 @@ const NAME = /[\p{ID_Start}$_][\p{ID_Continue}$]*/gu;
 /** As they are now: a notebook may have variables with the names of what is global. */
 const { defineProperty, getOwnPropertyDescriptor } = Object;
 
-export type Inside = ReturnType<typeof createInside>;
+export type DebugAgent = ReturnType<typeof createDebugAgent>;
 
-export function createInside(tslab: Tslab, compiler: Compiler, scope: Scope) {
+export function createDebugAgent(tslab: Tslab, compiler: Compiler, scope: Scope) {
   const { ts } = tslab;
   const variables = scope.exports;
-  const held = new Held();
+  const held = new ValueRegistry();
   const compiled = new Map<string, string>();
 
   function codeOf(text: string): string {
@@ -50,14 +50,14 @@ export function createInside(tslab: Tslab, compiler: Compiler, scope: Scope) {
     // An object, and no block.
     const typed = /^\s*\{/.test(text) ? `(${text})` : text;
     const code = ts.transpile(typed, { target: ts.ScriptTarget.ESNext });
-    makeRoom(compiled, KEPT);
+    evictOldest(compiled, KEPT);
     compiled.set(text, code);
     return code;
   }
 
   return {
     /** What was typed, by the address that V8 has of a script; null where no one typed it. */
-    source(url: string): Text | null {
+    source(url: string): SourceText | null {
       const name = nameOf(url);
       const source = compiler.script(name);
       if (!source) return null;
@@ -65,7 +65,7 @@ export function createInside(tslab: Tslab, compiler: Compiler, scope: Scope) {
     },
 
     /** Where in it places in the script are; null where the compiler made the code up. */
-    places(url: string, places: readonly Place[]): (Place | null)[] {
+    places(url: string, places: readonly Position[]): (Position | null)[] {
       const name = nameOf(url);
       // Below the last line stands what shares the cell's variables.
       const lines = compiler.script(name)?.code.split('\n').length ?? 0;
@@ -81,9 +81,9 @@ export function createInside(tslab: Tslab, compiler: Compiler, scope: Scope) {
         const name = nameOf(url);
         const found = compiler.typed(name, place)?.place;
         if (!found) return false;
-        const file = parsed(tslab, compiler.script(name)?.code ?? '');
+        const file = parseCell(tslab, compiler.script(name)?.code ?? '');
         // Above what was typed stands the line that makes it a module.
-        return isTried(ts, file, file.getPositionOfLineAndCharacter(found.line + 1, found.column));
+        return isInsideTry(ts, file, file.getPositionOfLineAndCharacter(found.line + 1, found.column));
       });
     },
 
@@ -150,9 +150,12 @@ export function createInside(tslab: Tslab, compiler: Compiler, scope: Scope) {
     },
 
     /** `value` as a cell shows it. */
-    bundle: (value: unknown): Promise<MimeBundle> => bundleOf(value),
+    bundle: (value: unknown): Promise<MimeBundle> => toMimeBundle(value),
     /** The same at a breakpoint, where no promise goes on: without what it makes itself. */
-    bundleNow: (value: unknown): MimeBundle => ({ ...richly(value), 'text/plain': inspectText(value) }),
+    bundleNow: (value: unknown): MimeBundle => ({
+      ...inferRichBundle(value),
+      'text/plain': inspectText(value),
+    }),
 
     /** Gives the notebook a variable that no cell declares; to one that is there, another value. */
     declare(name: string, value: unknown): void {

@@ -1,13 +1,13 @@
 /** Speaks V8's protocol with the main thread, from a thread beside it, so that it works while a cell runs or stands. No port is opened. */
 import type { Runtime } from 'node:inspector';
 import { Session } from 'node:inspector/promises';
-import type { Inside } from './inside.js';
+import type { DebugAgent } from './inside.js';
 
 /** Where the main thread has its part. */
 const INSIDE = 'globalThis.__tslab__?.debug';
 
 /** What someone typed, as code that V8 evaluates in a place. */
-export function typedCode(text: string): string {
+export function wrapUserCode(text: string): string {
   return `${INSIDE}.within(${JSON.stringify(text)}, (code) => eval(code))`;
 }
 
@@ -27,10 +27,10 @@ export class Inspector {
    *
    * @returns undefined where no cell has run: the kernel has not loaded its compiler then
    */
-  async ask<Name extends keyof Inside>(
+  async ask<Name extends keyof DebugAgent>(
     name: Name,
-    ...given: Given<Parameters<Inside[Name]>>
-  ): Promise<Awaited<ReturnType<Inside[Name]>> | undefined> {
+    ...given: Given<Parameters<DebugAgent[Name]>>
+  ): Promise<Awaited<ReturnType<DebugAgent[Name]>> | undefined> {
     const inside = await this.#find();
     if (inside === undefined) return undefined;
     const { result, exceptionDetails } = await this.session.post('Runtime.callFunctionOn', {
@@ -42,7 +42,7 @@ export class Inspector {
       awaitPromise: name === 'bundle',
       silent: true,
     });
-    if (exceptionDetails) throw new Error(messageOf(exceptionDetails));
+    if (exceptionDetails) throw new Error(formatException(exceptionDetails));
     return result.value;
   }
 
@@ -69,7 +69,7 @@ function argument(given: unknown): Runtime.CallArgument {
 }
 
 /** What was thrown, in a line. */
-export function messageOf({ exception, text }: Runtime.ExceptionDetails): string {
+export function formatException({ exception, text }: Runtime.ExceptionDetails): string {
   const { description, value } = exception ?? {};
   return (description ?? (value === undefined ? text : String(value))).split('\n')[0] as string;
 }

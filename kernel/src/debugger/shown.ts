@@ -11,7 +11,7 @@ const MANY = 100;
 const RANGE = 100;
 
 /** What is in a value. */
-export interface Parts {
+export interface Children {
   readonly length: number;
   /** Whether they are the properties of an object, and no list. */
   readonly isObject?: boolean;
@@ -20,9 +20,9 @@ export interface Parts {
 }
 
 /** `value` in a line. */
-export function lineOf(value: unknown, parts = partsOf(value)): string {
+export function previewValue(value: unknown, parts = getChildren(value)): string {
   if (parts?.isObject && parts.length > MANY)
-    return `${typeOf(value)} with ${parts.length.toLocaleString('en')} properties`;
+    return `${getTypeName(value)} with ${parts.length.toLocaleString('en')} properties`;
   const text = inspect(value, {
     customInspect: false,
     showProxy: true,
@@ -36,7 +36,7 @@ export function lineOf(value: unknown, parts = partsOf(value)): string {
   return line.length > LINE ? `${line.slice(0, LINE - 1)}…` : line;
 }
 
-export function typeOf(value: unknown): string {
+export function getTypeName(value: unknown): string {
   if (value === null) return 'null';
   if (typeof value === 'function')
     return /^class\b/.test(Function.prototype.toString.call(value)) ? 'class' : 'function';
@@ -47,14 +47,14 @@ export function typeOf(value: unknown): string {
 }
 
 /** What is in `value`; undefined where nothing is. */
-export function partsOf(value: unknown): Parts | undefined {
+export function getChildren(value: unknown): Children | undefined {
   if (!isObject(value) || types.isProxy(value)) return undefined;
   if (value instanceof Range || value instanceof Computed) return value;
   const parts = listed(value);
   return parts.length > 0 ? parts : undefined;
 }
 
-function listed(value: object): Parts {
+function listed(value: object): Children {
   if (Array.isArray(value) || (ArrayBuffer.isView(value) && !(value instanceof DataView))) {
     const list = value as ArrayLike<unknown>;
     return { length: list.length, part: (at) => [String(at), list[at]] };
@@ -65,7 +65,7 @@ function listed(value: object): Parts {
       length: entries.length,
       part: (at) => {
         const [key, inner] = entries[at] as [unknown, unknown];
-        return isObject(key) ? [String(at), { key, value: inner }] : [lineOf(key), inner];
+        return isObject(key) ? [String(at), { key, value: inner }] : [previewValue(key), inner];
       },
     };
   }
@@ -88,11 +88,11 @@ function listed(value: object): Parts {
 }
 
 /** Some of many parts: `length` from one on. */
-class Range implements Parts {
+class Range implements Children {
   readonly length: number;
   readonly from: number;
-  readonly #whole: Parts;
-  constructor(of: Parts, from: number, length: number) {
+  readonly #whole: Children;
+  constructor(of: Children, from: number, length: number) {
     this.#whole = of instanceof Range ? of.#whole : of;
     this.from = of instanceof Range ? of.from + from : from;
     this.length = length;
@@ -104,7 +104,7 @@ class Range implements Parts {
 }
 
 /** What a getter would give: code of the user's, which runs only when someone opens it. */
-class Computed implements Parts {
+class Computed implements Children {
   readonly length = 1;
   readonly #get: () => unknown;
   constructor(get: () => unknown) {
@@ -117,7 +117,7 @@ class Computed implements Parts {
 }
 
 /** The values that a client can look into, until it is told that they have changed. */
-export class Held {
+export class ValueRegistry {
   readonly #held = new Map<number, unknown>();
   #last = 0;
 
@@ -136,16 +136,16 @@ export class Held {
   }
 
   variable(name: string, value: unknown): Variable {
-    const parts = partsOf(value);
+    const parts = getChildren(value);
     const variablesReference = parts ? this.hold(value) : 0;
     if (parts instanceof Range) return { name, value: '', variablesReference };
     if (parts && value instanceof Computed) return { name, value: '(…)', type: 'getter', variablesReference };
-    return { name, value: lineOf(value, parts), type: typeOf(value), variablesReference };
+    return { name, value: previewValue(value, parts), type: getTypeName(value), variablesReference };
   }
 
   /** What is in a value: `count` parts from `start` on, or all, in ranges where they are many. */
   variables(reference: number, start = 0, count = 0): Variable[] {
-    const parts = partsOf(this.#held.get(reference));
+    const parts = getChildren(this.#held.get(reference));
     if (!parts) return [];
     if (count === 0 && parts.length > RANGE) return this.#ranges(parts);
     const end = count > 0 ? Math.min(start + count, parts.length) : parts.length;
@@ -154,7 +154,7 @@ export class Held {
     );
   }
 
-  #ranges(parts: Parts): Variable[] {
+  #ranges(parts: Children): Variable[] {
     let size = RANGE;
     while (parts.length / size > RANGE) size *= RANGE;
     return Array.from({ length: Math.ceil(parts.length / size) }, (_, at) => {

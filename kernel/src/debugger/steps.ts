@@ -16,7 +16,7 @@ export interface Stepping {
 /** How often it goes on at most: a loop may never leave its line. */
 const TURNS = 50;
 
-export function begun(kind: Step, frames: readonly Frame[]): Stepping {
+export function beginStep(kind: Step, frames: readonly Frame[]): Stepping {
   const column = frames[0]?.place.column ?? 0;
   return { kind, depth: frames.length, line: lineOf(frames), column, turns: 0 };
 }
@@ -26,7 +26,7 @@ export function begun(kind: Step, frames: readonly Frame[]): Stepping {
  *
  * @param isTyped whether the innermost function was typed: else `frames` are those that called it
  */
-export function nextOf(step: Stepping, frames: readonly Frame[], isTyped: boolean): Step | undefined {
+export function nextStep(step: Stepping, frames: readonly Frame[], isTyped: boolean): Step | undefined {
   if (step.turns === TURNS) return undefined;
   step.turns += 1;
   // An error led into a function that was to be passed over.

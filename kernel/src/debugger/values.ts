@@ -2,7 +2,7 @@
 import type { Content } from '../wire.js';
 import type { Execution } from './execution.js';
 import type { Frame } from './frames.js';
-import { type Inspector, messageOf, RemoteValue, typedCode } from './inspector.js';
+import { formatException, type Inspector, RemoteValue, wrapUserCode } from './inspector.js';
 import type { Variable } from './protocol.js';
 
 const NAME = /^[\p{ID_Start}$_][\p{ID_Continue}$]*$/u;
@@ -132,7 +132,7 @@ export class Values {
   /** Evaluates what someone typed, in a frame or among the notebook's variables. */
   async #evaluate(text: string, frame: Frame | undefined): Promise<RemoteValue> {
     const { session } = this.#inspector;
-    const expression = typedCode(text);
+    const expression = wrapUserCode(text);
     const { result, exceptionDetails } = frame
       ? await session.post('Debugger.evaluateOnCallFrame', {
           callFrameId: frame.callFrameId,
@@ -141,7 +141,7 @@ export class Values {
           silent: true,
         })
       : await session.post('Runtime.evaluate', { expression, objectGroup: GROUP, silent: true });
-    if (exceptionDetails) throw new Error(messageOf(exceptionDetails));
+    if (exceptionDetails) throw new Error(formatException(exceptionDetails));
     return new RemoteValue(result);
   }
 }

@@ -5,20 +5,20 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { cachedDataVersionTag } from 'node:v8';
-import { look } from '../files.js';
-import { inKernel } from '../places.js';
+import { stampFile } from '../files.js';
+import { distUrl } from '../places.js';
 
 /** It fits one version of Node, and of V8 with its options and what it knows of the processor. */
 const name = `snapshot-${process.version}-${cachedDataVersionTag()}`;
-export const snapshotFile = fileURLToPath(inKernel(`${name}.blob`));
+export const snapshotFile = fileURLToPath(distUrl(`${name}.blob`));
 /** What the files that it was made from looked like. */
-export const stampsFile = fileURLToPath(inKernel(`${name}.json`));
-const ownTypes = fileURLToPath(inKernel('types/cell/index.d.ts'));
+export const stampsFile = fileURLToPath(distUrl(`${name}.json`));
+const ownTypes = fileURLToPath(distUrl('types/cell/index.d.ts'));
 /** Is there while one is made without anybody looking on. */
-export const begunFolder = `${snapshotFile}.begun`;
+export const buildLockFolder = `${snapshotFile}.begun`;
 
 /** Windows has no way to put one process in the place of another. */
-export const isPossible = process.platform !== 'win32' && process.execve !== undefined;
+export const canUseSnapshot = process.platform !== 'win32' && process.execve !== undefined;
 
 /**
  * Where a callback is ended by force, Node 22 loses count of its callbacks and ends itself, unless it keeps their contexts
@@ -29,13 +29,13 @@ const CONTEXTS = process.version.startsWith('v22.') ? ['--experimental-async-con
 const ROOM = ['--min-semi-space-size=32', '--max-semi-space-size=32'];
 
 /** Goes on in a process with these options, in the place of this one, where that can be; and from the snapshot, if it fits. */
-export function startAgain(): void {
+export function restartFromSnapshot(): void {
   const options = [...CONTEXTS, ...ROOM];
-  if (!isPossible || options.every((option) => process.execArgv.includes(option))) return;
+  if (!canUseSnapshot || options.every((option) => process.execArgv.includes(option))) return;
   const [node, main, ...args] = process.argv as [string, string, ...string[]];
   const start = [main];
   // It need not look again.
-  if (fits()) start.unshift('--snapshot-blob', snapshotFile, fileURLToPath(inKernel('start.cjs')));
+  if (fits()) start.unshift('--snapshot-blob', snapshotFile, fileURLToPath(distUrl('start.cjs')));
   process.execve?.(node, [node, ...process.execArgv, ...options, ...start, ...args], process.env);
 }
 
@@ -44,5 +44,5 @@ function fits(): boolean {
   const stamps = JSON.parse(readFileSync(stampsFile, 'utf8')) as Record<string, string>;
   // Copied with the kernel's folder, it would use the files of the old one.
   if (!Object.hasOwn(stamps, ownTypes)) return false;
-  return Object.entries(stamps).every(([path, stamp]) => look(path).stamp === stamp);
+  return Object.entries(stamps).every(([path, stamp]) => stampFile(path).stamp === stamp);
 }

@@ -1,9 +1,9 @@
 /** What the kernel finds that was started from a snapshot. */
 import type * as Ts from '@tslab/typescript-for-tslab';
-import { look } from '../files.js';
+import { stampFile } from '../files.js';
 
 /** What the snapshot is made from: `make.ts` gives it to `inside.cjs`. */
-export interface Ingredients {
+export interface SnapshotInput {
   /** The file of the compiler, and the one with its code. */
   readonly compiler: string;
   readonly code: string;
@@ -28,9 +28,9 @@ interface Snapshot {
   readonly ts: typeof Ts;
   /** Parsed, and their names bound. */
   readonly declarations: ReadonlyMap<string, Ts.SourceFile>;
-  readonly imports: Ingredients['imports'];
-  readonly types: Ingredients['types'];
-  readonly lent: Ingredients['lent'];
+  readonly imports: SnapshotInput['imports'];
+  readonly types: SnapshotInput['types'];
+  readonly lent: SnapshotInput['lent'];
 }
 
 const found = globalThis as { quorumlabSnapshot?: Snapshot };
@@ -47,16 +47,16 @@ function knows(file: string): boolean {
   if (!snapshot?.declarations.has(file)) return false;
   const { lent } = snapshot;
   if (!Object.hasOwn(lent, file)) return true;
-  isLentSame ??= Object.entries(lent).every(([path, stamp]) => look(path).stamp === stamp);
+  isLentSame ??= Object.entries(lent).every(([path, stamp]) => stampFile(path).stamp === stamp);
   return isLentSame;
 }
 
 /** What the file `importer` was found to import as `specifier`. */
-export const importKnown = (specifier: string, importer: string) =>
+export const getCachedImport = (specifier: string, importer: string) =>
   knows(importer) ? snapshot?.imports[importer]?.[specifier] : undefined;
 
 /** What the types `name` were found to be, where the first of the folders `roots` that has any is the same as then. */
-export function typesKnown(name: string, roots: readonly string[], isFolder: (path: string) => boolean) {
+export function getCachedTypes(name: string, roots: readonly string[], isFolder: (path: string) => boolean) {
   const folder = snapshot && roots.map((root) => `${root}/${name}`).find(isFolder);
   return folder === undefined ? undefined : snapshot?.types[folder];
 }
@@ -64,7 +64,7 @@ export function typesKnown(name: string, roots: readonly string[], isFolder: (pa
 type Create = typeof Ts.createAbstractBuilder;
 
 /** `create`, with the declarations that are parsed already. */
-export function withDeclarations(create: Create): Create {
+export function withCachedDeclarations(create: Create): Create {
   if (!snapshot) return create;
   const { declarations } = snapshot;
   const known = (name: string): Ts.SourceFile | undefined =>

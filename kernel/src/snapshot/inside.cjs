@@ -11,7 +11,7 @@ const { dirname } = require('node:path');
 /** @typedef {typeof import('@tslab/typescript-for-tslab')} Compiler */
 
 const { compiler, code, options, library, declarations, imports, types, lent, cell } =
-  /** @type {import('./found.js').Ingredients} */ (
+  /** @type {import('./found.js').SnapshotInput} */ (
     JSON.parse(readFileSync(String(process.argv.at(-1)), 'utf8'))
   );
 

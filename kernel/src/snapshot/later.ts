@@ -3,23 +3,23 @@ import { spawn } from 'node:child_process';
 import { mkdirSync } from 'node:fs';
 import { constants, setPriority } from 'node:os';
 import { fileURLToPath } from 'node:url';
-import { lending } from '../lent-packages.js';
+import { providedPackageArgs } from '../lent-packages.js';
 import { setTimeout } from '../own-timers.js';
-import { inKernel } from '../places.js';
-import { begunFolder, isPossible } from './fit.js';
+import { distUrl } from '../places.js';
+import { buildLockFolder, canUseSnapshot } from './fit.js';
 
 /** Whoever runs a notebook from end to end is done by then. */
 const SETTLED_MS = 60_000;
 
 /** Has the snapshot made by a process of its own, which does not end with this one. */
-export function makeSnapshotLater(): void {
-  if (!isPossible) return;
+export function scheduleSnapshotBuild(): void {
+  if (!canUseSnapshot) return;
   setTimeout(() => {
     try {
       // Where it was begun and came to nothing, it is not tried again; nor where no one may write.
-      mkdirSync(begunFolder);
-      const main = fileURLToPath(inKernel('main.js'));
-      const maker = spawn(process.execPath, [main, 'snapshot', ...lending()], {
+      mkdirSync(buildLockFolder);
+      const main = fileURLToPath(distUrl('main.js'));
+      const maker = spawn(process.execPath, [main, 'snapshot', ...providedPackageArgs()], {
         detached: true,
         stdio: 'ignore',
       });

@@ -8,17 +8,17 @@ import type {
   ResolvedModuleWithFailedLookupLocations,
   SourceFile,
 } from '@tslab/typescript-for-tslab';
-import { beside } from '../beside.js';
-import type { Resolved } from '../checks.js';
-import { look } from '../files.js';
-import { isLentType, lend, lentTypes } from '../lent-packages.js';
-import { inKernel } from '../places.js';
+import { tempPathFor } from '../beside.js';
+import type { WithResolvedModules } from '../checks.js';
+import { stampFile } from '../files.js';
+import { isProvidedType, providedTypes, providePackages } from '../lent-packages.js';
+import { distUrl } from '../places.js';
 import { loadTslab, type Tslab } from '../tslab.js';
-import { begunFolder, isPossible, snapshotFile, stampsFile } from './fit.js';
-import type { Ingredients } from './found.js';
+import { buildLockFolder, canUseSnapshot, snapshotFile, stampsFile } from './fit.js';
+import type { SnapshotInput } from './found.js';
 
 /** The compiler, as `kernel/bundle.mjs` shortens it. */
-const SHORT = fileURLToPath(inKernel('snapshot/compiler.cjs'));
+const SHORT = fileURLToPath(distUrl('snapshot/compiler.cjs'));
 /** It has something of everything: V8 keeps the code of the compiler that has run. */
 const CELL = `
 import { readFileSync } from 'node:fs';
@@ -36,9 +36,9 @@ export { Box, votes, total, read };
  * @param packages folders of packages that notebooks may import: their declarations are in it, too
  * @throws Error where there can be none
  */
-export function makeSnapshot(packages: readonly string[]): void {
-  if (!isPossible) throw new Error('on this system Node cannot begin anew in a running process.');
-  lend(packages.map((folder) => resolve(folder)));
+export function buildSnapshot(packages: readonly string[]): void {
+  if (!canUseSnapshot) throw new Error('on this system Node cannot begin anew in a running process.');
+  providePackages(packages.map((folder) => resolve(folder)));
   // The types that notebooks get which have none of their own.
   process.chdir(dirname(dirname(snapshotFile)));
   const { ts, compiler, program, createConverter } = loadTslab();
@@ -50,7 +50,7 @@ export function makeSnapshot(packages: readonly string[]): void {
     return readFile(path, encoding);
   };
   const converter = createConverter();
-  const imports = lentTypes().map(
+  const imports = providedTypes().map(
     ({ path }) => `import ${JSON.stringify(path.replace(/\.d\.ts$/, '.js'))};\n`,
   );
   if (imports.length > 0) converter.convert('', imports.join(''));
@@ -60,9 +60,9 @@ export function makeSnapshot(packages: readonly string[]): void {
   const files = current.getSourceFiles().filter(({ fileName }) => read.has(fileName));
   const stampsOf = (lent: boolean): Record<string, string> =>
     Object.fromEntries(
-      [...read].filter((path) => isLentType(path) === lent).map((path) => [path, look(path).stamp]),
+      [...read].filter((path) => isProvidedType(path) === lent).map((path) => [path, stampFile(path).stamp]),
     );
-  const ingredients: Ingredients = {
+  const ingredients: SnapshotInput = {
     compiler,
     code: existsSync(SHORT) ? SHORT : compiler,
     options: current.getCompilerOptions(),
@@ -74,7 +74,7 @@ export function makeSnapshot(packages: readonly string[]): void {
     cell: { name: `${current.getCurrentDirectory()}/cell.ts`, text: CELL },
   };
   // There is a whole one, or none.
-  const scratch = beside(join(dirname(snapshotFile), '.snapshot'));
+  const scratch = tempPathFor(join(dirname(snapshotFile), '.snapshot'));
   mkdirSync(scratch);
   try {
     const [given, blob, stamps] = ['given.json', 'blob', 'stamps.json'].map((name) =>
@@ -86,14 +86,14 @@ export function makeSnapshot(packages: readonly string[]): void {
     writeFileSync(stamps, JSON.stringify(stampsOf(false)));
     renameSync(blob, snapshotFile);
     renameSync(stamps, stampsFile);
-    rmSync(begunFolder, { recursive: true, force: true });
+    rmSync(buildLockFolder, { recursive: true, force: true });
   } finally {
     rmSync(scratch, { recursive: true, force: true, maxRetries: 3 });
   }
 }
 
 /** What the types were found to be that every cell has. */
-function typesFor(ts: Tslab['ts'], options: CompilerOptions): Ingredients['types'] {
+function typesFor(ts: Tslab['ts'], options: CompilerOptions): SnapshotInput['types'] {
   const { types = [], typeRoots = [] } = options;
   return Object.fromEntries(
     types.map((name) => [
@@ -105,7 +105,7 @@ function typesFor(ts: Tslab['ts'], options: CompilerOptions): Ingredients['types
 
 function importsOf(file: SourceFile): Record<string, ResolvedModuleWithFailedLookupLocations> {
   const found: Record<string, ResolvedModuleWithFailedLookupLocations> = {};
-  (file as Resolved).resolvedModules?.forEach(({ resolvedModule }, name) => {
+  (file as WithResolvedModules).resolvedModules?.forEach(({ resolvedModule }, name) => {
     if (resolvedModule) found[name] = { resolvedModule };
   });
   return found;

@@ -1,17 +1,17 @@
 /** What the compiler says of cells. Each is a module that imports what it uses of earlier ones. */
 import ts from '@tslab/typescript-for-tslab';
 import { completionAt } from '../../../kernel/src/completion.js';
-import { bound } from '../../../kernel/src/declared.js';
+import { parseAndBind } from '../../../kernel/src/declared.js';
 import { hoverAt } from '../../../kernel/src/hover.js';
-import { mistakesOf } from '../../../kernel/src/mistakes.js';
-import type { Mistake } from '../../../kernel/src/script.js';
-import { isUntyped } from '../../../kernel/src/strictness.js';
+import { convertDiagnostics } from '../../../kernel/src/mistakes.js';
+import type { CellDiagnostic } from '../../../kernel/src/script.js';
+import { isImplicitAny } from '../../../kernel/src/strictness.js';
 import type { Tslab } from '../../../kernel/src/tslab.js';
-import { options, put, service } from './language.js';
+import { options, service, setFile } from './language.js';
 
 export interface Verdict {
   readonly ename: 'SyntaxError' | 'TypeScriptError';
-  readonly mistakes: readonly Mistake[];
+  readonly mistakes: readonly CellDiagnostic[];
 }
 
 const tslab = { ts } as unknown as Tslab;
@@ -33,14 +33,14 @@ export function check(code: string, hasRun: boolean): Verdict {
   const file = fileOf(cell);
   const names = namesIn(code);
   const words = new Set(code.match(WORDS));
-  put(
+  setFile(
     file,
     asModule(code, names, (name) => words.has(name)),
   );
   const syntax = service.getSyntacticDiagnostics(file);
   const found = syntax.length > 0 ? syntax : service.getSemanticDiagnostics(file);
-  const wrong = found.filter((one) => !ALLOWED.has(one.code) && !isUntyped(one, options));
-  const mistakes = mistakesOf(wrong, {
+  const wrong = found.filter((one) => !ALLOWED.has(one.code) && !isImplicitAny(one, options));
+  const mistakes = convertDiagnostics(wrong, {
     ...{ ts: tslab.ts, cwd: '/', prefixOf: () => 1, lookedFor: () => [], declaring: () => undefined },
   });
   if (mistakes.length === 0 || hasRun) {
@@ -60,7 +60,7 @@ function asModule(code: string, names: readonly string[], isWanted: (name: strin
 
 /** What `code` declares for later cells. */
 function namesIn(code: string): string[] {
-  return [...bound(tslab, code).locals]
+  return [...parseAndBind(tslab, code).locals]
     .filter(
       ([, { declarations }]) => !declarations?.some((one) => ts.canHaveModifiers(one) && isExported(one)),
     )
@@ -76,7 +76,7 @@ const DRAFT = fileOf('draft');
 function draft(code: string): number {
   // Any name may be what is being typed.
   const text = asModule(code, namesIn(code), () => true);
-  put(DRAFT, text);
+  setFile(DRAFT, text);
   return text.indexOf('\n') + 1;
 }
 

@@ -33,7 +33,7 @@ export const service = ts.createLanguageService({
   readFile: (path) => files.get(path)?.text,
 });
 
-export function put(path: string, text: string): void {
+export function setFile(path: string, text: string): void {
   const version = (files.get(path)?.version ?? 0) + 1;
   if (version === 1) roots.push(path);
   files.set(path, { text, version });

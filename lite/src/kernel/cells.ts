@@ -8,11 +8,11 @@ import {
   runtimeError,
 } from '../../../kernel/src/errors.js';
 import type { Interruption } from '../../../kernel/src/interruption.js';
-import type { CellSource, Mistake } from '../../../kernel/src/script.js';
-import { type Chain, originalPlace } from '../../../kernel/src/source-map.js';
-import { describeStacks } from '../../../kernel/src/stacks.js';
+import type { CellDiagnostic, CellSource } from '../../../kernel/src/script.js';
+import { originalPosition, type SourceMapChain } from '../../../kernel/src/source-map.js';
+import { installStackFormatter } from '../../../kernel/src/stacks.js';
 import { createScope } from '../../../kernel/src/variables.js';
-import { mistakesIn } from '../worker/checks.js';
+import { typeCheck } from '../worker/checks.js';
 import { compile } from '../worker/compile.js';
 import { load } from '../worker/modules.js';
 
@@ -21,21 +21,21 @@ const AsyncFunction = (async () => {}).constructor as new (...text: string[]) =>
 /** The lines that a function made of a text has above it. */
 const ABOVE = 2;
 
-export class Cells {
+export class CellRunner {
   readonly #interruption: Interruption;
   readonly #scope = createScope();
   readonly #names = new Set<string>();
   /** What ran, by the names that stack traces have for it. */
-  readonly #ran = new Map<string, { readonly source: CellSource; readonly chain: Chain }>();
+  readonly #ran = new Map<string, { readonly source: CellSource; readonly chain: SourceMapChain }>();
 
   constructor(_tslab: unknown, _cwd: string, interruption: Interruption) {
     this.#interruption = interruption;
     // Where the engine lets no one describe stacks, errors come without their places.
     Error.prepareStackTrace ??= (error, sites) =>
       [error, ...sites.map((site) => `    at ${site}`)].join('\n');
-    describeStacks((script, { line, column }) => {
+    installStackFormatter((script, { line, column }) => {
       const ran = this.#ran.get(script);
-      const place = ran && originalPlace(ran.chain, { line: line - ABOVE, column });
+      const place = ran && originalPosition(ran.chain, { line: line - ABOVE, column });
       return ran && place ? { source: ran.source, place } : undefined;
     });
   }
@@ -44,7 +44,7 @@ export class Cells {
   async run(code: string, label: string): Promise<Outcome> {
     const source = { label, code };
     try {
-      const wrong = await this.#interruption.unless(mistakesIn(source));
+      const wrong = await this.#interruption.unless(typeCheck(source));
       if (wrong) return { ok: false, error: compileError(wrong.ename, wrong.mistakes, source) };
       return { ok: true, value: await this.#interruption.task(() => this.#run(source)) };
     } catch (error) {
@@ -76,7 +76,7 @@ export class Cells {
 
 /** A cell that is no TypeScript. */
 class Unreadable extends Error {
-  readonly mistake: Mistake;
+  readonly mistake: CellDiagnostic;
 
   constructor({ message, loc }: Error & { loc?: { readonly line: number; readonly column: number } }) {
     super(message);

@@ -2,8 +2,8 @@
 const elsewhere = (): never => {
   throw new Error('The compiler is in another worker.');
 };
-export const completeness = elsewhere;
+export const checkCompleteness = elsewhere;
 export const completionAt = elsewhere;
 export const completeImport = elsewhere;
 export const hoverAt = elsewhere;
-export const importsOf = elsewhere;
+export const suggestImports = elsewhere;

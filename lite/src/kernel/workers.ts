@@ -1,3 +1,3 @@
 /** Cells start no threads here. */
-export function startsAnew(): void {}
-export function endWorkers(): void {}
+export function clearInterrupted(): void {}
+export function terminateWorkers(): void {}

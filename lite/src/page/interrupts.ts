@@ -10,7 +10,7 @@ interface Asked {
   readonly pathname?: string;
 }
 
-export class Interrupts {
+export class InterruptSender {
   readonly #id: string;
   readonly #shared = globalThis.crossOriginIsolated ? new SharedArrayBuffer(4) : undefined;
   readonly #channel = new BroadcastChannel(CHANNEL);

@@ -2,10 +2,10 @@
 
 import typescript from 'site:typescript';
 import { proxy, type Remote, transfer, wrap } from 'comlink';
-import type { Answer, KernelWorker, Page } from '../messages.js';
+import type { KernelWorker, OutgoingMessage, Page } from '../messages.js';
 import { base, site } from './address.js';
 import { Compiler } from './compiler.js';
-import { Interrupts } from './interrupts.js';
+import { InterruptSender } from './interrupts.js';
 import type { KernelOptions, Message, Signal } from './jupyterlab.js';
 
 /** What the page does for a kernel. */
@@ -45,7 +45,7 @@ export class Kernel {
   readonly #helpers: Helpers;
   readonly #worker: Worker;
   readonly #remote: Remote<KernelWorker>;
-  readonly #interrupts: Interrupts;
+  readonly #interrupts: InterruptSender;
   #compiler: Compiler | undefined;
   /** Rejected where the worker could not be loaded. */
   readonly ready: Promise<void>;
@@ -65,7 +65,7 @@ export class Kernel {
     this.#helpers = helpers;
     this.#worker = new Worker(new URL('worker.js', base), { type: 'module', name: `kernel ${id}` });
     this.#remote = wrap<KernelWorker>(this.#worker);
-    this.#interrupts = new Interrupts(id);
+    this.#interrupts = new InterruptSender(id);
     this.ready = new Promise((resolve, reject) => {
       this.#worker.onerror = ({ message }) => reject(new Error(`The kernel did not start: ${message}`));
       this.#begin().then(resolve, reject);
@@ -74,7 +74,7 @@ export class Kernel {
 
   async #begin(): Promise<void> {
     const { draw, save, notebooks } = this.#helpers;
-    const page = { answer: (answer: Answer) => this.#answer(answer), draw, save, notebooks };
+    const page = { answer: (answer: OutgoingMessage) => this.#answer(answer), draw, save, notebooks };
     await this.#remote.begin(this.#interrupts.line(site), proxy(page));
     this.#compiler = new Compiler((port) => {
       void this.#remote.useCompiler(transfer(port, [port]));
@@ -84,7 +84,12 @@ export class Kernel {
 
   async handleMessage({ header, content, metadata, buffers = [] }: Message): Promise<void> {
     const tell = (type: string, content: object): void =>
-      this.#answer({ parent: header, channel: 'iopub', type, content: content as Answer['content'] });
+      this.#answer({
+        parent: header,
+        channel: 'iopub',
+        type,
+        content: content as OutgoingMessage['content'],
+      });
     const type = header.msg_type;
     tell('status', { execution_state: 'busy' });
     const reply = REPLIES[type] ?? (await this.#compiler?.reply(type, content));
@@ -93,7 +98,7 @@ export class Kernel {
         parent: header,
         channel: 'shell',
         type: type.replace('request', 'reply'),
-        content: reply as Answer['content'],
+        content: reply as OutgoingMessage['content'],
       });
     } else {
       this.#interrupts.begin();
@@ -104,7 +109,7 @@ export class Kernel {
     tell('status', { execution_state: 'idle' });
   }
 
-  #answer({ parent, channel, type, content, metadata = {}, buffers = [] }: Answer): void {
+  #answer({ parent, channel, type, content, metadata = {}, buffers = [] }: OutgoingMessage): void {
     const header = {
       ...{ msg_id: crypto.getRandomValues(new Uint32Array(4)).join('-'), msg_type: type },
       ...{ session: parent.session, username: '', date: new Date().toISOString(), version: '5.3' },

@@ -8,12 +8,12 @@ export const containers = page._JUPYTERLAB;
 
 export let shared: Modules = {};
 
-export function useModules(given: Modules): void {
+export function setSharedModules(given: Modules): void {
   shared = given;
 }
 
 /** A module that JupyterLab shares with its extensions. */
-export async function moduleOf<Module>(name: string): Promise<Module> {
+export async function getSharedModule<Module>(name: string): Promise<Module> {
   const [version] = Object.values(shared[name] ?? {});
   if (!version) throw new Error(`This JupyterLab does not share ${name}.`);
   return (await version.get())() as Module;

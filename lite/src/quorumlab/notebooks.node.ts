@@ -1,5 +1,5 @@
-import type { Saved } from '../../../dist/notebook/notebooks.node.js';
+import type { SavedNotebook } from '../../../dist/notebook/notebooks.node.js';
 import { page } from '../worker/page.js';
 
 /** The page keeps the reader's notebooks. */
-export const notebooksHere = (): Promise<readonly Saved[]> => page.notebooks();
+export const notebooksHere = (): Promise<readonly SavedNotebook[]> => page.notebooks();

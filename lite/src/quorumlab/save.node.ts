@@ -1,5 +1,5 @@
 /** Figures where there is no Node: the page draws them, live and into files. */
-import { csv } from '../../../dist/figures/csv.js';
+import { formatFigureCsv } from '../../../dist/figures/csv.js';
 import type { FigureParts } from '../../../dist/figures/parts.js';
 import { parseEnding, type SaveOptions } from '../../../dist/figures/save-options.js';
 import { type Output, planSave, printWarnings, sizeOf } from '../../../dist/figures/save-plan.js';
@@ -17,7 +17,7 @@ export async function saveFigure(
   const ending = parseEnding('figure', path, ['.svg', '.png', '.pdf', '.json', '.csv']);
   const { figure, output, warnings } = planSave(given, ending, options);
   printWarnings(path, warnings);
-  if (ending === '.csv') await saveFile(path, csv(figure));
+  if (ending === '.csv') await saveFile(path, formatFigureCsv(figure));
   else if (ending === '.json')
     await saveFile(path, `${JSON.stringify(plotlySpecification(figure), null, 1)}\n`);
   else {

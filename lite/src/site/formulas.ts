@@ -7,7 +7,7 @@ import type { RenderMime } from '../page/jupyterlab.js';
 const FORMULA = /\$|\\[([]|\\begin/;
 
 /** Gives what loads MathJax before that. */
-export function setFormulasWhenSeen({ latexTypesetter }: RenderMime): () => void {
+export function typesetLazily({ latexTypesetter }: RenderMime): () => void {
   const typeset = latexTypesetter.typeset.bind(latexTypesetter);
   const seen = new IntersectionObserver(
     (entries) => {

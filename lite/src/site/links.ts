@@ -5,7 +5,7 @@
 import { site } from '../page/address.js';
 import type { RenderMime } from '../page/jupyterlab.js';
 
-export function leadLinks({ linkHandler }: RenderMime): void {
+export function installLinkHandler({ linkHandler }: RenderMime): void {
   if (document.body.dataset.notebook === 'lab') return;
   linkHandler.handleLink = (node, path, fragment = '') => {
     if (node.hasAttribute('download')) return;

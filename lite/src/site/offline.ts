@@ -4,7 +4,7 @@
  */
 import { site } from '../page/address.js';
 
-export function keepFiles(): void {
+export function cacheSiteFiles(): void {
   const { fetch } = globalThis;
   const files = new URL('files/', site).href;
   const kept = new Map<string, Response>();

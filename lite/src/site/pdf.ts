@@ -10,7 +10,7 @@ import type { Picture, Rendered } from './save.js';
 
 const FAMILY = 'Source Sans 3';
 
-export async function pdfOf(svg: string, picture: Picture): Promise<Rendered> {
+export async function svgToPdf(svg: string, picture: Picture): Promise<Rendered> {
   const { width, height } = measureInMillimetres(picture);
   const pdf = new jsPDF({
     ...{ unit: 'mm', format: [width, height], compress: true },

@@ -8,7 +8,7 @@ import type {
   NotebookPanel,
   Notifications,
 } from '../page/jupyterlab.js';
-import { moduleOf } from '../page/modules.js';
+import { getSharedModule } from '../page/modules.js';
 import type { Notebook } from './report.js';
 import { draw } from './save.js';
 
@@ -17,12 +17,12 @@ const PRINT_COMMAND = 'apputils:print';
 type Deliver = (html: string, name: string) => void;
 
 export async function createPrintPlugin(id: string): Promise<object> {
-  const { INbConvertExporters } = await moduleOf<Record<string, unknown>>('@jupyterlite/services');
-  const { IMainMenu } = await moduleOf<Record<string, unknown>>('@jupyterlab/mainmenu');
-  const { NotebookPanel: Panel } = await moduleOf<{ NotebookPanel: new () => NotebookPanel }>(
+  const { INbConvertExporters } = await getSharedModule<Record<string, unknown>>('@jupyterlite/services');
+  const { IMainMenu } = await getSharedModule<Record<string, unknown>>('@jupyterlab/mainmenu');
+  const { NotebookPanel: Panel } = await getSharedModule<{ NotebookPanel: new () => NotebookPanel }>(
     '@jupyterlab/notebook',
   );
-  const { Printing } = await moduleOf<{ Printing: { symbol: symbol } }>('@jupyterlab/apputils');
+  const { Printing } = await getSharedModule<{ Printing: { symbol: symbol } }>('@jupyterlab/apputils');
   return {
     id,
     autoStart: true,
@@ -72,7 +72,7 @@ async function exportReport(
   contents: Contents,
   deliver: Deliver,
 ): Promise<void> {
-  const { Notification } = await moduleOf<Notifications>('@jupyterlab/apputils');
+  const { Notification } = await getSharedModule<Notifications>('@jupyterlab/apputils');
   const name = path.replace(/^.*\/|\.ipynb$/g, '');
   const progress = Notification.emit('Preparing the report…', 'in-progress', { autoClose: false });
   try {
@@ -93,8 +93,8 @@ async function exportReport(
 
 /** Uses a dialog, because a notification cuts its text short. */
 async function showMessages(title: string, messages: readonly string[]): Promise<void> {
-  const { Dialog, showDialog } = await moduleOf<Notifications>('@jupyterlab/apputils');
-  const { Widget } = await moduleOf<{ Widget: new (options: object) => object }>('@lumino/widgets');
+  const { Dialog, showDialog } = await getSharedModule<Notifications>('@jupyterlab/apputils');
+  const { Widget } = await getSharedModule<{ Widget: new (options: object) => object }>('@lumino/widgets');
   const node = document.createElement('div');
   node.append(...messages.map((textContent) => Object.assign(document.createElement('p'), { textContent })));
   await showDialog({ title, body: new Widget({ node }), buttons: [Dialog.okButton()] });

@@ -1,5 +1,5 @@
 /** Pictures and files for the kernel's worker, which can make neither. */
-import type { Saved } from '../../../dist/notebook/notebooks.node.js';
+import type { SavedNotebook } from '../../../dist/notebook/notebooks.node.js';
 import type { Output } from '../../../export/src/drawing.js';
 import { fitToRaster, measureRaster, resizeSvg, setResolution } from '../../../export/src/print.js';
 import { base } from '../page/address.js';
@@ -24,7 +24,7 @@ export async function draw(picture: Picture): Promise<Rendered> {
   )) as typeof import('./plotly.js');
   const plotted = await plotly.toImage(plot, { format: 'svg', imageDataOnly: true, width, height });
   if (format === 'pdf') {
-    const { pdfOf } = (await import(new URL('pdf.js', base).href)) as typeof import('./pdf.js');
+    const { svgToPdf: pdfOf } = (await import(new URL('pdf.js', base).href)) as typeof import('./pdf.js');
     return pdfOf(plotted, picture);
   }
   // An image cannot use the page's fonts.
@@ -66,7 +66,7 @@ export async function save(contents: Contents, { path, format, content }: File):
 }
 
 /** The notebooks of a folder, by name. */
-export async function notebooksIn(contents: Contents, folder: string): Promise<Saved[]> {
+export async function readNotebooks(contents: Contents, folder: string): Promise<SavedNotebook[]> {
   const files = (await contents.get(folder, { content: true })).content as readonly {
     readonly name: string;
   }[];

@@ -9,7 +9,7 @@ import type { Contents } from '../page/jupyterlab.js';
 const keyOf = (path: string): string => `quorumlab:version:${path}`;
 
 /** From now on it is remembered. */
-export function rememberVersions({ fileChanged }: Contents): void {
+export function trackVersions({ fileChanged }: Contents): void {
   fileChanged.connect((_, { type, newValue }) => {
     const version = newValue?.path && versions[newValue.path];
     if (type !== 'save' || !version) return;
@@ -19,7 +19,7 @@ export function rememberVersions({ fileChanged }: Contents): void {
 }
 
 /** Renames the notebooks that were made from an earlier version; gives their old and new names. */
-export async function keepOlder(contents: Contents): Promise<[path: string, name: string][]> {
+export async function renameOutdatedCopies(contents: Contents): Promise<[path: string, name: string][]> {
   const kept: [path: string, name: string][] = [];
   for (const [path, version] of Object.entries(versions)) {
     const made = localStorage.getItem(keyOf(path));

@@ -1,7 +1,7 @@
 /** What draws widgets is as large as all notebooks together, and few have any: it is loaded with the first widget. */
 import { site } from '../page/address.js';
 import type { Application, Plugin } from '../page/jupyterlab.js';
-import { containers, moduleOf, shared } from '../page/modules.js';
+import { containers, getSharedModule, shared } from '../page/modules.js';
 
 interface Extension {
   readonly name: string;
@@ -11,7 +11,7 @@ interface Extension {
 
 /** Loads the extensions that the site's build has put off; JupyterLab loads the others by the same steps. */
 export async function loadWidgets(application: Application): Promise<void> {
-  const { PageConfig } = await moduleOf<{ PageConfig: { getOption(name: string): string } }>(
+  const { PageConfig } = await getSharedModule<{ PageConfig: { getOption(name: string): string } }>(
     '@jupyterlab/coreutils',
   );
   for (const { name, load, extension } of JSON.parse(

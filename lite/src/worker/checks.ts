@@ -17,7 +17,7 @@ export function useCompiler(port: MessagePort): void {
 }
 
 /** Undefined where there is nothing wrong. A cell that runs before the compiler is there is told of its mistakes afterwards. */
-export async function mistakesIn(source: CellSource): Promise<Verdict | undefined> {
+export async function typeCheck(source: CellSource): Promise<Verdict | undefined> {
   if (compiler) return wrong('check', source);
   const output = currentOutput();
   early.push(async () => {
@@ -35,7 +35,7 @@ async function wrong(type: string, { code }: CellSource): Promise<Verdict | unde
 }
 
 /** What there is to say of a name; imported, if it is not yet. */
-export async function explained(name: string): Promise<Record<string, unknown> | undefined> {
+export async function inspectName(name: string): Promise<Record<string, unknown> | undefined> {
   for (const code of [name, `import { ${name} } from 'quorumlab'; ${name}`]) {
     const told = await compiler?.ask('inspect_request', { code, cursor_pos: code.length });
     if (told?.found) return told.data as Record<string, unknown>;

@@ -2,14 +2,14 @@
 import { type ImportDeclaration, type Node, type Pattern, type Program, parse } from 'acorn';
 import MagicString from 'magic-string';
 import { type Options, transform } from 'sucrase';
-import type { Chain, MapPayload } from '../../../kernel/src/source-map.js';
-import { COUNTER, isFunction, lookInLoops, nodesOf } from './loops.js';
+import type { MapPayload, SourceMapChain } from '../../../kernel/src/source-map.js';
+import { COUNTER, instrumentLoops, isFunction, walkTree } from './loops.js';
 
 export interface Compiled {
   /** Calls `__share` with an accessor for each of its variables, `__load` for modules, `require` for other cells' variables. */
   readonly body: string;
   /** From places in the body to those that were typed. */
-  readonly chain: Chain;
+  readonly chain: SourceMapChain;
   /** What it declares. */
   readonly names: readonly string[];
 }
@@ -27,7 +27,7 @@ export function compile(code: string, known: Iterable<string>): Compiled {
   const text = new MagicString(plain.code);
   const names = new Set(declaredIn(tree));
   const imports = asStatements(tree, text);
-  lookInLoops(tree, text);
+  instrumentLoops(tree, text);
   const last = tree.body.at(-1);
   if (last?.type === 'ExpressionStatement') {
     text.appendLeft(last.start, 'return (').appendRight(last.expression.end, ')');
@@ -67,7 +67,7 @@ function asStatements(tree: Program, text: MagicString): string {
       blank(text, node.start, node.declaration?.start ?? node.end);
     } else if (node.type === 'ExportAllDeclaration') blank(text, node.start, node.end);
   }
-  for (const node of nodesOf(tree)) {
+  for (const node of walkTree(tree)) {
     if (node.type === 'ImportExpression') text.overwrite(node.start, node.start + 'import'.length, '__load');
   }
   return imports;
@@ -104,7 +104,7 @@ function* declaredIn(tree: Program): Generator<string> {
     if (/^(Function|Class)Declaration$/.test(node.type) && id) yield* boundBy(id);
     if (node.type === 'VariableDeclaration') yield* variablesOf(node);
   }
-  for (const node of nodesOf(tree, isFunction)) {
+  for (const node of walkTree(tree, isFunction)) {
     if ((node as { readonly kind?: unknown }).kind === 'var') yield* variablesOf(node);
   }
 }

@@ -16,8 +16,8 @@ const LOOK = 'if(++__round>1023)__round=__look();';
 const LOOK_EACH_TIME = '__look();';
 
 /** Puts a look into each loop of `tree`, which was made of `text`. */
-export function lookInLoops(tree: Node, text: MagicString): void {
-  for (const node of nodesOf(tree)) {
+export function instrumentLoops(tree: Node, text: MagicString): void {
+  for (const node of walkTree(tree)) {
     if (!/^(While|DoWhile|For|ForIn|ForOf)Statement$/.test(node.type)) continue;
     const { body } = node as Node & { readonly body: Node };
     const look = waits(node) ? LOOK_EACH_TIME : LOOK;
@@ -27,18 +27,18 @@ export function lookInLoops(tree: Node, text: MagicString): void {
 }
 
 function waits(loop: Node): boolean {
-  for (const { type } of nodesOf(loop, isFunction)) if (type === 'AwaitExpression') return true;
+  for (const { type } of walkTree(loop, isFunction)) if (type === 'AwaitExpression') return true;
   return false;
 }
 
 export const isFunction = ({ type }: Node): boolean => /Function/.test(type);
 
 /** `node` and all within it, but for what is inside those that are `closed`. */
-export function* nodesOf(node: Node, closed: (node: Node) => boolean = () => false): Generator<Node> {
+export function* walkTree(node: Node, closed: (node: Node) => boolean = () => false): Generator<Node> {
   yield node;
   for (const value of Object.values(node)) {
     for (const inner of Array.isArray(value) ? value : [value]) {
-      if (typeof inner?.type === 'string' && !closed(inner)) yield* nodesOf(inner, closed);
+      if (typeof inner?.type === 'string' && !closed(inner)) yield* walkTree(inner, closed);
     }
   }
 }

@@ -4,22 +4,22 @@ import { Handler } from '../../../kernel/src/handler.js';
 import type { Publish } from '../../../kernel/src/output.js';
 import { log } from '../../../kernel/src/streams.js';
 import { ask, listenThrough, look } from '../kernel/shared.js';
-import type { Answer, KernelWorker, Request } from '../messages.js';
+import type { KernelWorker, OutgoingMessage, Request } from '../messages.js';
 import { useCompiler } from './checks.js';
 import { captureConsole } from './console.js';
 import { load } from './modules.js';
-import { page, usePage } from './page.js';
-import { pageFor } from './pager.js';
-import { endTimers, forgetTimers, rememberTimers } from './timers.js';
+import { page, setPage } from './page.js';
+import { answerHelpRequest } from './pager.js';
+import { cancelTimers, forgetTimers, trackTimers } from './timers.js';
 
 /** Settled when the page has all answers so far. */
 let told = Promise.resolve();
-const answer = (answer: Answer): void => {
+const answer = (answer: OutgoingMessage): void => {
   told = page.answer(answer);
 };
 
 captureConsole();
-rememberTimers();
+trackTimers();
 Object.assign(globalThis, { __look: look });
 // A search keeps its states in memory that threads could share; here there is one thread, and any memory does.
 globalThis.SharedArrayBuffer ??= ArrayBuffer as never;
@@ -37,13 +37,13 @@ addEventListener('error', (event) => {
 const worker: KernelWorker = {
   begin(line, page) {
     listenThrough(line);
-    usePage(page);
+    setPage(page);
   },
   useCompiler,
   serve,
   interrupt() {
     ask();
-    endTimers();
+    cancelTimers();
     handler.interrupt();
   },
 };
@@ -59,7 +59,10 @@ async function serve({ header, content, metadata, buffers }: Request): Promise<v
       // A busy worker hears no answer: `prompt()` says that it cannot ask.
       const given = { ...content, allow_stdin: false };
       const client = { publish, input: () => null };
-      reply('execute_reply', (await pageFor(content.code)) ?? (await handler.execute(given, client)));
+      reply(
+        'execute_reply',
+        (await answerHelpRequest(content.code)) ?? (await handler.execute(given, client)),
+      );
     } else if (header.msg_type === 'comm_info_request') reply('comm_info_reply', handler.comms.info(content));
     else if (header.msg_type === 'history_request') reply('history_reply', handler.history(content));
     else await handler.comm({ header, content, metadata, buffers } as never, publish);

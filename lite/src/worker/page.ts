@@ -4,6 +4,6 @@ import type { Page } from '../messages.js';
 
 export let page: Remote<Page>;
 
-export function usePage(given: Remote<Page>): void {
+export function setPage(given: Remote<Page>): void {
   page = given;
 }

@@ -6,7 +6,7 @@ type Timer = (...given: unknown[]) => number;
 /** Of the cell that runs, and of handlers since. */
 let set: number[] = [];
 
-export function rememberTimers(): void {
+export function trackTimers(): void {
   const timers = globalThis as unknown as Record<string, Timer>;
   for (const name of ['setTimeout', 'setInterval']) {
     const original = timers[name] as Timer;
@@ -22,7 +22,7 @@ export function forgetTimers(): void {
   set = [];
 }
 
-export function endTimers(): void {
+export function cancelTimers(): void {
   // A browser ends intervals by the same name.
   for (const id of set) clearTimeout(id as never);
   set = [];

@@ -1,11 +1,11 @@
 import type { Move } from '../../engines/explore/move.js';
-import { type Refutation, refutation, rerun } from '../refutation.js';
-import type { Broken } from './conditions.js';
+import { createRefutation, type Refutation, rerun } from '../refutation.js';
+import type { Violation } from './conditions.js';
 import type { Configurations } from './configurations.js';
-import type { Endless } from './endless.js';
-import type { Graph } from './graph.js';
+import type { NonTerminatingRun } from './endless.js';
+import type { ConfigurationGraph } from './graph.js';
 import type { Stage } from './schedule.js';
-import { type Valence, valencesOf } from './valence.js';
+import { computeValences, type Valence } from './valence.js';
 
 /** Every configuration that can be reached, and what can still be decided there. */
 export interface Valences {
@@ -56,20 +56,23 @@ export interface Bivalence extends Refutation {
 const NOTHING = { inputs: [], moves: [], circle: 0, crashed: null, valences: null, undecided: null } as const;
 
 /** The theorem says nothing of it. */
-export const outside = (assumption: string, why: string): Bivalence => ({
-  ...refutation({ verdict: 'outside', assumption, why, steps: 0 }),
+export const outsideResult = (assumption: string, why: string): Bivalence => ({
+  ...createRefutation({ verdict: 'outside', assumption, why, steps: 0 }),
   ...NOTHING,
 });
 
 /** A schedule that was found, in one system, or in two that differ in the input of a silent node. */
-export interface Kept {
+export interface FoundSchedule {
   readonly pair: readonly [Configurations, Configurations];
   readonly silent: number | null;
   readonly events: readonly number[];
   readonly stages: readonly Stage[];
 }
 
-export function keptUndecided({ pair: [zero, one], silent, events, stages }: Kept, steps: number): Bivalence {
+export function undecidedResult(
+  { pair: [zero, one], silent, events, stages }: FoundSchedule,
+  steps: number,
+): Bivalence {
   const moves = zero.moves(events);
   const isReached = events.length >= steps;
   const undecided =
@@ -80,7 +83,7 @@ export function keptUndecided({ pair: [zero, one], silent, events, stages }: Kep
     ? `Undecided for ${events.length} steps. ${undecided}.`
     : `After ${events.length} steps no way was found to keep it undecided.`;
   return {
-    ...refutation({
+    ...createRefutation({
       verdict: isReached ? 'undecided' : 'open',
       why,
       steps: events.length,
@@ -111,15 +114,15 @@ const shown = ({ system }: Configurations, moves: readonly Move[]) => {
 };
 
 /** A condition is broken after these events, where that node has crashed then, if one has. */
-export function brokenAfter(
+export function violationResult(
   all: Configurations,
   events: readonly number[],
-  { condition, why }: Broken,
+  { condition, why }: Violation,
   crashed: number | null = null,
 ): Bivalence {
   const moves = [...all.moves(events), ...crashOf(crashed)];
   return {
-    ...refutation({ verdict: 'defeated', condition, why, steps: moves.length, ...shown(all, moves) }),
+    ...createRefutation({ verdict: 'defeated', condition, why, steps: moves.length, ...shown(all, moves) }),
     ...NOTHING,
     inputs: inputsIn(all),
     moves,
@@ -128,7 +131,10 @@ export function brokenAfter(
 }
 
 /** Termination is broken. */
-export function goingOn(graph: Graph, { way, circle, crashed, waiting }: Endless): Bivalence {
+export function nonTerminationResult(
+  graph: ConfigurationGraph,
+  { way, circle, crashed, waiting }: NonTerminatingRun,
+): Bivalence {
   const { all } = graph;
   const moves = [...all.moves(way), ...crashOf(crashed), ...all.moves(circle)];
   const who = waiting === null ? 'nobody ever decides' : `node ${waiting} never decides`;
@@ -143,7 +149,7 @@ export function goingOn(graph: Graph, { way, circle, crashed, waiting }: Endless
     path.push(edge?.to as number);
   }
   return {
-    ...refutation({
+    ...createRefutation({
       verdict: 'defeated',
       condition: 'termination',
       why: `${down}, and ${who}: ${end}.`,
@@ -155,7 +161,7 @@ export function goingOn(graph: Graph, { way, circle, crashed, waiting }: Endless
     circle: circle.length,
     crashed,
     valences: {
-      valence: valencesOf(graph),
+      valence: computeValences(graph),
       next: graph.edges.map((out) => [...new Set(out.map(({ to }) => to))]),
       path,
     },

@@ -1,11 +1,11 @@
-import { isSame } from '../../model/value.js';
+import { deepEqual } from '../../model/value.js';
 import type { Refutation } from '../refutation.js';
 import type { Configuration, Configurations } from './configurations.js';
 
-export type Broken = Pick<Refutation, 'condition' | 'why'>;
+export type Violation = Pick<Refutation, 'condition' | 'why'>;
 
 /** What is wrong in a configuration, if something is: two values are decided, or one that is nobody's input. */
-export function wrongIn(all: Configurations, configuration: Configuration): Broken | null {
+export function findViolation(all: Configurations, configuration: Configuration): Violation | null {
   const { inputs } = all.system;
   const decided = inputs.flatMap((_, node) =>
     all.decisions(configuration, node).map((value) => ({ node, value })),
@@ -13,7 +13,7 @@ export function wrongIn(all: Configurations, configuration: Configuration): Brok
   const [first] = decided;
   if (first === undefined) return null;
   const text = JSON.stringify;
-  const other = decided.find(({ value }) => !isSame(value, first.value));
+  const other = decided.find(({ value }) => !deepEqual(value, first.value));
   if (other) {
     const [one, two] = [text(first.value), text(other.value)];
     const why =
@@ -22,7 +22,7 @@ export function wrongIn(all: Configurations, configuration: Configuration): Brok
         : `Nodes ${first.node} and ${other.node} decide ${one} and ${two}.`;
     return { condition: 'agreement', why };
   }
-  if (inputs.some((input) => isSame(input, first.value))) return null;
+  if (inputs.some((input) => deepEqual(input, first.value))) return null;
   const why = `The inputs are ${inputs.join(', ')}, and node ${first.node} decides ${text(first.value)}.`;
   return { condition: 'validity', why };
 }

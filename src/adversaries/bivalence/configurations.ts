@@ -1,9 +1,9 @@
-import { beginningOf } from '../../engines/explore/beginning.js';
+import { initialLocals } from '../../engines/explore/beginning.js';
 import type { Move } from '../../engines/explore/move.js';
 import type { NodeEvent } from '../../model/event.js';
 import { type Local, localStep } from '../../model/step.js';
 import type { System } from '../../model/system.js';
-import { canonicalText, FRAME, type Value } from '../../model/value.js';
+import { canonicalJson, type Value, WRAPPER_DEPTH } from '../../model/value.js';
 
 /**
  * A configuration, as the proof has it: where the nodes stand, and what is due. What is due may happen at any time, and must happen
@@ -30,7 +30,7 @@ interface Reaction {
 }
 
 /** Thrown where a node tosses a coin: then nobody can choose what happens. */
-export class Tossed extends Error {
+export class CoinTossed extends Error {
   readonly node: number;
   constructor(node: number) {
     super();
@@ -51,7 +51,7 @@ export class Configurations {
 
   /** Nobody has done anything that another node could notice. */
   first(): Configuration {
-    const locals = beginningOf(this.system);
+    const locals = initialLocals(this.system);
     const waiting = [...locals.keys()].filter((node) => !locals[node]?.started);
     return {
       locals: locals.map((local) => this.locals.of(local)),
@@ -131,7 +131,7 @@ export class Configurations {
     const sent: number[] = [];
     const timers: { event: number; runs: boolean }[] = [];
     for (const effect of effects) {
-      if (effect.action === 'toss') throw new Tossed(node);
+      if (effect.action === 'toss') throw new CoinTossed(node);
       if (effect.action === 'send') {
         const message: NodeEvent = { event: 'message', from: node, message: effect.message };
         sent.push(this.events.of({ node: effect.to, event: message }));
@@ -152,7 +152,7 @@ class Numbers<Item> {
   private readonly known = new Map<string, number>();
 
   of(item: Item): number {
-    const key = canonicalText(item, 'a state', FRAME);
+    const key = canonicalJson(item, 'a state', WRAPPER_DEPTH);
     const known = this.known.get(key);
     if (known !== undefined) return known;
     this.known.set(key, this.items.length);

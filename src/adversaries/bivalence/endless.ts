@@ -1,9 +1,9 @@
-import { components } from '../../engines/explore/components.js';
+import { stronglyConnectedComponents } from '../../engines/explore/components.js';
 import type { Configuration } from './configurations.js';
-import type { Edge, Graph } from './graph.js';
+import type { ConfigurationGraph, Edge } from './graph.js';
 
 /** A run in which somebody waits for ever. */
-export interface Endless {
+export interface NonTerminatingRun {
   /** The events that lead to where it begins to go round, or ends. */
   readonly way: readonly number[];
   /** The events that lead back to that place; none where nothing is left to happen. */
@@ -21,7 +21,11 @@ export interface Endless {
  * @param graph all configurations there are
  * @param crashed who crashes on the way; null: nobody
  */
-export function endlessRun(graph: Graph, crashed: number | null, waiting: number | null): Endless | null {
+export function findNonTerminatingRun(
+  graph: ConfigurationGraph,
+  crashed: number | null,
+  waiting: number | null,
+): NonTerminatingRun | null {
   const { all, places, edges, wayTo } = graph;
   const waits = places.map((place) =>
     place.locals.every(
@@ -30,7 +34,7 @@ export function endlessRun(graph: Graph, crashed: number | null, waiting: number
     ),
   );
   const happens = (event: number) => all.nodeOf(event) !== crashed;
-  const found = (place: number, circle: readonly number[]): Endless => ({
+  const found = (place: number, circle: readonly number[]): NonTerminatingRun => ({
     way: wayTo(place),
     circle,
     crashed,
@@ -43,7 +47,7 @@ export function endlessRun(graph: Graph, crashed: number | null, waiting: number
   const within = edges.map((out, at) =>
     waits[at] ? out.filter(({ event, to }) => waits[to] && happens(event)) : [],
   );
-  for (const part of components(within.map((out) => out.map(({ to }) => to)))) {
+  for (const part of stronglyConnectedComponents(within.map((out) => out.map(({ to }) => to)))) {
     const inside = new Set(part);
     const stays = (at: number) => (within[at] as readonly Edge[]).filter(({ to }) => inside.has(to));
     if (part.every((at) => stays(at).length === 0)) continue;

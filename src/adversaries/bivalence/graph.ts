@@ -1,4 +1,4 @@
-import { type Broken, wrongIn } from './conditions.js';
+import { findViolation, type Violation } from './conditions.js';
 import type { Configuration, Configurations } from './configurations.js';
 
 export interface Edge {
@@ -7,7 +7,7 @@ export interface Edge {
 }
 
 /** The configurations that can be reached from the first one, by their numbers. */
-export interface Graph {
+export interface ConfigurationGraph {
   readonly all: Configurations;
   readonly places: readonly Configuration[];
   readonly edges: readonly (readonly Edge[])[];
@@ -16,7 +16,7 @@ export interface Graph {
   /** Whether these are all. */
   readonly isComplete: boolean;
   /** The first place where agreement or validity is broken. */
-  readonly wrong: (Broken & { readonly place: number }) | null;
+  readonly wrong: (Violation & { readonly place: number }) | null;
 }
 
 /**
@@ -25,7 +25,11 @@ export interface Graph {
  * @param most how many there may be
  * @param crashed a node that has crashed before it did anything
  */
-export function graphOf(all: Configurations, most: number, crashed: number | null = null): Graph {
+export function buildConfigurationGraph(
+  all: Configurations,
+  most: number,
+  crashed: number | null = null,
+): ConfigurationGraph {
   const places = [all.without(all.first(), crashed)];
   const found = new Map([[all.key(places[0] as Configuration), 0]]);
   const foundBy = [{ from: -1, event: -1 }];
@@ -36,7 +40,7 @@ export function graphOf(all: Configurations, most: number, crashed: number | nul
     return way.reverse();
   };
   for (const [at, place] of places.entries()) {
-    const wrong = wrongIn(all, place);
+    const wrong = findViolation(all, place);
     if (wrong) return { all, places, edges, wayTo, isComplete: false, wrong: { ...wrong, place: at } };
     if (places.length > most) return { all, places, edges, wayTo, isComplete: false, wrong: null };
     edges.push(

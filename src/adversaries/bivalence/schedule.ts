@@ -1,5 +1,5 @@
 import type { Configuration } from './configurations.js';
-import type { WayFinder, Ways } from './ways.js';
+import type { DecisionPaths, DecisionSearch } from './ways.js';
 
 /** A configuration on the schedule from which both decisions are possible. */
 export interface Stage {
@@ -14,7 +14,7 @@ export interface Schedule {
   readonly events: readonly number[];
   readonly stages: readonly Stage[];
   /** What was found on the way that breaks a condition. */
-  readonly wrong: Ways['wrong'];
+  readonly wrong: DecisionPaths['wrong'];
 }
 
 /** Up to so many other events may come before the one that is due the longest, and so many orders of them are tried. */
@@ -28,7 +28,7 @@ const DETOURS = 2_000;
  * @param steps how many events to ask for
  * @returns no stages where the first configuration leads to one decision only, as far as was seen
  */
-export function undecidedSchedule(finder: WayFinder, steps: number): Schedule {
+export function findBivalentSchedule(finder: DecisionSearch, steps: number): Schedule {
   const { all } = finder;
   const events: number[] = [];
   const stages: Stage[] = [];
@@ -49,7 +49,7 @@ export function undecidedSchedule(finder: WayFinder, steps: number): Schedule {
 }
 
 /** The event that is due the longest, after as few others as possible, so that both decisions are still possible. */
-function stepFrom(finder: WayFinder, start: Configuration) {
+function stepFrom(finder: DecisionSearch, start: Configuration) {
   const { all } = finder;
   const oldest = start.due.find((event) => all.isPossible(start, event));
   if (oldest === undefined) return null;

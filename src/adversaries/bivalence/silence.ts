@@ -1,9 +1,9 @@
 import type { Configurations } from './configurations.js';
 import type { Stage } from './schedule.js';
-import type { WayFinder } from './ways.js';
+import type { DecisionSearch } from './ways.js';
 
 /** Two systems that differ in the input of one node alone, who takes no steps. */
-export interface Silence {
+export interface SilentSchedule {
   readonly silent: number;
   /** The one that can decide 0, and the one that can decide 1. */
   readonly pair: readonly [Configurations, Configurations];
@@ -20,8 +20,8 @@ export interface Silence {
  * @param steps how many events to ask for
  * @returns null where there are no such inputs, as far as was seen
  */
-export function silentSchedule(finders: readonly WayFinder[], steps: number): Silence | null {
-  let longest: Silence | null = null;
+export function findSilentSchedule(finders: readonly DecisionSearch[], steps: number): SilentSchedule | null {
+  let longest: SilentSchedule | null = null;
   for (const zero of finders.filter(({ first }) => first.to[0] !== null)) {
     for (const one of finders.filter(({ first }) => first.to[1] !== null)) {
       const [a, b] = [zero.all.system.inputs, one.all.system.inputs];
@@ -36,7 +36,12 @@ export function silentSchedule(finders: readonly WayFinder[], steps: number): Si
   return longest;
 }
 
-function keepSilent(toZeroes: WayFinder, toOnes: WayFinder, silent: number, steps: number): Silence {
+function keepSilent(
+  toZeroes: DecisionSearch,
+  toOnes: DecisionSearch,
+  silent: number,
+  steps: number,
+): SilentSchedule {
   const [zero, one] = [toZeroes.all, toOnes.all];
   const events: number[] = [];
   let [inZero, inOne] = [zero.first(), one.first()];

@@ -1,11 +1,11 @@
 import type { Configuration } from './configurations.js';
-import type { Graph } from './graph.js';
+import type { ConfigurationGraph } from './graph.js';
 
 /** What can still be decided: nothing, only 0, only 1, or both. */
 export type Valence = 'none' | '0' | '1' | 'both';
 
 /** The valence of each configuration of a graph: backwards from those in which somebody has decided. */
-export function valencesOf({ all, places, edges }: Graph): Valence[] {
+export function computeValences({ all, places, edges }: ConfigurationGraph): Valence[] {
   const before: number[][] = places.map(() => []);
   for (const [from, out] of edges.entries()) for (const { to } of out) before[to]?.push(from);
   const decides = (place: Configuration, value: number) =>

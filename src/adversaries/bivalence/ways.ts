@@ -1,4 +1,4 @@
-import { type Broken, wrongIn } from './conditions.js';
+import { findViolation, type Violation } from './conditions.js';
 import type { Configuration, Configurations } from './configurations.js';
 
 /** A schedule that is easy to follow: one node takes no steps, and what concerns another one comes first. */
@@ -8,11 +8,13 @@ interface Habit {
 }
 
 /** Ways on from a configuration. */
-export interface Ways {
+export interface DecisionPaths {
   /** Events after which 0 is decided, and after which 1 is; null where none were found, which proves nothing. */
   readonly to: readonly [readonly number[] | null, readonly number[] | null];
   /** On the way, something was found that breaks a condition: with a node that has taken no steps, if need be. */
-  readonly wrong: (Broken & { readonly events: readonly number[]; readonly crashed: number | null }) | null;
+  readonly wrong:
+    | (Violation & { readonly events: readonly number[]; readonly crashed: number | null })
+    | null;
 }
 
 /** A way with more events is given up. Who was silent for long has a lot to read first, and to answer. */
@@ -22,10 +24,10 @@ const longestFrom = ({ locals, due }: Configuration): number => 50 * locals.leng
  * Looks for ways to both decisions. The habits that led to one are tried first the next time, since the next configuration is much
  * like the last.
  */
-export class WayFinder {
+export class DecisionSearch {
   readonly all: Configurations;
   /** From the first configuration. */
-  readonly first: Ways;
+  readonly first: DecisionPaths;
   private habits: readonly Habit[];
 
   constructor(all: Configurations) {
@@ -38,12 +40,12 @@ export class WayFinder {
   }
 
   /** @param wanted the decision to look for. Default: both */
-  from(start: Configuration, wanted?: 0 | 1): Ways {
+  from(start: Configuration, wanted?: 0 | 1): DecisionPaths {
     const to: [readonly number[] | null, readonly number[] | null] = [null, null];
     const longest = longestFrom(start);
     for (const habit of this.habits) {
       const { events, end, decided } = this.follow(habit, start, longest);
-      const wrong = wrongIn(this.all, end);
+      const wrong = findViolation(this.all, end);
       if (wrong !== null) return { to, wrong: { ...wrong, events, crashed: null } };
       if (decided === undefined) {
         if (events.length === longest) continue;

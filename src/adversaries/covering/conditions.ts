@@ -1,4 +1,4 @@
-import { isSame, type Value } from '../../model/value.js';
+import { deepEqual, type Value } from '../../model/value.js';
 import type { Refutation } from '../refutation.js';
 import type { Form } from './question.js';
 
@@ -9,7 +9,7 @@ export interface Loyal {
   readonly decisions: readonly Value[];
 }
 
-export type Broken = Pick<Refutation, 'condition' | 'why'>;
+export type Violation = Pick<Refutation, 'condition' | 'why'>;
 
 /**
  * Which condition the loyal nodes break, if they do.
@@ -21,12 +21,12 @@ export type Broken = Pick<Refutation, 'condition' | 'why'>;
  * @param isOver whether who has not decided never will
  * @param traitors how many there are
  */
-export function brokenBy(
+export function findViolation(
   form: Form,
   loyal: readonly Loyal[],
   isOver: boolean,
   traitors: number,
-): Broken | null {
+): Violation | null {
   const isCommander = form === 'commander';
   const judged = loyal.filter(({ id }) => !isCommander || id !== 0);
   const same = isCommander ? 'IC1' : 'agreement';
@@ -37,7 +37,7 @@ export function brokenBy(
   }
   const decided = judged.filter(({ decisions }) => decisions.length > 0);
   const [first] = decided;
-  const other = decided.find(({ decisions }) => !isSame(decisions[0], first?.decisions[0]));
+  const other = decided.find(({ decisions }) => !deepEqual(decisions[0], first?.decisions[0]));
   if (first && other) {
     const [one, two] = [first, other].map(({ decisions }) => text(decisions[0]));
     const why = `Nodes ${first.id} and ${other.id} are loyal, and decide ${one} and ${two}.`;

@@ -1,15 +1,15 @@
-import { isSame } from '../../model/value.js';
-import { type Sight, viewOf } from '../view.js';
-import { type Broken, brokenBy } from './conditions.js';
-import { COINS, type Question } from './question.js';
-import { byReplay, byRun, type RealRun, type RealScenario } from './real-run.js';
-import { type RingPlace, realSystem } from './ring.js';
-import { isOver, type Synchronous } from './synchronous.js';
+import { deepEqual } from '../../model/value.js';
+import { type Observation, viewOf } from '../view.js';
+import { findViolation, type Violation } from './conditions.js';
+import { COIN_SEQUENCES, type Problem } from './question.js';
+import { type RealRun, type RealScenario, replayScenario, runScenario } from './real-run.js';
+import { buildRealSystem, type RingPlace } from './ring.js';
+import { isOver, type SynchronousRun } from './synchronous.js';
 
 /** A part of the ring: these places are loyal, and who is missing in the real system is a traitor. */
 interface Part {
   readonly places: readonly RingPlace[];
-  readonly ring: Synchronous;
+  readonly ring: SynchronousRun;
   readonly loyal: readonly number[];
 }
 
@@ -19,19 +19,19 @@ interface Part {
  * By `run`, if the loyal nodes see the same as in the ring then, up to the order of what comes at the same time, and that breaks a
  * condition. Else by `replay`, in the order of the ring.
  */
-export function inReality(
-  question: Question,
+export function verifyScenario(
+  question: Problem,
   part: Part,
-): { readonly real: RealRun; readonly broken: Broken | null } {
+): { readonly real: RealRun; readonly broken: Violation | null } {
   const scenario = realScenario(question, part);
   // Only where all coins show the same does it not matter whose turn it is to toss; whose random timer is set always matters.
-  if (question.face === COINS[0] && !part.ring.hasRandomTimers) {
-    const real = byRun(scenario);
+  if (question.face === COIN_SEQUENCES[0] && !part.ring.hasRandomTimers) {
+    const real = runScenario(scenario);
     const broken = brokenIn(real, question, part);
     if (broken !== null && (real.forges || differing(real, part, inAnyOrder) === undefined))
       return { real, broken };
   }
-  const real = byReplay(scenario);
+  const real = replayScenario(scenario);
   const different = real.forges ? undefined : differing(real, part, (view) => view);
   // On this the proof rests, so it is looked at each time.
   if (different !== undefined) {
@@ -42,14 +42,14 @@ export function inReality(
 
 /** Each traitor says to each loyal node what that one hears in the ring from a node with the traitor's number. */
 function realScenario(
-  { protocol, nodes, form, maxEvents, face, signers }: Question,
+  { protocol, nodes, form, maxEvents, face, signers }: Problem,
   { places, ring, loyal }: Part,
 ): RealScenario {
   const idOf = (at: number) => (places[at] as RingPlace).id;
   const ids = loyal.map(idOf);
   const inputOf = (id: number) => places[loyal[ids.indexOf(id)] ?? 0]?.input ?? 0;
   return {
-    system: (byzantine) => realSystem(protocol, nodes, form, inputOf, byzantine),
+    system: (byzantine) => buildRealSystem(protocol, nodes, form, inputOf, byzantine),
     nodes,
     loyal: ids,
     speeches: ring.speeches
@@ -63,15 +63,19 @@ function realScenario(
   };
 }
 
-function brokenIn({ run }: RealRun, { form, nodes }: Question, { places, ring, loyal }: Part): Broken | null {
+function brokenIn(
+  { run }: RealRun,
+  { form, nodes }: Problem,
+  { places, ring, loyal }: Part,
+): Violation | null {
   const ends = loyal.map((at) => {
     const { id, input } = places[at] as RingPlace;
     return { id, input, decisions: run.end.nodes[id]?.decisions ?? [] };
   });
-  return brokenBy(form, ends, isOver(ring), nodes - loyal.length);
+  return findViolation(form, ends, isOver(ring), nodes - loyal.length);
 }
 
-type View = readonly Sight[];
+type View = readonly Observation[];
 
 const inAnyOrder = (view: View): View =>
   view
@@ -92,7 +96,7 @@ function differing(
     const [real, there] = [later(viewOf(run, idOf(place))), later(ring.views[place] as View)];
     // The real run is over when its own nodes have decided; others of the ring may take longer.
     const length = Math.min(real.length, there.length);
-    return !isSame(real.slice(0, length), there.slice(0, length));
+    return !deepEqual(real.slice(0, length), there.slice(0, length));
   });
   return at === undefined ? undefined : idOf(at);
 }

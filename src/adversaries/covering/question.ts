@@ -8,7 +8,7 @@ export type Form = 'consensus' | 'commander' | 'weak';
 export type Face = (id: number, toss: number) => number;
 
 /** What is to be defeated, and how the coins fall. */
-export interface Question {
+export interface Problem {
   readonly protocol: Roles;
   readonly nodes: number;
   readonly form: Form;
@@ -18,7 +18,7 @@ export interface Question {
 }
 
 /** Ways for coins to fall: one after the other, until the protocol ends. */
-export const COINS: readonly Face[] = [
+export const COIN_SEQUENCES: readonly Face[] = [
   () => 0,
   () => 1,
   (_, toss) => toss % 2,

@@ -6,8 +6,8 @@ import type { Signers } from '../../model/signers.js';
 import type { System } from '../../model/system.js';
 import type { Value } from '../../model/value.js';
 import { rerun, type Witness } from '../refutation.js';
-import { forgedIn } from './signatures.js';
-import { type Place, type Speech, synchronous } from './synchronous.js';
+import { findForgeries } from './signatures.js';
+import { type Place, runSynchronously, type SentMessage } from './synchronous.js';
 
 /** A scenario in the real system. */
 export interface RealScenario {
@@ -17,7 +17,7 @@ export interface RealScenario {
   /** The real numbers of the loyal nodes. */
   readonly loyal: readonly number[];
   /** What the traitors say in the ring to these nodes: `to` is a real number here. */
-  readonly speeches: readonly Speech[];
+  readonly speeches: readonly SentMessage[];
   /** When the ring was looked at, in ms; Infinity where nothing more happens in it. */
   readonly until: number;
   readonly maxEvents: number;
@@ -35,7 +35,7 @@ export interface RealRun {
 }
 
 /** By `run`: traitors are nodes that say at the right times what they have learnt by heart. All coins show 0. */
-export const byRun = (scenario: RealScenario): RealRun =>
+export const runScenario = (scenario: RealScenario): RealRun =>
   withoutForging(scenario, (speeches) => {
     const traitors = traitorsIn(scenario).map((id) => [
       id,
@@ -56,7 +56,7 @@ export const byRun = (scenario: RealScenario): RealRun =>
  * By `replay`, where a protocol minds in which order it sees what comes at the same time: in that of the ring. Each message takes its
  * time, and each timer too.
  */
-export const byReplay = (scenario: RealScenario): RealRun =>
+export const replayScenario = (scenario: RealScenario): RealRun =>
   withoutForging(scenario, (speeches) => {
     const { loyal, nodes, until, maxEvents, face } = scenario;
     const traitors = traitorsIn(scenario);
@@ -70,7 +70,7 @@ export const byReplay = (scenario: RealScenario): RealRun =>
       }),
     );
     const told = speeches.map((speech) => ({ ...speech, to: loyal.indexOf(speech.to) }));
-    const timed = synchronous(places, maxEvents * nodes, told)
+    const timed = runSynchronously(places, maxEvents * nodes, told)
       .happenings.filter(({ time }) => time <= until)
       .flatMap(({ time, place, event, faces, isQuiet }): { time: number; move: Move }[] => {
         const node = loyal[place] as number;
@@ -111,19 +111,19 @@ const traitorsIn = ({ nodes, loyal }: RealScenario): number[] =>
 /** Traitors can say anything, except what only a loyal node can sign and has not signed. */
 function withoutForging(
   scenario: RealScenario,
-  witnessOf: (speeches: readonly Speech[]) => Witness,
+  witnessOf: (speeches: readonly SentMessage[]) => Witness,
 ): RealRun {
   for (let { speeches } = scenario; ; ) {
     const witness = witnessOf(speeches);
     const run = rerun(witness);
-    const forged = new Set(forgedIn(run, speeches, scenario.signers));
+    const forged = new Set(findForgeries(run, speeches, scenario.signers));
     if (forged.size === 0) return { run, witness, forges: speeches.length < scenario.speeches.length };
     speeches = speeches.filter((speech) => !forged.has(speech));
   }
 }
 
 /** A traitor: it says that at those times, whatever it hears. */
-function reciting(speeches: readonly Speech[]): AnyRole {
+function reciting(speeches: readonly SentMessage[]): AnyRole {
   const times = [...new Set(speeches.map(({ time }) => time))];
   const saidAt = (now: number) =>
     speeches

@@ -1,6 +1,6 @@
 import { system } from '../../model/system.js';
 import type { Roles } from '../refutation.js';
-import type { Form, Question } from './question.js';
+import type { Form, Problem } from './question.js';
 import type { Place } from './synchronous.js';
 
 /*
@@ -29,12 +29,12 @@ export interface RingPlace extends Place {
  *
  * @param inputOf the input of all nodes of a copy. Default: 0 in the first half of the copies, and 1 in the others
  */
-export function ringOf(
-  { protocol: role, nodes, form, face }: Question,
+export function buildRing(
+  { protocol: role, nodes, form, face }: Problem,
   copies: number,
   inputOf: (copy: number) => 0 | 1 = (copy) => (copy < copies / 2 ? 0 : 1),
 ): RingPlace[] {
-  const systems = ([0, 1] as const).map((input) => realSystem(role, nodes, form, () => input));
+  const systems = ([0, 1] as const).map((input) => buildRealSystem(role, nodes, form, () => input));
   return Array.from({ length: copies * nodes }, (_, at) => {
     const [copy, id] = [Math.floor(at / nodes), at % nodes];
     const group = groupOf(id, nodes);
@@ -56,7 +56,7 @@ export function ringOf(
 }
 
 /** The system itself, where everybody is loyal or somebody is not. */
-export const realSystem = (
+export const buildRealSystem = (
   role: Roles,
   nodes: number,
   form: Form,
@@ -77,7 +77,7 @@ export const realSystem = (
  *
  * @returns for each, the places of the loyal nodes, in the order of the ring
  */
-export function scenariosOf(ring: readonly RingPlace[], form: Form): (readonly number[])[] {
+export function listScenarios(ring: readonly RingPlace[], form: Form): (readonly number[])[] {
   const copies = (ring.at(-1) as RingPlace).copy + 1;
   const groups = (...wanted: readonly (readonly [Group, number])[]) =>
     wanted.flatMap(([group, copy]) =>

@@ -1,7 +1,7 @@
 import type { Run } from '../../engines/run.js';
 import type { Signers } from '../../model/signers.js';
 import type { Value } from '../../model/value.js';
-import type { Speech } from './synchronous.js';
+import type { SentMessage } from './synchronous.js';
 
 /**
  * The signatures in a message, at any depth. What only looks like one is none: anybody can write it.
@@ -9,28 +9,28 @@ import type { Speech } from './synchronous.js';
  * @example
  * signaturesIn({ type: 'Order', bit: 1, by: ['0 signs 1'] }, new Map([['0 signs 1', 0]]))   // ['0 signs 1']
  */
-export function signaturesIn(message: Value, signers: Signers): string[] {
+export function findSignatures(message: Value, signers: Signers): string[] {
   if (typeof message === 'string') return signers.has(message) ? [message] : [];
   if (typeof message !== 'object' || message === null) return [];
-  return Object.values(message).flatMap((part) => signaturesIn(part as Value, signers));
+  return Object.values(message).flatMap((part) => findSignatures(part as Value, signers));
 }
 
 /** What traitors cannot say in a run: it holds the signature of a loyal node that none of them has seen by then. */
-export function forgedIn(
+export function findForgeries(
   { byzantine, messages }: Run,
-  speeches: readonly Speech[],
+  speeches: readonly SentMessage[],
   signers: Signers,
-): Speech[] {
+): SentMessage[] {
   if (signers.size === 0) return [];
   const seen = new Map<string, number>();
   for (const { to, from, arrived, message } of messages) {
     if (arrived === null || byzantine.includes(from) || !byzantine.includes(to)) continue;
-    for (const signature of signaturesIn(message, signers)) {
+    for (const signature of findSignatures(message, signers)) {
       if (!seen.has(signature)) seen.set(signature, arrived);
     }
   }
   return speeches.filter(({ message, time }) =>
-    signaturesIn(message, signers).some(
+    findSignatures(message, signers).some(
       (signature) =>
         !byzantine.includes(signers.get(signature) as number) && (seen.get(signature) ?? Infinity) > time,
     ),

@@ -1,9 +1,9 @@
-import { sameDelays } from '../../engines/same-delays.js';
-import { mayShow, type NodeEvent, type Toss } from '../../model/event.js';
+import { createPairedDelays } from '../../engines/same-delays.js';
+import { isPossibleFace, type NodeEvent, type Toss } from '../../model/event.js';
 import { type Local, localStep, UNSTARTED } from '../../model/step.js';
 import type { System } from '../../model/system.js';
-import { canonicalText, type Value } from '../../model/value.js';
-import type { Sight } from '../view.js';
+import { canonicalJson, type Value } from '../../model/value.js';
+import type { Observation } from '../view.js';
 
 /** A node somewhere in a network of any shape: which one of the real system it takes itself for. */
 export interface Place {
@@ -17,7 +17,7 @@ export interface Place {
 }
 
 /** A message from a place, or from a traitor who is at none. */
-export interface Speech {
+export interface SentMessage {
   readonly time: number;
   /** The real node that it comes from, as the receiver sees it. */
   readonly from: number;
@@ -28,7 +28,7 @@ export interface Speech {
 }
 
 /** Something that has happened, with what the tosses of that step showed. */
-export interface Happening {
+export interface HandledEvent {
   readonly time: number;
   readonly place: number;
   readonly event: NodeEvent;
@@ -37,12 +37,12 @@ export interface Happening {
   readonly isQuiet: boolean;
 }
 
-export interface Synchronous {
+export interface SynchronousRun {
   readonly locals: readonly Local[];
   /** What each place has seen, as {@link viewOf} has it of a run. */
-  readonly views: readonly (readonly Sight[])[];
-  readonly speeches: readonly Speech[];
-  readonly happenings: readonly Happening[];
+  readonly views: readonly (readonly Observation[])[];
+  readonly speeches: readonly SentMessage[];
+  readonly happenings: readonly HandledEvent[];
   /** Whether anybody has tossed a coin, or set a timer with a random delay. */
   readonly tosses: boolean;
   readonly hasRandomTimers: boolean;
@@ -56,7 +56,7 @@ export interface Synchronous {
 }
 
 /** Whether who has not decided never will. Where coins are tossed, nothing goes round for ever for certain. */
-export const isOver = ({ end, tosses }: Synchronous): boolean =>
+export const isOver = ({ end, tosses }: SynchronousRun): boolean =>
   end !== 'cut' && !(end === 'circle' && tosses);
 
 /** How long a message takes, in ms: as in a network without options. */
@@ -72,21 +72,21 @@ const MOMENTS_BEFORE_CIRCLES = 32;
  *
  * @param told what traitors say
  */
-export function synchronous(
+export function runSynchronously(
   places: readonly Place[],
   maxEvents: number,
-  told: readonly Speech[] = [],
-): Synchronous {
+  told: readonly SentMessage[] = [],
+): SynchronousRun {
   const locals: Local[] = places.map(() => UNSTARTED);
-  const views: Sight[][] = places.map(() => []);
-  const speeches: Speech[] = [];
-  const happenings: Happening[] = [];
+  const views: Observation[][] = places.map(() => []);
+  const speeches: SentMessage[] = [];
+  const happenings: HandledEvent[] = [];
   const tossed = places.map(() => 0);
   const timers = places.map(() => new Map<string, number>());
   // Nodes with the same number must not be told apart by chance.
-  const delayOf = places.map(() => sameDelays(1));
+  const delayOf = places.map(() => createPairedDelays(1));
   let hasRandomTimers = false;
-  let arriving: Speech[] = [...told];
+  let arriving: SentMessage[] = [...told];
   let left = maxEvents;
   let time = 0;
 
@@ -100,7 +100,7 @@ export function synchronous(
       // A toss may lead to the next one for ever.
       if (left-- <= 0) return;
       const { after, effects, calls } = localStep(system, id, locals[at] as Local, now);
-      for (const call of calls) (views[at] as Sight[]).push({ time, what: sightOf(call.event) });
+      for (const call of calls) (views[at] as Observation[]).push({ time, what: sightOf(call.event) });
       locals[at] = after;
       isQuiet = now.event === 'start' && effects.length === 0 && after.decisions.length === 0;
       for (const effect of effects) {
@@ -127,7 +127,7 @@ export function synchronous(
       if (toss !== undefined) {
         const wanted = Math.min(face(tossed[at] as number), toss.sides - 1);
         (tossed[at] as number)++;
-        faces.push(mayShow(toss, wanted) ? wanted : 1 - wanted);
+        faces.push(isPossibleFace(toss, wanted) ? wanted : 1 - wanted);
         now = { event: 'toss', name: toss.name, face: faces.at(-1) as number };
       }
     }
@@ -135,7 +135,7 @@ export function synchronous(
   };
 
   const situation = (): string =>
-    canonicalText(
+    canonicalJson(
       [
         locals as unknown as Value,
         timers.map((running) => [...running].map(([name, due]) => [name, due - time])),
@@ -144,7 +144,7 @@ export function synchronous(
       'a situation',
     );
 
-  const ended = (end: Synchronous['end']): Synchronous => {
+  const ended = (end: SynchronousRun['end']): SynchronousRun => {
     const tosses = hasRandomTimers || tossed.some((count) => count > 0);
     return { locals, views, speeches, happenings, tosses, hasRandomTimers, time, end };
   };

@@ -9,7 +9,7 @@ import type { Activity } from './activity.js';
  * @param activity records the starts that count as done
  * @throws ProtocolError where a start breaks a rule
  */
-export function beginningOf(system: System, activity?: Activity): readonly Local[] {
+export function initialLocals(system: System, activity?: Activity): readonly Local[] {
   return system.roles.map((_, node) => {
     const { after, effects, calls } = localStep(system, node, UNSTARTED, { event: 'start' });
     if (effects.length > 0 || after.decisions.length > 0) return UNSTARTED;

@@ -1,16 +1,16 @@
-import { type Effect, mayShow, type NodeEvent, type Toss } from '../../model/event.js';
-import { kept } from '../../model/kept.js';
+import { type Effect, isPossibleFace, type NodeEvent, type Toss } from '../../model/event.js';
+import { freezeCanonical } from '../../model/kept.js';
 import { type HandlerCall, type Local, localStep, UNSTARTED } from '../../model/step.js';
 import type { System } from '../../model/system.js';
-import { FRAME } from '../../model/value.js';
-import { checkFaces } from '../faces.js';
+import { WRAPPER_DEPTH } from '../../model/value.js';
+import { checkTossSides } from '../faces.js';
 import type { Activity } from './activity.js';
-import { beginningOf } from './beginning.js';
+import { initialLocals } from './beginning.js';
 import { Channels } from './channels.js';
 import type { PendingEvent } from './pending-event.js';
 
 /** What a transition does, in numbers: the node's next local state, and how the pending events change. */
-export interface Change {
+export interface LocalTransition {
   readonly next: number;
   /** The messages sent; one that was sent twice is there twice. */
   readonly sends: readonly number[];
@@ -63,7 +63,7 @@ export class Behaviour {
   private readonly localNumbers: readonly Map<string, number>[];
   private readonly pendingNumbers = new Map<string, number>();
   /** For each node and local state, what it does on each event seen so far. */
-  private readonly known: readonly Map<number, readonly Change[] | null>[][];
+  private readonly known: readonly Map<number, readonly LocalTransition[] | null>[][];
 
   constructor(system: System, activity?: Activity) {
     this.activity = activity;
@@ -73,7 +73,7 @@ export class Behaviour {
     this.timers = this.locals.map(() => []);
     this.localNumbers = this.locals.map(() => new Map());
     this.known = this.locals.map(() => []);
-    this.beginning = beginningOf(system, activity).map((local, node) => this.local(node, local));
+    this.beginning = initialLocals(system, activity).map((local, node) => this.local(node, local));
   }
 
   /** The local states that have these numbers, one for each node. */
@@ -87,8 +87,8 @@ export class Behaviour {
    *
    * @throws ProtocolError where a handler breaks a rule
    */
-  changes(node: number, local: number, event: number): readonly Change[] | null {
-    const row = this.known[node] as Map<number, readonly Change[] | null>[];
+  changes(node: number, local: number, event: number): readonly LocalTransition[] | null {
+    const row = this.known[node] as Map<number, readonly LocalTransition[] | null>[];
     row[local] ??= new Map();
     const known = row[local];
     let changes = known.get(event);
@@ -100,14 +100,14 @@ export class Behaviour {
   }
 
   /** Records that a search took a change. Computing one is not enough: scouting also computes some that no search takes. */
-  record(node: number, { calls, sends, runs }: Change): void {
+  record(node: number, { calls, sends, runs }: LocalTransition): void {
     for (const call of calls) this.activity?.record(node, call);
     for (const pending of sends) this.scheduled.add(pending);
     for (const pending of runs) this.scheduled.add(pending);
   }
 
   /** Whether recording a change would add anything. */
-  isNew(node: number, { calls, sends, runs }: Change): boolean {
+  isNew(node: number, { calls, sends, runs }: LocalTransition): boolean {
     return (
       this.keepNew(node, calls).length > 0 ||
       [...sends, ...runs].some((pending) => !this.scheduled.has(pending))
@@ -129,7 +129,7 @@ export class Behaviour {
     }
   }
 
-  private work(node: number, before: Local, event: number): readonly Change[] | null {
+  private work(node: number, before: Local, event: number): readonly LocalTransition[] | null {
     if (!canHappen(before, event)) return null;
     const what = OTHERS[event] ?? (this.pendingEvents[event] as PendingEvent).event;
     const step = localStep(this.system, node, before, what);
@@ -148,7 +148,7 @@ export class Behaviour {
   }
 
   /** Applies the effects in order, and branches at each toss into every face that it may show. */
-  private afterTosses(node: number, after: Local, soFar: SoFar): readonly Change[] {
+  private afterTosses(node: number, after: Local, soFar: SoFar): readonly LocalTransition[] {
     const sends = [...soFar.sends];
     const timers = new Map(soFar.timers);
     const tosses: Toss[] = [];
@@ -172,10 +172,10 @@ export class Behaviour {
         { next, sends, runs: running(true), stops: running(false), faces: soFar.faces, calls: soFar.calls },
       ];
     }
-    checkFaces('explore looks at every face of a toss', node, first);
+    checkTossSides('explore looks at every face of a toss', node, first);
     const faces = Array.from({ length: first.sides }, (_, face) => face);
     return faces
-      .filter((face) => mayShow(first, face))
+      .filter((face) => isPossibleFace(first, face))
       .flatMap((face) => {
         const step = localStep(this.system, node, after, { event: 'toss', name: first.name, face });
         const waiting = [...others, ...step.effects];
@@ -195,7 +195,7 @@ export class Behaviour {
     const numbers = this.localNumbers[node] as Map<string, number>;
     const { decisions, started, state, up } = local;
     // In the order in which they are kept.
-    const same = kept({ decisions, started, state, up }, 'local', FRAME);
+    const same = freezeCanonical({ decisions, started, state, up }, 'local', WRAPPER_DEPTH);
     const text = JSON.stringify(same);
     let number = numbers.get(text);
     if (number === undefined) {
@@ -210,7 +210,7 @@ export class Behaviour {
 
   /** The number of a pending event. */
   pending(pending: PendingEvent): number {
-    const same = kept(pending, 'a pending event', FRAME);
+    const same = freezeCanonical(pending, 'a pending event', WRAPPER_DEPTH);
     const text = JSON.stringify(same);
     let number = this.pendingNumbers.get(text);
     if (number === undefined) {

@@ -1,6 +1,6 @@
 import { ArgumentError, ProtocolError } from '../../model/errors.js';
 import type { Move } from './move.js';
-import { pathTo } from './path.js';
+import { reconstructPath } from './path.js';
 import type { Search } from './search.js';
 
 /**
@@ -10,16 +10,16 @@ import type { Search } from './search.js';
  * @throws ArgumentError where a property or the constraint fails
  * @throws ProtocolError where a handler breaks a rule
  */
-export function advanceOrTell(search: Search, most: number): void {
+export function advanceWithTrace(search: Search, most: number): void {
   try {
     search.advance(most);
   } catch (error) {
     if (error instanceof ArgumentError && search.asking !== undefined) {
-      const moves = pathTo(search, search.asking);
+      const moves = reconstructPath(search, search.asking);
       throw new ArgumentError(`${error.message}${cameBy(moves)}`, { cause: error });
     }
     if (!(error instanceof ProtocolError)) throw error;
-    const moves = pathTo(search, search.number);
+    const moves = reconstructPath(search, search.number);
     throw new ProtocolError(error.node, error.handler, `${error.problem}${cameBy(moves)}`, { cause: error });
   }
 }

@@ -3,7 +3,7 @@ import type { PendingEvent } from './pending-event.js';
 /**
  * The loss or duplication of one message of a channel: which message, its place from the head, and the content afterwards.
  */
-export interface Fault {
+export interface ChannelFault {
   readonly pending: number;
   readonly place: number;
   readonly left: number;
@@ -22,8 +22,8 @@ export class Channels {
   /** For each channel its contents so far, by number; and the numbers, by content. */
   private readonly contents: (readonly number[])[][] = [];
   private readonly known: Map<string, number>[] = [];
-  private readonly lost: (readonly Fault[])[][] = [];
-  private readonly doubled: (readonly Fault[])[][] = [];
+  private readonly lost: (readonly ChannelFault[])[][] = [];
+  private readonly doubled: (readonly ChannelFault[])[][] = [];
 
   /** @param pendingEvents the messages, by number */
   constructor(pendingEvents: readonly PendingEvent[]) {
@@ -77,8 +77,8 @@ export class Channels {
   }
 
   /** The ways to lose one message, each different one once. */
-  losses(channel: number, content: number): readonly Fault[] {
-    const lost = this.lost[channel] as (readonly Fault[])[];
+  losses(channel: number, content: number): readonly ChannelFault[] {
+    const lost = this.lost[channel] as (readonly ChannelFault[])[];
     lost[content] ??= this.faults(channel, content, (held, place) => held.toSpliced(place, 1));
     return lost[content];
   }
@@ -87,8 +87,8 @@ export class Channels {
    * The ways to duplicate one message, each different one once. The copy comes right behind the message, as in a run,
    * where both are sent at the same time.
    */
-  doubles(channel: number, content: number): readonly Fault[] {
-    const doubled = this.doubled[channel] as (readonly Fault[])[];
+  doubles(channel: number, content: number): readonly ChannelFault[] {
+    const doubled = this.doubled[channel] as (readonly ChannelFault[])[];
     doubled[content] ??= this.faults(channel, content, (held, place) =>
       held.toSpliced(place, 0, held[place] as number),
     );
@@ -99,9 +99,9 @@ export class Channels {
     channel: number,
     content: number,
     after: (held: readonly number[], place: number) => readonly number[],
-  ): readonly Fault[] {
+  ): readonly ChannelFault[] {
     const held = this.content(channel, content);
-    const faults: Fault[] = [];
+    const faults: ChannelFault[] = [];
     held.forEach((pending, place) => {
       // Of equal messages next to each other it does not matter which is lost or duplicated.
       if (place > 0 && pending === held[place - 1]) return;

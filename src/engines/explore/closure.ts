@@ -1,14 +1,14 @@
 import { ArgumentError, ProtocolError } from '../../model/errors.js';
 import type { System } from '../../model/system.js';
-import { Behaviour, type Change, CRASH, RECOVER, START } from './behaviour.js';
-import { liesOf } from './lies.js';
-import type { Rules } from './rules.js';
+import { Behaviour, CRASH, type LocalTransition, RECOVER, START } from './behaviour.js';
+import { listByzantineMessages } from './lies.js';
+import type { FaultRules } from './rules.js';
 
 /**
  * What a node does in a local state on an event: null where it cannot happen, 'breaks' where a handler broke a rule.
  * That is no error yet, since the search may never get there.
  */
-export type Answer = readonly Change[] | null | 'breaks';
+export type StepResult = readonly LocalTransition[] | null | 'breaks';
 
 /**
  * An over-approximation of what each node can do: it assumes that any message may arrive at any time, in any order, any
@@ -21,18 +21,18 @@ export interface Closure {
   readonly behaviour: Behaviour;
   /** For each node the events that may happen to it. */
   readonly events: readonly (readonly number[])[];
-  readonly answer: (node: number, local: number, event: number) => Answer;
+  readonly answer: (node: number, local: number, event: number) => StepResult;
   /** Messages that may be pending without having been sent: those of Byzantine nodes. */
   readonly lies: readonly number[];
 }
 
 /** The changes of an answer; none where the event cannot happen or the handler fails. */
-export const changesOf = (answer: Answer): readonly Change[] =>
+export const transitionsOf = (answer: StepResult): readonly LocalTransition[] =>
   answer === null || answer === 'breaks' ? [] : answer;
 
 /** The change of an answer with exactly one. */
-export const single = (answer: Answer): Change | undefined => {
-  const changes = changesOf(answer);
+export const onlyTransition = (answer: StepResult): LocalTransition | undefined => {
+  const changes = transitionsOf(answer);
   return changes.length === 1 ? changes[0] : undefined;
 };
 
@@ -44,10 +44,14 @@ const MOST_STEPS = 50_000;
  *
  * @returns a text that says why not, where there is no end
  */
-export function closureOf(system: System, rules: Rules, most: number = MOST_STEPS): Closure | string {
+export function computeClosure(
+  system: System,
+  rules: FaultRules,
+  most: number = MOST_STEPS,
+): Closure | string {
   const behaviour = new Behaviour(system);
-  const lies = liesOf(behaviour, rules);
-  const answers: Map<number, Answer>[][] = behaviour.locals.map(() => []);
+  const lies = listByzantineMessages(behaviour, rules);
+  const answers: Map<number, StepResult>[][] = behaviour.locals.map(() => []);
   const events = behaviour.locals.map((_, node) => {
     const crashing = rules.crashing.includes(node);
     const faults = [
@@ -67,30 +71,30 @@ export function closureOf(system: System, rules: Rules, most: number = MOST_STEP
     for (const [node, locals] of behaviour.locals.entries()) {
       const own = events[node] as number[];
       for (let local = 1; local < locals.length; local++) {
-        const row = answerRow(answers[node] as Map<number, Answer>[], local);
+        const row = answerRow(answers[node] as Map<number, StepResult>[], local);
         // Rows are filled from the left, so missing entries are at the end.
         for (let i = row.size; i < own.length; i++) {
           const event = own[i] as number;
           const answer = attempt(() => behaviour.changes(node, local, event));
           row.set(event, answer);
-          steps += Math.max(1, changesOf(answer).length);
+          steps += Math.max(1, transitionsOf(answer).length);
           if (steps > most) return endless(behaviour, most);
         }
       }
     }
   }
-  const answer = (node: number, local: number, event: number): Answer =>
+  const answer = (node: number, local: number, event: number): StepResult =>
     answers[node]?.[local]?.get(event) ?? null;
   return { behaviour, events, answer, lies };
 }
 
-function answerRow(rows: Map<number, Answer>[], local: number): Map<number, Answer> {
+function answerRow(rows: Map<number, StepResult>[], local: number): Map<number, StepResult> {
   rows[local] ??= new Map();
   return rows[local];
 }
 
 /** A handler may fail here in a combination of state and event that never happens in a run. */
-function attempt(work: () => readonly Change[] | null): Answer {
+function attempt(work: () => readonly LocalTransition[] | null): StepResult {
   try {
     return work();
   } catch (error) {
@@ -110,28 +114,28 @@ function endless({ locals }: Behaviour, most: number): string {
 }
 
 /** A local state that leads to another, and the event by which it does. */
-export interface Way {
+export interface IncomingStep {
   readonly from: number;
   readonly event: number;
 }
 
 /** For each local state of a node the steps that lead to it. */
-export function waysTo({ behaviour, events, answer }: Closure, node: number): Way[][] {
+export function listIncomingSteps({ behaviour, events, answer }: Closure, node: number): IncomingStep[][] {
   const locals = behaviour.locals[node] as readonly unknown[];
-  const ways: Way[][] = locals.map(() => []);
+  const ways: IncomingStep[][] = locals.map(() => []);
   for (let from = 1; from < locals.length; from++) {
     for (const event of events[node] as readonly number[]) {
-      for (const { next } of changesOf(answer(node, from, event))) ways[next]?.push({ from, event });
+      for (const { next } of transitionsOf(answer(node, from, event))) ways[next]?.push({ from, event });
     }
   }
   return ways;
 }
 
 /** These local states, and all from which one of them can be reached by steps that may be taken. */
-export function leadingTo(
-  ways: readonly (readonly Way[])[],
+export function findAncestors(
+  ways: readonly (readonly IncomingStep[])[],
   these: Iterable<number>,
-  mayTake: (way: Way) => boolean = () => true,
+  mayTake: (way: IncomingStep) => boolean = () => true,
 ): Set<number> {
   const found = new Set(these);
   for (const local of found) {
@@ -141,7 +145,7 @@ export function leadingTo(
 }
 
 /** Translates the numbers of a search's behaviour into those of the closure. */
-export function translator(
+export function createTranslator(
   closure: Closure,
   from: Behaviour,
 ): {

@@ -1,8 +1,15 @@
-import { type Change, CRASH, START } from './behaviour.js';
-import { type Closure, changesOf, leadingTo, single, type Way, waysTo } from './closure.js';
-import { components } from './components.js';
+import { CRASH, type LocalTransition, START } from './behaviour.js';
+import {
+  type Closure,
+  findAncestors,
+  type IncomingStep,
+  listIncomingSteps,
+  onlyTransition,
+  transitionsOf,
+} from './closure.js';
+import { stronglyConnectedComponents } from './components.js';
 import { isMessage, type PendingEvent } from './pending-event.js';
-import { type Allowed, sendable, type Together } from './together.js';
+import { type AllowedLocals, createJointReachability, type JointlyReachable } from './together.js';
 
 /**
  * Finds the deliveries that commute with everything that can happen before them.
@@ -28,7 +35,7 @@ import { type Allowed, sendable, type Together } from './together.js';
  * @param decisionsOnly whether all properties are about decisions
  * @returns whether it is enough to deliver a message to its node in a local state, in the closure's numbers
  */
-export function commutingDeliveries(
+export function findCommutingDeliveries(
   closure: Closure,
   decisionsOnly: boolean,
 ): {
@@ -38,8 +45,8 @@ export function commutingDeliveries(
   readonly enough: number;
 } {
   const { behaviour, events } = closure;
-  const underWay = sendable(closure);
-  const ways = [...behaviour.locals.keys()].map((node) => waysTo(closure, node));
+  const underWay = createJointReachability(closure);
+  const ways = [...behaviour.locals.keys()].map((node) => listIncomingSteps(closure, node));
   const found = new Map<number, ReadonlySet<number>>();
   let [pairs, enough] = [0, 0];
   for (const node of behaviour.locals.keys()) {
@@ -49,7 +56,7 @@ export function commutingDeliveries(
       const can = localsOf(closure, node).filter((local) => closure.answer(node, local, message) !== null);
       const unsafe = unsafeFor(closure, node, message, ways, underWay, decisionsOnly);
       const safe = can.filter((local) => {
-        const step = single(closure.answer(node, local, message));
+        const step = onlyTransition(closure.answer(node, local, message));
         if (step === undefined || unsafe.has(local)) return false;
         return step.sends.length === 0 || parts[step.next] !== parts[local];
       });
@@ -71,18 +78,18 @@ function unsafeFor(
   closure: Closure,
   node: number,
   message: number,
-  ways: readonly (readonly (readonly Way[])[])[],
-  underWay: ReturnType<typeof sendable>,
+  ways: readonly (readonly (readonly IncomingStep[])[])[],
+  underWay: ReturnType<typeof createJointReachability>,
   decisionsOnly: boolean,
 ): Set<number> {
   const { events, answer } = closure;
   const senderMay = allowedForSender(closure, message, ways);
-  const own = ways[node] as readonly (readonly Way[])[];
+  const own = ways[node] as readonly (readonly IncomingStep[])[];
   // Not all local states and events of the closure can occur together: those that can while the message waits are
   // worked out more exactly.
-  const met = new Map<number, Together | undefined>();
-  const togetherIn = (local: number): Together | undefined => {
-    if (!met.has(local)) met.set(local, underWay(senderMay.with(node, leadingTo(own, [local]))));
+  const met = new Map<number, JointlyReachable | undefined>();
+  const togetherIn = (local: number): JointlyReachable | undefined => {
+    if (!met.has(local)) met.set(local, underWay(senderMay.with(node, findAncestors(own, [local]))));
     return met.get(local);
   };
   const isPossible = (local: number, event: number): boolean => {
@@ -92,22 +99,23 @@ function unsafeFor(
   };
   const others = (events[node] as readonly number[]).filter((event) => event !== message);
   const inConflict = localsOf(closure, node).filter((local) => {
-    const step = single(answer(node, local, message));
+    const step = onlyTransition(answer(node, local, message));
     if (step === undefined || !(decisionsOnly || step.next === local)) return isPossible(local, START);
     return others.some((event) => !commute(closure, node, local, message, event) && isPossible(local, event));
   });
-  return leadingTo(own, inConflict, ({ from, event }) => event !== message && isPossible(from, event));
+  return findAncestors(own, inConflict, ({ from, event }) => event !== message && isPossible(from, event));
 }
 
 /** For each local state the number of its strongly connected component. */
 function partsOf({ behaviour, events, answer }: Closure, node: number): number[] {
   const edges = (behaviour.locals[node] as readonly unknown[]).map((_, local) =>
     (events[node] as readonly number[]).flatMap((event) =>
-      changesOf(answer(node, local, event)).map(({ next }) => next),
+      transitionsOf(answer(node, local, event)).map(({ next }) => next),
     ),
   );
   const part: number[] = [];
-  for (const [number, those] of components(edges).entries()) for (const local of those) part[local] = number;
+  for (const [number, those] of stronglyConnectedComponents(edges).entries())
+    for (const local of those) part[local] = number;
   return part;
 }
 
@@ -118,15 +126,15 @@ function partsOf({ behaviour, events, answer }: Closure, node: number): number[]
 function allowedForSender(
   closure: Closure,
   message: number,
-  ways: readonly (readonly (readonly Way[])[])[],
-): Allowed {
+  ways: readonly (readonly (readonly IncomingStep[])[])[],
+): AllowedLocals {
   const { behaviour, events, answer, lies } = closure;
-  const anywhere: Allowed = behaviour.locals.map(() => undefined);
+  const anywhere: AllowedLocals = behaviour.locals.map(() => undefined);
   const { event: sent } = behaviour.pendingEvents[message] as PendingEvent;
   if (lies.includes(message) || sent.event !== 'message') return anywhere;
   const sender = sent.from;
-  const changesFrom = (from: number): readonly Change[] =>
-    (events[sender] as readonly number[]).flatMap((event) => changesOf(answer(sender, from, event)));
+  const changesFrom = (from: number): readonly LocalTransition[] =>
+    (events[sender] as readonly number[]).flatMap((event) => transitionsOf(answer(sender, from, event)));
   const sending = new Set<number>();
   const afterwards = new Set<number>();
   for (const from of localsOf(closure, sender)) {
@@ -137,7 +145,7 @@ function allowedForSender(
     }
   }
   for (const one of afterwards) for (const { next } of changesFrom(one)) afterwards.add(next);
-  const before = leadingTo(ways[sender] as readonly (readonly Way[])[], sending);
+  const before = findAncestors(ways[sender] as readonly (readonly IncomingStep[])[], sending);
   return anywhere.with(sender, new Set([...before, ...afterwards]));
 }
 
@@ -147,11 +155,11 @@ function allowedForSender(
 function commute(closure: Closure, node: number, local: number, message: number, event: number): boolean {
   const { answer } = closure;
   if (answer(node, local, event) === null) return true;
-  const message1 = single(answer(node, local, message));
-  const event1 = single(answer(node, local, event));
+  const message1 = onlyTransition(answer(node, local, message));
+  const event1 = onlyTransition(answer(node, local, event));
   if (message1 === undefined || event1 === undefined || message1.stops.includes(event)) return false;
-  const message2 = single(answer(node, event1.next, message));
-  const event2 = single(answer(node, message1.next, event));
+  const message2 = onlyTransition(answer(node, event1.next, message));
+  const event2 = onlyTransition(answer(node, message1.next, event));
   if (message2 === undefined || event2 === undefined || message2.next !== event2.next) return false;
   const taken = taking(closure, node, event);
   return (
@@ -160,7 +168,7 @@ function commute(closure: Closure, node: number, local: number, message: number,
   );
 }
 
-type Timers = Pick<Change, 'runs' | 'stops'>;
+type Timers = Pick<LocalTransition, 'runs' | 'stops'>;
 
 /** What an event does to timers by itself: a timer that fires has stopped, and a crash stops all. */
 function taking({ behaviour }: Closure, node: number, event: number): Timers {

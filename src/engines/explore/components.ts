@@ -6,7 +6,7 @@
  *
  * @param edges for each node, the nodes that its edges lead to
  */
-export function components(edges: readonly (readonly number[])[]): number[][] {
+export function stronglyConnectedComponents(edges: readonly (readonly number[])[]): number[][] {
   const order = new Int32Array(edges.length).fill(-1);
   const lowest = new Int32Array(edges.length);
   const done = new Uint8Array(edges.length);

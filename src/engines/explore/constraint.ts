@@ -1,12 +1,12 @@
-import { functionOf, wholeNumber } from '../../model/check.js';
-import type { Property, Question } from './properties.js';
+import { checkFunction, checkInteger } from '../../model/check.js';
+import type { Predicate, Property } from './properties.js';
 
 /**
  * Which states a search expands. Those outside are counted, and properties are asked about them, but they are not expanded.
  */
 export interface Constraint {
   /** What has to hold in a state, as a question with a name of its own in errors. */
-  readonly within: Question | undefined;
+  readonly within: Predicate | undefined;
   /** How many copies of one message may be in flight. */
   readonly copies: number;
 }
@@ -16,14 +16,14 @@ export interface Constraint {
  *
  * @throws ArgumentError for what is no function, or no number from 1
  */
-export function checkedConstraint(within: unknown, copies: unknown): Constraint | undefined {
+export function checkConstraint(within: unknown, copies: unknown): Constraint | undefined {
   if (within === undefined && copies === undefined) return undefined;
   if (within !== undefined) {
-    functionOf('within of explore', within, 'from the states of the nodes to true or false');
+    checkFunction('within of explore', within, 'from the states of the nodes to true or false');
   }
   const holds = within as Property['holds'] | undefined;
   return {
     within: holds && { name: 'within', called: 'The constraint within', holds },
-    copies: copies === undefined ? Number.POSITIVE_INFINITY : wholeNumber('copies of limits', copies, 1),
+    copies: copies === undefined ? Number.POSITIVE_INFINITY : checkInteger('copies of limits', copies, 1),
   };
 }

@@ -1,5 +1,5 @@
 import { handlerName } from '../../model/event.js';
-import { listed } from '../../model/listed.js';
+import { formatList } from '../../model/listed.js';
 import type { AnyRole } from '../../model/role.js';
 import type { System } from '../../model/system.js';
 import { stripClient } from '../observed/passage.js';
@@ -62,7 +62,7 @@ export function computeCoverage(system: System, activity: Activity, symmetry: Sy
   }
   const format = ([handler, nodes]: [string, string[]]): string =>
     ran.has(handler) && neverRan.has(handler)
-      ? `${handler} of ${nodes.length === 1 ? 'node' : 'nodes'} ${listed(nodes)}`
+      ? `${handler} of ${nodes.length === 1 ? 'node' : 'nodes'} ${formatList(nodes)}`
       : handler;
   return { ran: [...ran].map(format), neverRan: [...neverRan].map(format) };
 }

@@ -1,4 +1,4 @@
-import { type Closure, leadingTo, single, waysTo } from './closure.js';
+import { type Closure, findAncestors, listIncomingSteps, onlyTransition } from './closure.js';
 
 /**
  * Finds the messages and timers that a node will ignore from now on.
@@ -13,7 +13,7 @@ import { type Closure, leadingTo, single, waysTo } from './closure.js';
  *
  * @returns whether a pending event is dead for its node in a local state, in the closure's numbers
  */
-export function deadEvents(closure: Closure): {
+export function findDeadEvents(closure: Closure): {
   readonly isDead: (node: number, local: number, pending: number) => boolean;
   /** Pairs of a local state and a pending event: how many there are, and how many of them are dead. */
   readonly pairs: number;
@@ -24,12 +24,12 @@ export function deadEvents(closure: Closure): {
   const matters: ReadonlySet<number>[] = [];
   let [pairs, dead] = [0, 0];
   for (const [node, locals] of behaviour.locals.entries()) {
-    const ways = waysTo(closure, node);
+    const ways = listIncomingSteps(closure, node);
     const numbers = [...locals.keys()].slice(1);
     for (const pending of events[node] as readonly number[]) {
       if (pending < 0) continue;
       const heeding = numbers.filter((local) => !isIgnored(closure, node, local, pending));
-      matters[pending] = leadingTo(ways, heeding);
+      matters[pending] = findAncestors(ways, heeding);
       pairs += numbers.length;
       dead += numbers.length - matters[pending].size;
     }
@@ -45,7 +45,7 @@ export function deadEvents(closure: Closure): {
 function isIgnored({ answer }: Closure, node: number, local: number, event: number): boolean {
   const found = answer(node, local, event);
   if (found === null) return true;
-  const only = single(found);
+  const only = onlyTransition(found);
   return (
     only !== undefined &&
     only.next === local &&

@@ -1,29 +1,29 @@
-import { onlyOptions, wholeNumber } from '../../model/check.js';
+import { checkInteger, checkOptionNames } from '../../model/check.js';
 import { ArgumentError, ProtocolError } from '../../model/errors.js';
 import { formatKeyOrderWarning } from '../../model/key-order.js';
-import { last } from '../../model/last.js';
-import { heardOnce } from '../../model/step.js';
+import { drain } from '../../model/last.js';
+import { withPrintOnce } from '../../model/step.js';
 import { checkSystem, type End, type Parameters, type System } from '../../model/system.js';
-import { growthIn } from '../growth.js';
+import { describeGrowth } from '../growth.js';
 import { warnInCell } from '../warn-in-cell.js';
 import { Activity } from './activity.js';
 import { Behaviour } from './behaviour.js';
-import { advanceOrTell } from './broken-rule.js';
-import { checkedConstraint } from './constraint.js';
+import { advanceWithTrace } from './broken-rule.js';
+import { checkConstraint } from './constraint.js';
 import { type Coverage, computeCoverage, recordDeadEvents } from './coverage.js';
-import { remember } from './explored.js';
-import { checkedMoves } from './given-moves.js';
-import { MonitoredQuestion } from './monitor.js';
+import { rememberSetup } from './explored.js';
+import { checkMoves } from './given-moves.js';
+import { PurityMonitor } from './monitor.js';
 import type { Move } from './move.js';
-import { checkedProperties, type Property, resolveSees } from './properties.js';
-import { type ReduceOptions, reduced } from './reduce.js';
-import { type ExploreFaults, rulesOf, withLiars } from './rules.js';
-import { rulesAfter } from './rules-after.js';
+import { checkProperties, type Property, resolveSees } from './properties.js';
+import { planReductions, type ReduceOptions } from './reduce.js';
+import { type ExploreFaults, resolveFaults, silenceByzantineNodes } from './rules.js';
+import { advanceRules } from './rules-after.js';
 import { Search } from './search.js';
-import { symmetricBehaviour } from './symmetry/interchangeable.js';
-import { OneNeeded, Team, WorkerPool } from './team.js';
+import { createSymmetricBehaviour } from './symmetry/interchangeable.js';
+import { ParallelSearch, SearchWorkers, SingleThreadRequired } from './team.js';
 import { findVacuity } from './vacuity.js';
-import { type Verdict, verdictOnRuns, verdictsOf } from './verdicts.js';
+import { buildLivenessVerdict, buildStateVerdicts, type Verdict } from './verdicts.js';
 
 export type { Verdict };
 
@@ -154,7 +154,7 @@ export function explore<Outcome extends string>(
   system: System<Outcome>,
   options: ExploreOptions = {},
 ): Exploration<Outcome> {
-  return last(searching(system, options, FAST));
+  return drain(searching(system, options, FAST));
 }
 
 /**
@@ -181,60 +181,68 @@ function* searching<Outcome extends string>(
   chunk: number,
 ): Generator<ExploreProgress, Exploration<Outcome>, 'stop' | undefined> {
   checkSystem('explore', given);
-  onlyOptions('explore', options, ['properties', 'faults', 'from', 'within', 'reduce', 'limits', 'threads']);
-  onlyOptions('limits of explore', options.limits ?? {}, ['states', 'depth', 'copies']);
-  const givenProperties = checkedProperties(options.properties ?? []).map(resolveSees);
-  const givenConstraint = checkedConstraint(options.within, options.limits?.copies);
-  const all = rulesOf(options.faults ?? {}, given);
-  const system = heardOnce(withLiars(given, all) as System<Outcome>);
-  const propertyMonitors = givenProperties.map((property) => new MonitoredQuestion(property, system));
-  const withinMonitor = givenConstraint?.within && new MonitoredQuestion(givenConstraint.within, system);
+  checkOptionNames('explore', options, [
+    'properties',
+    'faults',
+    'from',
+    'within',
+    'reduce',
+    'limits',
+    'threads',
+  ]);
+  checkOptionNames('limits of explore', options.limits ?? {}, ['states', 'depth', 'copies']);
+  const givenProperties = checkProperties(options.properties ?? []).map(resolveSees);
+  const givenConstraint = checkConstraint(options.within, options.limits?.copies);
+  const all = resolveFaults(options.faults ?? {}, given);
+  const system = withPrintOnce(silenceByzantineNodes(given, all) as System<Outcome>);
+  const propertyMonitors = givenProperties.map((property) => new PurityMonitor(property, system));
+  const withinMonitor = givenConstraint?.within && new PurityMonitor(givenConstraint.within, system);
   const monitors = withinMonitor ? [...propertyMonitors, withinMonitor] : propertyMonitors;
   const properties = propertyMonitors.map(({ monitored }) => monitored);
   const constraint = givenConstraint && { ...givenConstraint, within: withinMonitor?.monitored };
-  const before = checkedMoves(options.from ?? [], given, 'explore');
+  const before = checkMoves(options.from ?? [], given, 'explore');
   if (before.length > 0 && (options.reduce?.symmetry || options.reduce?.partialOrder)) {
     throw new ArgumentError(
       'Where explore goes on from moves, of the reductions it knows dropDead only: leave out the others, or from.',
     );
   }
-  const whole = rulesAfter(system, all, before);
+  const whole = advanceRules(system, all, before);
   const ofStates = properties.filter(({ kind }) => kind !== 'eventually');
   const limits = {
-    states: wholeNumber('states of limits', options.limits?.states ?? MOST_STATES, 1),
-    depth: wholeNumber('depth of limits', options.limits?.depth ?? Number.MAX_SAFE_INTEGER, 0),
+    states: checkInteger('states of limits', options.limits?.states ?? MOST_STATES, 1),
+    depth: checkInteger('depth of limits', options.limits?.depth ?? Number.MAX_SAFE_INTEGER, 0),
   };
-  const threads = wholeNumber('threads', options.threads ?? 1, 1, MOST_THREADS);
+  const threads = checkInteger('threads', options.threads ?? 1, 1, MOST_THREADS);
   const {
     rules: kept,
     reductions,
     reductionOf,
     byOne,
-  } = reduced(all, options.reduce ?? {}, system, ofStates, constraint);
+  } = planReductions(all, options.reduce ?? {}, system, ofStates, constraint);
   // A search that need not try losses need not count them either.
   const rules = { ...whole, lose: Math.min(whole.lose, kept.lose) };
   const isSymmetric = options.reduce?.symmetry === true;
   const activity = new Activity(system.nodes);
   const behaviour = isSymmetric
-    ? symmetricBehaviour(system, rules, properties, activity)
+    ? createSymmetricBehaviour(system, rules, properties, activity)
     : new Behaviour(system, activity);
   const alone = new Search(system, rules, ofStates, behaviour, reductionOf?.(behaviour), constraint);
-  let search: Search | Team = alone;
+  let search: Search | ParallelSearch = alone;
   let stopped = reasonToStop(search, limits);
   // The threads start only now: where the search cannot begin, nothing would end them.
-  const pool = new WorkerPool(byOne || before.length > 0 ? 1 : threads);
+  const pool = new SearchWorkers(byOne || before.length > 0 ? 1 : threads);
   let isOneNeeded = false;
   try {
     while (stopped === null && !search.complete) {
       const most = Math.min(chunk, Math.max(64, limits.states - search.states));
       if (search instanceof Search) search = pool.join(search);
-      if (search instanceof Search) advanceOrTell(search, most);
+      if (search instanceof Search) advanceWithTrace(search, most);
       else search.advance(most);
       const request = yield progressOf(search);
       stopped = request === 'stop' ? 'interrupted' : reasonToStop(search, limits);
     }
   } catch (error) {
-    if (!(search instanceof Team && isForOne(error))) throw error;
+    if (!(search instanceof ParallelSearch && isForOne(error))) throw error;
     isOneNeeded = true;
   } finally {
     pool.end();
@@ -243,14 +251,14 @@ function* searching<Outcome extends string>(
   for (const monitor of monitors) monitor.verify();
   // The order in which threads reach states is random. But which run or error is shown, and which states of the last level
   // were visited, should always be the same; so one thread repeats the search.
-  if (search instanceof Team && (isOneNeeded || stopped === 'states' || search.found.size > 0)) {
+  if (search instanceof ParallelSearch && (isOneNeeded || stopped === 'states' || search.found.size > 0)) {
     return yield* searching(given, { ...options, threads: 1 }, chunk);
   }
-  const verdicts = verdictsOf(system, ofStates, search, before);
+  const verdicts = buildStateVerdicts(system, ofStates, search, before);
   const known = new Map(verdicts.map((verdict) => [verdict.name, verdict]));
   const verdictOn = (property: Property): Verdict<Outcome> =>
     known.get(property.name) ??
-    verdictOnRuns(
+    buildLivenessVerdict(
       system,
       whole,
       property,
@@ -270,7 +278,7 @@ function* searching<Outcome extends string>(
     complete: search.complete && search.outside === 0,
     stopped: search.complete ? (search.outside > 0 ? 'outside' : null) : stopped,
     outside: search.outside,
-    growth: isCutOff(stopped, search) ? growthIn(behaviour.locals) : null,
+    growth: isCutOff(stopped, search) ? describeGrowth(behaviour.locals) : null,
     reductions,
     properties: allVerdicts,
     coverage: computeCoverage(system, activity, isSymmetric ? system.symmetry : []),
@@ -293,19 +301,19 @@ function* searching<Outcome extends string>(
     .join(' ');
   const found = warning === '' ? result : { warning, ...result };
   const isWhole = !isSymmetric && options.reduce?.partialOrder !== true;
-  return remember(found, { system, rules, reductionOf, isWhole, constraint: givenConstraint });
+  return rememberSetup(found, { system, rules, reductionOf, isWhole, constraint: givenConstraint });
 }
 
 /** Whether one thread has to repeat the search: an error of a handler or a property, or a state that needs it. */
 const isForOne = (error: unknown): boolean =>
-  error instanceof ProtocolError || error instanceof ArgumentError || error instanceof OneNeeded;
+  error instanceof ProtocolError || error instanceof ArgumentError || error instanceof SingleThreadRequired;
 
 /** Whether a search was ended by a limit, or by whoever waited for it. */
-const isCutOff = (stopped: Exploration['stopped'], search: Search | Team): boolean =>
+const isCutOff = (stopped: Exploration['stopped'], search: Search | ParallelSearch): boolean =>
   stopped !== null && stopped !== 'decided' && !search.complete;
 
 function reasonToStop(
-  search: Search | Team,
+  search: Search | ParallelSearch,
   limits: { readonly states: number; readonly depth: number },
 ): Exploration['stopped'] {
   if (search.states > limits.states) return 'states';
@@ -322,7 +330,7 @@ function progressOf({
   waiting,
   isBeyond,
   bytes,
-}: Search | Team): ExploreProgress {
+}: Search | ParallelSearch): ExploreProgress {
   // States of the next level may have been found already.
   const farthest = waiting === 0 ? depth - 1 : depth + (isBeyond ? 1 : 0);
   return { states, transitions, depth: farthest, waiting, bytes };

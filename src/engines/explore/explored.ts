@@ -1,16 +1,16 @@
 import type { Local } from '../../model/step.js';
 import type { System } from '../../model/system.js';
 import type { Value } from '../../model/value.js';
-import { endOf } from '../end.js';
+import { buildEnd } from '../end.js';
 import { Behaviour } from './behaviour.js';
 import type { Constraint } from './constraint.js';
-import { edgesFrom, type GlobalState, initialState, stateKey, withoutDead } from './graph.js';
-import { insideOf } from './inside.js';
-import { type Move, madeFrom } from './move.js';
+import { dropDeadEvents, type GlobalState, initialState, stateKey, successors } from './graph.js';
+import { createConstraintCheck } from './inside.js';
+import { decodeMove, type Move } from './move.js';
 import type { PendingEvent } from './pending-event.js';
 import { decisionsIn } from './properties.js';
 import type { Reduction } from './reduce.js';
-import type { Rules } from './rules.js';
+import type { FaultRules } from './rules.js';
 
 /** A state of the graph that a search visited. */
 export interface StateNode {
@@ -40,9 +40,9 @@ export interface StateGraph {
 }
 
 /** What a search really worked on: the system with silent Byzantine nodes, and the rules after reductions. */
-export interface Searched {
+export interface SearchSetup {
   readonly system: System;
-  readonly rules: Rules;
+  readonly rules: FaultRules;
   readonly reductionOf: ((behaviour: Behaviour) => Reduction) | undefined;
   /** Whether it took all transitions of each state, and no state represents others. */
   readonly isWhole: boolean;
@@ -50,23 +50,23 @@ export interface Searched {
   readonly constraint: Constraint | undefined;
 }
 
-const searches = new WeakMap<object, Searched>();
+const searches = new WeakMap<object, SearchSetup>();
 
 /** Remembers what an exploration worked on. The graph itself is made only when it is asked for. */
-export function remember<Found extends object>(exploration: Found, searched: Searched): Found {
+export function rememberSetup<Found extends object>(exploration: Found, searched: SearchSetup): Found {
   searches.set(exploration, searched);
   return exploration;
 }
 
 /** What an exploration worked on; undefined for an object that no search returned, such as a copy. */
-export const searchedBy = (exploration: object): Searched | undefined => searches.get(exploration);
+export const getSearchSetup = (exploration: object): SearchSetup | undefined => searches.get(exploration);
 
 /**
  * The graph that a search visited. It is worked out again, and slowly, so this is for small systems. Where the search
  * stopped at a depth, the graph has the states up to that depth, and those at that depth are not expanded.
  */
-export function graphOf(
-  searched: Searched,
+export function buildStateGraph(
+  searched: SearchSetup,
   {
     complete,
     depth,
@@ -75,10 +75,10 @@ export function graphOf(
 ): StateGraph {
   const deepest = complete || stopped === 'outside' ? Number.POSITIVE_INFINITY : depth;
   const { behaviour, found, edges } = walk(searched, deepest, Number.POSITIVE_INFINITY);
-  const inside = insideOf(searched.constraint, behaviour);
+  const inside = createConstraintCheck(searched.constraint, behaviour);
   const states = found.map(({ state, depth: at }): StateNode => {
     const locals = behaviour.localStates(state.locals);
-    const decided = decisionsIn(endOf(searched.system, locals));
+    const decided = decisionsIn(buildEnd(searched.system, locals));
     const expanded = at < deepest && inside(state);
     return { depth: at, locals, decided, underWay: underWayIn(behaviour, state), expanded };
   });
@@ -86,14 +86,14 @@ export function graphOf(
 }
 
 /** The terminal states of a graph: those without transitions. */
-export function endsOf({ states, edges }: StateGraph): number[] {
+export function findTerminalStates({ states, edges }: StateGraph): number[] {
   const leaving = new Set(edges.map(({ from }) => from));
   return [...states.keys()].filter((i) => states[i]?.expanded && !leaving.has(i));
 }
 
 /** The greatest depth up to which there are at most so many states, and how many those are. */
-export function depthWithin(
-  searched: Searched,
+export function findDepthWithin(
+  searched: SearchSetup,
   most: number,
 ): { readonly depth: number; readonly states: number } {
   const depths = walk(searched, Number.POSITIVE_INFINITY, most).found.map(({ depth }) => depth);
@@ -110,7 +110,7 @@ interface Walk {
 }
 
 /** Breadth first, from states up to a depth, until there are more states than `most`. */
-function walk({ system, rules, reductionOf, constraint }: Searched, deepest: number, most: number): Walk {
+function walk({ system, rules, reductionOf, constraint }: SearchSetup, deepest: number, most: number): Walk {
   const behaviour = new Behaviour(system);
   const found: { readonly state: GlobalState; readonly depth: number }[] = [];
   const edges: StateEdge[] = [];
@@ -125,15 +125,15 @@ function walk({ system, rules, reductionOf, constraint }: Searched, deepest: num
     return place;
   };
   const isDead = reductionOf?.(behaviour).isDead;
-  const inside = insideOf(constraint, behaviour);
+  const inside = createConstraintCheck(constraint, behaviour);
   placeOf(initialState(behaviour, rules), 0);
   for (const [from, { state, depth }] of found.entries()) {
     if (depth >= deepest || found.length > most) break;
     if (!inside(state)) continue;
     const moves = new Map<number, Move[]>();
-    for (const edge of edgesFrom(behaviour, rules, state)) {
-      const to = placeOf(withoutDead(behaviour, edge.to, isDead), depth + 1);
-      moves.set(to, [...(moves.get(to) ?? []), madeFrom(behaviour, state.locals, edge).move]);
+    for (const edge of successors(behaviour, rules, state)) {
+      const to = placeOf(dropDeadEvents(behaviour, edge.to, isDead), depth + 1);
+      moves.set(to, [...(moves.get(to) ?? []), decodeMove(behaviour, state.locals, edge).move]);
     }
     for (const [to, those] of moves) edges.push({ from, to, moves: those });
   }

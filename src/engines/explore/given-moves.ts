@@ -1,9 +1,9 @@
-import { list, shown } from '../../model/check.js';
+import { checkArray, formatValue } from '../../model/check.js';
 import { ArgumentError } from '../../model/errors.js';
 import type { System } from '../../model/system.js';
-import { canonicalText } from '../../model/value.js';
+import { canonicalJson } from '../../model/value.js';
 import type { Move } from './move.js';
-import { givenMessage } from './rules.js';
+import { checkUserMessage } from './rules.js';
 
 const OF_NODES = ['start', 'crash', 'recover', 'timer'];
 const OF_MESSAGES = ['deliver', 'lose', 'duplicate', 'lie'];
@@ -15,12 +15,12 @@ const OF_MESSAGES = ['deliver', 'lose', 'duplicate', 'lie'];
  * @param what the function that takes them
  * @throws ArgumentError for the first one that is no move
  */
-export function checkedMoves(given: unknown, system: System, what: string): readonly Move[] {
-  return list(`moves of ${what}`, given).map((move, i) => checkedMove(move, i, system));
+export function checkMoves(given: unknown, system: System, what: string): readonly Move[] {
+  return checkArray(`moves of ${what}`, given).map((move, i) => checkedMove(move, i, system));
 }
 
 function checkedMove(given: unknown, i: number, { nodes }: System): Move {
-  const refuse = (why: string) => cannotBeMade(i, given, why);
+  const refuse = (why: string) => rejectMove(i, given, why);
   if (typeof given !== 'object' || given === null) {
     return refuse("a move is an object such as { move: 'start', node: 0 }");
   }
@@ -29,34 +29,35 @@ function checkedMove(given: unknown, i: number, { nodes }: System): Move {
   if (!ofMessage && !OF_NODES.includes(move as string)) refuse('there is no such move');
   for (const one of ofMessage ? [from, to] : [node]) {
     if (!(Number.isInteger(one) && (one as number) >= 0 && (one as number) < nodes)) {
-      throw new ArgumentError(`There is no node ${shown(one)}; the nodes are 0 to ${nodes - 1}.`);
+      throw new ArgumentError(`There is no node ${formatValue(one)}; the nodes are 0 to ${nodes - 1}.`);
     }
   }
-  if (move === 'timer' && typeof name !== 'string') refuse(`name must be a timer's, but is ${shown(name)}`);
+  if (move === 'timer' && typeof name !== 'string')
+    refuse(`name must be a timer's, but is ${formatValue(name)}`);
   if (faces !== undefined && !(Array.isArray(faces) && faces.every(Number.isInteger))) {
-    refuse(`faces must be an array of the numbers that tosses show, but is ${shown(faces)}`);
+    refuse(`faces must be an array of the numbers that tosses show, but is ${formatValue(faces)}`);
   }
   if (move === 'lie' && from === to) refuse('a node tells itself no lies');
   if (place !== undefined && !Number.isInteger(place)) {
-    refuse(`place must be a whole number, but is ${shown(place)}`);
+    refuse(`place must be a whole number, but is ${formatValue(place)}`);
   }
   if (!ofMessage) return given as Move;
-  return { ...given, message: givenMessage(`The message of move ${i + 1}`, message) } as Move;
+  return { ...given, message: checkUserMessage(`The message of move ${i + 1}`, message) } as Move;
 }
 
 /**
  * @param i the move's place, from 0
  * @throws ArgumentError that names the move
  */
-export function cannotBeMade(i: number, move: unknown, why: string): never {
+export function rejectMove(i: number, move: unknown, why: string): never {
   throw new ArgumentError(`Move ${i + 1}, ${moveText(move)}, cannot be made: ${why}.`);
 }
 
 /** A move as an error shows it, even where it is not a move. */
 function moveText(move: unknown): string {
   try {
-    return canonicalText(move, 'a move');
+    return canonicalJson(move, 'a move');
   } catch {
-    return shown(move);
+    return formatValue(move);
   }
 }

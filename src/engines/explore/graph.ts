@@ -2,7 +2,7 @@ import { type Behaviour, CRASH, RECOVER, START } from './behaviour.js';
 import type { Channels } from './channels.js';
 import { KINDS, MOVE } from './move.js';
 import type { Reduction } from './reduce.js';
-import type { Rules } from './rules.js';
+import type { FaultRules } from './rules.js';
 
 /** A global state as a plain object. */
 export interface GlobalState {
@@ -54,7 +54,7 @@ const [LOSE, DUPLICATE, CRASHES, RECOVERIES] = [0, 1, 2, 3] as const;
  * The transitions of a state, one by one. The hot loop does the same a thousand times faster, but keeps no transitions.
  * This is for small systems, and for questions that need them, such as liveness.
  */
-export function* edgesFrom(behaviour: Behaviour, rules: Rules, state: GlobalState): Generator<Edge> {
+export function* successors(behaviour: Behaviour, rules: FaultRules, state: GlobalState): Generator<Edge> {
   const { locals, left, pendingEvents } = state;
   const { channels } = behaviour;
 
@@ -166,7 +166,7 @@ function put(
 }
 
 /** The state that a search begins in. */
-export function initialState(behaviour: Behaviour, { from, ...rules }: Rules): GlobalState {
+export function initialState(behaviour: Behaviour, { from, ...rules }: FaultRules): GlobalState {
   const counts = new Map<number, number>();
   const contents: number[] = [];
   for (const { from: sender, to, message } of from?.messages ?? []) {
@@ -185,7 +185,7 @@ export function initialState(behaviour: Behaviour, { from, ...rules }: Rules): G
 }
 
 /** A state without the pending events that are dead in it. */
-export function withoutDead(
+export function dropDeadEvents(
   { pendingEvents }: Behaviour,
   state: GlobalState,
   isDead: Reduction['isDead'],

@@ -1,11 +1,11 @@
-import { endOf } from '../end.js';
+import { buildEnd } from '../end.js';
 import type { Behaviour } from './behaviour.js';
 import type { Constraint } from './constraint.js';
 import type { GlobalState } from './graph.js';
-import { ask } from './properties.js';
+import { evaluatePredicate } from './properties.js';
 
 /** Whether the constraint holds in a state, so that the search expands it. */
-export function insideOf(
+export function createConstraintCheck(
   constraint: Constraint | undefined,
   behaviour: Behaviour,
 ): (state: GlobalState) => boolean {
@@ -19,7 +19,8 @@ export function insideOf(
       return false;
     if (within === undefined) return true;
     const key = locals.join();
-    const answer = known.get(key) ?? ask(within, endOf(system, behaviour.localStates(locals)), system);
+    const answer =
+      known.get(key) ?? evaluatePredicate(within, buildEnd(system, behaviour.localStates(locals)), system);
     known.set(key, answer);
     return answer;
   };

@@ -53,7 +53,7 @@ export const WORD = 32;
  *
  * @param slots parts that belong to one node of a group each: they go into strips
  */
-export function layoutOf(widths: Widths, slots: readonly Slots[] = []): Layout {
+export function createLayout(widths: Widths, slots: readonly Slots[] = []): Layout {
   /** The first free bit of each word. */
   const free: number[] = [];
   let word = 0;
@@ -93,7 +93,7 @@ export function layoutOf(widths: Widths, slots: readonly Slots[] = []): Layout {
         inside.push(part);
         left.splice(left.indexOf(part), 1);
       }
-      if (inside.length === 0) return layoutOf(widths);
+      if (inside.length === 0) return createLayout(widths);
       const strip = place(bits * size);
       strips.push({ group, word: strip.word, shift: strip.shift, bits });
       let from = strip.shift;
@@ -133,7 +133,7 @@ export function valueAt(words: Int32Array, at: number, { word, shift, mask }: Fi
 }
 
 /** Copies packed states from one layout to a wider one. */
-export function repacker(from: Layout, to: Layout): (states: Int32Array) => Int32Array {
+export function createRepacker(from: Layout, to: Layout): (states: Int32Array) => Int32Array {
   // Fields that go from one word to another by the same distance go together.
   const moves = new Map<string, { from: number; to: number; left: number; mask: number }>();
   for (const kind of ['nodes', 'budgets', 'channels', 'pendingEvents'] as const) {

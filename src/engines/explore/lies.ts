@@ -1,8 +1,8 @@
 import type { Behaviour } from './behaviour.js';
-import type { Rules } from './rules.js';
+import type { FaultRules } from './rules.js';
 
 /** The numbers of the messages that Byzantine nodes may send to other nodes. */
-export function liesOf(behaviour: Behaviour, { byzantine }: Rules): number[] {
+export function listByzantineMessages(behaviour: Behaviour, { byzantine }: FaultRules): number[] {
   return [...byzantine].flatMap(([from, messages]) => {
     const others = behaviour.locals.flatMap((_, node) => (node === from ? [] : node));
     return others.flatMap((node) =>

@@ -1,13 +1,13 @@
-import { endOf } from '../end.js';
+import { buildEnd } from '../end.js';
 import type { Behaviour } from './behaviour.js';
-import { components } from './components.js';
+import { stronglyConnectedComponents } from './components.js';
 import type { Constraint } from './constraint.js';
-import { type Edge, edgesFrom, type GlobalState, initialState, stateKey } from './graph.js';
-import { insideOf } from './inside.js';
-import type { Coded, Move } from './move.js';
-import { movesAlong } from './path.js';
-import { ask, type Property } from './properties.js';
-import type { Rules } from './rules.js';
+import { type Edge, type GlobalState, initialState, stateKey, successors } from './graph.js';
+import { createConstraintCheck } from './inside.js';
+import type { EncodedMove, Move } from './move.js';
+import { decodePath } from './path.js';
+import { evaluatePredicate, type Property } from './properties.js';
+import type { FaultRules } from './rules.js';
 
 /** A run in which a property of the kind `eventually` never holds. */
 export interface Lasso {
@@ -17,7 +17,7 @@ export interface Lasso {
 }
 
 /** A transition between numbered states. (An {@link Edge} would keep both states in memory.) */
-interface Step extends Coded {
+interface Step extends EncodedMove {
   readonly from: number;
   readonly to: number;
   readonly due: Edge['due'];
@@ -49,24 +49,24 @@ interface Part {
  * @param constraint runs are not followed beyond it
  * @returns null where there is no such run; 'holds within' where there is none within the constraint; 'open' where it gave up
  */
-export function neverHappens(
+export function findLasso(
   behaviour: Behaviour,
-  rules: Rules,
+  rules: FaultRules,
   property: Property,
   most: number,
   constraint: Constraint | undefined = undefined,
 ): Lasso | null | 'open' | 'holds within' {
-  const part = partWithout(behaviour, rules, property, most, insideOf(constraint, behaviour));
+  const part = partWithout(behaviour, rules, property, most, createConstraintCheck(constraint, behaviour));
   for (const { node, local, event } of behaviour.met()) {
     for (const change of behaviour.changes(node, local, event) ?? []) behaviour.record(node, change);
   }
   if (part === null) return 'open';
-  if (part.end !== null) return { moves: movesAlong(behaviour, rules, pathTo(part, part.end)), cycle: 0 };
-  for (const those of components(part.steps.map((steps) => steps.map(({ to }) => to)))) {
+  if (part.end !== null) return { moves: decodePath(behaviour, rules, pathTo(part, part.end)), cycle: 0 };
+  for (const those of stronglyConnectedComponents(part.steps.map((steps) => steps.map(({ to }) => to)))) {
     const cycle = fairCycle(part, those);
     if (cycle === null) continue;
     const stem = pathTo(part, those[0] as number);
-    return { moves: movesAlong(behaviour, rules, [...stem, ...cycle]), cycle: cycle.length };
+    return { moves: decodePath(behaviour, rules, [...stem, ...cycle]), cycle: cycle.length };
   }
   return part.isCut ? 'holds within' : null;
 }
@@ -76,7 +76,7 @@ const OUTSIDE: ReadonlySet<string> = new Set(['outside']);
 /** All states that are reached while the property has not held, up to one that is the end of a run. */
 function partWithout(
   behaviour: Behaviour,
-  rules: Rules,
+  rules: FaultRules,
   property: Property,
   most: number,
   inside: (state: GlobalState) => boolean,
@@ -90,7 +90,7 @@ function partWithout(
     const key = state.locals.join();
     let answer = answers.get(key);
     if (answer === undefined) {
-      answer = ask(property, endOf(system, behaviour.localStates(state.locals)), system);
+      answer = evaluatePredicate(property, buildEnd(system, behaviour.localStates(state.locals)), system);
       answers.set(key, answer);
     }
     return answer;
@@ -115,7 +115,7 @@ function partWithout(
     }
     const all = new Set<string>();
     part.due.push(all);
-    for (const { code, choice, due, to: next } of edgesFrom(behaviour, rules, state)) {
+    for (const { code, choice, due, to: next } of successors(behaviour, rules, state)) {
       if (due !== null) all.add(due);
       const to = placeOf(next);
       if (to === undefined) continue;

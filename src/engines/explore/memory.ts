@@ -1,5 +1,5 @@
 import type { Layout } from './layout.js';
-import { moduleFor } from './module.js';
+import { loadModule } from './module.js';
 
 /*
  * The loop of a search is a WebAssembly module, compiled ahead of time from `loop/src/`: one for each of the
@@ -8,7 +8,7 @@ import { moduleFor } from './module.js';
  */
 
 /** What the loop calls when its tables have no answer. */
-export interface Calls {
+export interface HostCalls {
   /** Works out the entry at an address; 0 where the search has to stop. */
   fill(entry: number): number;
   /** Is told which step (its address), or which pending event (a bit of a state), has no room in its fields. */
@@ -94,7 +94,7 @@ interface Shape extends Pick<Layout, 'words' | 'bytes' | 'nodes'> {
 }
 
 /** The memory of a loop, and the loop itself, for states of one layout. */
-export class Machine {
+export class WasmInstance {
   /** How many pages a memory may have: as many as 32-bit addresses reach. Tests set fewer. */
   static mostPages: number = ALL_PAGES;
   readonly loop: Functions;
@@ -109,15 +109,15 @@ export class Machine {
   private words32 = new Int32Array();
   private words64 = new BigInt64Array();
 
-  constructor({ words, bytes, setBytes, nodes }: Shape, calls: Calls, sharing?: Sharing) {
+  constructor({ words, bytes, setBytes, nodes }: Shape, calls: HostCalls, sharing?: Sharing) {
     this.size = 4 * words;
     this.bytes = bytes;
     this.stored = bytes + setBytes;
     this.memory =
       sharing?.memory ??
-      (sharing === undefined && Machine.mostPages === ALL_PAGES ? spare.pop() : undefined) ??
-      new Memory({ initial: 6, maximum: Machine.mostPages, shared: sharing !== undefined });
-    const module = moduleFor(this.size, sharing !== undefined);
+      (sharing === undefined && WasmInstance.mostPages === ALL_PAGES ? spare.pop() : undefined) ??
+      new Memory({ initial: 6, maximum: WasmInstance.mostPages, shared: sharing !== undefined });
+    const module = loadModule(this.size, sharing !== undefined);
     const { exports } = new Instance(module, { js: calls, env: { memory: this.memory } });
     this.loop = exports as Functions;
     this.globals = exports as { readonly [name: string]: Global };
@@ -204,7 +204,7 @@ export class Machine {
 
   /** Leaves the memory to the next machine. This one cannot be used afterwards. */
   leave(): void {
-    if (spare.length > 0 || Machine.mostPages !== ALL_PAGES) return;
+    if (spare.length > 0 || WasmInstance.mostPages !== ALL_PAGES) return;
     if (this.memory.buffer.byteLength > LARGEST_SPARE) return;
     this.words.fill(0);
     spare.push(this.memory);

@@ -1,12 +1,12 @@
-import { shown } from '../../model/check.js';
+import { formatValue } from '../../model/check.js';
 import { ArgumentError } from '../../model/errors.js';
 import { checkSystem, type End, type System } from '../../model/system.js';
 import type { Run, RunMessage } from '../record.js';
-import { beginningOf } from './beginning.js';
+import { initialLocals } from './beginning.js';
 import type { Move } from './move.js';
-import { ask, checkedProperties, type Property } from './properties.js';
+import { checkProperties, evaluatePredicate, type Property } from './properties.js';
 import { Replay, replay } from './replay.js';
-import { withLiars } from './rules.js';
+import { silenceByzantineNodes } from './rules.js';
 
 /** A minimized run. */
 export interface Minimized<Outcome extends string = string> {
@@ -53,11 +53,11 @@ export function minimize<Outcome extends string>(
       'minimize does not know which messages a network duplicated; give it duplication 0.',
     );
   }
-  const lying = withLiars(system, { byzantine: liarsOf(run, system) }) as System<Outcome>;
-  const beginning = beginningOf(lying);
+  const lying = silenceByzantineNodes(system, { byzantine: liarsOf(run, system) }) as System<Outcome>;
+  const beginning = initialLocals(lying);
   const fails = (moves: readonly Move[]): Move[] | null =>
-    failing(new Replay(lying, beginning, 'lenient'), moves, (end) => ask(property, end, lying));
-  const first = fails(movesOf(run));
+    failing(new Replay(lying, beginning, 'lenient'), moves, (end) => evaluatePredicate(property, end, lying));
+  const first = fails(extractMoves(run));
   if (first === null) {
     throw new ArgumentError(
       `The property '${property.name}' does not fail in this run, so there is nothing to make shorter.`,
@@ -68,10 +68,12 @@ export function minimize<Outcome extends string>(
 }
 
 function checkRun(run: unknown, property: unknown): void {
-  checkedProperties([property]);
+  checkProperties([property]);
   const { events, messages, byzantine } = (run ?? {}) as Partial<Run>;
   if ([events, messages, byzantine].every(Array.isArray)) return;
-  throw new ArgumentError(`minimize takes a run, such as run(system) gives, but was given ${shown(run)}.`);
+  throw new ArgumentError(
+    `minimize takes a run, such as run(system) gives, but was given ${formatValue(run)}.`,
+  );
 }
 
 /** The nodes that are Byzantine in the run only, each with no messages to choose from: the run says what they send. */
@@ -125,7 +127,7 @@ function failing(made: Replay, moves: readonly Move[], holds: (end: End) => bool
 }
 
 /** A run as moves. */
-export function movesOf({ events, messages }: Pick<Run, 'events' | 'messages'>): Move[] {
+export function extractMoves({ events, messages }: Pick<Run, 'events' | 'messages'>): Move[] {
   const fates = fatesOf(messages);
   const moves: Move[] = [];
   for (const { index, node, kind, from, message, number, name, face } of events) {

@@ -1,4 +1,4 @@
-import { forAnySize } from './modules/small.js';
+import { INLINE_WASM } from './modules/small.js';
 
 const { Module } = (globalThis as unknown as { WebAssembly: { Module: new (bytes: Uint8Array) => object } })
   .WebAssembly;
@@ -14,11 +14,11 @@ const compiled = new Map<string, object>();
  *
  * @param isShared whether threads share its memory
  */
-export function moduleFor(size: number, isShared: boolean): object {
+export function loadModule(size: number, isShared: boolean): object {
   const name = `${isShared ? 'shared' : 'alone'}-${size <= LARGEST ? size : 'any'}`;
   let module = compiled.get(name);
   if (module === undefined) {
-    module = new Module(fileOf(name) ?? bytesOf(forAnySize));
+    module = new Module(fileOf(name) ?? bytesOf(INLINE_WASM));
     compiled.set(name, module);
   }
   return module;

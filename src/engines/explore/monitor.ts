@@ -1,9 +1,9 @@
 import { ArgumentError } from '../../model/errors.js';
-import { listed } from '../../model/listed.js';
-import { quietly } from '../../model/quietly.js';
+import { formatList } from '../../model/listed.js';
+import { runMuted } from '../../model/quietly.js';
 import type { End, System } from '../../model/system.js';
 import type * as OuterState from './outer-state.node.js';
-import { calledIn, type Question } from './properties.js';
+import { describePredicate, type Predicate } from './properties.js';
 
 /** A property or a constraint behaved differently on the same state. */
 export class ImpurePredicateError extends ArgumentError {}
@@ -44,7 +44,7 @@ const ADVICE =
  * Spot-checks that a property or a constraint is a pure function of the state. Comparing answers is not enough: a predicate
  * that has latched onto "true" repeats it for ever. But a pure function also reads the same fields of the same state each time.
  */
-export class MonitoredQuestion<Given extends Question = Question> {
+export class PurityMonitor<Given extends Predicate = Predicate> {
   readonly question: Given;
   /** What the search asks in place of the question. */
   readonly monitored: Given;
@@ -71,7 +71,7 @@ export class MonitoredQuestion<Given extends Question = Question> {
     for (const { at, answer, reads } of this.probes) {
       if (this.repeat({ nodes: at.nodes.slice() }) === answer && this.traceReads(at) === reads) continue;
       throw new ImpurePredicateError(
-        `${calledIn(this.question)} keeps state between calls or uses random numbers: it behaved differently when ` +
+        `${describePredicate(this.question)} keeps state between calls or uses random numbers: it behaved differently when ` +
           `called again on the same state. ${ADVICE}`,
       );
     }
@@ -81,7 +81,7 @@ export class MonitoredQuestion<Given extends Question = Question> {
   findWarning(): string | null {
     const variables = findOuterState(String(this.question.holds)).map((name) => `'${name}'`);
     if (variables.length === 0) return null;
-    return `${calledIn(this.question)} keeps state between calls, in ${listed(variables)}. ${ADVICE}`;
+    return `${describePredicate(this.question)} keeps state between calls, in ${formatList(variables)}. ${ADVICE}`;
   }
 
   private ask(at: End): boolean {
@@ -123,7 +123,7 @@ export class MonitoredQuestion<Given extends Question = Question> {
   private repeat(at: End): boolean | undefined {
     const { holds } = this.question;
     try {
-      return quietly(() => holds(at, this.system)).answer;
+      return runMuted(() => holds(at, this.system)).answer;
     } catch {
       return undefined;
     }

@@ -1,6 +1,6 @@
 import { ArgumentError } from '../../model/errors.js';
 import type { Value } from '../../model/value.js';
-import type { Behaviour, Change } from './behaviour.js';
+import type { Behaviour, LocalTransition } from './behaviour.js';
 
 /** Kinds of moves. A move as a number is its kind plus `KINDS` times the number of the node or the pending event. */
 export const MOVE = { start: 0, crash: 1, recover: 2, happen: 3, lose: 4, duplicate: 5, lie: 6 } as const;
@@ -42,7 +42,12 @@ export type Move =
 const NAMES = ['start', 'crash', 'recover', 'happen', 'lose', 'duplicate', 'lie'] as const;
 
 /** The move that a number stands for; `change` is what the node did, if it did something. */
-export function moveOf(behaviour: Behaviour, code: number, change: Change | undefined, choice: number): Move {
+export function buildMove(
+  behaviour: Behaviour,
+  code: number,
+  change: LocalTransition | undefined,
+  choice: number,
+): Move {
   const move = NAMES[code % KINDS] as (typeof NAMES)[number];
   const number = Math.floor(code / KINDS);
   const faces = change && change.faces.length > 0 ? { faces: change.faces } : {};
@@ -58,7 +63,7 @@ export function moveOf(behaviour: Behaviour, code: number, change: Change | unde
 }
 
 /** A transition in numbers: the move, and which of its choices. */
-export interface Coded {
+export interface EncodedMove {
   readonly code: number;
   readonly choice: number;
 }
@@ -66,19 +71,19 @@ export interface Coded {
 /**
  * Decodes a transition from these local states; also returns the node that changes and its next local state, if there is one.
  */
-export function madeFrom(
+export function decodeMove(
   behaviour: Behaviour,
   locals: readonly number[],
-  { code, choice }: Coded,
+  { code, choice }: EncodedMove,
 ): { readonly move: Move; readonly node: number | null; readonly next: number | null } {
-  const step = stepOf(behaviour, code);
+  const step = decodeStep(behaviour, code);
   const change = step && behaviour.changes(step.node, locals[step.node] as number, step.event)?.[choice];
-  const move = moveOf(behaviour, code, change ?? undefined, choice);
+  const move = buildMove(behaviour, code, change ?? undefined, choice);
   return { move, node: change ? step.node : null, next: change?.next ?? null };
 }
 
 /** The node that takes a step in an encoded move, and the event that it sees; null for a move of the network. */
-export function stepOf(behaviour: Behaviour, code: number): { node: number; event: number } | null {
+export function decodeStep(behaviour: Behaviour, code: number): { node: number; event: number } | null {
   const kind = code % KINDS;
   const number = Math.floor(code / KINDS);
   if (kind <= MOVE.recover) return { node: number, event: -1 - kind };

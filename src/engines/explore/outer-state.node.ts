@@ -1,5 +1,5 @@
 import { type AnyNode, parseExpressionAt } from 'acorn';
-import { type Tree, usesOf } from '../threads/uses.js';
+import { findFreeVariables, type SyntaxNode } from '../threads/uses.js';
 
 const MUTATORS = ['push', 'pop', 'shift', 'unshift', 'splice', 'add', 'set', 'delete', 'clear'];
 
@@ -10,7 +10,7 @@ const MUTATORS = ['push', 'pop', 'shift', 'unshift', 'splice', 'add', 'set', 'de
 export function findOuterState(source: string): string[] {
   const tree = parseFunction(source);
   if (tree === undefined) return [];
-  const outer = usesOf(tree as unknown as Tree);
+  const outer = findFreeVariables(tree as unknown as SyntaxNode);
   const nodes = [...walk(tree)];
   const written = new Set(
     nodes.map(findWrittenPath).filter((path) => outer.has(path.split('.')[0] as string)),

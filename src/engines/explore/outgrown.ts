@@ -1,5 +1,5 @@
 /** What a layout has no room for. */
-export type Outgrown =
+export type Overflow =
   | { readonly node: number }
   /** Pending events with more copies than their fields can count. */
   | { readonly pendingEvents: readonly number[] }

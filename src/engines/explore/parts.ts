@@ -1,4 +1,4 @@
-import type { Machine } from './memory.js';
+import type { WasmInstance } from './memory.js';
 
 /** Places in the numbers that all threads of a search share. */
 export const CONTROL = {
@@ -14,13 +14,13 @@ export const CONTROL = {
   entering: 8,
 } as const;
 /** The `end` of a round that ends the threads. */
-export const OVER = -1;
+export const SHUTDOWN = -1;
 
 /** How many states a thread takes at a time. */
 const PART = 512;
 
 /** What a thread has done in a round. */
-export interface Done {
+export interface RoundResult {
   /** Ranges of states that it could not expand, as a step was unknown or had no room: first number, number after the last. */
   readonly later: readonly number[];
   /** How many states and transitions it has found in all. */
@@ -31,20 +31,20 @@ export interface Done {
 }
 
 /** What a thread reports to the first one. */
-export interface Report extends Done {
+export interface WorkerReport extends RoundResult {
   /** New states about which there are questions. */
   readonly toAsk: readonly number[];
 }
 
 /** Takes one part of the states after another, as long as there are some that no other thread has taken. */
-export function takeParts(machine: Machine, control: Int32Array): Done {
+export function processChunks(machine: WasmInstance, control: Int32Array): RoundResult {
   const { later, isFull } = control[CONTROL.entering]
     ? enterParts(machine, control)
     : expandParts(machine, control);
   return { later, isFull, found: machine.get('found'), transitions: machine.transitions };
 }
 
-function enterParts({ loop }: Machine, control: Int32Array): Pick<Done, 'later' | 'isFull'> {
+function enterParts({ loop }: WasmInstance, control: Int32Array): Pick<RoundResult, 'later' | 'isFull'> {
   const end = control[CONTROL.end] as number;
   for (;;) {
     const from = Atomics.add(control, CONTROL.next, PART);
@@ -53,7 +53,7 @@ function enterParts({ loop }: Machine, control: Int32Array): Pick<Done, 'later' 
   }
 }
 
-function expandParts(machine: Machine, control: Int32Array): Pick<Done, 'later' | 'isFull'> {
+function expandParts(machine: WasmInstance, control: Int32Array): Pick<RoundResult, 'later' | 'isFull'> {
   const { loop } = machine;
   const end = control[CONTROL.end] as number;
   const later: number[] = [];

@@ -1,18 +1,18 @@
 import type { Behaviour } from './behaviour.js';
-import { type Edge, edgesFrom, type GlobalState, initialState, stateKey, withoutDead } from './graph.js';
-import { type Coded, type Move, madeFrom } from './move.js';
-import type { Rules } from './rules.js';
+import { dropDeadEvents, type Edge, type GlobalState, initialState, stateKey, successors } from './graph.js';
+import { decodeMove, type EncodedMove, type Move } from './move.js';
+import type { FaultRules } from './rules.js';
 import type { Search } from './search.js';
 import { SymmetricBehaviour } from './symmetry/images.js';
-import { representativesOf } from './symmetry/representative.js';
+import { createStateCanonicaliser } from './symmetry/representative.js';
 
 /** The moves of a shortest path to a state that a search has found. */
-export function pathTo(search: Search, number: number): Move[] {
+export function reconstructPath(search: Search, number: number): Move[] {
   const { behaviour, rules } = search;
   const numbers: number[] = [];
   for (let at = number; at > 0; at = search.reachedFrom(at)) numbers.push(at);
   const through = numbers.reverse().map((at) => search.globalState(at));
-  return movesAlong(behaviour, rules, stepsThrough(search, through));
+  return decodePath(behaviour, rules, stepsThrough(search, through));
 }
 
 /**
@@ -22,12 +22,14 @@ export function pathTo(search: Search, number: number): Move[] {
  */
 function stepsThrough({ behaviour, rules, reduction }: Search, through: readonly GlobalState[]): Edge[] {
   const representative =
-    behaviour instanceof SymmetricBehaviour ? representativesOf(behaviour) : (state: GlobalState) => state;
+    behaviour instanceof SymmetricBehaviour
+      ? createStateCanonicaliser(behaviour)
+      : (state: GlobalState) => state;
   let here = initialState(behaviour, rules);
   return through.map((state) => {
     const key = stateKey(representative(state));
-    for (const edge of edgesFrom(behaviour, rules, here)) {
-      const to = withoutDead(behaviour, edge.to, reduction?.isDead);
+    for (const edge of successors(behaviour, rules, here)) {
+      const to = dropDeadEvents(behaviour, edge.to, reduction?.isDead);
       if (stateKey(representative(to)) !== key) continue;
       here = to;
       return edge;
@@ -37,10 +39,10 @@ function stepsThrough({ behaviour, rules, reduction }: Search, through: readonly
 }
 
 /** Decodes a path from the initial state. */
-export function movesAlong(behaviour: Behaviour, rules: Rules, steps: readonly Coded[]): Move[] {
+export function decodePath(behaviour: Behaviour, rules: FaultRules, steps: readonly EncodedMove[]): Move[] {
   const locals = [...initialState(behaviour, rules).locals];
   return steps.map((one) => {
-    const { move, node, next } = madeFrom(behaviour, locals, one);
+    const { move, node, next } = decodeMove(behaviour, locals, one);
     if (node !== null && next !== null) locals[node] = next;
     return move;
   });

@@ -1,12 +1,12 @@
-import { onlyOptions } from '../../model/check.js';
-import { heardOnce } from '../../model/step.js';
+import { checkOptionNames } from '../../model/check.js';
+import { withPrintOnce } from '../../model/step.js';
 import { checkSystem, type System } from '../../model/system.js';
 import { Behaviour } from './behaviour.js';
-import { checkedMoves } from './given-moves.js';
-import { edgesFrom, initialState } from './graph.js';
-import { type Move, madeFrom } from './move.js';
-import { type ExploreFaults, rulesOf, withLiars } from './rules.js';
-import { rulesAfter } from './rules-after.js';
+import { checkMoves } from './given-moves.js';
+import { initialState, successors } from './graph.js';
+import { decodeMove, type Move } from './move.js';
+import { type ExploreFaults, resolveFaults, silenceByzantineNodes } from './rules.js';
+import { advanceRules } from './rules-after.js';
 
 /**
  * All that can happen next, after some moves: what `explore` would try there, one move for each face that a toss may show. The order
@@ -27,11 +27,13 @@ export function possibleMoves(
   options: { readonly faults?: ExploreFaults } = {},
 ): readonly Move[] {
   checkSystem('possibleMoves', system);
-  onlyOptions('possibleMoves', options, ['faults']);
-  const all = rulesOf(options.faults ?? {}, system);
-  const silent = heardOnce(withLiars(system, all));
-  const rules = rulesAfter(silent, all, checkedMoves(moves, system, 'possibleMoves'));
+  checkOptionNames('possibleMoves', options, ['faults']);
+  const all = resolveFaults(options.faults ?? {}, system);
+  const silent = withPrintOnce(silenceByzantineNodes(system, all));
+  const rules = advanceRules(silent, all, checkMoves(moves, system, 'possibleMoves'));
   const behaviour = new Behaviour(silent);
   const state = initialState(behaviour, rules);
-  return [...edgesFrom(behaviour, rules, state)].map((edge) => madeFrom(behaviour, state.locals, edge).move);
+  return [...successors(behaviour, rules, state)].map(
+    (edge) => decodeMove(behaviour, state.locals, edge).move,
+  );
 }

@@ -1,8 +1,8 @@
-import { functionOf, list, shown, text } from '../../model/check.js';
+import { checkArray, checkFunction, checkString, formatValue } from '../../model/check.js';
 import { ArgumentError } from '../../model/errors.js';
 import type { End, System } from '../../model/system.js';
-import { canonicalText, givenValue, type Value } from '../../model/value.js';
-import { yesOrNo } from '../end.js';
+import { canonicalJson, checkPlainValue, type Value } from '../../model/value.js';
+import { callPredicate } from '../end.js';
 
 /**
  * A claim about a system: that something holds in every state, in some state, or sooner or later in every run. `holds`
@@ -72,8 +72,8 @@ function property(
   name: string,
   holds: (at: never, system: System) => boolean,
 ): Property {
-  text('name of a property', name);
-  functionOf(`holds of the property '${name}'`, holds, 'from the states of the nodes to true or false');
+  checkString('name of a property', name);
+  checkFunction(`holds of the property '${name}'`, holds, 'from the states of the nodes to true or false');
   return Object.freeze({ name, kind, holds: holds as Property['holds'] });
 }
 
@@ -104,7 +104,7 @@ export function resolveSees(property: Property): Property {
  */
 export function decisionsIn({ nodes }: End): Value[] {
   const honest = nodes.filter(({ byzantine }) => !byzantine).flatMap(({ decisions }) => decisions);
-  return [...new Map(honest.map((value) => [canonicalText(value, 'a decision'), value])).values()];
+  return [...new Map(honest.map((value) => [canonicalJson(value, 'a decision'), value])).values()];
 }
 
 /**
@@ -124,8 +124,8 @@ export const consistency: Property = ofDecisions(always('consistency', (at) => d
  */
 export const validity: Property = ofDecisions(
   always('validity', (at, { inputs }) => {
-    const allowed = inputs.map((input) => canonicalText(input, 'an input'));
-    return decisionsIn(at).every((value) => allowed.includes(canonicalText(value, 'a decision')));
+    const allowed = inputs.map((input) => canonicalJson(input, 'an input'));
+    return decisionsIn(at).every((value) => allowed.includes(canonicalJson(value, 'a decision')));
   }),
 );
 
@@ -140,12 +140,12 @@ export const validity: Property = ofDecisions(
  * decides({ round: 1 }).name      // 'decides {"round":1}'
  */
 export const decides = (value: Value): Property => {
-  const wanted = canonicalText(givenValue('the value', value), 'the value');
+  const wanted = canonicalJson(checkPlainValue('the value', value), 'the value');
   // The value is written in full: a property is identified by its name, so two values must not share one.
   const name = typeof value === 'string' ? `'${value}'` : wanted;
   return ofDecisions(
     sometimes(`decides ${name}`, (at) =>
-      decisionsIn(at).some((decided) => canonicalText(decided, 'a decision') === wanted),
+      decisionsIn(at).some((decided) => canonicalJson(decided, 'a decision') === wanted),
     ),
   );
 };
@@ -161,8 +161,8 @@ export const termination: Property = eventually('termination', ({ nodes }) =>
 );
 
 /** The properties given, checked. */
-export function checkedProperties(given: unknown): readonly Property[] {
-  const properties = list('properties', given) as readonly Property[];
+export function checkProperties(given: unknown): readonly Property[] {
+  const properties = checkArray('properties', given) as readonly Property[];
   for (const [i, one] of properties.entries()) {
     const { kind, name, holds, sees } = (one ?? {}) as Partial<Property>;
     if (
@@ -171,12 +171,12 @@ export function checkedProperties(given: unknown): readonly Property[] {
       typeof holds !== 'function'
     ) {
       throw new ArgumentError(
-        `properties[${i}] must be made by always, sometimes or eventually, or be one such as consistency, but is ${shown(one)}.`,
+        `properties[${i}] must be made by always, sometimes or eventually, or be one such as consistency, but is ${formatValue(one)}.`,
       );
     }
     if (sees !== undefined && sees !== 'decisions') {
       throw new ArgumentError(
-        `sees of the property '${name}' must be 'decisions', or not be there, but is ${shown(sees)}.`,
+        `sees of the property '${name}' must be 'decisions', or not be there, but is ${formatValue(sees)}.`,
       );
     }
   }
@@ -187,20 +187,20 @@ export function checkedProperties(given: unknown): readonly Property[] {
 }
 
 /** A predicate on states: a property, or the constraint of a search, which errors call by another name. */
-export interface Question {
+export interface Predicate {
   readonly name: string;
   readonly holds: Property['holds'];
   readonly called?: string;
 }
 
 /** A question as an error names it. */
-export const calledIn = ({ name, called = `The property '${name}'` }: Question): string => called;
+export const describePredicate = ({ name, called = `The property '${name}'` }: Predicate): string => called;
 
 /**
  * Whether a property holds in a state.
  *
  * @throws ArgumentError where it throws or does not answer true or false
  */
-export function ask(question: Question, at: End, system: System): boolean {
-  return yesOrNo(calledIn(question), question.holds, at, system);
+export function evaluatePredicate(question: Predicate, at: End, system: System): boolean {
+  return callPredicate(describePredicate(question), question.holds, at, system);
 }

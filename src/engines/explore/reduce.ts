@@ -1,13 +1,13 @@
-import { onlyOptions, shown } from '../../model/check.js';
+import { checkOptionNames, formatValue } from '../../model/check.js';
 import { ArgumentError } from '../../model/errors.js';
 import type { System } from '../../model/system.js';
 import type { Behaviour } from './behaviour.js';
-import { type Closure, closureOf, translator } from './closure.js';
-import { commutingDeliveries } from './commuting.js';
+import { type Closure, computeClosure, createTranslator } from './closure.js';
+import { findCommutingDeliveries } from './commuting.js';
 import type { Constraint } from './constraint.js';
-import { deadEvents } from './dead.js';
+import { findDeadEvents } from './dead.js';
 import type { Property } from './properties.js';
-import type { Rules } from './rules.js';
+import type { FaultRules } from './rules.js';
 
 export interface ReduceOptions {
   /**
@@ -41,8 +41,8 @@ export interface Reduction {
   readonly isEnough: ((node: number, local: number, pending: number) => boolean) | undefined;
 }
 
-export interface Reduced {
-  readonly rules: Rules;
+export interface ReductionPlan {
+  readonly rules: FaultRules;
   /** In words. */
   readonly reductions: readonly string[];
   readonly reductionOf: ((behaviour: Behaviour) => Reduction) | undefined;
@@ -57,18 +57,18 @@ export interface Reduced {
  * @param constraint which states it expands
  * @throws ArgumentError for an option that is unknown, or neither true nor false, or does not go with the constraint
  */
-export function reduced(
-  rules: Rules,
+export function planReductions(
+  rules: FaultRules,
   options: ReduceOptions,
   system: System,
   properties: readonly Property[],
   constraint: Constraint | undefined = undefined,
-): Reduced {
-  onlyOptions('reduce of explore', options, ['dropDead', 'partialOrder', 'symmetry']);
+): ReductionPlan {
+  checkOptionNames('reduce of explore', options, ['dropDead', 'partialOrder', 'symmetry']);
   const { dropDead = false, partialOrder = false, symmetry = false } = options;
   for (const [name, value] of Object.entries({ dropDead, partialOrder, symmetry })) {
     if (typeof value === 'boolean') continue;
-    throw new ArgumentError(`${name} of reduce must be true or false, but is ${shown(value)}.`);
+    throw new ArgumentError(`${name} of reduce must be true or false, but is ${formatValue(value)}.`);
   }
   const isConstrained = constraint !== undefined;
   const areCounted = isConstrained && constraint.copies < Number.POSITIVE_INFINITY;
@@ -88,16 +88,16 @@ export function reduced(
   const losses = dropDead && rules.lose > 0 && !areCounted;
   const kept = losses ? { ...rules, lose: 0 } : rules;
   const words = losses ? ['losses: a message that is lost is as good as one that never arrives'] : [];
-  const closure = closureOf(system, rules);
+  const closure = computeClosure(system, rules);
   if (typeof closure === 'string') {
     return { ...asItIs, rules: kept, reductions: [...words, `nothing else: ${closure}`, ...alike] };
   }
-  const dead = dropDead ? deadEvents(closure) : undefined;
+  const dead = dropDead ? findDeadEvents(closure) : undefined;
   if (dead) words.push(`what a node will ignore for ever: ${part(dead.dead, dead.pairs)}`);
   // A constraint sees the states of the nodes, as most properties do.
   const decisionsOnly =
     !isConstrained && properties.length > 0 && properties.every(({ sees }) => sees === 'decisions');
-  const commuting = partialOrder ? commutingDeliveries(closure, decisionsOnly) : undefined;
+  const commuting = partialOrder ? findCommutingDeliveries(closure, decisionsOnly) : undefined;
   if (commuting) words.push(wordsOn(commuting, decisionsOnly, isConstrained));
   const reductionOf = (behaviour: Behaviour): Reduction =>
     inNumbersOf(behaviour, closure, dead?.isDead, commuting?.isEnough);
@@ -132,7 +132,7 @@ function inNumbersOf(
   isDead: Fact | undefined,
   isEnough: Fact | undefined,
 ): Reduction {
-  const { local, pending } = translator(closure, behaviour);
+  const { local, pending } = createTranslator(closure, behaviour);
   const translated = (fact: Fact | undefined): Fact | undefined =>
     fact && ((node, at, what) => fact(node, local(node, at), pending(what)));
   return { isDead: translated(isDead), isEnough: translated(isEnough) };

@@ -1,17 +1,17 @@
-import { onlyOptions } from '../../model/check.js';
+import { checkOptionNames } from '../../model/check.js';
 import { ArgumentError } from '../../model/errors.js';
-import { type Effect, mayShow, type NodeEvent, type Toss } from '../../model/event.js';
-import { heardOnce, type Local, localStep } from '../../model/step.js';
+import { type Effect, isPossibleFace, type NodeEvent, type Toss } from '../../model/event.js';
+import { type Local, localStep, withPrintOnce } from '../../model/step.js';
 import { checkSystem, type End, type System } from '../../model/system.js';
-import { canonicalText, type Value } from '../../model/value.js';
-import { endOf, outcomesOf } from '../end.js';
-import { aboutSystem, eventOf } from '../record.js';
+import { canonicalJson, type Value } from '../../model/value.js';
+import { buildEnd, evaluateOutcomes } from '../end.js';
+import { describeRunSystem, toRunEvent } from '../record.js';
 import type { Run, RunEvent, RunMessage } from '../run.js';
-import { beginningOf } from './beginning.js';
-import { cannotBeMade, checkedMoves } from './given-moves.js';
+import { initialLocals } from './beginning.js';
+import { checkMoves, rejectMove } from './given-moves.js';
 import type { Move } from './move.js';
 import type { Position } from './position.js';
-import { type ExploreFaults, rulesOf, withLiars } from './rules.js';
+import { type ExploreFaults, resolveFaults, silenceByzantineNodes } from './rules.js';
 
 type Writable<T> = { -readonly [key in keyof T]: T[key] };
 type Message = Writable<RunMessage>;
@@ -41,10 +41,10 @@ export function replay<Outcome extends string>(
   options: { readonly faults?: ExploreFaults } = {},
 ): Run<Outcome> {
   checkSystem('replay', system);
-  const checked = checkedMoves(moves, system, 'replay');
-  onlyOptions('replay', options, ['faults']);
-  const lying = heardOnce(withLiars(system, rulesOf(options.faults ?? {}, system)));
-  const replayed = new Replay(lying, beginningOf(lying));
+  const checked = checkMoves(moves, system, 'replay');
+  checkOptionNames('replay', options, ['faults']);
+  const lying = withPrintOnce(silenceByzantineNodes(system, resolveFaults(options.faults ?? {}, system)));
+  const replayed = new Replay(lying, initialLocals(lying));
   for (const [time, move] of checked.entries()) replayed.make(move, time);
   return replayed.run() as Run<Outcome>;
 }
@@ -86,7 +86,7 @@ export class Replay {
 
   /** The states of the nodes. */
   end(): End {
-    return endOf(this.system, this.locals);
+    return buildEnd(this.system, this.locals);
   }
 
   position(): Position {
@@ -161,16 +161,16 @@ export class Replay {
 
   run(): Run {
     const { system, locals, events, messages, timers } = this;
-    const end = endOf(system, locals);
+    const end = buildEnd(system, locals);
     return {
-      ...aboutSystem(system),
+      ...describeRunSystem(system),
       seed: 'explore',
       point: 0,
       trial: 0,
       events,
       messages,
       end,
-      outcomes: outcomesOf(system, end),
+      outcomes: evaluateOutcomes(system, end),
       finished:
         timers.size === 0 && messages.every(isOver) && locals.every(({ started, up }) => started || !up),
     };
@@ -183,7 +183,7 @@ export class Replay {
     if (before.up || event.event === 'recover') {
       for (const [i, call] of step.calls.entries()) {
         const index = this.events.length;
-        this.events.push(eventOf(call, index, this.time, node, i === 0 ? number : undefined));
+        this.events.push(toRunEvent(call, index, this.time, node, i === 0 ? number : undefined));
         for (const effect of call.effects) this.put(node, index, effect);
       }
     }
@@ -192,7 +192,7 @@ export class Replay {
     this.waiting.push(...tosses);
     for (let toss = this.waiting.shift(); toss !== undefined; toss = this.waiting.shift()) {
       const told = faces.shift();
-      const isTold = told !== undefined && mayShow(toss, told);
+      const isTold = told !== undefined && isPossibleFace(toss, told);
       if (!isTold && !this.lenient) {
         const never = toss.chance === 0 || toss.chance === 1 ? `; its chance of 1 is ${toss.chance}` : '';
         this.refuse(
@@ -200,7 +200,7 @@ export class Replay {
           `faces must say what the toss ${toss.name} shows, from 0 to ${toss.sides - 1}${never}`,
         );
       }
-      const face = isTold ? told : mayShow(toss, 0) ? 0 : 1;
+      const face = isTold ? told : isPossibleFace(toss, 0) ? 0 : 1;
       this.shown.push(face);
       this.step(move, node, { event: 'toss', name: toss.name, face }, faces);
     }
@@ -249,13 +249,13 @@ export class Replay {
    */
   private underWay(move: Extract<Move, { from: number }>): Message {
     if (this.system.network.fifo) return this.inChannel(move);
-    const text = canonicalText(move.message, 'the message of a move');
+    const text = canonicalJson(move.message, 'the message of a move');
     const found = this.messages.find(
       (one) =>
         one.from === move.from &&
         one.to === move.to &&
         !isOver(one) &&
-        canonicalText(one.message, 'a message') === text,
+        canonicalJson(one.message, 'a message') === text,
     );
     return found ?? this.refuse(move, 'no such message is under way');
   }
@@ -266,8 +266,8 @@ export class Replay {
     );
     const place = ('place' in move ? move.place : undefined) ?? 0;
     const found = held[place];
-    const text = canonicalText(move.message, 'the message of a move');
-    if (found && canonicalText(found.message, 'a message') === text) return found;
+    const text = canonicalJson(move.message, 'the message of a move');
+    if (found && canonicalJson(found.message, 'a message') === text) return found;
     return this.refuse(move, `that is not what is at place ${place} of its channel`);
   }
 
@@ -276,7 +276,7 @@ export class Replay {
   }
 
   private refuse(move: Move, why: string): never {
-    return cannotBeMade(this.time, move, why);
+    return rejectMove(this.time, move, why);
   }
 }
 

@@ -1,9 +1,9 @@
-import { list, onlyOptions, shown, wholeNumber } from '../../model/check.js';
+import { checkArray, checkInteger, checkOptionNames, formatValue } from '../../model/check.js';
 import { ArgumentError } from '../../model/errors.js';
-import { refuseFor } from '../../model/needs.js';
+import { rejectUnmetNeed } from '../../model/needs.js';
 import { role } from '../../model/role.js';
 import type { System } from '../../model/system.js';
-import { givenValue, type Value } from '../../model/value.js';
+import { checkPlainValue, type Value } from '../../model/value.js';
 import type { Position } from './position.js';
 
 /** What may go wrong while a system is explored. Each number is a limit for one run. */
@@ -27,7 +27,7 @@ export interface ExploreFaults {
 }
 
 /** The same, checked, and with the defaults filled in. */
-export interface Rules {
+export interface FaultRules {
   readonly lose: number;
   readonly duplicate: number;
   readonly crash: number;
@@ -47,36 +47,42 @@ const MOST = 1_000_000;
  *
  * @throws ArgumentError naming the fault and what is allowed
  */
-export function rulesOf(given: ExploreFaults, system: System): Rules {
+export function resolveFaults(given: ExploreFaults, system: System): FaultRules {
   const { nodes, faults, network } = system;
-  onlyOptions('faults of explore', given, ['lose', 'duplicate', 'crash', 'recover', 'byzantine']);
+  checkOptionNames('faults of explore', given, ['lose', 'duplicate', 'crash', 'recover', 'byzantine']);
   const { lose = 0, duplicate = 0, crash = 0, recover = 0, byzantine = {} } = given;
   const liars = liarsOf(byzantine, nodes);
   const who = typeof crash === 'object' && crash !== null ? crash : { atMost: crash };
-  onlyOptions('crash of explore', who, ['nodes', 'atMost']);
+  checkOptionNames('crash of explore', who, ['nodes', 'atMost']);
   const everyone = Array.from({ length: nodes }, (_, node) => node);
-  const crashing = 'nodes' in who ? list('nodes of crash', who.nodes) : everyone;
-  for (const node of crashing) wholeNumber('A node that may crash', node, 0, nodes - 1);
+  const crashing = 'nodes' in who ? checkArray('nodes of crash', who.nodes) : everyone;
+  for (const node of crashing) checkInteger('A node that may crash', node, 0, nodes - 1);
   if (network.fifo && liars.size > 0) {
     throw new ArgumentError(
       'Where channels keep the order of their messages (network fifo: true), explore knows no Byzantine nodes.',
     );
   }
   const rules = {
-    lose: lose === 'any' ? Number.POSITIVE_INFINITY : wholeNumber("lose (a number, or 'any')", lose, 0, MOST),
-    duplicate: wholeNumber('duplicate', duplicate, 0, MOST),
-    crash: wholeNumber('crash', who.atMost, 0, MOST),
+    lose:
+      lose === 'any' ? Number.POSITIVE_INFINITY : checkInteger("lose (a number, or 'any')", lose, 0, MOST),
+    duplicate: checkInteger('duplicate', duplicate, 0, MOST),
+    crash: checkInteger('crash', who.atMost, 0, MOST),
     crashing: everyone.filter(
       (node) => crashing.includes(node) && !liars.has(node) && !(node in faults.byzantine),
     ),
-    recover: wholeNumber('recover', recover, 0, MOST),
+    recover: checkInteger('recover', recover, 0, MOST),
     byzantine: liars,
   };
   if (rules.duplicate > 0) {
-    refuseFor('noDuplicates', system, `may duplicate messages (duplicate: ${duplicate})`, 'duplicate: 0');
+    rejectUnmetNeed(
+      'noDuplicates',
+      system,
+      `may duplicate messages (duplicate: ${duplicate})`,
+      'duplicate: 0',
+    );
   }
   if (!network.fifo) {
-    refuseFor(
+    rejectUnmetNeed(
       'inOrder',
       system,
       'that explore looks at lets messages overtake each other',
@@ -86,11 +92,11 @@ export function rulesOf(given: ExploreFaults, system: System): Rules {
   return rules;
 }
 
-function liarsOf(byzantine: unknown, nodes: number): Rules['byzantine'] {
+function liarsOf(byzantine: unknown, nodes: number): FaultRules['byzantine'] {
   // A Map would be read as no nodes, and an array as all nodes from 0 on.
   if (typeof byzantine !== 'object' || byzantine === null || Symbol.iterator in byzantine) {
     throw new ArgumentError(
-      `byzantine of explore must give messages by node, such as { 2: [{ type: 'Order' }] }, but is ${shown(byzantine)}.`,
+      `byzantine of explore must give messages by node, such as { 2: [{ type: 'Order' }] }, but is ${formatValue(byzantine)}.`,
     );
   }
   return new Map(Object.entries(byzantine).map(([node, messages]) => liarOf(node, messages, nodes)));
@@ -100,11 +106,11 @@ function liarOf(key: string, messages: unknown, nodes: number): [number, readonl
   if (String(Number(key)) !== key) {
     throw new ArgumentError(`byzantine of explore goes by numbers of nodes, such as 1, but names '${key}'.`);
   }
-  const node = wholeNumber('A Byzantine node', Number(key), 0, nodes - 1);
-  const alphabet = list(`The messages of Byzantine node ${node}`, messages);
+  const node = checkInteger('A Byzantine node', Number(key), 0, nodes - 1);
+  const alphabet = checkArray(`The messages of Byzantine node ${node}`, messages);
   return [
     node,
-    alphabet.map((message, i) => givenMessage(`Message ${i + 1} of Byzantine node ${node}`, message)),
+    alphabet.map((message, i) => checkUserMessage(`Message ${i + 1} of Byzantine node ${node}`, message)),
   ];
 }
 
@@ -114,18 +120,18 @@ function liarOf(key: string, messages: unknown, nodes: number): [number, readonl
  * @param what what to call it in an error
  * @throws ArgumentError where it has no type, or is not plain data
  */
-export function givenMessage(what: string, message: unknown): Value {
+export function checkUserMessage(what: string, message: unknown): Value {
   if (typeof (message as { type?: unknown } | null | undefined)?.type === 'string') {
-    return givenValue(what, message);
+    return checkPlainValue(what, message);
   }
-  throw new ArgumentError(`${what} must be an object with a type, but is ${shown(message)}.`);
+  throw new ArgumentError(`${what} must be an object with a type, but is ${formatValue(message)}.`);
 }
 
 /** The role of a Byzantine node: the search sends its messages, and it does nothing by itself. */
 const silent = role<Record<string, never>, never>({ start: () => ({}) });
 
 /** The system with its Byzantine nodes silent. */
-export function withLiars(system: System, { byzantine }: Pick<Rules, 'byzantine'>): System {
+export function silenceByzantineNodes(system: System, { byzantine }: Pick<FaultRules, 'byzantine'>): System {
   if (byzantine.size === 0) return system;
   const strategies = Object.fromEntries([...byzantine.keys()].map((node) => [node, silent]));
   return {

@@ -1,5 +1,5 @@
 import { ProtocolError } from '../../model/errors.js';
-import { type Behaviour, type Change, START } from './behaviour.js';
+import { type Behaviour, type LocalTransition, START } from './behaviour.js';
 import { isMessage, type PendingEvent } from './pending-event.js';
 
 /** The number of walks, and the largest number of steps of each. */
@@ -15,7 +15,7 @@ const QUIET = 20;
  * that it hardly ever outgrows. Only the numbers that `behaviour` has given remain. Where a handler breaks a rule the
  * walks stop: the search gets there by a shortest path, which makes the better error.
  */
-export function scout(behaviour: Behaviour, loses: boolean): void {
+export function runWarmUpWalks(behaviour: Behaviour, loses: boolean): void {
   let seed = 1;
   const below = (n: number): number => {
     seed = (Math.imul(seed, 1103515245) + 12345) | 0;
@@ -51,7 +51,7 @@ function walk(behaviour: Behaviour, loses: boolean, below: (n: number) => number
       if (event >= 0) ahead.push(due);
       continue;
     }
-    const { next, stops, runs, sends } = changes[below(changes.length)] as Change;
+    const { next, stops, runs, sends } = changes[below(changes.length)] as LocalTransition;
     locals[node] = next;
     for (const timer of stops) {
       const at = ahead.findIndex((other) => other.event === timer);

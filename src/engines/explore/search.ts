@@ -1,23 +1,31 @@
 import type { System } from '../../model/system.js';
-import { endOf } from '../end.js';
+import { buildEnd } from '../end.js';
 import type { Behaviour } from './behaviour.js';
 import type { Constraint } from './constraint.js';
 import { type GlobalState, initialState } from './graph.js';
-import { bitsByWord, bitsFor, type Field, type Layout, layoutOf, valueAt, type Widths } from './layout.js';
-import { liesOf } from './lies.js';
-import { ask, type Property, type Question } from './properties.js';
+import {
+  bitsByWord,
+  bitsFor,
+  createLayout,
+  type Field,
+  type Layout,
+  valueAt,
+  type Widths,
+} from './layout.js';
+import { listByzantineMessages } from './lies.js';
+import { evaluatePredicate, type Predicate, type Property } from './properties.js';
 import type { Reduction } from './reduce.js';
-import type { Rules } from './rules.js';
-import { scout } from './scout.js';
-import { Store } from './store.js';
-import { askingAlike } from './symmetry/alike.js';
+import type { FaultRules } from './rules.js';
+import { runWarmUpWalks } from './scout.js';
+import { StateStore } from './store.js';
+import { createInvariantEvaluator } from './symmetry/alike.js';
 import { SymmetricBehaviour } from './symmetry/images.js';
-import { representing, symmetricLayout } from './symmetry/packed.js';
-import type { Subject } from './tables.js';
-import { type Sizes, sizesOf, widened, widthOf, widthsOfChannels } from './widths.js';
+import { createPackedCanonicaliser, createSymmetricLayout } from './symmetry/packed.js';
+import type { SearchProblem } from './tables.js';
+import { channelWidths, initialWidth, measureSizes, type Sizes, widenFields } from './widths.js';
 
 /** The state in which a property first failed; for `sometimes`, in which it first held. */
-export interface Found {
+export interface FoundState {
   /** The number of the state, in the order in which they were found. */
   readonly number: number;
   /** How many transitions lead there, at least. */
@@ -31,7 +39,7 @@ export interface Found {
 export class Search {
   readonly behaviour: Behaviour;
   /** By the property's name. */
-  readonly found = new Map<string, Found>();
+  readonly found = new Map<string, FoundState>();
   /** The number of the first state of each level, the last one being expanded. */
   readonly levels: number[] = [0];
   /** The number after the last state of the level that is being expanded. */
@@ -39,11 +47,11 @@ export class Search {
   /** The number of the state that is expanded next. */
   number = 0;
 
-  readonly rules: Rules;
+  readonly rules: FaultRules;
   /** What may be left out. */
   readonly reduction: Reduction | undefined;
   private readonly properties: readonly Property[];
-  readonly subject: Subject;
+  readonly subject: SearchProblem;
   /** The combinations of local states that properties were asked about. */
   private readonly looked = new Set<number | string>();
   /** The bits of nodes in each word that has some. */
@@ -53,11 +61,11 @@ export class Search {
   private sizes: Sizes;
   /** How many bytes there are for steps. */
   room = 1 << 17;
-  store: Store;
+  store: StateStore;
   /** Where some nodes are interchangeable: what they do. */
   private readonly symmetric: SymmetricBehaviour | undefined;
   /** Whether a property holds for these local states. */
-  private readonly answer: (question: Question, locals: readonly number[]) => boolean;
+  private readonly answer: (question: Predicate, locals: readonly number[]) => boolean;
   /** Which states it expands; and the answers of `within` so far, by the local states. */
   private readonly constraint: Constraint | undefined;
   private readonly answered = new Map<number | string, boolean>();
@@ -73,7 +81,7 @@ export class Search {
    */
   constructor(
     system: System,
-    rules: Rules,
+    rules: FaultRules,
     properties: readonly Property[],
     behaviour: Behaviour,
     reduction: Reduction | undefined = undefined,
@@ -86,14 +94,15 @@ export class Search {
     this.constraint = constraint;
     this.symmetric = behaviour instanceof SymmetricBehaviour ? behaviour : undefined;
     this.answer = this.symmetric
-      ? askingAlike(system, this.symmetric)
-      : (question, locals) => ask(question, endOf(system, behaviour.localStates(locals)), system);
+      ? createInvariantEvaluator(system, this.symmetric)
+      : (question, locals) =>
+          evaluatePredicate(question, buildEnd(system, behaviour.localStates(locals)), system);
     const start = initialState(behaviour, rules);
     this.subject = {
       behaviour,
       rules,
       starting: behaviour.localStates(start.locals).flatMap(({ started }, node) => (started ? [] : node)),
-      lies: liesOf(behaviour, rules),
+      lies: listByzantineMessages(behaviour, rules),
       reduction,
       hasSleepSets: !(reduction || constraint || this.symmetric || behaviour.channels),
       asking:
@@ -103,16 +112,16 @@ export class Search {
             ? 'decisions'
             : 'all',
     };
-    scout(behaviour, rules.lose > 0);
+    runWarmUpWalks(behaviour, rules.lose > 0);
     // An unlimited number of losses needs no counter.
     const budgets = start.left.map((budget) => (budget === Number.POSITIVE_INFINITY ? 0 : budget));
-    this.sizes = sizesOf(behaviour);
+    this.sizes = measureSizes(behaviour);
     this.layout = this.layoutFor({
       nodes: behaviour.locals.map((locals) => bitsFor(locals.length - 1)),
       budgets: budgets.map(bitsFor),
-      channels: widthsOfChannels(behaviour),
+      channels: channelWidths(behaviour),
       pendingEvents: behaviour.pendingEvents.map((_, pending) =>
-        Math.max(widthOf(behaviour, pending), bitsFor(start.pendingEvents.get(pending) ?? 0)),
+        Math.max(initialWidth(behaviour, pending), bitsFor(start.pendingEvents.get(pending) ?? 0)),
       ),
     });
     this.nodeBits = bitsByWord(this.layout.nodes);
@@ -237,12 +246,12 @@ export class Search {
   }
 
   private layoutFor(widths: Widths): Layout {
-    return this.symmetric ? symmetricLayout(this.symmetric, widths) : layoutOf(widths);
+    return this.symmetric ? createSymmetricLayout(this.symmetric, widths) : createLayout(widths);
   }
 
-  private storeFor(): Store {
-    const represent = this.symmetric && representing(this.symmetric, this.layout);
-    return new Store(this.subject, this.layout, represent, this.room);
+  private storeFor(): StateStore {
+    const represent = this.symmetric && createPackedCanonicaliser(this.symmetric, this.layout);
+    return new StateStore(this.subject, this.layout, represent, this.room);
   }
 
   private packed(start: Omit<GlobalState, 'left'> & { readonly left: readonly number[] }): Int32Array {
@@ -301,7 +310,7 @@ export class Search {
     return this.copiesIn(words, copies) <= copies && (!within || this.isWithin(words, number, within));
   }
 
-  private isWithin(words: Int32Array, number: number, within: Question): boolean {
+  private isWithin(words: Int32Array, number: number, within: Predicate): boolean {
     const key = this.localsKey(words);
     let answer = this.answered.get(key);
     if (answer === undefined) {
@@ -324,7 +333,7 @@ export class Search {
     return most;
   }
 
-  private askAbout(number: number, question: Question, locals: readonly number[]): boolean {
+  private askAbout(number: number, question: Predicate, locals: readonly number[]): boolean {
     this.asking = number;
     const answer = this.answer(question, locals);
     this.asking = undefined;
@@ -352,8 +361,8 @@ export class Search {
     if (!store.outgrown) throw new Error('The loop stopped without a reason.');
     // To pack many states again costs far more than room that is never used.
     this.room = Math.max(this.room, 4 * store.steps, Math.floor(store.states / 4));
-    this.layout = this.layoutFor(widened(layout, store.outgrown, behaviour, this.sizes));
-    this.sizes = sizesOf(behaviour);
+    this.layout = this.layoutFor(widenFields(layout, store.outgrown, behaviour, this.sizes));
+    this.sizes = measureSizes(behaviour);
     this.store = this.storeFor();
     this.store.takeOver(store);
     // The keys are bits of the old layout, so properties are asked again; they answer the same.

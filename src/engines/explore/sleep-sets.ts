@@ -1,7 +1,7 @@
 import { ArgumentError, ProtocolError } from '../../model/errors.js';
-import type { Behaviour, Change } from './behaviour.js';
+import type { Behaviour, LocalTransition } from './behaviour.js';
 import type { Field, Layout } from './layout.js';
-import type { Machine } from './memory.js';
+import type { WasmInstance } from './memory.js';
 import type { PendingEvent } from './pending-event.js';
 
 /** What led to a state. */
@@ -9,7 +9,7 @@ export interface Step {
   readonly node: number;
   readonly local: number;
   readonly event: number;
-  readonly change: Change;
+  readonly change: LocalTransition;
 }
 
 /**
@@ -26,7 +26,7 @@ export interface Step {
 export class SleepSets {
   private readonly behaviour: Behaviour;
   private readonly layout: Layout;
-  private readonly machine: Machine;
+  private readonly machine: WasmInstance;
   /** By the address of its set. */
   private readonly steps = new Map<number, Step>();
   /** The fields of the pending events of each node, as masks of a state. */
@@ -36,7 +36,7 @@ export class SleepSets {
   /** The pending event that each bit of a state belongs to. */
   private readonly eventAt: number[] = [];
 
-  constructor(behaviour: Behaviour, layout: Layout, machine: Machine) {
+  constructor(behaviour: Behaviour, layout: Layout, machine: WasmInstance) {
     this.behaviour = behaviour;
     this.layout = layout;
     this.machine = machine;
@@ -110,9 +110,9 @@ export class SleepSets {
   }
 
   /** What an event does, if it has one outcome and leaves all timers alone. */
-  private only(node: number, local: number, event: number): Change | undefined {
+  private only(node: number, local: number, event: number): LocalTransition | undefined {
     const changes = this.behaviour.changes(node, local, event);
-    return changes?.length === 1 && isPlain(changes[0] as Change) ? changes[0] : undefined;
+    return changes?.length === 1 && isPlain(changes[0] as LocalTransition) ? changes[0] : undefined;
   }
 
   private fieldOf(pending: number): Field {
@@ -135,7 +135,8 @@ function exclude(words: Int32Array, at: number, { word, mask }: Field): void {
   words[at + word] = (words[at + word] as number) & ~mask;
 }
 
-const sentBy = (one: Change, other: Change): string => one.sends.concat(other.sends).sort().join();
+const sentBy = (one: LocalTransition, other: LocalTransition): string =>
+  one.sends.concat(other.sends).sort().join();
 
 /** Whether a step leaves all timers alone. */
-const isPlain = ({ runs, stops }: Change): boolean => runs.length + stops.length === 0;
+const isPlain = ({ runs, stops }: LocalTransition): boolean => runs.length + stops.length === 0;

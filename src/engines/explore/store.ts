@@ -1,8 +1,8 @@
-import { type Layout, repacker } from './layout.js';
-import { type Machine, PORTION } from './memory.js';
-import type { Outgrown } from './outgrown.js';
-import type { Representing } from './symmetry/packed.js';
-import { type Subject, Tables } from './tables.js';
+import { createRepacker, type Layout } from './layout.js';
+import { PORTION, type WasmInstance } from './memory.js';
+import type { Overflow } from './outgrown.js';
+import type { PackedCanonicaliser } from './symmetry/packed.js';
+import { type SearchProblem, TransitionTables } from './tables.js';
 
 /** How many buckets the index begins with. */
 const BUCKETS = 1024;
@@ -10,7 +10,7 @@ const BUCKETS = 1024;
 /** A memory with states, and the number of its first one. */
 interface Part {
   readonly first: number;
-  readonly machine: Machine;
+  readonly machine: WasmInstance;
 }
 
 /**
@@ -18,15 +18,15 @@ interface Part {
  * has 4 GiB; when it is full, another is begun. The loop works in the last one, and then asks the others whether they have a
  * state.
  */
-export class Store {
-  private readonly subject: Subject;
+export class StateStore {
+  private readonly subject: SearchProblem;
   private readonly layout: Layout;
-  private readonly representing: Representing | undefined;
+  private readonly representing: PackedCanonicaliser | undefined;
   private readonly room: number;
   /** The new states about which there are questions. */
   readonly toAsk: number[] = [];
   private readonly full: Part[] = [];
-  private tables: Tables;
+  private tables: TransitionTables;
   /** The number of the first state in the last memory, and the transitions that were counted before. */
   private first = 0;
   private counted = 0;
@@ -34,7 +34,12 @@ export class Store {
   private guests = 0;
 
   /** @param room how many bytes there are for steps */
-  constructor(subject: Subject, layout: Layout, representing: Representing | undefined, room: number) {
+  constructor(
+    subject: SearchProblem,
+    layout: Layout,
+    representing: PackedCanonicaliser | undefined,
+    room: number,
+  ) {
     this.subject = subject;
     this.layout = layout;
     this.representing = representing;
@@ -64,15 +69,15 @@ export class Store {
   }
 
   /** Why the loop had to stop. */
-  get outgrown(): Outgrown | undefined {
+  get outgrown(): Overflow | undefined {
     return this.tables.outgrown;
   }
 
-  get failed(): Tables['failed'] {
+  get failed(): TransitionTables['failed'] {
     return this.tables.failed;
   }
 
-  private get machine(): Machine {
+  private get machine(): WasmInstance {
     return this.tables.machine;
   }
 
@@ -140,9 +145,9 @@ export class Store {
   }
 
   /** Takes over all states of another store, in this one's layout. */
-  takeOver(from: Store): void {
+  takeOver(from: StateStore): void {
     this.counted = from.transitions;
-    const repack = repacker(from.layout, this.layout);
+    const repack = createRepacker(from.layout, this.layout);
     const { states, noted } = from;
     for (const { machine } of from.parts) {
       for (const portion of machine.portions()) {
@@ -187,8 +192,8 @@ export class Store {
     this.tables = this.newTables();
   }
 
-  private newTables(): Tables {
-    const tables = new Tables(this.subject, this.layout, this.room, {
+  private newTables(): TransitionTables {
+    const tables = new TransitionTables(this.subject, this.layout, this.room, {
       represent: (count) => this.representAll(count),
       choose: (state, swaps) => this.choose(state >>> 0, swaps),
       look: (number) => this.toAsk.push(this.first + number),
@@ -227,7 +232,7 @@ export class Store {
   }
 
   /** Copies what one machine has noted to another, with the hashes. */
-  private carry(from: Machine, to: Machine, count: number): void {
+  private carry(from: WasmInstance, to: WasmInstance, count: number): void {
     to.noted(count).set(from.noted(count));
     const at = from.loop.hashes() / 4;
     to.words.set(from.words.subarray(at, at + 2 * count), to.loop.hashes() / 4);

@@ -1,20 +1,20 @@
 import type { Local } from '../../model/step.js';
-import { type Behaviour, type Change, CRASH, RECOVER, START } from './behaviour.js';
+import { type Behaviour, CRASH, type LocalTransition, RECOVER, START } from './behaviour.js';
 import type { Field, Layout } from './layout.js';
-import { type Calls, Machine, type Sharing } from './memory.js';
-import type { Outgrown } from './outgrown.js';
+import { type HostCalls, type Sharing, WasmInstance } from './memory.js';
+import type { Overflow } from './outgrown.js';
 import { isMessage, type PendingEvent } from './pending-event.js';
 import type { Reduction } from './reduce.js';
-import type { Rules } from './rules.js';
+import type { FaultRules } from './rules.js';
 import { SleepSets, type Step } from './sleep-sets.js';
-import { exchanging } from './symmetry/exchange.js';
+import { writeSwapTables } from './symmetry/exchange.js';
 import { SymmetricBehaviour } from './symmetry/images.js';
-import { Turns } from './turns.js';
+import { ChannelOperations } from './turns.js';
 
 /** What a search is about, but for its layout. */
-export interface Subject {
+export interface SearchProblem {
   readonly behaviour: Behaviour;
-  readonly rules: Rules;
+  readonly rules: FaultRules;
   /** The nodes that start within the search. */
   readonly starting: readonly number[];
   /** The messages that Byzantine nodes may send. */
@@ -45,13 +45,13 @@ const TURNS = 1 << 14;
  * What the nodes do, written down for the loop: for each local state of a node a row, with an entry for each event. An
  * entry is worked out when the loop first asks for it. It leads to steps, which are numbers to add to a packed state.
  */
-export class Tables {
-  readonly machine: Machine;
+export class TransitionTables {
+  readonly machine: WasmInstance;
   /** Why the loop had to stop: for want of room, or by an error of a handler. */
-  outgrown: Outgrown | undefined;
+  outgrown: Overflow | undefined;
   failed: { readonly error: unknown } | undefined;
 
-  private readonly subject: Subject;
+  private readonly subject: SearchProblem;
   private readonly layout: Layout;
   /** For each node: its row of local state 0, the bytes of a row, and its pending events in the order of the entries. */
   private readonly rows: number[] = [];
@@ -62,8 +62,9 @@ export class Tables {
   private readonly head: number;
   private readonly events: number;
   private readonly isMasking: boolean;
-  private readonly steps: { readonly at: number; readonly node: number; readonly change: Change }[] = [];
-  private readonly stepAt = new Map<number, Change>();
+  private readonly steps: { readonly at: number; readonly node: number; readonly change: LocalTransition }[] =
+    [];
+  private readonly stepAt = new Map<number, LocalTransition>();
   private readonly asleep: SleepSets | undefined;
   /** The memory for steps, and how much of it is taken. */
   private readonly free: number;
@@ -74,22 +75,22 @@ export class Tables {
   private readonly met: number[];
   /** The size of the behaviour when all of it was last taken in. */
   private size = 0;
-  private readonly turns: Turns | undefined;
+  private readonly turns: ChannelOperations | undefined;
   /** Where nodes are interchangeable: takes in what is known of new local states. */
   private readonly learn: () => void = () => {};
 
   /** @param room how many bytes there are for steps */
   constructor(
-    subject: Subject,
+    subject: SearchProblem,
     layout: Layout,
     room: number,
-    calls: Omit<Calls, 'fill' | 'overflow' | 'sleeps' | 'turn'>,
+    calls: Omit<HostCalls, 'fill' | 'overflow' | 'sleeps' | 'turn'>,
     sharing?: Sharing,
   ) {
     this.subject = subject;
     this.layout = layout;
     const { behaviour, reduction } = subject;
-    const own: Calls = {
+    const own: HostCalls = {
       ...calls,
       fill: (entry) => this.fill(entry >>> 0),
       overflow: (step, bit) => this.overflow(step >>> 0, bit),
@@ -98,9 +99,9 @@ export class Tables {
         // That may have called handlers.
         return this.meetNew();
       },
-      turn: (what, content) => (this.turns as Turns).turn(what, content),
+      turn: (what, content) => (this.turns as ChannelOperations).turn(what, content),
     };
-    this.machine = new Machine({ ...layout, setBytes: subject.hasSleepSets ? 2 : 0 }, own, sharing);
+    this.machine = new WasmInstance({ ...layout, setBytes: subject.hasSleepSets ? 2 : 0 }, own, sharing);
     const { machine } = this;
     const { size } = machine;
     this.isMasking = reduction !== undefined || behaviour.timers.some((timers) => timers.length > 0);
@@ -114,7 +115,7 @@ export class Tables {
     this.layOutFaults();
     if (behaviour.channels) {
       const column = (pending: number): number => this.places[pending] as number;
-      this.turns = new Turns(
+      this.turns = new ChannelOperations(
         behaviour.channels,
         layout,
         column,
@@ -127,7 +128,7 @@ export class Tables {
     if (behaviour instanceof SymmetricBehaviour) {
       const hasStrips = layout.strips.length > 0;
       machine.set('symmetric', hasStrips ? BY_STRIPS : OUTSIDE);
-      if (hasStrips) this.learn = exchanging(behaviour, layout, machine);
+      if (hasStrips) this.learn = writeSwapTables(behaviour, layout, machine);
     }
     if (subject.hasSleepSets) this.asleep = new SleepSets(behaviour, layout, machine);
     else machine.set('sleeping', machine.region(2 * size));
@@ -241,7 +242,7 @@ export class Tables {
     this.setRange(name, all, bytes * moves.length);
   }
 
-  private layOutChannels(turns: Turns): void {
+  private layOutChannels(turns: ChannelOperations): void {
     const { machine, layout } = this;
     const all = machine.region(CHANNEL * layout.channels.length);
     for (const [channel, { word, shift, bits }] of layout.channels.entries()) {
@@ -294,7 +295,7 @@ export class Tables {
     const local = Math.floor((entry - row) / stride);
     const column = (((entry - row) % stride) - head) / 4;
     const event = ALONE[column] ?? (this.own[node]?.[column - ALONE.length] as number);
-    let changes: readonly Change[] | null;
+    let changes: readonly LocalTransition[] | null;
     try {
       changes = this.subject.behaviour.changes(node, local, event);
     } catch (error) {
@@ -394,7 +395,7 @@ export class Tables {
   }
 
   /** Lets a step remove a pending event that is dead in the node's next local state. */
-  private bury(step: number, node: number, { next }: Change, pending: number): void {
+  private bury(step: number, node: number, { next }: LocalTransition, pending: number): void {
     const { behaviour, reduction } = this.subject;
     if ((behaviour.pendingEvents[pending] as PendingEvent).node !== node) return;
     if (reduction?.isDead?.(node, next, pending)) this.mend(step, pending, 0);
@@ -478,7 +479,7 @@ export class Tables {
     for (const { at, node: whose, change } of this.steps) this.bury(at, whose, change, pending);
   }
 
-  private refuse(why: Outgrown): 0 {
+  private refuse(why: Overflow): 0 {
     this.outgrown = why;
     return 0;
   }

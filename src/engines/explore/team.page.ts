@@ -2,11 +2,11 @@
 import { ArgumentError } from '../../model/errors.js';
 import type { Search } from './search.js';
 
-export class OneNeeded extends Error {}
+export class SingleThreadRequired extends Error {}
 
-export class Team {}
+export class ParallelSearch {}
 
-export class WorkerPool {
+export class SearchWorkers {
   /** @throws ArgumentError for more than one thread */
   constructor(count: number) {
     if (count > 1) throw new ArgumentError('More than one thread needs Node; here, set threads to 1.');

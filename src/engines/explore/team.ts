@@ -1,6 +1,6 @@
-import { CONTROL, type Done, type Report, takeParts } from './parts.js';
+import { CONTROL, processChunks, type RoundResult, type WorkerReport } from './parts.js';
 import type { Search } from './search.js';
-import { Tables } from './tables.js';
+import { TransitionTables } from './tables.js';
 import { startThreads, type Threads } from './threads.node.js';
 
 /** With fewer states, communication would take longer than the search. */
@@ -11,7 +11,7 @@ const ROOM = 1 << 17;
 const NEW_INDEX = 2;
 
 /** Thrown where several threads cannot go on but a single one can, from the beginning. */
-export class OneNeeded extends Error {}
+export class SingleThreadRequired extends Error {}
 
 /**
  * Continues a search with several threads, which share one memory: its tables, the states and their index. A free place of the
@@ -22,17 +22,17 @@ export class OneNeeded extends Error {}
  * enter the states into a larger one. Levels, states, transitions and verdicts are the same for any number of threads; only the
  * order within a level differs.
  */
-export class Team {
+export class ParallelSearch {
   readonly found: Search['found'];
   isAmidLevel: boolean;
   /** Always 0: a search with a constraint has one thread. */
   readonly outside = 0;
   private readonly search: Search;
   private readonly threads: Threads;
-  private readonly tables: Tables;
+  private readonly tables: TransitionTables;
   private readonly toAsk: number[] = [];
   /** What other threads last reported. */
-  private reports: readonly Report[] = [];
+  private reports: readonly WorkerReport[] = [];
   /** The number of the next state to be expanded, and the one after the level. */
   private number: number;
   private levelEnd: number;
@@ -61,7 +61,7 @@ export class Team {
       leaveOut: (count: number) => count,
       look: (number: number) => this.toAsk.push(number),
     };
-    this.tables = new Tables(subject, layout, room, calls, {});
+    this.tables = new TransitionTables(subject, layout, room, calls, {});
     const { machine } = this.tables;
     machine.set('numbers', machine.region(4));
     const own = Array.from({ length: threads.count - 1 }, () =>
@@ -143,7 +143,7 @@ export class Team {
     const { threads, tables, toAsk } = this;
     this.makeRoom(ROOM * threads.count);
     const { own, reports } = this.share(from, until, false);
-    if (tables.outgrown || tables.failed) throw new OneNeeded();
+    if (tables.outgrown || tables.failed) throw new SingleThreadRequired();
     this.reports = reports;
     const all = [own, ...reports];
     const left = threads.control[CONTROL.next] as number;
@@ -158,7 +158,7 @@ export class Team {
     from: number,
     until: number,
     isEntering: boolean,
-  ): { readonly own: Done; readonly reports: readonly Report[] } {
+  ): { readonly own: RoundResult; readonly reports: readonly WorkerReport[] } {
     const { threads, tables } = this;
     const { machine } = tables;
     const { control } = threads;
@@ -169,15 +169,15 @@ export class Team {
     control[CONTROL.room] = machine.get('room');
     control[CONTROL.entering] = Number(isEntering);
     threads.begin();
-    const own = takeParts(machine, control);
+    const own = processChunks(machine, control);
     const reports = threads.wait();
-    if (reports === undefined) throw new OneNeeded();
+    if (reports === undefined) throw new SingleThreadRequired();
     return { own, reports };
   }
 
   private makeRoom(more: number): void {
     const made = this.tables.machine.loop.makeRoom(more);
-    if (made === 0) throw new OneNeeded();
+    if (made === 0) throw new SingleThreadRequired();
     if (made === NEW_INDEX) this.share(0, this.end, true);
   }
 
@@ -197,7 +197,7 @@ export class Team {
       for (let at = ranges[i] as number; at < until; ) {
         at += loop.expand(machine.addressOf(at), until - at);
         if (at < until) settle();
-        if (tables.outgrown || tables.failed) throw new OneNeeded();
+        if (tables.outgrown || tables.failed) throw new SingleThreadRequired();
       }
     }
     settle();
@@ -220,7 +220,7 @@ export class Team {
 }
 
 /** The other threads. They start up while the first one searches, and then join it. */
-export class WorkerPool {
+export class SearchWorkers {
   private readonly enough: number;
   private readonly threads: Threads | undefined;
 
@@ -235,10 +235,10 @@ export class WorkerPool {
   }
 
   /** Continues the search with all threads if it is large enough and they are ready; else returns it as it is. */
-  join(search: Search): Search | Team {
+  join(search: Search): Search | ParallelSearch {
     const { threads } = this;
     if (!threads || search.states < this.enough || search.complete || !threads.areReady()) return search;
-    return new Team(search, threads);
+    return new ParallelSearch(search, threads);
   }
 
   /** Ends the threads. */

@@ -1,8 +1,8 @@
 /* Runs in each thread of a search except the first: it sleeps until the first one begins a round, and takes part in that. */
 import { type MessagePort, receiveMessageOnPort, workerData } from 'node:worker_threads';
-import { Machine } from './memory.js';
-import { CONTROL, OVER, type Report, takeParts } from './parts.js';
-import type { Plan } from './threads.node.js';
+import { WasmInstance } from './memory.js';
+import { CONTROL, processChunks, SHUTDOWN, type WorkerReport } from './parts.js';
+import type { WorkerSetup } from './threads.node.js';
 
 const { control, port } = workerData as { readonly control: Int32Array; readonly port: MessagePort };
 
@@ -19,18 +19,18 @@ const calls = {
   look: (number: number) => toAsk.push(number),
 };
 
-let machine: Machine | undefined;
+let machine: WasmInstance | undefined;
 Atomics.add(control, CONTROL.ready, 1);
 for (let round = 0; ; ) {
   Atomics.wait(control, CONTROL.round, round);
   round = Atomics.load(control, CONTROL.round);
-  if (control[CONTROL.end] === OVER) break;
+  if (control[CONTROL.end] === SHUTDOWN) break;
   try {
     if (machine === undefined) {
-      const { memory, words, bytes, settings, own } = (receiveMessageOnPort(port) as { message: Plan })
+      const { memory, words, bytes, settings, own } = (receiveMessageOnPort(port) as { message: WorkerSetup })
         .message;
       const shape = { words, bytes, setBytes: settings.setBytes as number, nodes: [] };
-      machine = new Machine(shape, calls, { memory });
+      machine = new WasmInstance(shape, calls, { memory });
       for (const [name, value] of Object.entries(settings)) machine.set(name, value);
       for (const name of ['found', 'used', 'pending', 'transitions']) machine.set(name, 0);
       machine.set('own', own);
@@ -40,7 +40,7 @@ for (let round = 0; ; ) {
       control[CONTROL.buckets] as number,
       control[CONTROL.room] as number,
     );
-    port.postMessage({ ...takeParts(machine, control), toAsk: toAsk.splice(0) } satisfies Report);
+    port.postMessage({ ...processChunks(machine, control), toAsk: toAsk.splice(0) } satisfies WorkerReport);
   } catch (error) {
     port.postMessage(String(error));
   }

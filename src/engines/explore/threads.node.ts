@@ -1,10 +1,10 @@
 import { ArgumentError } from '../../model/errors.js';
-import { execArgvOfThread } from '../threads/exec-argv.node.js';
+import { workerExecArgv } from '../threads/exec-argv.node.js';
 import type { WasmMemory } from './memory.js';
-import { CONTROL, OVER, type Report } from './parts.js';
+import { CONTROL, SHUTDOWN, type WorkerReport } from './parts.js';
 
 /** What another thread needs to begin: the memory, the words of a state and the bytes that are stored, the loop's settings, and where its own things begin. */
-export interface Plan {
+export interface WorkerSetup {
   readonly memory: WasmMemory;
   readonly words: number;
   readonly bytes: number;
@@ -18,10 +18,10 @@ export interface Threads {
   readonly control: Int32Array;
   /** Whether all have started up. */
   readonly areReady: () => boolean;
-  readonly tell: (plans: readonly Plan[]) => void;
+  readonly tell: (plans: readonly WorkerSetup[]) => void;
   /** Begins a round; undefined from `wait` where a thread is gone. */
   readonly begin: () => void;
-  readonly wait: () => readonly Report[] | undefined;
+  readonly wait: () => readonly WorkerReport[] | undefined;
   readonly end: () => void;
 }
 
@@ -43,7 +43,7 @@ export function startThreads(count: number): Threads {
       name: 'outlives its cell',
       workerData: { control, port: port2 },
       transferList: [port2],
-      ...execArgvOfThread(),
+      ...workerExecArgv(),
     });
     worker.once('exit', () => {
       gone += 1;
@@ -70,13 +70,13 @@ export function startThreads(count: number): Threads {
       for (let done = 0; done < ports.length; done = Atomics.load(control, CONTROL.done))
         Atomics.wait(control, CONTROL.done, done);
       return ports.map((port) => {
-        const report = receiveMessageOnPort(port)?.message as Report | string;
+        const report = receiveMessageOnPort(port)?.message as WorkerReport | string;
         if (typeof report === 'string') throw new Error(`A thread of the search failed: ${report}`);
         return report;
       });
     },
     end: () => {
-      control[CONTROL.end] = OVER;
+      control[CONTROL.end] = SHUTDOWN;
       begin();
       for (const port of ports) port.close();
     },

@@ -1,10 +1,10 @@
-import { type Closure, changesOf } from './closure.js';
+import { type Closure, transitionsOf } from './closure.js';
 
 /** For each node the local states that it may have had; undefined: any. */
-export type Allowed = readonly (ReadonlySet<number> | undefined)[];
+export type AllowedLocals = readonly (ReadonlySet<number> | undefined)[];
 
 /** What can occur together: for each node the local states, and the pending events; 1 where it can occur. */
-export interface Together {
+export interface JointlyReachable {
   readonly locals: readonly Uint8Array[];
   readonly pendingEvents: Uint8Array;
 }
@@ -27,12 +27,12 @@ const MOST_STEPS = 10_000_000;
  *
  * @returns a function that returns undefined once the questions have taken too long: then assume that anything can occur
  */
-export function sendable({
+export function createJointReachability({
   behaviour,
   events,
   answer,
   lies,
-}: Closure): (allowed: Allowed) => Together | undefined {
+}: Closure): (allowed: AllowedLocals) => JointlyReachable | undefined {
   let left = MOST_STEPS;
   const { locals, pendingEvents, beginning } = behaviour;
   // Most events change nothing in most local states: those steps are left out once, and not for each question.
@@ -41,7 +41,7 @@ export function sendable({
   for (const [node, own] of ofLocal.entries()) {
     for (const [local, steps] of own.entries()) {
       for (const event of events[node] as readonly number[]) {
-        for (const { next, sends, runs } of changesOf(answer(node, local, event))) {
+        for (const { next, sends, runs } of transitionsOf(answer(node, local, event))) {
           if (next === local && sends.length + runs.length === 0) continue;
           const step = { node, local, event, next, leaves: [...sends, ...runs] };
           steps.push(step);

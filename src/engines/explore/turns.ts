@@ -1,7 +1,7 @@
-import type { Channels, Fault } from './channels.js';
+import type { ChannelFault, Channels } from './channels.js';
 import type { Field, Layout } from './layout.js';
-import type { Machine } from './memory.js';
-import type { Outgrown } from './outgrown.js';
+import type { WasmInstance } from './memory.js';
+import type { Overflow } from './outgrown.js';
 
 /** What stands for "there is no room" where 0 is an answer. */
 const NONE = -1;
@@ -11,7 +11,7 @@ const NONE = -1;
  * the place of the oldest message in its receiver's rows; the content without it; the content with new messages behind
  * it; or the address of a list of contents, one for each loss or duplication. The loop remembers what it was told.
  */
-export class Turns {
+export class ChannelOperations {
   /** The address of each channel's description. */
   readonly at: number[] = [];
   private readonly turns: ((content: number) => number)[] = [];
@@ -20,8 +20,8 @@ export class Turns {
   private readonly layout: Layout;
   private readonly placeOf: (pending: number) => number;
   private readonly space: (bytes: number) => number;
-  private readonly machine: Machine;
-  private readonly refuse: (why: Outgrown) => 0;
+  private readonly machine: WasmInstance;
+  private readonly refuse: (why: Overflow) => 0;
 
   /**
    * @param placeOf where the entry of a message stands in its receiver's rows
@@ -32,8 +32,8 @@ export class Turns {
     layout: Layout,
     placeOf: (pending: number) => number,
     space: (bytes: number) => number,
-    machine: Machine,
-    refuse: (why: Outgrown) => 0,
+    machine: WasmInstance,
+    refuse: (why: Overflow) => 0,
   ) {
     this.channels = channels;
     this.layout = layout;
@@ -116,7 +116,7 @@ export class Turns {
   }
 
   /** The address of the contents that faults leave, with a -1 behind them. */
-  private listOf(channel: number, faults: readonly Fault[]): number {
+  private listOf(channel: number, faults: readonly ChannelFault[]): number {
     const contents = faults.map(({ left }) => this.fitting(channel, left));
     return contents.includes(NONE) ? NONE : this.written([...contents, NONE]) || NONE;
   }

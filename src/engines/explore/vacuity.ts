@@ -1,19 +1,19 @@
-import { listed } from '../../model/listed.js';
+import { formatList } from '../../model/listed.js';
 import type { AnyRole } from '../../model/role.js';
 import type { System } from '../../model/system.js';
 import { stripClient } from '../observed/passage.js';
 import type { Activity } from './activity.js';
 import { type Coverage, listHandlers } from './coverage.js';
-import type { MonitoredQuestion } from './monitor.js';
+import type { PurityMonitor } from './monitor.js';
 import { consistency, validity } from './properties.js';
-import type { Rules } from './rules.js';
+import type { FaultRules } from './rules.js';
 import type { Verdict } from './verdicts.js';
 
 /** A finished search. */
 export interface Findings {
   /** The system and the faults as the user gave them. */
   readonly system: System;
-  readonly rules: Rules;
+  readonly rules: FaultRules;
   readonly result: {
     readonly complete: boolean;
     readonly stopped: string | null;
@@ -23,7 +23,7 @@ export interface Findings {
   };
   readonly activity: Activity;
   /** In the order of the result's verdicts. */
-  readonly properties: readonly MonitoredQuestion[];
+  readonly properties: readonly PurityMonitor[];
   /** False with `from`: then the search has not seen the first moves. */
   readonly isFromStart: boolean;
 }
@@ -37,7 +37,7 @@ export function* findVacuity(findings: Findings): Generator<string> {
   if (causes.length === 0) yield* checkDecisions(findings);
 }
 
-const quote = (names: Iterable<string>): string => listed([...names].map((name) => `'${name}'`));
+const quote = (names: Iterable<string>): string => formatList([...names].map((name) => `'${name}'`));
 
 /** Handlers that never ran, except `recover`, which is idle in any search without recoveries. */
 const listIdle = ({ coverage }: Findings['result']): string[] =>
@@ -110,7 +110,7 @@ function* checkFaults({ rules, result, activity, isFromStart }: Findings): Gener
 function* checkLiveness({ result, properties, isFromStart }: Findings): Generator<string> {
   for (const [i, { name, kind, verdict }] of result.properties.entries()) {
     if (kind !== 'eventually') continue;
-    const { wasTrue, first } = properties[i] as MonitoredQuestion;
+    const { wasTrue, first } = properties[i] as PurityMonitor;
     if (verdict === 'holds within' && !wasTrue) {
       yield `The property '${name}' was not true in any state: it holds within the constraint only because every run ` +
         'leaves the constraint first. Check the property, or relax within or limits.copies.';

@@ -3,14 +3,14 @@ import type { Run } from '../record.js';
 import type { Activity } from './activity.js';
 import { Behaviour } from './behaviour.js';
 import type { Constraint } from './constraint.js';
-import { neverHappens } from './liveness.js';
+import { findLasso } from './liveness.js';
 import type { Move } from './move.js';
-import { pathTo } from './path.js';
+import { reconstructPath } from './path.js';
 import type { Property } from './properties.js';
 import { replay } from './replay.js';
-import type { Rules } from './rules.js';
+import type { FaultRules } from './rules.js';
 import { Search } from './search.js';
-import type { Team } from './team.js';
+import type { ParallelSearch } from './team.js';
 
 /** The result for a property. */
 export interface Verdict<Outcome extends string = string> {
@@ -42,10 +42,10 @@ const NOTHING_SHOWN = { steps: null, cycle: null, run: null, moves: null } as co
  *
  * @param before the moves after which the search begins
  */
-export function verdictsOf<Outcome extends string>(
+export function buildStateVerdicts<Outcome extends string>(
   system: System<Outcome>,
   properties: readonly Property[],
-  search: Search | Team,
+  search: Search | ParallelSearch,
   before: readonly Move[],
 ): Verdict<Outcome>[] {
   return properties.map(({ name, kind }) => {
@@ -55,7 +55,7 @@ export function verdictsOf<Outcome extends string>(
       const visited = search.outside > 0 ? (`${all} within` as const) : all;
       return { name, kind, verdict: search.complete ? visited : 'open', ...NOTHING_SHOWN };
     }
-    const moves = pathTo(search, found.number);
+    const moves = reconstructPath(search, found.number);
     const verdict = kind === 'always' ? 'violated' : 'found';
     return {
       name,
@@ -70,9 +70,9 @@ export function verdictsOf<Outcome extends string>(
 }
 
 /** The verdict on a property of the kind `eventually`: a run that violates it has the shape of a lasso. */
-export function verdictOnRuns<Outcome extends string>(
+export function buildLivenessVerdict<Outcome extends string>(
   system: System<Outcome>,
-  rules: Rules,
+  rules: FaultRules,
   property: Property,
   mostStates: number,
   constraint: Constraint | undefined,
@@ -80,7 +80,7 @@ export function verdictOnRuns<Outcome extends string>(
   activity: Activity,
 ): Verdict<Outcome> {
   const { name, kind } = property;
-  const found = neverHappens(new Behaviour(system, activity), rules, property, mostStates, constraint);
+  const found = findLasso(new Behaviour(system, activity), rules, property, mostStates, constraint);
   if (found === 'open' || found === 'holds within') return { name, kind, verdict: found, ...NOTHING_SHOWN };
   if (found === null) return { name, kind, verdict: 'holds', ...NOTHING_SHOWN };
   const { moves, cycle } = found;

@@ -1,6 +1,6 @@
 import type { Behaviour } from './behaviour.js';
 import { bitsFor, type Field, type Layout, type Widths, WORD } from './layout.js';
-import type { Outgrown } from './outgrown.js';
+import type { Overflow } from './outgrown.js';
 import { isMessage } from './pending-event.js';
 
 /** How many local states each node has had, how many contents each channel, and how many pending events there were. */
@@ -10,7 +10,7 @@ export interface Sizes {
   readonly channels: readonly number[];
 }
 
-export const sizesOf = ({ locals, channels, pendingEvents }: Behaviour): Sizes => ({
+export const measureSizes = ({ locals, channels, pendingEvents }: Behaviour): Sizes => ({
   pendingEvents: pendingEvents.length,
   nodes: locals.map(({ length }) => length),
   channels: channels?.sizes ?? [],
@@ -22,9 +22,9 @@ export const sizesOf = ({ locals, channels, pendingEvents }: Behaviour): Sizes =
  *
  * @param before the sizes for which the layout was made
  */
-export function widened(layout: Layout, outgrown: Outgrown, behaviour: Behaviour, before: Sizes): Widths {
+export function widenFields(layout: Layout, outgrown: Overflow, behaviour: Behaviour, before: Sizes): Widths {
   const bits = (fields: readonly Field[]): number[] => fields.map((field) => field.bits);
-  const sizes = sizesOf(behaviour);
+  const sizes = measureSizes(behaviour);
   const wider = (kind: 'nodes' | 'channels', had: readonly number[]): number[] =>
     sizes[kind].map((size, i) => {
       const isGrowing = size > (before[kind][i] ?? 0);
@@ -32,7 +32,9 @@ export function widened(layout: Layout, outgrown: Outgrown, behaviour: Behaviour
     });
   const nodes = wider('nodes', bits(layout.nodes));
   // A field that was kept for a message in a FIFO channel has no bits, and a timer may have taken it.
-  const pendingEvents = bits(layout.pendingEvents).map((had, pending) => had || widthOf(behaviour, pending));
+  const pendingEvents = bits(layout.pendingEvents).map(
+    (had, pending) => had || initialWidth(behaviour, pending),
+  );
   if ('pendingEvents' in outgrown)
     for (const pending of outgrown.pendingEvents)
       pendingEvents[pending] = (pendingEvents[pending] as number) + 1;
@@ -43,7 +45,7 @@ export function widened(layout: Layout, outgrown: Outgrown, behaviour: Behaviour
   const more = 'more' in outgrown ? Math.max(8, likely) : 0;
   const channels = wider('channels', bits(layout.channels));
   while (pendingEvents.length < behaviour.pendingEvents.length + more)
-    pendingEvents.push(widthOf(behaviour, pendingEvents.length));
+    pendingEvents.push(initialWidth(behaviour, pendingEvents.length));
   if (Math.max(...nodes, ...channels, ...pendingEvents) > WORD) {
     throw new RangeError('A node has more local states, or a message more copies, than 32 bits can count.');
   }
@@ -51,12 +53,12 @@ export function widened(layout: Layout, outgrown: Outgrown, behaviour: Behaviour
 }
 
 /** The first width of a pending event's field: 0 for a message in a FIFO channel. */
-export function widthOf({ channels, pendingEvents }: Behaviour, pending: number): number {
+export function initialWidth({ channels, pendingEvents }: Behaviour, pending: number): number {
   const known = pendingEvents[pending];
   return channels && (known === undefined || isMessage(known)) ? 0 : 1;
 }
 
 /** The widths that tell apart the contents of each channel so far. */
-export function widthsOfChannels({ channels }: Behaviour): number[] {
+export function channelWidths({ channels }: Behaviour): number[] {
   return (channels?.sizes ?? []).map((size) => Math.max(1, bitsFor(size - 1)));
 }

@@ -1,18 +1,18 @@
 import { type Action, cancelTimer, setTimer } from '../../model/actions.js';
-import { selfOf } from '../../model/call.js';
+import { getSelf } from '../../model/call.js';
 import { ArgumentError } from '../../model/errors.js';
-import { listed } from '../../model/listed.js';
-import { needsOf } from '../../model/needs.js';
-import { type AnyRole, listOf, type Step } from '../../model/role.js';
-import { orderAfter } from './order.js';
-import { from, type Handler, handlersOf, type Passage, retyped, sentBy, to } from './passage.js';
+import { formatList } from '../../model/listed.js';
+import { mergeNeeds } from '../../model/needs.js';
+import { type AnyRole, normalizeStep, type Step } from '../../model/role.js';
+import { updateCallOrder } from './order.js';
+import { type ClientRouting, from, type Handler, handlersOf, retyped, sentBy, to } from './passage.js';
 import type { CallsOf, Clients } from './state.js';
 
 /**
  * One node that does what all clients do, and sees the order of all their calls and answers. Their timers and tosses name
  * the client.
  */
-export function clientsOf(passage: Passage, callsOf: CallsOf): AnyRole {
+export function mergeClients(passage: ClientRouting, callsOf: CallsOf): AnyRole {
   const { system, clients, places } = passage;
   const roleOf = (client: number) => system.roles[client] as AnyRole;
   const of = (name: string, client: number) => `${name} of node ${client}`;
@@ -20,10 +20,10 @@ export function clientsOf(passage: Passage, callsOf: CallsOf): AnyRole {
 
   /** What comes of it where a client, whose state is at hand, answers an event. */
   const step = (me: Clients, client: number, answer: Step<unknown, unknown>): Step<Clients, unknown> => {
-    const [state, ...actions] = listOf(answer);
+    const [state, ...actions] = normalizeStep(answer);
     // A missing state is passed on, so that the engine refuses it with its usual error.
     if (state === undefined) return state as never;
-    const callOrder = orderAfter(me.callOrder, client, callsOf(state as never));
+    const callOrder = updateCallOrder(me.callOrder, client, callsOf(state as never));
     return [
       { clients: { ...me.clients, [client]: state }, callOrder },
       ...actions.flatMap((action) => passedOn(client, action)),
@@ -64,7 +64,7 @@ export function clientsOf(passage: Passage, callsOf: CallsOf): AnyRole {
   /** The client starts now, if it has not: a message that came earlier would have waited for it. */
   const started = (me: Clients, client: number): readonly [Clients, ...Action[]] => {
     if (me.clients[client] !== null) return [me];
-    return listOf(step(me, client, roleOf(client).start(selfOf(system, client)))) as readonly [
+    return normalizeStep(step(me, client, roleOf(client).start(getSelf(system, client)))) as readonly [
       Clients,
       ...Action[],
     ];
@@ -76,8 +76,8 @@ export function clientsOf(passage: Passage, callsOf: CallsOf): AnyRole {
       (me: Clients, message: object, sender: number) => {
         const [now, ...first] = started(me, client);
         const author = sender === places[client] ? client : senderIn(sender);
-        const answer = handler(now.clients[client], { ...message, type }, author, selfOf(system, client));
-        const [next, ...then] = listOf(step(now, client, answer));
+        const answer = handler(now.clients[client], { ...message, type }, author, getSelf(system, client));
+        const [next, ...then] = normalizeStep(step(now, client, answer));
         return now === me ? [next, ...then] : [next, cancelTimer(starts(client)), ...first, ...then];
       },
     ]);
@@ -92,12 +92,12 @@ export function clientsOf(passage: Passage, callsOf: CallsOf): AnyRole {
         step(
           me as Clients,
           client,
-          handler((me as Clients).clients[client], ...given.slice(0, -1), selfOf(system, client)),
+          handler((me as Clients).clients[client], ...given.slice(0, -1), getSelf(system, client)),
         ),
     ]);
 
   return {
-    ...needsOf(...clients.map(roleOf)),
+    ...mergeNeeds(...clients.map(roleOf)),
     // Each client starts by itself, so that one may have been served before another one begins.
     start: () => [
       { clients: Object.fromEntries(clients.map((client) => [client, null])), callOrder: {} },
@@ -111,7 +111,7 @@ export function clientsOf(passage: Passage, callsOf: CallsOf): AnyRole {
     toss: Object.fromEntries(clients.flatMap(named('toss'))),
     recover: () => {
       throw new ArgumentError(
-        `clients ${listed(clients.map(String))} are one node in observed, which cannot come back from a crash; let servers crash only, such as crash: { nodes: [0], atMost: 1 }`,
+        `clients ${formatList(clients.map(String))} are one node in observed, which cannot come back from a crash; let servers crash only, such as crash: { nodes: [0], atMost: 1 }`,
       );
     },
   };

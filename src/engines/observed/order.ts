@@ -1,4 +1,4 @@
-import { shown } from '../../model/check.js';
+import { formatValue } from '../../model/check.js';
 import { ArgumentError } from '../../model/errors.js';
 import type { Call } from '../../model/sequential.js';
 
@@ -17,10 +17,10 @@ export interface Order {
  * @param calls all its calls so far
  * @throws ArgumentError where there is no such list, or calls are missing that it had before
  */
-export function orderAfter(order: Order, client: number, calls: readonly Call<unknown>[]): Order {
+export function updateCallOrder(order: Order, client: number, calls: readonly Call<unknown>[]): Order {
   if (!Array.isArray(calls)) {
     throw new ArgumentError(
-      `calls of observed must give an array of calls for each client, but gave ${shown(calls)} for node ${client}`,
+      `calls of observed must give an array of calls for each client, but gave ${formatValue(calls)} for node ${client}`,
     );
   }
   const known = order[client] ?? [];

@@ -1,8 +1,8 @@
 import type { Action } from '../../model/actions.js';
-import { selfOf } from '../../model/call.js';
+import { getSelf } from '../../model/call.js';
 import { ArgumentError } from '../../model/errors.js';
-import { needsOf } from '../../model/needs.js';
-import { type AnyRole, listOf, type Step } from '../../model/role.js';
+import { mergeNeeds } from '../../model/needs.js';
+import { type AnyRole, normalizeStep, type Step } from '../../model/role.js';
 import type { System } from '../../model/system.js';
 
 /** A handler, whatever its arguments are. */
@@ -12,7 +12,7 @@ export type Handler = (...given: unknown[]) => Step<unknown, unknown>;
  * How a system's nodes find each other where its clients are one node. They keep the numbers that they know each other by;
  * a message to or from a client names it in its type.
  */
-export interface Passage {
+export interface ClientRouting {
   readonly system: System;
   readonly clients: readonly number[];
   /** Where each node of the system is now: all clients are in the same place. */
@@ -38,7 +38,7 @@ export const retyped = (message: unknown, typeOf: (type: string) => string): unk
 export function sentBy(
   id: number,
   action: Action,
-  { system }: Passage,
+  { system }: ClientRouting,
 ): readonly { readonly to: number; readonly message: unknown }[] | null {
   if (action?.action === 'broadcast') {
     const others = system.roles.flatMap((_, node) => (node === id ? [] : [node]));
@@ -50,16 +50,16 @@ export function sentBy(
 }
 
 /** The role of a server among clients that are one node: it sees what it would see if each were a node of its own. */
-export function serverAt(id: number, passage: Passage): AnyRole {
+export function wrapServer(id: number, passage: ClientRouting): AnyRole {
   const { system, clients, places } = passage;
   const role = system.roles[id] as AnyRole;
   // The same as in the system that it was written for.
-  const self = selfOf(system, id);
+  const self = getSelf(system, id);
   const servers = places.flatMap((place, node) => (clients.includes(node) ? [] : [[place, node] as const]));
   const serverIn = new Map(servers);
 
   const answered = (step: Step<unknown, unknown>): Step<unknown, unknown> => {
-    const [state, ...actions] = listOf(step);
+    const [state, ...actions] = normalizeStep(step);
     return [state, ...actions.flatMap(passedOn)];
   };
   const passedOn = (action: Action): readonly Action[] =>
@@ -84,7 +84,7 @@ export function serverAt(id: number, passage: Passage): AnyRole {
   ]);
   const { recover, stable } = role;
   return {
-    ...needsOf(role),
+    ...mergeNeeds(role),
     start: () => answered(role.start(self)),
     on: Object.fromEntries(messages),
     timer: Object.fromEntries(handlers('timer')),

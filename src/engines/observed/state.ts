@@ -12,7 +12,9 @@ export interface Clients {
 }
 
 /** The states of those clients that have started, by their numbers; null where a state is not one of {@link Clients}. */
-export function startedIn(state: unknown): readonly (readonly [client: number, state: unknown])[] | null {
+export function listStartedClients(
+  state: unknown,
+): readonly (readonly [client: number, state: unknown])[] | null {
   const { clients, callOrder } = (state ?? {}) as Partial<Clients>;
   if (typeof clients !== 'object' || typeof callOrder !== 'object') return null;
   return Object.entries(clients).flatMap(([client, own]) => (own === null ? [] : [[Number(client), own]]));

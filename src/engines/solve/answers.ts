@@ -1,22 +1,30 @@
 import type { Local } from '../../model/step.js';
 import type { System } from '../../model/system.js';
-import { endOf } from '../end.js';
-import { constantly, evaluate } from './algebra/polynomial.js';
-import { NOTHING, over, plus, quotient, type Ratio, reduced, times } from './algebra/ratio.js';
+import { buildEnd } from '../end.js';
+import { constantPolynomial, evaluate } from './algebra/polynomial.js';
+import {
+  lowestTerms,
+  plus,
+  quotient,
+  type RationalFunction,
+  ratioOf,
+  times,
+  ZERO_FUNCTION,
+} from './algebra/ratio.js';
 import type { Rational } from './algebra/rational.js';
-import { type Counts, type Tally, tallyOf } from './counts.js';
-import { asked, GIVEN, type Given, questionOf } from './given.js';
-import { NoAnswer } from './no-answer.js';
-import { bounded, type Solution, solved } from './solution.js';
-import type { Steps } from './steps.js';
+import { type Counts, createStepCounter, type StepCounter } from './counts.js';
+import { CONDITION_KEY, type Condition, createClassifier, outcomeKey } from './given.js';
+import { NoSolutionError } from './no-answer.js';
+import { boundedSolution, exactSolution, type Solution } from './solution.js';
+import type { Transitions } from './steps.js';
 import type { Symmetry } from './symmetry/symmetry.js';
-import type { Limits, Walked } from './walk.js';
+import type { Distribution, Limits } from './walk.js';
 import { chargeWork } from './work-limit.js';
 
 /** What is asked of a system. */
 export interface Questions {
   readonly system: System;
-  readonly given: Given | undefined;
+  readonly given: Condition | undefined;
   readonly counts: Counts;
   /** By name. The index of each is its number in polynomials. */
   readonly unknowns: readonly string[];
@@ -28,10 +36,10 @@ export interface Answers {
   readonly expected: { readonly [name: string]: Solution };
 }
 
-export function answersOf(
+export function buildSolutions(
   questions: Questions,
-  steps: Steps,
-  walked: Walked,
+  steps: Transitions,
+  walked: Distribution,
   limits: Limits,
   symmetry: Symmetry,
 ): Answers {
@@ -42,7 +50,7 @@ export function answersOf(
   };
 }
 
-function reasonOf({ stopped }: Walked, limits: Limits): string | null {
+function reasonOf({ stopped }: Distribution, limits: Limits): string | null {
   switch (stopped) {
     case null:
       return null;
@@ -59,36 +67,39 @@ function reasonOf({ stopped }: Walked, limits: Limits): string | null {
 
 function outcomesOf(
   { system, given, unknowns }: Questions,
-  { tables }: Steps,
-  { ends, undecided, hasTrap }: Walked,
+  { tables }: Transitions,
+  { ends, undecided, hasTrap }: Distribution,
   why: string | null,
   symmetry: Symmetry,
 ): Answers['outcomes'] {
-  const sums = new Map<string, Ratio>();
-  const sharesOf = symmetry.shares(questionOf(system, given));
+  const sums = new Map<string, RationalFunction>();
+  const sharesOf = symmetry.shares(createClassifier(system, given));
   for (const { locals, weight } of ends) {
     chargeWork(20 + 4 * locals.length);
-    const end = endOf(
+    const end = buildEnd(
       system,
       locals.map((local) => tables.locals[local] as Local),
     );
     for (const [name, share] of Object.entries(sharesOf(end))) {
-      sums.set(name, plus(sums.get(name) ?? NOTHING, times(weight, over(constantly(share)))));
+      sums.set(
+        name,
+        plus(sums.get(name) ?? ZERO_FUNCTION, times(weight, ratioOf(constantPolynomial(share)))),
+      );
     }
   }
-  const sumOf = (name: string) => sums.get(name) ?? NOTHING;
-  const left = over(undecided);
+  const sumOf = (name: string) => sums.get(name) ?? ZERO_FUNCTION;
+  const left = ratioOf(undecided);
   const trap = (point: readonly Rational[]) => (hasTrap(point) ? NEVER_ENDS : null);
   if (given === undefined) {
     return named(Object.keys(system.outcomes), (name) => {
-      const known = reduced(sumOf(asked(name)));
-      if (why === null) return solved(known, { unknowns, trouble: trap });
-      return bounded(known, reduced(plus(known, left)), why, { unknowns });
+      const known = lowestTerms(sumOf(outcomeKey(name)));
+      if (why === null) return exactSolution(known, { unknowns, trouble: trap });
+      return boundedSolution(known, lowestTerms(plus(known, left)), why, { unknowns });
     });
   }
-  const holds = reduced(sumOf(GIVEN));
+  const holds = lowestTerms(sumOf(CONDITION_KEY));
   if (why === null && holds.numerator.terms.size === 0) {
-    throw new NoAnswer(
+    throw new NoSolutionError(
       'given holds at no end that a run can come to, so nothing can be said of the runs in which it does.',
     );
   }
@@ -97,10 +108,10 @@ function outcomesOf(
     (evaluate(holds.numerator, point).numerator === 0n ? 'the condition never holds there' : null);
   const most = plus(holds, left);
   return named(Object.keys(system.outcomes), (name) => {
-    const both = sumOf(asked(name));
-    if (why === null) return solved(quotient(both, holds), { unknowns, trouble: never });
+    const both = sumOf(outcomeKey(name));
+    if (why === null) return exactSolution(quotient(both, holds), { unknowns, trouble: never });
     // All undecided runs may meet the condition: none of them with the outcome (lower bound), or all of them (upper bound).
-    return bounded(quotient(both, most), quotient(plus(both, left), most), why, { unknowns });
+    return boundedSolution(quotient(both, most), quotient(plus(both, left), most), why, { unknowns });
   });
 }
 
@@ -108,29 +119,29 @@ const NEVER_ENDS = 'there runs may never end';
 
 function expectedOf(
   { system, counts, unknowns }: Questions,
-  steps: Steps,
-  walked: Walked,
+  steps: Transitions,
+  walked: Distribution,
   why: string | null,
 ): Answers['expected'] {
   const about = {
     unknowns,
     trouble: (point: readonly Rational[]) => (walked.hasTrap(point) ? NEVER_ENDS : null),
   };
-  const tally: Tally = tallyOf(system, steps, counts);
+  const tally: StepCounter = createStepCounter(system, steps, counts);
   const names = Object.keys(counts);
   return named(names, (name) => {
     const at = names.indexOf(name);
-    let sum = NOTHING;
+    let sum = ZERO_FUNCTION;
     let falls = false;
     for (const [step, often] of walked.steps) {
       const count = tally(step)[at];
       if (count === undefined || count.numerator === 0n) continue;
       if (count.numerator < 0n) falls = true;
-      sum = plus(sum, times(often, over(constantly(count))));
+      sum = plus(sum, times(often, ratioOf(constantPolynomial(count))));
     }
-    const known = reduced(sum);
-    if (why === null) return solved(known, about);
-    return bounded(falls ? null : known, null, why, about);
+    const known = lowestTerms(sum);
+    if (why === null) return exactSolution(known, about);
+    return boundedSolution(falls ? null : known, null, why, about);
   });
 }
 

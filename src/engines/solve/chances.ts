@@ -1,7 +1,7 @@
 import type { Crash } from '../../model/faults.js';
 import type { Network } from '../../model/network.js';
-import type { Special } from '../tables.js';
-import { add, complement, constantly, multiply, ONE, type Polynomial } from './algebra/polynomial.js';
+import type { LocalEffect } from '../tables.js';
+import { add, complement, constantPolynomial, multiply, ONE, type Polynomial } from './algebra/polynomial.js';
 import { rational } from './algebra/rational.js';
 import type { Unknowns } from './unknowns.js';
 
@@ -15,18 +15,18 @@ const possible = <What>(chances: Chance<What>[]): Chance<What>[] =>
   chances.filter(({ chance }) => chance.terms.size > 0);
 
 /** The faces that a toss may show. */
-export function faces(
-  { name, sides, chance }: Extract<Special, { action: 'toss' }>,
+export function tossChances(
+  { name, sides, chance }: Extract<LocalEffect, { action: 'toss' }>,
   unknowns: Unknowns,
 ): Chance<number>[] {
   const one = unknowns.flip(name, chance);
   if (one !== undefined) return yesOrNo(one);
-  const each = constantly(rational(1n, BigInt(sides)));
+  const each = constantPolynomial(rational(1n, BigInt(sides)));
   return Array.from({ length: sides }, (_, what) => ({ what, chance: each }));
 }
 
 /** How often a crash happens: once or never. */
-export const timesOfCrash = (crash: Crash, unknowns: Unknowns): Chance<number>[] =>
+export const chancesOfCrash = (crash: Crash, unknowns: Unknowns): Chance<number>[] =>
   yesOrNo(unknowns.crash(crash));
 
 const yesOrNo = (yes: Polynomial): Chance<number>[] =>
@@ -36,7 +36,7 @@ const yesOrNo = (yes: Polynomial): Chance<number>[] =>
   ]);
 
 /** How many copies of a message arrive over a link. */
-export function arrivals(
+export function arrivalChances(
   { loss }: Network,
   unknowns: Unknowns,
 ): (from: number, to: number) => Chance<number>[] {
@@ -64,4 +64,4 @@ function copies(lost: Polynomial, twice: Polynomial): Chance<number>[] {
 }
 
 /** A single possibility, with probability 1. */
-export const surely = <What>(what: What): Chance<What>[] => [{ what, chance: ONE }];
+export const certainly = <What>(what: What): Chance<What>[] => [{ what, chance: ONE }];

@@ -1,4 +1,4 @@
-import type { Tables } from '../tables.js';
+import type { StepCache } from '../tables.js';
 import { chargeWork } from './work-limit.js';
 
 /**
@@ -18,7 +18,7 @@ export interface Configuration {
   readonly left: number[];
 }
 
-export const copyOf = ({ locals, items, dues, urgent, left }: Configuration): Configuration => ({
+export const copyConfiguration = ({ locals, items, dues, urgent, left }: Configuration): Configuration => ({
   locals: locals.slice(),
   items: items.slice(),
   dues: dues.slice(),
@@ -27,7 +27,7 @@ export const copyOf = ({ locals, items, dues, urgent, left }: Configuration): Co
 });
 
 /** Equal configurations, and no others, have the same key. */
-export const keyOf = ({ locals, items, dues, urgent, left }: Configuration): string =>
+export const configurationKey = ({ locals, items, dues, urgent, left }: Configuration): string =>
   `${locals.join()};${items.join()};${dues.join()};${urgent};${left.join()}`;
 
 /** A 53-bit hash, made of two multiplicative ones. */
@@ -44,7 +44,7 @@ export function hashConfiguration({ locals, items, dues, urgent, left }: Configu
 }
 
 /** Adds a pending event, behind all that are due no later. */
-export function put({ items, dues, urgent }: Configuration, item: number, due: number): void {
+export function schedule({ items, dues, urgent }: Configuration, item: number, due: number): void {
   let at = items.length;
   while (at > urgent && (dues[at - 1] as number) > due) at--;
   chargeWork((items.length - at) / 32);
@@ -53,7 +53,12 @@ export function put({ items, dues, urgent }: Configuration, item: number, due: n
 }
 
 /** Adds an event that happens at once: after the others that do, or before them. */
-export function putAtOnce(configuration: Configuration, item: number, now: number, first = false): void {
+export function scheduleImmediate(
+  configuration: Configuration,
+  item: number,
+  now: number,
+  first = false,
+): void {
   const at = first ? 0 : configuration.urgent;
   configuration.items.splice(at, 0, item);
   configuration.dues.splice(at, 0, now);
@@ -61,23 +66,27 @@ export function putAtOnce(configuration: Configuration, item: number, now: numbe
 }
 
 /** Added to the number of a message that surely arrives: the second copy of a duplicated one. */
-export const SURE = 2 ** 30;
+export const DUPLICATE = 2 ** 30;
 
 /** Puts the second copy of a message right behind what happens at once. */
-export function putSecondCopy({ items, dues, urgent }: Configuration, message: number, now: number): void {
-  items.splice(urgent, 0, message + SURE);
+export function scheduleDuplicate(
+  { items, dues, urgent }: Configuration,
+  message: number,
+  now: number,
+): void {
+  items.splice(urgent, 0, message + DUPLICATE);
   dues.splice(urgent, 0, now);
 }
 
 /** Removes the event that happens first. */
-export function takeFirst(configuration: Configuration): void {
+export function removeFirstEvent(configuration: Configuration): void {
   configuration.items.shift();
   configuration.dues.shift();
   if (configuration.urgent > 0) configuration.urgent--;
 }
 
 /** Stops a timer, where it runs. */
-export function stop({ items, dues }: Configuration, timer: number): void {
+export function removeTimer({ items, dues }: Configuration, timer: number): void {
   const at = items.indexOf(timer);
   if (at < 0) return;
   items.splice(at, 1);
@@ -85,9 +94,9 @@ export function stop({ items, dues }: Configuration, timer: number): void {
 }
 
 /** Stops all timers of a node. */
-export function stopAll(configuration: Configuration, node: number, tables: Tables): void {
+export function removeNodeTimers(configuration: Configuration, node: number, tables: StepCache): void {
   const running = configuration.items.filter(
     (item) => item >= 0 && tables.to[item] === node && tables.events[item]?.event === 'timer',
   );
-  for (const timer of running) stop(configuration, timer);
+  for (const timer of running) removeTimer(configuration, timer);
 }

@@ -1,11 +1,11 @@
-import { functionOf, onlyOptions, shown } from '../../model/check.js';
+import { checkFunction, checkOptionNames, formatValue } from '../../model/check.js';
 import { ArgumentError } from '../../model/errors.js';
 import { handlerName, type NodeEvent } from '../../model/event.js';
 import { type HandlerCall, type Local, localStep } from '../../model/step.js';
 import type { System } from '../../model/system.js';
 import type { Value } from '../../model/value.js';
-import { type Rational, rational, rationalOf, sum } from './algebra/rational.js';
-import type { Steps } from './steps.js';
+import { type Rational, rational, sum, toRational } from './algebra/rational.js';
+import type { Transitions } from './steps.js';
 
 /** An event at one node, and what the node does then. */
 export interface Happening<State = unknown> {
@@ -36,13 +36,13 @@ export type Counts<Name extends string = string, State = unknown> = {
 export const messagesSent = ({ sent }: Happening): number => sent.length;
 
 /** For the number of a step, the values of all counts, in the order of their names. */
-export type Tally = (step: number) => readonly Rational[];
+export type StepCounter = (step: number) => readonly Rational[];
 
 /** @throws ArgumentError for what is no function */
-export function checkedCounts(given: unknown): Counts {
-  onlyOptions('counts of solve', given, Object.keys(given ?? {}));
+export function validateCounts(given: unknown): Counts {
+  checkOptionNames('counts of solve', given, Object.keys(given ?? {}));
   for (const [name, count] of Object.entries(given as object)) {
-    functionOf(`The count '${name}'`, count, 'of what happens that gives a number');
+    checkFunction(`The count '${name}'`, count, 'of what happens that gives a number');
   }
   return given as Counts;
 }
@@ -52,14 +52,18 @@ export function checkedCounts(given: unknown): Counts {
  *
  * @throws ArgumentError where a count throws or gives no number
  */
-export function tallyOf(system: System, { tables, causes }: Steps, counts: Counts): Tally {
+export function createStepCounter(
+  system: System,
+  { tables, causes }: Transitions,
+  counts: Counts,
+): StepCounter {
   const known: (readonly Rational[] | undefined)[] = [];
   const named = Object.entries(counts);
   if (named.length === 0) return () => [];
   return (step) => {
     const before = known[step];
     if (before !== undefined) return before;
-    const { local, event } = causes[step] as Steps['causes'][number];
+    const { local, event } = causes[step] as Transitions['causes'][number];
     const node = tables.to[event] as number;
     const state = tables.locals[local] as Local;
     const { calls } = localStep(system, node, state, tables.events[event] as NodeEvent);
@@ -93,9 +97,9 @@ function counted(name: string, count: Counts[string], happening: Happening): Rat
   } catch (error) {
     throw new ArgumentError(`The count '${name}' threw ${String(error)}.`, { cause: error });
   }
-  if (typeof answer === 'number' && Number.isFinite(answer)) return rationalOf(answer);
+  if (typeof answer === 'number' && Number.isFinite(answer)) return toRational(answer);
   throw new ArgumentError(
-    `The count '${name}' must give a number of each thing that happens, but gave ${shown(answer)} of ` +
+    `The count '${name}' must give a number of each thing that happens, but gave ${formatValue(answer)} of ` +
       `${handlerName(happening.event)} at node ${happening.node}.`,
   );
 }

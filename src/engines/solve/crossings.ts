@@ -1,8 +1,16 @@
-import { finiteNumber, shown } from '../../model/check.js';
+import { checkNumber, formatValue } from '../../model/check.js';
 import { ArgumentError } from '../../model/errors.js';
-import { add, constantly, multiply, negative, ONE, type Polynomial, ZERO } from './algebra/polynomial.js';
-import { rational, rationalOf } from './algebra/rational.js';
-import { type Root, rootsWithin } from './algebra/roots.js';
+import {
+  add,
+  constantPolynomial,
+  multiply,
+  negative,
+  ONE,
+  type Polynomial,
+  ZERO,
+} from './algebra/polynomial.js';
+import { rational, toRational } from './algebra/rational.js';
+import { findRoots, type Root } from './algebra/roots.js';
 
 /** A place where two curves are equal: they cross there, or touch. */
 export type Crossing = Root;
@@ -24,7 +32,7 @@ type Terms = readonly {
  *
  * @throws ArgumentError for what is neither, for another unknown, for several, and where both are equal everywhere
  */
-export function crossings(one: Curve, other: Curve | number): Crossing[] {
+export function findCrossings(one: Curve, other: Curve | number): Crossing[] {
   const [here, there] = [ratioOf(one), ratioOf(other)];
   const names = new Set([one, other].flatMap((of) => (typeof of === 'number' ? [] : of.unknowns)));
   if (names.size > 1) {
@@ -36,7 +44,7 @@ export function crossings(one: Curve, other: Curve | number): Crossing[] {
     multiply(here.numerator, there.denominator),
     negative(multiply(there.numerator, here.denominator)),
   );
-  if (difference.terms.size > 0) return rootsWithin(difference);
+  if (difference.terms.size > 0) return findRoots(difference);
   throw new ArgumentError('crossings needs two different curves, but these are equal everywhere.');
 }
 
@@ -44,7 +52,9 @@ export function crossings(one: Curve, other: Curve | number): Crossing[] {
 function ratioOf(given: unknown): { readonly numerator: Polynomial; readonly denominator: Polynomial } {
   if (typeof given === 'number') {
     return {
-      numerator: constantly(rationalOf(finiteNumber('What crossings are asked with', given, -1e300, 1e300))),
+      numerator: constantPolynomial(
+        toRational(checkNumber('What crossings are asked with', given, -1e300, 1e300)),
+      ),
       denominator: ONE,
     };
   }
@@ -52,7 +62,7 @@ function ratioOf(given: unknown): { readonly numerator: Polynomial; readonly den
   if (numerator === undefined || denominator === undefined || !Array.isArray(unknowns)) {
     throw new ArgumentError(
       'crossings takes another curve, such as solve(paxosRound({ nodes: 3 })).outcomes.success, or a number, ' +
-        `but was given ${shown(given)}.`,
+        `but was given ${formatValue(given)}.`,
     );
   }
   return { numerator: polynomialOf(numerator.terms), denominator: polynomialOf(denominator.terms) };
@@ -63,6 +73,6 @@ const polynomialOf = (terms: Terms): Polynomial =>
   terms.reduce<Polynomial>((sum, { coefficient, powers }) => {
     const [above = '0', below = '1'] = coefficient.split('/');
     const [power = 0] = Object.values(powers);
-    const number = constantly(rational(BigInt(above), BigInt(below)));
+    const number = constantPolynomial(rational(BigInt(above), BigInt(below)));
     return add(sum, multiply(number, { terms: new Map([[power, 1n]]), denominator: 1n }));
   }, ZERO);

@@ -1,5 +1,5 @@
 import { add, type Polynomial } from './algebra/polynomial.js';
-import { type Configuration, keyOf } from './configuration.js';
+import { type Configuration, configurationKey } from './configuration.js';
 import { chargeWork } from './work-limit.js';
 
 /** A configuration, and the probability that a run passes through it. */
@@ -33,7 +33,7 @@ export class Frontier {
     const due = configuration.dues.filter((other) => other === time).length;
     const levels = this.levelsAt(time);
     levels[due] ??= new Map();
-    const key = keyOf(configuration);
+    const key = configurationKey(configuration);
     const known = levels[due].get(key);
     if (known === undefined) {
       levels[due].set(key, { configuration, weight, likely, draws });

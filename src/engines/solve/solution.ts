@@ -1,11 +1,18 @@
-import { probability, shown, wordOf } from '../../model/check.js';
+import { checkChoice, checkProbability, formatValue } from '../../model/check.js';
 import { ArgumentError } from '../../model/errors.js';
-import { listed } from '../../model/listed.js';
-import { latexOf } from './algebra/latex.js';
-import { coefficients, exponent, inOrder, ONE, type Polynomial, totalDegree } from './algebra/polynomial.js';
-import { isPolynomial, over, type Ratio, slope, valueAt } from './algebra/ratio.js';
-import { type Rational, rational, rationalOf, rationalText, toNumber } from './algebra/rational.js';
-import { type Crossing, crossings } from './crossings.js';
+import { formatList } from '../../model/listed.js';
+import { formatLatex } from './algebra/latex.js';
+import {
+  coefficients,
+  exponent,
+  ONE,
+  type Polynomial,
+  sortedTerms,
+  totalDegree,
+} from './algebra/polynomial.js';
+import { differentiate, isPolynomial, type RationalFunction, ratioOf, valueAt } from './algebra/ratio.js';
+import { formatRational, type Rational, rational, toNumber, toRational } from './algebra/rational.js';
+import { type Crossing, findCrossings } from './crossings.js';
 
 /** The value of a curve at one point: exactly, and as a float. */
 export interface CurveValue {
@@ -71,7 +78,7 @@ export interface Solution extends ExactCurve {
 }
 
 /** What a curve needs beside its formula. */
-export interface About {
+export interface CurveContext {
   readonly unknowns: readonly string[];
   /**
    * Why there is no value at a point, in words; null where there is one. Default: there is one unless the denominator is 0.
@@ -80,17 +87,17 @@ export interface About {
 }
 
 /** @param ratio in lowest terms */
-export function exactCurve(ratio: Ratio, about: About): ExactCurve {
+export function exactCurve(ratio: RationalFunction, about: CurveContext): ExactCurve {
   const { numerator, denominator } = ratio;
   const { unknowns } = about;
   const whole = isPolynomial(ratio);
   const curve: ExactCurve = {
     unknowns,
     get coefficients() {
-      if (whole && unknowns.length <= 1) return coefficients(numerator).map(rationalText);
+      if (whole && unknowns.length <= 1) return coefficients(numerator).map(formatRational);
       throw new ArgumentError(
         whole
-          ? `This is a polynomial in ${listed(unknowns)}: ask for its terms in place of coefficients.`
+          ? `This is a polynomial in ${formatList(unknowns)}: ask for its terms in place of coefficients.`
           : quotient('coefficients'),
       );
     },
@@ -99,10 +106,10 @@ export function exactCurve(ratio: Ratio, about: About): ExactCurve {
       throw new ArgumentError(quotient('terms'));
     },
     get numerator() {
-      return whole ? curve : exactCurve(over(numerator), { unknowns });
+      return whole ? curve : exactCurve(ratioOf(numerator), { unknowns });
     },
     get denominator() {
-      return exactCurve(over(whole ? ONE : denominator), { unknowns });
+      return exactCurve(ratioOf(whole ? ONE : denominator), { unknowns });
     },
     degree: Math.max(totalDegree(numerator), totalDegree(denominator)),
     at(value) {
@@ -112,10 +119,10 @@ export function exactCurve(ratio: Ratio, about: About): ExactCurve {
       if (trouble === null && exact !== null) return { ...exact, value: toNumber(exact) };
       throw new ArgumentError(`It has no value there: ${trouble ?? 'its denominator is 0'}.`);
     },
-    derivative: (unknown) => exactCurve(slope(ratio, numberOf(unknown, unknowns)), about),
+    derivative: (unknown) => exactCurve(differentiate(ratio, numberOf(unknown, unknowns)), about),
     toLatex: (letter = 'p') =>
-      latexOf(ratio, unknowns, wordOf('The letter of toLatex', letter, ['p', 'q']) as 'p' | 'q'),
-    crossings: (other) => crossings(curve, other),
+      formatLatex(ratio, unknowns, checkChoice('The letter of toLatex', letter, ['p', 'q']) as 'p' | 'q'),
+    crossings: (other) => findCrossings(curve, other),
   };
   return showing(
     curve,
@@ -141,8 +148,8 @@ const quotient = (asked: string): string =>
   `This is one polynomial over another: ask for numerator.${asked} and denominator.${asked}.`;
 
 const termsOf = (polynomial: Polynomial, unknowns: readonly string[]): CurveTerm[] =>
-  inOrder(polynomial).map(([term, coefficient]) => ({
-    coefficient: rationalText(rational(coefficient, polynomial.denominator)),
+  sortedTerms(polynomial).map(([term, coefficient]) => ({
+    coefficient: formatRational(rational(coefficient, polynomial.denominator)),
     powers: Object.fromEntries(
       unknowns.map((name, i) => [name, exponent(term, i)] as const).filter(([, power]) => power > 0),
     ),
@@ -152,19 +159,19 @@ const termsOf = (polynomial: Polynomial, unknowns: readonly string[]): CurveTerm
 function pointOf(given: unknown, unknowns: readonly string[]): Rational[] {
   const checked = (name: string, value: unknown) => {
     const what = name === 'loss' ? 'The loss rate of at' : `The value of ${name} in at`;
-    return rationalOf(probability(what, value));
+    return toRational(checkProbability(what, value));
   };
   if (typeof given !== 'object' || given === null) {
     if (unknowns.length < 2) return [checked(unknowns[0] ?? 'loss', given)];
     const example = unknowns.map((name) => `'${name}': 0.1`).join(', ');
     throw new ArgumentError(
-      `at needs a value for each of ${listed(unknowns)}, such as { ${example} }, but was given ${shown(given)}.`,
+      `at needs a value for each of ${formatList(unknowns)}, such as { ${example} }, but was given ${formatValue(given)}.`,
     );
   }
   const values = given as { readonly [unknown: string]: unknown };
   for (const name of Object.keys(values)) {
     if (unknowns.includes(name)) continue;
-    const there = unknowns.length === 0 ? 'there is none' : `there is ${listed(unknowns)}`;
+    const there = unknowns.length === 0 ? 'there is none' : `there is ${formatList(unknowns)}`;
     throw new ArgumentError(`at was given a value for '${name}', which is no unknown: ${there}.`);
   }
   return unknowns.map((name) => {
@@ -176,11 +183,11 @@ function pointOf(given: unknown, unknowns: readonly string[]): Rational[] {
 /** @throws ArgumentError for a name that is no unknown, or none where there are several */
 function numberOf(unknown: string | undefined, unknowns: readonly string[]): number {
   if (unknown === undefined && unknowns.length < 2) return 0;
-  return unknowns.indexOf(wordOf('The unknown of derivative', unknown, unknowns));
+  return unknowns.indexOf(checkChoice('The unknown of derivative', unknown, unknowns));
 }
 
 /** @param ratio in lowest terms */
-export function solved(ratio: Ratio, about: About): Solution {
+export function exactSolution(ratio: RationalFunction, about: CurveContext): Solution {
   const curve = exactCurve(ratio, about);
   // Spreading the curve would call the getters of forms that it does not have.
   const bound = { value: curve, enumerable: true };
@@ -193,7 +200,12 @@ export function solved(ratio: Ratio, about: About): Solution {
  * @param upper the same
  * @param why what stopped the walk, in words
  */
-export function bounded(lower: Ratio | null, upper: Ratio | null, why: string, about: About): Solution {
+export function boundedSolution(
+  lower: RationalFunction | null,
+  upper: RationalFunction | null,
+  why: string,
+  about: CurveContext,
+): Solution {
   const known =
     lower !== null && upper !== null
       ? 'of this outcome it knows lower and upper, and no polynomial between them'
@@ -225,7 +237,7 @@ export function bounded(lower: Ratio | null, upper: Ratio | null, why: string, a
     toLatex: unsolved,
     crossings: unsolved,
   };
-  const bound = (one: Ratio | null) =>
+  const bound = (one: RationalFunction | null) =>
     one === null ? { get: unsolved } : { value: exactCurve(one, about), enumerable: true };
   return Object.defineProperties(showing(solution, []), {
     degree: { enumerable: false },

@@ -1,17 +1,17 @@
-import { finiteNumber, functionOf, onlyOptions, wholeNumber } from '../../model/check.js';
+import { checkFunction, checkInteger, checkNumber, checkOptionNames } from '../../model/check.js';
 import { ArgumentError } from '../../model/errors.js';
-import { last } from '../../model/last.js';
-import { heardOnce } from '../../model/step.js';
+import { drain } from '../../model/last.js';
+import { withPrintOnce } from '../../model/step.js';
 import { checkSystem, type End, type Outcomes, type Parameters, type System } from '../../model/system.js';
-import { growthIn } from '../growth.js';
+import { describeGrowth } from '../growth.js';
 import type { Questions } from './answers.js';
-import { type Counts, checkedCounts } from './counts.js';
-import type { Given } from './given.js';
+import { type Counts, validateCounts } from './counts.js';
+import type { Condition } from './given.js';
 import type { Solution } from './solution.js';
-import { type Bounds, bySymmetry } from './solving.js';
-import { Steps } from './steps.js';
-import { unknownsOf } from './unknowns.js';
-import type { Pieces, SolveProgress } from './walk.js';
+import { type SolverLimits, solveWithSymmetryFallback } from './solving.js';
+import { Transitions } from './steps.js';
+import { resolveUnknowns } from './unknowns.js';
+import type { Resumable, SolveProgress } from './walk.js';
 import { DEFAULT_WORK_LIMIT, limitWork } from './work-limit.js';
 
 export interface SolveOptions<
@@ -111,7 +111,7 @@ export function solve<Outcome extends string, Asked extends string = Outcome, Co
   // biome-ignore lint/suspicious/noExplicitAny: an outcome may name the type of the states it looks at
   options: SolveOptions<Asked, any, Counted> = {},
 ): Solved<Asked, Counted> {
-  return last(solving(system, options)) as Solved<Asked, Counted>;
+  return drain(solving(system, options)) as Solved<Asked, Counted>;
 }
 
 /**
@@ -138,39 +138,43 @@ export function* solveSteps<
 }
 
 // biome-ignore lint/suspicious/noExplicitAny: as above
-function* solving(system: System, options: SolveOptions<string, any, string>): Pieces<Solved> {
+function* solving(system: System, options: SolveOptions<string, any, string>): Resumable<Solved> {
   checkSystem('solve', system);
-  onlyOptions('solve', options, ['outcomes', 'unknowns', 'counts', 'given', 'limits']);
+  checkOptionNames('solve', options, ['outcomes', 'unknowns', 'counts', 'given', 'limits']);
   if (system.until !== undefined) {
     throw new ArgumentError(
       `solve follows each run to its end, but ${system.name} is judged at ${system.until} ms: use sample.`,
     );
   }
-  const counts = checkedCounts(options.counts ?? {});
+  const counts = validateCounts(options.counts ?? {});
   const given = checkedGiven(options.given, Object.keys(counts));
-  const unknowns = unknownsOf(system, options.unknowns);
+  const unknowns = resolveUnknowns(system, options.unknowns);
   const outcomes = askedOutcomes(options.outcomes ?? system.outcomes, Object.keys(counts).length > 0);
   const questions: Questions = {
-    system: heardOnce({ ...system, outcomes }),
+    system: withPrintOnce({ ...system, outcomes }),
     given,
     counts,
     unknowns: unknowns.names,
   };
-  const steps = new Steps(questions.system, constantDelay(system), unknowns);
+  const steps = new Transitions(questions.system, constantDelay(system), unknowns);
   const { work, ...limits } = limitsOf(options.limits ?? {});
-  const found = yield* limitWork(bySymmetry(questions, steps, unknowns, limits), work, system.name);
+  const found = yield* limitWork(
+    solveWithSymmetryFallback(questions, steps, unknowns, limits),
+    work,
+    system.name,
+  );
   if (found.complete) unknowns.checkAllMet();
-  const growth = found.complete ? null : growthIn(steps.tables.statesByNode());
+  const growth = found.complete ? null : describeGrowth(steps.tables.statesByNode());
   return { system: system.name, parameters: system.parameters, unknowns: unknowns.names, growth, ...found };
 }
 
-function limitsOf(given: NonNullable<SolveOptions['limits']>): Bounds & { readonly work: number } {
-  onlyOptions('limits of solve', given, ['states', 'draws', 'remainder', 'work']);
+function limitsOf(given: NonNullable<SolveOptions['limits']>): SolverLimits & { readonly work: number } {
+  checkOptionNames('limits of solve', given, ['states', 'draws', 'remainder', 'work']);
   const { states = MOST_STATES, draws, remainder = 0, work } = given;
   return {
-    states: wholeNumber('states of limits', states, 1),
-    draws: wholeNumber('draws of limits', draws ?? (remainder > 0 ? MOST_DRAWS : DRAWS), 1, MOST_DRAWS),
-    remainder: finiteNumber('remainder of limits', remainder, 0, 1),
+    states: checkInteger('states of limits', states, 1),
+    draws: checkInteger('draws of limits', draws ?? (remainder > 0 ? MOST_DRAWS : DRAWS), 1, MOST_DRAWS),
+    remainder: checkNumber('remainder of limits', remainder, 0, 1),
     chains: draws === undefined,
     work: resolveWorkLimit(work, states),
   };
@@ -178,7 +182,7 @@ function limitsOf(given: NonNullable<SolveOptions['limits']>): Bounds & { readon
 
 function resolveWorkLimit(work: number | undefined, states: number): number {
   if (work === undefined) return Math.round(DEFAULT_WORK_LIMIT * Math.max(1, states / MOST_STATES));
-  return work === Infinity ? work : wholeNumber('work of limits', work, 1);
+  return work === Infinity ? work : checkInteger('work of limits', work, 1);
 }
 
 /** @throws ArgumentError where delays are random */
@@ -191,19 +195,19 @@ function constantDelay({ network: { delay } }: System): number {
 }
 
 function askedOutcomes(outcomes: Outcomes<string, unknown>, counting: boolean): System['outcomes'] {
-  onlyOptions('outcomes of solve', outcomes, Object.keys(outcomes ?? {}));
+  checkOptionNames('outcomes of solve', outcomes, Object.keys(outcomes ?? {}));
   const named = Object.entries(outcomes);
-  for (const [name, holds] of named) functionOf(`The outcome '${name}'`, holds, 'of how the run ended');
+  for (const [name, holds] of named) checkFunction(`The outcome '${name}'`, holds, 'of how the run ended');
   if (named.length > 0 || counting) return outcomes as System['outcomes'];
   throw new ArgumentError(
     'solve needs an outcome: what to give the probability of, such as outcomes: { agreed: ({ nodes }) => … }.',
   );
 }
 
-function checkedGiven(given: unknown, counted: readonly string[]): Given | undefined {
+function checkedGiven(given: unknown, counted: readonly string[]): Condition | undefined {
   if (given === undefined) return undefined;
-  functionOf('given of solve', given, 'of how the run ended');
-  if (counted.length === 0) return given as Given;
+  checkFunction('given of solve', given, 'of how the run ended');
+  if (counted.length === 0) return given as Condition;
   throw new ArgumentError(
     `solve averages counts over all runs, not over those that end as given says: ask for ${counted.join(', ')} without given.`,
   );

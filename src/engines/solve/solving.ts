@@ -1,50 +1,50 @@
 import { ArgumentError, ProtocolError } from '../../model/errors.js';
-import { rationalOf } from './algebra/rational.js';
-import { type Answers, answersOf, type Questions } from './answers.js';
+import { toRational } from './algebra/rational.js';
+import { type Answers, buildSolutions, type Questions } from './answers.js';
 import { type Configuration, hashConfiguration } from './configuration.js';
-import { tallyOf } from './counts.js';
-import { endless, lastChange } from './endless/endless.js';
-import { relative } from './endless/relative.js';
-import { NoAnswer } from './no-answer.js';
-import type { Steps } from './steps.js';
-import { NotAlike } from './symmetry/groups.js';
-import { noSymmetry, type Symmetry, symmetryOf } from './symmetry/symmetry.js';
+import { createStepCounter } from './counts.js';
+import { lastPartitionEnd, solveChain } from './endless/endless.js';
+import { shiftTime } from './endless/relative.js';
+import { NoSolutionError } from './no-answer.js';
+import type { Transitions } from './steps.js';
+import { AsymmetryError } from './symmetry/groups.js';
+import { detectSymmetry, noSymmetry, type Symmetry } from './symmetry/symmetry.js';
 import type { Unknowns } from './unknowns.js';
-import { type Limits, type Pieces, type Walked, walk } from './walk.js';
+import { type Distribution, type Limits, propagate, type Resumable } from './walk.js';
 
 /** The answers, and how they were found. */
-export interface Found extends Answers {
+export interface SolverResult extends Answers {
   readonly method: 'polynomial' | 'rational function' | 'bounds';
   readonly states: number;
   readonly complete: boolean;
-  readonly stopped: Walked['stopped'];
+  readonly stopped: Distribution['stopped'];
   readonly symmetry: readonly (readonly number[])[];
 }
 
 /**
  * Limits, and whether a protocol that may run for ever may be solved as a Markov chain, whatever its number of draws.
  */
-export type Bounds = Limits & { readonly chains: boolean };
+export type SolverLimits = Limits & { readonly chains: boolean };
 
 /**
  * Merges states that differ by an exchange of interchangeable nodes. Where the nodes prove different, it starts again
  * without.
  */
-export function* bySymmetry(
+export function* solveWithSymmetryFallback(
   questions: Questions,
-  steps: Steps,
+  steps: Transitions,
   unknowns: Unknowns,
-  limits: Bounds,
-): Pieces<Found> {
+  limits: SolverLimits,
+): Resumable<SolverResult> {
   try {
-    const tally = tallyOf(questions.system, steps, questions.counts);
-    const symmetry = symmetryOf(questions.system, steps, tally);
+    const tally = createStepCounter(questions.system, steps, questions.counts);
+    const symmetry = detectSymmetry(questions.system, steps, tally);
     return yield* solveWith(questions, steps, unknowns, limits, symmetry);
   } catch (error) {
     // The check of symmetry also tries steps that never happen, and a handler may have failed there. Where the step
     // does happen, it fails again without symmetry; so does an outcome.
-    const known = [NotAlike, ProtocolError, ArgumentError].some((kind) => error instanceof kind);
-    if (!known || error instanceof NoAnswer) throw error;
+    const known = [AsymmetryError, ProtocolError, ArgumentError].some((kind) => error instanceof kind);
+    if (!known || error instanceof NoSolutionError) throw error;
     steps.onNewStep = () => {};
     steps.onSameTime = () => {};
     return yield* solveWith(questions, steps, unknowns, limits, noSymmetry);
@@ -54,25 +54,27 @@ export function* bySymmetry(
 /** Solves a system, with its symmetry or without: the answers are the same. */
 export function* solveWith(
   questions: Questions,
-  steps: Steps,
+  steps: Transitions,
   unknowns: Pick<Unknowns, 'values'>,
-  limits: Bounds,
+  limits: SolverLimits,
   symmetry: Symmetry,
-): Pieces<Found> {
+): Resumable<SolverResult> {
   const { system, given, counts } = questions;
   const plan = {
     steps,
     limits,
     symmetry,
-    values: () => unknowns.values.map((value) => rationalOf(value ?? 0)),
+    values: () => unknowns.values.map((value) => toRational(value ?? 0)),
     counting: Object.keys(counts).length > 0,
   };
-  const walked = yield* walk(plan, limits.chains ? repetition(lastChange(system)) : () => false, () =>
-    endless(plan, system),
+  const walked = yield* propagate(
+    plan,
+    limits.chains ? repetition(lastPartitionEnd(system)) : () => false,
+    () => solveChain(plan, system),
   );
   const { states, stopped, cycles } = walked;
   return {
-    ...answersOf(questions, steps, walked, limits, symmetry),
+    ...buildSolutions(questions, steps, walked, limits, symmetry),
     method: stopped !== null ? 'bounds' : cycles || given !== undefined ? 'rational function' : 'polynomial',
     states,
     complete: stopped === null,
@@ -89,7 +91,7 @@ function repetition(since: number): (configuration: Configuration) => boolean {
   const met = new Set<number>();
   return (configuration) => {
     if ((configuration.dues[0] as number) < since) return false;
-    const key = hashConfiguration(relative(configuration, since));
+    const key = hashConfiguration(shiftTime(configuration, since));
     if (met.has(key)) return true;
     met.add(key);
     return false;

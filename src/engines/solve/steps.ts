@@ -3,21 +3,21 @@ import type { Crash } from '../../model/faults.js';
 import { localStep } from '../../model/step.js';
 import type { System } from '../../model/system.js';
 import { refuseRandomTimer } from '../constant-timers.js';
-import { checkFaces } from '../faces.js';
-import { partitionTest } from '../partitions.js';
-import { Tables } from '../tables.js';
+import { checkTossSides } from '../faces.js';
+import { createPartitionTest } from '../partitions.js';
+import { StepCache } from '../tables.js';
 import { ONE } from './algebra/polynomial.js';
-import { arrivals, type Chance, faces, surely, timesOfCrash } from './chances.js';
+import { arrivalChances, type Chance, certainly, chancesOfCrash, tossChances } from './chances.js';
 import {
   type Configuration,
-  copyOf,
-  put,
-  putAtOnce,
-  putSecondCopy,
-  SURE,
-  stop,
-  stopAll,
-  takeFirst,
+  copyConfiguration,
+  DUPLICATE,
+  removeFirstEvent,
+  removeNodeTimers,
+  removeTimer,
+  schedule,
+  scheduleDuplicate,
+  scheduleImmediate,
 } from './configuration.js';
 import type { Unknowns } from './unknowns.js';
 import { chargeWork } from './work-limit.js';
@@ -37,8 +37,8 @@ export interface Branch extends Chance<Configuration> {
  * Whether a message is lost is decided when it is due, not when it is sent: until then it is in flight in every case,
  * so there are fewer configurations. The same holds for random crashes.
  */
-export class Steps {
-  readonly tables: Tables;
+export class Transitions {
+  readonly tables: StepCache;
   /** For each result in the tables the event that it comes from, and the local state of its node before. */
   readonly causes: { readonly local: number; readonly event: number }[] = [];
   /** Called when an event happens for the first time in a local state of its node. */
@@ -47,8 +47,8 @@ export class Steps {
   onSameTime: () => void = () => {};
   private readonly system: System;
   private readonly delay: number;
-  private readonly arrivals: ReturnType<typeof arrivals>;
-  private readonly parted: ReturnType<typeof partitionTest>;
+  private readonly arrivals: ReturnType<typeof arrivalChances>;
+  private readonly parted: ReturnType<typeof createPartitionTest>;
   private readonly unknowns: Unknowns;
   /** By node: its crash, and whether that happens, 0 or 1 times. */
   private readonly crashes: ReadonlyMap<number, Crash>;
@@ -59,13 +59,13 @@ export class Steps {
   constructor(system: System, delay: number, unknowns: Unknowns) {
     this.system = system;
     this.delay = delay;
-    this.tables = new Tables(system, Number.MAX_SAFE_INTEGER, chargeLocalStep);
+    this.tables = new StepCache(system, Number.MAX_SAFE_INTEGER, chargeLocalStep);
     this.unknowns = unknowns;
-    this.arrivals = arrivals(system.network, unknowns);
-    this.parted = partitionTest(system);
+    this.arrivals = arrivalChances(system.network, unknowns);
+    this.parted = createPartitionTest(system);
     const { crash } = system.faults;
     this.crashes = new Map(crash.map((one) => [one.node, one]));
-    this.crashChances = new Map(crash.map((one) => [one.node, timesOfCrash(one, unknowns)]));
+    this.crashChances = new Map(crash.map((one) => [one.node, chancesOfCrash(one, unknowns)]));
   }
 
   /** Whether losses, duplicates or crashes may be left to chance. */
@@ -89,8 +89,8 @@ export class Steps {
     for (const crash of system.faults.crash) {
       const event = tables.event(crash.node, { event: 'crash' });
       const when = 'at' in crash ? crash.at : crash.afterEvents;
-      if (when === 0) putAtOnce(configuration, event, 0);
-      else if ('at' in crash) put(configuration, event, when);
+      if (when === 0) scheduleImmediate(configuration, event, 0);
+      else if ('at' in crash) schedule(configuration, event, when);
       else configuration.left[crash.node] = when;
     }
     return configuration;
@@ -103,16 +103,17 @@ export class Steps {
    */
   next(configuration: Configuration): Branch[] {
     const [item, now] = [configuration.items[0] as number, configuration.dues[0] as number];
-    const taken = copyOf(configuration);
-    takeFirst(taken);
+    const taken = copyConfiguration(configuration);
+    removeFirstEvent(taken);
     if (item < 0) return this.faces(taken, ~item, now);
-    if (item >= SURE) return [{ what: taken, step: this.happen(taken, item - SURE, now), chance: ONE }];
+    if (item >= DUPLICATE)
+      return [{ what: taken, step: this.happen(taken, item - DUPLICATE, now), chance: ONE }];
     const chances = this.timesOf(item);
     chargeSuccessors(taken, chances.length);
     return chances.map(({ what: times, chance }) => {
       if (times === 0) return { what: taken, step: null, chance };
-      const what = copyOf(taken);
-      if (times === 2) putSecondCopy(what, item, now);
+      const what = copyConfiguration(taken);
+      if (times === 2) scheduleDuplicate(what, item, now);
       return { what, step: this.happen(what, item, now), chance };
     });
   }
@@ -123,17 +124,17 @@ export class Steps {
     if (event.event === 'crash') {
       return this.crashChances.get(this.tables.to[item] as number) as readonly Chance<number>[];
     }
-    if (event.event !== 'message') return surely(1);
+    if (event.event !== 'message') return certainly(1);
     return this.arrivals(event.from, this.tables.to[item] as number);
   }
 
   private faces(configuration: Configuration, special: number, now: number): Branch[] {
     const toss = this.tables.specials[special];
     if (toss?.action !== 'toss') throw new Error('unreachable: no toss is under way');
-    checkFaces('solve weighs every face of a toss', toss.node, toss);
+    checkTossSides('solve weighs every face of a toss', toss.node, toss);
     chargeSuccessors(configuration, toss.sides);
-    return faces(toss, this.unknowns).map(({ what: face, chance }) => {
-      const what = copyOf(configuration);
+    return tossChances(toss, this.unknowns).map(({ what: face, chance }) => {
+      const what = copyConfiguration(configuration);
       const event =
         toss.faces.get(face) ?? this.tables.newEvent(toss.node, { event: 'toss', name: toss.name, face });
       toss.faces.set(face, event);
@@ -146,7 +147,7 @@ export class Steps {
     const { tables, crashes } = this;
     const node = tables.to[event] as number;
     if (tables.events[event]?.event === 'crash') {
-      stopAll(configuration, node, tables);
+      removeNodeTimers(configuration, node, tables);
       if (configuration.left.length > 0) configuration.left[node] = 0;
       const after = crashes.get(node)?.recoverAfter;
       if (after !== undefined) this.put(configuration, tables.event(node, { event: 'recover' }), now, after);
@@ -160,7 +161,7 @@ export class Steps {
     const left = configuration.left[node] ?? 0;
     if (left > 0) {
       configuration.left[node] = left - 1;
-      if (left === 1) putAtOnce(configuration, tables.event(node, { event: 'crash' }), now, true);
+      if (left === 1) scheduleImmediate(configuration, tables.event(node, { event: 'crash' }), now, true);
     }
     return result;
   }
@@ -193,19 +194,19 @@ export class Steps {
     }
     const special = this.tables.specials[~effect];
     if (special === undefined) throw new Error('unreachable: an effect without an entry');
-    if (special.action === 'toss') putAtOnce(configuration, effect, now);
+    if (special.action === 'toss') scheduleImmediate(configuration, effect, now);
     else if (special.action === 'setRandomTimer') {
       const { name } = this.tables.events[special.timer] as { readonly name: string };
       refuseRandomTimer('solve needs timers with constant delays', node, name, special.delay);
     } else {
-      stop(configuration, special.timer);
+      removeTimer(configuration, special.timer);
       if (special.action === 'setTimer') this.put(configuration, special.timer, now, special.delay);
     }
   }
 
   private put(configuration: Configuration, item: number, now: number, delay: number): void {
     if (now + delay === now) this.onSameTime();
-    put(configuration, item, now + delay);
+    schedule(configuration, item, now + delay);
   }
 }
 

@@ -1,10 +1,10 @@
-import { list, text } from '../../model/check.js';
+import { checkArray, checkString } from '../../model/check.js';
 import { ArgumentError } from '../../model/errors.js';
 import type { Crash } from '../../model/faults.js';
-import { refuseFor } from '../../model/needs.js';
+import { rejectUnmetNeed } from '../../model/needs.js';
 import type { System } from '../../model/system.js';
-import { constantly, ONE, type Polynomial, theUnknown } from './algebra/polynomial.js';
-import { rationalOf } from './algebra/rational.js';
+import { constantPolynomial, ONE, type Polynomial, unknownPolynomial } from './algebra/polynomial.js';
+import { toRational } from './algebra/rational.js';
 
 /** All probabilities of a system, as polynomials: an unknown where it was asked for, else the number in the system. */
 export interface Unknowns {
@@ -40,10 +40,10 @@ const EXAMPLES = "'loss', 'loss 0.02', 'duplication', 'crash', 'crash 0.1', 'tos
  * @param names default: the loss rate, where all links have one
  * @throws ArgumentError for an unknown name, or one of something that the system does not have; the error says what there is
  */
-export function unknownsOf(system: System, names: readonly string[] | undefined): Unknowns {
+export function resolveUnknowns(system: System, names: readonly string[] | undefined): Unknowns {
   const usual = typeof system.network.loss === 'number' ? ['loss'] : [];
-  const given = list('unknowns of solve', names ?? usual);
-  const asked = given.map((name, i) => named(text(`unknowns[${i}] of solve`, name), system));
+  const given = checkArray('unknowns of solve', names ?? usual);
+  const asked = given.map((name, i) => named(checkString(`unknowns[${i}] of solve`, name), system));
   if (asked.length > MOST) {
     throw new ArgumentError(`solve takes up to ${MOST} unknowns, but was given ${asked.length}.`);
   }
@@ -53,7 +53,7 @@ export function unknownsOf(system: System, names: readonly string[] | undefined)
   /** The unknown of that kind with that value; where there is none, the number. */
   const either = (kind: Asked['kind'], number: number): Polynomial => {
     const at = asked.findIndex((one) => one.kind === kind && one.value === number);
-    return at < 0 ? constantly(rationalOf(number)) : theUnknown(at);
+    return at < 0 ? constantPolynomial(toRational(number)) : unknownPolynomial(at);
   };
 
   return {
@@ -65,7 +65,7 @@ export function unknownsOf(system: System, names: readonly string[] | undefined)
     flip: (toss, chance) => {
       if (chance !== undefined) flipped.add(toss);
       const at = asked.findIndex((one) => one.toss === toss);
-      if (at < 0) return chance === undefined ? undefined : constantly(rationalOf(chance));
+      if (at < 0) return chance === undefined ? undefined : constantPolynomial(toRational(chance));
       const { name } = asked[at] as Asked;
       if (chance === undefined) {
         throw refusal(
@@ -78,7 +78,7 @@ export function unknownsOf(system: System, names: readonly string[] | undefined)
         throw refusal(name, `${toss} is flipped with the chances ${before} and ${chance}: it needs one`);
       }
       values[at] = chance;
-      return theUnknown(at);
+      return unknownPolynomial(at);
     },
     checkAllMet: () => {
       for (const { name, toss } of asked.filter((_, i) => values[i] === undefined)) {
@@ -119,7 +119,7 @@ function named(name: string, system: System): Asked {
   }
   if (kind === 'toss' && which !== null && which !== '') return { name, kind, value: undefined, toss: which };
   if (name === 'duplication') {
-    refuseFor(
+    rejectUnmetNeed(
       'noDuplicates',
       system,
       'duplicates messages where that is unknown',

@@ -1,9 +1,9 @@
 import { add, evaluate, multiply, ONE, type Polynomial, ZERO } from './algebra/polynomial.js';
-import { over, type Ratio } from './algebra/ratio.js';
+import { type RationalFunction, ratioOf } from './algebra/ratio.js';
 import { type Rational, toNumber } from './algebra/rational.js';
 import type { Configuration } from './configuration.js';
 import { Frontier, type Weighted } from './frontier.js';
-import type { Steps } from './steps.js';
+import type { Transitions } from './steps.js';
 import type { Symmetry } from './symmetry/symmetry.js';
 
 /** When to stop. */
@@ -27,19 +27,19 @@ export interface SolveProgress {
 }
 
 /** Work in pieces, which can be stopped between two of them. */
-export type Pieces<Result> = Generator<SolveProgress, Result, 'stop' | undefined>;
+export type Resumable<Result> = Generator<SolveProgress, Result, 'stop' | undefined>;
 
 /** An end: each node's last local state, and the probability that a run ends so. */
 export interface WeightedEnd {
   readonly locals: readonly number[];
-  readonly weight: Ratio;
+  readonly weight: RationalFunction;
 }
 
 /** What a walk has found. */
-export interface Walked {
+export interface Distribution {
   readonly ends: readonly WeightedEnd[];
   /** How often each step is taken in a run, on average; by its number. */
-  readonly steps: ReadonlyMap<number, Ratio>;
+  readonly steps: ReadonlyMap<number, RationalFunction>;
   /** The probability of the runs that a limit cut off. */
   readonly undecided: Polynomial;
   readonly states: number;
@@ -51,8 +51,8 @@ export interface Walked {
 }
 
 /** What a walk is to do. */
-export interface Plan {
-  readonly steps: Steps;
+export interface SolverContext {
+  readonly steps: Transitions;
   readonly limits: Limits;
   readonly symmetry: Pick<Symmetry, 'represent'>;
   /** The values that the unknowns have in the system. */
@@ -71,11 +71,11 @@ const PIECE = 256;
  * @param otherwise what to try once when that happens; it returns null where it cannot solve the system, and 'stop'
  *   where it was stopped
  */
-export function* walk(
-  { steps, limits, symmetry: { represent }, values, counting }: Plan,
+export function* propagate(
+  { steps, limits, symmetry: { represent }, values, counting }: SolverContext,
   again: (configuration: Configuration) => boolean,
-  otherwise: () => Pieces<Walked | 'stop' | null>,
-): Pieces<Walked> {
+  otherwise: () => Resumable<Distribution | 'stop' | null>,
+): Resumable<Distribution> {
   const frontier = new Frontier();
   const ends = new Map<string, { readonly locals: readonly number[]; weight: Polynomial }>();
   const taken = new Map<number, Polynomial>();
@@ -83,7 +83,7 @@ export function* walk(
   let cutOff = ZERO;
   let open = 1;
   let states = 0;
-  let stopped: Walked['stopped'] = null;
+  let stopped: Distribution['stopped'] = null;
   let tried = false;
 
   const reach = (reached: Weighted): void => {
@@ -146,8 +146,8 @@ export function* walk(
     }
   }
   return {
-    ends: Array.from(ends.values(), ({ locals, weight }) => ({ locals, weight: over(weight) })),
-    steps: new Map(Array.from(taken, ([step, weight]) => [step, over(weight)])),
+    ends: Array.from(ends.values(), ({ locals, weight }) => ({ locals, weight: ratioOf(weight) })),
+    steps: new Map(Array.from(taken, ([step, weight]) => [step, ratioOf(weight)])),
     undecided: undecided(),
     states: states + ends.size,
     stopped,

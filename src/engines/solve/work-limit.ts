@@ -3,7 +3,7 @@
  * thousands of messages and its probability thousands of terms. So every loop whose length depends on the system charges
  * for it. One unit is about the cost of updating one coefficient; the other weights are relative to that.
  */
-import { NoAnswer } from './no-answer.js';
+import { NoSolutionError } from './no-answer.js';
 
 export const DEFAULT_WORK_LIMIT = 150_000_000;
 
@@ -18,7 +18,7 @@ interface Budget {
 let active: Budget | undefined;
 
 /** Thrown when a system is too large to solve within the work limit. */
-export class WorkLimitError extends NoAnswer {
+export class WorkLimitError extends NoSolutionError {
   /** The message without the advice, which differs on the command line. */
   readonly reason: string;
   readonly limit: number;

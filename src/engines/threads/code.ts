@@ -1,6 +1,6 @@
 import { parse } from 'acorn';
 import { type Location, refuse } from './serialization-error.js';
-import { type Tree, type Uses, usesOf } from './uses.js';
+import { findFreeVariables, type SyntaxNode, type Uses } from './uses.js';
 
 /** The variables that occur in a piece of code. Rather too many than too few: a parameter counts, too. */
 export function namesIn(tree: unknown): Set<string> {
@@ -10,10 +10,10 @@ export function namesIn(tree: unknown): Set<string> {
 }
 
 /** All nodes of a tree but labels: `a.b`, and `{ b: 1 }`, name no variable b. */
-function* nodesIn(tree: unknown): Generator<Tree> {
+function* nodesIn(tree: unknown): Generator<SyntaxNode> {
   if (Array.isArray(tree)) for (const one of tree) yield* nodesIn(one);
-  if (typeof (tree as Tree | null)?.type !== 'string') return;
-  const node = tree as Tree;
+  if (typeof (tree as SyntaxNode | null)?.type !== 'string') return;
+  const node = tree as SyntaxNode;
   yield node;
   for (const [key, inner] of Object.entries(node)) {
     const isLabel = (key === 'property' || (key === 'key' && !node.shorthand)) && !node.computed;
@@ -54,22 +54,23 @@ function analyse(source: string, at: Location): Code {
   const text = `(${source})`;
   const tree = parseExpression(text);
   if (tree === undefined) return analyse(convertMethod(source, at), at);
-  const parent = tree.superClass as Tree | null | undefined;
+  const parent = tree.superClass as SyntaxNode | null | undefined;
   if (parent && parent.type !== 'Identifier') refuse(at, 'is a class that extends an expression');
-  const members = tree.type === 'ClassExpression' ? ((tree.body as Tree).body as readonly Tree[]) : [];
+  const members =
+    tree.type === 'ClassExpression' ? ((tree.body as SyntaxNode).body as readonly SyntaxNode[]) : [];
   const methods = new Map<string, string>();
   for (const member of members) {
     const isMethod = member.type === 'MethodDefinition';
     if (member.computed || member.type === 'StaticBlock' || (member.static && !isMethod))
       refuse(at, 'is a class with static state or computed keys');
     const method = text.slice(member.start, member.end).replace(/^static\s+/, '');
-    if (isMethod) methods.set(method, (member.key as Tree).name as string);
+    if (isMethod) methods.set(method, (member.key as SyntaxNode).name as string);
   }
   return {
     text,
-    name: (tree.id as Tree | null)?.name as string | undefined,
+    name: (tree.id as SyntaxNode | null)?.name as string | undefined,
     // The serializer checks uses of the function's own name, and binds the superclass itself.
-    references: usesOf({ ...tree, id: null, superClass: null }),
+    references: findFreeVariables({ ...tree, id: null, superClass: null }),
     words: new Set(source.match(/[\p{ID_Continue}$]+/gu)),
     superclass: parent?.name as string | undefined,
     methods,
@@ -79,8 +80,8 @@ function analyse(source: string, at: Location): Code {
 /** Rewrites a method, `name(a) { … }`, as a function expression. */
 function convertMethod(source: string, at: Location): string {
   const text = `({ ${source} })`;
-  const method = (parseExpression(text)?.properties as readonly Tree[] | undefined)?.[0]?.value as
-    | Tree
+  const method = (parseExpression(text)?.properties as readonly SyntaxNode[] | undefined)?.[0]?.value as
+    | SyntaxNode
     | undefined;
   const converted =
     method &&
@@ -90,10 +91,10 @@ function convertMethod(source: string, at: Location): string {
   return converted;
 }
 
-function parseExpression(text: string): Tree | undefined {
+function parseExpression(text: string): SyntaxNode | undefined {
   try {
     const [statement] = parse(text, { ecmaVersion: 'latest', sourceType: 'module' }).body;
-    return (statement as unknown as Tree).expression as Tree;
+    return (statement as unknown as SyntaxNode).expression as SyntaxNode;
   } catch {
     return undefined;
   }

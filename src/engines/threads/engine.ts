@@ -4,7 +4,7 @@
  */
 export * from '../../model/actions.js';
 export * from '../../model/answer.js';
-export { BoundHandler, boundHandler, callFor, selfOf } from '../../model/call.js';
+export { BoundHandler, bindHandler, findHandler, getSelf } from '../../model/call.js';
 export * from '../../model/check.js';
 export * from '../../model/delay-text.js';
 export * from '../../model/direct.js';

@@ -7,7 +7,7 @@ const OF_MODULES =
  * `--input-type`: the thread would refuse to load its file. It is then given only what it needs, since it refuses options of the
  * whole process too.
  */
-export function execArgvOfThread(): { execArgv?: string[] } {
+export function workerExecArgv(): { execArgv?: string[] } {
   const { execArgv } = process;
   if (!execArgv.some((option) => option.startsWith('--input-type'))) return {};
   const optionAt = (at: number): string =>

@@ -1,7 +1,7 @@
 import type { Node } from 'acorn';
 
 /** Any node of acorn's tree. */
-export interface Tree extends Node {
+export interface SyntaxNode extends Node {
   readonly [part: string]: unknown;
 }
 
@@ -24,7 +24,7 @@ interface Scope {
 }
 
 /** The variables that a piece of code uses, but does not declare. */
-export function usesOf(tree: Tree): Uses {
+export function findFreeVariables(tree: SyntaxNode): Uses {
   const uses: Uses = new Map();
   look(tree, undefined, uses);
   return uses;
@@ -32,8 +32,8 @@ export function usesOf(tree: Tree): Uses {
 
 function look(tree: unknown, scope: Scope | undefined, uses: Uses): void {
   if (Array.isArray(tree)) for (const one of tree) look(one, scope, uses);
-  if (typeof (tree as Tree | null)?.type !== 'string') return;
-  const node = tree as Tree;
+  if (typeof (tree as SyntaxNode | null)?.type !== 'string') return;
+  const node = tree as SyntaxNode;
   const within = (names: Iterable<string>): Scope => ({ names: new Set(names), outer: scope });
   switch (node.type) {
     case 'Identifier':
@@ -42,12 +42,12 @@ function look(tree: unknown, scope: Scope | undefined, uses: Uses): void {
       noteReference(node, 'read', scope, uses);
       return;
     case 'CallExpression':
-      noteReference(node.callee as Tree, 'call', scope, uses);
+      noteReference(node.callee as SyntaxNode, 'call', scope, uses);
       look(node.arguments, scope, uses);
       return;
     case 'MetaProperty':
     case 'ImportExpression':
-      if ((node.meta as Tree | undefined)?.name !== 'new') uses.set('import', []);
+      if ((node.meta as SyntaxNode | undefined)?.name !== 'new') uses.set('import', []);
       return;
     case 'PropertyDefinition':
       if (node.computed) look(node.key, scope, uses);
@@ -74,7 +74,7 @@ function look(tree: unknown, scope: Scope | undefined, uses: Uses): void {
       return;
     case 'SwitchStatement': {
       look(node.discriminant, scope, uses);
-      const cases = node.cases as readonly Tree[];
+      const cases = node.cases as readonly SyntaxNode[];
       look(cases, within(cases.flatMap(({ consequent }) => declared(consequent))), uses);
       return;
     }
@@ -104,7 +104,7 @@ function look(tree: unknown, scope: Scope | undefined, uses: Uses): void {
 }
 
 /** Looks at all parts of a node but labels: `a.b`, and `{ b: 1 }`, name no variable b. */
-function lookInside(node: Tree, scope: Scope | undefined, uses: Uses): void {
+function lookInside(node: SyntaxNode, scope: Scope | undefined, uses: Uses): void {
   for (const [key, inner] of Object.entries(node)) {
     if (typeof inner !== 'object' || key === 'label') continue;
     if (key === 'key' && !node.computed) continue;
@@ -116,18 +116,23 @@ const isDeclared = (name: string, scope: Scope | undefined): boolean =>
   scope !== undefined && (scope.names.has(name) || isDeclared(name, scope.outer));
 
 const isPattern = (left: unknown): boolean =>
-  left !== undefined && (left as Tree).type !== 'VariableDeclaration';
+  left !== undefined && (left as SyntaxNode).type !== 'VariableDeclaration';
 
 function noteChanged(target: unknown, scope: Scope | undefined, uses: Uses): void {
   for (const one of listTargets(target)) noteReference(one, 'write', scope, uses);
 }
 
 /** Follows a chain of member accesses down to the variable that it starts from. */
-function noteReference(node: Tree, access: Reference['access'], scope: Scope | undefined, uses: Uses): void {
+function noteReference(
+  node: SyntaxNode,
+  access: Reference['access'],
+  scope: Scope | undefined,
+  uses: Uses,
+): void {
   const members: (string | null)[] = [];
   let root = node;
-  for (; root.type === 'MemberExpression'; root = root.object as Tree) {
-    members.unshift(root.computed ? null : ((root.property as Tree).name as string));
+  for (; root.type === 'MemberExpression'; root = root.object as SyntaxNode) {
+    members.unshift(root.computed ? null : ((root.property as SyntaxNode).name as string));
     if (root.computed) look(root.property, scope, uses);
   }
   const name = root.type === 'ThisExpression' ? 'this' : (root.name as string | undefined);
@@ -139,9 +144,9 @@ function noteReference(node: Tree, access: Reference['access'], scope: Scope | u
 const bound = (pattern: unknown): string[] => listTargets(pattern).map(({ name }) => name as string);
 
 /** Lists the variables and members that a pattern assigns to. */
-function listTargets(pattern: unknown): Tree[] {
+function listTargets(pattern: unknown): SyntaxNode[] {
   if (Array.isArray(pattern)) return pattern.flatMap(listTargets);
-  const node = pattern as Tree | null | undefined;
+  const node = pattern as SyntaxNode | null | undefined;
   switch (node?.type) {
     case 'Identifier':
     case 'MemberExpression':
@@ -164,7 +169,7 @@ function listTargets(pattern: unknown): Tree[] {
 /** What a pattern works out: its defaults, and the names of parts that are in brackets. */
 function defaultsIn(pattern: unknown): unknown[] {
   if (Array.isArray(pattern)) return pattern.flatMap(defaultsIn);
-  const node = pattern as Tree | null | undefined;
+  const node = pattern as SyntaxNode | null | undefined;
   switch (node?.type) {
     case 'ObjectPattern':
       return defaultsIn(node.properties);
@@ -183,16 +188,16 @@ function defaultsIn(pattern: unknown): unknown[] {
 
 /** The variables that statements declare for the block that they are in. */
 const declared = (statements: unknown): string[] =>
-  (statements as readonly (Tree | null | undefined)[]).flatMap((statement) => {
+  (statements as readonly (SyntaxNode | null | undefined)[]).flatMap((statement) => {
     if (statement?.type === 'VariableDeclaration')
-      return (statement.declarations as readonly Tree[]).flatMap(({ id }) => bound(id));
+      return (statement.declarations as readonly SyntaxNode[]).flatMap(({ id }) => bound(id));
     return /^(Function|Class)Declaration$/.test(statement?.type ?? '') ? bound(statement?.id) : [];
   });
 
 /** The variables that `var` declares anywhere in a function. */
 function hoisted(tree: unknown): string[] {
   if (Array.isArray(tree)) return tree.flatMap(hoisted);
-  const node = tree as Tree | null;
+  const node = tree as SyntaxNode | null;
   if (typeof node?.type !== 'string' || /Function|Class|Expression$/.test(node.type)) return [];
   const own = node.type === 'VariableDeclaration' && node.kind === 'var' ? declared([node]) : [];
   return [

@@ -1,7 +1,7 @@
 import { MessageChannel, type MessagePort, receiveMessageOnPort, Worker } from 'node:worker_threads';
 import { knownToEngine, type Names } from './by-name.node.js';
 import { type SerializedClosure, serializeClosure } from './closure-serializer.node.js';
-import { execArgvOfThread } from './exec-argv.node.js';
+import { workerExecArgv } from './exec-argv.node.js';
 import { SerializationError } from './serialization-error.js';
 
 /** Worker threads that process batches. No method blocks. */
@@ -86,7 +86,7 @@ function startThread(): MessagePort {
     name: 'outlives its cell',
     workerData: port2,
     transferList: [port2],
-    ...execArgvOfThread(),
+    ...workerExecArgv(),
   });
   worker.unref();
   port1.unref();

@@ -1,11 +1,11 @@
 import { ArgumentError } from '../../model/errors.js';
 import type { AnyRole } from '../../model/role.js';
 import type { System } from '../../model/system.js';
-import { type Strategy, strategies, traitor } from './strategies.js';
-import { type Traitors, worstTraitors } from './worst.js';
+import { createTraitor, type Strategy, strategies } from './strategies.js';
+import { findWorstTraitors, type Traitors } from './worst.js';
 
 /** How a protocol is played, loyally and not. */
-export interface Cast<Outcome extends string> {
+export interface TraitorSetup<Outcome extends string> {
   readonly nodes: number;
   /** The numbers of the traitors. */
   readonly traitors: readonly number[];
@@ -22,17 +22,19 @@ export interface Cast<Outcome extends string> {
 }
 
 /** The traitors' roles. */
-export function traitorsOf<Outcome extends string>(cast: Cast<Outcome>): Traitors {
+export function createTraitors<Outcome extends string>(cast: TraitorSetup<Outcome>): Traitors {
   const { nodes, traitors, strategy, loyal, given, byClock, build, outcome } = cast;
   const each = (role: (id: number) => AnyRole): Traitors =>
     Object.fromEntries(traitors.map((id) => [id, role(id)]));
   if (traitors.length === 0) return {};
-  if (strategy === 'worst') return worstTraitors(build, each(given), outcome).traitors;
+  if (strategy === 'worst') return findWorstTraitors(build, each(given), outcome).traitors;
   if (strategy === 'random') {
     // One who does not listen has fewer states, and is simulated faster.
-    return each((id) => traitor(strategy, byClock ? { ...given(id), on: {} } : given(id), nodes, traitors));
+    return each((id) =>
+      createTraitor(strategy, byClock ? { ...given(id), on: {} } : given(id), nodes, traitors),
+    );
   }
-  return each((id) => traitor(strategy, loyal(id), nodes, traitors));
+  return each((id) => createTraitor(strategy, loyal(id), nodes, traitors));
 }
 
 /**
@@ -41,7 +43,7 @@ export function traitorsOf<Outcome extends string>(cast: Cast<Outcome>): Traitor
  * @param first whether node 0 is one, where that is asked for, and what it is `called`
  * @throws ArgumentError where there are more of them than can be
  */
-export function traitorNumbers(
+export function chooseTraitorIds(
   name: string,
   nodes: number,
   traitors: number,
@@ -78,18 +80,18 @@ export const TRAITORS = {
 } as const;
 
 /** Whether a certain node is loyal. */
-export const loyalty = (about: string) =>
+export const loyaltyParameter = (about: string) =>
   ({ kind: 'word', choices: ['loyal', 'traitor'], default: 'loyal', about }) as const;
 
 /** What generals tell each other grows with the number of traitors that they are made for, as a power of how many they are. */
-export const MOST_GENERALS = 30;
+export const MAX_GENERALS = 30;
 
 /** The parameters that all experiments with a commander have. */
 export const GENERALS = {
   nodes: {
     kind: 'whole',
     least: 2,
-    most: MOST_GENERALS,
+    most: MAX_GENERALS,
     default: 4,
     about: 'generals, the commander (node 0) included',
   },
@@ -97,5 +99,5 @@ export const GENERALS = {
     ...TRAITORS,
     about: 'traitors: the commander, if it is one, and the lieutenants with the highest numbers',
   },
-  commander: loyalty('whether the commander is loyal'),
+  commander: loyaltyParameter('whether the commander is loyal'),
 } as const;

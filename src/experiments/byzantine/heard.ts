@@ -1,11 +1,11 @@
 import type { Run } from '../../engines/run.js';
-import { shown } from '../../model/check.js';
+import { formatValue } from '../../model/check.js';
 import { ArgumentError } from '../../model/errors.js';
 import type { OrdersMessage } from '../../protocols/oral-messages.js';
-import { COMMANDER, lieutenants, type Path, pathsTo, placesFrom } from '../../protocols/relayed-orders.js';
+import { COMMANDER, indexesFrom, lieutenants, type Path, pathsTo } from '../../protocols/relayed-orders.js';
 
 /** What a lieutenant was told in a run of the generals. */
-export interface Told {
+export interface ReceivedOrder {
   /** Who has passed it on, the commander first. */
   readonly path: Path;
   /** 0 where nothing was said. */
@@ -16,18 +16,18 @@ export interface Told {
 }
 
 /** A majority, of what was heard directly and of other majorities, or only something heard. */
-export interface Vote {
-  readonly told: Told;
+export interface OrderSubtree {
+  readonly told: ReceivedOrder;
   /** What is used of it in the end. */
   readonly bit: number;
   /** What others say about it, each folded in the same way. */
-  readonly others: readonly Vote[];
+  readonly others: readonly OrderSubtree[];
 }
 
 /** The tree of relayed orders of one lieutenant, folded from its leaves to the commander's order. */
-export function voteOf(run: Run, lieutenant: number): Vote {
+export function buildOrderTree(run: Run, lieutenant: number): OrderSubtree {
   const rounds = roundsOf(run);
-  const vote = (path: Path): Vote => {
+  const vote = (path: Path): OrderSubtree => {
     const told = toldTo(run, rounds, path, lieutenant);
     const others =
       path.length === rounds.length
@@ -44,7 +44,7 @@ function roundsOf({ messages, system }: Run): readonly number[] {
   const times = messages.flatMap(({ message, sent }) => {
     if ((message as unknown as OrdersMessage).type === 'Orders') return [sent];
     throw new ArgumentError(
-      `orderTree takes a run of the generals with oral messages, such as run(generals({ nodes: 4, depth: 1 })), but in this one of ${system} there is the message ${shown((message as unknown as OrdersMessage).type)}.`,
+      `orderTree takes a run of the generals with oral messages, such as run(generals({ nodes: 4, depth: 1 })), but in this one of ${system} there is the message ${formatValue((message as unknown as OrdersMessage).type)}.`,
     );
   });
   if (times.length === 0)
@@ -52,7 +52,7 @@ function roundsOf({ messages, system }: Run): readonly number[] {
   return [...new Set(times)].sort((a, b) => a - b);
 }
 
-function toldTo(run: Run, rounds: readonly number[], path: Path, to: number): Told {
+function toldTo(run: Run, rounds: readonly number[], path: Path, to: number): ReceivedOrder {
   const said = (way: Path, listener: number): number | null => {
     const from = way.at(-1) as number;
     const round = way.length - 1;
@@ -62,7 +62,7 @@ function toldTo(run: Run, rounds: readonly number[], path: Path, to: number): To
     );
     if (message === undefined) return null;
     const paths = pathsTo(listener, run.nodes, round);
-    const place = placesFrom(listener, run.nodes, round, from).findIndex(
+    const place = indexesFrom(listener, run.nodes, round, from).findIndex(
       (one) => (paths[one] as Path).join() === way.join(),
     );
     return Number((message.message as unknown as OrdersMessage).orders[place]);

@@ -1,10 +1,10 @@
 import { always, type Property } from '../../engines/explore/properties.js';
 import type { End, NodeEnd } from '../../model/system.js';
-import { canonicalText } from '../../model/value.js';
+import { canonicalJson } from '../../model/value.js';
 
 const decisions = (nodes: readonly NodeEnd[]): string[] =>
   nodes.flatMap(({ byzantine, decided }) =>
-    byzantine || decided === undefined ? [] : canonicalText(decided, 'a decision'),
+    byzantine || decided === undefined ? [] : canonicalJson(decided, 'a decision'),
   );
 
 /**
@@ -33,7 +33,7 @@ export const IC1: Property = always('IC1', ({ nodes }) => new Set(decisions(node
 export const IC2: Property = always('IC2', ({ nodes }) => {
   const [commander, ...others] = nodes;
   if (commander === undefined || commander.byzantine || commander.decided === undefined) return true;
-  const order = canonicalText(commander.decided, 'a decision');
+  const order = canonicalJson(commander.decided, 'a decision');
   return decisions(others).every((decided) => decided === order);
 });
 

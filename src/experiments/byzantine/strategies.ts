@@ -21,7 +21,7 @@ export type Strategy = (typeof strategies)[number];
  *
  * @param traitors the numbers of all of them
  */
-export function traitor(
+export function createTraitor(
   strategy: PlainStrategy,
   loyal: AnyRole,
   nodes: number,

@@ -2,7 +2,7 @@ import { everyRun } from '../../engines/every-run.js';
 import type { Seed } from '../../engines/random.js';
 import { sample } from '../../engines/sample.js';
 import { sampleOrigins } from '../../engines/sample-origin.js';
-import { list, onlyOptions, shown, wholeNumber, wordOf } from '../../model/check.js';
+import { checkArray, checkChoice, checkInteger, checkOptionNames, formatValue } from '../../model/check.js';
 import { ArgumentError } from '../../model/errors.js';
 import type { System } from '../../model/system.js';
 import type { bracha } from '../bracha.js';
@@ -66,24 +66,24 @@ export function underAttack(
 ): UnderAttack[] {
   if (typeof protocol !== 'function' || !('traitors' in (protocol.parameters ?? {}))) {
     throw new ArgumentError(
-      `underAttack takes an experiment with traitors, such as oralMessages, but was given ${shown(protocol)}.`,
+      `underAttack takes an experiment with traitors, such as oralMessages, but was given ${formatValue(protocol)}.`,
     );
   }
-  onlyOptions('sizes of underAttack', sizes, ['nodes', 'traitors']);
-  onlyOptions('underAttack', options, ['strategy', 'trials', 'seed']);
-  const wanted = wordOf('strategy of underAttack', options.strategy ?? 'worst', strategies) as Strategy;
-  const trials = wholeNumber('trials of underAttack', options.trials ?? 1_000, 1);
+  checkOptionNames('sizes of underAttack', sizes, ['nodes', 'traitors']);
+  checkOptionNames('underAttack', options, ['strategy', 'trials', 'seed']);
+  const wanted = checkChoice('strategy of underAttack', options.strategy ?? 'worst', strategies) as Strategy;
+  const trials = checkInteger('trials of underAttack', options.trials ?? 1_000, 1);
   const { seed = 1 } = options;
   const shareOf = (plot: System): number => {
     if (wanted !== 'random') return leastOf(plot);
     const counted = sample(plot, { trials, seed });
     return Math.min(...Object.keys(plot.outcomes).map((outcome) => counted[outcome]?.rate ?? 0));
   };
-  return list('traitors of underAttack', sizes.traitors).flatMap((traitors) =>
-    list('nodes of underAttack', sizes.nodes).flatMap((nodes): UnderAttack[] => {
+  return checkArray('traitors of underAttack', sizes.traitors).flatMap((traitors) =>
+    checkArray('nodes of underAttack', sizes.nodes).flatMap((nodes): UnderAttack[] => {
       const at = {
-        nodes: wholeNumber('nodes of underAttack', nodes, 1),
-        traitors: wholeNumber('traitors of underAttack', traitors, 0),
+        nodes: checkInteger('nodes of underAttack', nodes, 1),
+        traitors: checkInteger('traitors of underAttack', traitors, 0),
       };
       if (at.nodes - at.traitors < 2) return [];
       const plots = plotsOf(protocol, at);

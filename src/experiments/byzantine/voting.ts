@@ -1,7 +1,7 @@
 import type { Delay } from '../../model/network.js';
 import type { AnyRole } from '../../model/role.js';
 import { system } from '../../model/system.js';
-import { traitorsOf } from './cast.js';
+import { createTraitors } from './cast.js';
 import { withRandomBit } from './drawn.js';
 import { agreementOutcomes } from './interactive-consistency.js';
 import type { Strategy } from './strategies.js';
@@ -12,7 +12,7 @@ import type { Traitors } from './worst.js';
  *
  * @param given a loyal node's role, whose input is its bit
  */
-export function voting(
+export function createVotingOptions(
   name: string,
   given: AnyRole,
   options: {
@@ -33,7 +33,7 @@ export function voting(
     outcomes: agreementOutcomes,
   });
   return parts(
-    traitorsOf({
+    createTraitors({
       ...{ nodes, traitors, strategy, byClock: true, outcome: 'both' },
       ...{ loyal: () => loyal, given: () => given },
       build: (byzantine) => system({ name, ...parts(byzantine) }),

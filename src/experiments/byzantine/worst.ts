@@ -1,9 +1,9 @@
-import { everyWay } from '../../engines/every-run.js';
+import { enumerateTosses } from '../../engines/every-run.js';
 import { run } from '../../engines/run.js';
 import { ArgumentError } from '../../model/errors.js';
 import type { AnyRole } from '../../model/role.js';
 import type { System } from '../../model/system.js';
-import { anything, bitsOf, scripted } from '../../protocols/traitors.js';
+import { anything, bitsOf, scriptedTraitor } from '../../protocols/traitors.js';
 
 /** As many runs take about a second: one for each strategy and each row of inputs. */
 const MOST_RUNS = 2 ** 17;
@@ -20,7 +20,7 @@ export type Traitors = { readonly [node: number]: AnyRole };
  * @returns a role for each traitor, and how many strategies were tried
  * @throws ArgumentError where there are too many strategies, with their number
  */
-export function worstTraitors<Outcome extends string>(
+export function findWorstTraitors<Outcome extends string>(
   build: (traitors: Traitors) => System<Outcome>,
   loyal: Traitors,
   outcome: NoInfer<Outcome>,
@@ -46,7 +46,9 @@ export function worstTraitors<Outcome extends string>(
     string,
     { readonly faces: Map<number, number[]>; readonly lies: number; times: number }
   >();
-  for (const { faces, tossers, outcomes } of everyWay(build(each((role) => anything(role, listeners))))) {
+  for (const { faces, tossers, outcomes } of enumerateTosses(
+    build(each((role) => anything(role, listeners))),
+  )) {
     const script = new Map(numbers.map((node) => [node, [] as number[]]));
     for (const [i, face] of faces.entries()) script.get(tossers[i] as number)?.push(face);
     const key = [...script.values()].join(';');
@@ -59,7 +61,7 @@ export function worstTraitors<Outcome extends string>(
   }
   const [worst] = [...fails.values()].sort((a, b) => b.times - a.times || a.lies - b.lies);
   return {
-    traitors: each((role, node) => scripted(role, worst?.faces.get(node) ?? [], listeners)),
+    traitors: each((role, node) => scriptedTraitor(role, worst?.faces.get(node) ?? [], listeners)),
     tried: fails.size,
   };
 }

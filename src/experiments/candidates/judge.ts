@@ -2,10 +2,10 @@ import { explore } from '../../engines/explore/explore.js';
 import { consistency, decides, termination } from '../../engines/explore/properties.js';
 import type { ExploreFaults } from '../../engines/explore/rules.js';
 import type { Run } from '../../engines/run.js';
-import { onlyOptions, wholeNumber } from '../../model/check.js';
+import { checkInteger, checkOptionNames } from '../../model/check.js';
 import { ArgumentError } from '../../model/errors.js';
-import { last } from '../../model/last.js';
-import { type AnyRole, checkedRole } from '../../model/role.js';
+import { drain } from '../../model/last.js';
+import { type AnyRole, checkRole } from '../../model/role.js';
 import { system } from '../../model/system.js';
 import type { Bit } from '../../protocols/candidates.js';
 
@@ -67,7 +67,7 @@ export function judge(
   candidates: { readonly [name: string]: AnyRole },
   options: JudgeOptions = {},
 ): Judgement[] {
-  return last(judgeSteps(candidates, options));
+  return drain(judgeSteps(candidates, options));
 }
 
 /**
@@ -81,9 +81,9 @@ export function* judgeSteps(
   candidates: { readonly [name: string]: AnyRole },
   options: JudgeOptions = {},
 ): Generator<{ readonly done: number; readonly of: number }, Judgement[], void> {
-  onlyOptions('judge', options, ['nodes', 'states']);
-  const nodes = wholeNumber('nodes of judge', options.nodes ?? 3, 2, 5);
-  const states = wholeNumber('states of judge', options.states ?? 100_000, 1);
+  checkOptionNames('judge', options, ['nodes', 'states']);
+  const nodes = checkInteger('nodes of judge', options.nodes ?? 3, 2, 5);
+  const states = checkInteger('states of judge', options.states ?? 100_000, 1);
   const names = namesOf(candidates);
   const rows = rowsOfBits(nodes);
   const of = names.length * faults.length * rows.length;
@@ -108,14 +108,14 @@ export function* judgeSteps(
 
 function namesOf(candidates: unknown): string[] {
   const names = Object.keys(candidates ?? {});
-  onlyOptions('judge', candidates, names);
+  checkOptionNames('judge', candidates, names);
   if (names.length === 0) {
     throw new ArgumentError(
       "judge takes candidates by name, such as { 'always 0': alwaysZero }, but there are none.",
     );
   }
   for (const name of names)
-    checkedRole(`The candidate '${name}'`, (candidates as { [name: string]: unknown })[name]);
+    checkRole(`The candidate '${name}'`, (candidates as { [name: string]: unknown })[name]);
   return names;
 }
 

@@ -8,26 +8,26 @@ import { isFileSource, type Source } from '../files/source.node.js';
 import { type Basis, UNSERIALIZABLE } from './checkpoint.node.js';
 
 /** All that the counts of one trial depend on, but for its own number and that of its point. */
-export function basisOf(
+export function fingerprintJob(
   source: Source | undefined,
   parameters: object,
   { seed = 1, until, maxEvents }: SampleOptions,
 ): Basis {
-  return { quorumlab: codeOfLibrary(), protocol: codeOf(source), parameters, seed, until, maxEvents };
+  return { quorumlab: libraryVersion(), protocol: codeOf(source), parameters, seed, until, maxEvents };
 }
 
 function codeOf(source: Source | undefined): string {
   if (source === undefined) return UNSERIALIZABLE;
-  if (typeof source !== 'string') return digestOf([source.program]);
+  if (typeof source !== 'string') return hashTexts([source.program]);
   if (!isFileSource(source)) return source;
   const { files, packages } = needsOf(source);
-  return `${basename(fileURLToPath(source))} (${short(digestOf([...files.values(), ...packages]))})`;
+  return `${basename(fileURLToPath(source))} (${short(hashTexts([...files.values(), ...packages]))})`;
 }
 
 let code: string | undefined;
 
 /** The version of this library, and a digest of its code: two that were built from different sources may count differently. */
-export function codeOfLibrary(): string {
+export function libraryVersion(): string {
   if (code !== undefined) return code;
   const here = fileURLToPath(import.meta.url);
   let root = dirname(here);
@@ -40,11 +40,11 @@ export function codeOfLibrary(): string {
     .map((name) => name.replaceAll(sep, '/'))
     .sort();
   const texts = files.flatMap((name) => [name, readFileSync(join(built, name), 'utf8')]);
-  code = `${version} (${short(digestOf(texts))})`;
+  code = `${version} (${short(hashTexts(texts))})`;
   return code;
 }
 
-export function digestOf(texts: readonly string[]): string {
+export function hashTexts(texts: readonly string[]): string {
   const hash = createHash('sha256');
   for (const text of texts) hash.update(`${text.length}:`).update(text);
   return hash.digest('hex').slice(0, 32);

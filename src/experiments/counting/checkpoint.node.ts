@@ -3,9 +3,9 @@ import { appendFileSync, readFileSync, statSync, truncateSync } from 'node:fs';
 import { setImmediate } from 'node:timers/promises';
 import type { Counts } from '../../engines/counts.js';
 import { areCountsEqual, formatRange, type TrialRange } from '../../engines/worker-audit.js';
-import { shown } from '../../model/check.js';
+import { formatValue } from '../../model/check.js';
 import { ArgumentError } from '../../model/errors.js';
-import { quietly } from '../../model/quietly.js';
+import { runMuted } from '../../model/quietly.js';
 import type { Counted } from './stretches.js';
 
 /** What counts depend on, by name: other counts are never mixed in. */
@@ -80,7 +80,7 @@ export class Checkpoint {
       await setImmediate();
       signal?.throwIfAborted();
       const range = { point, from, trials: counts.trials };
-      if (areCountsEqual(quietly(() => simulate(range)).answer, counts)) continue;
+      if (areCountsEqual(runMuted(() => simulate(range)).answer, counts)) continue;
       const original = this.otherVersion === undefined ? 'environment' : `quorumlab ${this.otherVersion}`;
       throw new ArgumentError(
         `The checkpoint '${this.path}' cannot be resumed: ${formatRange(range)} now give different counts. Finish it with the original protocol and ${original}, or delete it to start again.`,
@@ -204,7 +204,7 @@ export class Checkpoint {
 }
 
 const told = (value: unknown): string =>
-  value === undefined ? 'not given' : shown(typeof value === 'object' ? JSON.stringify(value) : value);
+  value === undefined ? 'not given' : formatValue(typeof value === 'object' ? JSON.stringify(value) : value);
 
 const checksum = (head: string, text: string): string =>
   createHash('sha256').update(head).update('\n').update(text).digest('hex').slice(0, 16);

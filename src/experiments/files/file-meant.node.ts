@@ -8,7 +8,7 @@ const BUILT_FROM: { readonly [ending: string]: string } = { '.js': '.ts', '.mjs'
 const LEFT_OUT = ['.ts', '.mts', '.js', '.mjs', '.cts', '.cjs', '.json', '/index.ts', '/index.js'];
 
 /** The file behind `./role`, or behind `./role.js` where there is only a role.ts; undefined where there is none. */
-export function fileMeant(specifier: string, from?: string): string | undefined {
+export function resolveFile(specifier: string, from?: string): string | undefined {
   if (!URL.canParse(specifier, from)) return undefined;
   const { href } = new URL(specifier, from);
   const ending = extname(href);

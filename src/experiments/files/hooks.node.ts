@@ -2,8 +2,8 @@ import { readFileSync, writeSync } from 'node:fs';
 import type { LoadFnOutput, LoadHookContext, ResolveFnOutput, ResolveHookContext } from 'node:module';
 import { extname } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { fileMeant } from './file-meant.node.js';
-import { checkSyntax, withoutTypes } from './syntax.node.js';
+import { resolveFile } from './file-meant.node.js';
+import { checkSyntax, stripTypes } from './syntax.node.js';
 
 // How Node finds and reads what a protocol's file imports. The functions serve both `registerHooks`, which calls them in
 // the same thread, and `register` of Node 20, which awaits them in another: so they hand on what the next one answers.
@@ -25,7 +25,7 @@ export function resolve(
   }
   const isPath = /^(\.{0,2}\/|file:)/.test(specifier);
   if (!isPath || isOfPackage(context.parentURL ?? '')) return nextResolve(specifier, context);
-  const file = fileMeant(specifier, context.parentURL) ?? specifier;
+  const file = resolveFile(specifier, context.parentURL) ?? specifier;
   // `require` takes no address.
   const isRequired = context.conditions.includes('require') && file.startsWith('file:');
   return nextResolve(isRequired ? fileURLToPath(file) : file, context);
@@ -43,7 +43,7 @@ export function load(
   if (ending === '.json') return { format: 'json', source: text(), shortCircuit: true };
   if (/^\.[cm]?ts$/.test(ending)) {
     const format = ending === '.cts' ? 'commonjs' : 'module';
-    return { format, source: withoutTypes(text(), url), shortCircuit: true };
+    return { format, source: stripTypes(text(), url), shortCircuit: true };
   }
   if (/^\.m?js$/.test(ending) && !isOfPackage(url) && isModule(text())) checkSyntax(text(), url);
   return nextLoad(url, context);

@@ -1,12 +1,12 @@
 /** Names, with the numbers, texts or truth values that stand beside them; undefined where none does. */
-export type NamedLiterals = { readonly [name: string]: number | string | boolean | undefined };
+export type ParameterDefaults = { readonly [name: string]: number | string | boolean | undefined };
 
 /**
  * What a function reads of its argument, `({ nodes = 3, loss } = {}) => …`: the names in their order, with their defaults.
  * Those that it will only read later, `options.nodes` in a handler, are found in its text.
  */
-export const literalsRead = (make: (given: object) => unknown): NamedLiterals =>
-  literalsIn(textOf(make), namesRead(make));
+export const inferParameters = (make: (given: object) => unknown): ParameterDefaults =>
+  inferParametersFromSource(textOf(make), namesRead(make));
 
 /** The names that a function reads of its argument at once. */
 function namesRead(make: (given: object) => unknown): Set<string> {
@@ -29,7 +29,7 @@ function namesRead(make: (given: object) => unknown): Set<string> {
 }
 
 /** The same where the function itself is not to be had: of its text, and the names that it reads at once. */
-export function literalsIn(text: string, read: Iterable<string>): NamedLiterals {
+export function inferParametersFromSource(text: string, read: Iterable<string>): ParameterDefaults {
   const names = new Set(read);
   const argument = /^\(?\s*([\w$]+)/.exec(parametersIn(text))?.[1];
   if (argument !== undefined) {
@@ -40,7 +40,7 @@ export function literalsIn(text: string, read: Iterable<string>): NamedLiterals 
 }
 
 /** Whether a function has several parameters, `(nodes, loss) => …`, in place of one object with all of them. */
-export const takesSeveral = (make: (...given: never[]) => unknown): boolean =>
+export const takesPositionalParameters = (make: (...given: never[]) => unknown): boolean =>
   /^\(\s*[\w$]+\s*(=[^,(){}]*)?,/.test(parametersIn(textOf(make)));
 
 const textOf = (make: (...given: never[]) => unknown): string =>

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { builtinModules } from 'node:module';
 import { fileURLToPath } from 'node:url';
-import { fileMeant } from './file-meant.node.js';
-import { asCommonJs } from './syntax.node.js';
+import { resolveFile } from './file-meant.node.js';
+import { toCommonJs } from './syntax.node.js';
 
 /** What a module is made of. */
 export interface Needs {
@@ -23,7 +23,7 @@ export function needsOf(url: string): Needs {
     files.set(next, text);
     if (next.endsWith('.json')) continue;
     for (const [, , name = ''] of required(text, next).matchAll(/\brequire\((['"])([^'"]+)\1\)/g)) {
-      const file = /^(\.{0,2}\/|file:)/.test(name) ? fileMeant(name, next) : undefined;
+      const file = /^(\.{0,2}\/|file:)/.test(name) ? resolveFile(name, next) : undefined;
       if (file !== undefined) waiting.push(file);
       else if (!name.startsWith('node:') && !builtinModules.includes(name)) packages.add(name);
     }
@@ -34,7 +34,7 @@ export function needsOf(url: string): Needs {
 /** In CommonJS every way to import is a call of `require`. What cannot be read as a module may be that already. */
 function required(text: string, url: string): string {
   try {
-    return asCommonJs(text, url);
+    return toCommonJs(text, url);
   } catch {
     return text;
   }

@@ -2,7 +2,7 @@ import { serializeClosure } from '../../engines/threads/closure-serializer.node.
 import { importFile } from './import.node.js';
 import { needsOf } from './needs.node.js';
 import { isFileSource, type Source } from './source.node.js';
-import { withoutTypes } from './syntax.node.js';
+import { stripTypes } from './syntax.node.js';
 
 /** Source text that would read the worker's environment instead of the caller's. */
 const READS_ENVIRONMENT =
@@ -23,7 +23,7 @@ export async function portable(source: Source): Promise<Source> {
     const { program } = serializeClosure(await protocol, parameters === undefined ? {} : { parameters });
     return { program };
   }
-  const text = withoutTypes(files.get(source) as string, source);
+  const text = stripTypes(files.get(source) as string, source);
   // Errors name the lines of the file, wherever it runs.
   return { program: `${text}\n//# sourceURL=${source}` };
 }

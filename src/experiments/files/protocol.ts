@@ -1,20 +1,20 @@
-import { probability, shown } from '../../model/check.js';
-import { delayOf } from '../../model/delay-text.js';
+import { checkProbability, formatValue } from '../../model/check.js';
+import { parseDelay } from '../../model/delay-text.js';
 import { ArgumentError } from '../../model/errors.js';
 import type { Delay } from '../../model/network.js';
 import { isSystem, type System } from '../../model/system.js';
 import {
-  checkedValues,
+  checkParameterValues,
   checkSpec,
+  defaultMeans,
   type Experiment,
-  meansOf,
   type ParameterSpec,
   type ParameterSpecs,
 } from '../experiment.js';
-import { literalsRead, type NamedLiterals, takesSeveral } from './literals.js';
+import { inferParameters, type ParameterDefaults, takesPositionalParameters } from './literals.js';
 
 /** A parameter that a function reads, of which no more is known than a default that is written beside it. */
-export interface Undeclared {
+export interface InferredParameter {
   readonly kind: 'undeclared';
   readonly default: number | string | boolean | undefined;
   readonly about: string;
@@ -23,7 +23,7 @@ export interface Undeclared {
 /** What the command line runs: an experiment, or what a file exports, made to be used like one. */
 export type Protocol = Omit<Experiment, 'parameters' | 'exact'> & {
   (given?: object): System;
-  readonly parameters: { readonly [name: string]: ParameterSpec | Undeclared };
+  readonly parameters: { readonly [name: string]: ParameterSpec | InferredParameter };
 };
 
 /** Where something comes from. */
@@ -31,7 +31,7 @@ interface Origin {
   readonly name: string;
   readonly place: string;
   /** What its function reads of its argument, where that is known already. */
-  readonly reads?: NamedLiterals;
+  readonly reads?: ParameterDefaults;
 }
 
 /** Values as they are given: numbers and texts of a command line, or what a program has. */
@@ -45,7 +45,7 @@ type Values = { readonly [name: string]: number | string | boolean | Delay | und
  * @param declared what the file says of the function's parameters, in the form that `experiment` takes
  * @throws ArgumentError for anything else, saying what to write
  */
-export function protocolOf(exported: unknown, from: Origin, declared?: unknown): Protocol {
+export function protocolFromExport(exported: unknown, from: Origin, declared?: unknown): Protocol {
   const { name, place } = from;
   if (isSystem(exported)) {
     const called = exported.name === UNNAMED ? name : exported.name;
@@ -56,7 +56,7 @@ export function protocolOf(exported: unknown, from: Origin, declared?: unknown):
   }
   if ('experiment' in exported && 'parameters' in exported) return exported as unknown as Protocol;
   const make = exported as (given?: object) => unknown;
-  if (takesSeveral(make)) {
+  if (takesPositionalParameters(make)) {
     throw new ArgumentError(
       `${place}: The default export takes its parameters one by one; they come as one object: ({ nodes = 3, loss = 0 } = {}) => system({ … }).`,
     );
@@ -77,14 +77,14 @@ function ofFunction(
     );
   };
   const specs = declared === undefined ? undefined : checkedSpecs(declared, name, place);
-  const first = attempt(() => build(specs === undefined ? {} : checkedValues(name, specs, {})));
-  const own = specs ?? undeclared(reads ?? literalsRead(make), first);
+  const first = attempt(() => build(specs === undefined ? {} : checkParameterValues(name, specs, {})));
+  const own = specs ?? undeclared(reads ?? inferParameters(make), first);
   // A function that does not ask for the loss rate leaves it to the network.
   const ofNetwork = 'loss' in own || first === undefined ? {} : lossOf(first);
   return described(name, { ...own, ...ofNetwork }, (given) => {
     const { loss, ...others } = given;
     const taken = 'loss' in own ? given : others;
-    const system = build(specs === undefined ? taken : checkedValues(name, specs, taken));
+    const system = build(specs === undefined ? taken : checkParameterValues(name, specs, taken));
     return 'loss' in own ? system : withLoss(system, loss);
   });
 }
@@ -92,7 +92,7 @@ function ofFunction(
 function checkedSpecs(declared: unknown, name: string, place: string): ParameterSpecs {
   if (typeof declared !== 'object' || declared === null || Array.isArray(declared)) {
     throw new ArgumentError(
-      `${place}: The export parameters must say by name what each is, such as { nodes: { kind: 'whole', … } }, but is ${shown(declared)}.`,
+      `${place}: The export parameters must say by name what each is, such as { nodes: { kind: 'whole', … } }, but is ${formatValue(declared)}.`,
     );
   }
   for (const [parameter, spec] of Object.entries(declared)) checkSpec(parameter, spec, `of ${name}`);
@@ -100,9 +100,12 @@ function checkedSpecs(declared: unknown, name: string, place: string): Parameter
 }
 
 /** What can be known of the parameters that a function reads: a default that is written there, or shows in its system. */
-function undeclared(read: NamedLiterals, first: System | undefined): { [name: string]: Undeclared } {
+function undeclared(
+  read: ParameterDefaults,
+  first: System | undefined,
+): { [name: string]: InferredParameter } {
   const loss = first?.network.loss;
-  const known: NamedLiterals = {
+  const known: ParameterDefaults = {
     ...(first && { nodes: first.nodes }),
     ...(typeof loss === 'number' && { loss }),
     ...first?.parameters,
@@ -150,7 +153,7 @@ function described(
     about: '',
     slide: '',
     parameters,
-    means: meansOf,
+    means: defaultMeans,
   });
 }
 
@@ -167,7 +170,7 @@ function argumentOf(given: Values): Values {
     Object.entries(given).map(([name, value]) => {
       if (value === 'true' || value === 'false') return [name, value === 'true'];
       if (value === 'Infinity') return [name, Infinity];
-      return [name, name === 'delay' && typeof value === 'string' ? delayOf(value) : value];
+      return [name, name === 'delay' && typeof value === 'string' ? parseDelay(value) : value];
     }),
   );
 }
@@ -181,7 +184,7 @@ function lossOf({ network: { loss } }: System): ParameterSpecs {
 /** The formulas of a system are those of its own loss rate. */
 function withLoss(system: System, given: unknown): System {
   if (given === undefined || given === system.network.loss) return system;
-  return { ...system, network: { ...system.network, loss: probability('loss', given) }, exact: {} };
+  return { ...system, network: { ...system.network, loss: checkProbability('loss', given) }, exact: {} };
 }
 
 /** What something is or returns instead of a system, and what to write. */
@@ -197,5 +200,5 @@ function notASystem(verb: 'is' | 'returns', value: unknown): string {
   if (typeof value === 'object' && value !== null && 'start' in value) {
     return `${verb} a role, which is not yet a system: write ${write}.`;
   }
-  return `${verb} ${shown(value)}, but must ${verb === 'is' ? 'be a system, an experiment, or a function from parameters to a system' : 'return a system'}: write ${write}.`;
+  return `${verb} ${formatValue(value)}, but must ${verb === 'is' ? 'be a system, an experiment, or a function from parameters to a system' : 'return a system'}: write ${write}.`;
 }

@@ -4,13 +4,13 @@ import { basename, extname, resolve } from 'node:path';
 import { Writable } from 'node:stream';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { isMainThread } from 'node:worker_threads';
-import { shown } from '../../model/check.js';
+import { formatValue } from '../../model/check.js';
 import { ArgumentError } from '../../model/errors.js';
 import { experimentNamed, experiments } from '../registry.js';
-import { fileMeant } from './file-meant.node.js';
+import { resolveFile } from './file-meant.node.js';
 import { importFile } from './import.node.js';
-import { placeOfLine, placeText } from './place.node.js';
-import { type Protocol, protocolOf } from './protocol.js';
+import { formatFileLocation, locateLine } from './place.node.js';
+import { type Protocol, protocolFromExport } from './protocol.js';
 
 /**
  * What to run, as one thread can tell it another: the name of an experiment, or the URL of a file; or, on another machine, the text of
@@ -19,7 +19,7 @@ import { type Protocol, protocolOf } from './protocol.js';
 export type Source = string | { readonly program: string };
 
 /** What a file brings along. */
-export interface FromFile {
+export interface LoadedProtocol {
   readonly protocol: Protocol;
   /** Its export `properties`: what `explore` is to look at. */
   readonly properties: unknown;
@@ -34,22 +34,22 @@ export const isPath = (text: string): boolean =>
  *
  * @throws ArgumentError where there is no such file
  */
-export function sourceOf(what: unknown): string {
+export function resolveSource(what: unknown): string {
   if (what instanceof URL || (typeof what === 'string' && isPath(what))) return fileNamed(String(what));
   if (typeof what === 'string') return what;
   const ours = experiments.find((one) => one === what);
   if (ours !== undefined) return ours.experiment;
   throw new ArgumentError(
-    `Threads are told what to run by the name of an experiment, or by the file whose default export it is, such as new URL('./raft.js', import.meta.url), not by ${shown(what)}.`,
+    `Threads are told what to run by the name of an experiment, or by the file whose default export it is, such as new URL('./raft.js', import.meta.url), not by ${formatValue(what)}.`,
   );
 }
 
 function fileNamed(text: string): string {
   const url = text.startsWith('file:') ? text : pathToFileURL(resolve(text)).href;
-  const found = fileMeant(url);
+  const found = resolveFile(url);
   if (found !== undefined && found === PROGRAM) {
     throw new ArgumentError(
-      `${placeText(found)} is the program that runs: put the protocol into a file of its own, as each thread imports that file.`,
+      `${formatFileLocation(found)} is the program that runs: put the protocol into a file of its own, as each thread imports that file.`,
     );
   }
   if (found !== undefined) return found;
@@ -70,14 +70,14 @@ export const isFileSource = (source: Source): source is string =>
 export const ANONYMOUS = { name: 'protocol', place: 'protocol.js' };
 
 /** What a thread has imported. */
-const imported = new Map<string, Promise<FromFile>>();
+const imported = new Map<string, Promise<LoadedProtocol>>();
 
 /**
  * The protocol that a source names. A file is imported once in each thread.
  *
  * @throws ArgumentError for an unknown name, or a file that exports something else, with its line; and what the file throws
  */
-export async function protocolFrom(source: Source): Promise<FromFile> {
+export async function loadProtocol(source: Source): Promise<LoadedProtocol> {
   const isProgram = typeof source !== 'string';
   if (!isProgram && !isFileSource(source)) {
     return { protocol: experimentNamed(source) as unknown as Protocol, properties: undefined };
@@ -88,26 +88,32 @@ export async function protocolFrom(source: Source): Promise<FromFile> {
   return known;
 }
 
-async function fromProgram(text: string): Promise<FromFile> {
+async function fromProgram(text: string): Promise<LoadedProtocol> {
   const module = await quietly(() => importFile(`data:text/javascript,${encodeURIComponent(text)}`));
-  return { protocol: protocolOf(await module.default, ANONYMOUS, module.parameters), properties: undefined };
+  return {
+    protocol: protocolFromExport(await module.default, ANONYMOUS, module.parameters),
+    properties: undefined,
+  };
 }
 
-async function fromFile(url: string): Promise<FromFile> {
+async function fromFile(url: string): Promise<LoadedProtocol> {
   const module = await quietly(() => importFile(url));
   const named = Object.keys(module).filter((name) => !['default', 'module.exports'].includes(name));
   if (!('default' in module)) {
     const there = named.length > 0 ? `, only ${named.join(', ')}` : '';
     throw new ArgumentError(
-      `${placeText(url)} has no default export${there}: write \`export default system({ nodes: 3, role })\`, or a function from parameters to a system.`,
+      `${formatFileLocation(url)} has no default export${there}: write \`export default system({ nodes: 3, role })\`, or a function from parameters to a system.`,
     );
   }
   // A promise may be exported. And where CommonJS was made of a module, what it exports lies one deeper.
   const exported = (await module.default) as { __esModule?: unknown; default?: unknown } | null;
   const value = exported?.__esModule === true ? exported.default : exported;
-  const place = placeOfLine(url, /^\s*export\s+default\b|\bas\s+default\b|\bmodule\.exports\b/);
+  const place = locateLine(url, /^\s*export\s+default\b|\bas\s+default\b|\bmodule\.exports\b/);
   const name = basename(fileURLToPath(url), extname(url));
-  return { protocol: protocolOf(value, { name, place }, module.parameters), properties: module.properties };
+  return {
+    protocol: protocolFromExport(value, { name, place }, module.parameters),
+    properties: module.properties,
+  };
 }
 
 /**

@@ -6,7 +6,7 @@ import { type Transform, transform } from 'sucrase';
  *
  * @throws SyntaxError whose message begins with the file and the line
  */
-export function withoutTypes(source: string, url: string): string {
+export function stripTypes(source: string, url: string): string {
   checkSyntax(source, url);
   return transformed(source, url, ['typescript']);
 }
@@ -18,7 +18,7 @@ export function withoutTypes(source: string, url: string): string {
  */
 export function checkSyntax(source: string, url: string): void {
   // Only as a script does Node say where a mistake is; and there is no import.meta in one.
-  const script = asCommonJs(source, url).replace(/\bimport\.meta\b/g, '({})');
+  const script = toCommonJs(source, url).replace(/\bimport\.meta\b/g, '({})');
   try {
     new Script(`(async () => {${script}\n})`, { filename: url });
   } catch (error) {
@@ -28,7 +28,7 @@ export function checkSyntax(source: string, url: string): void {
 }
 
 /** The same with `require` in place of imports, for whoever reads it and does not run it. */
-export const asCommonJs = (source: string, url: string): string =>
+export const toCommonJs = (source: string, url: string): string =>
   transformed(source, url, ['typescript', 'imports']);
 
 function transformed(source: string, url: string, transforms: Transform[]): string {

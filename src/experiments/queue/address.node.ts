@@ -40,7 +40,7 @@ function decodeCredential(text: string): string {
  *
  * @throws ArgumentError for anything else, without showing it: there may be a password in it
  */
-export function addressOf(given: unknown): Address {
+export function parseAddress(given: unknown): Address {
   const isName = typeof given === 'string' && /^\w+$/.test(given);
   const text = isName ? process.env[given] : given;
   if (isName && text === undefined) {

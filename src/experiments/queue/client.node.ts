@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Redis, RedisOptions } from 'ioredis';
 import { ArgumentError } from '../../model/errors.js';
-import { installed } from '../../model/installed.node.js';
-import { type Address, addressOf } from './address.node.js';
+import { loadOptional } from '../../model/installed.node.js';
+import { type Address, parseAddress } from './address.node.js';
 import { LEGACY_QUEUE, PREFIX } from './job.node.js';
 import { createReporter, describeError, findReplyCode } from './redis-errors.node.js';
 
@@ -37,9 +37,9 @@ export const BULLMQ_OPTIONS = { prefix: PREFIX, skipVersionCheck: true };
  * @throws ArgumentError if the packages are missing, or Redis is unreachable, rejects the password or refuses writes
  */
 export async function connect(given: unknown, warn: (text: string) => void): Promise<Client> {
-  const address = addressOf(given);
-  const bullmq = await installed<typeof import('bullmq')>('bullmq');
-  const ioredis = await installed<typeof import('ioredis')>('ioredis');
+  const address = parseAddress(given);
+  const bullmq = await loadOptional<typeof import('bullmq')>('bullmq');
+  const ioredis = await loadOptional<typeof import('ioredis')>('ioredis');
   if (bullmq === undefined || ioredis === undefined) {
     throw new ArgumentError(
       'A queue needs two packages that come only where they are used: npm install bullmq ioredis',

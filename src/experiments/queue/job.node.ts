@@ -1,5 +1,5 @@
 import { ArgumentError } from '../../model/errors.js';
-import { codeOfLibrary, digestOf } from '../counting/basis.node.js';
+import { hashTexts, libraryVersion } from '../counting/basis.node.js';
 
 /** The prefix of all our keys in Redis. */
 export const PREFIX = 'quorumlab';
@@ -8,7 +8,7 @@ export const PREFIX = 'quorumlab';
 export const LEGACY_QUEUE = `${PREFIX}:jobs`;
 
 /** Each build of the library has its own queue, so a worker never receives a job from another version. */
-export const queueName = (): string => `jobs-${digestOf([codeOfLibrary()]).slice(0, 12)}`;
+export const queueName = (): string => `jobs-${hashTexts([libraryVersion()]).slice(0, 12)}`;
 
 /** A BullMQ job. It only points to a request: see `payloads.node.ts`. */
 export interface Job {

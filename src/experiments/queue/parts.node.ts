@@ -1,33 +1,33 @@
 import Tinypool from 'tinypool';
-import { execArgvOfThread } from '../../engines/threads/exec-argv.node.js';
+import { workerExecArgv } from '../../engines/threads/exec-argv.node.js';
 import { ArgumentError } from '../../model/errors.js';
 import type { Found, Part } from '../parallel-worker.node.js';
 
 /** Counts parts that come from elsewhere, each in a thread. */
-export interface PartCounter {
+export interface BatchThreads {
   readonly count: (part: Part) => Promise<Found>;
   readonly end: () => Promise<void>;
 }
 
 /** The module whose default export counts a part as it is. */
-export const AS_IT_IS = new URL('../parallel-worker.node.js', import.meta.url);
+export const TRUSTED_BATCH_WORKER = new URL('../parallel-worker.node.js', import.meta.url);
 
 /**
  * @param foreign the module that counts a part which came with code of its own; null where such parts are refused
  */
-export function partCounter(threads: number, foreign: URL | null): PartCounter {
+export function createBatchThreads(threads: number, foreign: URL | null): BatchThreads {
   const pools = new Map<string, Tinypool>();
   const poolOf = ({ href }: URL): Tinypool => {
     // Idle threads are kept: what they know of a protocol they need again.
     const pool =
       pools.get(href) ??
-      new Tinypool({ filename: href, minThreads: threads, maxThreads: threads, ...execArgvOfThread() });
+      new Tinypool({ filename: href, minThreads: threads, maxThreads: threads, ...workerExecArgv() });
     pools.set(href, pool);
     return pool;
   };
   return {
     count: async (part) => {
-      const module = typeof part.source === 'string' ? AS_IT_IS : foreign;
+      const module = typeof part.source === 'string' ? TRUSTED_BATCH_WORKER : foreign;
       if (module !== null) return poolOf(module).run(part);
       throw new ArgumentError(
         'it came with code of its own. Start the worker with --untrusted, which runs such code in a sandbox, or with --trust-code.',

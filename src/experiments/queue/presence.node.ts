@@ -1,6 +1,6 @@
 /** Heartbeats that tell callers and workers which versions are on the other side. They only serve diagnostics. */
 import type { Redis } from 'ioredis';
-import { codeOfLibrary } from '../counting/basis.node.js';
+import { libraryVersion } from '../counting/basis.node.js';
 import { LEGACY_QUEUE, PREFIX } from './job.node.js';
 
 type Side = 'callers' | 'workers';
@@ -20,7 +20,7 @@ const ANNOUNCE = `
 const LIST = `return redis.call('ZRANGEBYSCORE', KEYS[1], redis.call('TIME')[1], '+inf')`;
 
 export async function sendHeartbeat(redis: Redis, side: Side): Promise<void> {
-  await redis.eval(ANNOUNCE, 1, `${PREFIX}:${side}`, codeOfLibrary(), PRESENCE_SECONDS);
+  await redis.eval(ANNOUNCE, 1, `${PREFIX}:${side}`, libraryVersion(), PRESENCE_SECONDS);
 }
 
 export async function listVersions(redis: Redis, side: Side): Promise<string[]> {
@@ -30,5 +30,5 @@ export async function listVersions(redis: Redis, side: Side): Promise<string[]> 
 }
 
 export function describeMismatch(versions: readonly string[]): string {
-  return `another version of quorumlab: ${versions.join(', ')}. This is ${codeOfLibrary()}. Install the same version on all machines.`;
+  return `another version of quorumlab: ${versions.join(', ')}. This is ${libraryVersion()}. Install the same version on all machines.`;
 }

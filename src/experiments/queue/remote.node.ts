@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import type { Queue } from 'bullmq';
 import { ArgumentError } from '../../model/errors.js';
-import { codeOfLibrary } from '../counting/basis.node.js';
+import { libraryVersion } from '../counting/basis.node.js';
 import {
   BULLMQ_OPTIONS,
   type Client,
@@ -47,7 +47,7 @@ interface Pending {
  *
  * @throws ArgumentError as `connect` does
  */
-export async function remoteAt(queue: unknown, warn: (text: string) => void): Promise<Remote> {
+export async function connectCaller(queue: unknown, warn: (text: string) => void): Promise<Remote> {
   return new Caller(await connect(queue, warn), warn);
 }
 
@@ -181,7 +181,7 @@ class Caller implements Remote {
   private async warnIfIdle(): Promise<void> {
     const { redis, shown } = this.client;
     const versions = await listVersions(redis, 'workers');
-    if (versions.includes(codeOfLibrary())) {
+    if (versions.includes(libraryVersion())) {
       this.idleHeartbeats = 0;
       this.idleWarnings.clear();
     } else if (++this.idleHeartbeats >= IDLE_HEARTBEATS) {

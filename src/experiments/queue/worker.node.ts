@@ -1,6 +1,6 @@
 import { setMaxListeners } from 'node:events';
 import { hostname } from 'node:os';
-import { codeOfLibrary } from '../counting/basis.node.js';
+import { libraryVersion } from '../counting/basis.node.js';
 import {
   BULLMQ_OPTIONS,
   type Client,
@@ -38,7 +38,7 @@ const RECONNECT_AND_RESEND = 2;
  * Processes jobs from a queue. `close` finishes the active jobs, or abandons them if Redis is unavailable. In that case
  * BullMQ keeps reconnecting, so the process has to exit explicitly.
  */
-export async function workOn(
+export async function serveQueue(
   queue: unknown,
   { atOnce, work, warn, onAnswer }: WorkerOptions,
 ): Promise<{ readonly close: () => Promise<void> }> {
@@ -130,7 +130,7 @@ async function sendHeartbeats(
   warn: (text: string) => void,
   signal: AbortSignal,
 ): Promise<void> {
-  const seen = new Set([codeOfLibrary()]);
+  const seen = new Set([libraryVersion()]);
   const beat = async (): Promise<void> => {
     await sendHeartbeat(redis, 'workers');
     for (const version of await listVersions(redis, 'callers')) {

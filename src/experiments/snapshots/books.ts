@@ -1,4 +1,4 @@
-import { shown } from '../../model/check.js';
+import { formatValue } from '../../model/check.js';
 import { ArgumentError } from '../../model/errors.js';
 import type { Account, Transfer } from '../../protocols/bank.js';
 import { type Snapshot, totalIn } from './snapshot-of.js';
@@ -51,6 +51,6 @@ function accountsIn(what: string, snapshot: unknown): Account[] {
   );
   if (isBank && Array.isArray(channels)) return accounts as Account[];
   throw new ArgumentError(
-    `${what} takes a snapshot of a bank, such as snapshotOf(run, 1), but was given ${shown(snapshot)}.`,
+    `${what} takes a snapshot of a bank, such as snapshotOf(run, 1), but was given ${formatValue(snapshot)}.`,
   );
 }

@@ -1,5 +1,5 @@
-import { checkedRun, type Run, type RunMessage } from '../../engines/record.js';
-import { finiteNumber, functionOf, list, wholeNumber } from '../../model/check.js';
+import { type Run, type RunMessage, requireRun } from '../../engines/record.js';
+import { checkArray, checkFunction, checkInteger, checkNumber } from '../../model/check.js';
 import { ArgumentError } from '../../model/errors.js';
 
 /*
@@ -36,9 +36,11 @@ export interface ChosenCut<State> extends TimedCut {
  * cutAt<General>(one, 1).cut           // [3, null]
  */
 export function cutAt<State = unknown>(run: Run, times: number | readonly number[]): ChosenCut<State> {
-  const { nodes, events } = checkedRun('cutAt', run);
+  const { nodes, events } = requireRun('cutAt', run);
   const given = typeof times === 'number' ? Array.from({ length: nodes }, () => times) : times;
-  const at = placesOf('times of cutAt', nodes, given).map((ms) => finiteNumber('A time of cutAt', ms, 0));
+  const at = checkPerNodeArray('times of cutAt', nodes, given).map((ms) =>
+    checkNumber('A time of cutAt', ms, 0),
+  );
   const own = at.map((ms, id) => {
     const mine = events.filter(({ node }) => node === id);
     return { last: mine.findLast(({ time }) => time <= ms), next: mine.find(({ time }) => time > ms) };
@@ -66,8 +68,8 @@ export function cutAt<State = unknown>(run: Run, times: number | readonly number
  * at    // [2, 1]
  */
 export function cutWhen<State>(run: Run, holds: (state: State, node: number) => boolean): TimedCut {
-  const { nodes, events } = checkedRun('cutWhen', run);
-  functionOf('What cutWhen waits for', holds, 'from a state to true or false');
+  const { nodes, events } = requireRun('cutWhen', run);
+  checkFunction('What cutWhen waits for', holds, 'from a state to true or false');
   const first = Array.from({ length: nodes }, (_, id) =>
     events.find(({ node, after }) => node === id && holds(after as State, id)),
   );
@@ -138,16 +140,16 @@ export function crossing(run: Run, cut: Cut): RunMessage[] {
 
 /** The cut, checked: whether an event of a node is before it. */
 function cutting(what: string, run: Run, cut: Cut): { isBefore: (node: number, event: number) => boolean } {
-  const { nodes, events } = checkedRun(what, run);
-  const checked = placesOf(`The cut of ${what}`, nodes, cut).map((place, node) =>
-    place === null ? Infinity : wholeNumber(`The cut of ${what} at node ${node}`, place, 0, events.length),
+  const { nodes, events } = requireRun(what, run);
+  const checked = checkPerNodeArray(`The cut of ${what}`, nodes, cut).map((place, node) =>
+    place === null ? Infinity : checkInteger(`The cut of ${what} at node ${node}`, place, 0, events.length),
   );
   return { isBefore: (node, event) => event < (checked[node] as number) };
 }
 
 /** The places of a cut, one for each node; `what` is how the cut is called. */
-export function placesOf(what: string, nodes: number, given: unknown): readonly unknown[] {
-  const places = list(what, given);
+export function checkPerNodeArray(what: string, nodes: number, given: unknown): readonly unknown[] {
+  const places = checkArray(what, given);
   if (places.length === nodes) return places;
   throw new ArgumentError(`${what} must have ${nodes} places, one a node, but has ${places.length}.`);
 }

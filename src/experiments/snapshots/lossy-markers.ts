@@ -17,7 +17,7 @@ const LOST = 'marker lost';
  * @param role made by `snapshotting`
  * @param loss from 0 to 1
  */
-export function losingMarkers<State, Message extends { readonly type: string }>(
+export function withMarkerLoss<State, Message extends { readonly type: string }>(
   role: Role<Snapshotting<State>, Message, unknown>,
   loss: number,
 ): AnyRole {

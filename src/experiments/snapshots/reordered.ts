@@ -1,11 +1,11 @@
-import { beginningOf } from '../../engines/explore/beginning.js';
-import { movesOf } from '../../engines/explore/minimize.js';
+import { initialLocals } from '../../engines/explore/beginning.js';
+import { extractMoves } from '../../engines/explore/minimize.js';
 import { Replay } from '../../engines/explore/replay.js';
-import { checkedRun, type Run, type RunEvent } from '../../engines/record.js';
+import { type Run, type RunEvent, requireRun } from '../../engines/record.js';
 import { ArgumentError } from '../../model/errors.js';
 import { UNSTARTED } from '../../model/step.js';
 import { checkSystem, type System } from '../../model/system.js';
-import { canonicalText, type Value } from '../../model/value.js';
+import { canonicalJson, type Value } from '../../model/value.js';
 import type { Snapshotting } from '../../protocols/chandy-lamport.js';
 import { type Cut, orphans } from './cut.js';
 import { type PlacedSnapshot, snapshotOf } from './snapshot-of.js';
@@ -44,7 +44,7 @@ export interface Reordered {
  * reordered(run(watched), 1, alone).passes   // true
  */
 export function reordered(run: Run, number: number, computation: System): Reordered {
-  const snapshot = snapshotOf(checkedRun('reordered', run), number);
+  const snapshot = snapshotOf(requireRun('reordered', run), number);
   const cut = snapshot.cut.map((place, node) => place ?? refuse(number, node));
   checkSystem('reordered', computation);
   if (computation.nodes !== run.nodes) {
@@ -55,12 +55,15 @@ export function reordered(run: Run, number: number, computation: System): Reorde
 
   const own = run.events.filter(isOfTheComputation);
   const [before, after] = [true, false].map((wanted) =>
-    movesOf({ ...run, events: own.filter(({ node, index }) => index < (cut[node] as number) === wanted) }),
-  ) as [ReturnType<typeof movesOf>, ReturnType<typeof movesOf>];
+    extractMoves({
+      ...run,
+      events: own.filter(({ node, index }) => index < (cut[node] as number) === wanted),
+    }),
+  ) as [ReturnType<typeof extractMoves>, ReturnType<typeof extractMoves>];
   const begun = new Set(own.flatMap(({ kind, node }) => (kind === 'start' ? [node] : [])));
   const replayed = new Replay(
     computation,
-    beginningOf(computation).map((local, node) => (begun.has(node) ? UNSTARTED : local)),
+    initialLocals(computation).map((local, node) => (begun.has(node) ? UNSTARTED : local)),
   );
 
   const why = attempt(() => {
@@ -102,7 +105,7 @@ function differenceFrom({ states, channels }: PlacedSnapshot, made: Run): string
   const different = statesDiffer('at the cut', states, made);
   if (different !== null) return different;
   const underWay = made.messages.filter(({ arrived, lost }) => arrived === null && !lost);
-  const channelText = (messages: readonly Value[]) => canonicalText(messages, 'messages');
+  const channelText = (messages: readonly Value[]) => canonicalJson(messages, 'messages');
   for (let from = 0; from < made.nodes; from++) {
     for (let to = 0; to < made.nodes; to++) {
       const held = underWay.filter((one) => one.from === from && one.to === to).map(({ message }) => message);
@@ -116,7 +119,7 @@ function differenceFrom({ states, channels }: PlacedSnapshot, made: Run): string
 
 function statesDiffer(when: string, wanted: readonly unknown[], made: Run): string | null {
   for (const [node, { state }] of made.end.nodes.entries()) {
-    const [is, was] = [canonicalText(state, 'a state'), canonicalText(wanted[node], 'a state')];
+    const [is, was] = [canonicalJson(state, 'a state'), canonicalJson(wanted[node], 'a state')];
     if (is !== was) return `node ${node} stands at ${is} ${when}, and not at ${was}`;
   }
   return null;

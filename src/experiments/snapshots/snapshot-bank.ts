@@ -1,4 +1,4 @@
-import { list, onlyOptions } from '../../model/check.js';
+import { checkArray, checkOptionNames } from '../../model/check.js';
 import { type Delay, uniform } from '../../model/network.js';
 import { type System, system } from '../../model/system.js';
 import { bank } from '../../protocols/bank.js';
@@ -35,9 +35,9 @@ const TRANSFERS = [
  * run(snapshotBank()).messages.length                          // 5
  */
 export function snapshotBank(options: SnapshotBankOptions = {}): System {
-  onlyOptions('snapshotBank', options, ['balance', 'snapshots', 'delay']);
+  checkOptionNames('snapshotBank', options, ['balance', 'snapshots', 'delay']);
   const { balance = 10, delay = uniform(1, 4) } = options;
-  const initiators = list('snapshots of snapshotBank', options.snapshots ?? []) as readonly Initiator[];
+  const initiators = checkArray('snapshots of snapshotBank', options.snapshots ?? []) as readonly Initiator[];
   const channels = topology('complete', 3);
   const alone = bank({ topology: channels, balances: [balance, balance, balance], transfers: TRANSFERS });
   const role = initiators.length === 0 ? alone : snapshotting(alone, { topology: channels, initiators });
@@ -65,7 +65,7 @@ export interface SmallSnapshotBankOptions {
  * verdictOf(smallSnapshotBank({ mutant: 'literal' }))    // 'violated'
  */
 export function smallSnapshotBank(options: SmallSnapshotBankOptions = {}): System {
-  onlyOptions('smallSnapshotBank', options, ['channels', 'mutant', 'fifo']);
+  checkOptionNames('smallSnapshotBank', options, ['channels', 'mutant', 'fifo']);
   const { channels = 'complete', mutant = 'none', fifo = true } = options;
   const graph = topology(channels, 3);
   const transfers = [0, 1].map((from) => ({ at: 1, from, to: graph.out[from]?.at(-1) as number, amount: 1 }));

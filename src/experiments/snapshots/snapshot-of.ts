@@ -1,5 +1,5 @@
-import { checkedRun, type Run } from '../../engines/record.js';
-import { shown, wholeNumber } from '../../model/check.js';
+import { type Run, requireRun } from '../../engines/record.js';
+import { checkInteger, formatValue } from '../../model/check.js';
 import { ArgumentError } from '../../model/errors.js';
 import type { End } from '../../model/system.js';
 import type { Value } from '../../model/value.js';
@@ -47,10 +47,10 @@ export interface PlacedSnapshot<State = unknown> extends Snapshot<State>, TimedC
  * finished   // true
  */
 export function snapshotIn<State = unknown>(end: End, number: number): Snapshot<State> {
-  wholeNumber('number of a snapshot', number, 1);
+  checkInteger('number of a snapshot', number, 1);
   if (!Array.isArray((end as Partial<End> | null | undefined)?.nodes)) {
     throw new ArgumentError(
-      `snapshotIn takes where the nodes stand, such as the end of a run, but was given ${shown(end)}.`,
+      `snapshotIn takes where the nodes stand, such as the end of a run, but was given ${formatValue(end)}.`,
     );
   }
   const recordings = end.nodes.map(({ state }, node) => recordingsIn<State>(state, node)[number]);
@@ -84,7 +84,7 @@ export function snapshotIn<State = unknown>(end: End, number: number): Snapshot<
  * finishedAt   // [5, 4]
  */
 export function snapshotOf<State = unknown>(run: Run, number: number): PlacedSnapshot<State> {
-  const snapshot = snapshotIn<State>(checkedRun('snapshotOf', run).end, number);
+  const snapshot = snapshotIn<State>(requireRun('snapshotOf', run).end, number);
   const when = (holds: (mine: Recording | undefined) => boolean) =>
     cutWhen(run, (state, node) => holds(recordingsIn(state, node)[number]));
   // A node records its own state in an event in which it does nothing else.
@@ -114,13 +114,13 @@ export function totalIn<State>(snapshot: Snapshot<State>, held: Holdings<State>)
   const { states, channels } = (snapshot ?? {}) as Partial<Snapshot<State>>;
   if (!Array.isArray(states) || !Array.isArray(channels)) {
     throw new ArgumentError(
-      `totalIn takes a snapshot, such as snapshotOf(run, 1), but was given ${shown(snapshot)}.`,
+      `totalIn takes a snapshot, such as snapshotOf(run, 1), but was given ${formatValue(snapshot)}.`,
     );
   }
   const { state, message } = (held ?? {}) as Partial<Holdings<State>>;
   if (typeof state !== 'function' || typeof message !== 'function') {
     throw new ArgumentError(
-      `totalIn takes the functions { state, message } that say how much each holds, but was given ${shown(held)}.`,
+      `totalIn takes the functions { state, message } that say how much each holds, but was given ${formatValue(held)}.`,
     );
   }
   const inStates = (states as Snapshot<State>['states']).map((one) => (one === undefined ? 0 : state(one)));
@@ -136,6 +136,6 @@ function recordingsIn<State>(state: unknown, node: number): { readonly [number: 
   const { snapshots } = state as Partial<Snapshotting<State>>;
   if (typeof snapshots === 'object' && snapshots !== null) return snapshots;
   throw new ArgumentError(
-    `Node ${node} takes no snapshots: its role has to be made by snapshotting(…), but its state is ${shown(state)}.`,
+    `Node ${node} takes no snapshots: its role has to be made by snapshotting(…), but its state is ${formatValue(state)}.`,
   );
 }

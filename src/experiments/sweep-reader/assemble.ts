@@ -1,5 +1,5 @@
 import { recordOrigin } from '../../engines/sample-origin.js';
-import { shown } from '../../model/check.js';
+import { formatValue } from '../../model/check.js';
 import { ArgumentError } from '../../model/errors.js';
 import type { RecordedPoint, RecordedSweep } from '../recorded-sweep.js';
 import { formatParameterHeading, parseHeading, RESULTS, STATISTIC_NAMES } from '../sweep-columns.js';
@@ -95,7 +95,13 @@ function groupRows(table: Table, parameters: readonly Parameter[]): Group[] {
     groups.set(position.join(), group);
     const outcome = reader.has('outcome') || reader.has('count') ? String(getCell(row, 'outcome')) : null;
     if (outcome !== null && known?.includes(outcome) === false) {
-      rejectCell(table, row, 'outcome', `one of ${known.map(shown).join(', ')}`, suggestMetadataFix(table));
+      rejectCell(
+        table,
+        row,
+        'outcome',
+        `one of ${known.map(formatValue).join(', ')}`,
+        suggestMetadataFix(table),
+      );
     }
     const earlier = group.rows.get(outcome);
     if (earlier !== undefined) {
@@ -166,8 +172,10 @@ function describeRow(
   position: readonly number[],
   outcome: string | null,
 ): string {
-  const settings = parameters.map(({ name, values }, i) => `${name} ${shown(values[position[i] as number])}`);
-  return [...settings, ...(outcome === null ? [] : [`outcome ${shown(outcome)}`])].join(', ');
+  const settings = parameters.map(
+    ({ name, values }, i) => `${name} ${formatValue(values[position[i] as number])}`,
+  );
+  return [...settings, ...(outcome === null ? [] : [`outcome ${formatValue(outcome)}`])].join(', ');
 }
 
 /** Refuses an outcome that appears once and differs from another only in case, spacing or punctuation. */
@@ -180,7 +188,7 @@ function rejectMisspeltOutcome(table: Table, groups: readonly Group[], found: re
   );
   for (const [name, { row }] of groups.flatMap(({ rows }) => [...rows])) {
     const meant = name !== null && counts.get(name) === 1 ? common.get(normalize(name)) : undefined;
-    if (meant !== undefined) rejectCell(table, row, 'outcome', `${shown(meant)}, as in other rows`);
+    if (meant !== undefined) rejectCell(table, row, 'outcome', `${formatValue(meant)}, as in other rows`);
   }
 }
 

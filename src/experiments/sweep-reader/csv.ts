@@ -1,5 +1,5 @@
 import { dsvFormat } from 'd3-dsv';
-import { shown } from '../../model/check.js';
+import { formatValue } from '../../model/check.js';
 import { ArgumentError } from '../../model/errors.js';
 import { unescapeFormula } from '../csv-text.js';
 import { parseHeading, RESULTS } from '../sweep-columns.js';
@@ -28,7 +28,7 @@ export function parseCsvTable(file: string, content: string, metadata?: string):
   const repeated = headings.find((heading, i) => headings.indexOf(heading) < i);
   if (repeated !== undefined) {
     throw new ArgumentError(
-      `${file}, ${header.location}: the column ${shown(repeated)} appears twice. Remove one of them.`,
+      `${file}, ${header.location}: the column ${formatValue(repeated)} appears twice. Remove one of them.`,
     );
   }
   // Some programs omit an empty last field, which `exact` often is.
@@ -38,7 +38,7 @@ export function parseCsvTable(file: string, content: string, metadata?: string):
     .map(({ location, fields }): TableRow => {
       if (fields.length < minFields || !isBlank(fields.slice(columns.length))) {
         throw new ArgumentError(
-          `${file}, ${location}: expected ${columns.length} fields, but ${shown(fields.join(delimiter))} has ${fields.length}. ` +
+          `${file}, ${location}: expected ${columns.length} fields, but ${formatValue(fields.join(delimiter))} has ${fields.length}. ` +
             `Complete or remove the line, and quote any value that contains ${JSON.stringify(delimiter)}.`,
         );
       }
@@ -80,7 +80,7 @@ function findHeader(file: string, text: string): { delimiter: string; index: num
   if (best.matches > 1) return best;
   throw new ArgumentError(
     `${file}, line 1: expected a header with the columns outcome, count and trials, but found ` +
-      `${shown(text.split(/[\r\n]/, 1)[0])}. Give a file written by quorumlab sweep or saveSweep.`,
+      `${formatValue(text.split(/[\r\n]/, 1)[0])}. Give a file written by quorumlab sweep or saveSweep.`,
   );
 }
 

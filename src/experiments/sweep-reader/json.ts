@@ -1,4 +1,4 @@
-import { shown } from '../../model/check.js';
+import { formatValue } from '../../model/check.js';
 import { ArgumentError } from '../../model/errors.js';
 import { listHeadings } from '../csv-text.js';
 import type { Provenance } from '../sweep-table.js';
@@ -71,7 +71,7 @@ export function checkProvenance(file: string, provenance: unknown, fix: string):
   };
   for (const [name, isValid] of Object.entries(validity)) {
     if (!isValid)
-      throw new ArgumentError(`${file} has no valid "${name}": it is ${shown(fields[name])}. ${fix}`);
+      throw new ArgumentError(`${file} has no valid "${name}": it is ${formatValue(fields[name])}. ${fix}`);
   }
   return provenance as Provenance;
 }

@@ -1,4 +1,4 @@
-import { shown } from '../../model/check.js';
+import { formatValue } from '../../model/check.js';
 import { ArgumentError } from '../../model/errors.js';
 import { formatParameterHeading, parseHeading } from '../sweep-columns.js';
 import { isRoundedFrom, parseNumber } from './numbers.js';
@@ -36,7 +36,7 @@ export function readParameters(table: Table, warnings: Set<string>): Parameter[]
     : (leading.length > 0 ? leading : candidates).map((heading) => inferParameter(table, heading));
   for (const candidate of candidates) {
     if (!parameters.some(({ heading }) => heading === candidate))
-      warnings.add(`The column ${shown(candidate)} was ignored.`);
+      warnings.add(`The column ${formatValue(candidate)} was ignored.`);
   }
   return parameters;
 }
@@ -60,7 +60,7 @@ function matchParameter(
   if (heading === undefined) {
     if (values.length === 1) return { name, heading, values, indices: rows.map(() => 0) };
     throw new ArgumentError(
-      `${file} has no column ${shown(expected)}, so the values of ${name} are lost. ${RESTORE}`,
+      `${file} has no column ${formatValue(expected)}, so the values of ${name} are lost. ${RESTORE}`,
     );
   }
   const findFormatted = (row: TableRow): number => {
@@ -76,7 +76,7 @@ function matchParameter(
     }
     if (matches.length === 1) return values.indexOf(matches[0] as Cell);
     const choices = matches.length > 1 ? matches : values;
-    const list = `${choices.slice(0, 8).map(shown).join(', ')}${choices.length > 8 ? ', …' : ''}`;
+    const list = `${choices.slice(0, 8).map(formatValue).join(', ')}${choices.length > 8 ? ', …' : ''}`;
     const fix = matches.length > 1 ? 'Save the column with all its digits.' : suggestMetadataFix(table);
     return rejectCell(table, row, heading, `one of ${list}`, fix);
   };

@@ -1,4 +1,4 @@
-import { shown } from '../../model/check.js';
+import { formatValue } from '../../model/check.js';
 import { ArgumentError } from '../../model/errors.js';
 import type { Provenance } from '../sweep-table.js';
 
@@ -36,7 +36,7 @@ export function rejectCell(
 ): never {
   const cell = getCell(row, heading);
   throw new ArgumentError(
-    `${file}, ${row.location}: ${heading} must be ${expected}, but is ${cell === '' ? 'empty' : shown(cell)}. ${fix}`,
+    `${file}, ${row.location}: ${heading} must be ${expected}, but is ${cell === '' ? 'empty' : formatValue(cell)}. ${fix}`,
   );
 }
 

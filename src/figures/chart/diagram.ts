@@ -1,8 +1,8 @@
-import { shown } from '../../model/check.js';
+import { formatValue } from '../../model/check.js';
 import { ArgumentError } from '../../model/errors.js';
 import type { Figure } from '../figure.js';
 import type { PlotlyPart } from '../parts.js';
-import { merged, TEXT } from '../theme.js';
+import { deepMerge, FONT_SIZE } from '../theme.js';
 import { createFigure, type Description } from './create.js';
 import { type Frame, type Margin, wrapTitle } from './frame.js';
 import { readList, readPart } from './layout.js';
@@ -20,7 +20,7 @@ export function createDiagram(
   style: Style,
   { data, layout, live, needsColour, ...description }: Diagram,
 ): Figure {
-  const subject = `The diagram ${shown(description.name)}`;
+  const subject = `The diagram ${formatValue(description.name)}`;
   for (const key of ['margin', 'colorway', 'title', ...(layout.showlegend ? [] : ['legend'])]) {
     if (Object.keys(readPart(style.layout, key)).length > 0) refuseLayout(subject, key);
   }
@@ -29,7 +29,7 @@ export function createDiagram(
       throw new ArgumentError(`${subject} needs its colours to be understood: remove the option greyscale.`);
     }
     const axis = current.xTitle === undefined ? {} : { xaxis: { title: { text: current.xTitle } } };
-    return addTitle({ data, layout: merged(layout, axis) as PlotlyPart, ...(live && { live }) }, current);
+    return addTitle({ data, layout: deepMerge(layout, axis) as PlotlyPart, ...(live && { live }) }, current);
   };
   return createFigure(description, { style, draw, resizable: false });
 }
@@ -37,7 +37,7 @@ export function createDiagram(
 /** The title is an annotation, because a slider uses plotly's title to describe the current step. */
 function addTitle(plot: Plot, style: Style): Plot {
   const { width, margin } = plot.layout as unknown as Frame;
-  const title = wrapTitle(style, TEXT, width);
+  const title = wrapTitle(style, FONT_SIZE, width);
   if (title.text === '') return plot;
   const annotation = {
     ...annotateAbove(title, margin.t),

@@ -1,6 +1,6 @@
 import { ArgumentError } from '../../model/errors.js';
 import type { PlotlyPart, Size } from '../parts.js';
-import { INK, TEXT } from '../theme.js';
+import { FONT_SIZE, INK } from '../theme.js';
 import { readPart } from './layout.js';
 import type { Style } from './options.js';
 import { type TextBlock, wrapText } from './text.js';
@@ -37,7 +37,7 @@ export function adjustMargin({ minMargin, layout }: Style, { l, r, t, b }: Margi
 
 /** Plans a frame at the user's font size, or else at the largest one up to the default that leaves room for the plot. */
 export function fitFrame<Planned extends Frame>(style: Style, plan: (fontSize: number) => Planned): Planned {
-  for (let size = style.fontSize ?? Math.min(TEXT, style.maxFontSize ?? TEXT); ; size--) {
+  for (let size = style.fontSize ?? Math.min(FONT_SIZE, style.maxFontSize ?? FONT_SIZE); ; size--) {
     const frame = plan(size);
     const { width, height } = measurePlotArea(frame);
     if (style.fontSize === undefined && style.layout.margin === undefined) {

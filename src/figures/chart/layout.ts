@@ -1,7 +1,7 @@
-import { list, onlyOptions, shown } from '../../model/check.js';
+import { checkArray, checkOptionNames, formatValue } from '../../model/check.js';
 import { ArgumentError } from '../../model/errors.js';
 import type { PlotlyPart } from '../parts.js';
-import { INK, isPlain, merged } from '../theme.js';
+import { deepMerge, INK, isPlain } from '../theme.js';
 import { LAYOUT_SCHEMA } from './layout-schema.js';
 
 const LISTS = ['annotations', 'shapes'];
@@ -12,7 +12,7 @@ export function parseLayout(layout: unknown): Record<string, unknown> {
 }
 
 function parseObject(path: string, given: unknown, schema: PlotlyPart): Record<string, unknown> {
-  onlyOptions(path, given, Object.keys(schema));
+  checkOptionNames(path, given, Object.keys(schema));
   const entries = Object.entries(given as object).filter(([, value]) => value !== undefined);
   return Object.fromEntries(
     entries.map(([key, value]) => [key, parseValue(`${path}.${key}`, key, value, schema[key])]),
@@ -22,18 +22,18 @@ function parseObject(path: string, given: unknown, schema: PlotlyPart): Record<s
 function parseValue(path: string, key: string, value: unknown, schema: unknown): unknown {
   if (isPlain(schema)) {
     if (LISTS.includes(key))
-      return list(path, value).map((item, i) => parseObject(`${path}[${i}]`, item, schema));
+      return checkArray(path, value).map((item, i) => parseObject(`${path}[${i}]`, item, schema));
     // Plotly for Python accepts this shorthand; plotly.js does not.
     return parseObject(path, key === 'title' && typeof value === 'string' ? { text: value } : value, schema);
   }
-  if (schema === 'array') return [...list(path, value)];
+  if (schema === 'array') return [...checkArray(path, value)];
   const type = schema === 'color' ? 'string' : schema;
   const valid = Array.isArray(schema) ? schema.includes(value) : type === 'any' || typeof value === type;
   if (valid && !Number.isNaN(value)) return value;
   const expected = Array.isArray(schema)
-    ? `one of ${schema.map(shown).join(', ')}`
+    ? `one of ${schema.map(formatValue).join(', ')}`
     : `a ${schema === 'any' ? 'value' : schema}`;
-  throw new ArgumentError(`${path} must be ${expected}, but is ${shown(value)}.`);
+  throw new ArgumentError(`${path} must be ${expected}, but is ${formatValue(value)}.`);
 }
 
 /** Merges a user's layout into ours. Annotations and shapes are added, because ours are the labels and cells. */
@@ -50,7 +50,7 @@ export function applyLayout(base: PlotlyPart, overrides: PlotlyPart): PlotlyPart
     key,
     [...readList(layout, key), ...readList(overrides, key)],
   ]);
-  return merged(layout, { ...overrides, ...Object.fromEntries(lists) }) as PlotlyPart;
+  return deepMerge(layout, { ...overrides, ...Object.fromEntries(lists) }) as PlotlyPart;
 }
 
 function recolour(part: PlotlyPart, colour: unknown, applies: (key: string) => boolean): PlotlyPart {

@@ -1,7 +1,7 @@
-import { finiteNumber, onlyOptions, shown, text, wordOf } from '../../model/check.js';
+import { checkChoice, checkNumber, checkOptionNames, checkString, formatValue } from '../../model/check.js';
 import { ArgumentError } from '../../model/errors.js';
 import type { PlotlyPart } from '../parts.js';
-import { escaped } from '../words.js';
+import { escapeMarkup } from '../words.js';
 import { parseLayout, readPart } from './layout.js';
 
 /** The options of every figure. */
@@ -75,7 +75,7 @@ const LAYOUT_PATHS = {
  * @param allowed all options of `caller`, shared or not
  */
 export function parseStyle(caller: string, options: ChartOptions, allowed: readonly string[]): Style {
-  onlyOptions(caller, options, allowed);
+  checkOptionNames(caller, options, allowed);
   const layout = parseLayout(options.layout === undefined ? {} : options.layout);
   const style: Record<string, unknown> = {};
   for (const [name, value] of Object.entries(options)) {
@@ -83,7 +83,7 @@ export function parseStyle(caller: string, options: ChartOptions, allowed: reado
     checkOption(name, name, value);
     // A notebook would typeset $…$ with MathJax, and a file would not.
     style[name] = /title$/i.test(name)
-      ? escaped(value).replaceAll('$', '&#36;').replaceAll('\n', '<br>')
+      ? escapeMarkup(value).replaceAll('$', '&#36;').replaceAll('\n', '<br>')
       : value;
   }
   for (const [name, path] of Object.entries(LAYOUT_PATHS)) {
@@ -111,22 +111,24 @@ function takeAttribute(layout: PlotlyPart, path: string): unknown {
 }
 
 function checkOption(name: string, label: string, value: unknown): void {
-  if (/title$/i.test(name) && value !== '') text(label, value);
-  if (name.endsWith('Type')) wordOf(label, value, ['linear', 'log']);
+  if (/title$/i.test(name) && value !== '') checkString(label, value);
+  if (name.endsWith('Type')) checkChoice(label, value, ['linear', 'log']);
   if (name.endsWith('Range')) checkRange(label, value);
-  if (name === 'fontSize') finiteNumber(label, value, 4, 200);
-  if (name === 'width' || name === 'height') finiteNumber(label, value, 50, 10_000);
+  if (name === 'fontSize') checkNumber(label, value, 4, 200);
+  if (name === 'width' || name === 'height') checkNumber(label, value, 50, 10_000);
   if (name === 'showlegend' || name === 'greyscale') checkFlag(label, value);
 }
 
 export function checkFlag(name: string, value: unknown): void {
   if (value === undefined || typeof value === 'boolean') return;
-  throw new ArgumentError(`${name} must be true or false, but is ${shown(value)}.`);
+  throw new ArgumentError(`${name} must be true or false, but is ${formatValue(value)}.`);
 }
 
 export function checkRange(name: string, value: unknown): void {
   if (Array.isArray(value) && value.length === 2 && value.every(Number.isFinite) && value[0] !== value[1])
     return;
-  const given = Array.isArray(value) ? `[${value.slice(0, 5).map(shown).join(', ')}]` : shown(value);
+  const given = Array.isArray(value)
+    ? `[${value.slice(0, 5).map(formatValue).join(', ')}]`
+    : formatValue(value);
   throw new ArgumentError(`${name} must be two different numbers, such as [0, 30], but is ${given}.`);
 }

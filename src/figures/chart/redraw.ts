@@ -1,5 +1,5 @@
 import type { FigureParts, PlotlyPart, Size } from '../parts.js';
-import { isPlain, merged } from '../theme.js';
+import { deepMerge, isPlain } from '../theme.js';
 import { mapLeaves, readPart } from './layout.js';
 import type { Style } from './options.js';
 
@@ -51,7 +51,7 @@ export function applyFontSize(parts: FigureParts): FigureParts {
   const size = { ...(typeof width === 'number' && { width }), ...(typeof height === 'number' && { height }) };
   const draw = (style: Style): Plot => {
     const { data, layout } = recipe.draw(style);
-    return { data, layout: merged(layout, edits) as PlotlyPart };
+    return { data, layout: deepMerge(layout, edits) as PlotlyPart };
   };
   return {
     ...parts,

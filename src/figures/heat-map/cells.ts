@@ -1,12 +1,12 @@
-import { shown } from '../../model/check.js';
+import { formatValue } from '../../model/check.js';
 import { ArgumentError } from '../../model/errors.js';
 import { type Estimate, isEstimate } from '../../stats/interval.js';
 import { isMeasured, type Measured } from '../../stats/measured.js';
 import type { Drawn } from '../curve.js';
 import type { PlotlyPart } from '../parts.js';
-import { shareOf } from '../share.js';
+import { evaluateFormula } from '../share.js';
 import { HAIRLINE } from '../theme.js';
-import { onAxis } from '../words.js';
+import { toAxisUnits } from '../words.js';
 
 /** A share or a mean, and its place in the grid: columns from the left, lines from below. */
 export interface Cell<R> {
@@ -54,7 +54,9 @@ export function listCategories<R extends object>(
   for (const [i, row] of rows.entries()) {
     const at: unknown = typeof row === 'object' && row !== null ? row[column] : undefined;
     if (typeof at === 'string' || Number.isFinite(at)) continue;
-    throw new ArgumentError(`Row ${i} of a heat map has no number or text '${column}', but ${shown(at)}.`);
+    throw new ArgumentError(
+      `Row ${i} of a heat map has no number or text '${column}', but ${formatValue(at)}.`,
+    );
   }
   const values = distinct(rows.map((row) => row[column] as Category));
   if (!values.every((value) => typeof value === 'number')) {
@@ -65,11 +67,11 @@ export function listCategories<R extends object>(
   }
   const [from = -Infinity, to = Infinity] = range ?? [];
   return values
-    .filter((value) => (onAxis(column, value) - from) * (onAxis(column, value) - to) <= 0)
+    .filter((value) => (toAxisUnits(column, value) - from) * (toAxisUnits(column, value) - to) <= 0)
     .sort((a, b) => (from < to ? a - b : b - a));
 }
 
-export function cellsOf<R extends object>(
+export function buildCells<R extends object>(
   rows: readonly R[],
   {
     x,
@@ -91,12 +93,12 @@ export function cellsOf<R extends object>(
   const taken = new Set<string>();
   return rows.map((row) => {
     const found =
-      typeof value === 'string' ? read(row, value) : shareOf(row, value as (row: object) => number);
+      typeof value === 'string' ? read(row, value) : evaluateFormula(row, value as (row: object) => number);
     const isMean = isMeasured(found) && Number.isFinite(found.mean);
     const share = isEstimate(found) ? found.rate : isMean ? found.mean : found;
     if (typeof share !== 'number' || !(isMean || (share >= 0 && share <= 1))) {
       throw new ArgumentError(
-        `A heat map shows shares from 0 to 1, but '${label}' is ${shown(share)} in one of its rows.`,
+        `A heat map shows shares from 0 to 1, but '${label}' is ${formatValue(share)} in one of its rows.`,
       );
     }
     const at = { column: xs.indexOf(row[x] as Category), line: ys.indexOf(row[y] as Category) };
@@ -111,7 +113,7 @@ export function cellsOf<R extends object>(
   });
 }
 
-export const square = <R>({ column, line }: Cell<R>, start: number, fillcolor: string): PlotlyPart => ({
+export const drawCell = <R>({ column, line }: Cell<R>, start: number, fillcolor: string): PlotlyPart => ({
   type: 'rect',
   layer: 'below',
   x0: start + column,
@@ -123,7 +125,7 @@ export const square = <R>({ column, line }: Cell<R>, start: number, fillcolor: s
 });
 
 /** The edges between cells on different sides. */
-export function boundaryLines<R>(
+export function drawBoundary<R>(
   cells: readonly Cell<R>[],
   boundary: (row: R) => boolean,
   start: number,

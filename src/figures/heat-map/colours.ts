@@ -1,6 +1,6 @@
 import { ArgumentError } from '../../model/errors.js';
 import { FIT_BELOW, roundOutwards } from '../line-chart/ticks.js';
-import { hundred, numeral, percent } from '../words.js';
+import { formatNumeral, formatShare, toPercent } from '../words.js';
 import type { Cell, ColourScale } from './cells.js';
 
 const DARKEST = [0, 66, 112] as const;
@@ -17,13 +17,13 @@ export function chooseScale(
   // With the intervals included, sampling noise cannot fill the whole scale.
   const values = cells
     .flatMap(({ value, estimate }) => [estimate?.low ?? value, estimate?.high ?? value])
-    .map(isPercent ? hundred : Number)
+    .map(isPercent ? toPercent : Number)
     .filter(Number.isFinite);
   const [min, max] = values.length > 0 ? [Math.min(...values), Math.max(...values)] : [0, 0];
   if (range !== undefined) {
     if (Math.max(...range) < min || Math.min(...range) > max) {
       throw new ArgumentError(
-        `zRange [${range.join(', ')}] covers none of the values, which span ${numeral(min)} to ${numeral(max)}. Give it in the units of the cells.`,
+        `zRange [${range.join(', ')}] covers none of the values, which span ${formatNumeral(min)} to ${formatNumeral(max)}. Give it in the units of the cells.`,
       );
     }
     return { low: range[0] as number, high: range[1] as number, isPercent };
@@ -37,15 +37,15 @@ export const isFullScale = ({ low, high, isPercent }: ColourScale): boolean =>
   isPercent && low === 0 && high === 100;
 
 export function computeLightness({ low, high, isPercent }: ColourScale, value: number): number {
-  return Math.min(1, Math.max(0, ((isPercent ? hundred(value) : value) - low) / (high - low)));
+  return Math.min(1, Math.max(0, ((isPercent ? toPercent(value) : value) - low) / (high - low)));
 }
 
 /** The number in a cell, without its unit. */
 export function formatCell({ low, high, isPercent }: ColourScale, value: number): string {
-  if (!isPercent) return numeral(Number(value.toPrecision(3)));
+  if (!isPercent) return formatNumeral(Number(value.toPrecision(3)));
   const span = Math.abs(high - low);
-  const precise = Number(hundred(value).toFixed(span > 2 ? 1 : 2));
+  const precise = Number(toPercent(value).toFixed(span > 2 ? 1 : 2));
   return span <= 100 * FIT_BELOW && precise > 0 && precise < 100
     ? String(precise)
-    : percent(value).replace(/[ %]/g, '');
+    : formatShare(value).replace(/[ %]/g, '');
 }

@@ -13,11 +13,11 @@ import type { Plot } from '../chart/redraw.js';
 import { annotateAbove, LINE_HEIGHT, wrapText } from '../chart/text.js';
 import { measureWidest, roundValue } from '../line-chart/ticks.js';
 import type { PlotlyPart } from '../parts.js';
-import { FAINT, INK, PAPER, TEXT, themed, WIDTH } from '../theme.js';
-import { escaped, formatAxisTitle, lines } from '../words.js';
-import { boundaryLines, type ColourScale, type HeatMap, square } from './cells.js';
+import { applyTheme, FAINT, FONT_SIZE, INK, PAPER, WIDTH } from '../theme.js';
+import { escapeLines, escapeMarkup, formatAxisTitle } from '../words.js';
+import { type ColourScale, drawBoundary, drawCell, type HeatMap } from './cells.js';
 import { computeLightness, formatCell, isFullScale, mixColour } from './colours.js';
-import { formatCategory, hoverOf, keyOf } from './words.js';
+import { formatCategory, formatHover, formatKey } from './words.js';
 
 /** In pixels at the default font size. */
 const CELL = { width: 64, minHeight: 34, maxHeight: 54 };
@@ -59,7 +59,7 @@ export function drawHeatMap<R>(map: HeatMap<R>, style: Style): Plot {
   };
   const numbers = cells.flatMap((group, i) =>
     group.map(({ column, line, value }) => ({
-      text: escaped(formatCell(scale, value)),
+      text: escapeMarkup(formatCell(scale, value)),
       x: startOf(i) + column + 0.5,
       y: line + 0.5,
       xref: 'x',
@@ -81,7 +81,7 @@ export function drawHeatMap<R>(map: HeatMap<R>, style: Style): Plot {
       type: 'scatter',
       mode: 'markers',
       meta: 'cells',
-      name: escaped(map.headings[i] ?? map.label),
+      name: escapeMarkup(map.headings[i] ?? map.label),
       showlegend: false,
       x: group.map(({ column }) => startOf(i) + column + 0.5),
       y: group.map(({ line }) => line + 0.5),
@@ -93,9 +93,9 @@ export function drawHeatMap<R>(map: HeatMap<R>, style: Style): Plot {
         color: INK,
       },
       hoverinfo: 'text',
-      hovertext: group.map((one) => lines(hoverOf(one, map))),
+      hovertext: group.map((one) => escapeLines(formatHover(one, map))),
     })),
-    layout: themed({
+    layout: applyTheme({
       width,
       height,
       margin,
@@ -108,9 +108,9 @@ export function drawHeatMap<R>(map: HeatMap<R>, style: Style): Plot {
       yaxis: drawAxis('y', [0]),
       shapes: [
         ...cells.flatMap((group, i) =>
-          group.map((one) => square(one, startOf(i), mixColour(computeLightness(scale, one.value)))),
+          group.map((one) => drawCell(one, startOf(i), mixColour(computeLightness(scale, one.value)))),
         ),
-        ...(boundary ? cells.flatMap((group, i) => boundaryLines(group, boundary, startOf(i))) : []),
+        ...(boundary ? cells.flatMap((group, i) => drawBoundary(group, boundary, startOf(i))) : []),
         ...bar.shapes,
       ],
       annotations: [
@@ -125,14 +125,18 @@ export function drawHeatMap<R>(map: HeatMap<R>, style: Style): Plot {
 
 function planFrame<R>(map: HeatMap<R>, style: Style, hasBar: boolean, fontSize: number) {
   const { cells, x, y, xs, ys } = map;
-  const scale = (pixels: number): number => Math.round((pixels * fontSize) / TEXT);
+  const scale = (pixels: number): number => Math.round((pixels * fontSize) / FONT_SIZE);
   const sizeOf = (path: string): number => readFontSize(style, path, fontSize);
   const [xFont, yFont] = [sizeOf('xaxis.tickfont'), sizeOf('yaxis.tickfont')];
-  const xLabels = xs.map((value) => escaped(formatCategory(x, value)));
-  const yLabels = ys.map((value) => `${escaped(formatCategory(y, value))} `);
+  const xLabels = xs.map((value) => escapeMarkup(formatCategory(x, value)));
+  const yLabels = ys.map((value) => `${escapeMarkup(formatCategory(y, value))} `);
   const overrides = readPart(style.layout, 'margin');
   const yRoom = (style.height ?? ys.length * scale(CELL.maxHeight) + scale(130)) - scale(40);
-  const yTitle = wrapText(style.yTitle ?? escaped(formatAxisTitle(y)), sizeOf('yaxis.title.font'), yRoom);
+  const yTitle = wrapText(
+    style.yTitle ?? escapeMarkup(formatAxisTitle(y)),
+    sizeOf('yaxis.title.font'),
+    yRoom,
+  );
   const { l, r } = {
     l: scale(22) + yTitle.height + measureWidest(yLabels, yFont),
     r: hasBar ? scale(44) + measureWidest(listBarLabels(map.scale), fontSize) : scale(16),
@@ -148,13 +152,15 @@ function planFrame<R>(map: HeatMap<R>, style: Style, hasBar: boolean, fontSize: 
   const xWidest = measureWidest(xLabels, xFont) + scale(8);
   const rotates = xWords && xWidest > cellWidth;
   const xTitle = wrapText(
-    style.xTitle ?? escaped(formatAxisTitle(x)),
+    style.xTitle ?? escapeMarkup(formatAxisTitle(x)),
     sizeOf('xaxis.title.font'),
     width - l - r,
   );
   const title = wrapTitle(style, fontSize, width);
-  const key = wrapText(keyOf(map).map(escaped).join('<br>'), fontSize, width - l - r);
-  const headings = map.headings.map((heading) => wrapText(escaped(heading), fontSize, xs.length * cellWidth));
+  const key = wrapText(formatKey(map).map(escapeMarkup).join('<br>'), fontSize, width - l - r);
+  const headings = map.headings.map((heading) =>
+    wrapText(escapeMarkup(heading), fontSize, xs.length * cellWidth),
+  );
   const keyOffset = scale(6) + Math.max(0, ...headings.map((heading) => heading.height));
   const b = scale(18) + xTitle.height + (rotates ? xWidest : Math.ceil(LINE_HEIGHT * xFont));
   const margin = adjustMargin(style, { l, r, t: title.height + key.height + keyOffset + scale(10), b });
@@ -168,7 +174,7 @@ function planFrame<R>(map: HeatMap<R>, style: Style, hasBar: boolean, fontSize: 
   };
 
   const widest = measureWidest(
-    cells.flat().map(({ value }) => escaped(formatCell(map.scale, value))),
+    cells.flat().map(({ value }) => escapeMarkup(formatCell(map.scale, value))),
     fontSize,
   );
   const numberSize = Math.floor(

@@ -1,8 +1,8 @@
 import type { Sweep } from '../../engines/sweep.js';
 import { formatParameter, listMeasures } from '../../experiments/sweep-table.js';
-import { wordOf } from '../../model/check.js';
+import { checkChoice } from '../../model/check.js';
 import { ArgumentError } from '../../model/errors.js';
-import { listed } from '../../model/listed.js';
+import { formatList } from '../../model/listed.js';
 import { isEstimate } from '../../stats/interval.js';
 import type { HeatMapOptions } from './options.js';
 
@@ -26,7 +26,7 @@ export function tabulateSweep(
   );
   for (const key of ['x', 'y', 'beside'] as const) {
     if (options[key] !== undefined)
-      wordOf(`${key} of a heat map`, options[key], Object.keys(points[0]?.parameters ?? {}));
+      checkChoice(`${key} of a heat map`, options[key], Object.keys(points[0]?.parameters ?? {}));
   }
   const countValues = (name: string): number => new Set(rows.map((row) => row[name])).size;
   // Words read best along the y axis, and many values along the x axis.
@@ -42,14 +42,14 @@ export function tabulateSweep(
   const beside = options.beside ?? rest.shift();
   if (x === undefined || y === undefined || rest.length > 0) {
     throw new ArgumentError(
-      `heatMap needs a sweep over two or three parameters, but this one varies ${listed(varied) || 'none'}.`,
+      `heatMap needs a sweep over two or three parameters, but this one varies ${formatList(varied) || 'none'}.`,
     );
   }
   const results = [...outcomes, ...listMeasures(sweep)];
   const value = options.value ?? results[0];
   if (value === undefined)
     throw new ArgumentError(`The system '${sweep.name}' has no outcomes or measures to draw.`);
-  if (typeof value !== 'function') wordOf('value of a heat map', value, results);
+  if (typeof value !== 'function') checkChoice('value of a heat map', value, results);
   const hasValue = (row: PointRow): boolean =>
     typeof value === 'function' ||
     (outcomes.includes(value) ? value in row : row.measured[value]?.trials > 0);

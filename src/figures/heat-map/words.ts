@@ -1,35 +1,39 @@
-import { listed } from '../../model/listed.js';
-import { judgedWords } from '../judged.js';
+import { formatList } from '../../model/listed.js';
+import { formatCutoffNote } from '../judged.js';
 import type { Row } from '../parts.js';
 import {
-  axisName,
-  capital,
-  counted,
+  capitalize,
+  formatAxisName,
+  formatNumeral,
+  formatQuantity,
   formatRateTitle,
+  formatSetting,
+  formatShare,
   isShare,
-  numeral,
-  onAxis,
-  percent,
-  setting,
+  toAxisUnits,
 } from '../words.js';
 import { type Category, type Cell, distinct, type HeatMap } from './cells.js';
 
 export const formatCategory = (column: string, value: Category): string =>
-  typeof value === 'string' ? value : isShare(column) ? String(onAxis(column, value)) : numeral(value);
+  typeof value === 'string'
+    ? value
+    : isShare(column)
+      ? String(toAxisUnits(column, value))
+      : formatNumeral(value);
 
-export function hoverOf<R>(
+export function formatHover<R>(
   { column, line, value, isMean, estimate }: Cell<R>,
   { x, y, xs, ys, label }: HeatMap<R>,
 ): string {
-  const format = isMean ? numeral : percent;
+  const format = isMean ? formatNumeral : formatShare;
   const interval =
     estimate === null
       ? ''
-      : `\n${percent(estimate.confidence)} interval: ${format(estimate.low)} to ${format(estimate.high)}`;
-  return `${setting(x, xs[column] as Category)}, ${setting(y, ys[line] as Category)}\n${label}: ${format(value)}${interval}`;
+      : `\n${formatShare(estimate.confidence)} interval: ${format(estimate.low)} to ${format(estimate.high)}`;
+  return `${formatSetting(x, xs[column] as Category)}, ${formatSetting(y, ys[line] as Category)}\n${label}: ${format(value)}${interval}`;
 }
 
-export function altOf<R>({
+export function formatAltText<R>({
   cells,
   headings,
   label,
@@ -43,10 +47,11 @@ export function altOf<R>({
 }: HeatMap<R>): string {
   const span = (column: string, values: readonly Category[]): string => {
     const labels = values.map((value) => formatCategory(column, value));
-    if (values.some((value) => typeof value === 'string')) return `${axisName(column)} (${listed(labels)})`;
-    return `${axisName(column)}, ${labels[0]} to ${labels.at(-1)}${isShare(column) ? ' %' : ''}`;
+    if (values.some((value) => typeof value === 'string'))
+      return `${formatAxisName(column)} (${formatList(labels)})`;
+    return `${formatAxisName(column)}, ${labels[0]} to ${labels.at(-1)}${isShare(column) ? ' %' : ''}`;
   };
-  const format = scale.isPercent ? percent : numeral;
+  const format = scale.isPercent ? formatShare : formatNumeral;
   const range = (those: readonly Cell<R>[]): string => {
     const values = those.map(({ value }) => value);
     const [least, most] = [Math.min(...values), Math.max(...values)];
@@ -62,21 +67,21 @@ export function altOf<R>({
       ...(inside.length > 0 ? [`${range(inside)} with ${boundaryLabel ?? 'what the line asks for'}`] : []),
       ...(outside.length > 0 ? [`${range(outside)} elsewhere`] : []),
     ];
-    return `${where}${listed(parts)}`;
+    return `${where}${formatList(parts)}`;
   });
   return (
-    `${cells.length === 1 ? 'Heat map' : `${cells.length} heat maps (${listed(headings)})`} of ${label}, ${scale.low} to ${scale.high}${scale.isPercent ? ' %' : ''}, by ${span(x, xs)}, and ${span(y, ys)}. ` +
-    `${capital(found.join('; '))}.`
+    `${cells.length === 1 ? 'Heat map' : `${cells.length} heat maps (${formatList(headings)})`} of ${label}, ${scale.low} to ${scale.high}${scale.isPercent ? ' %' : ''}, by ${span(x, xs)}, and ${span(y, ys)}. ` +
+    `${capitalize(found.join('; '))}.`
   );
 }
 
 /** What the numbers are, and what the line is: a text for each line of the key. */
-export function keyOf<R>({ label, cells, scale, boundary, boundaryLabel }: HeatMap<R>): string[] {
+export function formatKey<R>({ label, cells, scale, boundary, boundaryLabel }: HeatMap<R>): string[] {
   const isRate = label === 'success' || label === 'failure';
   const numbers = scale.isPercent
     ? isRate
       ? formatRateTitle([label])
-      : `${capital(label)} (%)`
+      : `${capitalize(label)} (%)`
     : `Mean ${label}`;
   if (boundary === undefined || boundaryLabel === undefined) return [numbers];
   return [numbers, `${sideOf(cells.flat(), boundary)} the line: ${boundaryLabel}`];
@@ -98,14 +103,14 @@ function sideOf<R>(cells: readonly Cell<R>[], boundary: (row: R) => boolean): st
   return up.every((offset) => offset > 0) ? 'Above' : 'Below';
 }
 
-export function captionOf<R>({ cells: groups, scale, boundaryLabel }: HeatMap<R>): string {
+export function formatCaption<R>({ cells: groups, scale, boundaryLabel }: HeatMap<R>): string {
   const cells = groups.flat();
   const trials = distinct(cells.flatMap(({ estimate }) => (estimate === null ? [] : [estimate.trials])));
-  const from = trials.length === 1 ? ` ${counted(trials[0] as number, 'trial')} per cell.` : '';
-  return `${scale.isPercent ? 'Values in percent' : 'Means'}; dark is ${scale.low}, white is ${scale.high}.${from}${boundaryLabel === undefined ? '' : ` On one side of the line: ${boundaryLabel}.`}${judgedWords(cells.map(({ row }) => row as object))}`;
+  const from = trials.length === 1 ? ` ${formatQuantity(trials[0] as number, 'trial')} per cell.` : '';
+  return `${scale.isPercent ? 'Values in percent' : 'Means'}; dark is ${scale.low}, white is ${scale.high}.${from}${boundaryLabel === undefined ? '' : ` On one side of the line: ${boundaryLabel}.`}${formatCutoffNote(cells.map(({ row }) => row as object))}`;
 }
 
-export function rowOf<R extends object>(
+export function tabulateCell<R extends object>(
   { row, value, isMean, estimate }: Cell<R>,
   {
     x,

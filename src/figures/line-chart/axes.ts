@@ -1,14 +1,14 @@
 import { ArgumentError } from '../../model/errors.js';
 import { readPart } from '../chart/layout.js';
 import type { Style } from '../chart/options.js';
-import type { Spot } from '../geometry.js';
-import { counted, numeral } from '../words.js';
+import type { Point } from '../geometry.js';
+import { formatNumeral, formatQuantity } from '../words.js';
 import type { ChartAxis, ChartPoint, LineChart, Series } from './chart.js';
 import { FIT_BELOW, roundOutwards } from './ticks.js';
 
 /** Applies the axis options and fits the y axis. What a reader could overlook as a result is put in `notes`. */
 export function resolveAxes(given: LineChart, style: Style): LineChart {
-  const isDrawable = ({ x, y }: Spot): boolean =>
+  const isDrawable = ({ x, y }: Point): boolean =>
     (style.xType !== 'log' || x > 0) && (style.yType !== 'log' || y > 0);
   const prepare = (points: readonly ChartPoint[]): ChartPoint[] =>
     (style.yType === 'log' ? points.map(boundZeroCount) : points).filter(isDrawable);
@@ -32,7 +32,7 @@ export function resolveAxes(given: LineChart, style: Style): LineChart {
     style,
   );
   const y = resolveAxis('y', given.y, listHeights(series, spots, x, style), style);
-  const isVisible = (spot: Spot): boolean =>
+  const isVisible = (spot: Point): boolean =>
     (!x.fixed || contains(x, spot.x)) && (!y.fixed || contains(y, spot.y));
   const omitted = listPoints(given.series).length - points.length;
   const notes = [
@@ -40,7 +40,7 @@ export function resolveAxes(given: LineChart, style: Style): LineChart {
     ...(points.some((point) => point.isBound && isVisible(point))
       ? ['Open triangles: upper bounds (count 0)']
       : []),
-    ...(omitted > 0 ? [`Log axis omits ${counted(omitted, 'point')} ≤ 0`] : []),
+    ...(omitted > 0 ? [`Log axis omits ${formatQuantity(omitted, 'point')} ≤ 0`] : []),
   ];
   return { ...given, series, x, y, notes, marks: (given.marks ?? []).filter(isVisible) };
 }
@@ -50,7 +50,7 @@ export const formatNotes = ({ notes = [] }: LineChart): string =>
   notes.map((note) => ` ${note.replace(/^y axis/, 'The y axis is')}.`).join('');
 
 export const formatRange = ({ low, high, unit = '', log }: ChartAxis): string =>
-  `${numeral(low)} to ${numeral(high)}${unit}${log ? ' on a log scale' : ''}`;
+  `${formatNumeral(low)} to ${formatNumeral(high)}${unit}${log ? ' on a log scale' : ''}`;
 
 const listPoints = (series: readonly Series[]): ChartPoint[] =>
   series.flatMap(({ points, recorded }) => [...points, ...recorded]);
@@ -67,7 +67,7 @@ function boundZeroCount(point: ChartPoint): ChartPoint {
 /** The values that the y axis should cover. */
 function listHeights(
   series: readonly Series[],
-  spots: readonly Spot[],
+  spots: readonly Point[],
   x: ChartAxis,
   style: Style,
 ): number[] {

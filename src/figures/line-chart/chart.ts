@@ -1,4 +1,4 @@
-import type { Spot } from '../geometry.js';
+import type { Point } from '../geometry.js';
 import { HEIGHT, MARGIN, MARKER } from '../theme.js';
 
 /** A sampled or computed value; `low` and `high` where it has an interval. In the axes' units. */
@@ -17,13 +17,13 @@ export interface Series {
   readonly label: string;
   readonly points: readonly ChartPoint[];
   /** The exact curve behind the points; empty where no formula gives it. */
-  readonly exact: readonly Spot[];
+  readonly exact: readonly Point[];
   /** Recorded points, from many more trials: rings around the live ones. */
   readonly recorded: readonly ChartPoint[];
 }
 
 /** A place that is pointed out, with what is said of it. */
-export interface Mark extends Spot {
+export interface Mark extends Point {
   readonly label: string;
 }
 
@@ -52,7 +52,7 @@ export interface LineChart {
   /** Places to point out, as rings over the lines. */
   readonly marks?: readonly Mark[];
   /** The reader's guess as a star. */
-  readonly guess?: Spot;
+  readonly guess?: Point;
   /** How the guess did, above the plot. */
   readonly answer?: string;
   /** How to read the axes; shown above the plot, because a saved picture has no caption. */
@@ -60,7 +60,7 @@ export interface LineChart {
 }
 
 /** What a caption adds where some bars are no larger than the marks over them. */
-export function barsWithin({ series, y: axis }: LineChart): string {
+export function formatHiddenBarsNote({ series, y: axis }: LineChart): string {
   const distance = (a: number, b: number): number => Math.abs(axis.log ? Math.log(a / b) : a - b);
   const hidden = ((MARKER / 2) * distance(axis.high, axis.low)) / (HEIGHT - MARGIN.t - MARGIN.b);
   const within = series.some(({ points }) =>
@@ -72,7 +72,7 @@ export function barsWithin({ series, y: axis }: LineChart): string {
 }
 
 /** The path a reader's eye follows: the exact curve where there is one, else from point to point. */
-export function pathOf({ exact, points }: Series): readonly Spot[] {
+export function pathOf({ exact, points }: Series): readonly Point[] {
   return exact.length > 0 ? exact : points;
 }
 

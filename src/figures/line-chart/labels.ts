@@ -1,11 +1,11 @@
 import { type Frame, measurePlotArea } from '../chart/frame.js';
 import { heightAt } from '../findings.js';
-import type { Segment, Spot } from '../geometry.js';
+import type { Point, Segment } from '../geometry.js';
 import type { PlotlyPart } from '../parts.js';
 import { INK, type SeriesStyle } from '../theme.js';
-import { escaped } from '../words.js';
+import { escapeMarkup } from '../words.js';
 import { type ChartPoint, type LineChart, type Mark, pathOf, type Series } from './chart.js';
-import { placeLabels, segmentsOf, type WantedLabel } from './places.js';
+import { type LabelRequest, placeLabels, toSegments } from './places.js';
 import { computeRange, toPosition } from './ticks.js';
 import { GUESS, THIN } from './traces.js';
 
@@ -19,11 +19,11 @@ function createProjection({ x, y }: LineChart, frame: Frame) {
   return {
     width,
     height,
-    toPixels: (spot: Spot): Spot => ({
+    toPixels: (spot: Point): Point => ({
       x: ((toPosition(x, spot.x) - left) / (right - left)) * width,
       y: y.log && spot.y <= 0 ? height : ((top - toPosition(y, spot.y)) / (top - bottom)) * height,
     }),
-    fromPixels: (spot: Spot): Spot => ({
+    fromPixels: (spot: Point): Point => ({
       x: left + (spot.x / width) * (right - left),
       y: top - (spot.y / height) * (top - bottom),
     }),
@@ -31,7 +31,7 @@ function createProjection({ x, y }: LineChart, frame: Frame) {
 }
 
 /** Where each line ends or crosses the right edge, in pixels. */
-function findEnds(chart: LineChart, frame: Frame): Spot[] {
+function findEnds(chart: LineChart, frame: Frame): Point[] {
   const { toPixels, width, height } = createProjection(chart, frame);
   return chart.series.map((one) => {
     const path = pathOf(one)
@@ -70,7 +70,7 @@ export function labelEnds(chart: LineChart, frame: Frame, styles: readonly Serie
     ...words(label, styles[i]?.text ?? INK, frame.fontSize),
     xref: 'paper',
     x: 1,
-    y: fromPixels(ends[i] as Spot).y,
+    y: fromPixels(ends[i] as Point).y,
     xanchor: 'left',
     xshift: Math.round(frame.fontSize / 2),
   }));
@@ -88,13 +88,13 @@ export function labelAlong(
 ): PlotlyPart[] | null {
   const { series, marks = [], guess } = chart;
   const { toPixels, fromPixels, width, height } = createProjection(chart, frame);
-  const trace = (one: Series): Spot[] => pathOf(one).map(toPixels);
+  const trace = (one: Series): Point[] => pathOf(one).map(toPixels);
   const bar = ({ x, y, low = y, high = y }: ChartPoint): Segment => [
     toPixels({ x, y: low }),
     toPixels({ x, y: high }),
   ];
   const spots: readonly Mark[] = [...marks, ...(guess === undefined ? [] : [{ ...guess, label: GUESS }])];
-  const wanted: WantedLabel[] = [
+  const wanted: LabelRequest[] = [
     ...series.slice(0, styles.length).map((one) => ({ text: one.label, path: trace(one) })),
     ...spots.map((spot) => ({ text: spot.label, path: [toPixels(spot)] })),
   ];
@@ -104,7 +104,7 @@ export function labelAlong(
     right: width,
     bottom: height - 4,
     size: frame.fontSize,
-    lines: series.slice(styles.length).flatMap((one) => segmentsOf(trace(one))),
+    lines: series.slice(styles.length).flatMap((one) => toSegments(trace(one))),
     marks: [
       ...series.flatMap((one) => [...one.points, ...one.recorded].map(bar)),
       ...spots.map((spot): Segment => [toPixels(spot), toPixels(spot)]),
@@ -125,7 +125,7 @@ export function labelAlong(
 
 function words(text: string, colour: string, size: number): PlotlyPart {
   return {
-    text: escaped(text),
+    text: escapeMarkup(text),
     showarrow: false,
     xref: 'x',
     yref: 'y',
@@ -135,7 +135,7 @@ function words(text: string, colour: string, size: number): PlotlyPart {
 }
 
 /** From a label to its line: an arrow without a head. */
-function leaderLine(from: Spot, to: Spot, colour: string): PlotlyPart {
+function leaderLine(from: Point, to: Point, colour: string): PlotlyPart {
   return {
     text: '',
     showarrow: true,

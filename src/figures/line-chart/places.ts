@@ -1,22 +1,22 @@
 import {
   type Box,
-  boxesMeet,
+  boxesOverlap,
   distanceTo,
   isWithin,
+  type Point,
   type Region,
   type Segment,
-  type Spot,
 } from '../geometry.js';
 import { textWidth } from '../text-width.js';
 
 /** A label looking for its place beside a path (a curve, or a single spot). All in px, y downwards. */
-export interface WantedLabel {
+export interface LabelRequest {
   readonly text: string;
-  readonly path: readonly Spot[];
+  readonly path: readonly Point[];
 }
 
 /** The region labels must stay in, the lines they must not touch, and the marks they should not cover. */
-export interface Surroundings extends Region {
+export interface Obstacles extends Region {
   readonly size: number;
   readonly lines: readonly Segment[];
   readonly marks: readonly Segment[];
@@ -38,12 +38,12 @@ const AMBIGUOUS = 150;
 const STAR_RADIUS = 14;
 
 /** Where a label goes: its centre, and the line that leads from it to its path where it stands apart. */
-export interface Placed {
-  readonly centre: Spot;
+export interface Placement {
+  readonly centre: Point;
   readonly leader: Segment | null;
 }
 
-interface Choice extends Placed {
+interface Choice extends Placement {
   readonly box: Box;
   readonly cost: number;
 }
@@ -55,8 +55,8 @@ interface Choice extends Placed {
  *
  * @returns null for a label without room
  */
-export function placeLabels(wanted: readonly WantedLabel[], around: Surroundings): (Placed | null)[] {
-  const paths = wanted.map(({ path }) => segmentsOf(path));
+export function placeLabels(wanted: readonly LabelRequest[], around: Obstacles): (Placement | null)[] {
+  const paths = wanted.map(({ path }) => toSegments(path));
   const choices = wanted.map((label, i) =>
     [...beside(label, i, paths, around), ...apart(label, i, paths, around)]
       .filter(({ cost }) => cost < FORBIDDEN)
@@ -78,23 +78,18 @@ export function placeLabels(wanted: readonly WantedLabel[], around: Surroundings
 function collide(a: Choice, b: Choice): boolean {
   const under = (leader: Segment | null, box: Box): boolean =>
     leader !== null && distanceTo(box, leader) < TOUCHING;
-  return boxesMeet(a.box, b.box) || under(a.leader, b.box) || under(b.leader, a.box);
+  return boxesOverlap(a.box, b.box) || under(a.leader, b.box) || under(b.leader, a.box);
 }
 
 /** Spots of a path that a label can refer to: those that the axis ranges do not hide. */
-function listAnchors({ path }: WantedLabel, { left, top, right, bottom }: Region): Spot[] {
+function listAnchors({ path }: LabelRequest, { left, top, right, bottom }: Region): Point[] {
   return thinned(path, 40).filter(
     ({ x, y }) => x >= left - TOUCHING && x <= right && y >= top && y <= bottom + TOUCHING,
   );
 }
 
 /** Places right beside the path. */
-function beside(
-  label: WantedLabel,
-  own: number,
-  paths: readonly Segment[][],
-  around: Surroundings,
-): Choice[] {
+function beside(label: LabelRequest, own: number, paths: readonly Segment[][], around: Obstacles): Choice[] {
   return listAnchors(label, around).flatMap((spot) =>
     around8(label, spot, around, gapOf(label)).map((box) => {
       const { toOwn, toOther, cost } = costOf(box, own, paths, around);
@@ -105,7 +100,7 @@ function beside(
 }
 
 /** Places at some distance, with a line from where the path is farthest from all others. */
-function apart(label: WantedLabel, own: number, paths: readonly Segment[][], around: Surroundings): Choice[] {
+function apart(label: LabelRequest, own: number, paths: readonly Segment[][], around: Obstacles): Choice[] {
   const others = paths.filter((_, i) => i !== own).flat();
   const farthest = listAnchors(label, around)
     .map((spot) => ({ spot, away: nearest({ ...spot, width: 0, height: 0, angle: 0 }, others) }))
@@ -139,9 +134,9 @@ function apart(label: WantedLabel, own: number, paths: readonly Segment[][], aro
 }
 
 /** From a path, or a star, to the nearest edge of its label. */
-const gapOf = ({ path }: WantedLabel): number => (path.length > 1 ? GAP : STAR_RADIUS);
+const gapOf = ({ path }: LabelRequest): number => (path.length > 1 ? GAP : STAR_RADIUS);
 
-function around8({ text }: WantedLabel, { x, y }: Spot, around: Surroundings, gap: number): Box[] {
+function around8({ text }: LabelRequest, { x, y }: Point, around: Obstacles, gap: number): Box[] {
   const [width, height] = [textWidth(text, around.size), around.size * 1.15];
   // Near the plot's sides a label stays within them, as far as that leaves it beside its spot.
   const within = (value: number, low: number, high: number) => Math.min(Math.max(value, low), high);
@@ -162,7 +157,7 @@ const DIRECTIONS = [-1, 0, 1].flatMap((across) =>
   [-1, 0, 1].filter((down) => across !== 0 || down !== 0).map((down) => [across, down] as const),
 );
 
-function costOf(box: Box, own: number, paths: readonly Segment[][], { lines, marks }: Surroundings) {
+function costOf(box: Box, own: number, paths: readonly Segment[][], { lines, marks }: Obstacles) {
   const toOwn = nearest(box, paths[own] ?? []);
   const toOther = Math.min(
     nearest(box, lines),
@@ -179,42 +174,42 @@ function nearest(box: Box, segments: readonly Segment[]): number {
 }
 
 /** A line from a label's edge to a spot, or to `short` px before it. */
-function leaderOf(box: Box, spot: Spot, short: number): Segment {
+function leaderOf(box: Box, spot: Point, short: number): Segment {
   const edge = edgeTowards(box, spot);
   const part = short / Math.max(short, Math.hypot(edge.x - spot.x, edge.y - spot.y), 1);
   return [edge, { x: spot.x + part * (edge.x - spot.x), y: spot.y + part * (edge.y - spot.y) }];
 }
 
 /** The spot on a label's edge that a line to `spot` starts from. */
-function edgeTowards(box: Box, { x, y }: Spot): Spot {
+function edgeTowards(box: Box, { x, y }: Point): Point {
   const within = (value: number, centre: number, half: number) =>
     Math.min(centre + half, Math.max(centre - half, value));
   return { x: within(x, box.x, box.width / 2), y: within(y, box.y, box.height / 2) };
 }
 
 function crosses([a, b]: Segment, [c, d]: Segment): boolean {
-  const side = (p: Spot, q: Spot, r: Spot) =>
+  const side = (p: Point, q: Point, r: Point) =>
     Math.sign((q.x - p.x) * (r.y - p.y) - (q.y - p.y) * (r.x - p.x));
   return side(a, b, c) !== side(a, b, d) && side(c, d, a) !== side(c, d, b);
 }
 
 /** A path as segments. */
-export function segmentsOf(path: readonly Spot[]): Segment[] {
+export function toSegments(path: readonly Point[]): Segment[] {
   // Resampling would cut the corners of a line through few points.
   const spots = path.length > 2 && path.length <= 60 ? path : thinned(path, 60);
   const [first] = spots;
   if (first === undefined) return [];
   if (spots.length === 1) return [[first, first]];
-  return spots.slice(1).map((spot, i) => [spots[i] as Spot, spot] as const);
+  return spots.slice(1).map((spot, i) => [spots[i] as Point, spot] as const);
 }
 
 /** At most `most` spots of a path, spread over it. Paths with fewer are filled in between. */
-function thinned(path: readonly Spot[], most: number): Spot[] {
+function thinned(path: readonly Point[], most: number): Point[] {
   if (path.length < 2) return [...path];
   return Array.from({ length: most + 1 }, (_, i) => {
     const place = (i / most) * (path.length - 1);
-    const from = path[Math.floor(place)] as Spot;
-    const to = path[Math.ceil(place)] as Spot;
+    const from = path[Math.floor(place)] as Point;
+    const to = path[Math.ceil(place)] as Point;
     const part = place - Math.floor(place);
     return { x: from.x + part * (to.x - from.x), y: from.y + part * (to.y - from.y) };
   });

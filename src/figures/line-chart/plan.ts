@@ -2,8 +2,8 @@ import { adjustMargin, type Frame, readFontSize, wrapTitle } from '../chart/fram
 import { readPart } from '../chart/layout.js';
 import type { Style } from '../chart/options.js';
 import { LINE_HEIGHT, type TextBlock, wrapText } from '../chart/text.js';
-import { ANSWER_ROOM, HEIGHT, MARGIN, TEXT, WIDTH } from '../theme.js';
-import { escaped } from '../words.js';
+import { ANSWER_HEIGHT, FONT_SIZE, HEIGHT, MARGIN, WIDTH } from '../theme.js';
+import { escapeMarkup } from '../words.js';
 import type { LineChart } from './chart.js';
 import { chooseTicks, measureWidest, type Ticks } from './ticks.js';
 
@@ -23,11 +23,11 @@ export const LEGEND_GAP = 15;
 
 /** Computes the margins that the text around the plot needs. */
 export function planFrame(chart: LineChart, style: Style, naming: Naming, fontSize: number): Plan {
-  const scale = (pixels: number): number => Math.round((pixels * fontSize) / TEXT);
+  const scale = (pixels: number): number => Math.round((pixels * fontSize) / FONT_SIZE);
   const sizeOf = (path: string): number => readFontSize(style, path, fontSize);
   const width = style.width ?? WIDTH;
   const title = wrapTitle(style, fontSize, width);
-  const labels = chart.series.map(({ label }) => escaped(label));
+  const labels = chart.series.map(({ label }) => escapeMarkup(label));
   const entrywidth = measureWidest(labels, sizeOf('legend.font'));
   const itemwidth = Math.min(44, Math.max(30, scale(44)));
   const right = naming === 'ends' ? scale(18) + measureWidest(labels, fontSize) : scale(MARGIN.r);
@@ -50,18 +50,18 @@ export function planFrame(chart: LineChart, style: Style, naming: Naming, fontSi
     };
     const notes = wrapText((chart.notes ?? []).join('<br>'), fontSize, width - sides.l);
     const xTitle = wrapText(
-      style.xTitle ?? escaped(chart.x.title),
+      style.xTitle ?? escapeMarkup(chart.x.title),
       sizeOf('xaxis.title.font'),
       plotWidth + 2 * Math.min(sides.l, sides.r),
     );
     const header =
-      title.height + (chart.answer === undefined ? 0 : ANSWER_ROOM) + legend.height + notes.height;
+      title.height + (chart.answer === undefined ? 0 : ANSWER_HEIGHT) + legend.height + notes.height;
     const height = style.height ?? HEIGHT + header;
     const bottom = scale(20) + Math.ceil(LINE_HEIGHT * sizeOf('xaxis.tickfont')) + xTitle.height;
     const margin = adjustMargin(style, { ...sides, t: scale(MARGIN.t) + header, b: bottom });
     const plotHeight = height - margin.t - margin.b;
     const yTitle = wrapText(
-      style.yTitle ?? escaped(chart.y.title),
+      style.yTitle ?? escapeMarkup(chart.y.title),
       sizeOf('yaxis.title.font'),
       plotHeight + 2 * scale(MARGIN.t),
     );

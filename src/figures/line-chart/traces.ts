@@ -1,8 +1,8 @@
 import { mapLeaves } from '../chart/layout.js';
-import type { Spot } from '../geometry.js';
+import type { Point } from '../geometry.js';
 import type { PlotlyPart } from '../parts.js';
 import { HAIRLINE, INK, LINE, MARKER, PAPER, type SeriesStyle } from '../theme.js';
-import { escaped, lines } from '../words.js';
+import { escapeLines, escapeMarkup } from '../words.js';
 import type { ChartPoint, LineChart, Mark, Series } from './chart.js';
 
 const STAR = 22;
@@ -39,17 +39,17 @@ function tracesOf(series: Series, style: SeriesStyle, index: number): PlotlyPart
   const recorded = series.recorded.filter(({ isBound }) => !isBound);
   const bounds = [...series.points, ...series.recorded].filter(({ isBound }) => isBound);
   const { colour, dash, symbol } = style;
-  const at = (spots: readonly Spot[]) => ({ x: spots.map(({ x }) => x), y: spots.map(({ y }) => y) });
+  const at = (spots: readonly Point[]) => ({ x: spots.map(({ x }) => x), y: spots.map(({ y }) => y) });
   const common = {
     type: 'scatter',
-    name: escaped(label),
+    name: escapeMarkup(label),
     legendgroup: label,
     showlegend: false,
     cliponaxis: false,
   };
   const hover = (of: readonly ChartPoint[]) => ({
     hoverinfo: 'text',
-    hovertext: of.map((point) => lines(point.hover)),
+    hovertext: of.map((point) => escapeLines(point.hover)),
   });
   const sampled = points.some(({ low }) => low !== undefined);
   const traces: PlotlyPart[] = [];
@@ -123,7 +123,7 @@ function legendEntry({ label }: Series, { colour, dash, symbol }: SeriesStyle): 
   return {
     type: 'scatter',
     mode: 'lines+markers',
-    name: escaped(label),
+    name: escapeMarkup(label),
     legendgroup: label,
     x: [null],
     y: [null],
@@ -143,13 +143,13 @@ function marksTrace(marks: readonly Mark[]): PlotlyPart {
     x: marks.map(({ x }) => x),
     y: marks.map(({ y }) => y),
     hoverinfo: 'text',
-    hovertext: marks.map(({ label }) => lines(label)),
+    hovertext: marks.map(({ label }) => escapeLines(label)),
     marker: { symbol: 'circle-open', size: RING, color: INK, line: { width: HAIRLINE, color: INK } },
   };
 }
 
 /** Lies under the data: a guess that is right must not hide them. */
-function guessMark({ x, y }: Spot): PlotlyPart {
+function guessMark({ x, y }: Point): PlotlyPart {
   return {
     type: 'scatter',
     mode: 'markers',

@@ -1,10 +1,10 @@
 import type { Sweep } from '../../engines/sweep.js';
 import { formatParameter } from '../../experiments/sweep-table.js';
-import { listed } from '../../model/listed.js';
+import { formatList } from '../../model/listed.js';
 import { checkSweep } from '../given.js';
 import type { Row } from '../parts.js';
 import { isPlain } from '../theme.js';
-import { distinction } from '../words.js';
+import { formatLineLabel } from '../words.js';
 
 /** A sweep in a plot. The label is empty if there is no other sweep to tell it from. */
 export interface Dataset {
@@ -34,7 +34,7 @@ function chooseLabels(sweeps: readonly Sweep[]): string[] {
       .filter(([name, value]) =>
         peers.some(({ points }) => formatParameter(points[0]?.parameters[name]) !== value),
       );
-    return distinction(Object.fromEntries(fixed));
+    return formatLineLabel(Object.fromEntries(fixed));
   };
   const candidates = [
     sweeps.map(() => ''),
@@ -61,4 +61,4 @@ export function labelCaption({ label, sweep }: Dataset, caption: string): string
 }
 
 export const nameSystems = (datasets: readonly Dataset[]): string =>
-  listed([...new Set(datasets.map(({ sweep }) => sweep.name))]);
+  formatList([...new Set(datasets.map(({ sweep }) => sweep.name))]);

@@ -1,34 +1,34 @@
 import type { Sweep, SweepPoint } from '../../engines/sweep.js';
-import { functionOf, shown } from '../../model/check.js';
+import { checkFunction, formatValue } from '../../model/check.js';
 import { ArgumentError } from '../../model/errors.js';
-import type { ExactAt, Line, Source } from './lines.js';
-import { solvedAlong } from './solved.js';
+import type { ExactAt, ExactSource, Line } from './lines.js';
+import { solveExactCurve } from './solved.js';
 
-export function checkedExact<Outcome extends string>(
+export function validateExact<Outcome extends string>(
   exact: false | ExactAt<Outcome> | undefined,
 ): false | ExactAt<Outcome> | undefined {
   if (exact === undefined || exact === false) return exact;
-  functionOf('exact', exact, 'of all parameters (or false)');
+  checkFunction('exact', exact, 'of all parameters (or false)');
   return (parameters) => {
     const answer: unknown = exact(parameters);
     const wanted = 'exact must answer with a probability by outcome, such as { success: 0.9 }';
     if (typeof answer !== 'object' || answer === null) {
-      throw new ArgumentError(`${wanted}, but answered ${shown(answer)}.`);
+      throw new ArgumentError(`${wanted}, but answered ${formatValue(answer)}.`);
     }
     for (const [outcome, value] of Object.entries(answer)) {
       if (value === undefined || Number.isFinite(value)) continue;
-      throw new ArgumentError(`${wanted}, but answered ${shown(value)} for '${outcome}'.`);
+      throw new ArgumentError(`${wanted}, but answered ${formatValue(value)} for '${outcome}'.`);
     }
     return answer as ReturnType<ExactAt<Outcome>>;
   };
 }
 
 /** Where the exact line through some points comes from. */
-export function sourceIn<Outcome extends string>(
+export function chooseExactSource<Outcome extends string>(
   sweep: Sweep<Outcome>,
   x: string,
   exact: false | ExactAt<Outcome> | undefined,
-): (points: Sweep<Outcome>['points']) => Source<Outcome> | null {
+): (points: Sweep<Outcome>['points']) => ExactSource<Outcome> | null {
   if (exact === false) return () => null;
   if (exact !== undefined) return () => ({ origin: 'given', exactAt: exact, between: true });
   return (points) => {
@@ -36,7 +36,7 @@ export function sourceIn<Outcome extends string>(
     const sampled: ExactAt<Outcome> = (parameters) =>
       points.find((point) => point.parameters === parameters)?.exact ?? {};
     return (
-      solvedAlong(sweep, x, points) ?? {
+      solveExactCurve(sweep, x, points) ?? {
         origin: 'closed form',
         exactAt: exactAt ?? sampled,
         between: exactAt !== undefined,

@@ -1,11 +1,11 @@
-import { onlyOptions, shown } from '../../model/check.js';
+import { checkOptionNames, formatValue } from '../../model/check.js';
 import { ArgumentError } from '../../model/errors.js';
-import { listed } from '../../model/listed.js';
-import { heightAt, whereIs } from '../findings.js';
-import type { Spot } from '../geometry.js';
-import { ANSWER } from '../guess.js';
-import { distinction, hundred, isShare, onAxis, percent, setting } from '../words.js';
-import { at, type Line } from './lines.js';
+import { formatList } from '../../model/listed.js';
+import { findCrossing, heightAt } from '../findings.js';
+import type { Point } from '../geometry.js';
+import { ANSWER_PREFIX } from '../guess.js';
+import { formatLineLabel, formatSetting, formatShare, isShare, toAxisUnits, toPercent } from '../words.js';
+import { type Line, readParameter } from './lines.js';
 
 /**
  * Where a reader's guess stands, and its answer by name.
@@ -14,25 +14,25 @@ import { at, type Line } from './lines.js';
  *   place at which the outcome has a given share
  * @throws ArgumentError where it does not say what is guessed about which line
  */
-export function answered<Outcome extends string>(
+export function evaluateCurveGuess<Outcome extends string>(
   lines: readonly Line<Outcome>[],
   x: string,
   outcomes: readonly Outcome[],
   guess: { readonly [name: string]: number | string },
   asked?: string,
-): { at: Spot; answer: string; more: string } {
+): { at: Point; answer: string; more: string } {
   const groups = Object.keys(lines[0]?.group ?? {});
-  onlyOptions('guess', guess, [x, ...groups, ...outcomes]);
+  checkOptionNames('guess', guess, [x, ...groups, ...outcomes]);
   const named = outcomes.filter((outcome) => guess[outcome] !== undefined);
   const [outcome] = named;
   const like = `{ ${x}: …, ${groups.map((name) => `${name}: …, `).join('')}${outcomes[0]}: … }`;
   if (named.length !== 1 || outcome === undefined || typeof guess[x] !== 'number') {
-    throw new ArgumentError(`guess must give ${x} and one of ${listed(outcomes)}, such as ${like}.`);
+    throw new ArgumentError(`guess must give ${x} and one of ${formatList(outcomes)}, such as ${like}.`);
   }
   const share = guess[outcome];
   if (typeof share !== 'number' || !(share >= 0 && share <= 1)) {
     throw new ArgumentError(
-      `A guessed share must be a number from 0 to 1, but ${outcome} is ${shown(share)}.`,
+      `A guessed share must be a number from 0 to 1, but ${outcome} is ${formatValue(share)}.`,
     );
   }
   const found = lines.filter(
@@ -44,9 +44,9 @@ export function answered<Outcome extends string>(
   for (const name of groups) {
     const values = [...new Set(lines.map((one) => one.group[name]))];
     if (guess[name] !== undefined && !values.includes(guess[name])) {
-      const there = listed(values.map(String));
+      const there = formatList(values.map(String));
       throw new ArgumentError(
-        `guess is about ${name} ${shown(guess[name])}, for which there is no line; there is ${there}.`,
+        `guess is about ${name} ${formatValue(guess[name])}, for which there is no line; there is ${there}.`,
       );
     }
   }
@@ -56,32 +56,40 @@ export function answered<Outcome extends string>(
   const path =
     line.exact.length > 0
       ? line.exact
-      : line.points.map((p) => ({ x: onAxis(x, at(p, x)), y: hundred(p.sample[outcome].rate) }));
-  const place = onAxis(x, guess[x] as number);
+      : line.points.map((p) => ({
+          x: toAxisUnits(x, readParameter(p, x)),
+          y: toPercent(p.sample[outcome].rate),
+        }));
+  const place = toAxisUnits(x, guess[x] as number);
   const actual = heightAt(path, place);
   if (actual === null) {
-    throw new ArgumentError(`guess is about ${setting(x, guess[x] as number)}, outside what was swept.`);
+    throw new ArgumentError(
+      `guess is about ${formatSetting(x, guess[x] as number)}, outside what was swept.`,
+    );
   }
-  const where = [...(groups.length > 0 ? [distinction(line.group)] : []), setting(x, guess[x] as number)];
+  const where = [
+    ...(groups.length > 0 ? [formatLineLabel(line.group)] : []),
+    formatSetting(x, guess[x] as number),
+  ];
   // The reader may have guessed the place and not the height: then it is the place that answers.
-  const crossing = whereIs(path, hundred(share));
+  const crossing = findCrossing(path, toPercent(share));
   const there =
     crossing === null ? null : isShare(x) ? crossing / 100 : path.find((spot) => spot.x >= crossing)?.x;
-  const spot = { x: place, y: hundred(share) };
+  const spot = { x: place, y: toPercent(share) };
   if (asked === x) {
-    const group = groups.length > 0 ? `${distinction(line.group)}, ` : '';
+    const group = groups.length > 0 ? `${formatLineLabel(line.group)}, ` : '';
     // The axis has the name of a share: without it the answer fits above the plot.
-    const say = (value: number) => (isShare(x) ? percent(value) : setting(x, value));
+    const say = (value: number) => (isShare(x) ? formatShare(value) : formatSetting(x, value));
     const actually = typeof there === 'number' ? `it is ${say(there)}` : 'it is nowhere';
-    const answer = `${ANSWER} ${say(guess[x] as number)}; ${actually} (${group}${outcome} ${percent(share)}).`;
+    const answer = `${ANSWER_PREFIX} ${say(guess[x] as number)}; ${actually} (${group}${outcome} ${formatShare(share)}).`;
     return { at: spot, answer, more: '' };
   }
   return {
     at: spot,
-    answer: `${ANSWER} ${percent(share)}; it is ${percent(actual / 100)} (${where.join(', ')}).`,
+    answer: `${ANSWER_PREFIX} ${formatShare(share)}; it is ${formatShare(actual / 100)} (${where.join(', ')}).`,
     more:
       typeof there === 'number'
-        ? ` It passes ${percent(share)} at ${isShare(x) ? `${x} ${percent(there)}` : setting(x, there)}.`
+        ? ` It passes ${formatShare(share)} at ${isShare(x) ? `${x} ${formatShare(there)}` : formatSetting(x, there)}.`
         : '',
   };
 }

@@ -1,14 +1,23 @@
 import type { Seed } from '../../engines/random.js';
 import type { Sweep } from '../../engines/sweep.js';
 import { ArgumentError } from '../../model/errors.js';
-import { listed } from '../../model/listed.js';
+import { formatList } from '../../model/listed.js';
 import type { Parameters } from '../../model/system.js';
 import type { Estimate } from '../../stats/interval.js';
 import type { Style } from '../chart/options.js';
-import type { Spot } from '../geometry.js';
+import type { Point } from '../geometry.js';
 import { type ChartPoint, type Series, spreadValues } from '../line-chart/chart.js';
 import { complementEstimate, complementExact } from '../line-chart/failure.js';
-import { counted, distinction, hundred, isShare, numeral, onAxis, percent, setting } from '../words.js';
+import {
+  formatLineLabel,
+  formatNumeral,
+  formatQuantity,
+  formatSetting,
+  formatShare,
+  isShare,
+  toAxisUnits,
+  toPercent,
+} from '../words.js';
 
 /** Points sampled earlier, with many more trials: a sweep, or what was read from a file of one. */
 export interface Recorded<Outcome extends string = string> {
@@ -35,13 +44,13 @@ export interface Line<Outcome extends string> {
   readonly group: Parameters;
   readonly label: string;
   readonly points: Sweep<Outcome>['points'];
-  readonly exact: readonly Spot[];
+  readonly exact: readonly Point[];
   /** Where the exact line comes from; null for nowhere. */
-  readonly source: Source<Outcome> | null;
+  readonly source: ExactSource<Outcome> | null;
 }
 
 /** Exact probabilities, and who says so: the protocol, solved; a closed form; or a formula that the figure was given. */
-export interface Source<Outcome extends string> {
+export interface ExactSource<Outcome extends string> {
   readonly origin: 'protocol' | 'closed form' | 'given';
   readonly exactAt: ExactAt<Outcome>;
   /** Whether it knows what is between the points. */
@@ -53,12 +62,12 @@ export interface Source<Outcome extends string> {
  *
  * @param sourceOf where the exact probabilities along some points, by ascending x, are to come from; null for nowhere
  */
-export function linesOf<Outcome extends string>(
+export function groupIntoLines<Outcome extends string>(
   sweep: Sweep<Outcome>,
   x: string,
   others: readonly string[],
   outcomes: readonly Outcome[],
-  sourceOf: (points: Sweep<Outcome>['points']) => Source<Outcome> | null,
+  sourceOf: (points: Sweep<Outcome>['points']) => ExactSource<Outcome> | null,
   style: Style,
 ): Line<Outcome>[] {
   const groups = new Map<string, { group: Parameters; points: Sweep<Outcome>['points'][number][] }>();
@@ -70,14 +79,14 @@ export function linesOf<Outcome extends string>(
     groups.set(key, found);
   }
   const sorted = Array.from(groups.values(), ({ group, points }) => {
-    const ascending = [...points].sort((a, b) => at(a, x) - at(b, x));
+    const ascending = [...points].sort((a, b) => readParameter(a, x) - readParameter(b, x));
     return { group, points: ascending, source: sourceOf(ascending) };
   });
   return outcomes.flatMap((outcome) =>
     sorted.map(({ group, points, source }) => {
       const words = [
         ...(outcomes.length > 1 ? [outcome] : []),
-        ...(others.length > 0 ? [distinction(group)] : []),
+        ...(others.length > 0 ? [formatLineLabel(group)] : []),
       ];
       const exact = source === null ? [] : exactCurve(points, x, outcome, source, style);
       const label = words.length > 0 ? words.join(', ') : outcome;
@@ -91,14 +100,14 @@ function exactCurve<Outcome extends string>(
   points: Sweep<Outcome>['points'],
   x: string,
   outcome: Outcome,
-  { exactAt, between }: Source<Outcome>,
+  { exactAt, between }: ExactSource<Outcome>,
   { xType, xRange }: Style,
-): Spot[] {
+): Point[] {
   const log = xType === 'log';
-  const first = points.find((point) => !log || at(point, x) > 0);
+  const first = points.find((point) => !log || readParameter(point, x) > 0);
   const last = points.at(-1);
   if (first === undefined || last === undefined) return [];
-  const [from, to] = [at(first, x), at(last, x)];
+  const [from, to] = [readParameter(first, x), readParameter(last, x)];
   // A narrow range needs its own spots to look smooth.
   const [start = 0, end = 0] = xRange ?? [];
   const zoomed = spreadValues(start / 100, end / 100, xRange ? FINE : 0, log).filter(
@@ -109,53 +118,53 @@ function exactCurve<Outcome extends string>(
     isShare(x) && between
       ? values.map((value) => ({ x: value, y: exactAt({ ...first.parameters, [x]: value })[outcome] }))
       : points.map((point) => ({
-          x: at(point, x),
+          x: readParameter(point, x),
           y: exactAt(point.parameters)[outcome],
         }));
   if (spots.some(({ y }) => typeof y !== 'number')) return [];
-  return spots.map(({ x: value, y }) => ({ x: onAxis(x, value), y: hundred(y as number) }));
+  return spots.map(({ x: value, y }) => ({ x: toAxisUnits(x, value), y: toPercent(y as number) }));
 }
 
 /** A line as the chart draws it, with the recorded points that belong to it. */
-export function seriesOf<Outcome extends string>(
+export function buildSeries<Outcome extends string>(
   line: Line<Outcome>,
   x: string,
   recorded: Recorded<Outcome> | undefined,
   failure: boolean,
 ): Series {
-  const [scale, format] = failure ? [Number, numeral] : [hundred, percent];
+  const [scale, format] = failure ? [Number, formatNumeral] : [toPercent, formatShare];
   const pointOf = ({ parameters, sample }: Recorded<Outcome>['points'][number]): ChartPoint => {
     const found: Estimate | undefined = sample[line.outcome];
     if (found === undefined) {
       throw new ArgumentError(
-        `The recorded points have no outcome '${line.outcome}'; they have ${listed(Object.keys(sample))}.`,
+        `The recorded points have no outcome '${line.outcome}'; they have ${formatList(Object.keys(sample))}.`,
       );
     }
     const { rate, low, high, count, trials, confidence } = failure ? complementEstimate(found) : found;
     return {
-      x: onAxis(x, parameters[x] as number),
+      x: toAxisUnits(x, parameters[x] as number),
       y: scale(rate),
       low: scale(low),
       high: scale(high),
       hover:
-        `${line.label}, ${setting(x, parameters[x] as number)}\n${format(rate)}: ${numeral(count)} of ${counted(trials, 'trial')}` +
-        `\n${percent(confidence)} interval: ${format(low)} to ${format(high)}`,
+        `${line.label}, ${formatSetting(x, parameters[x] as number)}\n${format(rate)}: ${formatNumeral(count)} of ${formatQuantity(trials, 'trial')}` +
+        `\n${formatShare(confidence)} interval: ${format(low)} to ${format(high)}`,
     };
   };
   return {
     label: line.label,
     points: line.points.map(pointOf),
     exact: failure ? line.exact.map((spot) => ({ ...spot, y: complementExact(spot.y / 100) })) : line.exact,
-    recorded: (recorded?.points ?? []).filter((point) => belongs(point, line, x)).map(pointOf),
+    recorded: (recorded?.points ?? []).filter((point) => belongsToLine(point, line, x)).map(pointOf),
   };
 }
 
-export function at({ parameters }: { readonly parameters: Parameters }, x: string): number {
+export function readParameter({ parameters }: { readonly parameters: Parameters }, x: string): number {
   return parameters[x] as number;
 }
 
 /** Whether a recorded point is one of a line: its parameters are the line's, and its x lies where the line runs. */
-export function belongs<Outcome extends string>(
+export function belongsToLine<Outcome extends string>(
   { parameters }: { readonly parameters: Parameters },
   line: Line<Outcome>,
   x: string,
@@ -165,5 +174,5 @@ export function belongs<Outcome extends string>(
   if (first === undefined || last === undefined || typeof value !== 'number') return false;
   const alike = ([name, own]: [string, number | string]) => (parameters[name] ?? own) === own;
   const others = Object.entries(first.parameters).filter(([name]) => name !== x);
-  return others.every(alike) && value >= at(first, x) && value <= at(last, x);
+  return others.every(alike) && value >= readParameter(first, x) && value <= readParameter(last, x);
 }

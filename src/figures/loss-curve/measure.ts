@@ -1,20 +1,29 @@
 import { listMeasures, tabulatePoint } from '../../experiments/sweep-table.js';
-import { shown } from '../../model/check.js';
+import { formatValue } from '../../model/check.js';
 import { ArgumentError } from '../../model/errors.js';
-import { listed } from '../../model/listed.js';
+import { formatList } from '../../model/listed.js';
 import { isMeasured } from '../../stats/measured.js';
 import type { Style } from '../chart/options.js';
 import { plainAxis } from '../curve.js';
 import type { Figure } from '../figure.js';
-import { judgedWords } from '../judged.js';
+import { formatCutoffNote } from '../judged.js';
 import { formatNotes, resolveAxes } from '../line-chart/axes.js';
 import type { ChartAxis, ChartPoint, Series } from '../line-chart/chart.js';
 import { createLineChart } from '../line-chart.js';
 import { describeSweepSource } from '../sources.js';
-import { axisName, capital, counted, numeral, onAxis, percent, setting, slug } from '../words.js';
+import {
+  capitalize,
+  formatAxisName,
+  formatNumeral,
+  formatQuantity,
+  formatSetting,
+  formatShare,
+  slugify,
+  toAxisUnits,
+} from '../words.js';
 import { type Dataset, joinLabels, labelCaption, labelRows, nameSystems } from './datasets.js';
-import { at, type Line, linesOf } from './lines.js';
-import { describeSystem, formatWarning, trialsOf } from './words.js';
+import { groupIntoLines, type Line, readParameter } from './lines.js';
+import { describeSystem, formatTrials, formatWarning } from './words.js';
 
 /** The mean of a measure against `x`, with a line for each combination of the other parameters. */
 export function plotMeasure(
@@ -28,17 +37,17 @@ export function plotMeasure(
   const parts = datasets.map((dataset) => prepareDataset(dataset, measure, x, style));
   const series = parts.flatMap((part) => part.series);
   const chart = resolveAxes(
-    { series, x: xAxis, y: { title: `Mean ${axisName(measure)}`, ...plainAxis(series) } },
+    { series, x: xAxis, y: { title: `Mean ${formatAxisName(measure)}`, ...plainAxis(series) } },
     style,
   );
   const systems = nameSystems(datasets);
   const trends = series.map(
     ({ label, points }) =>
-      `${label}: from ${numeral(points[0]?.y as number)} to ${numeral(points.at(-1)?.y as number)}`,
+      `${label}: from ${formatNumeral(points[0]?.y as number)} to ${formatNumeral(points.at(-1)?.y as number)}`,
   );
   return createLineChart(chart, style, {
-    name: name ?? slug(`${systems} ${measure} ${x}`),
-    alt: `Line chart of ${systems}: the mean of ${measure} against ${axisName(x)}. ${capital(trends.join('; '))}.`,
+    name: name ?? slugify(`${systems} ${measure} ${x}`),
+    alt: `Line chart of ${systems}: the mean of ${measure} against ${formatAxisName(x)}. ${capitalize(trends.join('; '))}.`,
     caption: parts.map(({ caption }) => caption).join(' ') + formatNotes(chart),
     rows: datasets.flatMap((dataset) =>
       labelRows(
@@ -60,11 +69,11 @@ function prepareDataset(
   const measures = listMeasures(sweep);
   if (!measures.includes(measure)) {
     throw new ArgumentError(
-      `This sweep has no values of a measure ${shown(measure)}; it has values of ${listed(measures) || 'none'}.`,
+      `This sweep has no values of a measure ${formatValue(measure)}; it has values of ${formatList(measures) || 'none'}.`,
     );
   }
   const others = sweep.varied.filter((name) => name !== x);
-  const series = linesOf(sweep, x, others, [measure], () => null, style)
+  const series = groupIntoLines(sweep, x, others, [measure], () => null, style)
     .map((line) => ({
       ...line,
       label: joinLabels(dataset.label, others.length > 0 ? line.label : '') || measure,
@@ -82,9 +91,9 @@ function prepareDataset(
   const confidence = samples.map(({ measured }) => measured[measure]).find(isMeasured)?.confidence as number;
   const omitted = samples.length - series.flatMap(({ points }) => points).length;
   const caption =
-    `${describeSystem(sweep)}: ${trialsOf(sweep)} per point, seed ${sweep.seed}. Bars show ${percent(confidence)} intervals of the mean.` +
-    (omitted > 0 ? ` Not shown: ${counted(omitted, 'point')} without a value.` : '') +
-    judgedWords(samples) +
+    `${describeSystem(sweep)}: ${formatTrials(sweep)} per point, seed ${sweep.seed}. Bars show ${formatShare(confidence)} intervals of the mean.` +
+    (omitted > 0 ? ` Not shown: ${formatQuantity(omitted, 'point')} without a value.` : '') +
+    formatCutoffNote(samples) +
     formatWarning(sweep);
   return { series, caption: labelCaption(dataset, caption) };
 }
@@ -95,8 +104,8 @@ function plotPoints({ label, points }: Line<string>, measure: string, x: string)
     if (!measured?.trials) return [];
     const { mean, low, high, trials, confidence } = measured;
     const hover =
-      `${label}, ${setting(x, at(point, x))}\n${numeral(mean)}: mean of ${counted(trials, 'trial')}` +
-      `\n${percent(confidence)} interval: ${numeral(low)} to ${numeral(high)}`;
-    return [{ x: onAxis(x, at(point, x)), y: mean, low, high, hover }];
+      `${label}, ${formatSetting(x, readParameter(point, x))}\n${formatNumeral(mean)}: mean of ${formatQuantity(trials, 'trial')}` +
+      `\n${formatShare(confidence)} interval: ${formatNumeral(low)} to ${formatNumeral(high)}`;
+    return [{ x: toAxisUnits(x, readParameter(point, x)), y: mean, low, high, hover }];
   });
 }

@@ -1,8 +1,8 @@
 import type { Sweep } from '../../engines/sweep.js';
 import { type PointData, tabulatePoint } from '../../experiments/sweep-table.js';
-import { shown } from '../../model/check.js';
+import { formatValue } from '../../model/check.js';
 import { ArgumentError } from '../../model/errors.js';
-import { listed } from '../../model/listed.js';
+import { formatList } from '../../model/listed.js';
 import type { Estimate } from '../../stats/interval.js';
 import type { Style } from '../chart/options.js';
 import type { Figure, Row } from '../figure.js';
@@ -11,13 +11,13 @@ import { type ChartAxis, PERCENT_AXIS } from '../line-chart/chart.js';
 import { complementEstimate, FAILURE_AXIS, nameFailure } from '../line-chart/failure.js';
 import { createLineChart } from '../line-chart.js';
 import { describeSweepSource } from '../sources.js';
-import { distinction, formatRateTitle, slug } from '../words.js';
+import { formatLineLabel, formatRateTitle, slugify } from '../words.js';
 import { type Dataset, joinLabels, labelCaption, labelRows, nameSystems } from './datasets.js';
-import { checkedExact, exactOf, sourceIn } from './exact.js';
-import { answered } from './guess.js';
-import { belongs, type Line, linesOf, seriesOf } from './lines.js';
+import { chooseExactSource, exactOf, validateExact } from './exact.js';
+import { evaluateCurveGuess } from './guess.js';
+import { belongsToLine, buildSeries, groupIntoLines, type Line } from './lines.js';
 import type { LossCurveOptions } from './options.js';
-import { altOf, captionOf, originOf } from './words.js';
+import { describeOrigin, formatAltText, formatCaption } from './words.js';
 
 /** The rates of outcomes against `x`, with a line for each sweep, outcome and combination of the other parameters. */
 export function plotOutcomes(
@@ -33,15 +33,16 @@ export function plotOutcomes(
     options,
   );
   if (asked !== undefined && asked !== x && !outcomes.includes(asked)) {
-    throw new ArgumentError(`asked must be ${listed([x, ...outcomes])}, but is ${shown(asked)}.`);
+    throw new ArgumentError(`asked must be ${formatList([x, ...outcomes])}, but is ${formatValue(asked)}.`);
   }
   const parts = datasets.map((dataset) => ({
     ...dataset,
     lines: buildLines(dataset, x, outcomes, style, options),
   }));
   const lines = parts.flatMap((part) => part.lines);
-  const series = lines.map((line) => seriesOf(line, x, recorded, failure));
-  const guessed = guess === undefined || guess === null ? null : answered(lines, x, outcomes, guess, asked);
+  const series = lines.map((line) => buildSeries(line, x, recorded, failure));
+  const guessed =
+    guess === undefined || guess === null ? null : evaluateCurveGuess(lines, x, outcomes, guess, asked);
   const yAxis = failure ? FAILURE_AXIS : { ...PERCENT_AXIS, title: formatRateTitle(outcomes) };
   const y = { ...yAxis, title: options.yTitle || yAxis.title };
   const chart = resolveAxes(
@@ -51,7 +52,7 @@ export function plotOutcomes(
 
   const systems = nameSystems(datasets);
   const recordedPoints = (recorded?.points ?? []).filter((point) =>
-    lines.some((line) => belongs(point, line, x)),
+    lines.some((line) => belongsToLine(point, line, x)),
   );
   const tabulate = (point: PointData): Row[] => {
     const rows = tabulatePoint(
@@ -61,13 +62,22 @@ export function plotOutcomes(
     return failure ? rows.map(complementRow) : rows;
   };
   return createLineChart(chart, style, {
-    name: options.name ?? slug(`${systems} ${failure ? 'failure' : ''} ${x}`),
-    alt: altOf(systems, x, failure ? outcomes.map(nameFailure) : outcomes, series, originOf(lines), chart),
+    name: options.name ?? slugify(`${systems} ${failure ? 'failure' : ''} ${x}`),
+    alt: formatAltText(
+      systems,
+      x,
+      failure ? outcomes.map(nameFailure) : outcomes,
+      series,
+      describeOrigin(lines),
+      chart,
+    ),
     caption:
       parts
-        .map((part) => labelCaption(part, captionOf(part.sweep, x, chart, originOf(part.lines), recorded)))
+        .map((part) =>
+          labelCaption(part, formatCaption(part.sweep, x, chart, describeOrigin(part.lines), recorded)),
+        )
         .join(' ') +
-      (failure ? ` A failure is a run without the outcome ${outcomes.map(shown).join(' or ')}.` : '') +
+      (failure ? ` A failure is a run without the outcome ${outcomes.map(formatValue).join(' or ')}.` : '') +
       formatNotes(chart) +
       (guessed === null ? '' : ` ${guessed.answer}${guessed.more}`),
     rows: [
@@ -96,12 +106,19 @@ function buildLines(
   options: LossCurveOptions,
 ): Line<string>[] {
   const others = sweep.varied.filter((name) => name !== x);
-  return linesOf(sweep, x, others, outcomes, sourceIn(sweep, x, checkedExact(options.exact)), style)
+  return groupIntoLines(
+    sweep,
+    x,
+    others,
+    outcomes,
+    chooseExactSource(sweep, x, validateExact(options.exact)),
+    style,
+  )
     .map((line) => {
       const outcome = options.failure ? nameFailure(line.outcome) : line.outcome;
       return {
         ...line,
-        label: joinLabels(label, outcomes.length > 1 ? outcome : '', distinction(line.group)) || outcome,
+        label: joinLabels(label, outcomes.length > 1 ? outcome : '', formatLineLabel(line.group)) || outcome,
         points: line.points.filter(({ sample }) => Object.hasOwn(sample, line.outcome)),
       };
     })
@@ -120,16 +137,18 @@ function chooseOutcomes(sweeps: readonly Sweep[], options: LossCurveOptions): re
   }
   const chosen = [options.outcomes].flat();
   if (chosen.length === 0)
-    throw new ArgumentError(`outcomes is empty; name one or more of ${listed(known)}.`);
+    throw new ArgumentError(`outcomes is empty; name one or more of ${formatList(known)}.`);
   for (const outcome of chosen) {
     if (known.includes(outcome)) continue;
     const where = sweeps.length === 1 ? 'this sweep' : 'these sweeps';
-    throw new ArgumentError(`There is no outcome ${shown(outcome)} in ${where}; there is ${listed(known)}.`);
+    throw new ArgumentError(
+      `There is no outcome ${formatValue(outcome)} in ${where}; there is ${formatList(known)}.`,
+    );
   }
   const missed = sweeps.find(({ outcomes }) => !outcomes.some((outcome) => chosen.includes(outcome)));
   if (missed) {
     throw new ArgumentError(
-      `The sweep of '${missed.name}' has none of the chosen outcomes. Add one of ${listed(missed.outcomes)} to outcomes.`,
+      `The sweep of '${missed.name}' has none of the chosen outcomes. Add one of ${formatList(missed.outcomes)} to outcomes.`,
     );
   }
   return chosen;

@@ -2,7 +2,7 @@ import { type Solved, solve } from '../../engines/solve/solve.js';
 import type { Sweep } from '../../engines/sweep.js';
 import { ArgumentError, ProtocolError } from '../../model/errors.js';
 import type { Parameters, System } from '../../model/system.js';
-import { at, type Source } from './lines.js';
+import { type ExactSource, readParameter } from './lines.js';
 
 type Points<Outcome extends string> = Sweep<Outcome>['points'];
 
@@ -16,7 +16,7 @@ const LIMITS = [{ states: 1000 }, { states: 10_000, draws: 1000 }] as const;
 const STATES_OF_A_LINE = 5000;
 
 /** Of each sweep, the lines that were looked at: a figure of it that is drawn again solves nothing again. */
-const known = new WeakMap<object, Map<string, Source<string> | null>>();
+const known = new WeakMap<object, Map<string, ExactSource<string> | null>>();
 
 /**
  * The exact probabilities along a line, solved from the protocol itself; null where that cannot be had.
@@ -26,12 +26,12 @@ const known = new WeakMap<object, Map<string, Source<string> | null>>();
  *
  * @param points of the line, by ascending x
  */
-export function solvedAlong<Outcome extends string>(
+export function solveExactCurve<Outcome extends string>(
   sweep: Sweep<Outcome>,
   x: string,
   points: Points<Outcome>,
-): Source<Outcome> | null {
-  const lines = known.get(sweep) ?? new Map<string, Source<string> | null>();
+): ExactSource<Outcome> | null {
+  const lines = known.get(sweep) ?? new Map<string, ExactSource<string> | null>();
   known.set(sweep, lines);
   const key = JSON.stringify([x, points[0]?.parameters]);
   const found = lines.get(key);
@@ -45,7 +45,7 @@ function solvedNow<Outcome extends string>(
   { systemAt }: Sweep<Outcome>,
   x: string,
   points: Points<Outcome>,
-): Source<Outcome> | null {
+): ExactSource<Outcome> | null {
   // A run that was cut off counts with what it had reached; solved, it goes on to its end.
   if (systemAt === undefined || points.some(({ sample }) => sample.unfinished > 0)) return null;
   const systems = points.map(({ parameters }) => systemAt(parameters));
@@ -57,8 +57,8 @@ function along<Outcome extends string>(
   x: 'loss' | 'duplication',
   systems: readonly System<Outcome>[],
   points: Points<Outcome>,
-): Source<Outcome> | null {
-  if (systems.some(({ network }, i) => network[x] !== at(points[i] as Points<Outcome>[number], x)))
+): ExactSource<Outcome> | null {
+  if (systems.some(({ network }, i) => network[x] !== readParameter(points[i] as Points<Outcome>[number], x)))
     return null;
   const lowest = solution(systems[0], [x]);
   if (lowest === null) return null;
@@ -78,7 +78,7 @@ function along<Outcome extends string>(
 function atEachPoint<Outcome extends string>(
   systems: readonly System<Outcome>[],
   points: Points<Outcome>,
-): Source<Outcome> | null {
+): ExactSource<Outcome> | null {
   const values = new Map<string, { readonly [name in Outcome]?: number }>();
   for (const [i, { parameters }] of points.entries()) {
     const solved = solution(systems[i], []);

@@ -1,25 +1,25 @@
 import type { Sweep } from '../../engines/sweep.js';
-import { listed } from '../../model/listed.js';
+import { formatList } from '../../model/listed.js';
 import { isEstimate } from '../../stats/interval.js';
-import { finding } from '../findings.js';
-import { judgedWords } from '../judged.js';
+import { describeTrends } from '../findings.js';
+import { formatCutoffNote } from '../judged.js';
 import { formatRange } from '../line-chart/axes.js';
-import { barsWithin, type LineChart, type Series } from '../line-chart/chart.js';
+import { formatHiddenBarsNote, type LineChart, type Series } from '../line-chart/chart.js';
 import {
-  axisName,
-  capital,
-  counted,
+  capitalize,
+  formatAxisName,
+  formatNumeral,
+  formatQuantity,
+  formatSetting,
+  formatSettings,
+  formatShare,
   isShare,
-  numeral,
-  percent,
-  setting,
-  settings,
   stripTitle,
 } from '../words.js';
-import type { Line, Recorded, Source } from './lines.js';
+import type { ExactSource, Line, Recorded } from './lines.js';
 
 /** Two sentences for those who do not see it: kind, axes and ranges; and what it shows. */
-export function altOf(
+export function formatAltText(
   name: string,
   x: string,
   outcomes: readonly string[],
@@ -29,22 +29,24 @@ export function altOf(
 ): string {
   const { y } = chart;
   const lines =
-    series.length === 1 ? 'one line' : `${series.length} lines (${listed(series.map(({ label }) => label))})`;
-  const found = finding(series, {
+    series.length === 1
+      ? 'one line'
+      : `${series.length} lines (${formatList(series.map(({ label }) => label))})`;
+  const found = describeTrends(series, {
     subject: outcomes.length === 1 ? (outcomes[0] as string) : null,
     x: (value, alone) =>
       isShare(x)
         ? `${Math.round(value)} %${alone ? '' : ` ${x}`}`
         : alone
-          ? numeral(value)
-          : setting(x, value),
-    y: (value) => (y.unit ? percent(value / 100) : numeral(value)),
+          ? formatNumeral(value)
+          : formatSetting(x, value),
+    y: (value) => (y.unit ? formatShare(value / 100) : formatNumeral(value)),
     least: y.log ? Math.min(y.low, y.high) : Math.abs(y.high - y.low) / 50,
     half: isShare(x) ? 50 : null,
   });
   return (
     `Line chart of ${name}, ${lines}${origin === null ? '' : `, ${origin}`}: ${stripTitle(y.title)}, ${formatRange(y)}, ` +
-    `against ${stripTitle(chart.x.title)}, ${formatRange(chart.x)}. ${capital(found)}.`
+    `against ${stripTitle(chart.x.title)}, ${formatRange(chart.x)}. ${capitalize(found)}.`
   );
 }
 
@@ -55,44 +57,44 @@ const ORIGINS = {
 } as const;
 
 /** Where the exact lines come from, in words; null where there are none, or not for all. */
-export function originOf<Outcome extends string>(lines: readonly Line<Outcome>[]): string | null {
+export function describeOrigin<Outcome extends string>(lines: readonly Line<Outcome>[]): string | null {
   const [first] = lines;
   if (first === undefined || lines.some(({ exact }) => exact.length === 0)) return null;
   const solved = lines.find(({ source }) => source?.origin === 'protocol') ?? first;
-  const origin = (solved.source as Source<Outcome>).origin;
+  const origin = (solved.source as ExactSource<Outcome>).origin;
   const others = lines.filter(({ source }) => source?.origin !== origin).map(({ label }) => label);
-  return `${ORIGINS[origin]}${others.length > 0 ? ` (${listed(others)}: by the closed form)` : ''}`;
+  return `${ORIGINS[origin]}${others.length > 0 ? ` (${formatList(others)}: by the closed form)` : ''}`;
 }
 
 /** What was drawn and from what: trials, seed, interval. */
-export function captionOf(
+export function formatCaption(
   sweep: Sweep,
   x: string,
   chart: LineChart,
   origin: string | null,
   recorded: Recorded | undefined,
 ): string {
-  const confidence = percent(
+  const confidence = formatShare(
     Object.values(sweep.points[0]?.sample ?? {}).find(isEstimate)?.confidence ?? 0.95,
   );
   return (
-    `${describeSystem(sweep)}: ${trialsOf(sweep)} per point, seed ${sweep.seed}. ` +
-    `Lines ${origin === null ? `join the points along ${axisName(x)}` : `are ${origin}`}. ` +
-    `Bars show ${confidence} intervals (Wilson)${barsWithin(chart)}.` +
-    judgedWords(sweep.points.map(({ sample }) => sample)) +
+    `${describeSystem(sweep)}: ${formatTrials(sweep)} per point, seed ${sweep.seed}. ` +
+    `Lines ${origin === null ? `join the points along ${formatAxisName(x)}` : `are ${origin}`}. ` +
+    `Bars show ${confidence} intervals (Wilson)${formatHiddenBarsNote(chart)}.` +
+    formatCutoffNote(sweep.points.map(({ sample }) => sample)) +
     formatWarning(sweep) +
     (recorded === undefined
       ? ''
-      : ` Open marks: ${trialsOf(recorded)} each, seed ${recorded.seed}, recorded.`)
+      : ` Open marks: ${formatTrials(recorded)} each, seed ${recorded.seed}, recorded.`)
   );
 }
 
 /** How many trials a point has: `1,000 trials`, or `381 to 9,604 trials` where each has as many as it needs. */
-export function trialsOf({ points, trials }: Pick<Recorded, 'points' | 'trials'>): string {
+export function formatTrials({ points, trials }: Pick<Recorded, 'points' | 'trials'>): string {
   const own = points.flatMap(({ sample }) => Object.values(sample).find(isEstimate)?.trials ?? []);
   const least = Math.min(trials, ...own);
   const most = Math.max(least, ...own);
-  return `${least < most ? `${numeral(least)} to ` : ''}${counted(most, 'trial')}`;
+  return `${least < most ? `${formatNumeral(least)} to ` : ''}${formatQuantity(most, 'trial')}`;
 }
 
 /** The system and its fixed parameters. */
@@ -100,7 +102,9 @@ export function describeSystem(sweep: Sweep): string {
   const fixed = Object.fromEntries(
     Object.entries(sweep.points[0]?.parameters ?? {}).filter(([name]) => !sweep.varied.includes(name)),
   );
-  return capital([sweep.name, ...(Object.keys(fixed).length > 0 ? [settings(fixed)] : [])].join(', '));
+  return capitalize(
+    [sweep.name, ...(Object.keys(fixed).length > 0 ? [formatSettings(fixed)] : [])].join(', '),
+  );
 }
 
 /** The warning of a sweep that was loaded from a file, to end a caption with. */

@@ -4,7 +4,7 @@ import type { Style } from '../chart/options.js';
 import type { Plot, Recipe } from '../chart/redraw.js';
 import { annotateAbove, wrapText } from '../chart/text.js';
 import type { PlotlyPart } from '../parts.js';
-import { merged, TEXT, themed } from '../theme.js';
+import { applyTheme, deepMerge, FONT_SIZE } from '../theme.js';
 import { embedPanel } from './embed.js';
 
 /** The default size of a chart next to others, in pixels. Two fit into a cell in a window of 1280 px. */
@@ -34,7 +34,11 @@ export function drawPanels(recipes: readonly Recipe[], columns: number, style: S
     style.fontSize ??
     Math.max(
       4,
-      Math.min(TEXT, Math.floor(columnWidth / 14), Math.floor((style.height ?? Infinity) / rows.length / 10)),
+      Math.min(
+        FONT_SIZE,
+        Math.floor(columnWidth / 14),
+        Math.floor((style.height ?? Infinity) / rows.length / 10),
+      ),
     );
   const title = wrapTitle(style, fontSize, width);
   const headings = rows.map((row, i) =>
@@ -54,7 +58,7 @@ export function drawPanels(recipes: readonly Recipe[], columns: number, style: S
   const margin = { l: 0, r: 0, t: 0, b: 0, autoexpand: false };
   let whole: Plot = {
     data: [],
-    layout: themed({ width, height, margin, font: { size: fontSize }, ...drawTitle(title) }),
+    layout: applyTheme({ width, height, margin, font: { size: fontSize }, ...drawTitle(title) }),
   };
   const labels: PlotlyPart[] = [];
   let top = title.height;
@@ -78,7 +82,7 @@ export function drawPanels(recipes: readonly Recipe[], columns: number, style: S
 }
 
 function drawPanel({ draw, style }: Recipe, changes: Partial<Style>): Plot {
-  return draw(merged(style, { ...changes, title: '', hideGuess: true }) as Style);
+  return draw(deepMerge(style, { ...changes, title: '', hideGuess: true }) as Style);
 }
 
 /** Gives the charts of a row one font size, and aligns the tops and bottoms of their plot areas. */

@@ -1,11 +1,11 @@
 import { type Frame, measurePlotArea } from '../chart/frame.js';
 import { readList, readPart } from '../chart/layout.js';
 import type { Plot } from '../chart/redraw.js';
-import type { Spot } from '../geometry.js';
+import type { Point } from '../geometry.js';
 import { LEGEND_GAP, measureLegendRow } from '../line-chart/plan.js';
 import type { PlotlyPart, Size } from '../parts.js';
 import { textWidth } from '../text-width.js';
-import { merged, PAPER } from '../theme.js';
+import { deepMerge, PAPER } from '../theme.js';
 
 /** Converts a panel's paper coordinates to those of the whole figure. */
 type Transform = Readonly<Record<'x' | 'y', (position: number) => number>>;
@@ -14,7 +14,7 @@ type Transform = Readonly<Record<'x' | 'y', (position: number) => number>>;
 const formatSuffix = (index: number): string => (index === 0 ? '' : String(index + 1));
 
 /** Adds `panel` to `whole`, a plot without margins, as subplot `index` with its top left corner at `corner` (pixels). */
-export function embedPanel(whole: Plot, panel: Plot, index: number, corner: Spot): Plot {
+export function embedPanel(whole: Plot, panel: Plot, index: number, corner: Point): Plot {
   const { layout } = panel;
   const frame = layout as unknown as Frame;
   const { width, height } = whole.layout as unknown as Size;
@@ -27,7 +27,7 @@ export function embedPanel(whole: Plot, panel: Plot, index: number, corner: Spot
   const { family } = readPart(layout, 'font');
   const font = family === readPart(whole.layout, 'font').family ? {} : { family };
   const moveAxis = (name: 'x' | 'y', anchor: string): unknown =>
-    merged(
+    deepMerge(
       { tickfont: font, title: { font } },
       {
         ...readPart(layout, `${name}axis`),
@@ -67,7 +67,7 @@ export function embedPanel(whole: Plot, panel: Plot, index: number, corner: Spot
       ...whole.layout,
       [`xaxis${suffix}`]: moveAxis('x', 'y'),
       [`yaxis${suffix}`]: moveAxis('y', 'x'),
-      ...Object.fromEntries(legends.map(({ id, legend }) => [id, merged({ font }, legend)])),
+      ...Object.fromEntries(legends.map(({ id, legend }) => [id, deepMerge({ font }, legend)])),
       showlegend: firstLegend + legends.length > 0,
       annotations: [
         ...readList(whole.layout, 'annotations'),

@@ -1,7 +1,7 @@
-import type { Spot } from '../geometry.js';
+import type { Point } from '../geometry.js';
 import type { PlotlyPart } from '../parts.js';
-import { HAIRLINE, INK, PAPER, TEXT, themed } from '../theme.js';
-import { lines } from '../words.js';
+import { applyTheme, FONT_SIZE, HAIRLINE, INK, PAPER } from '../theme.js';
+import { escapeLines } from '../words.js';
 
 /** How a line looks. What looks alike and means the same is one trace, which `meta` names. */
 export interface Stroke {
@@ -24,28 +24,28 @@ export interface Mark {
 }
 
 /** A picture in px, y downwards, that is made of lines, marks and texts. */
-export class Drawing {
-  private readonly strokes = new Map<string, { stroke: Stroke; lines: (readonly Spot[])[] }>();
-  private readonly marks = new Map<string, { mark: Mark; spots: Spot[] }>();
+export class DrawingBuilder {
+  private readonly strokes = new Map<string, { stroke: Stroke; lines: (readonly Point[])[] }>();
+  private readonly marks = new Map<string, { mark: Mark; spots: Point[] }>();
   private readonly texts: PlotlyPart[] = [];
 
-  line(stroke: Stroke, ...spots: readonly Spot[]): void {
+  line(stroke: Stroke, ...spots: readonly Point[]): void {
     const key = JSON.stringify(stroke);
     const known = this.strokes.get(key) ?? { stroke, lines: [] };
     known.lines.push(spots);
     this.strokes.set(key, known);
   }
 
-  mark(mark: Mark, ...spots: readonly Spot[]): void {
+  mark(mark: Mark, ...spots: readonly Point[]): void {
     const key = JSON.stringify(mark);
     const known = this.marks.get(key) ?? { mark, spots: [] };
     known.spots.push(...spots);
     this.marks.set(key, known);
   }
 
-  text(words: string, { x, y }: Spot, colour = INK, xanchor: 'left' | 'center' | 'right' = 'center'): void {
-    const at = { text: lines(words), x, y, xref: 'x', yref: 'y', xanchor, showarrow: false };
-    this.texts.push({ ...at, font: { size: TEXT, color: colour } });
+  text(words: string, { x, y }: Point, colour = INK, xanchor: 'left' | 'center' | 'right' = 'center'): void {
+    const at = { text: escapeLines(words), x, y, xref: 'x', yref: 'y', xanchor, showarrow: false };
+    this.texts.push({ ...at, font: { size: FONT_SIZE, color: colour } });
   }
 
   /** Lines first, in the order of their first use, and marks over them. */
@@ -95,7 +95,7 @@ export class Drawing {
   }
 
   layout(width: number, height: number): PlotlyPart {
-    return themed({
+    return applyTheme({
       width,
       height,
       margin: { l: 0, r: 0, t: 0, b: 0 },

@@ -1,7 +1,7 @@
 import type { Run } from '../../engines/run.js';
-import type { Spot } from '../geometry.js';
+import type { Point } from '../geometry.js';
 import { FAINT, HAIRLINE, INK, LINE, PAPER, seriesStyle } from '../theme.js';
-import type { Drawing } from './drawing.js';
+import type { DrawingBuilder } from './drawing.js';
 
 /** Where a small run is drawn, in px, and what of it. */
 export interface SmallRun {
@@ -17,7 +17,7 @@ export interface SmallRun {
 }
 
 /** The colour of a view that two pictures have in common. */
-export const COMMON = seriesStyle(0);
+export const SHARED_VIEW = seriesStyle(0);
 
 /**
  * A run in a small place: a line for each node, time from top to bottom, an arrow for each message that arrives, a cross where one was
@@ -25,9 +25,12 @@ export const COMMON = seriesStyle(0);
  *
  * @returns the place of a node at a time
  */
-export function drawSmallRun(drawing: Drawing, given: SmallRun): (node: number, time: number) => Spot {
+export function drawSmallRun(
+  drawing: DrawingBuilder,
+  given: SmallRun,
+): (node: number, time: number) => Point {
   const { run, left, top, width, height, until, coloured } = given;
-  const place = (node: number, time: number): Spot => ({
+  const place = (node: number, time: number): Point => ({
     x: left + (width * (node + 0.5)) / run.nodes,
     y: top + (height * Math.min(time, until)) / until,
   });
@@ -35,7 +38,7 @@ export function drawSmallRun(drawing: Drawing, given: SmallRun): (node: number, 
   for (let node = 0; node < run.nodes; node++) {
     const isTraitor = run.byzantine.includes(node);
     const stroke = isColoured(node)
-      ? { meta: 'same', colour: COMMON.colour, width: 2 * LINE }
+      ? { meta: 'same', colour: SHARED_VIEW.colour, width: 2 * LINE }
       : {
           meta: 'node',
           colour: isTraitor ? FAINT : INK,
@@ -48,7 +51,7 @@ export function drawSmallRun(drawing: Drawing, given: SmallRun): (node: number, 
     if (sent >= until) continue;
     const [start, end] = [place(from, sent), place(to, arrived ?? sent + 1)];
     if (!lost && arrived !== null && arrived <= until) {
-      const colour = isColoured(to) ? COMMON.colour : INK;
+      const colour = isColoured(to) ? SHARED_VIEW.colour : INK;
       // The head ends at the line, not in it.
       const aside = 5 * Math.sign(start.x - end.x);
       drawing.line({ meta: 'arrived', colour, width: HAIRLINE, head: 13 }, start, {
@@ -69,7 +72,7 @@ export function drawSmallRun(drawing: Drawing, given: SmallRun): (node: number, 
         colour: INK,
         symbol: 'circle',
         size: 13,
-        fill: isColoured(node) ? COMMON.colour : PAPER,
+        fill: isColoured(node) ? SHARED_VIEW.colour : PAPER,
       },
       place(node, time),
     );

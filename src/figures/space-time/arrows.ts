@@ -1,11 +1,11 @@
 import type { Run, RunEvent, RunMessage } from '../../engines/run.js';
 import type { Value } from '../../model/value.js';
-import type { Spot } from '../geometry.js';
+import type { Point } from '../geometry.js';
 import type { PlotlyPart } from '../parts.js';
 import { HAIRLINE, INK, seriesStyle } from '../theme.js';
-import { messageText } from '../value-words.js';
-import { escaped, lines } from '../words.js';
-import { type Clock, clockOf } from './clock.js';
+import { describeMessage } from '../value-words.js';
+import { escapeLines, escapeMarkup } from '../words.js';
+import { type TimeAxis, timeAxisOf } from './clock.js';
 import { statesHover } from './marks.js';
 
 const LINE = 3;
@@ -19,14 +19,14 @@ export const typeOf = (message: Value): string => (message as { readonly type: s
 
 /** Where an arrow runs, in ms and nodes; and whether it was cut off at an edge of the time that is shown. */
 export interface Arrow {
-  readonly from: Spot;
-  readonly to: Spot;
+  readonly from: Point;
+  readonly to: Point;
   readonly begins?: 'before';
   readonly ends?: 'after';
 }
 
 /** One arrow for each message of a run, in their order. */
-export function arrowsOf(run: Run): Arrow[] {
+export function buildArrows(run: Run): Arrow[] {
   const delay = usualDelay(run);
   return run.messages.map((message) => {
     const from = { x: message.sent, y: message.from };
@@ -58,7 +58,7 @@ export function arrowTraces(run: Run, arrows: readonly Arrow[], type: string, i:
   const traces: PlotlyPart[] = [];
   const common = {
     type: 'scatter',
-    name: escaped(type),
+    name: escapeMarkup(type),
     legendgroup: type,
     hoverinfo: 'skip',
     cliponaxis: false,
@@ -109,7 +109,7 @@ export function legendEntry(type: string, i: number): PlotlyPart {
     type: 'scatter',
     mode: 'lines',
     meta: 'legend',
-    name: escaped(type),
+    name: escapeMarkup(type),
     legendgroup: type,
     x: [null],
     y: [null],
@@ -146,7 +146,7 @@ export function hoverTrace(
     hoverinfo: 'text',
     hovertext: run.messages.flatMap((message) =>
       places.map(() =>
-        lines([...messageHover(message, events, names, clockOf(run)), ...more(message)].join('\n')),
+        escapeLines([...messageHover(message, events, names, timeAxisOf(run)), ...more(message)].join('\n')),
       ),
     ),
   };
@@ -156,7 +156,7 @@ function messageHover(
   message: RunMessage,
   events: readonly RunEvent[],
   names: readonly string[],
-  { moment }: Clock,
+  { moment }: TimeAxis,
 ): string[] {
   const fate = message.lost
     ? `lost${message.lostAt === undefined ? '' : ` at ${moment(message.lostAt)}`}`
@@ -165,7 +165,7 @@ function messageHover(
       : `arrives at ${moment(message.arrived)}`;
   const caused = message.receivedBy === null ? undefined : events[message.receivedBy];
   return [
-    `message ${message.number}: ${messageText(message.message)}`,
+    `message ${message.number}: ${describeMessage(message.message)}`,
     `${names[message.from]} to ${names[message.to]}, sent at ${moment(message.sent)}, ${fate}`,
     ...(caused === undefined ? [] : [...statesHover(caused)]),
   ];

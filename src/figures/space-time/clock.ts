@@ -1,9 +1,9 @@
 import type { Run } from '../../engines/run.js';
 import type { PlotlyPart } from '../parts.js';
-import { counted, numeral } from '../words.js';
+import { formatNumeral, formatQuantity } from '../words.js';
 
 /** How the times of a run are told. */
-export interface Clock {
+export interface TimeAxis {
   /** Of the axis. */
   readonly title: string;
   /** `3 ms`, `step 4`. */
@@ -16,21 +16,21 @@ export interface Clock {
   ticks(from: number, to: number): PlotlyPart;
 }
 
-const MILLISECONDS: Clock = {
+const MILLISECONDS: TimeAxis = {
   title: 'Time (ms)',
-  moment: (time) => `${numeral(time)} ms`,
-  span: (from, to) => `${numeral(from)} to ${numeral(to)} ms`,
-  length: (last) => `${numeral(last)} ms`,
+  moment: (time) => `${formatNumeral(time)} ms`,
+  span: (from, to) => `${formatNumeral(from)} to ${formatNumeral(to)} ms`,
+  length: (last) => `${formatNumeral(last)} ms`,
   // With few ms, a tick at each.
   ticks: (from, to) => (to - from <= 12 ? { tickmode: 'linear', tick0: 0, dtick: 1 } : {}),
 };
 
 /** Steps count from 1, as `explain` numbers them; their times count from 0. */
-const STEPS: Clock = {
+const STEPS: TimeAxis = {
   title: 'Step',
-  moment: (time) => `step ${numeral(time + 1)}`,
-  span: (from, to) => `step ${numeral(from + 1)} to step ${numeral(to + 1)}`,
-  length: (last) => counted(last + 1, 'step'),
+  moment: (time) => `step ${formatNumeral(time + 1)}`,
+  span: (from, to) => `step ${formatNumeral(from + 1)} to step ${formatNumeral(to + 1)}`,
+  length: (last) => formatQuantity(last + 1, 'step'),
   ticks(from, to) {
     const apart = [1, 2, 5, 10, 20, 50, 100].find((gap) => to - from <= 18 * gap) ?? 1000;
     const first = Math.ceil((from + 1) / apart) * apart;
@@ -43,7 +43,7 @@ const STEPS: Clock = {
 /** Whether it is a run that exploring found: it has no ms. */
 export const isExplored = ({ seed }: Run): boolean => seed === 'explore';
 
-export const clockOf = (run: Run): Clock => (isExplored(run) ? STEPS : MILLISECONDS);
+export const timeAxisOf = (run: Run): TimeAxis => (isExplored(run) ? STEPS : MILLISECONDS);
 
 /** The times of what is not a run itself, such as a history. */
-export const clockIn = (unit: string): Clock => (unit === 'steps' ? STEPS : MILLISECONDS);
+export const timeAxisFor = (unit: string): TimeAxis => (unit === 'steps' ? STEPS : MILLISECONDS);

@@ -1,10 +1,10 @@
 import type { Run, RunMessage } from '../../engines/run.js';
-import type { Spot } from '../geometry.js';
+import type { Point } from '../geometry.js';
 import type { PlotlyPart } from '../parts.js';
 import { type CutStyle, cutStyle } from '../theme.js';
 import type { Arrow } from './arrows.js';
-import { type Passages, timeAt } from './cut-lines.js';
-import type { JudgedCut } from './cuts.js';
+import { type CutTimes, timeAt } from './cut-lines.js';
+import type { AnalysedCut } from './cuts.js';
 
 /** Across, in px. */
 const BAND = 14;
@@ -21,17 +21,17 @@ const BEAD = 30;
 export function cutBands(
   run: Run,
   arrows: readonly Arrow[],
-  cuts: readonly JudgedCut[],
-  passages: Passages,
-  px: (spot: Spot) => Spot,
+  cuts: readonly AnalysedCut[],
+  passages: CutTimes,
+  px: (spot: Point) => Point,
 ): PlotlyPart[] {
-  const band = (meta: string, over: (cut: JudgedCut) => readonly RunMessage[], { tint }: CutStyle) => {
+  const band = (meta: string, over: (cut: AnalysedCut) => readonly RunMessage[], { tint }: CutStyle) => {
     const under = cuts.flatMap((cut, i) => {
       const messages = new Set(over(cut));
       const those = arrows.filter((_, j) => messages.has(run.messages[j] as RunMessage));
       return cuts.length === 1
         ? those
-        : those.flatMap((arrow) => partAt(arrow, passages[i] as Passages[number], px));
+        : those.flatMap((arrow) => partAt(arrow, passages[i] as CutTimes[number], px));
     });
     if (under.length === 0) return [];
     return [
@@ -61,11 +61,11 @@ export function cutBands(
 function partAt(
   arrow: Arrow,
   passages: readonly number[],
-  px: (spot: Spot) => Spot,
+  px: (spot: Point) => Point,
 ): Pick<Arrow, 'from' | 'to'>[] {
   const { from, to, begins, ends } = arrow;
-  const at = (t: number): Spot => ({ x: from.x + t * (to.x - from.x), y: from.y + t * (to.y - from.y) });
-  const beside = ({ x, y }: Spot) => x < timeAt(passages, y);
+  const at = (t: number): Point => ({ x: from.x + t * (to.x - from.x), y: from.y + t * (to.y - from.y) });
+  const beside = ({ x, y }: Point) => x < timeAt(passages, y);
   const step = 1 / 256;
   const steps = Array.from({ length: 256 }, (_, i) => i * step);
   const meets = steps.find((t) => beside(at(t)) !== beside(at(t + step)));

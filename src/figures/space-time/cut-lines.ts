@@ -1,9 +1,9 @@
 import type { Run } from '../../engines/run.js';
-import type { Spot } from '../geometry.js';
+import type { Point } from '../geometry.js';
 import type { PlotlyPart } from '../parts.js';
 import { type CutStyle, cutStyle } from '../theme.js';
-import { escaped, lines } from '../words.js';
-import type { JudgedCut } from './cuts.js';
+import { escapeLines, escapeMarkup } from '../words.js';
+import type { AnalysedCut } from './cuts.js';
 
 /*
  * A cut as a line from above the first node's line to below the last one's. Where it comes to a node's line it is upright:
@@ -15,7 +15,7 @@ const LINE = 4;
 const PIECES = 32;
 
 /** For each cut and each node the time at which the one passes the line of the other. */
-export type Passages = readonly (readonly number[])[];
+export type CutTimes = readonly (readonly number[])[];
 
 /**
  * Where cuts pass the nodes' lines: at their times, where they have some. Else in the middle between a node's last event before the cut and its first one after it.
@@ -26,13 +26,13 @@ export type Passages = readonly (readonly number[])[];
  * @param from when the lines of nodes begin, a little before the first event
  * @param to when they end, a little after the last
  */
-export function passagesOf(run: Run, cuts: readonly JudgedCut[], from: number, to: number): Passages {
+export function computeCutTimes(run: Run, cuts: readonly AnalysedCut[], from: number, to: number): CutTimes {
   return betweenEvents(run, cuts, from, to).map(
     (times, i) => cuts[i]?.at?.map((ms) => Math.min(ms ?? to, to)) ?? times,
   );
 }
 
-function betweenEvents(run: Run, cuts: readonly JudgedCut[], from: number, to: number): Passages {
+function betweenEvents(run: Run, cuts: readonly AnalysedCut[], from: number, to: number): CutTimes {
   const gaps = cuts.map(({ cut }) =>
     cut.map((place, node): readonly [number, number] => {
       const own = run.events.filter((event) => event.node === node);
@@ -73,7 +73,7 @@ export function timeAt(passages: readonly number[], y: number): number {
  * @param above how far it begins above the first node's line
  * @param below how far it ends below the last one's
  */
-export function lineOf(passages: readonly number[], above: number, below: number): Spot[] {
+export function buildCutLine(passages: readonly number[], above: number, below: number): Point[] {
   const last = passages.length - 1;
   const between = Array.from({ length: last * PIECES + 1 }, (_, i) => i / PIECES);
   return [-above, ...between, last + below].map((y) => ({ x: timeAt(passages, y), y }));
@@ -81,22 +81,22 @@ export function lineOf(passages: readonly number[], above: number, below: number
 
 /** The lines of cuts, each with its words for who points at it. */
 export function cutTraces(
-  cuts: readonly JudgedCut[],
-  drawn: readonly (readonly Spot[])[],
+  cuts: readonly AnalysedCut[],
+  drawn: readonly (readonly Point[])[],
   words: readonly string[],
 ): PlotlyPart[] {
   return cuts.map((cut, i) => {
     const { colour, dash } = styleOf(cut);
-    const spots = drawn[i] as readonly Spot[];
+    const spots = drawn[i] as readonly Point[];
     return {
       type: 'scatter',
       mode: 'lines',
       meta: 'cut line',
-      name: escaped(cut.name),
+      name: escapeMarkup(cut.name),
       showlegend: false,
       hoverinfo: 'text',
       // A box under the pointer is no wider than the page.
-      hovertext: lines((words[i] as string).replace(/([:;.]) /g, '$1\n')),
+      hovertext: escapeLines((words[i] as string).replace(/([:;.]) /g, '$1\n')),
       x: spots.map(({ x }) => x),
       y: spots.map(({ y }) => y),
       // Else plotly would leave out points, and the line would have corners.
@@ -105,4 +105,4 @@ export function cutTraces(
   });
 }
 
-export const styleOf = ({ orphans }: JudgedCut): CutStyle => cutStyle(orphans.length === 0);
+export const styleOf = ({ orphans }: AnalysedCut): CutStyle => cutStyle(orphans.length === 0);

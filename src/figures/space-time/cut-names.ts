@@ -1,4 +1,4 @@
-import { type Box, boxesMeet } from '../geometry.js';
+import { type Box, boxesOverlap } from '../geometry.js';
 import { textWidth } from '../text-width.js';
 
 /** The end of a cut's line: what is to stand there, and where it is, in px; null where it is not in the picture. */
@@ -14,7 +14,7 @@ export interface CutEnd {
  *
  * @param room from left to right, and the middle of the row for names at the top and at the bottom, in px
  */
-export function placeNames(
+export function placeCutLabels(
   ends: readonly CutEnd[],
   room: {
     readonly left: number;
@@ -47,7 +47,7 @@ export function placeNames(
         (box) =>
           box.x - width / 2 >= room.left &&
           box.x + width / 2 <= room.right &&
-          !placed.some((other) => boxesMeet({ ...box, width: width + 16 }, other)),
+          !placed.some((other) => boxesOverlap({ ...box, width: width + 16 }, other)),
       );
     if (found !== undefined) placed.push(found);
     return found ?? null;

@@ -1,19 +1,19 @@
 import type { RunMessage } from '../../engines/run.js';
 import type { Value } from '../../model/value.js';
 import { cutStyle } from '../theme.js';
-import { capital } from '../words.js';
-import type { JudgedCut } from './cuts.js';
+import { capitalize } from '../words.js';
+import type { AnalysedCut } from './cuts.js';
 
 /** At most this many messages are named one by one. */
 const MOST = 4;
 
 /** What stands at the end of a cut's line: that it is not consistent is told by more than its colour. */
-export const cutLabel = ({ name, orphans }: JudgedCut): string =>
+export const cutLabel = ({ name, orphans }: AnalysedCut): string =>
   orphans.length === 0 ? name : `${name}: not consistent`;
 
 /** A cut in words: whether it is consistent, and which messages go over it. */
-export function cutWords(
-  { name, channel, orphans }: JudgedCut,
+export function describeCut(
+  { name, channel, orphans }: AnalysedCut,
   names: readonly string[],
   label: (message: Value) => string,
 ): string {
@@ -31,18 +31,18 @@ export function cutWords(
   );
   const inChannels = channel.length === 0 ? 'no message is in a channel.' : `in the channels: ${held}.`;
   if (orphans.length === 0) {
-    return `The cut “${name}” is consistent: no message is received before it and sent after it. ${capital(inChannels)}`;
+    return `The cut “${name}” is consistent: no message is received before it and sent after it. ${capitalize(inChannels)}`;
   }
   const wrong = told(
     orphans,
     ({ message, from, to }) =>
       `${names[to]} has received ${called(message)} from ${names[from]}, who has not sent it yet`,
   );
-  return `The cut “${name}” is not consistent: ${wrong}. ${capital(inChannels)}`;
+  return `The cut “${name}” is not consistent: ${wrong}. ${capitalize(inChannels)}`;
 }
 
 /** What the lines of cuts and the bands under arrows mean. */
-export function cutKeys(cuts: readonly JudgedCut[]): string[] {
+export function cutKeys(cuts: readonly AnalysedCut[]): string[] {
   const [right, wrong] = [cutStyle(true).called, cutStyle(false).called];
   const keys = [
     [`solid ${right} line: a consistent cut`, cuts.some(({ orphans }) => orphans.length === 0)],
@@ -54,11 +54,11 @@ export function cutKeys(cuts: readonly JudgedCut[]): string[] {
     ],
   ] as const;
   const shown = keys.flatMap(([key, isShown]) => (isShown ? [key] : []));
-  return shown.length === 0 ? [] : [`${capital(shown.join(', '))}.`];
+  return shown.length === 0 ? [] : [`${capitalize(shown.join(', '))}.`];
 }
 
 /** What is said of a message to who points at its arrow, a line for each cut that it goes over. */
-export const messageAtCuts = (cuts: readonly JudgedCut[], message: RunMessage): string[] =>
+export const messageAtCuts = (cuts: readonly AnalysedCut[], message: RunMessage): string[] =>
   cuts.flatMap(({ name, channel, orphans }) => [
     ...(channel.includes(message) ? [`in the channel at the cut “${name}”`] : []),
     ...(orphans.includes(message) ? [`received before the cut “${name}”, but sent after it`] : []),

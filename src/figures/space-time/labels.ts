@@ -1,11 +1,11 @@
 import {
   type Box,
-  boxesMeet,
+  boxesOverlap,
   distanceTo,
   isWithin,
+  type Point,
   type Region,
   type Segment,
-  type Spot,
 } from '../geometry.js';
 import { textWidth } from '../text-width.js';
 
@@ -20,14 +20,14 @@ export interface ArrowText {
 /** A mark that wants its text beside it. */
 export interface MarkText {
   readonly text: string;
-  readonly at: Spot;
+  readonly at: Point;
 }
 
 /** What labels must keep off. */
 export interface Scene extends Region {
   readonly size: number;
   readonly nodeLines: readonly Segment[];
-  readonly marks: readonly Spot[];
+  readonly marks: readonly Point[];
 }
 
 /** From an arrow to the nearest edge of its text. */
@@ -53,7 +53,7 @@ export function placeTexts(
   const lines = arrows.map(({ arrow }) => arrow);
   const free = (box: Box, own: number, room: number): boolean =>
     isWithin(box, scene) &&
-    !placed.some((other) => boxesMeet(grown(box, 3), other)) &&
+    !placed.some((other) => boxesOverlap(grown(box, 3), other)) &&
     lines.every((line, i) => distanceTo(box, line, room) >= (i === own ? GAP - 1 : room)) &&
     scene.nodeLines.every((line) => distanceTo(box, line, 2) >= 2);
   const clearOfMarks = (box: Box): boolean =>

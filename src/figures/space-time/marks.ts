@@ -1,11 +1,11 @@
 import type { Run, RunEvent } from '../../engines/run.js';
 import type { Value } from '../../model/value.js';
-import type { Spot } from '../geometry.js';
+import type { Point } from '../geometry.js';
 import type { PlotlyPart } from '../parts.js';
 import { FAINT, HAIRLINE, INK, PAPER } from '../theme.js';
-import { changes, messageText, valueText } from '../value-words.js';
-import { lines } from '../words.js';
-import { clockOf } from './clock.js';
+import { describeChanges, describeMessage, describeValue } from '../value-words.js';
+import { escapeLines } from '../words.js';
+import { timeAxisOf } from './clock.js';
 
 const DOT = 9;
 const MARK = 20;
@@ -13,14 +13,14 @@ const MARK = 20;
 const TRAITOR = '#8c1c13';
 
 /** A mark on a node's line: all that happened there at that time. */
-export interface Mark extends Spot {
+export interface Mark extends Point {
   readonly kind: 'dot' | 'still' | 'timer' | 'toss' | 'crash' | 'recover' | 'decision';
   readonly text: string | null;
   readonly hover: string;
 }
 
-export function marksOf(run: Run): Mark[] {
-  const { moment } = clockOf(run);
+export function buildMarks(run: Run): Mark[] {
+  const { moment } = timeAxisOf(run);
   const together = new Map<string, RunEvent[]>();
   for (const event of run.events) {
     const key = `${event.node} ${event.time}`;
@@ -37,10 +37,10 @@ export function marksOf(run: Run): Mark[] {
     if (of('crash') !== undefined) return mark('crash', 'crashes');
     if (of('recover') !== undefined) return mark('recover', 'recovers');
     if (decided !== undefined)
-      return mark('decision', short(`decides ${valueText(decided.decided as Value)}`));
+      return mark('decision', short(`decides ${describeValue(decided.decided as Value)}`));
     if (timer !== undefined) return mark('timer', short(timer.name ?? 'timer'));
     if (toss !== undefined) return mark('toss', short(`${toss.name} ${toss.face}`));
-    const changed = events.some(({ before, after }) => changes(before, after).length > 0);
+    const changed = events.some(({ before, after }) => describeChanges(before, after).length > 0);
     return mark(changed ? 'dot' : 'still', null);
   });
 }
@@ -51,7 +51,7 @@ function eventHover(event: RunEvent, moment: string): string {
   const { kind, message, name, face, before, after, decided } = event;
   const what =
     kind === 'message'
-      ? `gets ${messageText(message as Value)}`
+      ? `gets ${describeMessage(message as Value)}`
       : kind === 'timer'
         ? `timer ${name}`
         : kind === 'toss'
@@ -60,7 +60,7 @@ function eventHover(event: RunEvent, moment: string): string {
   const states =
     before === null
       ? [kind === 'crash' ? 'not started' : hoverText(after)]
-      : changes(before, after).length > 0
+      : describeChanges(before, after).length > 0
         ? statesHover(event)
         : ['no change'];
   return [
@@ -77,7 +77,7 @@ export function statesHover({ before, after }: RunEvent): string[] {
 
 /** A box under the pointer is no wider than the page. */
 function hoverText(value: Value): string {
-  const text = valueText(value);
+  const text = describeValue(value);
   return text.length > 110 ? `${text.slice(0, 109)}…` : text;
 }
 
@@ -107,7 +107,7 @@ export function markTraces(marks: readonly Mark[]): PlotlyPart[] {
         y: those.map(({ y }) => y),
         marker: { opacity: 1, ...SYMBOLS[kind] },
         hoverinfo: 'text',
-        hovertext: those.map(({ hover }) => lines(hover)),
+        hovertext: those.map(({ hover }) => escapeLines(hover)),
       },
     ];
   });

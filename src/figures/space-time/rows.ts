@@ -1,14 +1,14 @@
 import type { Run } from '../../engines/run.js';
 import type { Value } from '../../model/value.js';
 import type { Row } from '../parts.js';
-import type { JudgedCut } from './cuts.js';
+import type { AnalysedCut } from './cuts.js';
 
 /**
  * The events and messages of a run, for a file; and for each cut and node when the node's first event after it happens.
  *
  * @param all the events of the whole run
  */
-export function rowsOf(run: Run, all: Run['events'], cuts: readonly JudgedCut[]): Row[] {
+export function tabulateRun(run: Run, all: Run['events'], cuts: readonly AnalysedCut[]): Row[] {
   const text = (value: Value | undefined): string | null =>
     value === undefined ? null : JSON.stringify(value);
   const events = run.events.map((event) => ({

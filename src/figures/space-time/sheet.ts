@@ -1,16 +1,16 @@
 import type { Run } from '../../engines/run.js';
 import type { Value } from '../../model/value.js';
-import type { Box, Segment, Spot } from '../geometry.js';
+import type { Box, Point, Segment } from '../geometry.js';
 import type { PlotlyPart } from '../parts.js';
 import { textWidth } from '../text-width.js';
-import { FAINT, HAIRLINE, PAPER, TEXT, themed, WIDTH } from '../theme.js';
-import { escaped } from '../words.js';
+import { applyTheme, FAINT, FONT_SIZE, HAIRLINE, PAPER, WIDTH } from '../theme.js';
+import { escapeMarkup } from '../words.js';
 import type { Arrow } from './arrows.js';
-import { clockOf } from './clock.js';
-import { beforeAll, type JudgedCut } from './cuts.js';
+import { timeAxisOf } from './clock.js';
+import { type AnalysedCut, countLeadingCuts } from './cuts.js';
 import type { Scene } from './labels.js';
 import type { Mark } from './marks.js';
-import type { Window } from './window.js';
+import type { TimeWindow } from './window.js';
 
 /** A cell of JupyterLab in a window of 1280 px is 848 px wide: what is wider has to be scrolled. */
 const WIDEST = 840;
@@ -18,7 +18,7 @@ const WIDEST = 840;
 const ROW = 26;
 
 /** Where ms and nodes lie on the picture, in px. */
-export class Sheet {
+export class PixelLayout {
   /** The time at which the node lines end. */
   readonly end: number;
   /** The time at which they begin. */
@@ -39,20 +39,20 @@ export class Sheet {
   private readonly bottom = 70;
 
   constructor(
-    window: Window,
+    window: TimeWindow,
     names: readonly string[],
     label: (message: Value) => string,
-    cuts: readonly JudgedCut[],
+    cuts: readonly AnalysedCut[],
   ) {
     const { run, arrows, from, to, endsEarly } = window;
     const times = [...run.events.map(({ time }) => time), ...arrows.map(({ to: head }) => head.x)];
     this.from = from;
     this.span = to - from;
-    this.start = from - 0.03 * (from > 0 ? 1 : Math.max(1, beforeAll(run, cuts))) * this.span;
+    this.start = from - 0.03 * (from > 0 ? 1 : Math.max(1, countLeadingCuts(run, cuts))) * this.span;
     // Where the picture ends before the run does, so do its lines.
     this.end = endsEarly ? to : to + 0.06 * this.span;
     const labels = names.map((name, node) =>
-      textWidth(name + (run.byzantine.includes(node) ? ' (traitor)' : ''), TEXT),
+      textWidth(name + (run.byzantine.includes(node) ? ' (traitor)' : ''), FONT_SIZE),
     );
     // A traitor's mark stands at the start of its line, and needs room beside the name.
     this.left = Math.ceil(Math.max(...labels)) + (run.byzantine.length > 0 ? 26 : 18);
@@ -68,7 +68,7 @@ export class Sheet {
     this.height = this.top + this.spacing * (run.nodes - 1) + this.foot + this.bottom;
   }
 
-  px({ x, y }: Spot): Spot {
+  px({ x, y }: Point): Point {
     return {
       x: this.left + ((x - this.start) / (this.end - this.start)) * this.plotWidth,
       y: this.top + y * this.spacing,
@@ -100,14 +100,14 @@ export class Sheet {
     run: Run,
     arrows: readonly Arrow[],
     marks: readonly Mark[],
-    lines: readonly (readonly Spot[])[],
+    lines: readonly (readonly Point[])[],
   ): Scene {
     const nodeLines = Array.from(
       { length: run.nodes },
       (_, y): Segment => [this.px({ x: this.from, y }), this.px({ x: this.end, y })],
     );
     const pieces = lines.flatMap((line) =>
-      line.slice(1).map((to, i): Segment => [this.px(line[i] as Spot), this.px(to)]),
+      line.slice(1).map((to, i): Segment => [this.px(line[i] as Point), this.px(to)]),
     );
     const crosses = arrows
       .filter(({ ends }, i) => ends === undefined && run.messages[i]?.arrived === null)
@@ -117,7 +117,7 @@ export class Sheet {
       top: 4 + this.rows.top,
       right: this.width - 4,
       bottom: this.height - this.bottom - 6 - this.rows.bottom,
-      size: TEXT,
+      size: FONT_SIZE,
       nodeLines: [...nodeLines, ...pieces],
       marks: [...marks.map((mark) => this.px(mark)), ...crosses],
     };
@@ -126,7 +126,7 @@ export class Sheet {
   /** Words on the picture; over an arrow they need paper of their own. */
   text({ x, y, angle }: Box, text: string, colour: string, over = false): PlotlyPart {
     return {
-      text: escaped(text),
+      text: escapeMarkup(text),
       showarrow: false,
       xref: 'x',
       yref: 'y',
@@ -135,13 +135,13 @@ export class Sheet {
       xanchor: 'center',
       yanchor: 'middle',
       textangle: Math.round((angle * 180_000) / Math.PI) / 1000,
-      font: { size: TEXT, color: colour },
+      font: { size: FONT_SIZE, color: colour },
       ...(over ? { bgcolor: PAPER } : {}),
     };
   }
 
   /** Faint lines where the picture is cut out of the run. */
-  edges({ from, to, endsEarly }: Window): PlotlyPart[] {
+  edges({ from, to, endsEarly }: TimeWindow): PlotlyPart[] {
     return [...(from > 0 ? [from] : []), ...(endsEarly ? [to] : [])].map((x) => ({
       type: 'line',
       layer: 'below',
@@ -167,12 +167,12 @@ export class Sheet {
     shapes: PlotlyPart[],
     legend: readonly string[],
   ): PlotlyPart {
-    const entries = legend.reduce((sum, type) => sum + textWidth(type, TEXT) + 62, 0);
+    const entries = legend.reduce((sum, type) => sum + textWidth(type, FONT_SIZE) + 62, 0);
     const above = 30 * Math.ceil(entries / this.plotWidth);
-    const clock = clockOf(run);
+    const clock = timeAxisOf(run);
     const low = -this.top / this.spacing;
     const high = run.nodes - 1 + this.foot / this.spacing;
-    return themed({
+    return applyTheme({
       width: this.width,
       height: this.height + above,
       margin: { l: this.left, r: this.right, t: above, b: this.bottom },
@@ -193,7 +193,7 @@ export class Sheet {
         tickmode: 'array',
         tickvals: names.map((_, node) => node),
         ticktext: names.map(
-          (name, node) => `${escaped(name)}${run.byzantine.includes(node) ? ' (traitor) ' : ''} `,
+          (name, node) => `${escapeMarkup(name)}${run.byzantine.includes(node) ? ' (traitor) ' : ''} `,
         ),
       },
       annotations,
@@ -204,7 +204,7 @@ export class Sheet {
 
 /** From one node's line to the next: two are far enough apart for an arrow's text, many are close. */
 function spacingOf({ nodes, messages }: Run, label: (message: Value) => string): number {
-  const longest = Math.max(0, ...messages.map(({ message }) => textWidth(label(message), TEXT)));
+  const longest = Math.max(0, ...messages.map(({ message }) => textWidth(label(message), FONT_SIZE)));
   if (nodes <= 3) return Math.min(210, Math.max(nodes === 3 ? 110 : 130, longest + 50));
   return nodes <= 6 ? 84 : Math.min(60, Math.max(30, 840 / nodes));
 }

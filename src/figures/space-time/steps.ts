@@ -1,12 +1,12 @@
 import type { Run, RunMessage } from '../../engines/run.js';
 import type { Value } from '../../model/value.js';
-import type { Spot } from '../geometry.js';
+import type { Point } from '../geometry.js';
 import type { PlotlyPart } from '../parts.js';
-import { type Sentence, sentencesOf } from '../sentences.js';
+import { narrateRun, type Sentence } from '../sentences.js';
 import { textWidth } from '../text-width.js';
 import { INK, PAPER } from '../theme.js';
-import { counted, escaped } from '../words.js';
-import type { Window } from './window.js';
+import { escapeMarkup, formatQuantity } from '../words.js';
+import type { TimeWindow } from './window.js';
 
 /*
  * A slider under the live plot that steps through what happens. Plotly's frames would hold the whole picture once for
@@ -33,20 +33,20 @@ interface Stops {
 }
 
 /** One step: its sentence, and where in the picture it happens (ms and nodes). */
-interface Stop extends Spot {
+interface Stop extends Point {
   readonly sentence: Sentence;
 }
 
 /** The steps of a window's run: those that a sentence tells, each at its node, or at the end of its message's arrow. */
-export function stopsOf(
+export function listSliderSteps(
   run: Run,
-  window: Window,
+  window: TimeWindow,
   names: readonly string[],
   told: (message: Value) => string,
 ): Stops {
   const { run: part, arrows, from, to } = window;
   const ends = new Map(part.messages.map((message, i) => [message, arrows[i]?.to]));
-  const all = sentencesOf(run, names, told);
+  const all = narrateRun(run, names, told);
   const isIn = ({ time }: Sentence) => time >= from && time <= to;
   return {
     first: all.findIndex(isIn) + 1,
@@ -59,7 +59,7 @@ export function stopsOf(
 }
 
 /** The unseen curtain: an annotation, as nothing else in plotly comes to lie over the texts of arrows. */
-export function curtain(layout: { readonly width: number; readonly height: number }): PlotlyPart {
+export function createCurtain(layout: { readonly width: number; readonly height: number }): PlotlyPart {
   return {
     visible: false,
     name: 'curtain',
@@ -81,7 +81,7 @@ export function curtain(layout: { readonly width: number; readonly height: numbe
 }
 
 /** The unseen ring. */
-export function ring(): PlotlyPart {
+export function createRing(): PlotlyPart {
   return {
     visible: false,
     name: 'ring',
@@ -103,7 +103,7 @@ export function ring(): PlotlyPart {
  *
  * @param layout with the curtain as its last annotation, and the ring as its last shape
  */
-export function stepping({ stops, first }: Stops, layout: PlotlyPart): PlotlyPart | undefined {
+export function createStepSlider({ stops, first }: Stops, layout: PlotlyPart): PlotlyPart | undefined {
   if (stops.length < 2 || stops.length > MOST_STEPS) return undefined;
   const { width, height, margin } = layout as { width: number; height: number; margin: Margin };
   const over = `annotations[${(layout.annotations as unknown[]).length - 1}]`;
@@ -111,12 +111,12 @@ export function stepping({ stops, first }: Stops, layout: PlotlyPart): PlotlyPar
   const room = width - margin.l - margin.r;
   const sentences = [
     ...stops.map(({ sentence }, i) => `${first + i}. ${sentence.text}`),
-    `Move the slider to go through this run, step by step: ${counted(stops.length, 'step')}.`,
+    `Move the slider to go through this run, step by step: ${formatQuantity(stops.length, 'step')}.`,
   ].map((text) => wrapped(text, room));
   const lines = Math.max(...sentences.map(({ length }) => length));
   // All have as many lines, since plotly shifts a title by their number.
   const texts = sentences.map((made) =>
-    Array.from({ length: lines }, (_, i) => escaped(made[i] ?? '\u00a0')).join('<br>'),
+    Array.from({ length: lines }, (_, i) => escapeMarkup(made[i] ?? '\u00a0')).join('<br>'),
   );
   const all = texts.at(-1);
   const steps = stops.map(({ sentence, x, y }, i) => ({

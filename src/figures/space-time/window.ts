@@ -1,12 +1,12 @@
 import type { Run } from '../../engines/run.js';
-import { finiteNumber, numberAbove } from '../../model/check.js';
+import { checkNumber, checkNumberAbove } from '../../model/check.js';
 import { ArgumentError } from '../../model/errors.js';
-import type { Spot } from '../geometry.js';
-import { numeral } from '../words.js';
+import type { Point } from '../geometry.js';
+import { formatNumeral } from '../words.js';
 import type { Arrow } from './arrows.js';
 
 /** What is shown of a run: from when to when, and what happens then. Times in ms. */
-export interface Window {
+export interface TimeWindow {
   readonly from: number;
   readonly to: number;
   /** Whether it is not the whole run. */
@@ -26,20 +26,20 @@ export interface Window {
  *
  * @throws ArgumentError where these are no times, or nothing is left to show
  */
-export function windowOf(run: Run, arrows: readonly Arrow[], from?: number, to?: number): Window {
+export function selectWindow(run: Run, arrows: readonly Arrow[], from?: number, to?: number): TimeWindow {
   const { stoppedAt } = run;
   const times = [...run.events.map(({ time }) => time), ...run.messages.map(({ lostAt = 0 }) => lostAt)];
   const length = stoppedAt ?? times.reduce((last, time) => Math.max(last, time), 0);
   // A message that was lost, or is still under way, may reach further, but not beyond the time when all was stopped.
   const end = stoppedAt ?? arrows.reduce((last, arrow) => Math.max(last, arrow.to.x), length);
   const latest = end > 0 ? end : 1;
-  const first = finiteNumber('from of spaceTime', from ?? 0, 0);
+  const first = checkNumber('from of spaceTime', from ?? 0, 0);
   if (first >= latest) {
     throw new ArgumentError(
-      `from of spaceTime is ${numeral(first)} ms, but the run ends at ${numeral(latest)} ms: nothing is left to show.`,
+      `from of spaceTime is ${formatNumeral(first)} ms, but the run ends at ${formatNumeral(latest)} ms: nothing is left to show.`,
     );
   }
-  const last = Math.min(numberAbove('to of spaceTime', to ?? latest, first), latest);
+  const last = Math.min(checkNumberAbove('to of spaceTime', to ?? latest, first), latest);
   const isPart = last < latest || first > 0;
   const endsEarly = last < latest || stoppedAt !== undefined;
   const all = { from: first, to: last, length, endsEarly, isPart };
@@ -62,7 +62,7 @@ export function windowOf(run: Run, arrows: readonly Arrow[], from?: number, to?:
 /** What of an arrow lies between two times; null where nothing does. */
 function cut({ from, to }: Arrow, first: number, last: number): Arrow | null {
   if (to.x <= first || from.x >= last) return null;
-  const at = (x: number): Spot => ({
+  const at = (x: number): Point => ({
     x,
     y: from.y + ((x - from.x) / (to.x - from.x)) * (to.y - from.y),
   });

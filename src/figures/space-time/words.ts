@@ -1,23 +1,23 @@
 import type { RunMessage } from '../../engines/run.js';
-import { listed } from '../../model/listed.js';
+import { formatList } from '../../model/listed.js';
 import type { Value } from '../../model/value.js';
-import { valueText } from '../value-words.js';
-import { counted, numeral, settings } from '../words.js';
-import { clockOf, isExplored } from './clock.js';
+import { describeValue } from '../value-words.js';
+import { formatNumeral, formatQuantity, formatSettings } from '../words.js';
+import { isExplored, timeAxisOf } from './clock.js';
 import type { Mark } from './marks.js';
-import type { Window } from './window.js';
+import type { TimeWindow } from './window.js';
 
 /** At most this many of a kind are named one by one. */
 const MOST = 4;
 
 /** A space-time diagram in two sentences: what it shows, and what happens in it. */
 export function spaceTimeAlt(
-  window: Window,
+  window: TimeWindow,
   names: readonly string[],
   label: (message: Value) => string,
 ): string {
   const { run, isPart, length } = window;
-  const clock = clockOf(run);
+  const clock = timeAxisOf(run);
   const lost = run.messages.filter((message) => message.lost);
   const fates = [
     lost.length === 0
@@ -26,7 +26,7 @@ export function spaceTimeAlt(
         : 'no message is sent'
       : `${lostWords(lost.length, run.messages.length)}${
           lost.length <= MOST
-            ? ` (${listed(lost.map(({ message, from, to }) => `${label(message)} from ${names[from]} to ${names[to]}`.trim()))})`
+            ? ` (${formatList(lost.map(({ message, from, to }) => `${label(message)} from ${names[from]} to ${names[to]}`.trim()))})`
             : ''
         }`,
   ];
@@ -34,7 +34,7 @@ export function spaceTimeAlt(
     const those = run.events.filter((event) => event.kind === kind);
     return those.length === 0
       ? []
-      : [listed(those.map(({ node, time }) => `${names[node]} ${word} at ${clock.moment(time)}`))];
+      : [formatList(those.map(({ node, time }) => `${names[node]} ${word} at ${clock.moment(time)}`))];
   };
   const timers = run.events.filter(({ kind }) => kind === 'timer').length;
   const decided = run.events.filter((event) => event.decided !== undefined);
@@ -44,10 +44,10 @@ export function spaceTimeAlt(
       : decided.length > MOST
         ? [`${decided.length} nodes decide`]
         : [
-            listed(
+            formatList(
               decided.map(
                 ({ node, time, decided: value }) =>
-                  `${names[node]} decides ${valueText(value as Value)} at ${clock.moment(time)}`,
+                  `${names[node]} decides ${describeValue(value as Value)} at ${clock.moment(time)}`,
               ),
             ),
           ];
@@ -56,35 +56,39 @@ export function spaceTimeAlt(
     ...fates,
     ...happened('crash', 'crashes'),
     ...happened('recover', 'recovers'),
-    ...(timers > 0 ? [`${counted(timers, 'timer')} run${timers === 1 ? 's' : ''} out`] : []),
+    ...(timers > 0 ? [`${formatQuantity(timers, 'timer')} run${timers === 1 ? 's' : ''} out`] : []),
     ...decisions,
-    ...(held.length > 0 ? [`outcome: ${listed(held)}`] : []),
+    ...(held.length > 0 ? [`outcome: ${formatList(held)}`] : []),
   ].join('; ');
   const cut = cutArrows(window);
-  const edges = cut > 0 ? `, ${numeral(cut)} of them cut off at the edges` : '';
+  const edges = cut > 0 ? `, ${formatNumeral(cut)} of them cut off at the edges` : '';
   const traitors =
     run.byzantine.length === 0
       ? ''
-      : `, ${listed(run.byzantine.map((node) => String(names[node])))} a traitor`;
+      : `, ${formatList(run.byzantine.map((node) => String(names[node])))} a traitor`;
   return (
-    `Space-time diagram of a run of ${run.system}: a line for each of ${counted(run.nodes, 'node')}${traitors}, time from left to ` +
-    `right from ${isPart ? partWords(window) : clock.span(0, length)}, ${counted(run.messages.length, 'message')} as arrows${edges}. ` +
+    `Space-time diagram of a run of ${run.system}: a line for each of ${formatQuantity(run.nodes, 'node')}${traitors}, time from left to ` +
+    `right from ${isPart ? partWords(window) : clock.span(0, length)}, ${formatQuantity(run.messages.length, 'message')} as arrows${edges}. ` +
     `${happenings.charAt(0).toUpperCase()}${happenings.slice(1)}.`
   );
 }
 
 /** `3 to 9 ms of a run of 40 ms`. */
-function partWords({ from, to, length, run }: Window): string {
-  const clock = clockOf(run);
+function partWords({ from, to, length, run }: TimeWindow): string {
+  const clock = timeAxisOf(run);
   return `${clock.span(from, to)} of a run of ${clock.length(length)}`;
 }
 
 /** How many arrows go on beyond an edge. */
-const cutArrows = ({ arrows }: Window): number =>
+const cutArrows = ({ arrows }: TimeWindow): number =>
   arrows.filter(({ begins, ends }) => begins !== undefined || ends !== undefined).length;
 
 /** What was drawn and from what, and what its marks mean. */
-export function spaceTimeCaption(window: Window, names: readonly string[], marks: readonly Mark[]): string {
+export function spaceTimeCaption(
+  window: TimeWindow,
+  names: readonly string[],
+  marks: readonly Mark[],
+): string {
   const { run, isPart } = window;
   const kinds = new Set(marks.map(({ kind }) => kind));
   const has = (kind: string) => run.events.some((event) => event.kind === kind);
@@ -100,24 +104,26 @@ export function spaceTimeCaption(window: Window, names: readonly string[], marks
     ...(kinds.has('still') ? ['open dot: nothing changed'] : []),
     ...(shows(({ lost, arrived }) => !lost && arrived === null) ? ['open end: still under way'] : []),
     ...(run.byzantine.length > 0
-      ? [`triangle and dashed line: traitor (${listed(run.byzantine.map((node) => String(names[node])))})`]
+      ? [
+          `triangle and dashed line: traitor (${formatList(run.byzantine.map((node) => String(names[node])))})`,
+        ]
       : []),
   ];
-  const parameters = Object.keys(run.parameters).length > 0 ? `, ${settings(run.parameters)}` : '';
+  const parameters = Object.keys(run.parameters).length > 0 ? `, ${formatSettings(run.parameters)}` : '';
   const point = run.point > 0 ? `, point ${run.point}` : '';
   const found = isExplored(run);
   const origin = found ? 'found by exploring' : `seed ${run.seed}${point}, trial ${run.trial}`;
   // What was found ends where it shows what was looked for.
   const cut =
     run.stoppedAt !== undefined
-      ? ` Stopped at ${clockOf(run).moment(run.stoppedAt)}.`
+      ? ` Stopped at ${timeAxisOf(run).moment(run.stoppedAt)}.`
       : run.finished || found
         ? ''
         : ' Cut off before its end.';
   const crossing = cutArrows(window);
   const crossed =
     crossing > 0
-      ? `; ${counted(crossing, 'arrow')} ${crossing === 1 ? 'is' : 'are'} cut off at its edges`
+      ? `; ${formatQuantity(crossing, 'arrow')} ${crossing === 1 ? 'is' : 'are'} cut off at its edges`
       : '';
   const part = isPart ? ` Shown: ${partWords(window)}${crossed}.` : '';
   const key = keys.join(', ');

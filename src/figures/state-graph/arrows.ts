@@ -1,10 +1,10 @@
-import { endsOf, type StateEdge, type StateGraph } from '../../engines/explore/explored.js';
-import type { Spot } from '../geometry.js';
+import { findTerminalStates, type StateEdge, type StateGraph } from '../../engines/explore/explored.js';
+import type { Point } from '../geometry.js';
 import type { PlotlyPart } from '../parts.js';
 import { HAIRLINE, INK } from '../theme.js';
-import { lines } from '../words.js';
-import type { Sheet } from './sheet.js';
-import { common, NOWHERE, rounded } from './traces.js';
+import { escapeLines } from '../words.js';
+import type { PixelLayout } from './sheet.js';
+import { LEGEND_ONLY, roundPixels, TRACE_DEFAULTS } from './traces.js';
 import { isFault } from './words.js';
 
 /** Steps of the protocol, and what goes wrong: lighter, and dashed. Where there are many, all are lighter. */
@@ -13,10 +13,10 @@ const [FAULT, FAULT_OF_MANY] = ['#b0b0b0', '#c8c8c8'];
 const [SOME, MANY] = [80, 200];
 
 /** The transitions: faults below. Lines end under the states; heads, which come over all lines, at their edge. */
-export function edgeTraces(graph: StateGraph, sheet: Sheet, faults: string): PlotlyPart[] {
+export function edgeTraces(graph: StateGraph, sheet: PixelLayout, faults: string): PlotlyPart[] {
   const { edges } = graph;
-  const ends = new Set(endsOf(graph));
-  const ways = edges.map((edge, i) => ({ edge, way: sheet.ways[i] as readonly Spot[] }));
+  const ends = new Set(findTerminalStates(graph));
+  const ways = edges.map((edge, i) => ({ edge, way: sheet.ways[i] as readonly Point[] }));
   const many = edges.length > MANY;
   const width = many ? 1 : edges.length > SOME ? 1.6 : 2.2;
   const kinds = [
@@ -34,7 +34,7 @@ export function edgeTraces(graph: StateGraph, sheet: Sheet, faults: string): Plo
     },
   ].filter(({ those }) => those.length > 0);
   const paths = kinds.map(({ meta, those, color, dash }) => ({
-    ...common,
+    ...TRACE_DEFAULTS,
     ...joined(those.map(({ way }) => way)),
     meta,
     mode: 'lines',
@@ -42,7 +42,7 @@ export function edgeTraces(graph: StateGraph, sheet: Sheet, faults: string): Plo
     line: { color, width, dash },
   }));
   const heads = kinds.map(({ meta, those, color }) => ({
-    ...common,
+    ...TRACE_DEFAULTS,
     ...joined(those.map(({ way }) => way.slice(-2))),
     meta: `${meta} head`,
     mode: 'markers',
@@ -59,47 +59,48 @@ export function edgeTraces(graph: StateGraph, sheet: Sheet, faults: string): Plo
   }));
   const legend = paths
     .filter(({ meta }) => meta === 'fault')
-    .map((path) => ({ ...path, ...NOWHERE, meta: 'legend', name: faults, legendrank: 1002 }));
+    .map((path) => ({ ...path, ...LEGEND_ONLY, meta: 'legend', name: faults, legendrank: 1002 }));
   return [...paths, ...heads, ...legend];
 }
 
 /** Several ways as one trace. */
-function joined(ways: readonly (readonly Spot[])[]): { readonly x: unknown[]; readonly y: unknown[] } {
-  const along = (axis: 'x' | 'y') => ways.flatMap((way) => [...way.map((spot) => rounded(spot[axis])), null]);
+function joined(ways: readonly (readonly Point[])[]): { readonly x: unknown[]; readonly y: unknown[] } {
+  const along = (axis: 'x' | 'y') =>
+    ways.flatMap((way) => [...way.map((spot) => roundPixels(spot[axis])), null]);
   return { x: along('x'), y: along('y') };
 }
 
 /** Unseen points on the transitions, to point at. */
 export function edgeHovers(
   { edges }: StateGraph,
-  sheet: Sheet,
+  sheet: PixelLayout,
   told: (edge: StateEdge) => string,
 ): PlotlyPart {
   const middles = sheet.ways.map(middle);
   return {
-    ...common,
+    ...TRACE_DEFAULTS,
     meta: 'hover',
     mode: 'markers',
     name: 'transitions',
-    x: middles.map(({ x }) => rounded(x)),
-    y: middles.map(({ y }) => rounded(y)),
+    x: middles.map(({ x }) => roundPixels(x)),
+    y: middles.map(({ y }) => roundPixels(y)),
     marker: { size: Math.min(12, sheet.size), opacity: 0 },
     hoverinfo: 'text',
-    hovertext: edges.map((edge) => lines(told(edge))),
+    hovertext: edges.map((edge) => escapeLines(told(edge))),
   };
 }
 
-function middle(way: readonly Spot[]): Spot {
+function middle(way: readonly Point[]): Point {
   const at = (way.length - 1) / 2;
-  const [a, b] = [way[Math.floor(at)] as Spot, way[Math.ceil(at)] as Spot];
+  const [a, b] = [way[Math.floor(at)] as Point, way[Math.ceil(at)] as Point];
   return { x: (a.x + b.x) / 2, y: (a.y + b.y) / 2 };
 }
 
 /** The arrow from nowhere that points at the first state. */
-export function beginning(sheet: Sheet): PlotlyPart {
-  const { x, y } = sheet.states[0] as Spot;
+export function initialArrow(sheet: PixelLayout): PlotlyPart {
+  const { x, y } = sheet.states[0] as Point;
   return {
-    ...common,
+    ...TRACE_DEFAULTS,
     meta: 'first',
     mode: 'lines+markers',
     name: 'first state',

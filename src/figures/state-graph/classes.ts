@@ -1,8 +1,8 @@
 import type { StateGraph } from '../../engines/explore/explored.js';
-import { listed } from '../../model/listed.js';
-import { canonicalText, type Value } from '../../model/value.js';
+import { formatList } from '../../model/listed.js';
+import { canonicalJson, type Value } from '../../model/value.js';
 import { FAINT, PAPER, seriesStyle } from '../theme.js';
-import { valueText } from '../value-words.js';
+import { describeValue } from '../value-words.js';
 
 /** What states have in common that are drawn alike. */
 export interface StateClass {
@@ -28,7 +28,7 @@ const HOPELESS: StateClass = { name: 'no decision can follow', colour: FAINT, sy
 const DISAGREEMENT: StateClass = { name: 'two values decided', colour: WRONG, symbol: 'x' };
 
 /** Classes by what has been decided: nothing, one value, or more than one. */
-export function decidedClasses(graph: StateGraph): Classes {
+export function classifyByDecision(graph: StateGraph): Classes {
   const styled = valueClasses(graph, (value) => `${value} decided`);
   return ordered(
     [UNDECIDED, ...styled.all, DISAGREEMENT],
@@ -44,9 +44,12 @@ export function decidedClasses(graph: StateGraph): Classes {
  * Source: M. J. Fischer, N. A. Lynch and M. S. Paterson, "Impossibility of distributed consensus with one faulty
  * process", JACM 32 (1985), section 3.
  */
-export function valencyClasses(graph: StateGraph): Classes {
+export function classifyByValency(graph: StateGraph): Classes {
   const styled = valueClasses(graph, (value) => `only ${value} can follow`);
-  const all = listed(styled.values.map((value) => valueText(value))).replace(/ and (?=[^,]*$)/, ' or ');
+  const all = formatList(styled.values.map((value) => describeValue(value))).replace(
+    / and (?=[^,]*$)/,
+    ' or ',
+  );
   const bivalent: StateClass = { name: `bivalent: ${all}`, colour: '#f0c000', symbol: 'square' };
   return ordered(
     [bivalent, ...styled.all, HOPELESS, DISAGREEMENT],
@@ -61,7 +64,7 @@ export function valencyClasses(graph: StateGraph): Classes {
 /** For each state, the different values that are decided in it or in a state that can follow. */
 export function reachableDecisions({ states, edges }: StateGraph): Value[][] {
   const reachable = states.map(
-    ({ decided }) => new Map(decided.map((value) => [canonicalText(value, 'a decision'), value])),
+    ({ decided }) => new Map(decided.map((value) => [canonicalJson(value, 'a decision'), value])),
   );
   // Backwards, again and again, until nothing is new: cycles take more than one round.
   for (let changed = true; changed; ) {
@@ -85,19 +88,19 @@ interface ValueClasses {
 
 function valueClasses({ states }: StateGraph, named: (value: string) => string): ValueClasses {
   const values = new Map(
-    states.flatMap(({ decided }) => decided.map((value) => [canonicalText(value, 'a decision'), value])),
+    states.flatMap(({ decided }) => decided.map((value) => [canonicalJson(value, 'a decision'), value])),
   );
   const last = VALUE_STYLES.length - 1;
   const others = { name: named('another value'), ...lookOf(last) };
   const classes = [...values].map(([text, value], i): [string, StateClass] => [
     text,
-    i < last || values.size === last + 1 ? { name: named(valueText(value)), ...lookOf(i) } : others,
+    i < last || values.size === last + 1 ? { name: named(describeValue(value)), ...lookOf(i) } : others,
   ]);
   const byText = new Map(classes);
   return {
     values: [...values.values()],
     all: [...new Set(byText.values())],
-    of: (value) => byText.get(canonicalText(value, 'a decision')) as StateClass,
+    of: (value) => byText.get(canonicalJson(value, 'a decision')) as StateClass,
   };
 }
 

@@ -1,29 +1,29 @@
-import { endsOf, type StateGraph } from '../../engines/explore/explored.js';
+import { findTerminalStates, type StateGraph } from '../../engines/explore/explored.js';
 import type { PlotlyPart } from '../parts.js';
 import { INK, PAPER } from '../theme.js';
-import { escaped, lines } from '../words.js';
+import { escapeLines, escapeMarkup } from '../words.js';
 import type { Classes, StateClass } from './classes.js';
-import type { Sheet } from './sheet.js';
-import { common, NOWHERE, rounded } from './traces.js';
+import type { PixelLayout } from './sheet.js';
+import { LEGEND_ONLY, roundPixels, TRACE_DEFAULTS } from './traces.js';
 
 /** The states, a trace for each class, and rings around those in which nothing can happen. */
 export function stateTraces(
   graph: StateGraph,
   { classes, of }: Classes,
-  sheet: Sheet,
+  sheet: PixelLayout,
   told: (state: number, group: StateClass) => string,
 ): PlotlyPart[] {
   const places = (those: readonly number[]): PlotlyPart => ({
-    x: those.map((i) => rounded(sheet.states[i]?.x as number)),
-    y: those.map((i) => rounded(sheet.states[i]?.y as number)),
+    x: those.map((i) => roundPixels(sheet.states[i]?.x as number)),
+    y: those.map((i) => roundPixels(sheet.states[i]?.y as number)),
   });
   const { states } = graph;
   const all = [...states.keys()];
-  const ends = endsOf(graph);
+  const ends = findTerminalStates(graph);
   const open = all.filter((i) => !states[i]?.expanded);
   const { outline } = sheet;
   const ring = { color: PAPER, line: { color: INK, width: outline }, opacity: 1 };
-  const rings = { ...common, meta: 'end', mode: 'markers', name: 'end' };
+  const rings = { ...TRACE_DEFAULTS, meta: 'end', mode: 'markers', name: 'end' };
   return [
     ...(ends.length > 0
       ? [
@@ -31,7 +31,7 @@ export function stateTraces(
           // In a legend, one ring in the other.
           {
             ...rings,
-            ...NOWHERE,
+            ...LEGEND_ONLY,
             meta: 'legend',
             marker: { ...ring, color: INK, symbol: 'circle-open-dot', size: 16 },
             legendrank: 1001,
@@ -41,10 +41,10 @@ export function stateTraces(
     ...classes.map((group): PlotlyPart => {
       const those = all.filter((i) => of[i] === group);
       return {
-        ...common,
+        ...TRACE_DEFAULTS,
         meta: 'state',
         mode: 'markers',
-        name: escaped(group.name),
+        name: escapeMarkup(group.name),
         showlegend: true,
         ...places(those),
         marker: {
@@ -55,18 +55,18 @@ export function stateTraces(
           opacity: 1,
         },
         hoverinfo: 'text',
-        hovertext: those.map((i) => lines(told(i, group))),
+        hovertext: those.map((i) => escapeLines(told(i, group))),
       };
     }),
     ...(open.length > 0
       ? [
           {
-            ...common,
+            ...TRACE_DEFAULTS,
             meta: 'open',
             mode: 'text',
             name: 'not searched further',
-            x: open.map((i) => rounded((sheet.states[i]?.x as number) + sheet.size / 2 + 3)),
-            y: open.map((i) => rounded(sheet.states[i]?.y as number)),
+            x: open.map((i) => roundPixels((sheet.states[i]?.x as number) + sheet.size / 2 + 3)),
+            y: open.map((i) => roundPixels(sheet.states[i]?.y as number)),
             text: open.map(() => '…'),
             textposition: 'middle right',
             textfont: { size: Math.max(12, sheet.size), color: INK },

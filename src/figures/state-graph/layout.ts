@@ -1,13 +1,13 @@
 import { coordCenter, decrossTwoLayer, graph as emptyGraph, layeringSimplex, sugiyama } from 'd3-dag';
-import { components } from '../../engines/explore/components.js';
+import { stronglyConnectedComponents } from '../../engines/explore/components.js';
 import type { StateGraph } from '../../engines/explore/explored.js';
-import type { Spot } from '../geometry.js';
+import type { Point } from '../geometry.js';
 
 /** Where the states of a graph lie: columns from the left, rows from the top, both in units of their distance. */
 export interface Layout {
-  readonly states: readonly Spot[];
+  readonly states: readonly Point[];
   /** For each edge, the places it leads by, its ends included; null where it leads back or stays. */
-  readonly ways: readonly (readonly Spot[] | null)[];
+  readonly ways: readonly (readonly Point[] | null)[];
   readonly columns: number;
   readonly rows: number;
 }
@@ -22,7 +22,7 @@ const PASSES = 24;
  * Source: K. Sugiyama, S. Tagawa and M. Toda, "Methods for visual understanding of hierarchical system structures",
  * IEEE Transactions on Systems, Man, and Cybernetics 11 (1981).
  */
-export function layoutOf(graph: StateGraph): Layout {
+export function layOutGraph(graph: StateGraph): Layout {
   const forward = forwardEdges(graph);
   const drawn = emptyGraph<number, number>();
   const nodes = graph.states.map((_, i) => drawn.node(i));
@@ -37,7 +37,7 @@ export function layoutOf(graph: StateGraph): Layout {
     .nodeSize([1, 1])
     .gap([0, 0])(drawn);
   // d3-dag draws from the top; node centres are half a unit from the edge.
-  const turned = (x: number, y: number): Spot => ({ x: y - 0.5, y: x - 0.5 });
+  const turned = (x: number, y: number): Point => ({ x: y - 0.5, y: x - 0.5 });
   return {
     states: nodes.map(({ x, y }) => turned(x, y)),
     ways: links.map((link) => link?.points.map(([x, y]) => turned(x, y)) ?? null),
@@ -50,7 +50,9 @@ export function layoutOf(graph: StateGraph): Layout {
 function forwardEdges({ states, edges }: StateGraph): boolean[] {
   const followers = states.map((): number[] => []);
   for (const { from, to } of edges) followers[from]?.push(to);
-  const componentOf = new Map(components(followers).flatMap((those, i) => those.map((state) => [state, i])));
+  const componentOf = new Map(
+    stronglyConnectedComponents(followers).flatMap((those, i) => those.map((state) => [state, i])),
+  );
   const depth = (state: number): number => states[state]?.depth ?? 0;
   return edges.map(
     ({ from, to }) => componentOf.get(from) !== componentOf.get(to) || depth(to) > depth(from),

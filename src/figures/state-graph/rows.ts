@@ -1,10 +1,10 @@
 import type { StateGraph } from '../../engines/explore/explored.js';
 import type { Row } from '../parts.js';
 import type { Classes } from './classes.js';
-import { type Calling, isFault, moveText } from './words.js';
+import { describeTransition, isFault, type Labels } from './words.js';
 
 /** The states and transitions of a graph, for a file. */
-export function rowsOf({ states, edges }: StateGraph, { of }: Classes, calling: Calling): Row[] {
+export function tabulateGraph({ states, edges }: StateGraph, { of }: Classes, calling: Labels): Row[] {
   const text = (value: unknown): string => JSON.stringify(value);
   return [
     ...states.map(({ depth, locals, decided, underWay, expanded }, i) => ({
@@ -31,7 +31,7 @@ export function rowsOf({ states, edges }: StateGraph, { of }: Classes, calling: 
         nodes: null,
         underWay: null,
         expanded: null,
-        move: moveText(move, calling),
+        move: describeTransition(move, calling),
         fault: String(isFault({ ...edge, moves: [move] })),
       })),
     ),

@@ -1,7 +1,7 @@
 import type { StateEdge } from '../../engines/explore/explored.js';
-import type { Spot } from '../geometry.js';
+import type { Point } from '../geometry.js';
 import { textWidth } from '../text-width.js';
-import { MARGIN, TEXT, WIDTH } from '../theme.js';
+import { FONT_SIZE, MARGIN, WIDTH } from '../theme.js';
 import type { Layout } from './layout.js';
 
 /** Columns and rows are as far apart as this, where there are few of them. Texts need more. */
@@ -16,7 +16,7 @@ const MOST_LABELLED = 30;
 const [LEFT, RIGHT, AROUND] = [76, 40, 30];
 
 /** Where states and transitions lie on the picture, in px from its top left corner. */
-export class Sheet {
+export class PixelLayout {
   readonly width: number;
   readonly height: number;
   /** The room above for the legend. */
@@ -30,9 +30,9 @@ export class Sheet {
   /** Whether there is room for texts along the transitions. */
   readonly labelled: boolean;
   /** Where each state lies. */
-  readonly states: readonly Spot[];
+  readonly states: readonly Point[];
   /** The places that each transition leads by, from state to state. */
-  readonly ways: readonly (readonly Spot[])[];
+  readonly ways: readonly (readonly Point[])[];
   private readonly layout: Layout;
   private readonly top: number;
   private readonly column: number;
@@ -50,7 +50,7 @@ export class Sheet {
     this.size = Math.min(LARGEST, Math.max(SMALLEST, 0.6 * Math.min(this.row, this.column)));
     this.outline = this.size > 11 ? 2 : 1.3;
     this.ring = 1.25 * this.size + 3 * this.outline;
-    const entries = legend.reduce((sum, name) => sum + textWidth(name, TEXT) + 62, 0);
+    const entries = legend.reduce((sum, name) => sum + textWidth(name, FONT_SIZE) + 62, 0);
     this.above = MARGIN.t + 30 * Math.ceil(entries / (this.width - 2 * MARGIN.r));
     // Transitions may lead by places above and below all states.
     const ways = edges.map((edge, i) => this.wayFrom(0, edge, i));
@@ -66,15 +66,15 @@ export class Sheet {
     return this.layout.ways[edge] !== null;
   }
 
-  private px(top: number, { x, y }: Spot): Spot {
+  private px(top: number, { x, y }: Point): Point {
     return { x: LEFT + x * this.column, y: top + y * this.row };
   }
 
   /** As it was laid out, or in an arc back, or round to where it began. */
-  private wayFrom(top: number, { from, to }: StateEdge, i: number): readonly Spot[] {
+  private wayFrom(top: number, { from, to }: StateEdge, i: number): readonly Point[] {
     const way = this.layout.ways[i];
     if (way) return way.map((spot) => this.px(top, spot));
-    const at = (state: number): Spot => this.px(top, this.layout.states[state] as Spot);
+    const at = (state: number): Point => this.px(top, this.layout.states[state] as Point);
     return from === to ? loop(at(from), this.size) : arc(at(from), at(to));
   }
 }
@@ -82,7 +82,7 @@ export class Sheet {
 const POINTS = 16;
 
 /** A curve from one place to another that keeps to the right of the straight line, as seen on its way. */
-function arc(from: Spot, to: Spot): Spot[] {
+function arc(from: Point, to: Point): Point[] {
   const [dx, dy] = [to.x - from.x, to.y - from.y];
   const length = Math.hypot(dx, dy) || 1;
   const off = Math.max(16, 0.14 * length);
@@ -93,7 +93,7 @@ function arc(from: Spot, to: Spot): Spot[] {
 }
 
 /** A drop above a place, and back to it. */
-function loop({ x, y }: Spot, size: number): Spot[] {
+function loop({ x, y }: Point, size: number): Point[] {
   const [across, up] = [1.7 * size, 2.6 * size];
   return steps((t) => {
     const side = 3 * t * (1 - t);
@@ -101,5 +101,5 @@ function loop({ x, y }: Spot, size: number): Spot[] {
   });
 }
 
-const steps = (at: (t: number) => Spot): Spot[] =>
+const steps = (at: (t: number) => Point): Point[] =>
   Array.from({ length: POINTS + 1 }, (_, i) => at(i / POINTS));

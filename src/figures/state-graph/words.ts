@@ -1,17 +1,22 @@
 import type { Exploration } from '../../engines/explore/explore.js';
-import { endsOf, type StateEdge, type StateGraph, type StateNode } from '../../engines/explore/explored.js';
+import {
+  findTerminalStates,
+  type StateEdge,
+  type StateGraph,
+  type StateNode,
+} from '../../engines/explore/explored.js';
 import type { Move } from '../../engines/explore/move.js';
 import type { PendingEvent } from '../../engines/explore/pending-event.js';
-import type { Rules } from '../../engines/explore/rules.js';
-import { listed } from '../../model/listed.js';
+import type { FaultRules } from '../../engines/explore/rules.js';
+import { formatList } from '../../model/listed.js';
 import type { System } from '../../model/system.js';
 import type { Value } from '../../model/value.js';
-import { valueText } from '../value-words.js';
-import { capital, counted, isShare, settings } from '../words.js';
+import { describeValue } from '../value-words.js';
+import { capitalize, formatQuantity, formatSettings, isShare } from '../words.js';
 import type { Classes, StateClass } from './classes.js';
 
 /** How nodes and messages are called. */
-export interface Calling {
+export interface Labels {
   readonly names: readonly string[];
   readonly label: (message: Value) => string;
 }
@@ -27,10 +32,10 @@ const FAULTS: readonly Move['move'][] = ['lose', 'duplicate', 'lie', 'crash', 'r
 export const isFault = ({ moves }: StateEdge): boolean => moves.every(({ move }) => FAULTS.includes(move));
 
 /** A move in words. */
-export function moveText(move: Move, { names, label }: Calling): string {
+export function describeTransition(move: Move, { names, label }: Labels): string {
   const shown =
     'faces' in move && move.faces !== undefined
-      ? `; ${move.faces.length === 1 ? 'a toss shows' : 'tosses show'} ${listed(move.faces.map(String))}`
+      ? `; ${move.faces.length === 1 ? 'a toss shows' : 'tosses show'} ${formatList(move.faces.map(String))}`
       : '';
   switch (move.move) {
     case 'start':
@@ -56,7 +61,7 @@ export function moveText(move: Move, { names, label }: Calling): string {
 }
 
 /** A transition in as few words as stand along its arrow: that it is a loss, its dashes say. */
-export function edgeLabel({ moves }: StateEdge, { names, label }: Calling): string {
+export function edgeLabel({ moves }: StateEdge, { names, label }: Labels): string {
   const texts = new Set(
     moves.map((move) => {
       if (move.move === 'timer') return move.name;
@@ -73,44 +78,44 @@ export function stateHover(
   graph: StateGraph,
   system: System,
   group: StateClass,
-  calling: Calling,
+  calling: Labels,
 ): string {
   const state = graph.states[i] as StateNode;
   const { underWay } = state;
   return [
-    `state ${i}, ${i === 0 ? 'the first' : `${counted(state.depth, 'step')} from the first`}: ${group.name}`,
+    `state ${i}, ${i === 0 ? 'the first' : `${formatQuantity(state.depth, 'step')} from the first`}: ${group.name}`,
     ...state.locals.map((_, node) => clipped(nodeText(state, node, system, calling))),
     clipped(
       underWay.length === 0
         ? 'nothing under way'
         : `under way: ${underWay.map((pending) => pendingText(pending, calling)).join('; ')}`,
     ),
-    ...(endsOf(graph).includes(i) ? ['nothing can happen any more'] : []),
+    ...(findTerminalStates(graph).includes(i) ? ['nothing can happen any more'] : []),
     ...(state.expanded ? [] : ['the search went no further']),
   ].join('\n');
 }
 
-function nodeText({ locals }: StateNode, node: number, { faults }: System, { names }: Calling): string {
+function nodeText({ locals }: StateNode, node: number, { faults }: System, { names }: Labels): string {
   const { state, decisions, up, started } = locals[node] as (typeof locals)[number];
   if (node in faults.byzantine) return `${names[node]}: a traitor`;
   return [
-    `${names[node]}${up ? '' : ', down'}: ${started ? valueText(state) : 'not started'}`,
-    ...(decisions.length > 0 ? [`decided ${listed(decisions.map(valueText))}`] : []),
+    `${names[node]}${up ? '' : ', down'}: ${started ? describeValue(state) : 'not started'}`,
+    ...(decisions.length > 0 ? [`decided ${formatList(decisions.map(describeValue))}`] : []),
   ].join('; ');
 }
 
-function pendingText({ node, event }: PendingEvent, { names, label }: Calling): string {
+function pendingText({ node, event }: PendingEvent, { names, label }: Labels): string {
   if (event.event === 'timer') return `timer ${event.name} of ${names[node]}`;
   return `${label(event.message)} from ${names[event.from]} to ${names[node]}`;
 }
 
 /** What one who points at a transition is told. */
-export function edgeHover({ from, to, moves }: StateEdge, calling: Calling): string {
+export function edgeHover({ from, to, moves }: StateEdge, calling: Labels): string {
   const more = moves.length - MOST_LINES;
   return [
     `from state ${from} to state ${to}:`,
-    ...moves.slice(0, MOST_LINES).map((move) => clipped(moveText(move, calling))),
-    ...(more > 0 ? [`and ${counted(more, 'other move')}`] : []),
+    ...moves.slice(0, MOST_LINES).map((move) => clipped(describeTransition(move, calling))),
+    ...(more > 0 ? [`and ${formatQuantity(more, 'other move')}`] : []),
   ].join('\n');
 }
 
@@ -120,19 +125,22 @@ const clipped = (text: string): string =>
 /** What the graph shows, in two sentences. */
 export function stateGraphAlt(exploration: Exploration, graph: StateGraph, classes: Classes): string {
   const { states, edges } = graph;
-  const ends = endsOf(graph).length;
+  const ends = findTerminalStates(graph).length;
   const open = states.filter(({ expanded }) => !expanded).length;
   const groups = classes.classes.map(
-    (group) => `${group.name} in ${counted(classes.of.filter((one) => one === group).length, 'state')}`,
+    (group) =>
+      `${group.name} in ${formatQuantity(classes.of.filter((one) => one === group).length, 'state')}`,
   );
   const last = [
     ...groups,
-    ...(ends > 0 ? [`in ${counted(ends, 'state')} nothing can happen any more`] : []),
-    ...(open > 0 ? [`${counted(open, 'state')} ${open === 1 ? 'was' : 'were'} not searched further`] : []),
+    ...(ends > 0 ? [`in ${formatQuantity(ends, 'state')} nothing can happen any more`] : []),
+    ...(open > 0
+      ? [`${formatQuantity(open, 'state')} ${open === 1 ? 'was' : 'were'} not searched further`]
+      : []),
   ].join('; ');
   return (
-    `State graph of ${exploration.system}: ${counted(states.length, 'state')} as dots, the first at the left, and ` +
-    `${counted(edges.length, 'arrow')} for ${counted(exploration.transitions, 'transition')} between them. ${capital(last)}.`
+    `State graph of ${exploration.system}: ${formatQuantity(states.length, 'state')} as dots, the first at the left, and ` +
+    `${formatQuantity(edges.length, 'arrow')} for ${formatQuantity(exploration.transitions, 'transition')} between them. ${capitalize(last)}.`
   );
 }
 
@@ -140,38 +148,40 @@ export function stateGraphAlt(exploration: Exploration, graph: StateGraph, class
 export function stateGraphCaption(
   exploration: Exploration,
   graph: StateGraph,
-  { rules }: { readonly rules: Rules },
+  { rules }: { readonly rules: FaultRules },
 ): string {
   const { system, parameters, states, transitions, depth, complete, stopped, reductions } = exploration;
   // Exploring asks no probability.
   const asked = Object.fromEntries(Object.entries(parameters).filter(([name]) => !isShare(name)));
-  const given = Object.keys(asked).length > 0 ? `, ${settings(asked)}` : '';
+  const given = Object.keys(asked).length > 0 ? `, ${formatSettings(asked)}` : '';
   const faults = faultsText(rules);
   const keys = [
     'arrow from nowhere: the first state',
-    ...(endsOf(graph).length > 0 ? ['ring: nothing can happen any more'] : []),
+    ...(findTerminalStates(graph).length > 0 ? ['ring: nothing can happen any more'] : []),
     ...(graph.edges.some(isFault) ? [`dashed arrow: ${faultKey(graph)}`] : []),
     ...(complete ? [] : ['three dots: not searched further']),
   ];
   const part =
     stopped === 'outside'
       ? 'The states within the constraint, and those one step outside,'
-      : `The states up to ${counted(depth, 'step')} from the first`;
+      : `The states up to ${formatQuantity(depth, 'step')} from the first`;
   return (
     `${complete ? 'Every state' : part} of ${system}${given}` +
-    `${faults.length > 0 ? `; ${listed(faults)}` : ''}: ${counted(states, 'state')}, ${counted(transitions, 'transition')}. ` +
-    `${reductions.map((why) => `Left out: ${why}. `).join('')}${capital(keys.join(', '))}.`
+    `${faults.length > 0 ? `; ${formatList(faults)}` : ''}: ${formatQuantity(states, 'state')}, ${formatQuantity(transitions, 'transition')}. ` +
+    `${reductions.map((why) => `Left out: ${why}. `).join('')}${capitalize(keys.join(', '))}.`
   );
 }
 
-function faultsText({ lose, duplicate, crash, recover, byzantine }: Rules): string[] {
+function faultsText({ lose, duplicate, crash, recover, byzantine }: FaultRules): string[] {
   return [
     ...(lose === Number.POSITIVE_INFINITY ? ['any message may be lost'] : []),
-    ...(lose > 0 && lose < Number.POSITIVE_INFINITY ? [`${counted(lose, 'message')} may be lost`] : []),
-    ...(duplicate > 0 ? [`${counted(duplicate, 'message')} may be duplicated`] : []),
-    ...(crash > 0 ? [`${counted(crash, 'node')} may crash`] : []),
-    ...(recover > 0 ? [`${counted(recover, 'node')} may recover`] : []),
-    ...(byzantine.size > 0 ? [`${counted(byzantine.size, 'node')} may lie`] : []),
+    ...(lose > 0 && lose < Number.POSITIVE_INFINITY
+      ? [`${formatQuantity(lose, 'message')} may be lost`]
+      : []),
+    ...(duplicate > 0 ? [`${formatQuantity(duplicate, 'message')} may be duplicated`] : []),
+    ...(crash > 0 ? [`${formatQuantity(crash, 'node')} may crash`] : []),
+    ...(recover > 0 ? [`${formatQuantity(recover, 'node')} may recover`] : []),
+    ...(byzantine.size > 0 ? [`${formatQuantity(byzantine.size, 'node')} may lie`] : []),
   ];
 }
 

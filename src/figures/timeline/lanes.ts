@@ -7,7 +7,7 @@ export interface Lane {
 }
 
 /** A lane for each node, and more where it had several operations under way. */
-export function lanesOf(history: readonly TimedCall[]): readonly Lane[] {
+export function assignLanes(history: readonly TimedCall[]): readonly Lane[] {
   const lanes: { node: number; calls: TimedCall[] }[] = [];
   for (const call of [...history].sort((a, b) => a.node - b.node || a.called - b.called)) {
     const free = lanes.find(

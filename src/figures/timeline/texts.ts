@@ -29,7 +29,7 @@ const PLACES = [0.5, 0.75, 0.25, 1, 0];
  *
  * @returns the width, and the texts that have room, with the times over which they stand
  */
-export function placedTexts<Text extends BarText>(
+export function placeBarTexts<Text extends BarText>(
   texts: readonly Text[],
   { start, end, least, most }: Room,
 ): { readonly width: number; readonly texts: readonly (Text & { readonly x: number })[] } {

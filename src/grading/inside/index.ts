@@ -3,18 +3,18 @@
  * limited length, which the outside reads as data.
  */
 import * as constructors from '../library.js';
-import { fromText, functionWith, toText } from './told.js';
+import { deserialize, getFunction, serialize } from './told.js';
 
 /** What the outside puts here, and finds here. */
 const box = globalThis as unknown as {
   outside?: (id: number, given: string) => string;
   /** All names of the library and of Node, as a JSON text: most of them mean nothing in here. */
   names?: string;
-  inside?: Inside;
+  inside?: GuestApi;
   [name: string]: unknown;
 };
 
-export interface Inside {
+export interface GuestApi {
   /** All calls of `check.NAME(…)`: a list of names and arguments. */
   readonly answers: () => string;
   /** Calls a function by its number: `{ value }` and, where it has changed its arguments, `{ given }`; or `{ error }`. */
@@ -58,7 +58,7 @@ put(
   Object.fromEntries(['log', 'info', 'warn', 'error', 'debug', 'table'].map((name) => [name, silent])),
 );
 // Right answers use it, and the box has none.
-put('structuredClone', (value: unknown) => fromText(toText(value), ask));
+put('structuredClone', (value: unknown) => deserialize(serialize(value), ask));
 
 const handedIn: { readonly name: string; readonly given: readonly unknown[] }[] = [];
 /** What it returns is for the cell to show, and nobody reads it. */
@@ -84,8 +84,8 @@ lack(JSON.stringify((JSON.parse(box.names as string) as string[]).filter((name) 
 delete box.names;
 for (const [name, value] of Object.entries({ ...constructors, check })) put(name, value);
 
-const inside: Inside = {
-  answers: () => toText(handedIn),
+const inside: GuestApi = {
+  answers: () => serialize(handedIn),
   lack,
   lacked: () => {
     const name = lacked;
@@ -94,10 +94,10 @@ const inside: Inside = {
   },
   call: (id, text) => {
     try {
-      const given = fromText(text, ask) as unknown[];
-      const value = toText((functionWith(id) as (...given: unknown[]) => unknown)(...given));
+      const given = deserialize(text, ask) as unknown[];
+      const value = serialize((getFunction(id) as (...given: unknown[]) => unknown)(...given));
       // What is kept here, and comes again, is frozen outside: nobody looks whether it has changed.
-      const now = text.includes('"kept"') ? text : toText(given);
+      const now = text.includes('"kept"') ? text : serialize(given);
       return now === text ? `{"value":${value}}` : `{"value":${value},"given":${now}}`;
     } catch (error) {
       return `{"error":${JSON.stringify(toldError(error))}}`;

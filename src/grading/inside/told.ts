@@ -15,12 +15,12 @@ const outside = new Map<unknown, number>();
 /** What the outside sends once, since it comes again. */
 const kept: unknown[] = [];
 
-export const functionWith = (number: number): unknown => functions[number];
+export const getFunction = (number: number): unknown => functions[number];
 
 let parts = 0;
 
 /** @throws RangeError where it is more than any right answer has to say */
-export function toText(value: unknown): string {
+export function serialize(value: unknown): string {
   parts = 0;
   if (isPlain(value, 0)) return JSON.stringify(value);
   parts = 0;
@@ -101,7 +101,7 @@ function idOf(value: unknown): number {
 }
 
 /** @param ask calls a function of the outside */
-export function fromText(text: string, ask: (id: number, given: string) => string): unknown {
+export function deserialize(text: string, ask: (id: number, given: string) => string): unknown {
   const read = (told: unknown): unknown => {
     if (typeof told !== 'object' || told === null) return told;
     if (Array.isArray(told)) return told.map(read);
@@ -118,7 +118,7 @@ export function fromText(text: string, ask: (id: number, given: string) => strin
         return kept[id];
       case 'outside': {
         const asking = (...given: unknown[]): unknown => {
-          const { value, error } = fromText(ask(id, toText(given)), ask) as {
+          const { value, error } = deserialize(ask(id, serialize(given)), ask) as {
             value: unknown;
             error?: string;
           };

@@ -2,7 +2,7 @@ import type { Move } from '../../engines/explore/move.js';
 import type { System } from '../../model/system.js';
 import { type Game, type GameOptions, gameOf } from '../game.js';
 import { stageOf } from '../stage.js';
-import { looksFor } from '../way-on.js';
+import { searchForHint } from '../way-on.js';
 import page from './index.js';
 import type { Model, Shared } from './model.js';
 
@@ -30,7 +30,7 @@ export function mountGame(el: HTMLElement, game: Game, moves: readonly Move[], n
     for (const changed of heard.get(`change:${key}`) ?? []) changed();
   };
   /** Looks for a way, and lets the page paint in between; gives it up once the reader goes on. */
-  const look = (asked: readonly Move[], looking: ReturnType<typeof looksFor>): void => {
+  const look = (asked: readonly Move[], looking: ReturnType<typeof searchForHint>): void => {
     setTimeout(() => {
       for (const until = performance.now() + 30; state.asked === asked && performance.now() < until; ) {
         const { done, value } = looking.next();
@@ -59,7 +59,7 @@ export function mountGame(el: HTMLElement, game: Game, moves: readonly Move[], n
       }
       const { asked } = state;
       if (!keys.includes('asked') || !asked) return;
-      look(asked, looksFor(game, asked));
+      look(asked, searchForHint(game, asked));
     },
     on: (event, changed) => void heard.set(event, (heard.get(event) ?? new Set()).add(changed)),
     off: (event, changed) => void heard.get(event)?.delete(changed),

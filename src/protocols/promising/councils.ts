@@ -73,7 +73,7 @@ const obey: Rule['think'] = (own, others, { id, round }) =>
   id === round - 1 ? own : (others[round - 1] ?? 0);
 
 /** Consensus for three nodes in step, of which one may be a traitor. */
-export const councils: readonly Promising[] = [
+export const byzantineAttempts: readonly Promising[] = [
   {
     name: 'the majority',
     idea: 'Two of three are loyal, so do what most say.',

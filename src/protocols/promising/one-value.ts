@@ -1,6 +1,6 @@
 import { decide, send } from '../../model/actions.js';
-import { finiteNumber, wholeNumber } from '../../model/check.js';
-import { type AnyRole, listOf, role, type Self, type Step } from '../../model/role.js';
+import { checkInteger, checkNumber } from '../../model/check.js';
+import { type AnyRole, normalizeStep, role, type Self, type Step } from '../../model/role.js';
 import { together } from '../../model/together.js';
 import { Propose, type ProposeMessage, paxosNode } from '../paxos-node.js';
 import { type RaftNode, type RaftOptions, raft } from '../raft.js';
@@ -22,8 +22,8 @@ const wishing = (leaders: number) =>
  * new Set(end.nodes.map(({ decided }) => decided)).size   // 1
  */
 export function paxosLedBy(leaders: number, timeout = 6): AnyRole {
-  wholeNumber('leaders of paxosLedBy', leaders, 1);
-  finiteNumber('timeout of paxosLedBy', timeout, 0);
+  checkInteger('leaders of paxosLedBy', leaders, 1);
+  checkNumber('timeout of paxosLedBy', timeout, 0);
   return together({ wish: wishing(leaders), paxos: paxosNode({ timeout }) });
 }
 
@@ -39,7 +39,7 @@ export function paxosLedBy(leaders: number, timeout = 6): AnyRole {
 export function raftDeciding(options: RaftOptions = {}): AnyRole {
   const { start, on, timer, ...rest } = raft(options);
   const deciding = (answer: Step<RaftNode, unknown>) => {
-    const [me, ...actions] = listOf(answer);
+    const [me, ...actions] = normalizeStep(answer);
     const [first] = me.log;
     return [me, ...actions, ...(first && me.commitIndex > 0 ? [decide(first.command)] : [])] as const;
   };

@@ -67,7 +67,7 @@ const coin = role<Waiting, Letter>({
 });
 
 /** Plans for two generals, in both of which nothing goes wrong where nothing is lost. */
-export const plans: readonly Promising[] = [
+export const twoGeneralsAttempts: readonly Promising[] = [
   { name: 'five copies', idea: 'Send five messengers at once: one will get through.', role: fiveCopies },
   {
     name: 'confirm nine times',

@@ -1,7 +1,7 @@
-import { councils } from './councils.js';
+import { byzantineAttempts } from './councils.js';
 import type { Promising } from './idea.js';
-import { plans } from './plans.js';
-import { voters } from './voters.js';
+import { twoGeneralsAttempts } from './plans.js';
+import { asynchronousAttempts } from './voters.js';
 
 /**
  * Protocols that look promising, by the theorem that says they cannot work: plans for two generals, whose messengers may be caught;
@@ -13,4 +13,4 @@ import { voters } from './voters.js';
  */
 export const promising: {
   readonly [theorem in 'last-message' | 'bivalence' | 'covering']: readonly Promising[];
-} = { 'last-message': plans, bivalence: voters, covering: councils };
+} = { 'last-message': twoGeneralsAttempts, bivalence: asynchronousAttempts, covering: byzantineAttempts };

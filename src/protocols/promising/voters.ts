@@ -84,7 +84,7 @@ const arbiter = role<{ readonly done: boolean }, Ballot, Bit>({
 });
 
 /** Consensus for three nodes without a clock, of which one may crash. */
-export const voters: readonly Promising[] = [
+export const asynchronousAttempts: readonly Promising[] = [
   {
     name: 'wait for the slowest',
     idea: 'Hear all votes, and decide what most of them say.',

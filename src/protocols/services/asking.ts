@@ -1,8 +1,8 @@
 import { send } from '../../model/actions.js';
-import { list } from '../../model/check.js';
+import { checkArray } from '../../model/check.js';
 import { type Role, role } from '../../model/role.js';
-import { givenValue, type Value } from '../../model/value.js';
-import { checkedInitiators, type Initiator, initiations } from '../initiators.js';
+import { checkPlainValue, type Value } from '../../model/value.js';
+import { checkInitiators, createInitiatorTimers, type Initiator } from '../initiators.js';
 import { Ask, type AskMessage } from './service.js';
 
 /** What a node asks its service for, and when: `at` so many ms after its start. */
@@ -21,14 +21,14 @@ export interface Question extends Initiator {
  * end.nodes.map(({ state }) => (state as { service: Service }).service.copy)   // [5, 0]: node 0 is the server
  */
 export function asking(questions: readonly Question[]): Role<object, AskMessage> {
-  const operations = list('The questions of asking', questions).map((one, i) =>
-    givenValue(`operation of question ${i + 1}`, (one as Partial<Question> | null)?.operation),
+  const operations = checkArray('The questions of asking', questions).map((one, i) =>
+    checkPlainValue(`operation of question ${i + 1}`, (one as Partial<Question> | null)?.operation),
   );
-  const initiators = checkedInitiators(
+  const initiators = checkInitiators(
     'asking',
     questions.map(({ node, at }) => ({ node, at })),
   );
-  const ask = initiations('ask', initiators, (number) => (me: object, { id }: { id: number }) => {
+  const ask = createInitiatorTimers('ask', initiators, (number) => (me: object, { id }: { id: number }) => {
     return [me, send(id, Ask(operations[number - 1] as Value))] as const;
   });
   return role<object, AskMessage>({ start: (self) => [{}, ...ask.set(self)], timer: ask.timer });

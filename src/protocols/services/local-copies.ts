@@ -1,8 +1,8 @@
 import { broadcast } from '../../model/actions.js';
 import { type Role, role } from '../../model/role.js';
-import { checkedObject, type SequentialObject } from '../../model/sequential.js';
+import { checkSequentialObject, type SequentialObject } from '../../model/sequential.js';
 import type { Value } from '../../model/value.js';
-import { type AnswerMessage, type AskMessage, answered, asked, type Service } from './service.js';
+import { type AnswerMessage, type AskMessage, recordAnswer, recordCall, type Service } from './service.js';
 
 export type CopyMessage = AskMessage | AnswerMessage | { readonly type: 'Update'; readonly operation: Value };
 
@@ -22,7 +22,7 @@ export type CopyMessage = AskMessage | AnswerMessage | { readonly type: 'Update'
 export function localCopies<State, Operation>(
   object: SequentialObject<State, Operation>,
 ): Role<Service<State>, CopyMessage> {
-  const { first, apply } = checkedObject('localCopies', object);
+  const { first, apply } = checkSequentialObject('localCopies', object);
   return role<Service<State>, CopyMessage>({
     needs: { noDuplicates: 'a node does what an update says, and does it again for a copy' },
     start: () => ({ copy: first, calls: [] }),
@@ -31,7 +31,12 @@ export function localCopies<State, Operation>(
       Answer: (me) => me,
       Ask: (me, { operation }, _, { id }) => {
         const [copy, answer] = apply(me.copy, operation as Operation);
-        const [after, told] = answered({ ...asked(me, operation), copy }, me.calls.length, answer, id);
+        const [after, told] = recordAnswer(
+          { ...recordCall(me, operation), copy },
+          me.calls.length,
+          answer,
+          id,
+        );
         return [after, broadcast({ type: 'Update', operation }), told];
       },
       Update: (me, { operation }) => ({ ...me, copy: apply(me.copy, operation as Operation)[0] }),

@@ -1,5 +1,5 @@
 import { send, setTimer } from '../../model/actions.js';
-import { finiteNumber, functionOf, onlyOptions, wholeNumber } from '../../model/check.js';
+import { checkFunction, checkInteger, checkNumber, checkOptionNames } from '../../model/check.js';
 import { type Role, role } from '../../model/role.js';
 import { type AnswerMessage, Ask, type AskMessage } from './service.js';
 
@@ -52,11 +52,11 @@ type UserMessage = AskMessage | AnswerMessage | StoreMessage;
  * (end.nodes[0].state as { store: Store }).store.value   // 2: both have added 1
  */
 export function lockUser(options: LockUserOptions): Role<LockUser, UserMessage> {
-  onlyOptions('lockUser', options, ['store', 'at', 'work', 'timeout']);
-  const store = wholeNumber('store of lockUser', options.store, 0);
-  const at = finiteNumber('at of lockUser', options.at, 0);
-  const work = finiteNumber('work of lockUser', options.work, 0);
-  const timeout = finiteNumber('timeout of lockUser', options.timeout, 0);
+  checkOptionNames('lockUser', options, ['store', 'at', 'work', 'timeout']);
+  const store = checkInteger('store of lockUser', options.store, 0);
+  const at = checkNumber('at of lockUser', options.at, 0);
+  const work = checkNumber('work of lockUser', options.work, 0);
+  const timeout = checkNumber('timeout of lockUser', options.timeout, 0);
 
   const acquire = (me: LockUser, { id }: { id: number }) =>
     [{ ...me, doing: 'asks' }, send<UserMessage>(id, Ask('acquire'))] as const;
@@ -120,9 +120,9 @@ export const fenced = (token: number, newest: number): boolean => token >= newes
  * careful.start({ id: 0, nodes: 1, input: null })   // { value: 0, newest: 0 }
  */
 export function store(options: StoreOptions = {}): Role<Store, StoreMessage> {
-  onlyOptions('store', options, ['accepts']);
+  checkOptionNames('store', options, ['accepts']);
   const { accepts = () => true } = options;
-  functionOf('accepts of store', accepts, 'from a token and the newest one to true or false');
+  checkFunction('accepts of store', accepts, 'from a token and the newest one to true or false');
   const refused = { type: 'Refused' } as const;
   return role<Store, StoreMessage>({
     start: () => ({ value: 0, newest: 0 }),

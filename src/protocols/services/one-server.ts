@@ -1,9 +1,9 @@
 import { send } from '../../model/actions.js';
-import { wholeNumber } from '../../model/check.js';
+import { checkInteger } from '../../model/check.js';
 import { type Role, role } from '../../model/role.js';
-import { checkedObject, type SequentialObject } from '../../model/sequential.js';
+import { checkSequentialObject, type SequentialObject } from '../../model/sequential.js';
 import type { Value } from '../../model/value.js';
-import { type AnswerMessage, type AskMessage, answered, asked, type Service } from './service.js';
+import { type AnswerMessage, type AskMessage, recordAnswer, recordCall, type Service } from './service.js';
 
 export type ServerMessage =
   | AskMessage
@@ -27,8 +27,8 @@ export function oneServer<State, Operation>(
   object: SequentialObject<State, Operation>,
   server = 0,
 ): Role<Service<State>, ServerMessage> {
-  const { first, apply } = checkedObject('oneServer', object);
-  wholeNumber('server of oneServer', server, 0);
+  const { first, apply } = checkSequentialObject('oneServer', object);
+  checkInteger('server of oneServer', server, 0);
   return role<Service<State>, ServerMessage>({
     needs: { noDuplicates: 'the server does what a request says, and does it again for a copy' },
     start: () => ({ copy: first, calls: [] }),
@@ -36,14 +36,14 @@ export function oneServer<State, Operation>(
       // Handling the answer is optional for the node's other roles.
       Answer: (me) => me,
       Ask: (me, { operation }) => [
-        asked(me, operation),
+        recordCall(me, operation),
         send(server, { type: 'Request', operation, call: me.calls.length }),
       ],
       Request: (me, { operation, call }, from) => {
         const [copy, answer] = apply(me.copy, operation as Operation);
         return [{ ...me, copy }, send(from, { type: 'Reply', answer, call })];
       },
-      Reply: (me, { answer, call }, _, { id }) => answered(me, call, answer, id),
+      Reply: (me, { answer, call }, _, { id }) => recordAnswer(me, call, answer, id),
     },
     // The server keeps its object on disk; everyone, what they have asked for.
     stable: (me) => me,

@@ -1,9 +1,9 @@
 import { send } from '../../model/actions.js';
 import { type Role, role } from '../../model/role.js';
-import { checkedObject, type SequentialObject } from '../../model/sequential.js';
+import { checkSequentialObject, type SequentialObject } from '../../model/sequential.js';
 import type { Value } from '../../model/value.js';
 import { Append, type AppendMessage, type EntryMessage } from '../replicated-log.js';
-import { type AnswerMessage, type AskMessage, answered, asked, type Service } from './service.js';
+import { type AnswerMessage, type AskMessage, recordAnswer, recordCall, type Service } from './service.js';
 
 /** A command of the log: what to do, and which call of its node it was. */
 interface Command {
@@ -30,14 +30,14 @@ interface Command {
 export function replicated<State, Operation>(
   object: SequentialObject<State, Operation>,
 ): Role<Service<State>, AskMessage | AnswerMessage | AppendMessage | EntryMessage> {
-  const { first, apply } = checkedObject('replicated', object);
+  const { first, apply } = checkSequentialObject('replicated', object);
   return role<Service<State>, AskMessage | AnswerMessage | AppendMessage | EntryMessage>({
     start: () => ({ copy: first, calls: [] }),
     on: {
       // Handling the answer is optional for the node's other roles.
       Answer: (me) => me,
       Ask: (me, { operation }, _, { id }) => [
-        asked(me, operation),
+        recordCall(me, operation),
         send(id, Append({ operation, call: me.calls.length })),
       ],
       Entry: (me, { command, by }, _, { id }) => {
@@ -45,7 +45,7 @@ export function replicated<State, Operation>(
         const [copy, answer] = apply(me.copy, operation as Operation);
         const after = { ...me, copy };
         // After a crash the log is read once more: what was answered then is not answered again.
-        return by === id && me.calls[call]?.answer === null ? answered(after, call, answer, id) : after;
+        return by === id && me.calls[call]?.answer === null ? recordAnswer(after, call, answer, id) : after;
       },
     },
     // The copy is made anew from the log.

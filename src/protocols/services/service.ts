@@ -38,13 +38,13 @@ export interface Service<State = Value> {
 }
 
 /** A node that has asked for one thing more. */
-export const asked = <State>(me: Service<State>, operation: Value): Service<State> => ({
+export const recordCall = <State>(me: Service<State>, operation: Value): Service<State> => ({
   ...me,
   calls: [...me.calls, { operation, answer: null }],
 });
 
 /** A node whose call of that number has its answer; it hears of it. */
-export function answered<State>(
+export function recordAnswer<State>(
   me: Service<State>,
   number: number,
   answer: Value,

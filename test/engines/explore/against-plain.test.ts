@@ -1,6 +1,6 @@
 /** `explore` is held against a search written as plainly as possible, on thousands of small random protocols. */
 import { expect, test } from 'vitest';
-import { endOf } from '../../../src/engines/end.js';
+import { buildEnd } from '../../../src/engines/end.js';
 import { type End, explore, replay } from '../../../src/index.js';
 import { the } from '../../figures/look.js';
 import { type Found, plainSearch } from './plain-search.js';
@@ -59,7 +59,8 @@ test('the same within random constraints, whatever is left out', () => {
         ? (state as { s: number } | null)?.s !== value
         : decided === undefined && !(crashed && value === 0);
     };
-    const inside = ({ locals }: { locals: Parameters<typeof endOf>[1] }) => within(endOf(system, locals));
+    const inside = ({ locals }: { locals: Parameters<typeof buildEnd>[1] }) =>
+      within(buildEnd(system, locals));
     const plainly = plainSearch(system, faults, properties, Infinity, undefined, undefined, inside);
     const { verdicts, ...plain } = plainly as Found;
     const result = explore(system, { faults, properties, within });

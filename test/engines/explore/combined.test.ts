@@ -5,10 +5,10 @@
  */
 import { describe, expect, test } from 'vitest';
 import { Behaviour } from '../../../dist/engines/explore/behaviour.js';
-import { reduced } from '../../../dist/engines/explore/reduce.js';
-import { rulesOf } from '../../../dist/engines/explore/rules.js';
+import { planReductions } from '../../../dist/engines/explore/reduce.js';
+import { resolveFaults } from '../../../dist/engines/explore/rules.js';
 import { Search } from '../../../dist/engines/explore/search.js';
-import { OneNeeded, WorkerPool } from '../../../dist/engines/explore/team.js';
+import { SearchWorkers, SingleThreadRequired } from '../../../dist/engines/explore/team.js';
 // Threads run what was built: see threads.test.ts.
 import * as built from '../../../dist/index.js';
 import { decisionsIn } from '../../../src/engines/explore/properties.js';
@@ -244,18 +244,23 @@ describe('two threads without what is dead', () => {
       if (system.network.fifo || tidy === null) continue;
       const { lose: _, ...others } = faults;
       const left = plainSearch(system, others, [], Infinity, tidy) as Found;
-      const { rules, reductionOf } = reduced(rulesOf(faults, system), { dropDead: true }, system, []);
+      const { rules, reductionOf } = planReductions(
+        resolveFaults(faults, system),
+        { dropDead: true },
+        system,
+        [],
+      );
       const behaviour = new Behaviour(system);
       const searchFor = () => new Search(system, rules, [], behaviour, reductionOf?.(behaviour));
       for (const first = searchFor(); !first.complete; ) first.advance(1000);
       const alone = searchFor();
       if (alone.complete) continue;
-      const pool = new WorkerPool(2, 1);
+      const pool = new SearchWorkers(2, 1);
       const search = withWorkers(pool, alone);
       try {
         while (!search.complete) search.advance(1000);
       } catch (error) {
-        if (!(error instanceof OneNeeded)) throw error;
+        if (!(error instanceof SingleThreadRequired)) throw error;
         continue;
       } finally {
         pool.end();

@@ -1,7 +1,7 @@
 /** The graph behind an exploration: exactly the states and transitions that the search counted, and what they are. */
 import { expect, test } from 'vitest';
 import { type Exploration, explore } from '../../../src/engines/explore/explore.js';
-import { graphOf, searchedBy } from '../../../src/engines/explore/explored.js';
+import { buildStateGraph, getSearchSetup } from '../../../src/engines/explore/explored.js';
 import { replay } from '../../../src/engines/explore/replay.js';
 import { referencePaxos } from '../../../src/experiments/reference-paxos.js';
 import { twoGenerals, twoGeneralsResend } from '../../../src/experiments/two-generals.js';
@@ -11,7 +11,7 @@ import { system } from '../../../src/model/system.js';
 import { the } from '../../figures/look.js';
 import { randomCase } from './random-protocols.js';
 
-const graph = (exploration: Exploration) => graphOf(the(searchedBy(exploration)), exploration);
+const graph = (exploration: Exploration) => buildStateGraph(the(getSearchSetup(exploration)), exploration);
 
 /** What a search counted, and what the graph has. */
 const counted = (exploration: Exploration) => {
@@ -119,5 +119,5 @@ test('what waits in a channel that keeps its order is told in that order', () =>
 });
 
 test('of what no search returned there is no graph', () => {
-  expect(searchedBy({ ...explore(twoGenerals({ messages: 1 })) })).toBeUndefined();
+  expect(getSearchSetup({ ...explore(twoGenerals({ messages: 1 })) })).toBeUndefined();
 });

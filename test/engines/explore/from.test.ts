@@ -1,6 +1,6 @@
 /** From the middle of a run: what can happen next, and a search that goes on from there. */
 import { expect, test } from 'vitest';
-import { beginningOf } from '../../../src/engines/explore/beginning.js';
+import { initialLocals } from '../../../src/engines/explore/beginning.js';
 import { Replay } from '../../../src/engines/explore/replay.js';
 import {
   always,
@@ -14,7 +14,7 @@ import {
   type System,
   twoGenerals,
 } from '../../../src/index.js';
-import { canonicalText } from '../../../src/model/value.js';
+import { canonicalJson } from '../../../src/model/value.js';
 import { Draw } from '../draw.js';
 import { type Faults, type Found, plainSearch, plainSteps, type State, stateNames } from './plain-search.js';
 import { randomCase } from './random-protocols.js';
@@ -22,11 +22,11 @@ import { randomCase } from './random-protocols.js';
 /** For more of them: CASES=1000 npx vitest run explore/from. */
 const CASES = Number(process.env.CASES ?? 25);
 
-const text = (thing: object) => canonicalText(thing, 'it');
+const text = (thing: object) => canonicalJson(thing, 'it');
 
 /** Where a run stands, as the plain search writes it down. */
 function plainState(system: System, faults: Faults, moves: readonly Move[]): State {
-  const replayed = new Replay(system, beginningOf(system));
+  const replayed = new Replay(system, initialLocals(system));
   for (const [time, move] of moves.entries()) replayed.make(move, time);
   const { locals, messages, timers } = replayed.position();
   const { lose = 0, duplicate = 0, crash = 0, recover = 0 } = faults;

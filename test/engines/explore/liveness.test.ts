@@ -1,17 +1,17 @@
 /** What is to happen sooner or later: where it need not, a run is shown that ends, or goes round for ever. */
 import { expect, test } from 'vitest';
-import { endOf } from '../../../src/engines/end.js';
+import { buildEnd } from '../../../src/engines/end.js';
 import { Behaviour } from '../../../src/engines/explore/behaviour.js';
-import { components } from '../../../src/engines/explore/components.js';
+import { stronglyConnectedComponents } from '../../../src/engines/explore/components.js';
 import {
   type Edge,
-  edgesFrom,
   type GlobalState,
   initialState,
   stateKey,
+  successors,
 } from '../../../src/engines/explore/graph.js';
-import { moveOf, stepOf } from '../../../src/engines/explore/move.js';
-import { rulesOf } from '../../../src/engines/explore/rules.js';
+import { buildMove, decodeStep } from '../../../src/engines/explore/move.js';
+import { resolveFaults } from '../../../src/engines/explore/rules.js';
 import {
   cancelTimer,
   decide,
@@ -123,20 +123,20 @@ test('where there are too many states to tell, that is said', () => {
 
 test('strongly connected components, in order', () => {
   // Two circles, joined one way, and a node by itself.
-  expect(components([[1], [2], [0, 3], [4], [3], []])).toEqual([[0, 1, 2], [3, 4], [5]]);
+  expect(stronglyConnectedComponents([[1], [2], [0, 3], [4], [3], []])).toEqual([[0, 1, 2], [3, 4], [5]]);
   const long = Array.from({ length: 100_000 }, (_, i) => [(i + 1) % 100_000]);
-  expect(components(long)).toHaveLength(1);
+  expect(stronglyConnectedComponents(long)).toHaveLength(1);
 });
 
 /** All states and transitions, by their texts. */
 function graphOf(system: System, faults: object) {
-  const rules = rulesOf(faults, system);
+  const rules = resolveFaults(faults, system);
   const behaviour = new Behaviour(system);
   const first = initialState(behaviour, rules);
   const states = new Map<string, GlobalState>([[stateKey(first), first]]);
   const edges = new Map<string, (Edge & { readonly key: string })[]>();
   for (const [key, state] of states) {
-    const all = [...edgesFrom(behaviour, rules, state)].map(({ code, choice, due, to }) => {
+    const all = [...successors(behaviour, rules, state)].map(({ code, choice, due, to }) => {
       return { code, choice, due, to, key: stateKey(to) };
     });
     edges.set(key, all);
@@ -183,7 +183,7 @@ test('the transitions one by one are those of the fast search, and lassos are wh
 });
 
 const holdsAt = ({ behaviour, states }: Graph, key: string, property: Property, system: System): boolean =>
-  property.holds(endOf(system, behaviour.localStates((states.get(key) as GlobalState).locals)), system);
+  property.holds(buildEnd(system, behaviour.localStates((states.get(key) as GlobalState).locals)), system);
 const dueAt = ({ edges }: Graph, key: string): Set<string> =>
   new Set((edges.get(key) ?? []).flatMap(({ due }) => due ?? []));
 
@@ -231,11 +231,11 @@ function checkLasso(
   const taken: (string | null)[] = [];
   for (const move of moves) {
     const edge = (graph.edges.get(key) ?? []).find((one) => {
-      const step = stepOf(graph.behaviour, one.code);
+      const step = decodeStep(graph.behaviour, one.code);
       const local = step && (graph.states.get(key) as GlobalState).locals[step.node];
       const change = step && graph.behaviour.changes(step.node, local as number, step.event)?.[one.choice];
       return (
-        JSON.stringify(moveOf(graph.behaviour, one.code, change ?? undefined, one.choice)) ===
+        JSON.stringify(buildMove(graph.behaviour, one.code, change ?? undefined, one.choice)) ===
         JSON.stringify(move)
       );
     });

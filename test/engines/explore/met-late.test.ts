@@ -5,13 +5,13 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { explore } from '../../../src/engines/explore/explore.js';
 import * as walks from '../../../src/engines/explore/scout.js';
-import { Store } from '../../../src/engines/explore/store.js';
+import { StateStore } from '../../../src/engines/explore/store.js';
 import { randomCase } from './random-protocols.js';
 
 const CASES = Number(process.env.CASES ?? 40);
 
 function expectAsPlainSearch(): void {
-  const scout = vi.spyOn(walks, 'scout').mockReturnValue();
+  const scout = vi.spyOn(walks, 'runWarmUpWalks').mockReturnValue();
   onTestFinished(() => scout.mockRestore());
   for (let seed = 1; seed <= CASES; seed++) {
     const { system, faults, properties, found } = randomCase(seed);
@@ -27,9 +27,9 @@ function expectAsPlainSearch(): void {
 test(`what is met late changes no count and no verdict of ${CASES} random protocols`, expectAsPlainSearch);
 
 test('nor where a memory is full at that moment, or at any other', () => {
-  const { settle } = Store.prototype;
+  const { settle } = StateStore.prototype;
   let calls = 0;
-  const full = vi.spyOn(Store.prototype, 'settle').mockImplementation(function (this: Store) {
+  const full = vi.spyOn(StateStore.prototype, 'settle').mockImplementation(function (this: StateStore) {
     const { machine } = this.parts.at(-1)!;
     const isFull = this.outgrown || ++calls % 3 === 0;
     if (isFull) Object.assign(machine, { loop: { ...machine.loop, finish: () => 0 } });

@@ -1,6 +1,6 @@
 import type { Local } from '../../../src/model/step.js';
 import type { System } from '../../../src/model/system.js';
-import { canonicalText, type Value } from '../../../src/model/value.js';
+import { canonicalJson, type Value } from '../../../src/model/value.js';
 import { type Faults, plainSearch, remembered, type State, stateNames } from './plain-search.js';
 
 /*
@@ -65,16 +65,16 @@ function permutations(items: readonly number[]): number[][] {
 function renaming(to: Renaming, renamer: Renamer): (state: State) => State {
   const localOf = remembered((local: Local): Local => {
     const inner = local.state === null ? null : renamer.state(local.state as never, to);
-    return { ...local, state: JSON.parse(canonicalText(inner, 'a state')) };
+    return { ...local, state: JSON.parse(canonicalJson(inner, 'a state')) };
   });
   const messageOf = remembered((text: string): string => {
     const one = JSON.parse(text) as { from: number; to: number; message: Value };
     const message = renamer.message(one.message as never, to);
-    return canonicalText({ from: to(one.from), to: to(one.to), message }, 'a message');
+    return canonicalJson({ from: to(one.from), to: to(one.to), message }, 'a message');
   });
   const timerOf = remembered((text: string): string => {
     const { node, name } = JSON.parse(text) as { node: number; name: string };
-    return canonicalText({ node: to(node), name }, 'a timer');
+    return canonicalJson({ node: to(node), name }, 'a timer');
   });
   return (state) => {
     const locals: Local[] = [];

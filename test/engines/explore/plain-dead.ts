@@ -1,7 +1,7 @@
 import type { Effect, NodeEvent } from '../../../src/model/event.js';
 import { type Local, localStep, UNSTARTED } from '../../../src/model/step.js';
 import type { System } from '../../../src/model/system.js';
-import { canonicalText, type Value } from '../../../src/model/value.js';
+import { canonicalJson, type Value } from '../../../src/model/value.js';
 import { type Faults, remembered, type State } from './plain-search.js';
 
 /*
@@ -10,7 +10,7 @@ import { type Faults, remembered, type State } from './plain-search.js';
  * some order counts, also where no run has that order.
  */
 
-const text = (value: unknown) => canonicalText(value, 'it');
+const text = (value: unknown) => canonicalJson(value, 'it');
 const from = <Thing>(value: string) => JSON.parse(value) as Thing;
 
 /** Takes what is dead out of a state; null where it has no end: more local steps than so many. */

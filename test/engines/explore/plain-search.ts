@@ -1,8 +1,8 @@
-import { endOf } from '../../../src/engines/end.js';
+import { buildEnd } from '../../../src/engines/end.js';
 import type { NodeEvent, Toss } from '../../../src/model/event.js';
 import { type Local, localStep, UNSTARTED } from '../../../src/model/step.js';
 import type { End, System } from '../../../src/model/system.js';
-import { canonicalText, type Value } from '../../../src/model/value.js';
+import { canonicalJson, type Value } from '../../../src/model/value.js';
 
 /*
  * What `explore` means, written down as plainly as possible: breadth first, a state an object, the states seen a set
@@ -92,7 +92,7 @@ export function stateNames(): (state: State) => string {
     `${letters(locals.map(localNumber))}${letters(messages.map(numberOf))} ${letters(timers.map(numberOf))} ${lose} ${duplicate} ${crash} ${recover}`;
 }
 
-const textOf = (thing: object) => canonicalText(thing, 'it');
+const textOf = (thing: object) => canonicalJson(thing, 'it');
 /** One copy more, in order. */
 const and = (texts: readonly string[], one: string) => {
   const after = texts.findIndex((other) => other > one);
@@ -268,7 +268,7 @@ export function plainSearch(
     meet(state);
     among.push(state);
     for (const property of properties) {
-      const decides = property.holds(endOf(system, state.locals)) === (property.kind === 'sometimes');
+      const decides = property.holds(buildEnd(system, state.locals)) === (property.kind === 'sometimes');
       if (decides && !decided.has(property)) decided.set(property, distance);
     }
   };

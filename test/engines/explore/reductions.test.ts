@@ -1,10 +1,10 @@
 /** What the explorer may leave out changes no verdict: held against a search that leaves out nothing. */
 import { describe, expect, test } from 'vitest';
 import { Behaviour } from '../../../src/engines/explore/behaviour.js';
-import { edgesFrom, type GlobalState, initialState, stateKey } from '../../../src/engines/explore/graph.js';
+import { type GlobalState, initialState, stateKey, successors } from '../../../src/engines/explore/graph.js';
 import { KINDS, MOVE } from '../../../src/engines/explore/move.js';
-import { reduced } from '../../../src/engines/explore/reduce.js';
-import { rulesOf, withLiars } from '../../../src/engines/explore/rules.js';
+import { planReductions } from '../../../src/engines/explore/reduce.js';
+import { resolveFaults, silenceByzantineNodes } from '../../../src/engines/explore/rules.js';
 import { referencePaxos, referencePaxosFaults } from '../../../src/experiments/reference-paxos.js';
 import {
   always,
@@ -114,9 +114,9 @@ test('what is said to commute does, for as long as it is put off, on random prot
     const { system: given, faults } = randomCase(seed);
     if (given.network.fifo) continue;
     const byzantine = seed % 2 === 0 ? {} : { 0: [{ type: 'X', hops: 0 }] };
-    const rules = rulesOf({ ...faults, byzantine }, given);
-    const system = withLiars(given, rules);
-    const { reductionOf } = reduced(rules, { partialOrder: true }, system, [consistency]);
+    const rules = resolveFaults({ ...faults, byzantine }, given);
+    const system = silenceByzantineNodes(given, rules);
+    const { reductionOf } = planReductions(rules, { partialOrder: true }, system, [consistency]);
     const behaviour = new Behaviour(system);
     const isEnough = reductionOf?.(behaviour).isEnough;
     const first = initialState(behaviour, rules);
@@ -128,7 +128,7 @@ test('what is said to commute does, for as long as it is put off, on random prot
     };
     for (const state of states.values()) {
       if (states.size > 300) break;
-      for (const { to } of edgesFrom(behaviour, rules, state)) states.set(stateKey(to), to);
+      for (const { to } of successors(behaviour, rules, state)) states.set(stateKey(to), to);
       for (const pending of state.pendingEvents.keys()) {
         const node = behaviour.pendingEvents[pending]?.node as number;
         if (isEnough?.(node, state.locals[node] as number, pending)) add(pending, state);
@@ -136,13 +136,13 @@ test('what is said to commute does, for as long as it is put off, on random prot
     }
     for (const { pending, state } of waiting.values()) {
       const own = [MOVE.happen, MOVE.lose, MOVE.duplicate].map((kind) => kind + KINDS * pending);
-      const edges = [...edgesFrom(behaviour, rules, state)];
+      const edges = [...successors(behaviour, rules, state)];
       const [delivered, ...more] = edges.filter(({ code }) => code === MOVE.happen + KINDS * pending);
       expect(more).toEqual([]);
       for (const { code, choice, to } of edges) {
         if (own.includes(code)) continue;
         const after = (from: GlobalState | undefined, move: number, which: number) => {
-          const next = [...edgesFrom(behaviour, rules, from as GlobalState)];
+          const next = [...successors(behaviour, rules, from as GlobalState)];
           return next.find((edge) => edge.code === move && edge.choice === which)?.to;
         };
         const [one, other] = [

@@ -1,6 +1,6 @@
 /** States that do not fit into one memory go into further ones, and are found all the same. */
 import { afterEach, expect, test } from 'vitest';
-import { Machine } from '../../../src/engines/explore/memory.js';
+import { WasmInstance } from '../../../src/engines/explore/memory.js';
 import {
   always,
   consistency,
@@ -12,9 +12,9 @@ import {
   system,
 } from '../../../src/index.js';
 
-const { mostPages } = Machine;
+const { mostPages } = WasmInstance;
 afterEach(() => {
-  Machine.mostPages = mostPages;
+  WasmInstance.mostPages = mostPages;
 });
 
 /** With so few pages there are four memories and more. */
@@ -22,7 +22,7 @@ const FEW = 14;
 
 /** What is found where a memory has so many pages of 64 KiB. */
 function found(pages: number, properties: readonly Property[], mutant: 'none' | 'literal-accept' = 'none') {
-  Machine.mostPages = pages;
+  WasmInstance.mostPages = pages;
   const { bytes: _, ...rest } = explore(referencePaxos({ leaders: 2, acceptors: 3, mutant }), { properties });
   return rest;
 }
@@ -55,7 +55,7 @@ test('the way to a late error through several memories', () => {
     },
   });
   const told = (pages: number) => {
-    Machine.mostPages = pages;
+    WasmInstance.mostPages = pages;
     try {
       return explore(system({ nodes: 3, role: () => counter })).states;
     } catch (error) {

@@ -8,9 +8,9 @@ import workers from 'node:worker_threads';
 import { expect, test } from 'vitest';
 import { Activity } from '../../../dist/engines/explore/activity.js';
 import { Behaviour } from '../../../dist/engines/explore/behaviour.js';
-import { rulesOf } from '../../../dist/engines/explore/rules.js';
+import { resolveFaults } from '../../../dist/engines/explore/rules.js';
 import { Search } from '../../../dist/engines/explore/search.js';
-import { OneNeeded, WorkerPool } from '../../../dist/engines/explore/team.js';
+import { SearchWorkers, SingleThreadRequired } from '../../../dist/engines/explore/team.js';
 import {
   always,
   consistency,
@@ -172,16 +172,16 @@ test('random protocols, shared from their first states on', () => {
     if (model.network.fifo) continue;
     // All steps are known from a first search: threads leave it to one of them to make room for new ones.
     const behaviour = new Behaviour(model);
-    const searchFor = () => new Search(model, rulesOf(faults, model), properties, behaviour);
+    const searchFor = () => new Search(model, resolveFaults(faults, model), properties, behaviour);
     for (const first = searchFor(); !first.complete; ) first.advance(1000);
     const alone = searchFor();
     if (alone.complete || alone.decided) continue;
-    const pool = new WorkerPool(2, 1);
+    const pool = new SearchWorkers(2, 1);
     const search = withWorkers(pool, alone);
     try {
       while (!search.complete && !(search.decided && !search.isAmidLevel)) search.advance(50);
     } catch (error) {
-      if (!(error instanceof OneNeeded)) throw error;
+      if (!(error instanceof SingleThreadRequired)) throw error;
       continue;
     } finally {
       pool.end();
@@ -201,8 +201,8 @@ test('random protocols, shared from their first states on', () => {
 
 test('threads that leave many states to the first one take no more memory for that', () => {
   const model = referencePaxos({ leaders: 2, acceptors: 3 });
-  const pool = new WorkerPool(2, 1);
-  const search = withWorkers(pool, new Search(model, rulesOf({}, model), [], new Behaviour(model)));
+  const pool = new SearchWorkers(2, 1);
+  const search = withWorkers(pool, new Search(model, resolveFaults({}, model), [], new Behaviour(model)));
   while (!search.complete) search.advance(1 << 16);
   pool.end();
   expect(search.states).toBe(101_408);
@@ -212,8 +212,11 @@ test('threads that leave many states to the first one take no more memory for th
 test('threads record the handlers that they reach, and not those that were only scouted', () => {
   const model = referencePaxos({ leaders: 1, acceptors: 3 });
   const activity = new Activity(model.nodes);
-  const pool = new WorkerPool(2, 1);
-  const search = withWorkers(pool, new Search(model, rulesOf({}, model), [], new Behaviour(model, activity)));
+  const pool = new SearchWorkers(2, 1);
+  const search = withWorkers(
+    pool,
+    new Search(model, resolveFaults({}, model), [], new Behaviour(model, activity)),
+  );
   while (search.depth < 3) search.advance(50);
   const early = new Set(activity.ran[0]);
   while (!search.complete) search.advance(50);

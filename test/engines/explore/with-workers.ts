@@ -1,5 +1,5 @@
 import type { Search } from '../../../dist/engines/explore/search.js';
-import type { Team, WorkerPool } from '../../../dist/engines/explore/team.js';
+import type { ParallelSearch, SearchWorkers } from '../../../dist/engines/explore/team.js';
 
 /** How many times it waits 5 ms for the other threads to start: ten minutes. */
 const TURNS = 120_000;
@@ -9,11 +9,11 @@ const TURNS = 120_000;
  *
  * @throws Error where they do not start
  */
-export function withWorkers(pool: WorkerPool, search: Search): Team {
+export function withWorkers(pool: SearchWorkers, search: Search): ParallelSearch {
   const never = new Int32Array(new SharedArrayBuffer(4));
   for (let turn = 0; turn < TURNS; turn++) {
     const joined = pool.join(search);
-    if (joined !== search) return joined as Team;
+    if (joined !== search) return joined as ParallelSearch;
     // They need the processor more than this thread does.
     Atomics.wait(never, 0, 0, 5);
   }

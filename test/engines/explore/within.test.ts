@@ -1,6 +1,6 @@
 /** A constraint: states outside it are counted and looked at, and what could follow them is not visited. */
 import { expect, test } from 'vitest';
-import { graphOf, searchedBy } from '../../../src/engines/explore/explored.js';
+import { buildStateGraph, getSearchSetup } from '../../../src/engines/explore/explored.js';
 import {
   always,
   broadcast,
@@ -130,7 +130,7 @@ test('pieces, threads and graphs know of it', () => {
   while (!next.done) next = steps.next();
   expect(next.value).toMatchObject({ states: 102 ** 2 + 2 * 102, outside: 2 * 102, stopped: 'outside' });
   const small = explore(counters(2), { within: upTo(1) });
-  const { states } = graphOf(the(searchedBy(small)), small);
+  const { states } = buildStateGraph(the(getSearchSetup(small)), small);
   expect(states).toHaveLength(small.states);
   expect(states.filter(({ expanded }) => !expanded)).toHaveLength(small.outside);
   expect(JSON.stringify(stateGraph(small))).toContain('within the constraint');

@@ -1,4 +1,4 @@
-import { type RunEvent, runner } from '../../../src/engines/run.js';
+import { createRunner, type RunEvent } from '../../../src/engines/run.js';
 import type { System } from '../../../src/model/system.js';
 
 /*
@@ -25,7 +25,7 @@ const MOST_EVENTS = 150;
  * runs, or a run has no end or many tosses.
  */
 export function allRuns(system: System, most: number): Leaf[] | null {
-  const run = runner(system, MOST_EVENTS);
+  const run = createRunner(system, MOST_EVENTS);
   const leaves: Leaf[] = [];
   const open: (readonly number[])[] = [[]];
   const met = new Set<string>();

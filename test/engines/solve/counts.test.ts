@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { type Run, runner } from '../../../src/engines/run.js';
+import { createRunner, type Run } from '../../../src/engines/run.js';
 import { sample } from '../../../src/engines/sample.js';
 import { type Happening, messagesSent } from '../../../src/engines/solve/counts.js';
 import { solve } from '../../../src/engines/solve/solve.js';
@@ -108,7 +108,7 @@ test('what is counted is the sum over all runs, on random protocols with everyth
 
 /** All patterns of losses; null where a run tosses or there are too many. */
 function runsOf(one: System, most: number) {
-  const once = runner(one, 200);
+  const once = createRunner(one, 200);
   const runs: { counted: ReturnType<typeof countedIn>; lost: number; kept: number }[] = [];
   const open: (readonly number[])[] = [[]];
   for (const lose of open) {

@@ -1,24 +1,24 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { latexOf } from '../../../src/engines/solve/algebra/latex.js';
+import { formatLatex } from '../../../src/engines/solve/algebra/latex.js';
 import {
   add,
   complement,
-  constantly,
+  constantPolynomial,
   multiply,
   ONE,
   type Polynomial,
-  theUnknown,
+  unknownPolynomial,
   ZERO,
 } from '../../../src/engines/solve/algebra/polynomial.js';
-import { over, reduced } from '../../../src/engines/solve/algebra/ratio.js';
+import { lowestTerms, ratioOf } from '../../../src/engines/solve/algebra/ratio.js';
 import { type Rational, rational } from '../../../src/engines/solve/algebra/rational.js';
 import { solve } from '../../../src/engines/solve/solve.js';
 import { paxosRound } from '../../../src/experiments/paxos.js';
 import { twoGenerals } from '../../../src/experiments/two-generals.js';
 
 const polynomial = (ascending: readonly Rational[]) =>
-  ascending.reduceRight((all, one) => add(multiply(all, theUnknown()), constantly(one)), ZERO);
+  ascending.reduceRight((all, one) => add(multiply(all, unknownPolynomial()), constantPolynomial(one)), ZERO);
 
 /** Reads LaTeX as a formula of a number. */
 const formulaAt = (latex: string, letter: 'p' | 'q', value: number): number => {
@@ -50,7 +50,7 @@ describe('LaTeX', () => {
 
   test('of constants and fractions', () => {
     const of = (...ascending: [bigint, bigint][]) =>
-      latexOf(over(polynomial(ascending.map(([a, b]) => rational(a, b)))), ['loss'], 'p');
+      formatLatex(ratioOf(polynomial(ascending.map(([a, b]) => rational(a, b)))), ['loss'], 'p');
     expect(of()).toBe('0');
     expect(of([1n, 1n])).toBe('1');
     expect(of([-1n, 3n])).toBe('-\\frac{1}{3}');
@@ -59,30 +59,34 @@ describe('LaTeX', () => {
   });
 
   test('of one polynomial over another, each with its powers taken out', () => {
-    const p = theUnknown();
+    const p = unknownPolynomial();
     const q = complement(p);
-    const some = reduced(over(multiply(p, add(ONE, p)), multiply(q, multiply(q, add(ONE, p)))));
-    expect(latexOf(some, ['loss'], 'p')).toBe('\\frac{p}{(1 - p)^{2}}');
-    expect(latexOf(some, ['loss'], 'q')).toBe('\\frac{1 - q}{q^{2}}');
+    const some = lowestTerms(ratioOf(multiply(p, add(ONE, p)), multiply(q, multiply(q, add(ONE, p)))));
+    expect(formatLatex(some, ['loss'], 'p')).toBe('\\frac{p}{(1 - p)^{2}}');
+    expect(formatLatex(some, ['loss'], 'q')).toBe('\\frac{1 - q}{q^{2}}');
   });
 
   test('of several unknowns: a letter for each, and which it is where there are several of a kind', () => {
-    const [a, b, c] = [0, 1, 2].map((unknown) => theUnknown(unknown)) as [Polynomial, Polynomial, Polynomial];
+    const [a, b, c] = [0, 1, 2].map((unknown) => unknownPolynomial(unknown)) as [
+      Polynomial,
+      Polynomial,
+      Polynomial,
+    ];
     const product = multiply(multiply(complement(a), multiply(b, b)), add(ONE, multiply(a, c)));
-    expect(latexOf(over(product), ['loss', 'duplication', 'toss lie'], 'p')).toBe(
+    expect(formatLatex(ratioOf(product), ['loss', 'duplication', 'toss lie'], 'p')).toBe(
       'd^{2} (1 - p) \\left(1 + p t\\right)',
     );
-    expect(latexOf(over(product), ['loss', 'duplication', 'crash 0.1'], 'q')).toBe(
+    expect(formatLatex(ratioOf(product), ['loss', 'duplication', 'crash 0.1'], 'q')).toBe(
       'q d^{2} \\left(1 + c - q c\\right)',
     );
-    expect(latexOf(over(product), ['toss lie', 'toss coin', 'loss 0.5'], 'p')).toBe(
+    expect(formatLatex(ratioOf(product), ['toss lie', 'toss coin', 'loss 0.5'], 'p')).toBe(
       't_{\\text{coin}}^{2} (1 - t_{\\text{lie}}) \\left(1 + t_{\\text{lie}} p\\right)',
     );
     // A name may be anything.
-    expect(latexOf(over(multiply(a, b)), ['toss a_b', 'toss 50%'], 'p')).toBe(
+    expect(formatLatex(ratioOf(multiply(a, b)), ['toss a_b', 'toss 50%'], 'p')).toBe(
       't_{\\text{a\\_b}} t_{\\text{50\\%}}',
     );
-    expect(latexOf(over(product), ['loss 0.1', 'duplication', 'loss 0.2'], 'q')).toBe(
+    expect(formatLatex(ratioOf(product), ['loss 0.1', 'duplication', 'loss 0.2'], 'q')).toBe(
       'q_{0.1} d^{2} \\left(2 - q_{0.1} - q_{0.2} + q_{0.1} q_{0.2}\\right)',
     );
   });
@@ -93,7 +97,7 @@ describe('LaTeX', () => {
       .map(([a, b]) => rational(a, b));
     fc.assert(
       fc.property(fc.array(fraction, { maxLength: 6 }), fc.nat(2), fc.nat(2), (ascending, lost, arrived) => {
-        const p = theUnknown();
+        const p = unknownPolynomial();
         const q = polynomial([rational(1n), rational(-1n)]);
         let product = polynomial(ascending);
         for (let i = 0; i < lost; i++) product = multiply(product, p);
@@ -106,8 +110,14 @@ describe('LaTeX', () => {
             ) *
             value ** lost *
             (1 - value) ** arrived;
-          expect(formulaAt(latexOf(over(product), ['loss'], 'p'), 'p', value)).toBeCloseTo(expected, 10);
-          expect(formulaAt(latexOf(over(product), ['loss'], 'q'), 'q', 1 - value)).toBeCloseTo(expected, 10);
+          expect(formulaAt(formatLatex(ratioOf(product), ['loss'], 'p'), 'p', value)).toBeCloseTo(
+            expected,
+            10,
+          );
+          expect(formulaAt(formatLatex(ratioOf(product), ['loss'], 'q'), 'q', 1 - value)).toBeCloseTo(
+            expected,
+            10,
+          );
         }
       }),
     );

@@ -4,22 +4,22 @@ import {
   add,
   coefficients,
   complement,
-  constantly,
+  constantPolynomial,
   degree,
   derivative,
   evaluate,
   multiply,
   negative,
   type Polynomial,
-  theUnknown,
+  unknownPolynomial,
   ZERO,
 } from '../../../src/engines/solve/algebra/polynomial.js';
 import {
+  formatRational,
   type Rational,
   rational,
-  rationalOf,
-  rationalText,
   toNumber,
+  toRational,
 } from '../../../src/engines/solve/algebra/rational.js';
 
 const whole = fc.bigInt({ min: -(10n ** 20n), max: 10n ** 20n });
@@ -31,15 +31,15 @@ const polynomial = (grid: Rational[][]): Polynomial =>
   grid.reduce(
     (sum, row, i) =>
       row.reduce(
-        (all, one, j) => add(all, multiply(constantly(one), multiply(power(0, i), power(1, j)))),
+        (all, one, j) => add(all, multiply(constantPolynomial(one), multiply(power(0, i), power(1, j)))),
         sum,
       ),
     ZERO,
   );
 const power = (unknown: number, exponent: number): Polynomial =>
   Array.from({ length: exponent }).reduce<Polynomial>(
-    (product) => multiply(product, theUnknown(unknown)),
-    constantly(rational(1n)),
+    (product) => multiply(product, unknownPolynomial(unknown)),
+    constantPolynomial(rational(1n)),
   );
 
 // Fractions by the rules of school, written another way than in the code.
@@ -107,25 +107,25 @@ describe('a polynomial', () => {
       }),
     );
     // (1 − x)³ by hand: −3 (1 − x)² = −3 + 6x − 3x².
-    const q = complement(theUnknown());
+    const q = complement(unknownPolynomial());
     const cube = multiply(q, multiply(q, q));
-    expect(coefficients(derivative(cube)).map(rationalText)).toEqual(['-3', '6', '-3']);
+    expect(coefficients(derivative(cube)).map(formatRational)).toEqual(['-3', '6', '-3']);
   });
 });
 
 describe('a fraction', () => {
   test('is what a literal says', () => {
-    expect(rationalText(rationalOf(0.2))).toBe('1/5');
-    expect(rationalText(rationalOf(1e-7))).toBe('1/10000000');
-    expect(rationalText(rationalOf(2.5e21))).toBe('2500000000000000000000');
-    expect(rationalText(rationalOf(-0.75))).toBe('-3/4');
-    expect(rationalText(rationalOf(0))).toBe('0');
+    expect(formatRational(toRational(0.2))).toBe('1/5');
+    expect(formatRational(toRational(1e-7))).toBe('1/10000000');
+    expect(formatRational(toRational(2.5e21))).toBe('2500000000000000000000');
+    expect(formatRational(toRational(-0.75))).toBe('-3/4');
+    expect(formatRational(toRational(0))).toBe('0');
   });
 
   test('becomes the float that it came from', () => {
     fc.assert(
       fc.property(fc.double({ noNaN: true, noDefaultInfinity: true }), (float) => {
-        expect(toNumber(rationalOf(float)) === float).toBe(true);
+        expect(toNumber(toRational(float)) === float).toBe(true);
       }),
     );
   });

@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { commonDivisor } from '../../../src/engines/solve/algebra/common-divisor.js';
+import { polynomialGcd } from '../../../src/engines/solve/algebra/common-divisor.js';
 import {
   add,
   complement,
-  constantly,
+  constantPolynomial,
   degree,
   divide,
   evaluate,
@@ -12,17 +12,17 @@ import {
   negative,
   ONE,
   type Polynomial,
-  theUnknown,
   totalDegree,
+  unknownPolynomial,
   ZERO,
 } from '../../../src/engines/solve/algebra/polynomial.js';
 import {
+  differentiate,
+  geometricSeries,
   isPolynomial,
-  onceMore,
-  over,
+  lowestTerms,
   plus,
-  reduced,
-  slope,
+  ratioOf,
   times,
   valueAt,
 } from '../../../src/engines/solve/algebra/ratio.js';
@@ -32,7 +32,7 @@ const whole = fc.bigInt({ min: -9n, max: 9n });
 const fraction = fc.tuple(whole, fc.bigInt({ min: 1n, max: 9n })).map(([a, b]) => rational(a, b));
 const power = (unknown: number, exponent: number): Polynomial =>
   Array.from({ length: exponent }).reduce<Polynomial>(
-    (product) => multiply(product, theUnknown(unknown)),
+    (product) => multiply(product, unknownPolynomial(unknown)),
     ONE,
   );
 
@@ -45,7 +45,7 @@ const polynomials = (unknowns: number, coefficient: fc.Arbitrary<Rational>) =>
           sum,
           exponents
             .slice(0, unknowns)
-            .reduce((product, exponent, i) => multiply(product, power(i, exponent)), constantly(one)),
+            .reduce((product, exponent, i) => multiply(product, power(i, exponent)), constantPolynomial(one)),
         ),
       ZERO,
     ),
@@ -78,12 +78,12 @@ describe.each([1, 2, 3])('the greatest common divisor of polynomials in %i unkno
         (a, b, shared) => {
           const [x, y] = [multiply(a, shared), multiply(b, shared)];
           if (isZero(x) || isZero(y)) return;
-          const found = commonDivisor(x, y, last);
+          const found = polynomialGcd(x, y, last);
           const [left, right] = [divide(x, found), divide(y, found)];
           if (left === null || right === null) throw new Error('it does not divide them');
           // Whatever divides both divides it.
           expect(divide(found, shared)).not.toBeNull();
-          expect(totalDegree(commonDivisor(left, right, last))).toBe(0);
+          expect(totalDegree(polynomialGcd(left, right, last))).toBe(0);
         },
       ),
     );
@@ -110,12 +110,12 @@ describe.each([1, 2, 3])('the greatest common divisor of polynomials in %i unkno
         (a, b, shared, at) => {
           const [above, below] = [multiply(a, shared), multiply(b, shared)];
           if (isZero(below)) return;
-          const small = reduced(over(above, below));
+          const small = lowestTerms(ratioOf(above, below));
           const value = evaluate(below, at);
           if (value.numerator !== 0n) {
             expect(valueAt(small, at)).toEqual(quotient(evaluate(above, at), value));
           }
-          const rest = commonDivisor(
+          const rest = polynomialGcd(
             { ...small.numerator, denominator: 1n },
             { ...small.denominator, denominator: 1n },
             last,
@@ -131,26 +131,30 @@ describe.each([1, 2, 3])('the greatest common divisor of polynomials in %i unkno
 });
 
 test('a long one: the common divisor of Paxos-like powers, with numbers of hundreds of digits', () => {
-  const q = complement(theUnknown());
-  const some = add(multiply(constantly(rational(10n ** 40n + 7n)), power(0, 3)), ONE);
+  const q = complement(unknownPolynomial());
+  const some = add(multiply(constantPolynomial(rational(10n ** 40n + 7n)), power(0, 3)), ONE);
   const raised = (base: Polynomial, exponent: number) =>
     Array.from({ length: exponent }).reduce<Polynomial>((all) => multiply(all, base), ONE);
   const [a, b] = [multiply(raised(q, 30), raised(some, 8)), multiply(raised(q, 12), raised(some, 10))];
-  expect(degree(commonDivisor(a, b, 0))).toBe(12 + 3 * 8);
+  expect(degree(polynomialGcd(a, b, 0))).toBe(12 + 3 * 8);
 });
 
 test('a long one in three unknowns: what was multiplied into both is found', () => {
-  const [x, y, z] = [0, 1, 2].map((unknown) => theUnknown(unknown)) as [Polynomial, Polynomial, Polynomial];
+  const [x, y, z] = [0, 1, 2].map((unknown) => unknownPolynomial(unknown)) as [
+    Polynomial,
+    Polynomial,
+    Polynomial,
+  ];
   const raised = (base: Polynomial, exponent: number) =>
     Array.from({ length: exponent }).reduce<Polynomial>((all) => multiply(all, base), ONE);
-  const large = constantly(rational(3n ** 50n));
+  const large = constantPolynomial(rational(3n ** 50n));
   const [a, b, c] = [
     add(multiply(x, y), complement(z)),
     add(multiply(large, x), multiply(y, z)),
     complement(multiply(x, multiply(y, z))),
   ];
   const shared = multiply(raised(a, 3), multiply(raised(complement(x), 4), b));
-  const found = commonDivisor(multiply(shared, raised(c, 2)), multiply(shared, raised(b, 2)), 2);
+  const found = polynomialGcd(multiply(shared, raised(c, 2)), multiply(shared, raised(b, 2)), 2);
   expect(divide(found, shared)?.terms).toEqual(new Map([[0, divide(found, shared)?.terms.get(0)]]));
   expect(totalDegree(found)).toBe(3 * 2 + 4 + 2);
 });
@@ -159,7 +163,7 @@ describe('fractions of polynomials', () => {
   const some = fc
     .tuple(polynomials(2, fraction), wholePolynomials(2))
     .filter(([, below]) => !isZero(below))
-    .map(([above, below]) => reduced(over(above, below)));
+    .map(([above, below]) => lowestTerms(ratioOf(above, below)));
 
   test('add, multiply and repeat as their values do', () => {
     fc.assert(
@@ -169,21 +173,22 @@ describe('fractions of polynomials', () => {
         expect(valueAt(plus(a, b), at)).toEqual(sum(x, y));
         expect(valueAt(times(a, b), at)).toEqual(product(x, y));
         const rest = sum(rational(1n), product(rational(-1n), x));
-        if (rest.numerator !== 0n) expect(valueAt(onceMore(a), at)).toEqual(quotient(rational(1n), rest));
+        if (rest.numerator !== 0n)
+          expect(valueAt(geometricSeries(a), at)).toEqual(quotient(rational(1n), rest));
       }),
     );
   });
 
   test('have a slope: that of p / (1 − p)² is (1 + p) / (1 − p)³, by hand', () => {
-    const p = theUnknown();
+    const p = unknownPolynomial();
     const q = complement(p);
-    const found = slope(reduced(over(p, multiply(q, q))), 0);
-    expect(found).toEqual(reduced(over(add(ONE, p), multiply(q, multiply(q, q)))));
+    const found = differentiate(lowestTerms(ratioOf(p, multiply(q, q))), 0);
+    expect(found).toEqual(lowestTerms(ratioOf(add(ONE, p), multiply(q, multiply(q, q)))));
   });
 
   test('have no value at a pole', () => {
-    const p = theUnknown();
-    expect(valueAt(over(ONE, complement(p)), [rational(1n)])).toBeNull();
-    expect(valueAt(over(p, complement(p)), [rational(0n)])).toEqual(rational(0n));
+    const p = unknownPolynomial();
+    expect(valueAt(ratioOf(ONE, complement(p)), [rational(1n)])).toBeNull();
+    expect(valueAt(ratioOf(p, complement(p)), [rational(0n)])).toEqual(rational(0n));
   });
 });

@@ -3,30 +3,33 @@ import { describe, expect, test } from 'vitest';
 import {
   add,
   coefficients,
-  constantly,
+  constantPolynomial,
   evaluate,
   multiply,
   type Polynomial,
-  theUnknown,
+  unknownPolynomial,
   ZERO,
 } from '../../../src/engines/solve/algebra/polynomial.js';
 import {
   type Rational,
   rational,
-  rationalOf,
   toNumber,
+  toRational,
 } from '../../../src/engines/solve/algebra/rational.js';
-import { rootsWithin } from '../../../src/engines/solve/algebra/roots.js';
+import { findRoots } from '../../../src/engines/solve/algebra/roots.js';
 
 /** A polynomial of its coefficients, ascending: numbers as their digits say, so 0.5 is 1/2. */
 const of = (...ascending: (number | bigint)[]): Polynomial =>
   ascending.reduceRight<Polynomial>(
     (all, one) =>
-      add(multiply(all, theUnknown()), constantly(typeof one === 'bigint' ? rational(one) : rationalOf(one))),
+      add(
+        multiply(all, unknownPolynomial()),
+        constantPolynomial(typeof one === 'bigint' ? rational(one) : toRational(one)),
+      ),
     ZERO,
   );
 const product = (...factors: Polynomial[]): Polynomial => factors.reduce(multiply, of(1));
-const roots = rootsWithin;
+const roots = findRoots;
 const values = (polynomial: Polynomial) => roots(polynomial).map(({ value }) => value);
 
 const sign = (one: bigint): number => Number(one > 0n) - Number(one < 0n);

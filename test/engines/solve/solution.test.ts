@@ -3,24 +3,24 @@ import { describe, expect, test } from 'vitest';
 import {
   add,
   complement,
-  constantly,
+  constantPolynomial,
   multiply,
   ONE,
   type Polynomial,
-  theUnknown,
+  unknownPolynomial,
 } from '../../../src/engines/solve/algebra/polynomial.js';
-import { over, reduced } from '../../../src/engines/solve/algebra/ratio.js';
+import { lowestTerms, ratioOf } from '../../../src/engines/solve/algebra/ratio.js';
 import { rational } from '../../../src/engines/solve/algebra/rational.js';
-import { exactCurve, solved } from '../../../src/engines/solve/solution.js';
+import { exactCurve, exactSolution } from '../../../src/engines/solve/solution.js';
 
-const [p, d] = [theUnknown(0), theUnknown(1)];
-const half = constantly(rational(1n, 2n));
+const [p, d] = [unknownPolynomial(0), unknownPolynomial(1)];
+const half = constantPolynomial(rational(1n, 2n));
 
 describe('a curve in one unknown', () => {
   const about = { unknowns: ['loss'] };
   const q = complement(p);
-  const polynomial = exactCurve(over(multiply(p, q)), about);
-  const ratio = exactCurve(reduced(over(p, multiply(q, q))), about);
+  const polynomial = exactCurve(ratioOf(multiply(p, q)), about);
+  const ratio = exactCurve(lowestTerms(ratioOf(p, multiply(q, q))), about);
 
   test('that is a polynomial is its own numerator, over 1', () => {
     expect(polynomial.coefficients).toEqual(['0', '1', '-1']);
@@ -49,7 +49,7 @@ describe('a curve in one unknown', () => {
   });
 
   test('that needed no limit is its own bounds', () => {
-    const { lower, upper, at } = solved(reduced(over(p, multiply(q, q))), about);
+    const { lower, upper, at } = exactSolution(lowestTerms(ratioOf(p, multiply(q, q))), about);
     expect([lower.at(0.2), upper.at(0.2)]).toEqual([at(0.2), at(0.2)]);
   });
 });
@@ -57,10 +57,10 @@ describe('a curve in one unknown', () => {
 test('printed in a cell, a curve shows what it has', () => {
   const q = complement(p);
   const print = (numerator: Polynomial, denominator: Polynomial, unknowns: readonly string[]) =>
-    inspect(exactCurve(reduced(over(numerator, denominator)), { unknowns }), { depth: 3 });
+    inspect(exactCurve(lowestTerms(ratioOf(numerator, denominator)), { unknowns }), { depth: 3 });
   expect(print(multiply(p, q), ONE, ['loss'])).toContain("coefficients: [ '0', '1', '-1' ]");
   expect(print(p, multiply(q, q), ['loss'])).toContain("coefficients: [ '0', '1' ]");
-  expect(JSON.parse(JSON.stringify(exactCurve(reduced(over(p, q)), { unknowns: ['loss'] })))).toEqual({
+  expect(JSON.parse(JSON.stringify(exactCurve(lowestTerms(ratioOf(p, q)), { unknowns: ['loss'] })))).toEqual({
     unknowns: ['loss'],
     numerator: { unknowns: ['loss'], coefficients: ['0', '1'], degree: 1 },
     denominator: { unknowns: ['loss'], coefficients: ['1', '-1'], degree: 1 },
@@ -74,7 +74,7 @@ test('printed in a cell, a curve shows what it has', () => {
 describe('a curve in several unknowns', () => {
   // (1 − p)² / 2 + d p
   const curve = exactCurve(
-    over(add(multiply(half, multiply(complement(p), complement(p))), multiply(d, p))),
+    ratioOf(add(multiply(half, multiply(complement(p), complement(p))), multiply(d, p))),
     { unknowns: ['loss', 'duplication'] },
   );
 
@@ -122,7 +122,7 @@ describe('a curve in several unknowns', () => {
 
   test('one polynomial over another, in lowest terms', () => {
     const both = multiply(add(p, d), add(ONE, d));
-    const ratio = exactCurve(reduced(over(multiply(p, add(ONE, d)), both)), {
+    const ratio = exactCurve(lowestTerms(ratioOf(multiply(p, add(ONE, d)), both)), {
       unknowns: ['loss', 'duplication'],
     });
     expect(ratio.toLatex()).toBe('\\frac{p}{p + d}');

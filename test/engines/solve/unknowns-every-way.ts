@@ -1,4 +1,4 @@
-import { type RunMessage, runner } from '../../../src/engines/run.js';
+import { createRunner, type RunMessage } from '../../../src/engines/run.js';
 import { type Action, flip } from '../../../src/model/actions.js';
 import type { AnyRole, Self } from '../../../src/model/role.js';
 import type { End, System } from '../../../src/model/system.js';
@@ -66,10 +66,10 @@ function waysOf(
     if (!met.has(text)) open.push(script);
     met.add(text);
   };
-  const runners = new Map<string, ReturnType<typeof runner>>();
+  const runners = new Map<string, ReturnType<typeof createRunner>>();
   for (const { lose, faces } of open) {
     const key = textOf({ lose: [], faces });
-    const run = runners.get(key) ?? runner(scripted(system, faces), MOST_EVENTS);
+    const run = runners.get(key) ?? createRunner(scripted(system, faces), MOST_EVENTS);
     runners.set(key, run);
     const { events, outcomes, finished, ...all } = run({ lose });
     if (!finished) return null;

@@ -1,4 +1,4 @@
-import { endOf } from '../../../src/engines/end.js';
+import { buildEnd } from '../../../src/engines/end.js';
 import {
   add,
   evaluate,
@@ -9,8 +9,8 @@ import {
 } from '../../../src/engines/solve/algebra/polynomial.js';
 import { type Rational, rational } from '../../../src/engines/solve/algebra/rational.js';
 import type { Configuration } from '../../../src/engines/solve/configuration.js';
-import { Steps } from '../../../src/engines/solve/steps.js';
-import { unknownsOf } from '../../../src/engines/solve/unknowns.js';
+import { Transitions } from '../../../src/engines/solve/steps.js';
+import { resolveUnknowns } from '../../../src/engines/solve/unknowns.js';
 import type { Local } from '../../../src/model/step.js';
 import type { System } from '../../../src/model/system.js';
 
@@ -22,15 +22,15 @@ import type { System } from '../../../src/model/system.js';
 export function polynomialsOf(one: System, names: readonly string[]): ReadonlyMap<string, Polynomial> {
   const { delay } = one.network;
   if (delay.law !== 'constant') throw new Error('a delay that is not constant');
-  const unknowns = unknownsOf(one, names);
-  const steps = new Steps(one, delay.delay, unknowns);
+  const unknowns = resolveUnknowns(one, names);
+  const steps = new Transitions(one, delay.delay, unknowns);
   const sums = new Map(Object.keys(one.outcomes).map((name) => [name, ZERO]));
   const follow = (configuration: Configuration, weight: Polynomial): void => {
     if (configuration.items.length > 0) {
       for (const { what, chance } of steps.next(configuration)) follow(what, multiply(weight, chance));
       return;
     }
-    const end = endOf(
+    const end = buildEnd(
       one,
       configuration.locals.map((local) => steps.tables.locals[local] as Local),
     );

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { countOutcomes } from '../../../src/engines/sample.js';
 import { rational } from '../../../src/engines/solve/algebra/rational.js';
-import { unknownsOf } from '../../../src/engines/solve/unknowns.js';
+import { resolveUnknowns } from '../../../src/engines/solve/unknowns.js';
 import { broadcast, decide, flip, send, toss } from '../../../src/model/actions.js';
 import { ArgumentError } from '../../../src/model/errors.js';
 import type { Crash, FaultOptions } from '../../../src/model/faults.js';
@@ -178,9 +178,9 @@ describe('unknowns', () => {
   const plain = roll(1, null, { loss: 0.3 });
 
   test('are the loss rate, where there is one for all links and nothing is asked for', () => {
-    expect(unknownsOf(plain, undefined)).toMatchObject({ names: ['loss'], values: [0.3] });
+    expect(resolveUnknowns(plain, undefined)).toMatchObject({ names: ['loss'], values: [0.3] });
     expect(
-      unknownsOf(
+      resolveUnknowns(
         roll(1, null, {
           loss: [
             [0, 0.3],
@@ -194,7 +194,7 @@ describe('unknowns', () => {
 
   test('say what they are in the system; a flip, when it is met', () => {
     const one = army({ loss: 0.1, duplication: 0.4 });
-    const unknowns = unknownsOf(one, ['duplication', 'toss traitor', 'loss']);
+    const unknowns = resolveUnknowns(one, ['duplication', 'toss traitor', 'loss']);
     expect(unknowns.values).toEqual([0.4, undefined, 0.1]);
     unknowns.flip('traitor', 0.2);
     expect(unknowns.values).toEqual([0.4, 0.2, 0.1]);
@@ -244,7 +244,7 @@ describe('unknowns', () => {
       outcomes: { over: () => true },
     });
 
-  test.each<[string, Parameters<typeof unknownsOf>[0], readonly unknown[], string]>([
+  test.each<[string, Parameters<typeof resolveUnknowns>[0], readonly unknown[], string]>([
     [
       'a word it does not know',
       plain,

@@ -1,8 +1,8 @@
 import type { Counts } from '../../../src/engines/solve/counts.js';
-import { type Found, solveWith } from '../../../src/engines/solve/solving.js';
-import { Steps } from '../../../src/engines/solve/steps.js';
+import { type SolverResult, solveWith } from '../../../src/engines/solve/solving.js';
+import { Transitions } from '../../../src/engines/solve/steps.js';
 import { noSymmetry } from '../../../src/engines/solve/symmetry/symmetry.js';
-import { unknownsOf } from '../../../src/engines/solve/unknowns.js';
+import { resolveUnknowns } from '../../../src/engines/solve/unknowns.js';
 import type { System } from '../../../src/model/system.js';
 
 interface Options {
@@ -17,13 +17,19 @@ interface Options {
 export function withoutSymmetry(
   one: System,
   { states = 500_000, counts = {}, unknowns: names, chains = true }: Options = {},
-): Found {
+): SolverResult {
   const { delay } = one.network;
   if (delay.law !== 'constant') throw new Error('a delay that is not constant');
-  const unknowns = unknownsOf(one, names);
+  const unknowns = resolveUnknowns(one, names);
   const questions = { system: one, given: undefined, counts, unknowns: unknowns.names };
   const limits = { states, draws: 1000, remainder: 0, chains };
-  const work = solveWith(questions, new Steps(one, delay.delay, unknowns), unknowns, limits, noSymmetry);
+  const work = solveWith(
+    questions,
+    new Transitions(one, delay.delay, unknowns),
+    unknowns,
+    limits,
+    noSymmetry,
+  );
   for (;;) {
     const { done, value } = work.next();
     if (done) return value;

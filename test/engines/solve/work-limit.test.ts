@@ -4,7 +4,7 @@ import { gossip } from '../../../src/experiments/gossip.js';
 import { paxosRound } from '../../../src/experiments/paxos.js';
 import { twoGenerals } from '../../../src/experiments/two-generals.js';
 import { setTimer } from '../../../src/model/actions.js';
-import { last } from '../../../src/model/last.js';
+import { drain } from '../../../src/model/last.js';
 import { role } from '../../../src/model/role.js';
 import { system } from '../../../src/model/system.js';
 
@@ -51,5 +51,5 @@ test('a paused solver keeps its own budget', () => {
   const paused = solveSteps(paxosRound({ nodes: 9 }), { limits: { work: 1e6 } });
   expect(paused.next().done).toBe(false);
   expect(() => solve(paxosRound({ nodes: 200 }), { limits: { work: 2e6 } })).toThrow(/2,000,000/);
-  expect(last(paused).complete).toBe(true);
+  expect(drain(paused).complete).toBe(true);
 });

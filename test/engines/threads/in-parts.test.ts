@@ -2,7 +2,7 @@
 import { expect, test, vi } from 'vitest';
 import { type Counter, runWithWorkers, type Stretch } from '../../../dist/engines/in-parts.js';
 import { broadcast, measure, paxosRound, role, sample, sweep, system } from '../../../dist/index.js';
-import { last } from '../../../dist/model/last.js';
+import { drain } from '../../../dist/model/last.js';
 import { PATIENCE } from '../../patience.js';
 
 const countInParts = <Found>(counter: Counter<Found>, ranges: Stretch[], workers: number) =>
@@ -28,7 +28,7 @@ test('sums of every stretch, in the order of the trials', () => {
     { point: 1, from: 10, trials: 1 },
     { point: 2, from: 0, trials: 3_000 },
   ];
-  const found = last(countInParts(slowSum, stretches, 3)).result;
+  const found = drain(countInParts(slowSum, stretches, 3)).result;
   expect(found.map(({ sum }) => sum)).toEqual([(30_000 * 29_999) / 2, 20, (3 * 3_000 * 2_999) / 2]);
   for (const { order } of found) expect(order).toEqual(order.toSorted((a, b) => a - b));
 });
@@ -46,7 +46,9 @@ test('the error of the first trial that fails, whoever has met it', () => {
     add: (a, b) => a + b,
     isEqual: Object.is,
   };
-  expect(() => last(countInParts(failing, [{ point: 0, from: 0, trials: 40_000 }], 2))).toThrow('trial 9000');
+  expect(() => drain(countInParts(failing, [{ point: 0, from: 0, trials: 40_000 }], 2))).toThrow(
+    'trial 9000',
+  );
 });
 
 test('where threads cannot have the protocol, one counts and says why', () => {
@@ -62,7 +64,7 @@ test('where threads cannot have the protocol, one counts and says why', () => {
       return (s: Stretch) => ({ ...count(s), known: known.one() });
     },
   };
-  expect(last(countInParts(counter, [{ point: 0, from: 0, trials: 20_000 }], 2)).result).toMatchObject([
+  expect(drain(countInParts(counter, [{ point: 0, from: 0, trials: 20_000 }], 2)).result).toMatchObject([
     { sum: 199_990_000 },
   ]);
   expect(warn.mock.calls).toEqual([[expect.stringMatching(/'known' .* is an instance of Cache/)]]);

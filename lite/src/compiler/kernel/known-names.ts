@@ -1,7 +1,7 @@
 import files from 'site:declarations';
 
 /** The import statement that would bring `name`. */
-export function importsOf(_ts: unknown, name: string): readonly string[] {
+export function suggestImports(_ts: unknown, name: string): readonly string[] {
   const lists = files['/quorumlab/index.d.ts']?.matchAll(/export (?:type )?\{([^}]*)\}/g) ?? [];
   const names = [...lists].flatMap(([, list = '']) =>
     list.split(',').map((one) => one.replace(/^\s*type /, '').trim()),

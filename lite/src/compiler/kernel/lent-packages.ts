@@ -1,1 +1,1 @@
-export const lentNames = (): readonly string[] => ['quorumlab'];
+export const providedNames = (): readonly string[] => ['quorumlab'];

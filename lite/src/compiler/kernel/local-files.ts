@@ -1,1 +1,1 @@
-export const labelOf = (path: string): string => path;
+export const relativeLabel = (path: string): string => path;

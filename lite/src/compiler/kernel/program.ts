@@ -1,3 +1,3 @@
 /** `text` of the compiler's, with the library called by its name instead of its files. */
-export const namingPackages = (text: string): string =>
+export const shortenPackageUrls = (text: string): string =>
   text.replace(/(["'])\/quorumlab\/[^"']*\1/g, "'quorumlab'");

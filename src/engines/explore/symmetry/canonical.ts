@@ -1,6 +1,6 @@
 import type { SymmetricBehaviour } from './images.js';
-import { mixed } from './keys.js';
-import { exchanged, type Swap } from './swap.js';
+import { mixBits } from './keys.js';
+import { applySwap, type Swap } from './swap.js';
 
 /**
  * An unpacked global state, without its budgets, which no renaming changes: the nodes' local states, the first `count`
@@ -45,13 +45,13 @@ const ROUNDS = 3;
  * to do with mixed in. That tells most nodes apart. For the others all orders are tried, and the first state by its
  * text is taken. So the result is exact for any keys; good keys only make it fast.
  */
-export function canonicaliser(behaviour: SymmetricBehaviour): Canonicaliser {
+export function createCanonicaliser(behaviour: SymmetricBehaviour): Canonicaliser {
   const { swaps, localImages, pendingImages, keys } = behaviour;
   const { size, firsts } = keys;
   const nodes = behaviour.locals.length;
   const sums = new Int32Array(size);
   const more = new Int32Array(size);
-  const places = swaps.map((swap) => Array.from({ length: nodes }, (_, node) => exchanged(swap, node)));
+  const places = swaps.map((swap) => Array.from({ length: nodes }, (_, node) => applySwap(swap, node)));
   /** The swap of a member and the next one; -1 where the next one belongs to another group. */
   const swapAt = Array.from({ length: size }, (_, member) => firsts.indexOf(member));
   let timesOf = new Int32Array(64);
@@ -77,10 +77,10 @@ export function canonicaliser(behaviour: SymmetricBehaviour): Canonicaliser {
     const say = (table: readonly number[], at: number, often: number): void => {
       let all = 0;
       for (let m = 0; m < size; m++)
-        all = (all + Math.imul(table[at + m] as number, mixed(sums[m] as number))) | 0;
+        all = (all + Math.imul(table[at + m] as number, mixBits(sums[m] as number))) | 0;
       for (let m = 0; m < size; m++) {
         const own = table[at + m] as number;
-        if (own !== 0) more[m] = (more[m] as number) + Math.imul(mixed(own ^ all), often);
+        if (own !== 0) more[m] = (more[m] as number) + Math.imul(mixBits(own ^ all), often);
       }
     };
     for (let node = 0; node < nodes; node++) {
@@ -88,7 +88,7 @@ export function canonicaliser(behaviour: SymmetricBehaviour): Canonicaliser {
     }
     for (let i = 0; i < count; i++)
       say(keys.pendingEvents, (pendingEvents[i] as number) * size, times[i] as number);
-    for (let m = 0; m < size; m++) sums[m] = mixed((sums[m] as number) + (more[m] as number));
+    for (let m = 0; m < size; m++) sums[m] = mixBits((sums[m] as number) + (more[m] as number));
   }
 
   function swap({ locals, pendingEvents, count }: UnpackedState, s: number): void {

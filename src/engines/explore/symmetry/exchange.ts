@@ -1,5 +1,5 @@
 import type { Field, Layout } from '../layout.js';
-import type { Machine } from '../memory.js';
+import type { WasmInstance } from '../memory.js';
 import type { SymmetricBehaviour } from './images.js';
 
 /** How many pairs of neighbours are compared at a time. */
@@ -14,7 +14,11 @@ const PAIRS = 4;
  *
  * @returns a function to be called when the behaviour may have new local states
  */
-export function exchanging(behaviour: SymmetricBehaviour, layout: Layout, machine: Machine): () => void {
+export function writeSwapTables(
+  behaviour: SymmetricBehaviour,
+  layout: Layout,
+  machine: WasmInstance,
+): () => void {
   const { groups, swaps, keys, localImages } = behaviour;
   const { size, firsts } = keys;
   /** Returns where they begin and end. */

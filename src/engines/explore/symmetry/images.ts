@@ -2,11 +2,11 @@ import { ArgumentError } from '../../../model/errors.js';
 import type { Local } from '../../../model/step.js';
 import type { System } from '../../../model/system.js';
 import type { Activity } from '../activity.js';
-import { Behaviour, type Change } from '../behaviour.js';
+import { Behaviour, type LocalTransition } from '../behaviour.js';
 import type { PendingEvent } from '../pending-event.js';
-import { Keys } from './keys.js';
-import { exchanged, type Images, type Swap } from './swap.js';
-import { type Step, sentInWords, stateInWords, stepInWords } from './words.js';
+import { SortKeys } from './keys.js';
+import { applySwap, type Images, type Swap } from './swap.js';
+import { formatSend, formatState, formatStep, type Step } from './words.js';
 
 /**
  * What the nodes of a system do, where some are interchangeable; and the image of each local state and each pending
@@ -30,7 +30,7 @@ export class SymmetricBehaviour extends Behaviour implements Images {
   readonly swaps: readonly Swap[];
   readonly localImages: readonly number[][][];
   readonly pendingImages: readonly number[][];
-  readonly keys: Keys;
+  readonly keys: SortKeys;
   /** For each node and local state the events whose steps, and all their images, are known. */
   private readonly closed: readonly Set<number>[][];
 
@@ -42,10 +42,10 @@ export class SymmetricBehaviour extends Behaviour implements Images {
     this.localImages = this.swaps.map(() => this.locals.map(() => []));
     this.pendingImages = this.swaps.map(() => []);
     this.closed = this.locals.map(() => []);
-    this.keys = new Keys(this, system.nodes);
+    this.keys = new SortKeys(this, system.nodes);
     for (const [node, local] of this.beginning.entries()) {
       for (const [s, swap] of this.swaps.entries()) {
-        this.pairLocals(s, node, local, this.beginning[exchanged(swap, node)] as number);
+        this.pairLocals(s, node, local, this.beginning[applySwap(swap, node)] as number);
       }
     }
     for (const [node, local] of this.beginning.entries()) this.keys.ofLocal(node, local);
@@ -56,7 +56,7 @@ export class SymmetricBehaviour extends Behaviour implements Images {
    *
    * @throws ArgumentError where it shows that two nodes are not interchangeable
    */
-  override changes(node: number, local: number, event: number): readonly Change[] | null {
+  override changes(node: number, local: number, event: number): readonly LocalTransition[] | null {
     const row = this.closed[node] as Set<number>[];
     row[local] ??= new Set();
     if (!row[local].has(event)) this.close({ node, local, event });
@@ -114,7 +114,7 @@ export class SymmetricBehaviour extends Behaviour implements Images {
 
   private imageOf(s: number, swap: Swap, { node, local, event }: Step): Step {
     return {
-      node: exchanged(swap, node),
+      node: applySwap(swap, node),
       local: this.localImages[s]?.[node]?.[local] as number,
       event: event < 0 ? event : (this.pendingImages[s]?.[event] as number),
     };
@@ -124,16 +124,16 @@ export class SymmetricBehaviour extends Behaviour implements Images {
   private match(
     s: number,
     step: Step,
-    changes: readonly Change[] | null,
+    changes: readonly LocalTransition[] | null,
     image: Step,
-    others: readonly Change[] | null,
+    others: readonly LocalTransition[] | null,
   ): void {
     const swap = this.swaps[s] as Swap;
     const differ = (how: string): never => this.refuse(swap, step, image, how);
     if ((changes === null) !== (others === null)) differ('one of them cannot happen');
     if (changes?.map(facesOf).join() !== others?.map(facesOf).join()) differ('they toss differently');
     for (const [i, { next, sends, runs, stops }] of (changes ?? []).entries()) {
-      const other = others?.[i] as Change;
+      const other = others?.[i] as LocalTransition;
       this.matchSends(s, sends, other.sends, differ);
       for (const [timers, theirs] of [
         [runs, other.runs],
@@ -149,7 +149,7 @@ export class SymmetricBehaviour extends Behaviour implements Images {
       }
       if (!this.pairLocals(s, step.node, next, other.next)) {
         differ(
-          `the first leads to state ${stateInWords(this, step.node, next)}, and the second to ${stateInWords(this, image.node, other.next)}, ` +
+          `the first leads to state ${formatState(this, step.node, next)}, and the second to ${formatState(this, image.node, other.next)}, ` +
             'which is not the same with the two exchanged',
         );
       }
@@ -167,18 +167,18 @@ export class SymmetricBehaviour extends Behaviour implements Images {
     const receiver = (pending: number): number => (this.pendingEvents[pending] as PendingEvent).node;
     const left = [...others];
     for (const pending of sends) {
-      const at = left.findIndex((other) => receiver(other) === exchanged(swap, receiver(pending)));
+      const at = left.findIndex((other) => receiver(other) === applySwap(swap, receiver(pending)));
       if (at >= 0 && this.pairPending(s, pending, left[at] as number)) {
         left.splice(at, 1);
         continue;
       }
       differ(
-        `the first sends ${sentInWords(this, pending)}, and the second ${at >= 0 ? sentInWords(this, left[at] as number) : 'no such message'}`,
+        `the first sends ${formatSend(this, pending)}, and the second ${at >= 0 ? formatSend(this, left[at] as number) : 'no such message'}`,
       );
     }
     const [more] = left;
     if (more !== undefined)
-      differ(`the second sends ${sentInWords(this, more)}, and the first no such message`);
+      differ(`the second sends ${formatSend(this, more)}, and the first no such message`);
   }
 
   private decisionsOf(node: number, local: number): number {
@@ -187,13 +187,13 @@ export class SymmetricBehaviour extends Behaviour implements Images {
 
   private timerOf(swap: Swap, timer: number): number {
     const { node, event } = this.pendingEvents[timer] as PendingEvent;
-    return this.pending({ node: exchanged(swap, node), event });
+    return this.pending({ node: applySwap(swap, node), event });
   }
 
   /** Returns false where one of them already has another image. */
   private pairLocals(s: number, node: number, local: number, image: number): boolean {
     const images = this.localImages[s] as number[][];
-    const there = exchanged(this.swaps[s] as Swap, node);
+    const there = applySwap(this.swaps[s] as Swap, node);
     if (local !== image && this.keys.members.includes(node)) this.alike = false;
     return pair(images[node] as number[], images[there] as number[], local, image);
   }
@@ -206,13 +206,13 @@ export class SymmetricBehaviour extends Behaviour implements Images {
   private refuse({ a, b }: Swap, step: Step, image: Step, how: string): never {
     throw new ArgumentError(
       `symmetry says that nodes ${a} and ${b} are interchangeable, but they are not. Exchange them, and the step ` +
-        `"${stepInWords(this, step)}" becomes "${stepInWords(this, image)}"; but ${how}.`,
+        `"${formatStep(this, step)}" becomes "${formatStep(this, image)}"; but ${how}.`,
     );
   }
 }
 
 const keyOf = ({ node, local, event }: Step): string => `${node} ${local} ${event}`;
-const facesOf = ({ faces }: Change): string => `[${faces.join()}]`;
+const facesOf = ({ faces }: LocalTransition): string => `[${faces.join()}]`;
 
 /** Makes two numbers images of each other; returns false where one already has another image. */
 function pair(here: number[], there: number[], one: number, image: number): boolean {

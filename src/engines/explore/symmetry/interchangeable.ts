@@ -1,20 +1,20 @@
 import { ArgumentError } from '../../../model/errors.js';
 import type { System } from '../../../model/system.js';
 import type { Activity } from '../activity.js';
-import { liesOf } from '../lies.js';
+import { listByzantineMessages } from '../lies.js';
 import type { Property } from '../properties.js';
-import type { Rules } from '../rules.js';
+import type { FaultRules } from '../rules.js';
 import { SymmetricBehaviour } from './images.js';
-import { exchanged } from './swap.js';
+import { applySwap } from './swap.js';
 
 /**
  * The behaviour of a system in which some nodes are interchangeable.
  *
  * @throws ArgumentError where none are, or the rules or a property do not allow it
  */
-export function symmetricBehaviour(
+export function createSymmetricBehaviour(
   system: System,
-  rules: Rules,
+  rules: FaultRules,
   properties: readonly Property[],
   activity?: Activity,
 ): SymmetricBehaviour {
@@ -47,8 +47,8 @@ export function symmetricBehaviour(
     }
   }
   // A Byzantine node may send the same messages to all nodes.
-  behaviour.pairMessages(liesOf(behaviour, rules), ({ node, event }, swap) => ({
-    node: exchanged(swap, node),
+  behaviour.pairMessages(listByzantineMessages(behaviour, rules), ({ node, event }, swap) => ({
+    node: applySwap(swap, node),
     event,
   }));
   return behaviour;

@@ -1,4 +1,4 @@
-import { exchanged, type Images, type Swap } from './swap.js';
+import { applySwap, type Images, type Swap } from './swap.js';
 
 /**
  * Numbers by which interchangeable nodes are sorted. Each local state and each pending event has a number for each of
@@ -8,7 +8,7 @@ import { exchanged, type Images, type Swap } from './swap.js';
  * Pairs of a piece (a local state or a pending event) and a node are numbered: two pairs have the same number where a
  * renaming turns one into the other. This number is hashed, since sums of small numbers would often be equal.
  */
-export class Keys {
+export class SortKeys {
   /**
    * The interchangeable nodes, group by group; how many there are; and the first of the two of each swap, by its place.
    */
@@ -40,7 +40,7 @@ export class Keys {
     this.work(
       { node, number: local },
       ({ node: at, number }, s) => ({
-        node: exchanged(swaps[s] as Swap, at),
+        node: applySwap(swaps[s] as Swap, at),
         number: localImages[s]?.[at]?.[number] as number,
       }),
       ({ node: at }) => [this.localPairs[at] as number[], this.locals[at] as number[]],
@@ -100,11 +100,11 @@ function keysOf(row: readonly number[]): number[] {
   const common = row.reduce((best, one) =>
     times(one) > times(best) || (times(one) === times(best) && one < best) ? one : best,
   );
-  return row.map((one) => (one === common ? 0 : mixed(one + 1)));
+  return row.map((one) => (one === common ? 0 : mixBits(one + 1)));
 }
 
 /** A hash of a number: each bit depends on all bits of the number. */
-export function mixed(number: number): number {
+export function mixBits(number: number): number {
   let h = Math.imul(number ^ (number >>> 16), 0x7feb352d);
   h = Math.imul(h ^ (h >>> 15), 0x846ca68b);
   return h ^ (h >>> 16);

@@ -1,10 +1,10 @@
-import { type Field, type Layout, layoutOf, valueAt, type Widths, WORD } from '../layout.js';
-import { canonicaliser, emptyState, type UnpackedState } from './canonical.js';
+import { createLayout, type Field, type Layout, valueAt, type Widths, WORD } from '../layout.js';
+import { createCanonicaliser, emptyState, type UnpackedState } from './canonical.js';
 import type { SymmetricBehaviour } from './images.js';
-import { slotsOf } from './strips.js';
+import { findSlots } from './strips.js';
 
 /** How states are replaced by the representatives of all their renamings. */
-export interface Representing {
+export interface PackedCanonicaliser {
   /** Replaces the packed state that begins at a word. */
   readonly represent: (words: Int32Array, at: number) => void;
   /** Replaces it by the first one, in the order of their texts, that these exchanges can turn it into. */
@@ -12,8 +12,11 @@ export interface Representing {
 }
 
 /** Finds representatives of packed states by unpacking them. */
-export function representing(behaviour: SymmetricBehaviour, layout: Layout): Representing {
-  const { canonicalise, settle } = canonicaliser(behaviour);
+export function createPackedCanonicaliser(
+  behaviour: SymmetricBehaviour,
+  layout: Layout,
+): PackedCanonicaliser {
+  const { canonicalise, settle } = createCanonicaliser(behaviour);
   const { unpack, pack } = packingOf(behaviour, layout);
   return {
     represent: (words, at) => {
@@ -77,7 +80,7 @@ function packingOf(behaviour: SymmetricBehaviour, { words: size, nodes, pendingE
 }
 
 /** A layout with as much room for each pending event as for its images; in strips, where that is possible. */
-export function symmetricLayout(behaviour: SymmetricBehaviour, widths: Widths): Layout {
+export function createSymmetricLayout(behaviour: SymmetricBehaviour, widths: Widths): Layout {
   const { pendingImages } = behaviour;
   // There is no room for unknown events: these come with their images, and then get a strip.
   const pendingEvents = widths.pendingEvents.slice(0, behaviour.pendingEvents.length);
@@ -90,6 +93,6 @@ export function symmetricLayout(behaviour: SymmetricBehaviour, widths: Widths): 
     after = pendingEvents.reduce((sum, bits) => sum + bits, 0);
   }
   // There is one 32-bit number with a bit for each swap.
-  const slots = behaviour.swaps.length < 32 ? slotsOf(behaviour, pendingEvents.length) : null;
-  return layoutOf({ ...widths, pendingEvents }, slots ?? []);
+  const slots = behaviour.swaps.length < 32 ? findSlots(behaviour, pendingEvents.length) : null;
+  return createLayout({ ...widths, pendingEvents }, slots ?? []);
 }

@@ -1,10 +1,10 @@
 import type { GlobalState } from '../graph.js';
-import { canonicaliser, type UnpackedState } from './canonical.js';
+import { createCanonicaliser, type UnpackedState } from './canonical.js';
 import type { SymmetricBehaviour } from './images.js';
 
 /** Replaces states as plain objects by the representatives of all their renamings. */
-export function representativesOf(behaviour: SymmetricBehaviour): (state: GlobalState) => GlobalState {
-  const { canonicalise } = canonicaliser(behaviour);
+export function createStateCanonicaliser(behaviour: SymmetricBehaviour): (state: GlobalState) => GlobalState {
+  const { canonicalise } = createCanonicaliser(behaviour);
   return (state) => {
     const [pendingEvents, times] = [[...state.pendingEvents.keys()], [...state.pendingEvents.values()]];
     const unpacked: UnpackedState = {

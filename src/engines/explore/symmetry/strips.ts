@@ -15,7 +15,7 @@ export interface Slots {
  * local states of these do not name each other: for example, acceptors talk only to leaders. Then a renaming only
  * exchanges these parts. Null where there are none.
  */
-export function slotsOf(
+export function findSlots(
   images: Images & { readonly alike: boolean },
   pendingEvents: number,
 ): readonly Slots[] | null {

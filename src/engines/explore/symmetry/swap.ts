@@ -7,7 +7,7 @@ export interface Swap {
 }
 
 /** The image of a node when two are exchanged. */
-export const exchanged = ({ a, b }: Swap, node: number): number => (node === a ? b : node === b ? a : node);
+export const applySwap = ({ a, b }: Swap, node: number): number => (node === a ? b : node === b ? a : node);
 
 /** The images of local states and pending events when two nodes are exchanged. */
 export interface Images {

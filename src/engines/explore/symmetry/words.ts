@@ -1,4 +1,4 @@
-import { canonicalText } from '../../../model/value.js';
+import { canonicalJson } from '../../../model/value.js';
 import { type Behaviour, CRASH, RECOVER, START } from '../behaviour.js';
 import type { PendingEvent } from '../pending-event.js';
 
@@ -16,7 +16,7 @@ const OTHERS: { readonly [event: number]: string } = {
 };
 
 /** A step as errors describe it. */
-export function stepInWords({ locals, pendingEvents }: Behaviour, { node, local, event }: Step): string {
+export function formatStep({ locals, pendingEvents }: Behaviour, { node, local, event }: Step): string {
   const state = short(locals[node]?.[local]?.state);
   const what = pendingEvents[event]?.event;
   if (what === undefined) return `node ${node} in state ${state} ${OTHERS[event]}`;
@@ -26,12 +26,12 @@ export function stepInWords({ locals, pendingEvents }: Behaviour, { node, local,
 }
 
 /** A local state of a node. */
-export function stateInWords({ locals }: Behaviour, node: number, local: number): string {
+export function formatState({ locals }: Behaviour, node: number, local: number): string {
   return short(locals[node]?.[local]?.state);
 }
 
 /** A message that is sent. */
-export function sentInWords({ pendingEvents }: Behaviour, pending: number): string {
+export function formatSend({ pendingEvents }: Behaviour, pending: number): string {
   const { node, event } = pendingEvents[pending] as PendingEvent;
   return `${short((event as { message?: unknown }).message)} to node ${node}`;
 }
@@ -39,6 +39,6 @@ export function sentInWords({ pendingEvents }: Behaviour, pending: number): stri
 const LONGEST = 100;
 
 function short(value: unknown): string {
-  const text = canonicalText(value ?? null, 'it');
+  const text = canonicalJson(value ?? null, 'it');
   return text.length > LONGEST ? `${text.slice(0, LONGEST)}…` : text;
 }

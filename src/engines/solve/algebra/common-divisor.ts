@@ -1,4 +1,4 @@
-import { divisorOfImages, type Image } from './images.js';
+import { type Image, modularGcd } from './images.js';
 import { inverse } from './modular.js';
 import { divide, highestTerm, multiply, type Polynomial } from './polynomial.js';
 import { greatestCommonDivisor } from './rational.js';
@@ -12,7 +12,7 @@ import { greatestCommonDivisor } from './rational.js';
  *
  * @param unknown the last of the unknowns that they may have
  */
-export function commonDivisor(a: Polynomial, b: Polynomial, unknown: number): Polynomial {
+export function polynomialGcd(a: Polynomial, b: Polynomial, unknown: number): Polynomial {
   if (a.terms.size === 0) return b;
   if (b.terms.size === 0) return a;
   const [left, right] = [contentOf(a), contentOf(b)];
@@ -25,7 +25,7 @@ export function commonDivisor(a: Polynomial, b: Polynomial, unknown: number): Po
   for (const prime of primes()) {
     const factor = Number(scale % BigInt(prime));
     if (factor === 0) continue;
-    const image = divisorOfImages(modulo(x, prime), modulo(y, prime), unknown, prime);
+    const image = modularGcd(modulo(x, prime), modulo(y, prime), unknown, prime);
     const top = highestTerm(image);
     if (top === 0) return content;
     // For some primes the degree of the divisor is too high: the lowest degree is the right one.

@@ -1,6 +1,6 @@
 import { chargeWork } from '../work-limit.js';
-import { divisorOf, inverse, product, quotientOf, through, valueAt } from './modular.js';
-import { exponent, highestTerm, place } from './polynomial.js';
+import { createInterpolator, divideExactly, inverse, product, univariateGcd, valueAt } from './modular.js';
+import { exponent, highestTerm, unitTerm } from './polynomial.js';
 
 /** A polynomial modulo a prime: its coefficients by exponents. None is 0. */
 export type Image = ReadonlyMap<number, number>;
@@ -17,12 +17,12 @@ export type Image = ReadonlyMap<number, number>;
  * @param a not zero
  * @param unknown the last that they may have
  */
-export function divisorOfImages(a: Image, b: Image, unknown: number, prime: number): Image {
+export function modularGcd(a: Image, b: Image, unknown: number, prime: number): Image {
   chargeWork(2 * (a.size + b.size));
-  if (unknown === 0) return imageOf(new Map([[0, divisorOf(along(a), along(b), prime)]]), 0);
+  if (unknown === 0) return imageOf(new Map([[0, univariateGcd(along(a), along(b), prime)]]), 0);
   const [left, right] = [primitive(apart(a, unknown), prime), primitive(apart(b, unknown), prime)];
-  const shared = divisorOf(left.content, right.content, prime);
-  const scale = divisorOf(left.highest, right.highest, prime);
+  const shared = univariateGcd(left.content, right.content, prime);
+  const scale = univariateGcd(left.highest, right.highest, prime);
   const enough = scale.length + Math.min(left.length, right.length);
   let highest = Infinity;
   let points: number[] = [];
@@ -33,7 +33,7 @@ export function divisorOfImages(a: Image, b: Image, unknown: number, prime: numb
     if (factor === 0) continue;
     const [x, y] = [evaluated(left.parts, at, prime), evaluated(right.parts, at, prime)];
     if (x.size === 0 || y.size === 0) continue;
-    const image = divisorOfImages(x, y, unknown - 1, prime);
+    const image = modularGcd(x, y, unknown - 1, prime);
     const top = highestTerm(image);
     if (top === 0) return imageOf(new Map([[0, shared]]), unknown);
     // At some points the degree of the divisor is too high: the lowest degree is the right one.
@@ -43,7 +43,7 @@ export function divisorOfImages(a: Image, b: Image, unknown: number, prime: numb
     found.push(new Map(Array.from(image, ([term, one]) => [term, (one * factor) % prime])));
   }
   const terms = new Set(found.flatMap((image) => [...image.keys()]));
-  const put = through(points, prime);
+  const put = createInterpolator(points, prime);
   const whole = new Map(Array.from(terms, (term) => [term, put(found.map((image) => image.get(term) ?? 0))]));
   const { parts } = primitive(whole, prime);
   const all = imageOf(
@@ -64,7 +64,7 @@ function apart(image: Image, unknown: number): Parts {
   const parts = new Map<number, number[]>();
   for (const [term, one] of image) {
     const often = exponent(term, unknown);
-    const rest = term - often * place(unknown);
+    const rest = term - often * unitTerm(unknown);
     const part = parts.get(rest) ?? [];
     parts.set(rest, part);
     while (part.length <= often) part.push(0);
@@ -78,7 +78,8 @@ const along = (image: Image): readonly number[] => apart(image, 0).get(0) ?? [];
 function imageOf(parts: Parts, unknown: number): Image {
   const image = new Map<number, number>();
   for (const [rest, part] of parts) {
-    for (const [often, one] of part.entries()) if (one !== 0) image.set(rest + often * place(unknown), one);
+    for (const [often, one] of part.entries())
+      if (one !== 0) image.set(rest + often * unitTerm(unknown), one);
   }
   return image;
 }
@@ -87,10 +88,10 @@ function imageOf(parts: Parts, unknown: number): Image {
 function primitive(parts: Parts, prime: number) {
   let content: readonly number[] = [];
   for (const part of parts.values()) {
-    content = divisorOf(content, part, prime);
+    content = univariateGcd(content, part, prime);
     if (content.length === 1) break;
   }
-  const less = new Map(Array.from(parts, ([term, part]) => [term, quotientOf(part, content, prime)]));
+  const less = new Map(Array.from(parts, ([term, part]) => [term, divideExactly(part, content, prime)]));
   return {
     content,
     parts: less,

@@ -3,14 +3,14 @@ import {
   coefficientsIn,
   complement,
   exponent,
-  inOrder,
   multiply,
   type Polynomial,
-  place,
-  theUnknown,
+  sortedTerms,
+  unitTerm,
+  unknownPolynomial,
   ZERO,
 } from './polynomial.js';
-import { isPolynomial, type Ratio } from './ratio.js';
+import { isPolynomial, type RationalFunction } from './ratio.js';
 import { type Rational, rational } from './rational.js';
 
 const LETTERS: { readonly [kind: string]: string } = { loss: 'p', duplication: 'd', crash: 'c', toss: 't' };
@@ -22,7 +22,7 @@ const LETTERS: { readonly [kind: string]: string } = { loss: 'p', duplication: '
  * @param unknowns their names
  * @param letter p, or q for 1 − p: where there is one unknown, for 1 minus it
  */
-export function latexOf(ratio: Ratio, unknowns: readonly string[], letter: 'p' | 'q'): string {
+export function formatLatex(ratio: RationalFunction, unknowns: readonly string[], letter: 'p' | 'q'): string {
   const isTurned = (name: string) => letter === 'q' && (unknowns.length === 1 || name.startsWith('loss'));
   const symbols = unknowns.map((name) => symbolOf(name, unknowns, isTurned(name) ? 'q' : undefined));
   const turned = (polynomial: Polynomial) =>
@@ -46,7 +46,7 @@ const escaped = (name: string): string =>
 
 /** The same polynomial in 1 minus an unknown. */
 function inComplement(polynomial: Polynomial, unknown: number): Polynomial {
-  const other = complement(theUnknown(unknown));
+  const other = complement(unknownPolynomial(unknown));
   return coefficientsIn(polynomial, unknown).reduceRight((all, one) => add(multiply(all, other), one), ZERO);
 }
 
@@ -77,7 +77,7 @@ function product(polynomial: Polynomial, symbols: readonly string[]): string {
 /** Divides a polynomial, not zero, by the highest power of an unknown that divides it; also returns this power. */
 function withoutPowers({ terms, denominator }: Polynomial, unknown: number): [Polynomial, number] {
   const often = Math.min(...Array.from(terms.keys(), (term) => exponent(term, unknown)));
-  const less = Array.from(terms, ([term, number]) => [term - often * place(unknown), number] as const);
+  const less = Array.from(terms, ([term, number]) => [term - often * unitTerm(unknown), number] as const);
   return [{ terms: new Map(less), denominator }, often];
 }
 
@@ -86,7 +86,7 @@ const power = (base: string, often: number): string =>
 
 /** The lowest degree first. */
 function termsOf(polynomial: Polynomial, symbols: readonly string[]): string[] {
-  return inOrder(polynomial).map(([term, coefficient]) => {
+  return sortedTerms(polynomial).map(([term, coefficient]) => {
     const number = inLatex(rational(coefficient, polynomial.denominator));
     const variables = symbols.map((symbol, unknown) => power(symbol, exponent(term, unknown)));
     const variable = variables.filter((one) => one !== '').join(' ');

@@ -35,11 +35,11 @@ function divided(a: number[], b: readonly number[], prime: number): number[] {
 }
 
 /** The quotient of a division without a remainder. */
-export const quotientOf = (a: readonly number[], b: readonly number[], prime: number): number[] =>
+export const divideExactly = (a: readonly number[], b: readonly number[], prime: number): number[] =>
   divided([...a], b, prime);
 
 /** The greatest common divisor, by Euclid's algorithm; its last coefficient is 1. */
-export function divisorOf(a: readonly number[], b: readonly number[], prime: number): number[] {
+export function univariateGcd(a: readonly number[], b: readonly number[], prime: number): number[] {
   let [longer, shorter] = a.length >= b.length ? [[...a], [...b]] : [[...b], [...a]];
   while (shorter.length > 0) {
     divided(longer, shorter, prime);
@@ -65,7 +65,10 @@ export const valueAt = (a: readonly number[], at: number, prime: number): number
  * The polynomial of the lowest degree that has these values at these points: by Newton's divided differences, whose divisors
  * are the same whatever the values.
  */
-export function through(points: readonly number[], prime: number): (values: readonly number[]) => number[] {
+export function createInterpolator(
+  points: readonly number[],
+  prime: number,
+): (values: readonly number[]) => number[] {
   const apart = points.map((point, i) =>
     points.slice(0, i).map((other) => inverse((point - other + prime) % prime, prime)),
   );

@@ -16,24 +16,25 @@ export interface Polynomial {
 const BASE = 2 ** 16;
 
 /** How many unknowns a polynomial may have. */
-export const MOST_UNKNOWNS = 3;
-const UNKNOWNS = Array.from({ length: MOST_UNKNOWNS }, (_, unknown) => unknown);
+export const MAX_UNKNOWNS = 3;
+const UNKNOWNS = Array.from({ length: MAX_UNKNOWNS }, (_, unknown) => unknown);
 
 /** The packed exponents of an unknown itself. */
-export const place = (unknown: number): number => BASE ** unknown;
+export const unitTerm = (unknown: number): number => BASE ** unknown;
 
 /** The exponent of an unknown in a term. */
-export const exponent = (term: number, unknown: number): number => Math.floor(term / place(unknown)) % BASE;
+export const exponent = (term: number, unknown: number): number =>
+  Math.floor(term / unitTerm(unknown)) % BASE;
 
 export const ZERO: Polynomial = { terms: new Map(), denominator: 1n };
 export const ONE: Polynomial = { terms: new Map([[0, 1n]]), denominator: 1n };
 
-export const constantly = ({ numerator, denominator }: Rational): Polynomial =>
+export const constantPolynomial = ({ numerator, denominator }: Rational): Polynomial =>
   numerator === 0n ? ZERO : { terms: new Map([[0, numerator]]), denominator };
 
 /** The polynomial that is an unknown itself. */
-export const theUnknown = (unknown = 0): Polynomial => ({
-  terms: new Map([[place(unknown), 1n]]),
+export const unknownPolynomial = (unknown = 0): Polynomial => ({
+  terms: new Map([[unitTerm(unknown), 1n]]),
   denominator: 1n,
 });
 
@@ -90,7 +91,7 @@ export function derivative({ terms, denominator }: Polynomial, unknown = 0): Pol
   const of = new Map<number, bigint>();
   for (const [term, coefficient] of terms) {
     const power = exponent(term, unknown);
-    if (power > 0) of.set(term - place(unknown), coefficient * BigInt(power));
+    if (power > 0) of.set(term - unitTerm(unknown), coefficient * BigInt(power));
   }
   return { terms: of, denominator };
 }
@@ -110,7 +111,7 @@ const sumOfExponents = (term: number): number =>
   UNKNOWNS.reduce((sum, unknown) => sum + exponent(term, unknown), 0);
 
 /** The terms as one writes them: those with the lowest exponents first; of these, those with more of the first unknown. */
-export const inOrder = ({ terms }: Polynomial): [number, bigint][] =>
+export const sortedTerms = ({ terms }: Polynomial): [number, bigint][] =>
   [...terms].sort(([a], [b]) => sumOfExponents(a) - sumOfExponents(b) || a - b);
 
 /** The coefficients of the powers of one unknown, ascending: polynomials without that unknown. */
@@ -119,7 +120,7 @@ export function coefficientsIn(polynomial: Polynomial, unknown: number): Polynom
   const apart = Array.from({ length: degree(polynomial, unknown) + 1 }, () => new Map<number, bigint>());
   for (const [term, coefficient] of terms) {
     const power = exponent(term, unknown);
-    apart[power]?.set(term - power * place(unknown), coefficient);
+    apart[power]?.set(term - power * unitTerm(unknown), coefficient);
   }
   return apart.map((one) => ({ terms: one, denominator }));
 }

@@ -31,7 +31,7 @@ export const sum = (a: Rational, b: Rational): Rational =>
   rational(a.numerator * b.denominator + b.numerator * a.denominator, a.denominator * b.denominator);
 
 /** A number as it is written: 0.2 is 1/5, though the float is a little more. */
-export function rationalOf(value: number): Rational {
+export function toRational(value: number): Rational {
   const [digits = '0', exponent = '0'] = String(value).split('e');
   const [whole = '0', fraction = ''] = digits.split('.');
   const shift = Number(exponent) - fraction.length;
@@ -40,7 +40,7 @@ export function rationalOf(value: number): Rational {
 }
 
 /** As a text: '3', '-1/2'. */
-export const rationalText = ({ numerator, denominator }: Rational): string =>
+export const formatRational = ({ numerator, denominator }: Rational): string =>
   denominator === 1n ? String(numerator) : `${numerator}/${denominator}`;
 
 /** The bits of a quotient: more than a float has, so that it is rounded as the exact fraction, except for exact halves. */

@@ -33,7 +33,7 @@ type Whole = readonly bigint[];
  *
  * @param given not zero
  */
-export function rootsWithin(given: Polynomial): Root[] {
+export function findRoots(given: Polynomial): Root[] {
   const polynomial = withoutRepeats(inside(wholeOf(given)));
   const texts = polynomial.map(String);
   return separated(sturmChain(polynomial), rational(0n), rational(1n)).map(([low, high]) => {

@@ -1,7 +1,7 @@
 import type { Polynomial } from '../algebra/polynomial.js';
-import { type Configuration, keyOf } from '../configuration.js';
-import type { Pieces, Plan } from '../walk.js';
-import { relative } from './relative.js';
+import { type Configuration, configurationKey } from '../configuration.js';
+import type { Resumable, SolverContext } from '../walk.js';
+import { shiftTime } from './relative.js';
 
 /** A transition of the chain. */
 export interface Edge {
@@ -31,10 +31,10 @@ const PIECE = 1024;
  * @param since the time after which nothing depends on the clock any more: no partition begins or ends
  * @returns null where there are more states than the limit; 'stop' where it was stopped
  */
-export function* chainOf(
-  { steps, limits, symmetry: { represent } }: Plan,
+export function* buildChain(
+  { steps, limits, symmetry: { represent } }: SolverContext,
   since: number,
-): Pieces<Chain | 'stop' | null> {
+): Resumable<Chain | 'stop' | null> {
   const edges: Edge[][] = [];
   const ends: (readonly number[])[] = [];
   const open: Configuration[] = [];
@@ -42,7 +42,7 @@ export function* chainOf(
 
   const numberOf = (configuration: Configuration): number => {
     const isEnd = configuration.items.length === 0;
-    const key = isEnd ? configuration.locals.join() : keyOf(configuration);
+    const key = isEnd ? configuration.locals.join() : configurationKey(configuration);
     let number = numbers.get(key);
     if (number === undefined) {
       number = isEnd ? ~(ends.push(configuration.locals) - 1) : open.push(configuration) - 1;
@@ -66,7 +66,7 @@ export function* chainOf(
       steps.next(configuration).map(({ what, chance, step }) => {
         const first = what.dues[0];
         const shift = first === undefined || first <= since ? 0 : first - since;
-        const moved = shift === 0 ? what : relative(what, since);
+        const moved = shift === 0 ? what : shiftTime(what, since);
         return { to: numberOf(represent(moved, now - shift)), chance, step };
       }),
     );

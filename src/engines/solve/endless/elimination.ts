@@ -1,4 +1,11 @@
-import { NOTHING, onceMore, plus, type Ratio, reduced, times } from '../algebra/ratio.js';
+import {
+  geometricSeries,
+  lowestTerms,
+  plus,
+  type RationalFunction,
+  times,
+  ZERO_FUNCTION,
+} from '../algebra/ratio.js';
 import { chargeWork } from '../work-limit.js';
 
 /**
@@ -11,29 +18,33 @@ import { chargeWork } from '../work-limit.js';
  * @param entered b, by state
  * @param ways T: from each state to others of the cycle, by number
  */
-export function* visitsWithin(
-  entered: ReadonlyMap<number, Ratio>,
-  ways: ReadonlyMap<number, ReadonlyMap<number, Ratio>>,
-): Generator<undefined, Map<number, Ratio>, undefined> {
+export function* solveComponent(
+  entered: ReadonlyMap<number, RationalFunction>,
+  ways: ReadonlyMap<number, ReadonlyMap<number, RationalFunction>>,
+): Generator<undefined, Map<number, RationalFunction>, undefined> {
   const inflow = new Map(entered);
   const to = new Map(Array.from(ways, ([one, others]) => [one, new Map(others)]));
   const from = new Map(Array.from(to.keys(), (one) => [one, new Set<number>()]));
   for (const [one, others] of to) for (const other of others.keys()) from.get(other)?.add(one);
   const waysInto = (one: number) => [...(from.get(one) as Set<number>)].filter((other) => other !== one);
   const waysOut = (one: number) =>
-    [...(to.get(one) as Map<number, Ratio>)].filter(([other]) => other !== one);
-  const takenOut: { one: number; again: Ratio | null; into: [number, Ratio][] }[] = [];
+    [...(to.get(one) as Map<number, RationalFunction>)].filter(([other]) => other !== one);
+  const takenOut: { one: number; again: RationalFunction | null; into: [number, RationalFunction][] }[] = [];
 
   while (to.size > 0) {
     chargeWork(to.size / 2);
     const one = leastBy(to, (some, out) => (from.get(some) as Set<number>).size * out.size);
     const loop = to.get(one)?.get(one);
-    const again = loop === undefined ? null : onceMore(loop);
-    const into = waysInto(one).map((before): [number, Ratio] => [before, to.get(before)?.get(one) as Ratio]);
+    const again = loop === undefined ? null : geometricSeries(loop);
+    const into = waysInto(one).map((before): [number, RationalFunction] => [
+      before,
+      to.get(before)?.get(one) as RationalFunction,
+    ]);
     for (const [after, way] of waysOut(one)) {
-      const past = again === null ? way : reduced(times(again, way));
-      const put = (sum: Ratio | undefined, often: Ratio) => reduced(plus(sum ?? NOTHING, times(often, past)));
-      inflow.set(after, put(inflow.get(after), inflow.get(one) ?? NOTHING));
+      const past = again === null ? way : lowestTerms(times(again, way));
+      const put = (sum: RationalFunction | undefined, often: RationalFunction) =>
+        lowestTerms(plus(sum ?? ZERO_FUNCTION, times(often, past)));
+      inflow.set(after, put(inflow.get(after), inflow.get(one) ?? ZERO_FUNCTION));
       for (const [before, often] of into) {
         to.get(before)?.set(after, put(to.get(before)?.get(after), often));
         from.get(after)?.add(before);
@@ -47,13 +58,13 @@ export function* visitsWithin(
     yield;
   }
 
-  const visits = new Map<number, Ratio>();
+  const visits = new Map<number, RationalFunction>();
   for (const { one, again, into } of takenOut.reverse()) {
     const came = into.reduce(
-      (sum, [before, often]) => plus(sum, times(visits.get(before) as Ratio, often)),
-      inflow.get(one) ?? NOTHING,
+      (sum, [before, often]) => plus(sum, times(visits.get(before) as RationalFunction, often)),
+      inflow.get(one) ?? ZERO_FUNCTION,
     );
-    visits.set(one, reduced(again === null ? came : times(again, came)));
+    visits.set(one, lowestTerms(again === null ? came : times(again, came)));
     yield;
   }
   return visits;

@@ -1,14 +1,14 @@
 import { handlerName, type NodeEvent } from '../../../model/event.js';
 import type { System } from '../../../model/system.js';
 import { ZERO } from '../algebra/polynomial.js';
-import type { Ratio } from '../algebra/ratio.js';
-import { NoAnswer } from '../no-answer.js';
-import type { Steps } from '../steps.js';
-import type { Pieces, Plan, Walked } from '../walk.js';
-import { type Chain, chainOf } from './chain.js';
-import { type Part, partsOf } from './parts.js';
-import { hasTrap } from './trap.js';
-import { visitsOf } from './visits.js';
+import type { RationalFunction } from '../algebra/ratio.js';
+import { NoSolutionError } from '../no-answer.js';
+import type { Transitions } from '../steps.js';
+import type { Distribution, Resumable, SolverContext } from '../walk.js';
+import { buildChain, type Chain } from './chain.js';
+import { type Component, sortedComponents } from './parts.js';
+import { mayNotTerminate } from './trap.js';
+import { computeVisits } from './visits.js';
 
 /** A cycle with more states than this would take too long. */
 const MOST_IN_CYCLE = 2000;
@@ -22,16 +22,16 @@ const MOST_DRAWS = 10_000;
  * @returns null where it is too large for that; 'stop' where it was stopped
  * @throws ArgumentError where a run may never end
  */
-export function* endless(plan: Plan, system: System): Pieces<Walked | 'stop' | null> {
-  const chain = yield* chainOf(plan, lastChange(system));
+export function* solveChain(plan: SolverContext, system: System): Resumable<Distribution | 'stop' | null> {
+  const chain = yield* buildChain(plan, lastPartitionEnd(system));
   if (chain === null || chain === 'stop') return chain;
-  const parts = partsOf(chain);
+  const parts = sortedComponents(chain);
   refuseClosed(chain, parts, plan.steps);
   if (parts.some(({ states, isCycle }) => isCycle && states.length > MOST_IN_CYCLE)) return null;
   if (drawsOf(chain, parts) > MOST_DRAWS) return null;
   const cycles = parts.some(({ isCycle }) => isCycle);
   const progress = { states: chain.edges.length + chain.ends.length, waiting: 0, undecided: 1 };
-  const work = visitsOf(chain, parts, plan.counting);
+  const work = computeVisits(chain, parts, plan.counting);
   let done = work.next();
   while (!done.done) {
     if ((yield progress) === 'stop') return 'stop';
@@ -39,22 +39,22 @@ export function* endless(plan: Plan, system: System): Pieces<Walked | 'stop' | n
   }
   const { ends, steps } = done.value;
   return {
-    ends: chain.ends.map((locals, i) => ({ locals, weight: ends[i] as Ratio })),
+    ends: chain.ends.map((locals, i) => ({ locals, weight: ends[i] as RationalFunction })),
     steps,
     undecided: ZERO,
     states: progress.states,
     stopped: null,
     cycles,
-    hasTrap: (values) => cycles && hasTrap(chain, values),
+    hasTrap: (values) => cycles && mayNotTerminate(chain, values),
   };
 }
 
 /** When the last partition has ended: from then on only the time between two events matters. */
-export const lastChange = ({ network: { partitions } }: System): number =>
+export const lastPartitionEnd = ({ network: { partitions } }: System): number =>
   Math.max(0, ...partitions.map(({ until }) => until));
 
 /** How often chance decides on the longest path to an end, where each state of a cycle counts once. */
-function drawsOf({ edges }: Chain, parts: readonly Part[]): number {
+function drawsOf({ edges }: Chain, parts: readonly Component[]): number {
   const before = new Map<number, number>();
   let most = 0;
   for (const { states } of parts) {
@@ -68,20 +68,20 @@ function drawsOf({ edges }: Chain, parts: readonly Part[]): number {
   return most;
 }
 
-function refuseClosed({ edges }: Chain, parts: readonly Part[], { causes, tables }: Steps): void {
+function refuseClosed({ edges }: Chain, parts: readonly Component[], { causes, tables }: Transitions): void {
   const closed = parts.find(({ isClosed }) => isClosed);
   if (closed === undefined) return;
   const steps = closed.states.flatMap((one) => edges[one]?.flatMap(({ step }) => step ?? []) ?? []);
   const doing = new Set(
     steps.flatMap((step) => {
-      const { local, event } = causes[step] as Steps['causes'][number];
+      const { local, event } = causes[step] as Transitions['causes'][number];
       // A node that is down does nothing, so it is not named.
       if (tables.locals[local]?.up === false) return [];
       return `node ${tables.to[event]} (${handlerName(tables.events[event] as NodeEvent)})`;
     }),
   );
   const [first, ...others] = doing;
-  throw new NoAnswer(
+  throw new NoSolutionError(
     `solve needs runs that end, since outcomes are asked at the end, but this protocol comes to where it never ends: ` +
       `${first}${others.length > 0 ? `, with ${others.join(', ')},` : ''} goes on for ever. Let it stop once all is ` +
       'decided, as by not setting the timer again; or take bounds, with limits: { states: 10_000, draws: 100 }.',

@@ -1,8 +1,8 @@
-import { components } from '../../explore/components.js';
+import { stronglyConnectedComponents } from '../../explore/components.js';
 import type { Chain } from './chain.js';
 
 /** A strongly connected component of a chain. */
-export interface Part {
+export interface Component {
   readonly states: readonly number[];
   /** Whether a run can return to a state. A single state without an edge to itself is no cycle. */
   readonly isCycle: boolean;
@@ -11,9 +11,9 @@ export interface Part {
 }
 
 /** The parts of a chain in topological order: each after all that lead to it. */
-export function partsOf({ edges }: Chain): Part[] {
+export function sortedComponents({ edges }: Chain): Component[] {
   const successors = edges.map((those) => those.flatMap(({ to }) => (to >= 0 ? to : [])));
-  const found = components(successors);
+  const found = stronglyConnectedComponents(successors);
   const partOf: number[] = [];
   for (const [part, states] of found.entries()) for (const one of states) partOf[one] = part;
   const partsAfter = found.map((states) =>

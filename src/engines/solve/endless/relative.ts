@@ -9,7 +9,7 @@ const DIGITS = 12;
  *
  * @param since a configuration whose next event is earlier stays as it is
  */
-export function relative(configuration: Configuration, since: number): Configuration {
+export function shiftTime(configuration: Configuration, since: number): Configuration {
   const first = configuration.dues[0] as number;
   if (first <= since) return configuration;
   const exactly = (due: number) => (Number.isInteger(due) ? due : Number(due.toPrecision(DIGITS)));

@@ -6,7 +6,7 @@ import type { Chain } from './chain.js';
  * Whether runs may never end where the unknowns have these values: a protocol that resends until it is acknowledged
  * ends at every loss rate but 1.
  */
-export function hasTrap({ edges }: Chain, values: readonly Rational[]): boolean {
+export function mayNotTerminate({ edges }: Chain, values: readonly Rational[]): boolean {
   // Strictly between 0 and 1, every transition is possible; and a chain that can always reach an end does end.
   if (values.every(({ numerator, denominator }) => numerator !== 0n && numerator !== denominator))
     return false;

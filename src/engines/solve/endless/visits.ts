@@ -1,15 +1,15 @@
 import { add, ONE, type Polynomial, ZERO } from '../algebra/polynomial.js';
-import { NOTHING, over, plus, type Ratio, reduced, times } from '../algebra/ratio.js';
+import { lowestTerms, plus, type RationalFunction, ratioOf, times, ZERO_FUNCTION } from '../algebra/ratio.js';
 import type { Chain } from './chain.js';
-import { visitsWithin } from './elimination.js';
-import type { Part } from './parts.js';
+import { solveComponent } from './elimination.js';
+import type { Component } from './parts.js';
 
 /** What a chain leads to, by number. */
 export interface Visits {
   /** How likely each end is. */
-  readonly ends: readonly Ratio[];
+  readonly ends: readonly RationalFunction[];
   /** How often each step is taken in a run, on average. */
-  readonly steps: ReadonlyMap<number, Ratio>;
+  readonly steps: ReadonlyMap<number, RationalFunction>;
 }
 
 /**
@@ -19,27 +19,27 @@ export interface Visits {
  * @param parts in order; none closed
  * @param counting whether to add up how often each step is taken
  */
-export function* visitsOf(
+export function* computeVisits(
   { edges, ends }: Chain,
-  parts: readonly Part[],
+  parts: readonly Component[],
   counting: boolean,
 ): Generator<undefined, Visits, undefined> {
-  const visits: (Ratio | undefined)[] = [over(ONE)];
-  const ending = ends.map(() => NOTHING);
-  const steps = new Map<number, Ratio>();
+  const visits: (RationalFunction | undefined)[] = [ratioOf(ONE)];
+  const ending = ends.map(() => ZERO_FUNCTION);
+  const steps = new Map<number, RationalFunction>();
   for (const part of parts) {
     const inside = new Set(part.isCycle ? part.states : []);
     if (part.isCycle) {
-      const entered = new Map(part.states.map((one) => [one, reduced(visits[one] ?? NOTHING)]));
+      const entered = new Map(part.states.map((one) => [one, lowestTerms(visits[one] ?? ZERO_FUNCTION)]));
       const ways = new Map(part.states.map((one) => [one, waysWithin(inside, edges[one] ?? [])]));
-      for (const [one, often] of yield* visitsWithin(entered, ways)) visits[one] = often;
+      for (const [one, often] of yield* solveComponent(entered, ways)) visits[one] = often;
     }
     for (const one of part.states) {
       for (const { to, chance, step } of edges[one] ?? []) {
-        const often = times(visits[one] as Ratio, over(chance));
-        if (counting && step !== null) steps.set(step, plus(steps.get(step) ?? NOTHING, often));
-        if (to < 0) ending[~to] = plus(ending[~to] as Ratio, often);
-        else if (!inside.has(to)) visits[to] = plus(visits[to] ?? NOTHING, often);
+        const often = times(visits[one] as RationalFunction, ratioOf(chance));
+        if (counting && step !== null) steps.set(step, plus(steps.get(step) ?? ZERO_FUNCTION, often));
+        if (to < 0) ending[~to] = plus(ending[~to] as RationalFunction, often);
+        else if (!inside.has(to)) visits[to] = plus(visits[to] ?? ZERO_FUNCTION, often);
       }
       // It is not needed again, and may be large.
       delete visits[one];
@@ -50,10 +50,13 @@ export function* visitsOf(
 }
 
 /** The probabilities of the transitions from one state of a cycle to the others. */
-function waysWithin(inside: ReadonlySet<number>, edges: Chain['edges'][number]): Map<number, Ratio> {
+function waysWithin(
+  inside: ReadonlySet<number>,
+  edges: Chain['edges'][number],
+): Map<number, RationalFunction> {
   const chances = new Map<number, Polynomial>();
   for (const { to, chance } of edges) {
     if (inside.has(to)) chances.set(to, add(chances.get(to) ?? ZERO, chance));
   }
-  return new Map(Array.from(chances, ([to, chance]) => [to, over(chance)]));
+  return new Map(Array.from(chances, ([to, chance]) => [to, ratioOf(chance)]));
 }

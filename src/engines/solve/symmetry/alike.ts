@@ -1,23 +1,23 @@
-import type { Special, Tables } from '../../tables.js';
-import { rationalText } from '../algebra/rational.js';
-import type { Tally } from '../counts.js';
-import type { Steps } from '../steps.js';
+import type { LocalEffect, StepCache } from '../../tables.js';
+import { formatRational } from '../algebra/rational.js';
+import type { StepCounter } from '../counts.js';
+import type { Transitions } from '../steps.js';
 import { chargeWork } from '../work-limit.js';
-import { type Groups, NotAlike } from './groups.js';
-import { NOBODY, type Shapes } from './shapes.js';
+import { AsymmetryError, type Groups } from './groups.js';
+import { NO_NODE, type Shapes } from './shapes.js';
 
 /**
  * Checks that interchangeable nodes do the same. When a step is taken for the first time, it is tried with every node
  * of the group as its node, and as its sender; all results must have the same form.
  */
-export class Alike {
-  private readonly steps: Steps;
+export class EquivalenceCheck {
+  private readonly steps: Transitions;
   private readonly shapes: Shapes;
   private readonly groups: Groups;
-  private readonly tally: Tally;
+  private readonly tally: StepCounter;
   private readonly seen = new Set<string>();
 
-  constructor(steps: Steps, shapes: Shapes, groups: Groups, tally: Tally) {
+  constructor(steps: Transitions, shapes: Shapes, groups: Groups, tally: StepCounter) {
     this.steps = steps;
     this.shapes = shapes;
     this.groups = groups;
@@ -31,16 +31,16 @@ export class Alike {
     const from = shapes.from(event);
     const [state, what] = [shapes.ofLocal(local), shapes.ofEvent(event)];
     const kind = (one: number) =>
-      one === NOBODY || groups.of[one] === NOBODY ? `=${one}` : `*${groups.of[one]}`;
+      one === NO_NODE || groups.of[one] === NO_NODE ? `=${one}` : `*${groups.of[one]}`;
     const key = `${kind(node)} ${kind(from)} ${state} ${what}`;
     if (this.seen.has(key)) return;
     this.seen.add(key);
     const form = this.formOf(local, event);
     for (const to of groups.placesOf(node)) {
-      for (const sender of from === NOBODY ? [NOBODY] : groups.placesOf(from)) {
+      for (const sender of from === NO_NODE ? [NO_NODE] : groups.placesOf(from)) {
         if (sender === to) continue;
         if (this.formOf(shapes.local(state, to), shapes.event(what, to, sender)) !== form) {
-          throw new NotAlike(`nodes ${node} and ${to} do not do the same`);
+          throw new AsymmetryError(`nodes ${node} and ${to} do not do the same`);
         }
       }
     }
@@ -65,7 +65,7 @@ export class Alike {
       }
       const to = tables.to[effect] as number;
       const what = shapes.ofEvent(effect);
-      if (to === from || groups.of[to] === NOBODY) {
+      if (to === from || groups.of[to] === NO_NODE) {
         const key = to === from ? `${what} back` : `${what} to ${to}`;
         sends.set(key, (sends.get(key) ?? 0) + 1);
       } else {
@@ -79,27 +79,27 @@ export class Alike {
       const [to, often] = [...counts][0] as [number, number];
       const others = groups.placesOf(to).filter((other) => other !== node && other !== from);
       if (others.some((other) => counts.get(other) !== often)) {
-        throw new NotAlike(`node ${node} sends to some nodes of a group and not to others`);
+        throw new AsymmetryError(`node ${node} sends to some nodes of a group and not to others`);
       }
       sends.set(key, often);
     }
     // A sender outside all groups is always the same node: so "back" and "to" mean the same for every node of a group.
     const sent = Array.from(sends, ([key, often]) => `${often} ${key}`).sort();
-    const counted = this.tally(result).map(rationalText);
+    const counted = this.tally(result).map(formatRational);
     return `${shapes.ofLocal(tables.next[result] as number)}; ${sent.join(', ')}; ${timers.join(', ')}; ${counted.join()}`;
   }
 }
 
-export function effectsOf(tables: Tables, result: number): number[] {
+export function effectsOf(tables: StepCache, result: number): number[] {
   const effects = tables.effects.subarray(tables.effectsFrom[result], tables.effectsFrom[result + 1]);
   chargeWork(8 + 2 * effects.length);
   return [...effects];
 }
 
-function timerInWords(tables: Tables, special: Special | undefined): string {
-  if (special === undefined || special.action === 'toss') throw new NotAlike('nodes toss');
+function timerInWords(tables: StepCache, special: LocalEffect | undefined): string {
+  if (special === undefined || special.action === 'toss') throw new AsymmetryError('nodes toss');
   // Where the step really happens, solve refuses it.
-  if (special.action === 'setRandomTimer') throw new NotAlike('a timer has a random delay');
+  if (special.action === 'setRandomTimer') throw new AsymmetryError('a timer has a random delay');
   const timer = tables.events[special.timer] as { readonly name: string };
   if (special.action === 'cancelTimer') return `cancel ${timer.name}`;
   return `set ${timer.name} ${special.delay}`;

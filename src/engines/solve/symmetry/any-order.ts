@@ -1,11 +1,11 @@
-import type { Tables } from '../../tables.js';
-import { type Rational, rationalText, sum } from '../algebra/rational.js';
-import { type Configuration, SURE } from '../configuration.js';
-import type { Tally } from '../counts.js';
-import type { Steps } from '../steps.js';
+import type { StepCache } from '../../tables.js';
+import { formatRational, type Rational, sum } from '../algebra/rational.js';
+import { type Configuration, DUPLICATE } from '../configuration.js';
+import type { StepCounter } from '../counts.js';
+import type { Transitions } from '../steps.js';
 import { effectsOf } from './alike.js';
-import { type Groups, NotAlike } from './groups.js';
-import { NOBODY, type Shapes } from './shapes.js';
+import { AsymmetryError, type Groups } from './groups.js';
+import { NO_NODE, type Shapes } from './shapes.js';
 
 /** A node that may reach more local states than this at one time is not checked: symmetry is given up. */
 const MOST_LOCALS = 1000;
@@ -17,14 +17,14 @@ const MOST_LOCALS = 1000;
  * Each pair of events must commute in every local state that some of the events lead to. Then all orders give the same
  * result, since exchanges of neighbours turn any order into any other.
  */
-export class AnyOrder {
-  private readonly steps: Steps;
+export class CommutativityCheck {
+  private readonly steps: Transitions;
   private readonly shapes: Shapes;
   private readonly groups: Groups;
-  private readonly tally: Tally;
+  private readonly tally: StepCounter;
   private readonly seen = new Set<string>();
 
-  constructor(steps: Steps, shapes: Shapes, groups: Groups, tally: Tally) {
+  constructor(steps: Transitions, shapes: Shapes, groups: Groups, tally: StepCounter) {
     this.steps = steps;
     this.shapes = shapes;
     this.groups = groups;
@@ -35,7 +35,7 @@ export class AnyOrder {
   check({ locals, items, dues }: Configuration): void {
     const now = items
       .filter((_, i) => dues[i] === dues[0])
-      .map((item) => (item >= SURE ? item - SURE : item));
+      .map((item) => (item >= DUPLICATE ? item - DUPLICATE : item));
     const byNode = new Map<number, number[]>();
     for (const event of now) {
       // A crash always comes first; the node ignores what follows it, in any order.
@@ -70,9 +70,9 @@ export class AnyOrder {
     const kinds = new Map<string, number>();
     const examples: number[] = [];
     for (const [from, sent] of bySender) {
-      const group = from === NOBODY ? NOBODY : (groups.of[from] as number);
+      const group = from === NO_NODE ? NO_NODE : (groups.of[from] as number);
       const shapesSent = Array.from(sent, (event) => shapes.ofEvent(event)).sort((a, b) => a - b);
-      const kind = group === NOBODY ? `=${from}` : `*${group} ${shapesSent.join()}`;
+      const kind = group === NO_NODE ? `=${from}` : `*${group} ${shapesSent.join()}`;
       const count = kinds.get(kind) ?? 0;
       kinds.set(kind, count + 1);
       if (count < 2) examples.push(...sent);
@@ -102,13 +102,13 @@ export class AnyOrder {
             tables.next[thisWay[1]] !== tables.next[thatWay[1]] ||
             together(tables, thisWay, this.tally) !== together(tables, thatWay, this.tally)
           ) {
-            throw new NotAlike('what happens at the same time leads to another end in another order');
+            throw new AsymmetryError('what happens at the same time leads to another end in another order');
           }
         }
         const next = after(local, one);
         if (steps < depth && !reached.has(next)) reached.set(next, steps + 1);
       }
-      if (reached.size > MOST_LOCALS) throw new NotAlike('too much may happen at the same time');
+      if (reached.size > MOST_LOCALS) throw new AsymmetryError('too much may happen at the same time');
     }
   }
 
@@ -118,7 +118,7 @@ export class AnyOrder {
     for (const effect of effectsOf(tables, result)) {
       const special = effect < 0 ? tables.specials[~effect] : undefined;
       if (special !== undefined && special.action !== 'toss' && events.includes(special.timer)) {
-        throw new NotAlike('a timer is stopped when it is due');
+        throw new AsymmetryError('a timer is stopped when it is due');
       }
     }
   }
@@ -127,7 +127,7 @@ export class AnyOrder {
 /**
  * The effects and counts of two steps together. Their sends are sorted: what is sent at one time arrives at one time.
  */
-function together(tables: Tables, results: readonly [number, number], tally: Tally): string {
+function together(tables: StepCache, results: readonly [number, number], tally: StepCounter): string {
   const effects = results.flatMap((result) => effectsOf(tables, result));
   const timers = new Map<number, number>();
   for (const effect of effects) {
@@ -137,6 +137,6 @@ function together(tables: Tables, results: readonly [number, number], tally: Tal
   }
   const sends = effects.filter((effect) => effect >= 0).sort((a, b) => a - b);
   const [first, second] = [tally(results[0]), tally(results[1])];
-  const counted = first.map((count, i) => rationalText(sum(count, second[i] as Rational)));
+  const counted = first.map((count, i) => formatRational(sum(count, second[i] as Rational)));
   return `${sends.join()}; ${[...timers].sort(([a], [b]) => a - b).join()}; ${counted.join()}`;
 }

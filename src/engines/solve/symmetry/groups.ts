@@ -1,23 +1,23 @@
 import type { System } from '../../../model/system.js';
-import type { Steps } from '../steps.js';
-import { NOBODY, type Shapes } from './shapes.js';
+import type { Transitions } from '../steps.js';
+import { NO_NODE, type Shapes } from './shapes.js';
 
 /** Thrown where nodes that were taken for interchangeable are not. */
-export class NotAlike extends Error {
+export class AsymmetryError extends Error {
   override readonly name = 'NotAlike';
 }
 
 /** Which nodes are taken for interchangeable. */
 export class Groups {
   readonly groups: readonly (readonly number[])[];
-  /** For each node its group; {@link NOBODY} where it is in none. */
+  /** For each node its group; {@link NO_NODE} where it is in none. */
   readonly of: readonly number[];
 
   constructor(groups: readonly (readonly number[])[], nodes: number) {
     this.groups = groups;
     this.of = Array.from({ length: nodes }, (_, node) => {
       const group = groups.findIndex((members) => members.includes(node));
-      return group < 0 ? NOBODY : group;
+      return group < 0 ? NO_NODE : group;
     });
   }
 
@@ -31,7 +31,7 @@ export class Groups {
  * The nodes that may be interchangeable: those with the same role and the same start, in a network that treats them
  * alike. Whether they are is checked at each of their steps.
  */
-export function likelyGroups(system: System, steps: Steps, shapes: Shapes): Groups {
+export function findCandidateGroups(system: System, steps: Transitions, shapes: Shapes): Groups {
   const { network, faults, nodes } = system;
   const { tables } = steps;
   const none = new Groups([], nodes);

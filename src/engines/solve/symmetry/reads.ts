@@ -9,12 +9,12 @@ const noted = (paths: Paths, path: readonly string[]): void => {
 };
 
 /** A copy of a value that notes which of its parts are read. The same part is the same object each time. */
-export function watched<Value>(value: Value, paths: Paths, path: readonly string[] = []): Value {
+export function trackReads<Value>(value: Value, paths: Paths, path: readonly string[] = []): Value {
   if (path.length > 0) noted(paths, path);
   if (typeof value !== 'object' || value === null) return value;
   const parts = new Map<string, unknown>();
   const part = (key: string, held: unknown): unknown => {
-    if (!parts.has(key)) parts.set(key, watched(held, paths, [...path, key]));
+    if (!parts.has(key)) parts.set(key, trackReads(held, paths, [...path, key]));
     return parts.get(key);
   };
   // A copy, since a proxy of a frozen object must return the very parts that the object has.
@@ -41,7 +41,7 @@ export function watched<Value>(value: Value, paths: Paths, path: readonly string
 }
 
 /** A text of these parts of a value: equal for values that are equal in them. */
-export const seen = (value: unknown, paths: Paths): string =>
+export const serializePaths = (value: unknown, paths: Paths): string =>
   JSON.stringify(Array.from(paths.values(), (path) => partSeen(value, path)));
 
 function partSeen(value: unknown, path: readonly string[]): unknown {

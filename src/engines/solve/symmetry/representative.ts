@@ -1,8 +1,8 @@
-import type { Tables } from '../../tables.js';
-import { type Configuration, SURE } from '../configuration.js';
+import type { StepCache } from '../../tables.js';
+import { type Configuration, DUPLICATE } from '../configuration.js';
 import { chargeWork } from '../work-limit.js';
 import type { Groups } from './groups.js';
-import { NOBODY, type Shapes } from './shapes.js';
+import { NO_NODE, type Shapes } from './shapes.js';
 
 /**
  * One configuration that represents all that differ from it only by an exchange of nodes of a group, or by the order of
@@ -12,9 +12,9 @@ import { NOBODY, type Shapes } from './shapes.js';
  * Nodes that send to each other may differ only in their neighbours' neighbours, which the sorting does not see. Then
  * equal configurations may get several representatives. The answer is still right; there are only more states.
  */
-export function representative(
+export function canonicalize(
   configuration: Configuration,
-  tables: Tables,
+  tables: StepCache,
   shapes: Shapes,
   { groups, of }: Groups,
 ): Configuration {
@@ -22,20 +22,20 @@ export function representative(
   const size = locals.length + items.length;
   // Sorting takes n log n.
   chargeWork(size * Math.max(2, 26 - Math.clz32(size)));
-  const to = items.map((item) => tables.to[item % SURE] as number);
-  const from = items.map((item) => shapes.from(item % SURE));
-  const shape = items.map((item) => shapes.ofEvent(item % SURE));
+  const to = items.map((item) => tables.to[item % DUPLICATE] as number);
+  const from = items.map((item) => shapes.from(item % DUPLICATE));
+  const shape = items.map((item) => shapes.ofEvent(item % DUPLICATE));
 
   const said = locals.map((): string[] => []);
-  const other = (node: number) => (node === NOBODY || of[node] === NOBODY ? `=${node}` : `*${of[node]}`);
+  const other = (node: number) => (node === NO_NODE || of[node] === NO_NODE ? `=${node}` : `*${of[node]}`);
   for (const [i, item] of items.entries()) {
     const [receiver, sender] = [to[i] as number, from[i] as number];
-    const what = `${dues[i]} ${shape[i]} ${item >= SURE}`;
-    if (of[receiver] !== NOBODY) said[receiver]?.push(`got ${what} ${other(sender)}`);
-    if (sender !== NOBODY && of[sender] !== NOBODY) said[sender]?.push(`sent ${what} ${other(receiver)}`);
+    const what = `${dues[i]} ${shape[i]} ${item >= DUPLICATE}`;
+    if (of[receiver] !== NO_NODE) said[receiver]?.push(`got ${what} ${other(sender)}`);
+    if (sender !== NO_NODE && of[sender] !== NO_NODE) said[sender]?.push(`sent ${what} ${other(receiver)}`);
   }
   const texts = said.map((messages, node) => {
-    if (of[node] === NOBODY) return '';
+    if (of[node] === NO_NODE) return '';
     // Most nodes have one message at most, and sorting is slow even then.
     const pending = messages.length > 1 ? messages.sort().join() : (messages[0] ?? '');
     return `${shapes.ofLocal(locals[node] as number)} ${pending}`;
@@ -48,7 +48,7 @@ export function representative(
     });
     for (const [i, node] of sorted.entries()) place[node] = members[i] as number;
   }
-  const placeOf = (node: number) => (node === NOBODY ? NOBODY : (place[node] as number));
+  const placeOf = (node: number) => (node === NO_NODE ? NO_NODE : (place[node] as number));
 
   const moved: number[] = [];
   for (const [node, local] of locals.entries()) {
@@ -59,14 +59,16 @@ export function representative(
     const node = placeOf(to[i] as number);
     const sender = placeOf(from[i] as number);
     const event =
-      node === to[i] && sender === from[i] ? item % SURE : shapes.event(shape[i] as number, node, sender);
+      node === to[i] && sender === from[i]
+        ? item % DUPLICATE
+        : shapes.event(shape[i] as number, node, sender);
     const crash = tables.events[event]?.event === 'crash' ? 0 : 1;
-    return { due: dues[i] as number, crash, node, item: item >= SURE ? event + SURE : event };
+    return { due: dues[i] as number, crash, node, item: item >= DUPLICATE ? event + DUPLICATE : event };
   });
   // Crashes were caused at the beginning, so they come first. All other events may be in any order. This one goes node
   // by node, interchangeable ones first, with second copies at once: then most configurations soon become equal.
-  const rank = (node: number) => (of[node] === NOBODY ? 1 : 0);
-  const sure = (item: number) => (item >= SURE ? 0 : 1);
+  const rank = (node: number) => (of[node] === NO_NODE ? 1 : 0);
+  const sure = (item: number) => (item >= DUPLICATE ? 0 : 1);
   entries.sort(
     (a, b) =>
       a.due - b.due ||

@@ -1,17 +1,17 @@
 import type { NodeEvent } from '../../../model/event.js';
 import type { Local } from '../../../model/step.js';
-import { canonicalText, FRAME } from '../../../model/value.js';
-import type { Tables } from '../../tables.js';
+import { canonicalJson, WRAPPER_DEPTH } from '../../../model/value.js';
+import type { StepCache } from '../../tables.js';
 
 /** In place of a node's number: there is none. */
-export const NOBODY = -1;
+export const NO_NODE = -1;
 
 /**
  * Local states and events without the nodes that they belong to. Two nodes have the same shape when their local states
  * are equal, and a message has the same shape whoever sends it, and to whom.
  */
 export class Shapes {
-  private readonly tables: Tables;
+  private readonly tables: StepCache;
   private readonly nodes: number;
   private readonly locals: number[] = [];
   private readonly events: number[] = [];
@@ -19,19 +19,22 @@ export class Shapes {
   private readonly examples: number[] = [];
   private readonly named = new Map<string | number, number>();
 
-  constructor(tables: Tables, nodes: number) {
+  constructor(tables: StepCache, nodes: number) {
     this.nodes = nodes;
     this.tables = tables;
   }
 
   ofLocal(local: number): number {
-    this.locals[local] ??= this.number(canonicalText(this.tables.locals[local], 'local', FRAME), local);
+    this.locals[local] ??= this.number(
+      canonicalJson(this.tables.locals[local], 'local', WRAPPER_DEPTH),
+      local,
+    );
     return this.locals[local];
   }
 
   /** The local state of that shape of a node. */
   local(shape: number, node: number): number {
-    return this.known(this.placeKey(shape, node, NOBODY), () =>
+    return this.known(this.placeKey(shape, node, NO_NODE), () =>
       this.tables.local(node, this.tables.locals[this.examples[shape] as number] as Local),
     );
   }
@@ -39,7 +42,7 @@ export class Shapes {
   ofEvent(event: number): number {
     if (this.events[event] === undefined) {
       const { from: _, ...rest } = this.tables.events[event] as NodeEvent & { from?: number };
-      this.events[event] = this.number(canonicalText(rest, 'event', FRAME), event);
+      this.events[event] = this.number(canonicalJson(rest, 'event', WRAPPER_DEPTH), event);
     }
     return this.events[event];
   }
@@ -54,7 +57,7 @@ export class Shapes {
 
   from(event: number): number {
     const one = this.tables.events[event] as NodeEvent;
-    return one.event === 'message' ? one.from : NOBODY;
+    return one.event === 'message' ? one.from : NO_NODE;
   }
 
   /** A number is a much faster key than a text. */

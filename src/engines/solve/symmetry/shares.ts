@@ -1,12 +1,12 @@
 import type { End } from '../../../model/system.js';
 import { type Rational, rational } from '../algebra/rational.js';
 import { chargeWork } from '../work-limit.js';
-import { type Groups, NotAlike } from './groups.js';
-import { type Paths, seen, watched } from './reads.js';
-import { NOBODY } from './shapes.js';
+import { AsymmetryError, type Groups } from './groups.js';
+import { type Paths, serializePaths, trackReads } from './reads.js';
+import { NO_NODE } from './shapes.js';
 
 /** Outcomes by name, and whether an end belongs to them. */
-export type Question = (end: End) => { readonly [name: string]: boolean };
+export type Classifier = (end: End) => { readonly [name: string]: boolean };
 
 /** By outcome. */
 export type Share = { readonly [name: string]: Rational };
@@ -24,14 +24,14 @@ const MOST_ENDS = 20_000;
 export class Shares {
   private readonly groups: readonly (readonly number[])[];
   private readonly isMember: (node: number) => boolean;
-  private readonly question: Question;
+  private readonly question: Classifier;
   /** The parts of a node that were read so far. */
   private readonly paths: Paths = new Map();
   private readonly known = new Map<string, Share>();
 
-  constructor({ groups, of }: Groups, question: Question) {
+  constructor({ groups, of }: Groups, question: Classifier) {
     this.groups = groups;
-    this.isMember = (node) => of[node] !== NOBODY;
+    this.isMember = (node) => of[node] !== NO_NODE;
     this.question = question;
   }
 
@@ -39,7 +39,7 @@ export class Shares {
   of(end: End): Share {
     for (;;) {
       const looks = end.nodes.map((node, i) =>
-        this.isMember(i) ? seen(node, this.paths) : JSON.stringify(node),
+        this.isMember(i) ? serializePaths(node, this.paths) : JSON.stringify(node),
       );
       const others = looks.filter((_, node) => !this.isMember(node));
       const members = this.groups.map((group) => group.map((node) => looks[node] as string).sort());
@@ -65,7 +65,7 @@ export class Shares {
     const shown = end.nodes.map(() => new Map<string, End['nodes'][number]>());
     const exampleAt = (place: number, look: string) => {
       const known =
-        shown[place]?.get(look) ?? watched(examples.get(look) as End['nodes'][number], this.paths);
+        shown[place]?.get(look) ?? trackReads(examples.get(look) as End['nodes'][number], this.paths);
       shown[place]?.set(look, known);
       return known;
     };
@@ -82,7 +82,7 @@ export class Shares {
         counts[name] = (counts[name] ?? 0) + (holds ? 1 : 0);
       }
       if (this.paths.size > before) break;
-      if (++ends > MOST_ENDS) throw new NotAlike('too many ends differ by an exchange of nodes');
+      if (++ends > MOST_ENDS) throw new AsymmetryError('too many ends differ by an exchange of nodes');
     }
     return Object.fromEntries(
       Object.entries(counts).map(([name, count]) => [

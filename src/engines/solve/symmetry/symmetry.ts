@@ -1,14 +1,14 @@
 import type { End, System } from '../../../model/system.js';
 import { rational } from '../algebra/rational.js';
 import type { Configuration } from '../configuration.js';
-import type { Tally } from '../counts.js';
-import type { Steps } from '../steps.js';
-import { Alike } from './alike.js';
-import { AnyOrder } from './any-order.js';
-import { type Groups, likelyGroups, NotAlike } from './groups.js';
-import { representative } from './representative.js';
+import type { StepCounter } from '../counts.js';
+import type { Transitions } from '../steps.js';
+import { EquivalenceCheck } from './alike.js';
+import { CommutativityCheck } from './any-order.js';
+import { AsymmetryError, findCandidateGroups, type Groups } from './groups.js';
+import { canonicalize } from './representative.js';
 import { Shapes } from './shapes.js';
-import { type Question, type Share, Shares } from './shares.js';
+import { type Classifier, type Share, Shares } from './shares.js';
 
 /** How a walk visits one configuration in place of many. */
 export interface Symmetry {
@@ -21,7 +21,7 @@ export interface Symmetry {
    */
   represent(configuration: Configuration, now: number): Configuration;
   /** Of all the ends that one represents, the share that belongs to each outcome. */
-  shares(question: Question): (end: End) => Share;
+  shares(question: Classifier): (end: End) => Share;
 }
 
 /** Up to this many nodes the checks cost little, so symmetry is reported even where it saves nothing. */
@@ -43,17 +43,17 @@ export const noSymmetry: Symmetry = {
  *
  * @param tally what is counted of a step: it must not tell the nodes apart either
  */
-export function symmetryOf(system: System, steps: Steps, tally: Tally): Symmetry {
+export function detectSymmetry(system: System, steps: Transitions, tally: StepCounter): Symmetry {
   // Without random faults there are no runs to merge, since a toss rules symmetry out too.
   if (system.nodes > CHEAP_NODES && !steps.hasRandomFaults()) return noSymmetry;
   const shapes = new Shapes(steps.tables, system.nodes);
-  const groups: Groups = likelyGroups(system, steps, shapes);
+  const groups: Groups = findCandidateGroups(system, steps, shapes);
   if (groups.groups.length === 0) return noSymmetry;
-  const alike = new Alike(steps, shapes, groups, tally);
-  const anyOrder = new AnyOrder(steps, shapes, groups, tally);
+  const alike = new EquivalenceCheck(steps, shapes, groups, tally);
+  const anyOrder = new CommutativityCheck(steps, shapes, groups, tally);
   steps.onNewStep = (local, event) => alike.check(local, event);
   steps.onSameTime = () => {
-    throw new NotAlike('something is due at the time at which it was caused');
+    throw new AsymmetryError('something is due at the time at which it was caused');
   };
   for (let node = 0; node < system.nodes; node++) {
     alike.check(steps.tables.unstarted(node), steps.tables.event(node, { event: 'start' }));
@@ -62,7 +62,7 @@ export function symmetryOf(system: System, steps: Steps, tally: Tally): Symmetry
     groups: groups.groups,
     represent: (configuration, now) => {
       if ((configuration.dues[0] ?? now) > now) anyOrder.check(configuration);
-      return representative(configuration, steps.tables, shapes, groups);
+      return canonicalize(configuration, steps.tables, shapes, groups);
     },
     shares: (question) => {
       const shares = new Shares(groups, question);

@@ -1,17 +1,17 @@
 /** What becomes of local states and messages when two nodes are exchanged: nobody says it, handlers show it. */
 import { describe, expect, test } from 'vitest';
-import { scout } from '../../../../src/engines/explore/scout.js';
+import { runWarmUpWalks } from '../../../../src/engines/explore/scout.js';
 import { SymmetricBehaviour } from '../../../../src/engines/explore/symmetry/images.js';
 import { referencePaxos } from '../../../../src/experiments/reference-paxos.js';
 import { send } from '../../../../src/model/actions.js';
 import { role } from '../../../../src/model/role.js';
 import { type System, system } from '../../../../src/model/system.js';
-import { canonicalText } from '../../../../src/model/value.js';
+import { canonicalJson } from '../../../../src/model/value.js';
 
 /** What walks through a system meet. */
 function walked(system: System): SymmetricBehaviour {
   const behaviour = new SymmetricBehaviour(system);
-  scout(behaviour, true);
+  runWarmUpWalks(behaviour, true);
   return behaviour;
 }
 
@@ -19,7 +19,7 @@ function walked(system: System): SymmetricBehaviour {
 function statesOf(behaviour: SymmetricBehaviour, swap: number, node: number): [string, string][] {
   const { a, b } = behaviour.swaps[swap] as { a: number; b: number };
   const there = node === a ? b : node === b ? a : node;
-  const state = (at: number, local: number) => canonicalText(behaviour.locals[at]?.[local]?.state, 'a state');
+  const state = (at: number, local: number) => canonicalJson(behaviour.locals[at]?.[local]?.state, 'a state');
   return (behaviour.locals[node] ?? []).flatMap((_, local) => {
     const image = behaviour.localImages[swap]?.[node]?.[local];
     return image === undefined ? [] : [[state(node, local), state(there, image)] as [string, string]];
@@ -43,7 +43,7 @@ describe('the reference model', () => {
         const accepts = expected.accepts.map((node) => (node === 1 ? 1 : 5 - node));
         expected.accepts = accepts.sort((one, other) => one - other);
       }
-      expect(image).toBe(state === 'null' ? 'null' : canonicalText(expected, 'it'));
+      expect(image).toBe(state === 'null' ? 'null' : canonicalJson(expected, 'it'));
     }
     // That the walks met some where it matters.
     expect(pairs.filter(([state, image]) => state !== image).length).toBeGreaterThan(3);
@@ -89,7 +89,7 @@ test('messages that name nodes are renamed inside', () => {
     ]),
   );
   const { pendingEvents, pendingImages } = behaviour;
-  const about2 = pendingEvents.findIndex(({ event }) => canonicalText(event, 'it').includes('"about":2'));
+  const about2 = pendingEvents.findIndex(({ event }) => canonicalJson(event, 'it').includes('"about":2'));
   expect(pendingEvents[pendingImages[0]?.[about2] as number]?.event).toMatchObject({ message: { about: 3 } });
 });
 
