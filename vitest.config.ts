@@ -3,14 +3,30 @@ import { resolve } from 'node:path';
 import { defineConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 import { PATIENCE } from './test/patience.ts';
-import { PROGRAM_TAGS, shouldSkip } from './test/support/programs.ts';
+import { PROGRAM_TAGS, shouldSkip } from './test/support/external-programs.ts';
 import { SEED } from './test/support/seed.ts';
 
 /** The files that take longest, in the order in which they are begun. Begun last, one would run on alone at the end. */
 const longest = [
-  ...['test/notebooks/outputs', 'test/browser/live', 'test/package/from-source', 'test/site/site'],
-  ...['test/browser/vscode', 'kernel/test/control', 'test/package/kernel', 'test/package/installed'],
-  ...['test/package/loop', 'kernel/test/growth', 'kernel/test/fuzz', 'test/cli/queue', 'test/examples/api'],
+  ...[
+    'test/notebooks/outputs',
+    'test/browser/jupyterlab',
+    'test/package/install-from-source',
+    'test/site/site',
+  ],
+  ...[
+    'test/browser/vscode',
+    'kernel/test/interrupt/interrupt-and-shutdown',
+    'test/package/install-kernel',
+    'test/package/install-tarball',
+  ],
+  ...[
+    'test/package/wasm-reproducible',
+    'kernel/test/protocol/memory-growth',
+    'kernel/test/protocol/fuzz',
+    'test/parallel/queue',
+    'test/examples/api-reference',
+  ],
 ];
 
 class LongestFirst extends BaseSequencer {
@@ -27,30 +43,35 @@ class LongestFirst extends BaseSequencer {
 const long = [
   // They start kernels, servers, browsers and other programs.
   'kernel/test/**/*.test.ts',
-  'test/{browser,cli,examples,notebooks,package,setup,site}/**/*.test.ts',
+  'test/{browser,cli,examples,notebooks,package,parallel,setup,site}/**/*.test.ts',
   // They draw many pictures, in each kind of file.
-  'test/figures/{save*,space-time-cuts,state-graph}.test.ts',
+  'test/figures/**/{save*,space-time-cuts,state-graph}.test.ts',
   'export/test/**/*.test.ts',
   // Much is worked out twice: as the library does it, and by brute force; or for every answer that a student may give.
-  'test/assignments/{acceptor,accepts,candidate,marker-rule,one-value}.test.ts',
+  'test/assignments/*/{acceptor-handlers,fencing-tokens,design-a-consensus-protocol,marker-rule,consistency-property}.test.ts',
   'test/data/**/*.test.ts',
-  'test/engines/explore/{against-plain,combined,liveness,met-late,minimize,mutants,plain-search,reductions,store,symmetry,threads}.test.ts',
-  'test/engines/solve/{brute-force,endless,symmetry,unknowns-brute-force}.test.ts',
-  'test/experiments/{byzantine,closed-forms,commit,reference-paxos,snapshot*,solved-lines}.test.ts',
-  'test/experiments/candidates/**/*.test.ts',
-  'test/notebook/feedback.test.ts',
-  'test/protocols/{ben-or,chandy-lamport,failure-detector,leaders,oral-messages,paxos-node,two-phase-commit}.test.ts',
+  'test/engines/explore/**/{against-plain-search,*reductions,liveness,layout-growth,minimize,mutants,plain-search,state-store,symmetry,parallel-search}.test.ts',
+  'test/engines/solve/{brute-force,markov-chain,symmetry,unknowns-brute-force}.test.ts',
+  'test/experiments/**/{byzantine,closed-forms,atomic-commit,judge-candidates,reference-paxos,*snapshot*,solved-lines}.test.ts',
+  'test/notebook/display-feedback.test.ts',
+  'test/protocols/**/{ben-or,chandy-lamport,failure-detector,leaders,oral-messages,paxos-node,two-phase-commit}.test.ts',
 ];
 
 export default defineConfig({
   // What is made when the library is built.
   resolve: {
     alias: {
-      '../play/page-text.js': resolve(import.meta.dirname, 'dist/modules/play/page-text.js'),
-      '../play/saved-text.js': resolve(import.meta.dirname, 'dist/modules/play/saved-text.js'),
-      './generals-text.js': resolve(import.meta.dirname, 'dist/modules/notebook/generals-text.js'),
-      './sliders-text.js': resolve(import.meta.dirname, 'dist/modules/notebook/sliders-text.js'),
-      './inside-text.js': resolve(import.meta.dirname, 'dist/modules/grading/inside-text.js'),
+      './game-bundle.js': resolve(import.meta.dirname, 'dist/modules/widgets/game/game-bundle.js'),
+      './saved-game-bundle.js': resolve(
+        import.meta.dirname,
+        'dist/modules/widgets/game/saved-game-bundle.js',
+      ),
+      './generals-bundle.js': resolve(
+        import.meta.dirname,
+        'dist/modules/widgets/generals/generals-bundle.js',
+      ),
+      './sliders-bundle.js': resolve(import.meta.dirname, 'dist/modules/widgets/sliders/sliders-bundle.js'),
+      './guest-bundle.js': resolve(import.meta.dirname, 'dist/modules/sandbox/guest-bundle.js'),
     },
   },
   test: {
@@ -64,7 +85,7 @@ export default defineConfig({
     expect: { poll: { timeout: PATIENCE } },
     // For the programs that tests start.
     env: { PATIENCE: String(PATIENCE / 1000), QUORUMLAB_TEST_SEED: String(SEED) },
-    setupFiles: [resolve(import.meta.dirname, 'test/support/setup.ts')],
+    setupFiles: [resolve(import.meta.dirname, 'test/support/vitest-setup.ts')],
     // `skip: false` is left out because it would override another tag of the same test.
     tags: PROGRAM_TAGS.map((name) => (shouldSkip(name) ? { name, skip: true } : { name })),
     sequence: { sequencer: LongestFirst },

@@ -29,7 +29,7 @@ export function benchByzantine(): void {
 }
 
 function measured(...what: string[]): number {
-  const file = fileURLToPath(new URL('./byzantine/once.ts', import.meta.url));
+  const file = fileURLToPath(new URL('./byzantine/measure-once.ts', import.meta.url));
   const times = Array.from({ length: ROUNDS }, () =>
     Number(execFileSync(process.execPath, [file, ...what], { encoding: 'utf8' })),
   );

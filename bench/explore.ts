@@ -7,9 +7,9 @@ import { fail } from 'node:assert';
 import { execFileSync, spawnSync } from 'node:child_process';
 import { availableParallelism } from 'node:os';
 import { fileURLToPath } from 'node:url';
-import type { Timed } from './explore/child.ts';
-import type { Size } from './explore/handlers.ts';
+import type { Timed } from './explore/child-process.ts';
 import { MODELS } from './explore/models.ts';
+import type { Size } from './explore/paxos-handlers.ts';
 import { spinVersion, withVerifier } from './explore/spin.ts';
 
 const ROUNDS = 5;
@@ -131,7 +131,7 @@ export function benchModels(): void {
 
 /** Undefined where it fails: an older library may lack what a model uses. */
 function modelIn(clone: string, number: number): Timed | undefined {
-  const path = fileURLToPath(new URL('./explore/model.ts', import.meta.url));
+  const path = fileURLToPath(new URL('./explore/measure-model.ts', import.meta.url));
   const { status, stdout } = spawnSync(process.execPath, [path, clone, String(number)], { encoding: 'utf8' });
   return status === 0 ? JSON.parse(stdout) : undefined;
 }
@@ -165,7 +165,7 @@ function reportMemory(): void {
 }
 
 function reportMemoryOf(size: Size, most: number): void {
-  const path = fileURLToPath(new URL('./explore/memory.ts', import.meta.url));
+  const path = fileURLToPath(new URL('./explore/measure-memory.ts', import.meta.url));
   const given = [size.leaders, size.acceptors, size.lose ? 'any' : 'none', most].map(String);
   const { states, before, resident, seconds } = JSON.parse(
     execFileSync(process.execPath, [path, ...given], { encoding: 'utf8' }),

@@ -7,8 +7,8 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSyn
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { hostile } from '../test/grading/hostile.ts';
-import { right } from '../test/grading/right.ts';
+import { right } from '../test/grading/correct-answers.ts';
+import { hostile } from '../test/grading/hostile-answers.ts';
 
 const STUDENTS = 100;
 

@@ -8,7 +8,7 @@
  */
 import { execFileSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
-import type { Measured } from './growing/measured.ts';
+import type { Measured } from './growing/measurement.ts';
 
 const ROUNDS = 5;
 

@@ -4,7 +4,7 @@
  */
 
 import { benchKernel } from '../kernel/bench/kernel.ts';
-import { benchPython } from '../scripts/bench-environment.mjs';
+import { benchPython } from '../scripts/bench-venv.mjs';
 import { benchByzantine } from './byzantine.ts';
 import { benchExplore, benchLarge, benchModels } from './explore.ts';
 import { benchGrade } from './grade.ts';

@@ -36,8 +36,8 @@ export function benchSample(python: string): void {
     const bare: number[] = [];
     const simpy: number[] = [];
     for (let round = 0; round < ROUNDS; round++) {
-      ours.push(node('./sample-loop.ts', name));
-      bare.push(node('./heap-loop.ts', '20000000', String(inFlight)));
+      ours.push(node('./sample/measure-throughput.ts', name));
+      bare.push(node('./sample/heap-baseline.ts', '20000000', String(inFlight)));
       simpy.push(
         Number(
           execFileSync(python, [here('./simpy_forward.py'), '100000', String(inFlight)], {

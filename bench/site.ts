@@ -5,10 +5,10 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { site } from '../lite/build/places.mjs';
-import { serve } from '../lite/build/serve.mjs';
-import { openBrowser } from '../test/browser/chromium.ts';
-import { ready } from '../test/site/site.ts';
+import { openBrowser } from '../test/browser/launch-browser.ts';
+import { ready } from '../test/site/site-driver.ts';
+import { site } from '../web/build/paths.mjs';
+import { serve } from '../web/build/serve.mjs';
 
 const PAGES = { notebooks: 'a notebook alone', lab: 'JupyterLab' };
 

@@ -39,7 +39,7 @@ export function benchSolve(): void {
 }
 
 function once(name: string, parameters: object): Once {
-  const file = fileURLToPath(new URL('./solve/once.ts', import.meta.url));
+  const file = fileURLToPath(new URL('./solve/measure-once.ts', import.meta.url));
   const said = execFileSync(process.execPath, [file, name, JSON.stringify(parameters)], { encoding: 'utf8' });
   return JSON.parse(said) as Once;
 }

@@ -53,7 +53,7 @@ function row(name: string, ...cells: string[]): void {
 type Calls = readonly [number, number];
 
 async function seconds(name: string, trials: number, workers: number): Promise<Calls> {
-  const work = fileURLToPath(new URL('./workers-work.ts', import.meta.url));
+  const work = fileURLToPath(new URL('./workers/measure-workload.ts', import.meta.url));
   const { stdout } = await promisify(execFile)(process.execPath, [
     work,
     name,

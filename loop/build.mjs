@@ -1,4 +1,4 @@
-// Compiles src/search.ts to WebAssembly, and writes the modules to src/engines/explore/modules/: npm ci && node build.mjs
+// Compiles src/search.ts to WebAssembly, and writes the modules to src/engines/explore/packed-states/modules/: npm ci && node build.mjs
 //
 // There is a module for each of the smallest sizes of a state, where the size is a constant, and one for any size.
 import { createHash } from 'node:crypto';
@@ -16,7 +16,7 @@ export function sourceHash() {
   return hash.digest('hex').slice(0, 16);
 }
 
-/** The files of src/engines/explore/modules/, by name: those that Node reads, and a small module as a text, for pages. */
+/** The files of src/engines/explore/packed-states/modules/, by name: those that Node reads, and a small module as a text, for pages. */
 export async function modules() {
   const folder = mkdtempSync(join(here, '.build-'));
   /** @type {Map<string, Buffer>} */
@@ -28,7 +28,7 @@ export async function modules() {
     }
     const small = await moduleOf(0, false, folder, '-Oz');
     const lines = [
-      `// Made by loop/build.mjs from loop/src/ ${sourceHash()}, as are the files beside it.`,
+      `// Made by loop/build.mjs from src/engines/explore/wasm/ ${sourceHash()}, as are the files beside it.`,
       '',
       '/** The loop as hexadecimal digits, which servers compress better than base64. */',
       'export const forAnySize: string =',

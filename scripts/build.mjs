@@ -9,10 +9,10 @@ import { chmodSync, cpSync, existsSync, mkdtempSync, readdirSync, rmSync, writeF
 import { createRequire } from 'node:module';
 import { dirname, join, relative, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { listFiles, readStamp, writeStamp } from './lib/build-stamp.mjs';
 import { writeForwardingModules } from './lib/forwarding-modules.mjs';
-import { listFiles, readStamp, writeStamp } from './lib/made-from.mjs';
+import { replaceFolder } from './lib/replace-folder.mjs';
 import { hashOfSources } from './lib/step-build.mjs';
-import { replaceFolder } from './lib/swap.mjs';
 
 const root = resolve(dirname(fileURLToPath(import.meta.url)), '..');
 
@@ -26,29 +26,22 @@ const folders = {
 /** @typedef {keyof typeof folders} Package */
 
 /**
- * What runs in the reader's page, or in a box of the grader, in folders of the library's source; and the module that has it as
- * texts, by name. What is no module is to keep its variables to itself: 'iife'.
+ * Code that runs in a page or in the sandbox. Each `page` folder is bundled into `text`, a module that exports the bundles as
+ * strings. The format 'iife' is for code that is evaluated as a script.
  * @type {readonly { page: string, text: string, files: Record<string, string>, format?: 'iife' }[]}
  */
 const pages = [
-  { page: 'play/page', text: 'play/saved-text.js', files: { script: 'saved.ts' } },
-  { page: 'play/page', text: 'play/page-text.js', files: { esm: 'index.ts', css: 'style.css' } },
   {
-    page: 'notebook/sliders-page',
-    text: 'notebook/sliders-text.js',
+    page: 'widgets/game/page',
+    text: 'widgets/game/saved-game-bundle.js',
+    files: { script: 'mount-saved-games.ts' },
+  },
+  ...['game', 'sliders', 'generals'].map((name) => ({
+    page: `widgets/${name}/page`,
+    text: `widgets/${name}/${name}-bundle.js`,
     files: { esm: 'index.ts', css: 'style.css' },
-  },
-  {
-    page: 'notebook/generals-page',
-    text: 'notebook/generals-text.js',
-    files: { esm: 'index.ts', css: 'style.css' },
-  },
-  {
-    page: 'grading/inside',
-    text: 'grading/inside-text.js',
-    files: { code: 'index.ts' },
-    format: 'iife',
-  },
+  })),
+  { page: 'sandbox/guest', text: 'sandbox/guest-bundle.js', files: { code: 'bootstrap.ts' }, format: 'iife' },
 ];
 
 /**
@@ -156,6 +149,7 @@ async function build(name) {
         await bundlePage(join(source, page), files, join(fresh, text), format);
         rmSync(join(fresh, page), { recursive: true, force: true });
       }
+      rmSync(join(fresh, 'widgets', 'page'), { recursive: true, force: true });
       const { bundle } = await import('./lib/bundle.mjs');
       await bundle(fresh);
       await bundleThread(fresh);
@@ -235,7 +229,7 @@ async function bundlePage(source, files, target, format = 'esm') {
  */
 async function bundleThread(dist) {
   const { build: bundle } = await import('esbuild');
-  const thread = 'engines/threads/crew-thread.node.js';
+  const thread = 'engines/batches/worker-thread.node.js';
   await bundle({
     entryPoints: [join(dist, 'modules', thread)],
     outfile: join(dist, thread),

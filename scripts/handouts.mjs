@@ -2,8 +2,8 @@
 // Entries are never removed: students keep notebooks of earlier versions.
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { createStudentCopy } from '../dist/grading/release.js';
-import { fingerprint } from '../export/dist/report/answers.js';
+import { createStudentCopy } from '../dist/grading/student-copy.js';
+import { fingerprint } from '../export/dist/report/select-answers.js';
 
 const folder = process.argv[2] ?? join(import.meta.dirname, '../notebooks');
 const target = join(import.meta.dirname, '../export/src/report/handouts.txt');

@@ -2,7 +2,7 @@
 // Extracts from plotly's schema the layout attributes that work in cells and in files. Run it after upgrading plotly,
 // followed by `npm run format`.
 import { writeFileSync } from 'node:fs';
-import { getWindow, plotlySource } from '../export/dist/plotly.js';
+import { getWindow, plotlySource } from '../export/dist/headless-plotly.js';
 
 const SUPPORTED = `title font width height margin showlegend legend xaxis yaxis annotations shapes colorway
   paper_bgcolor plot_bgcolor separators hovermode hoverlabel dragmode`.split(/\s+/);
@@ -34,7 +34,7 @@ export async function extractSchema() {
 
 if (process.argv[1] === import.meta.filename) {
   writeFileSync(
-    new URL('../src/figures/chart/layout-schema.ts', import.meta.url),
+    new URL('../src/figures/core/layout-schema.ts', import.meta.url),
     `// Generated from plotly's schema by scripts/layout-schema.mjs.
 export const LAYOUT_SCHEMA = ${JSON.stringify(await extractSchema())};\n`,
   );

@@ -8,7 +8,7 @@ const [major = 0, minor = 0] = process.versions.node.split('.').map(Number);
 
 if (major < 18) complain(needed());
 else
-  import('./lib/hand-over.mjs')
+  import('./lib/delegate-cli.mjs')
     .then(({ delegateCli: handOver }) => handOver(process.argv.slice(2)), ignoreMissing)
     .then((isDone) => isDone || runHere());
 

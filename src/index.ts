@@ -1,6 +1,6 @@
 // The public names, and nothing else.
 
-export type { Bivalence, Undecided, UndecidedSchedule, Valences } from './adversaries/bivalence/answers.js';
+export type { Bivalence, Undecided, UndecidedSchedule, Valences } from './adversaries/bivalence/results.js';
 export { type BivalenceOptions, bivalence } from './adversaries/bivalence.js';
 export {
   type CoveredNode,
@@ -23,12 +23,10 @@ export {
   rerun,
   type Witness,
 } from './adversaries/refutation.js';
-export type { AcceptorHandlers } from './assignments/acceptor.js';
-export { todo } from './assignments/feedback.js';
-export type { Plan } from './assignments/plan.js';
-export { conflictIn } from './engines/conflict.js';
-export { type EveryRun, type EveryRunOptions, everyRun } from './engines/every-run.js';
-export type { Coverage } from './engines/explore/coverage.js';
+export type { AcceptorHandlers } from './assignments/paxos-algorithm/acceptor-handlers.js';
+export { todo } from './assignments/shared/feedback.js';
+export type { Plan } from './assignments/two-generals/design-an-attack-plan.js';
+export type { Coverage } from './engines/explore/diagnostics/coverage.js';
 export {
   type Exploration,
   type ExploreOptions,
@@ -38,42 +36,19 @@ export {
   type Verdict,
 } from './engines/explore/explore.js';
 export { type Minimized, minimize } from './engines/explore/minimize.js';
-export type { Move } from './engines/explore/move.js';
-export { possibleMoves } from './engines/explore/possible-moves.js';
-export {
-  always,
-  consistency,
-  decides,
-  decisionsIn,
-  eventually,
-  type Property,
-  sometimes,
-  termination,
-  validity,
-} from './engines/explore/properties.js';
-export type { ReduceOptions } from './engines/explore/reduce.js';
-export { replay } from './engines/explore/replay.js';
-export type { ExploreFaults } from './engines/explore/rules.js';
-export { historyOf, type TimedCall } from './engines/history.js';
-export type { RunLimits } from './engines/limits.js';
-export { type LinearizeOptions, linearize } from './engines/linearize.js';
-export { type MeasureOptions, measure } from './engines/measure.js';
-export { linearizable, type ObservedOptions, observed } from './engines/observed.js';
-export type { Seed } from './engines/random.js';
-export { type Rare, type RareOptions, rare } from './engines/rare.js';
-export { type Run, type RunEvent, type RunMessage, type RunOptions, run } from './engines/run.js';
-export { type Sample, type SampleOptions, sample, sampleSteps } from './engines/sample.js';
-export type { Tally } from './engines/simulation.js';
-export { type Counts, type Happening, messagesSent } from './engines/solve/counts.js';
-export type { Crossing } from './engines/solve/crossings.js';
-export type { CurveTerm, CurveValue, ExactCurve, Solution } from './engines/solve/solution.js';
-export {
-  type Solved,
-  type SolveOptions,
-  solve,
-  solveSteps,
-} from './engines/solve/solve.js';
-export type { SolveProgress } from './engines/solve/walk.js';
+export type { ReduceOptions } from './engines/explore/reduction/plan-reductions.js';
+export { historyOf, type TimedCall } from './engines/linearizability/history.js';
+export { type LinearizeOptions, linearize } from './engines/linearizability/linearize.js';
+export { conflictIn } from './engines/linearizability/minimal-conflict.js';
+export { linearizable, type ObservedOptions, observed } from './engines/linearizability/observed.js';
+export { type EveryRun, type EveryRunOptions, everyRun } from './engines/simulate/every-run.js';
+export { type MeasureOptions, measure } from './engines/simulate/measure.js';
+export type { Seed } from './engines/simulate/random-streams.js';
+export { type Rare, type RareOptions, rare } from './engines/simulate/rare.js';
+export { type Run, type RunEvent, type RunMessage, type RunOptions, run } from './engines/simulate/run.js';
+export type { RunLimits } from './engines/simulate/run-limits.js';
+export { type Sample, type SampleOptions, sample, sampleSteps } from './engines/simulate/sample.js';
+export type { Tally } from './engines/simulate/simulation.js';
 export {
   type Build,
   type Grid,
@@ -85,16 +60,55 @@ export {
   type SweepProgress,
   sweep,
   sweepSteps,
-} from './engines/sweep.js';
-export { benOr, benOrRounds } from './experiments/ben-or.js';
-export { bracha } from './experiments/bracha.js';
+} from './engines/simulate/sweep.js';
+export type { Crossing } from './engines/solve/curve-crossings.js';
+export { type Counts, type Happening, messagesSent } from './engines/solve/event-counts.js';
+export type { SolveProgress } from './engines/solve/propagate-probabilities.js';
+export type { CurveTerm, CurveValue, ExactCurve, Solution } from './engines/solve/solution.js';
+export {
+  type Solved,
+  type SolveOptions,
+  solve,
+  solveSteps,
+} from './engines/solve/solve.js';
+export type { ExploreFaults } from './engines/state-space/fault-rules.js';
+export type { Move } from './engines/state-space/moves.js';
+export { possibleMoves } from './engines/state-space/possible-moves.js';
+export {
+  always,
+  consistency,
+  decides,
+  decisionsIn,
+  eventually,
+  type Property,
+  sometimes,
+  termination,
+  validity,
+} from './engines/state-space/properties.js';
+export { replay } from './engines/state-space/replay.js';
+export { bracha } from './experiments/byzantine/bracha-broadcast.js';
 export { IC1, IC2 } from './experiments/byzantine/interactive-consistency.js';
+export { majorityVote } from './experiments/byzantine/majority-vote.js';
+export {
+  type GeneralsOptions,
+  type GeneralsTraitor,
+  generals,
+  oralMessages,
+} from './experiments/byzantine/oral-messages.js';
+export { phaseKing } from './experiments/byzantine/phase-king.js';
+export { signedMessages } from './experiments/byzantine/signed-messages.js';
 export {
   type UnderAttack,
   type UnderAttackOptions,
   underAttack,
   type WithTraitors,
-} from './experiments/byzantine/under-attack.js';
+} from './experiments/byzantine/tolerance-table.js';
+export { traitorProbability } from './experiments/byzantine/traitor-probability.js';
+export { commit } from './experiments/commit/atomic-commit.js';
+export { lockTimes } from './experiments/commit/lock-times.js';
+export { benOr, benOrRounds } from './experiments/consensus/ben-or.js';
+export { candidates } from './experiments/consensus/candidates.js';
+export { floodSet } from './experiments/consensus/flood-set.js';
 export {
   type Claim,
   type Fault,
@@ -102,37 +116,30 @@ export {
   type JudgeOptions,
   judge,
   judgeSteps,
-} from './experiments/candidates/judge.js';
-export { candidates } from './experiments/candidates.js';
-export { commit } from './experiments/commit.js';
-export { duel } from './experiments/duel.js';
-export { type Experiment, type ExperimentParts, experiment } from './experiments/experiment.js';
+} from './experiments/consensus/judge-candidates.js';
+export { type Experiment, type ExperimentParts, experiment } from './experiments/define-experiment.js';
 export { failureDetector, slowerThan } from './experiments/failure-detector.js';
-export { floodSet } from './experiments/floodset.js';
-export { lockTimes } from './experiments/lock-times.js';
 export { type LockedCounterOptions, lockedCounter } from './experiments/locked-counter.js';
-export { majorityVote } from './experiments/majority-vote.js';
-export {
-  type GeneralsOptions,
-  type GeneralsTraitor,
-  generals,
-  oralMessages,
-} from './experiments/oral-messages.js';
-export { paxos, paxosCrash, paxosRound } from './experiments/paxos.js';
-export { paxosCosts } from './experiments/paxos-costs.js';
-export { phaseKing } from './experiments/phase-king.js';
-export { type RecordedPoint, type RecordedSweep, recorded } from './experiments/recorded.node.js';
-export type { RecordedDetails } from './experiments/recorded-sweep.js';
+export { duel } from './experiments/paxos/leader-duel.js';
+export { paxos, paxosCrash, paxosRound } from './experiments/paxos/paxos.js';
+export { paxosCosts } from './experiments/paxos/paxos-costs.js';
 export {
   type ReferenceFaults,
   referencePaxos,
   referencePaxosFaults,
-} from './experiments/reference-paxos.js';
+} from './experiments/paxos/reference-paxos.js';
 export { experimentNamed, experiments } from './experiments/registry.js';
 export { replicas } from './experiments/replicas.js';
-export { signedMessages } from './experiments/signed-messages.js';
-export { snapshot } from './experiments/snapshot.js';
-export { booksAgree, moneyIn } from './experiments/snapshots/books.js';
+export {
+  type ChannelState,
+  type Holdings,
+  type PlacedSnapshot,
+  type Snapshot,
+  snapshotIn,
+  snapshotOf,
+  totalIn,
+} from './experiments/snapshots/assemble-snapshot.js';
+export { booksAgree, moneyIn } from './experiments/snapshots/bank-audit.js';
 export {
   type ChosenCut,
   type Cut,
@@ -142,44 +149,53 @@ export {
   cutWhen,
   orphans,
   type TimedCut,
-} from './experiments/snapshots/cut.js';
-export { type Reordered, reordered } from './experiments/snapshots/reordered.js';
+} from './experiments/snapshots/consistent-cut.js';
+export { type Reordered, reordered } from './experiments/snapshots/reorder-run.js';
 export {
   type SmallSnapshotBankOptions,
   type SnapshotBankOptions,
   smallSnapshotBank,
   snapshotBank,
 } from './experiments/snapshots/snapshot-bank.js';
-export {
-  type ChannelState,
-  type Holdings,
-  type PlacedSnapshot,
-  type Snapshot,
-  snapshotIn,
-  snapshotOf,
-  totalIn,
-} from './experiments/snapshots/snapshot-of.js';
-export { traitorProbability } from './experiments/traitor-probability.js';
+export { snapshot } from './experiments/snapshots/snapshot-experiment.js';
 export { twoGenerals, twoGeneralsResend } from './experiments/two-generals.js';
-export { type ChainedRun, type ChainOfRunsOptions, chainOfRuns } from './figures/chain-of-runs.js';
-export type { ChartOptions, FigureOptions } from './figures/chart/options.js';
-export { type Covered, type CoveringRingOptions, coveringRing } from './figures/covering-ring.js';
-export { type CurveOptions, curve, type Exactly } from './figures/curve.js';
-export { Figure, type FigureParts, type PlotlyPart, type Row } from './figures/figure.js';
-export { type HeatMapOptions, heatMap } from './figures/heat-map.js';
-export { type JudgedRunOptions, judgedRun } from './figures/judged-run.js';
-export { type LossCurveOptions, lossCurve } from './figures/loss-curve.js';
-export { type OrderTreeOptions, orderTree } from './figures/order-tree.js';
-export { type PanelsOptions, panels } from './figures/panels.js';
-export type { FigureProvenance, FigureSource, Relayout, Size } from './figures/parts.js';
-export { type SameViewOptions, sameView } from './figures/same-view.js';
-export type { SaveOptions } from './figures/save-options.js';
-export { saveSweep } from './figures/save-sweep.js';
-export { type SpaceTimeOptions, spaceTime } from './figures/space-time.js';
-export { type StateGraphOptions, stateGraph } from './figures/state-graph.js';
-export { type TimelineOptions, timeline } from './figures/timeline.js';
-export { type ValencesOptions, valences, type WithValences } from './figures/valences.js';
-export { type VerdictMatrixOptions, verdictMatrix } from './figures/verdict-matrix.js';
+export { type CurveOptions, curve, type Exactly } from './figures/charts/curve.js';
+export { type HeatMapOptions, heatMap } from './figures/charts/heat-map/heat-map.js';
+export { type LossCurveOptions, lossCurve } from './figures/charts/loss-curve/loss-curve.js';
+export { type PanelsOptions, panels } from './figures/charts/panels/panels.js';
+export { Figure, type FigureParts, type PlotlyPart, type Row } from './figures/core/figure.js';
+export type { FigureProvenance, FigureSource, Relayout, Size } from './figures/core/figure-types.js';
+export type { ChartOptions, FigureOptions } from './figures/core/options.js';
+export { type JudgedRunOptions, judgedRun } from './figures/diagrams/judged-run.js';
+export { type OrderTreeOptions, orderTree } from './figures/diagrams/order-tree.js';
+export {
+  type ChainedRun,
+  type ChainOfRunsOptions,
+  chainOfRuns,
+} from './figures/diagrams/proofs/chain-of-runs.js';
+export {
+  type Covered,
+  type CoveringRingOptions,
+  coveringRing,
+} from './figures/diagrams/proofs/covering-ring.js';
+export { type ValencesOptions, valences, type WithValences } from './figures/diagrams/proofs/valences.js';
+export { type SameViewOptions, sameView } from './figures/diagrams/same-view.js';
+export { type SpaceTimeOptions, spaceTime } from './figures/diagrams/space-time/space-time.js';
+export { type StateGraphOptions, stateGraph } from './figures/diagrams/state-graph/state-graph.js';
+export { type TimelineOptions, timeline } from './figures/diagrams/timeline/timeline.js';
+export { type VerdictMatrixOptions, verdictMatrix } from './figures/diagrams/verdict-matrix.js';
+export type { SaveOptions } from './figures/saving/save-options.js';
+export { saveSweep } from './figures/saving/save-sweep.js';
+export {
+  clearOutput,
+  type Display,
+  type Displayable,
+  html,
+  markdown,
+  newDisplay,
+  show,
+} from './jupyter/display.js';
+export type { Comm, CommMessage } from './jupyter/kernel-bridge.js';
 export {
   type Action,
   broadcast,
@@ -191,7 +207,7 @@ export {
   toEveryone,
   toss,
 } from './model/actions.js';
-export { ArgumentError, ProtocolError } from './model/errors.js';
+export { together } from './model/compose-roles.js';
 export type { NodeEvent } from './model/event.js';
 export type { Crash, FaultOptions } from './model/faults.js';
 export {
@@ -204,10 +220,10 @@ export {
   pareto,
   uniform,
 } from './model/network.js';
-export { type Perhaps, perhaps } from './model/perhaps.js';
+export { type Perhaps, perhaps } from './model/random-traitor.js';
 export { type AnyRole, type Role, role, type Self, type Step } from './model/role.js';
-export type { Call, SequentialObject } from './model/sequential.js';
-export { type Stopping, type StoppingOptions, stopping } from './model/stopping.js';
+export type { Call, SequentialObject } from './model/sequential-object.js';
+export { type Stopping, type StoppingOptions, stopping } from './model/stop-after-sends.js';
 export {
   type End,
   type Measures,
@@ -218,43 +234,43 @@ export {
   type SystemOptions,
   system,
 } from './model/system.js';
-export { together } from './model/together.js';
 export type { Value } from './model/value.js';
-export { challenge } from './notebook/challenge.js';
-export { check } from './notebook/check.js';
-export { openComm, registerComm } from './notebook/comm.js';
+export { check } from './notebook/check-assignments.js';
+export { type GuessedOptions, guessed } from './notebook/compare-guess.js';
 export { counterexample } from './notebook/counterexample.js';
-export { decisions } from './notebook/decisions.js';
-export {
-  clearOutput,
-  type Display,
-  type Displayable,
-  html,
-  markdown,
-  newDisplay,
-  show,
-} from './notebook/display.js';
-export { type EventList, type EventListOptions, eventList } from './notebook/events.js';
-export { type ExplainOptions, type Explanation, explain } from './notebook/explain.js';
-export { type GuessedOptions, guessed } from './notebook/guessed.js';
-export type { Comm, CommMessage } from './notebook/kernel.js';
+export { type EventList, type EventListOptions, eventList } from './notebook/event-list.js';
+export { type ExplainOptions, type Explanation, explain } from './notebook/explain-run.js';
 export { myPoints } from './notebook/my-points.js';
-export { type Play, type PlayOptions, play } from './notebook/play.js';
-export { type PlayedGenerals, type PlayGeneralsOptions, playGenerals } from './notebook/play-generals.js';
-export { withProgress } from './notebook/progress.js';
-export { type Sliders, type SlidersOptions, sliders } from './notebook/sliders.js';
+export { decisions } from './notebook/node-decisions.js';
+export { withProgress } from './notebook/progress-bar.js';
 export { percent, type Table, type TableRow, table } from './notebook/table.js';
-export { type Widget, type WidgetOptions, widget } from './notebook/widget.js';
+export { type BrachaMessage, type BrachaNode, brachaNode } from './protocols/byzantine/bracha-broadcast.js';
+export { majorityVoter, type Voter } from './protocols/byzantine/majority-vote.js';
+export { type OralGeneral, type OrdersMessage, oralGeneral } from './protocols/byzantine/oral-messages.js';
 export {
-  type Account,
-  type BankOptions,
-  bank,
-  type RandomAccount,
-  type RandomBankOptions,
-  randomBank,
-  type ScheduledTransfer,
-  type Transfer,
-} from './protocols/bank.js';
+  type PhaseKingMessage,
+  type PhaseKingNode,
+  phaseKingNode,
+} from './protocols/byzantine/phase-king.js';
+export { ordersSent } from './protocols/byzantine/relay-paths.js';
+export {
+  type SignedGeneral,
+  type SignedOrder,
+  signedGeneral,
+} from './protocols/byzantine/signed-messages.js';
+export { anything, type Listeners, lying, silent, type Tale } from './protocols/byzantine/traitors.js';
+export { type CommitByPaxos, commitByPaxos } from './protocols/commit/commit-by-paxos.js';
+export {
+  type Awaited,
+  type CommitMessage,
+  type CommitOptions,
+  type CommitVote,
+  type Coordinator,
+  coordinator,
+  type Decision,
+  type Participant,
+  participant,
+} from './protocols/commit/two-phase-commit.js';
 export {
   type BenOrMessage,
   type BenOrNode,
@@ -264,15 +280,7 @@ export {
   type HalfRound,
   type ProposalMessage,
   type ReportMessage,
-} from './protocols/ben-or.js';
-export { type BrachaMessage, type BrachaNode, brachaNode } from './protocols/bracha.js';
-export {
-  type BullyMessage,
-  type BullyNode,
-  type BullyOptions,
-  bully,
-  bullyMessages,
-} from './protocols/bully.js';
+} from './protocols/consensus/ben-or.js';
 export {
   alwaysZero,
   type Bit,
@@ -283,22 +291,28 @@ export {
   type Vote,
   type Votes,
   waitForAll,
-} from './protocols/candidates.js';
+} from './protocols/consensus/candidates.js';
 export {
-  Marker,
-  type MarkerMessage,
-  type Recording,
-  type SnapshotOptions,
-  type Snapshotting,
-  snapshotting,
-} from './protocols/chandy-lamport.js';
+  type FloodSetNode,
+  type FloodSetOptions,
+  floodSetNode,
+  type KnownMessage,
+} from './protocols/consensus/flood-set.js';
+export { paxosLedBy, raftDeciding } from './protocols/consensus/single-value-paxos-raft.js';
 export {
-  mutantSnapshotting,
-  type SnapshotMutant,
-  snapshotMutants,
-} from './protocols/chandy-lamport-mutants.js';
-export { type CommitByPaxos, commitByPaxos } from './protocols/commit-by-paxos.js';
-export { type Diner, type DinersOptions, type Doing, diners, type ForkMessage } from './protocols/diners.js';
+  type BullyMessage,
+  type BullyNode,
+  type BullyOptions,
+  bully,
+  bullyMessages,
+} from './protocols/election/bully.js';
+export {
+  type RingElectionOptions,
+  type RingMessage,
+  type RingNode,
+  ringElection,
+  ringElectionMessages,
+} from './protocols/election/ring-election.js';
 export {
   type FailureDetectorNode,
   type FailureDetectorNodeOptions,
@@ -314,16 +328,11 @@ export {
   type WatcherOptions,
   watcher,
 } from './protocols/failure-detector.js';
-export {
-  type FloodSetNode,
-  type FloodSetOptions,
-  floodSetNode,
-  type KnownMessage,
-} from './protocols/flood-set.js';
+export { promising } from './protocols/flawed/catalog.js';
+export type { Promising } from './protocols/flawed/promising-type.js';
 export type { Initiator } from './protocols/initiators.js';
-export { acceptorTelling, type Learner, learner } from './protocols/learner.js';
-export { majorityVoter, type Voter } from './protocols/majority-vote.js';
-export { type OralGeneral, type OrdersMessage, oralGeneral } from './protocols/oral-messages.js';
+export { acceptorTelling, type Learner, learner } from './protocols/paxos/learner.js';
+export { type WritingOptions, writing } from './protocols/paxos/log-writer.js';
 export {
   Accept,
   type Accepted,
@@ -337,7 +346,7 @@ export {
   majority,
   type PaxosMessage,
   startOfRound,
-} from './protocols/paxos.js';
+} from './protocols/paxos/paxos.js';
 export {
   type Backoff,
   backoffs,
@@ -350,12 +359,8 @@ export {
   paxosNode,
   type SuccessMessage,
   type WouldBeLeader,
-} from './protocols/paxos-node.js';
-export { type PhaseKingMessage, type PhaseKingNode, phaseKingNode } from './protocols/phase-king.js';
-export type { Promising } from './protocols/promising/idea.js';
-export { paxosLedBy, raftDeciding } from './protocols/promising/one-value.js';
-export { promising } from './protocols/promising/promising.js';
-export { proposing } from './protocols/proposing.js';
+} from './protocols/paxos/paxos-node.js';
+export { proposing } from './protocols/paxos/proposing-client.js';
 export {
   type KeptLast,
   type Mutant,
@@ -363,8 +368,7 @@ export {
   type ReferenceLeader,
   referenceAcceptor,
   referenceLeader,
-} from './protocols/reference-paxos.js';
-export { ordersSent } from './protocols/relayed-orders.js';
+} from './protocols/paxos/reference-paxos.js';
 export {
   Append,
   type AppendMessage,
@@ -375,15 +379,8 @@ export {
   type ReplicatedLogOptions,
   replicatedLog,
   type SlotMessage,
-} from './protocols/replicated-log.js';
-export {
-  type RingElectionOptions,
-  type RingMessage,
-  type RingNode,
-  ringElection,
-  ringElectionMessages,
-} from './protocols/ring-election.js';
-export { asking, type Question } from './protocols/services/asking.js';
+} from './protocols/paxos/replicated-log.js';
+export { type TimedLeaderOptions, timedLeader } from './protocols/paxos/timed-leader.js';
 export { type CopyMessage, localCopies } from './protocols/services/local-copies.js';
 export {
   fenced,
@@ -394,14 +391,65 @@ export {
   type StoreMessage,
   type StoreOptions,
   store,
-} from './protocols/services/lock-user.js';
-export { type Lock, type LockOperation, list, lock, register } from './protocols/services/objects.js';
+} from './protocols/services/lock-client-and-store.js';
 export { oneServer, type ServerMessage } from './protocols/services/one-server.js';
-export { replicated } from './protocols/services/replicated.js';
-export { type AnswerMessage, Ask, type AskMessage, type Service } from './protocols/services/service.js';
-export { type SignedGeneral, type SignedOrder, signedGeneral } from './protocols/signed-messages.js';
-export { type TimedLeaderOptions, timedLeader } from './protocols/timed-leader.js';
-export { type Token, type TokenHolder, type TokenRingOptions, tokenRing } from './protocols/token-ring.js';
+export { asking, type Question } from './protocols/services/scripted-client.js';
+export {
+  type Lock,
+  type LockOperation,
+  list,
+  lock,
+  register,
+} from './protocols/services/sequential-objects.js';
+export {
+  type AnswerMessage,
+  Ask,
+  type AskMessage,
+  type Service,
+} from './protocols/services/service-interface.js';
+export { replicated } from './protocols/services/state-machine-replication.js';
+export {
+  type Account,
+  type BankOptions,
+  bank,
+  type RandomAccount,
+  type RandomBankOptions,
+  randomBank,
+  type ScheduledTransfer,
+  type Transfer,
+} from './protocols/snapshots/bank.js';
+export {
+  Marker,
+  type MarkerMessage,
+  type Recording,
+  type SnapshotOptions,
+  type Snapshotting,
+  snapshotting,
+} from './protocols/snapshots/chandy-lamport.js';
+export {
+  mutantSnapshotting,
+  type SnapshotMutant,
+  snapshotMutants,
+} from './protocols/snapshots/chandy-lamport-mutants.js';
+export {
+  type Diner,
+  type DinersOptions,
+  type Doing,
+  diners,
+  type ForkMessage,
+} from './protocols/snapshots/dining-philosophers.js';
+export {
+  type Token,
+  type TokenHolder,
+  type TokenRingOptions,
+  tokenRing,
+} from './protocols/snapshots/token-ring.js';
+export {
+  type Job,
+  type QueueWorker,
+  type WorkQueueOptions,
+  workQueue,
+} from './protocols/snapshots/work-queue.js';
 export {
   channelsOf,
   distancesFrom,
@@ -412,7 +460,6 @@ export {
   topology,
   topologyShapes,
 } from './protocols/topology.js';
-export { anything, type Listeners, lying, silent, type Tale } from './protocols/traitors.js';
 export {
   acknowledgingGeneral,
   type General,
@@ -422,18 +469,18 @@ export {
   type ResentLetter,
   resendingGeneral,
 } from './protocols/two-generals.js';
+export { type Estimate, wilson } from './stats/confidence-interval.js';
+export type { Measured } from './stats/histogram.js';
+export { type RecordedPoint, type RecordedSweep, recorded } from './sweep-files/recorded.node.js';
+export type { RecordedDetails } from './sweep-files/recorded-types.js';
+export { ArgumentError, ProtocolError } from './util/errors.js';
+export { openComm, registerComm } from './widgets/comm.js';
+export { challenge } from './widgets/game/challenge.js';
+export { type Play, type PlayOptions, play } from './widgets/game/play.js';
 export {
-  type Awaited,
-  type CommitMessage,
-  type CommitOptions,
-  type CommitVote,
-  type Coordinator,
-  coordinator,
-  type Decision,
-  type Participant,
-  participant,
-} from './protocols/two-phase-commit.js';
-export { type Job, type QueueWorker, type WorkQueueOptions, workQueue } from './protocols/work-queue.js';
-export { type WritingOptions, writing } from './protocols/writing.js';
-export { type Estimate, wilson } from './stats/interval.js';
-export type { Measured } from './stats/measured.js';
+  type PlayedGenerals,
+  type PlayGeneralsOptions,
+  playGenerals,
+} from './widgets/generals/play-generals.js';
+export { type Sliders, type SlidersOptions, sliders } from './widgets/sliders/sliders.js';
+export { type Widget, type WidgetOptions, widget } from './widgets/widget.js';

@@ -4,10 +4,10 @@
  * @module parallel
  */
 
+export { type CourseGrade, type CourseOptions, gradeCourse } from './grading/grade-course.node.js';
 export {
   type ParallelOptions,
   type Runnable,
   sampleInParallel,
   sweepInParallel,
-} from './experiments/parallel.node.js';
-export { type CourseGrade, type CourseOptions, gradeCourse } from './grading/course.node.js';
+} from './parallel/sample-in-parallel.node.js';

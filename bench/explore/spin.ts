@@ -24,8 +24,8 @@ import { copyFileSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import type { Timed } from './child.ts';
-import type { Size } from './handlers.ts';
+import type { Timed } from './child-process.ts';
+import type { Size } from './paxos-handlers.ts';
 
 const OPTIONS = [
   '-O3',

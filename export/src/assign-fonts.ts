@@ -1,6 +1,6 @@
 import { describeMissingGlyphs, isAvailable } from './font-fallback.js';
 import { type Face, findMissingGlyphs, fontFamily } from './fonts.js';
-import { findStart, type Run, runsOf } from './text-boxes.js';
+import { findStart, type Run, runsOf } from './measure-svg-text.js';
 
 /**
  * Replaces the font lists under `root` by the family that each stretch of text was measured in, so that the SVG, PNG and

@@ -1,8 +1,8 @@
-import type { Drawing, PlotlyPart } from './drawing.js';
+import type { Picture } from './clean-svg.js';
+import type { Drawing, PlotlyPart } from './figure-types.js';
 import { faces, fontFamily } from './fonts.js';
-import { embedFonts, fontRules } from './picture.js';
-import { plotlySource } from './plotly.js';
-import type { Picture } from './tidy.js';
+import { plotlySource } from './headless-plotly.js';
+import { embedFonts, fontRules } from './render-svg.js';
 
 /** What plotly draws in the page: it may differ from the still picture by a slider, and the room for it. */
 export interface LivePlot {

@@ -6,12 +6,12 @@
  * what draws would be left half loaded, or in the middle of a picture that all later ones wait for.
  */
 import { Worker } from 'node:worker_threads';
-import type { Drawing, Output } from './drawing.js';
-import type { Operation } from './files.js';
+import type { Drawing, Output } from './figure-types.js';
 import type { LivePlot } from './html.js';
 import { checkNode } from './node-version.js';
+import type { Operation } from './render-formats.js';
 
-export type { Drawing, Output, PlotlyPart, Size } from './drawing.js';
+export type { Drawing, Output, PlotlyPart, Size } from './figure-types.js';
 export type { LivePlot } from './html.js';
 
 checkNode();
@@ -58,7 +58,7 @@ const waiting = new Map<number, (answer: Omit<Answer, 'id'>) => void>();
 async function drawn<File>(kind: Operation, drawing: Drawing, ...others: unknown[]): Promise<File> {
   // Where Node may start no threads, as in a grader, no cell is interrupted either.
   if (process.permission?.has('worker') === false) {
-    const { runOperation: fileOf } = await import('./files.js');
+    const { runOperation: fileOf } = await import('./render-formats.js');
     return (await fileOf(kind, drawing, others)) as File;
   }
   return new Promise((resolve, reject) => {
@@ -82,7 +82,7 @@ async function drawn<File>(kind: Operation, drawing: Drawing, ...others: unknown
 
 function begin(): Worker {
   // A thread inherits `--input-type`, with which it may import a file but not begin with one.
-  const program = `import ${JSON.stringify(new URL('./thread.js', import.meta.url))};`;
+  const program = `import ${JSON.stringify(new URL('./render-worker.js', import.meta.url))};`;
   // The name keeps an interrupt of the cell from ending it (`contract.d.ts` of quorumlab).
   const made = new Worker(new URL(`data:text/javascript,${encodeURIComponent(program)}`), {
     name: 'outlives its cell',

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { NodeCompiler } from '@myriaddreamin/typst-ts-node-compiler';
+import type { FigureMetadata, Picture } from './clean-svg.js';
 import { listFontFiles } from './fonts.js';
-import { measureInMillimetres } from './print.js';
-import type { FigureMetadata, Picture } from './tidy.js';
+import { measureInMillimetres } from './print-size.js';
 
 /** One page, as large as the picture. */
 const page = `

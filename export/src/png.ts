@@ -1,7 +1,7 @@
 import { renderAsync } from '@resvg/resvg-js';
+import type { Picture } from './clean-svg.js';
 import { fontFamily, listFontFiles } from './fonts.js';
-import { fitToRaster, measureRaster, setResolution } from './print.js';
-import type { Picture } from './tidy.js';
+import { fitToRaster, measureRaster, setResolution } from './print-size.js';
 
 /** A picture as a PNG image, drawn with the fonts it was measured with. */
 export async function renderPng(picture: Picture): Promise<Uint8Array> {

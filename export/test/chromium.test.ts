@@ -2,11 +2,11 @@
 // @module-tag browser
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { openBrowser } from '../../test/browser/chromium.js';
-import type { PlotlyPart } from '../src/drawing.js';
-import { svg } from '../src/files.js';
+import { openBrowser } from '../../test/browser/launch-browser.js';
+import type { PlotlyPart } from '../src/figure-types.js';
 import { renderHtml } from '../src/html.js';
-import { renderPicture } from '../src/picture.js';
+import { svg } from '../src/render-formats.js';
+import { renderPicture } from '../src/render-svg.js';
 
 let browser: Browser;
 let page: Page;

@@ -4,10 +4,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import * as fontkit from 'fontkit';
 import { afterAll, expect, test, vi } from 'vitest';
-import type { Drawing, PlotlyPart } from '../src/drawing.js';
-import { checkPicture, pdf, png, svg } from '../src/files.js';
+import type { Drawing, PlotlyPart } from '../src/figure-types.js';
 import { findFallbackFonts } from '../src/font-fallback.js';
-import { checkLayout } from '../src/plotly.js';
+import { checkLayout } from '../src/headless-plotly.js';
+import { checkPicture, pdf, png, svg } from '../src/render-formats.js';
 
 /** Wraps a font in a collection of one, the format of most CJK fonts. */
 function toCollection(font: Buffer): Buffer {

@@ -1,5 +1,5 @@
 // Prints the example's SVG.
-import '../../test/figures/sources.mjs';
+import '../../test/figures/typescript-resolver.mjs';
 
-const { drawn, example } = await import('./drawn.ts');
+const { drawn, example } = await import('./render-helpers.ts');
 process.stdout.write(await drawn(example()));

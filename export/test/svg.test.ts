@@ -3,7 +3,7 @@ import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import * as fontkit from 'fontkit';
 import { expect, test } from 'vitest';
-import { drawn, elements, example } from './drawn.js';
+import { drawn, elements, example } from './render-helpers.js';
 
 const run = promisify(execFile);
 

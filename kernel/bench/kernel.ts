@@ -7,10 +7,10 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { availableParallelism, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { signalCode } from '../../scripts/lib/command.mjs';
-import { Client, killAll } from './client.ts';
-import { distinct, hindrance, type Measure, measures, type Value } from './measures.ts';
-import { type Peer, peers } from './peers.ts';
+import { signalCode } from '../../scripts/lib/subprocess.mjs';
+import { Client, killAll } from './bench-client.ts';
+import { type Peer, peers } from './compared-kernels.ts';
+import { distinct, hindrance, type Measure, measures, type Value } from './measurements.ts';
 
 /** Where a reader's notebooks stand, and so where the kernels run. */
 const notebooks = fileURLToPath(new URL('../../notebooks', import.meta.url));

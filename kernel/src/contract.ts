@@ -1,5 +1,5 @@
 /** The kernel's side of the contract with a cell's code. Only types come from there: nothing of that package runs here. */
-import type { MimeBundle } from '../../src/notebook/contract.js';
+import type { MimeBundle } from '../../src/jupyter/kernel-contract.js';
 
 export type {
   Comm,
@@ -8,7 +8,7 @@ export type {
   DisplayOptions,
   KernelBridge,
   MimeBundle,
-} from '../../src/notebook/contract.js';
+} from '../../src/jupyter/kernel-contract.js';
 
 export const displaySymbol: unique symbol = Symbol.for('Jupyter.display') as never;
 

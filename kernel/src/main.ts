@@ -19,12 +19,12 @@ if (asNumber(process.versions.node) < asNumber(needed)) {
 }
 const [command, ...rest] = process.argv.slice(2);
 if (command === 'install') {
-  const { install } = await import('./install.js');
+  const { install } = await import('./install-kernelspec.js');
   const usage = 'quorumlab-kernel install [--prefix <Python environment>]';
   const { prefix } = await options({ prefix: { type: 'string' } }, usage);
   console.log(`Jupyter has TypeScript now: ${install(prefix)}`);
 } else if (command === 'snapshot') {
-  const { buildSnapshot: makeSnapshot } = await import('./snapshot/make.js');
+  const { buildSnapshot: makeSnapshot } = await import('./snapshot/build-snapshot.js');
   const usage = 'quorumlab-kernel snapshot [--package <folder> …]';
   const { package: packages = [] } = await options({ package: { type: 'string', multiple: true } }, usage);
   try {
@@ -33,7 +33,7 @@ if (command === 'install') {
     fail(`There is no snapshot, and the kernel starts without: ${(error as Error).message}`);
   }
 } else {
-  const { restartFromSnapshot: startAgain } = await import('./snapshot/fit.js');
+  const { restartFromSnapshot: startAgain } = await import('./snapshot/restart-from-snapshot.js');
   startAgain();
   createRequire(import.meta.url)('./start.cjs');
 }

@@ -1,2 +1,2 @@
 /** Starts the kernel's second thread. */
-require('./io-thread.js');
+require('./protocol/io-thread.js');

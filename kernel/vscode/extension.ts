@@ -2,7 +2,7 @@
 import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
 import * as vscode from 'vscode';
-import { socketPath } from '../src/debugger/socket-path.js';
+import { socketPath } from '../src/debugger/vscode-socket-path.js';
 import { Session } from './session.js';
 
 export function activate({ subscriptions }: vscode.ExtensionContext): void {

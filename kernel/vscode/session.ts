@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import type { Socket } from 'node:net';
 import { createInterface } from 'node:readline';
 import * as vscode from 'vscode';
-import { send } from '../src/debugger/socket.js';
+import { send } from '../src/debugger/vscode-socket.js';
 
 /** What is read here of a message of the debug adapter protocol. */
 interface Message {

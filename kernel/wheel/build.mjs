@@ -8,7 +8,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { findSystemNpm } from '../../scripts/lib/node-runtime.mjs';
-import { pythonOf } from '../../scripts/lib/places.mjs';
+import { pythonOf } from '../../scripts/lib/paths.mjs';
 
 const here = dirname(fileURLToPath(import.meta.url));
 const kernel = dirname(here);

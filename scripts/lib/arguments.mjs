@@ -1,6 +1,6 @@
 /** The command line of workbook.mjs: what may be said, and what is said when it is wrong. */
 import { resolve } from 'node:path';
-import { UserError } from './complaint.mjs';
+import { UserError } from './errors.mjs';
 
 const overview = `Usage: npm start | npm test | npm run setup | npm run bench | npm run notebooks | npm run site | npm run nbgrader
 
@@ -82,7 +82,7 @@ const usage = (message) => new UserError(message, 2);
  * @param {string[]} args what follows `node scripts/workbook.mjs`
  * @param {Record<string, string | undefined>} [env]
  * @returns {Request}
- * @throws {import('./complaint.mjs').UserError} with exit code 2
+ * @throws {import('./errors.mjs').UserError} with exit code 2
  */
 export function parse(args, env = process.env) {
   const [command, ...rest] = args;

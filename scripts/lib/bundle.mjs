@@ -9,13 +9,16 @@ import { cpSync, readFileSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
 import { rolldown } from 'rolldown';
 import { parseAst } from 'rolldown/parseAst';
-import { listFiles } from './made-from.mjs';
+import { listFiles } from './build-stamp.mjs';
+import { LAYERS } from './layers.mjs';
 
-/** Each may import those before it. A file takes in what it imports, unless one before it has done so. */
-const rooms = [
-  ...['model', 'stats', 'protocols', 'engines', 'adversaries', 'experiments', 'figures', 'play'],
-  ...['assignments', 'notebook', 'index', 'threads', 'parallel', 'grading'],
-];
+/**
+ * The bundles, in the order of the layers. A bundle also takes the modules that it imports, unless an earlier one has them.
+ * The root entry ('index') loads nothing that comes after it.
+ */
+const BUNDLES = Object.keys(LAYERS).flatMap((layer) =>
+  layer === 'notebook' ? [layer, 'index', 'serializer'] : layer === 'cli' ? [] : [layer],
+);
 
 /** Stands for the way from a file to `dist`, until it is known in which file a module is. */
 const DIST = '@dist/';
@@ -41,7 +44,7 @@ export async function bundle(dist) {
       {
         name: 'what needs Node is there at once',
         transform: (code, id) =>
-          rooms.includes(moduleAt(id).split('/')[0] ?? '') ? withoutWaiting(code) : undefined,
+          BUNDLES.includes(moduleAt(id).split('/')[0] ?? '') ? withoutWaiting(code) : undefined,
       },
       {
         name: 'files that are found beside a module',
@@ -57,10 +60,10 @@ export async function bundle(dist) {
     chunkFileNames: ({ moduleIds: [first = ''] }) =>
       `${/^\w+(?=\/)/.exec(moduleAt(first)) ?? 'model'}/shared/[name].js`,
     codeSplitting: {
-      groups: rooms.map((name, i) => ({
+      groups: BUNDLES.map((name, i) => ({
         name,
         test: (id) => roomOf(id, moduleAt(id)) === name,
-        priority: rooms.length - i,
+        priority: BUNDLES.length - i,
       })),
     },
   });
@@ -74,8 +77,7 @@ export async function bundle(dist) {
 function roomOf(file, module) {
   if (module === 'parallel.node.js') return 'parallel';
   // `workers` in a cell needs these, and should not wait for all that `parallel` loads.
-  if (/^engines\/threads\/(builtins|by-name|captured|closure-serializer|shapes)\.node\.js$/.test(module))
-    return 'threads';
+  if (/^engines\/batches\/serializer\/.*\.node\.js$/.test(module)) return 'serializer';
   // What runs answers imports it as a whole, and would take it into its room.
   if (module === 'index.js') return 'index';
   if (module.endsWith('.node.js') || !/^export /m.test(readFileSync(file, 'utf8'))) return undefined;

@@ -6,7 +6,7 @@ import { kernelCommand } from './kernel-command.mjs';
 
 /**
  * Writes those that are not there, or differ: they are few and small.
- * @param {import('./places.mjs').Places} places
+ * @param {import('./paths.mjs').Places} places
  * @param {string} node
  */
 export function writeJupyterFiles(places, node) {
@@ -18,7 +18,7 @@ export function writeJupyterFiles(places, node) {
 }
 
 /**
- * @param {import('./places.mjs').Places} places
+ * @param {import('./paths.mjs').Places} places
  * @param {string} node
  * @returns {Record<string, string>} path → content
  */

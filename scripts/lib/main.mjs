@@ -2,11 +2,11 @@
 import { existsSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { parse } from './arguments.mjs';
-import { foreground } from './command.mjs';
-import { UserError } from './complaint.mjs';
-import { commandsOf, pythonOf } from './places.mjs';
+import { UserError } from './errors.mjs';
+import { commandsOf, pythonOf } from './paths.mjs';
 import { setUp } from './setup.mjs';
-import { start } from './start.mjs';
+import { start } from './start-jupyterlab.mjs';
+import { foreground } from './subprocess.mjs';
 
 /** @param {string[]} args */
 export async function main(args) {
@@ -40,11 +40,11 @@ async function run(request) {
     foreground(file, args, { cwd: places.root, env });
   switch (request.command) {
     case 'test':
-      return (await import('./test.mjs')).test(tools, request.rest);
+      return (await import('./run-tests.mjs')).test(tools, request.rest);
     case 'bench':
       return run(node, join('bench', 'main.ts'), ...request.rest);
     case 'site':
-      return run(node, join('lite', 'build', 'site.mjs'), ...request.rest);
+      return run(node, join('web', 'build', 'site.mjs'), ...request.rest);
     case 'notebooks': {
       const files = request.rest.filter((word) => word !== '--check');
       const check = files.length < request.rest.length;

@@ -1,7 +1,7 @@
 /** Which Node the workbook runs on, and which npm installs: the machine's, or the one that PyPI puts into .venv. */
 import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import { basename, delimiter, dirname, join } from 'node:path';
-import { sitePackagesOf } from './places.mjs';
+import { sitePackagesOf } from './paths.mjs';
 
 /**
  * @param {string} version such as 20.20.2

@@ -3,8 +3,8 @@
  * same. Nothing else of what a user has set for either counts: `user = true`, say, keeps pip from installing here.
  */
 import { existsSync } from 'node:fs';
-import { capture } from './command.mjs';
-import { environment } from './environment.mjs';
+import { environment } from './child-environment.mjs';
+import { capture } from './subprocess.mjs';
 
 /** pip's name → uv's variable. */
 const reaching = /** @type {Record<string, string>} */ ({

@@ -1,6 +1,6 @@
 /** Format, lint and type checks of the Python files that ruff.toml selects. */
 import { dirname, relative, sep } from 'node:path';
-import { capture } from './command.mjs';
+import { capture } from './subprocess.mjs';
 
 /**
  * @param {string} python an interpreter that has ruff and mypy

@@ -1,22 +1,22 @@
 /** The set-up: which steps there are, which wait for which, and the tools they leave behind. */
 import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
-import { capture } from './command.mjs';
-import { CommandError, UserError } from './complaint.mjs';
-import { diagnose } from './diagnose.mjs';
-import { environment } from './environment.mjs';
+import { environment } from './child-environment.mjs';
+import { diagnose } from './diagnose-failure.mjs';
+import { CommandError, UserError } from './errors.mjs';
 import { writeJupyterFiles } from './jupyter-files.mjs';
-import { addHolder, removeHolder, withLock } from './lock.mjs';
 import { findSystemNpm, isSystemNodeSupported, wheelNode } from './node-runtime.mjs';
-import { commandsOf, places as here } from './places.mjs';
-import { startProgress } from './progress.mjs';
+import { commandsOf, places as here } from './paths.mjs';
+import { addHolder, removeHolder, withLock } from './setup-lock.mjs';
+import { startProgress } from './setup-progress.mjs';
 import { buildStep } from './step-build.mjs';
 import { npmStep } from './step-npm.mjs';
 import { nbgraderStep, pythonStep, siteStep, testStep } from './step-python.mjs';
+import { capture } from './subprocess.mjs';
 
 /**
  * What a finished set-up offers the other commands.
- * @typedef {{ node: string, python: string, places: import('./places.mjs').Places,
+ * @typedef {{ node: string, python: string, places: import('./paths.mjs').Places,
  *   env: Record<string, string | undefined> }} Tools
  *
  * @typedef {(file: string, args: string[],
@@ -29,7 +29,7 @@ import { nbgraderStep, pythonStep, siteStep, testStep } from './step-python.mjs'
 
 /**
  * Does what is not done yet.
- * @param {{ tests?: boolean, site?: boolean, nbgrader?: boolean, places?: import('./places.mjs').Places, execute?: typeof capture }} [options]
+ * @param {{ tests?: boolean, site?: boolean, nbgrader?: boolean, places?: import('./paths.mjs').Places, execute?: typeof capture }} [options]
  *   `tests`, `site`, `nbgrader`: what the commands of these names need as well; the others are for the set-up's own tests
  * @returns {Promise<Tools>}
  * @throws {UserError} where something is missing or a step failed
@@ -68,7 +68,7 @@ export async function setUp({
 }
 
 /**
- * @param {import('./places.mjs').Places} places
+ * @param {import('./paths.mjs').Places} places
  * @param {() => Promise<void>} work
  */
 async function underLock({ setup, logs, lock }, work) {
@@ -88,7 +88,7 @@ async function underLock({ setup, logs, lock }, work) {
 
 /**
  * @param {Step[][]} rows
- * @param {import('./places.mjs').Places} places
+ * @param {import('./paths.mjs').Places} places
  * @param {typeof capture} execute
  */
 async function runRows(rows, places, execute) {
@@ -106,7 +106,7 @@ async function runRows(rows, places, execute) {
 
 /**
  * @param {Step} step
- * @param {import('./places.mjs').Places} places
+ * @param {import('./paths.mjs').Places} places
  * @param {typeof capture} execute
  */
 async function runStep({ name, run }, { root, lock, logs }, execute) {
@@ -139,7 +139,7 @@ All of its output is in ${relative(process.cwd(), log) || log}`);
 
 /**
  * The Node that a finished set-up runs on, without setting anything up.
- * @param {import('./places.mjs').Places} [places]
+ * @param {import('./paths.mjs').Places} [places]
  * @returns {string | undefined}
  */
 export function chosenNode(places = here) {

@@ -1,6 +1,6 @@
 /** The build of our own packages, by scripts/build.mjs. */
 import { join } from 'node:path';
-import { hashFiles, readStamp, writeStamp } from './made-from.mjs';
+import { hashFiles, readStamp, writeStamp } from './build-stamp.mjs';
 
 const program = 'scripts/build.mjs';
 
@@ -11,7 +11,7 @@ const outputs = ['dist', 'export/dist', 'kernel/dist'];
 const sources = [
   ...['src', 'export/src', 'kernel/src', 'tsconfig.json', 'node_modules/typescript/package.json', program],
   ...['scripts/lib/bundle.mjs', 'kernel/bundle.mjs', 'node_modules/rolldown/package.json'],
-  ...['scripts/lib/forwarding-modules.mjs', 'scripts/lib/deprecated-paths.json'],
+  ...['scripts/lib/layers.mjs', 'scripts/lib/forwarding-modules.mjs', 'scripts/lib/deprecated-paths.json'],
   ...['tsconfig.build.json', 'export/tsconfig.build.json', 'kernel/tsconfig.build.json'],
 ];
 
@@ -19,7 +19,7 @@ const sources = [
 export const hashOfSources = (root) => hashFiles(root, sources);
 
 /**
- * @param {import('./places.mjs').Places} places
+ * @param {import('./paths.mjs').Places} places
  * @param {() => string} node
  * @returns {import('./setup.mjs').Step}
  */

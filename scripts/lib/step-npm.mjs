@@ -10,8 +10,8 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { join } from 'node:path';
-import { CommandError } from './complaint.mjs';
-import { replaceFolder } from './swap.mjs';
+import { CommandError } from './errors.mjs';
+import { replaceFolder } from './replace-folder.mjs';
 
 /**
  * Whatever a user has set for npm, on the command line it is ours. With `omit=dev` or NODE_ENV=production npm
@@ -34,7 +34,7 @@ export const settings = [
  */
 
 /**
- * @param {import('./places.mjs').Places} places
+ * @param {import('./paths.mjs').Places} places
  * @param {() => string[]} command how npm is run: Node and npm-cli.js
  * @returns {import('./setup.mjs').Step}
  */

@@ -4,10 +4,10 @@
  * .venv-nbgrader, with what `npm run nbgrader` runs; and .venv-site, with what only `npm run site` needs.
  */
 import { existsSync, realpathSync, rmSync } from 'node:fs';
-import { hashFiles, readStamp, removeStamp, writeStamp } from './made-from.mjs';
+import { hashFiles, readStamp, removeStamp, writeStamp } from './build-stamp.mjs';
+import { findPython } from './find-python.mjs';
+import { pythonOf } from './paths.mjs';
 import { readInstallEnvironment } from './pip-settings.mjs';
-import { pythonOf } from './places.mjs';
-import { findPython } from './python.mjs';
 
 const installer = 'requirements-setup.txt';
 const constraints = 'constraints.txt';
@@ -18,7 +18,7 @@ const papermill = 'kernel/python';
 const exporters = 'export/python';
 
 /**
- * @param {import('./places.mjs').Places} places
+ * @param {import('./paths.mjs').Places} places
  * @param {boolean} ownNode
  * @returns {import('./setup.mjs').Step}
  */
@@ -56,7 +56,7 @@ export function pythonStep(places, ownNode) {
   };
 }
 
-/** @param {import('./places.mjs').Places} places */
+/** @param {import('./paths.mjs').Places} places */
 export const testStep = (places) =>
   venvStep(places, 'Python packages for tests', places.testVenv, [
     'requirements.txt',
@@ -64,7 +64,7 @@ export const testStep = (places) =>
     'requirements-nbgrader.txt',
   ]);
 
-/** @param {import('./places.mjs').Places} places */
+/** @param {import('./paths.mjs').Places} places */
 export const nbgraderStep = (places) =>
   venvStep(
     places,
@@ -74,13 +74,13 @@ export const nbgraderStep = (places) =>
     [exporters],
   );
 
-/** @param {import('./places.mjs').Places} places */
+/** @param {import('./paths.mjs').Places} places */
 export const siteStep = (places) =>
-  venvStep(places, 'Python packages for the site', places.siteVenv, ['lite/requirements.txt']);
+  venvStep(places, 'Python packages for the site', places.siteVenv, ['web/requirements.txt']);
 
 /**
  * An environment beside .venv, made with its Python.
- * @param {import('./places.mjs').Places} places
+ * @param {import('./paths.mjs').Places} places
  * @param {string} name
  * @param {string} venv
  * @param {string[]} requirements
@@ -111,7 +111,7 @@ const listed = (requirements) => [...requirements.flatMap((file) => ['-r', file]
  * uv has a cache of its own here, which goes when the set-up has ended. Its packages are linked, not copied: out of
  * a cache that is kept, and shared with other projects, an edit of an installed file would be in all of them.
  * @param {import('./setup.mjs').Exec} exec
- * @param {import('./places.mjs').Places} places
+ * @param {import('./paths.mjs').Places} places
  * @param {string} venv
  * @param {string[]} wanted
  * @param {Record<string, string | undefined>} env

@@ -1,5 +1,10 @@
-import { checkInteger, checkOptionNames } from '../model/check.js';
 import { system } from '../model/system.js';
+import { checkInteger, checkOptionNames } from '../util/argument-checks.js';
+import { findBivalentSchedule } from './bivalence/bivalent-schedule.js';
+import { buildConfigurationGraph, type ConfigurationGraph } from './bivalence/configuration-graph.js';
+import { CoinTossed, Configurations } from './bivalence/configurations.js';
+import { DecisionSearch } from './bivalence/decision-search.js';
+import { findNonTerminatingRun } from './bivalence/non-terminating-run.js';
 import {
   type Bivalence,
   type FoundSchedule,
@@ -7,14 +12,9 @@ import {
   outsideResult,
   undecidedResult,
   violationResult,
-} from './bivalence/answers.js';
-import { CoinTossed, Configurations } from './bivalence/configurations.js';
-import { findNonTerminatingRun } from './bivalence/endless.js';
-import { buildConfigurationGraph, type ConfigurationGraph } from './bivalence/graph.js';
-import { findBivalentSchedule } from './bivalence/schedule.js';
-import { findSilentSchedule } from './bivalence/silence.js';
+} from './bivalence/results.js';
+import { findSilentSchedule } from './bivalence/silent-node-schedule.js';
 import { computeValences } from './bivalence/valence.js';
-import { DecisionSearch } from './bivalence/ways.js';
 import type { Roles } from './refutation.js';
 
 export interface BivalenceOptions {

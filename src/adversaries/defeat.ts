@@ -1,10 +1,10 @@
-import { refuseRandomTimer } from '../engines/constant-timers.js';
-import { resolveRunLimits } from '../engines/limits.js';
-import { createRunner, type Run } from '../engines/run.js';
-import { checkInteger, checkOptionNames, formatValue } from '../model/check.js';
-import { ArgumentError } from '../model/errors.js';
-import { resolveAliases } from '../model/renamed.js';
+import { refuseRandomTimer } from '../engines/refuse-random-timer.js';
+import { createRunner, type Run } from '../engines/simulate/run.js';
+import { resolveRunLimits } from '../engines/simulate/run-limits.js';
 import { checkSystem, type System } from '../model/system.js';
+import { checkInteger, checkOptionNames, formatValue } from '../util/argument-checks.js';
+import { ArgumentError } from '../util/errors.js';
+import { resolveAliases } from '../util/option-aliases.js';
 import { lossPatterns } from './loss-patterns.js';
 
 export interface DefeatOptions {

@@ -1,11 +1,11 @@
-import { createRunner, type Run } from '../engines/run.js';
-import { createPairedDelays } from '../engines/same-delays.js';
-import type { TrialObserver } from '../engines/watch.js';
-import { checkInteger, checkNumber, checkOptionNames } from '../model/check.js';
+import { createRunner, type Run } from '../engines/simulate/run.js';
+import { createPairedDelays } from '../engines/simulate/same-delays.js';
+import type { TrialObserver } from '../engines/simulate/trial-observer.js';
 import { system } from '../model/system.js';
 import { checkPlainValue, deepEqual, type Value } from '../model/value.js';
+import { checkInteger, checkNumber, checkOptionNames } from '../util/argument-checks.js';
+import { viewOf } from './node-view.js';
 import { createRefutation, type Refutation, type Roles, type Witness } from './refutation.js';
-import { viewOf } from './view.js';
 
 export interface LastMessageOptions {
   /** What a general decides who attacks. Default `'attack'`. */

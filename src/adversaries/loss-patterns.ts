@@ -1,4 +1,4 @@
-import type { Run } from '../engines/run.js';
+import type { Run } from '../engines/simulate/run.js';
 
 /** A set of lost messages, and the run that follows from it. */
 export interface LossPattern<Outcome extends string> {

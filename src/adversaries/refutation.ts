@@ -1,11 +1,11 @@
-import type { Move } from '../engines/explore/move.js';
-import { replay } from '../engines/explore/replay.js';
-import type { ExploreFaults } from '../engines/explore/rules.js';
-import { type Run, type RunOptions, run } from '../engines/run.js';
-import { formatValue } from '../model/check.js';
-import { ArgumentError } from '../model/errors.js';
+import { type Run, type RunOptions, run } from '../engines/simulate/run.js';
+import type { ExploreFaults } from '../engines/state-space/fault-rules.js';
+import type { Move } from '../engines/state-space/moves.js';
+import { replay } from '../engines/state-space/replay.js';
 import type { AnyRole } from '../model/role.js';
 import type { System } from '../model/system.js';
+import { formatValue } from '../util/argument-checks.js';
+import { ArgumentError } from '../util/errors.js';
 
 /** A protocol: the one role that all nodes have, or which role each node has. */
 export type Roles = AnyRole | ((node: number) => AnyRole);

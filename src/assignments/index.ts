@@ -4,6 +4,6 @@
  * @packageDocumentation
  */
 
-export type { AcceptorHandlers } from './acceptor.js';
-export { todo } from './feedback.js';
-export type { Plan } from './plan.js';
+export type { AcceptorHandlers } from './paxos-algorithm/acceptor-handlers.js';
+export { todo } from './shared/feedback.js';
+export type { Plan } from './two-generals/design-an-attack-plan.js';

@@ -1,7 +1,7 @@
 import { parentPort, workerData } from 'node:worker_threads';
 import type { ExploreProgress } from '../engines/explore/explore.js';
-import { type SerializedError, serializeError } from '../experiments/failure.js';
-import { type ExploreOutput, type ExploreRequest, runExploration } from './explored.js';
+import { type SerializedError, serializeError } from '../parallel/serialize-error.js';
+import { type ExploreOutput, type ExploreRequest, runExploration } from './run-exploration.js';
 
 // The thread that searches what is in a file; explore.ts starts it, and hears what it has to say.
 

@@ -1,25 +1,25 @@
 import { stderr } from 'node:process';
 import { styleText } from 'node:util';
 import { Command, CommanderError } from 'commander';
-import { ArgumentError } from '../model/errors.js';
-import { addCourse } from './course.js';
-import { addDefeat } from './defeat.js';
-import { exploreCommandSpec } from './explore.js';
-import { addExport } from './export.js';
-import { CommandError } from './failure.js';
-import { addGrade } from './grade.js';
-import { addProtocolCommand, type ProtocolCommand } from './lens.js';
-import { addList } from './list.js';
-import { formatUserError } from './mistakes.js';
-import { readVersion } from './package.js';
-import { rareCommandSpec } from './rare.js';
-import { addReport } from './report.js';
-import { sampleCommandSpec } from './sample.js';
-import { solveCommandSpec } from './solve.js';
-import { sweepCommandSpec } from './sweep.js';
-import { findTargetIndex, loadTarget, normalizeFlags, type Target } from './target.js';
-import { watch } from './watch.js';
-import { addWorker } from './worker.js';
+import { ArgumentError } from '../util/errors.js';
+import { CommandError } from './command-error.js';
+import { addCourse } from './commands/course.js';
+import { addDefeat } from './commands/defeat.js';
+import { exploreCommandSpec } from './commands/explore.js';
+import { addExport } from './commands/export.js';
+import { addGrade } from './commands/grade.js';
+import { addList } from './commands/list.js';
+import { rareCommandSpec } from './commands/rare.js';
+import { addReport } from './commands/report.js';
+import { sampleCommandSpec } from './commands/sample.js';
+import { solveCommandSpec } from './commands/solve.js';
+import { sweepCommandSpec } from './commands/sweep.js';
+import { addWorker } from './commands/worker.js';
+import { findTargetIndex, loadTarget, normalizeFlags, type Target } from './load-target.js';
+import { formatUserError } from './locate-user-error.js';
+import { readVersion } from './package-info.js';
+import { addProtocolCommand, type ProtocolCommand } from './protocol-command.js';
+import { watch } from './watch-mode.js';
 
 /**
  * The command line.

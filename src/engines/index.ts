@@ -4,9 +4,7 @@
  * @packageDocumentation
  */
 
-export { conflictIn } from './conflict.js';
-export { type EveryRun, type EveryRunOptions, everyRun } from './every-run.js';
-export type { Coverage } from './explore/coverage.js';
+export type { Coverage } from './explore/diagnostics/coverage.js';
 export {
   type Exploration,
   type ExploreOptions,
@@ -16,42 +14,19 @@ export {
   type Verdict,
 } from './explore/explore.js';
 export { type Minimized, minimize } from './explore/minimize.js';
-export type { Move } from './explore/move.js';
-export { possibleMoves } from './explore/possible-moves.js';
-export {
-  always,
-  consistency,
-  decides,
-  decisionsIn,
-  eventually,
-  type Property,
-  sometimes,
-  termination,
-  validity,
-} from './explore/properties.js';
-export type { ReduceOptions } from './explore/reduce.js';
-export { replay } from './explore/replay.js';
-export type { ExploreFaults } from './explore/rules.js';
-export { historyOf, type TimedCall } from './history.js';
-export type { RunLimits } from './limits.js';
-export { type LinearizeOptions, linearize } from './linearize.js';
-export { type MeasureOptions, measure } from './measure.js';
-export { linearizable, type ObservedOptions, observed } from './observed.js';
-export type { Seed } from './random.js';
-export { type Rare, type RareOptions, rare } from './rare.js';
-export { type Run, type RunEvent, type RunMessage, type RunOptions, run } from './run.js';
-export { type Sample, type SampleOptions, sample, sampleSteps } from './sample.js';
-export type { Tally } from './simulation.js';
-export { type Counts, type Happening, messagesSent } from './solve/counts.js';
-export type { Crossing } from './solve/crossings.js';
-export type { CurveTerm, CurveValue, ExactCurve, Solution } from './solve/solution.js';
-export {
-  type Solved,
-  type SolveOptions,
-  solve,
-  solveSteps,
-} from './solve/solve.js';
-export type { SolveProgress } from './solve/walk.js';
+export type { ReduceOptions } from './explore/reduction/plan-reductions.js';
+export { historyOf, type TimedCall } from './linearizability/history.js';
+export { type LinearizeOptions, linearize } from './linearizability/linearize.js';
+export { conflictIn } from './linearizability/minimal-conflict.js';
+export { linearizable, type ObservedOptions, observed } from './linearizability/observed.js';
+export { type EveryRun, type EveryRunOptions, everyRun } from './simulate/every-run.js';
+export { type MeasureOptions, measure } from './simulate/measure.js';
+export type { Seed } from './simulate/random-streams.js';
+export { type Rare, type RareOptions, rare } from './simulate/rare.js';
+export { type Run, type RunEvent, type RunMessage, type RunOptions, run } from './simulate/run.js';
+export type { RunLimits } from './simulate/run-limits.js';
+export { type Sample, type SampleOptions, sample, sampleSteps } from './simulate/sample.js';
+export type { Tally } from './simulate/simulation.js';
 export {
   type Build,
   type Grid,
@@ -63,4 +38,29 @@ export {
   type SweepProgress,
   sweep,
   sweepSteps,
-} from './sweep.js';
+} from './simulate/sweep.js';
+export type { Crossing } from './solve/curve-crossings.js';
+export { type Counts, type Happening, messagesSent } from './solve/event-counts.js';
+export type { SolveProgress } from './solve/propagate-probabilities.js';
+export type { CurveTerm, CurveValue, ExactCurve, Solution } from './solve/solution.js';
+export {
+  type Solved,
+  type SolveOptions,
+  solve,
+  solveSteps,
+} from './solve/solve.js';
+export type { ExploreFaults } from './state-space/fault-rules.js';
+export type { Move } from './state-space/moves.js';
+export { possibleMoves } from './state-space/possible-moves.js';
+export {
+  always,
+  consistency,
+  decides,
+  decisionsIn,
+  eventually,
+  type Property,
+  sometimes,
+  termination,
+  validity,
+} from './state-space/properties.js';
+export { replay } from './state-space/replay.js';

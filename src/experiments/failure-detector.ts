@@ -1,4 +1,3 @@
-import { checkNumber } from '../model/check.js';
 import { checkDelay, type Delay } from '../model/network.js';
 import type { End } from '../model/system.js';
 import {
@@ -6,8 +5,9 @@ import {
   failureDetectorNode,
   heartbeatSender,
 } from '../protocols/failure-detector.js';
-import { exp } from '../stats/stdlib/special.js';
-import { experiment, LOSS } from './experiment.js';
+import { exp } from '../stats/stdlib/special-functions.js';
+import { checkNumber } from '../util/argument-checks.js';
+import { experiment, LOSS } from './define-experiment.js';
 
 /**
  * The probability that a message which is not lost takes longer than so many ms.

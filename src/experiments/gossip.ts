@@ -1,6 +1,6 @@
 import type { End } from '../model/system.js';
 import { exchanges, type GossipNode, gossip as gossiping } from '../protocols/gossip.js';
-import { experiment, LOSS } from './experiment.js';
+import { experiment, LOSS } from './define-experiment.js';
 
 /**
  * A rumour that spreads by gossip: `everyone` has heard it in the end. The mean `reached` is the share of the nodes that have.

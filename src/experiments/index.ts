@@ -4,15 +4,31 @@
  * @packageDocumentation
  */
 
-export { benOr, benOrRounds } from './ben-or.js';
-export { bracha } from './bracha.js';
+export { type RecordedPoint, type RecordedSweep, recorded } from '../sweep-files/recorded.node.js';
+export type { RecordedDetails } from '../sweep-files/recorded-types.js';
+export { bracha } from './byzantine/bracha-broadcast.js';
 export { IC1, IC2 } from './byzantine/interactive-consistency.js';
+export { majorityVote } from './byzantine/majority-vote.js';
+export {
+  type GeneralsOptions,
+  type GeneralsTraitor,
+  generals,
+  oralMessages,
+} from './byzantine/oral-messages.js';
+export { phaseKing } from './byzantine/phase-king.js';
+export { signedMessages } from './byzantine/signed-messages.js';
 export {
   type UnderAttack,
   type UnderAttackOptions,
   underAttack,
   type WithTraitors,
-} from './byzantine/under-attack.js';
+} from './byzantine/tolerance-table.js';
+export { traitorProbability } from './byzantine/traitor-probability.js';
+export { commit } from './commit/atomic-commit.js';
+export { lockTimes } from './commit/lock-times.js';
+export { benOr, benOrRounds } from './consensus/ben-or.js';
+export { candidates } from './consensus/candidates.js';
+export { floodSet } from './consensus/flood-set.js';
 export {
   type Claim,
   type Fault,
@@ -20,41 +36,34 @@ export {
   type JudgeOptions,
   judge,
   judgeSteps,
-} from './candidates/judge.js';
-export { candidates } from './candidates.js';
-export { commit } from './commit.js';
-export { duel } from './duel.js';
-export { type Experiment, type ExperimentParts, experiment } from './experiment.js';
+} from './consensus/judge-candidates.js';
+export { type Experiment, type ExperimentParts, experiment } from './define-experiment.js';
 export { failureDetector, slowerThan } from './failure-detector.js';
-export { floodSet } from './floodset.js';
 export { gossip } from './gossip.js';
-export { lockTimes } from './lock-times.js';
 export { type LockedCounterOptions, lockedCounter } from './locked-counter.js';
-export { majorityVote } from './majority-vote.js';
 export { mutualExclusion } from './mutual-exclusion.js';
-export {
-  type GeneralsOptions,
-  type GeneralsTraitor,
-  generals,
-  oralMessages,
-} from './oral-messages.js';
-export { paxos, paxosCrash, paxosRound } from './paxos.js';
-export { paxosCosts } from './paxos-costs.js';
-export { phaseKing } from './phase-king.js';
-export { raft } from './raft.js';
-export { type RaftHistory, raftSafety, withHistory } from './raft-safety.js';
-export { type RecordedPoint, type RecordedSweep, recorded } from './recorded.node.js';
-export type { RecordedDetails } from './recorded-sweep.js';
+export { duel } from './paxos/leader-duel.js';
+export { paxos, paxosCrash, paxosRound } from './paxos/paxos.js';
+export { paxosCosts } from './paxos/paxos-costs.js';
 export {
   type ReferenceFaults,
   referencePaxos,
   referencePaxosFaults,
-} from './reference-paxos.js';
+} from './paxos/reference-paxos.js';
+export { raft } from './raft/raft.js';
+export { type RaftHistory, raftSafety, withHistory } from './raft/raft-safety.js';
 export { experimentNamed, experiments } from './registry.js';
 export { replicas } from './replicas.js';
-export { signedMessages } from './signed-messages.js';
-export { snapshot } from './snapshot.js';
-export { booksAgree, moneyIn } from './snapshots/books.js';
+export {
+  type ChannelState,
+  type Holdings,
+  type PlacedSnapshot,
+  type Snapshot,
+  snapshotIn,
+  snapshotOf,
+  totalIn,
+} from './snapshots/assemble-snapshot.js';
+export { booksAgree, moneyIn } from './snapshots/bank-audit.js';
 export {
   type ChosenCut,
   type Cut,
@@ -64,22 +73,13 @@ export {
   cutWhen,
   orphans,
   type TimedCut,
-} from './snapshots/cut.js';
-export { type Reordered, reordered } from './snapshots/reordered.js';
+} from './snapshots/consistent-cut.js';
+export { type Reordered, reordered } from './snapshots/reorder-run.js';
 export {
   type SmallSnapshotBankOptions,
   type SnapshotBankOptions,
   smallSnapshotBank,
   snapshotBank,
 } from './snapshots/snapshot-bank.js';
-export {
-  type ChannelState,
-  type Holdings,
-  type PlacedSnapshot,
-  type Snapshot,
-  snapshotIn,
-  snapshotOf,
-  totalIn,
-} from './snapshots/snapshot-of.js';
-export { traitorProbability } from './traitor-probability.js';
+export { snapshot } from './snapshots/snapshot-experiment.js';
 export { twoGenerals, twoGeneralsResend } from './two-generals.js';

@@ -1,13 +1,18 @@
-import { checkChoice, checkNumber, checkOptionNames } from '../model/check.js';
+import { together } from '../model/compose-roles.js';
 import type { Crash } from '../model/faults.js';
 import { constant, type Delay } from '../model/network.js';
 import { type End, type System, system } from '../model/system.js';
-import { together } from '../model/together.js';
-import { replicatedLog } from '../protocols/replicated-log.js';
-import { lockUser, type Store, type StoreOptions, store } from '../protocols/services/lock-user.js';
-import { lock } from '../protocols/services/objects.js';
+import { replicatedLog } from '../protocols/paxos/replicated-log.js';
+import {
+  lockUser,
+  type Store,
+  type StoreOptions,
+  store,
+} from '../protocols/services/lock-client-and-store.js';
 import { oneServer } from '../protocols/services/one-server.js';
-import { replicated } from '../protocols/services/replicated.js';
+import { lock } from '../protocols/services/sequential-objects.js';
+import { replicated } from '../protocols/services/state-machine-replication.js';
+import { checkChoice, checkNumber, checkOptionNames } from '../util/argument-checks.js';
 
 const STORE = 3;
 /** When the two users want the lock, and how long one of them has it, in ms. */

@@ -1,6 +1,6 @@
 import type { End } from '../model/system.js';
 import { mutualExclusion as excluding, type MutualExclusionNode } from '../protocols/mutual-exclusion.js';
-import { experiment } from './experiment.js';
+import { experiment } from './define-experiment.js';
 
 const turnsIn = ({ nodes }: End): readonly number[] =>
   nodes.flatMap(({ state }) => (state as MutualExclusionNode | null)?.turns ?? []);

@@ -1,14 +1,14 @@
 import { send, setTimer, toss } from '../model/actions.js';
+import { together } from '../model/compose-roles.js';
 import { type AnyRole, role } from '../model/role.js';
 import type { End } from '../model/system.js';
-import { together } from '../model/together.js';
 import { deepEqual, type Value } from '../model/value.js';
-import { replicatedLog } from '../protocols/replicated-log.js';
+import { replicatedLog } from '../protocols/paxos/replicated-log.js';
 import { localCopies } from '../protocols/services/local-copies.js';
-import { list } from '../protocols/services/objects.js';
-import { replicated } from '../protocols/services/replicated.js';
-import { Ask, type AskMessage, type Service } from '../protocols/services/service.js';
-import { experiment } from './experiment.js';
+import { list } from '../protocols/services/sequential-objects.js';
+import { Ask, type AskMessage, type Service } from '../protocols/services/service-interface.js';
+import { replicated } from '../protocols/services/state-machine-replication.js';
+import { experiment } from './define-experiment.js';
 import { requireDelayBound } from './two-generals.js';
 
 /** Updates are made at random moments of so many ms. */

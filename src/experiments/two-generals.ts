@@ -1,8 +1,8 @@
-import { ArgumentError } from '../model/errors.js';
 import { type Delay, longestDelay } from '../model/network.js';
 import type { End } from '../model/system.js';
 import { A, acknowledgingGeneral, B, general, resendingGeneral } from '../protocols/two-generals.js';
-import { experiment, LOSS } from './experiment.js';
+import { ArgumentError } from '../util/errors.js';
+import { experiment, LOSS } from './define-experiment.js';
 
 const SLIDE = 'Is it Difficult?';
 

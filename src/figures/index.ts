@@ -4,22 +4,22 @@
  * @packageDocumentation
  */
 
-export { type ChainedRun, type ChainOfRunsOptions, chainOfRuns } from './chain-of-runs.js';
-export type { ChartOptions, FigureOptions } from './chart/options.js';
-export { type Covered, type CoveringRingOptions, coveringRing } from './covering-ring.js';
-export { type CurveOptions, curve, type Exactly } from './curve.js';
-export { Figure, type FigureParts, type PlotlyPart, type Row } from './figure.js';
-export { type HeatMapOptions, heatMap } from './heat-map.js';
-export { type JudgedRunOptions, judgedRun } from './judged-run.js';
-export { type LossCurveOptions, lossCurve } from './loss-curve.js';
-export { type OrderTreeOptions, orderTree } from './order-tree.js';
-export { type PanelsOptions, panels } from './panels.js';
-export type { FigureProvenance, FigureSource, Relayout, Size } from './parts.js';
-export { type SameViewOptions, sameView } from './same-view.js';
-export type { SaveOptions } from './save-options.js';
-export { saveSweep } from './save-sweep.js';
-export { type SpaceTimeOptions, spaceTime } from './space-time.js';
-export { type StateGraphOptions, stateGraph } from './state-graph.js';
-export { type TimelineOptions, timeline } from './timeline.js';
-export { type ValencesOptions, valences, type WithValences } from './valences.js';
-export { type VerdictMatrixOptions, verdictMatrix } from './verdict-matrix.js';
+export { type CurveOptions, curve, type Exactly } from './charts/curve.js';
+export { type HeatMapOptions, heatMap } from './charts/heat-map/heat-map.js';
+export { type LossCurveOptions, lossCurve } from './charts/loss-curve/loss-curve.js';
+export { type PanelsOptions, panels } from './charts/panels/panels.js';
+export { Figure, type FigureParts, type PlotlyPart, type Row } from './core/figure.js';
+export type { FigureProvenance, FigureSource, Relayout, Size } from './core/figure-types.js';
+export type { ChartOptions, FigureOptions } from './core/options.js';
+export { type JudgedRunOptions, judgedRun } from './diagrams/judged-run.js';
+export { type OrderTreeOptions, orderTree } from './diagrams/order-tree.js';
+export { type ChainedRun, type ChainOfRunsOptions, chainOfRuns } from './diagrams/proofs/chain-of-runs.js';
+export { type Covered, type CoveringRingOptions, coveringRing } from './diagrams/proofs/covering-ring.js';
+export { type ValencesOptions, valences, type WithValences } from './diagrams/proofs/valences.js';
+export { type SameViewOptions, sameView } from './diagrams/same-view.js';
+export { type SpaceTimeOptions, spaceTime } from './diagrams/space-time/space-time.js';
+export { type StateGraphOptions, stateGraph } from './diagrams/state-graph/state-graph.js';
+export { type TimelineOptions, timeline } from './diagrams/timeline/timeline.js';
+export { type VerdictMatrixOptions, verdictMatrix } from './diagrams/verdict-matrix.js';
+export type { SaveOptions } from './saving/save-options.js';
+export { saveSweep } from './saving/save-sweep.js';

@@ -2,10 +2,10 @@
  * Grades notebooks for another program, which is nbgrader (`nbgrader/`): for each line that it reads, a notebook as JSON, it writes one.
  */
 import { createInterface } from 'node:readline';
-import { groupBy } from '../model/grouped.js';
-import { GraderPool } from './graders.node.js';
-import { gradeNotebook, pickBestGrade } from './notebook.node.js';
-import { renderGrade } from './tables.js';
+import { groupBy } from '../util/group-by.js';
+import { gradeNotebook, pickBestGrade } from './grade-notebook.node.js';
+import { renderGrade } from './gradebook-csv.js';
+import { GraderPool } from './grader-pool.node.js';
 
 interface Asked {
   readonly student: string;

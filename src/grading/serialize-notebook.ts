@@ -1,4 +1,4 @@
-import type { Notebook } from './release.js';
+import type { Notebook } from './student-copy.js';
 
 /** The positions after which Python's `str.splitlines`, and therefore Jupyter, starts a new line. */
 // biome-ignore lint/suspicious/noControlCharactersInRegex: Python treats these as line breaks

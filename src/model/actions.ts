@@ -1,5 +1,5 @@
-import { formatValue } from './check.js';
-import { ArgumentError } from './errors.js';
+import { formatValue } from '../util/argument-checks.js';
+import { ArgumentError } from '../util/errors.js';
 import type { Delay } from './network.js';
 import type { Value } from './value.js';
 

@@ -5,8 +5,8 @@ import {
   checkOptionNames,
   checkProbability,
   formatValue,
-} from './check.js';
-import { ArgumentError } from './errors.js';
+} from '../util/argument-checks.js';
+import { ArgumentError } from '../util/errors.js';
 import { type AnyRole, checkRole } from './role.js';
 
 /**

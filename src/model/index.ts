@@ -4,6 +4,7 @@
  * @packageDocumentation
  */
 
+export { ArgumentError, ProtocolError } from '../util/errors.js';
 export {
   type Action,
   broadcast,
@@ -15,7 +16,7 @@ export {
   toEveryone,
   toss,
 } from './actions.js';
-export { ArgumentError, ProtocolError } from './errors.js';
+export { together } from './compose-roles.js';
 export type { NodeEvent } from './event.js';
 export type { Crash, FaultOptions } from './faults.js';
 export {
@@ -28,10 +29,10 @@ export {
   pareto,
   uniform,
 } from './network.js';
-export { type Perhaps, perhaps } from './perhaps.js';
+export { type Perhaps, perhaps } from './random-traitor.js';
 export { type AnyRole, type Role, role, type Self, type Step } from './role.js';
-export type { Call, SequentialObject } from './sequential.js';
-export { type Stopping, type StoppingOptions, stopping } from './stopping.js';
+export type { Call, SequentialObject } from './sequential-object.js';
+export { type Stopping, type StoppingOptions, stopping } from './stop-after-sends.js';
 export {
   type End,
   type Measures,
@@ -42,5 +43,4 @@ export {
   type SystemOptions,
   system,
 } from './system.js';
-export { together } from './together.js';
 export type { Value } from './value.js';

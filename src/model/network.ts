@@ -5,8 +5,8 @@ import {
   checkOptionNames,
   checkProbability,
   formatValue,
-} from './check.js';
-import { ArgumentError } from './errors.js';
+} from '../util/argument-checks.js';
+import { ArgumentError } from '../util/errors.js';
 
 /** How long a message is in flight, or a timer runs, in ms. */
 export type Delay =

@@ -1,7 +1,7 @@
+import { checkOptionNames, formatValue } from '../util/argument-checks.js';
+import { ArgumentError } from '../util/errors.js';
 import type { Action } from './actions.js';
-import { checkOptionNames, formatValue } from './check.js';
-import { ArgumentError } from './errors.js';
-import { checkNeeds, type Needs } from './needs.js';
+import { checkNeeds, type Needs } from './network-requirements.js';
 
 /** What a node knows about itself before any message comes. */
 export interface Self<Input = unknown> {

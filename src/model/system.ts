@@ -6,11 +6,11 @@ import {
   checkOptionNames,
   checkString,
   formatValue,
-} from './check.js';
-import { ArgumentError } from './errors.js';
+} from '../util/argument-checks.js';
+import { ArgumentError } from '../util/errors.js';
 import { createFaults, type FaultOptions, type Faults } from './faults.js';
-import { checkNetwork } from './needs.js';
 import { createNetwork, type Network, type NetworkOptions } from './network.js';
+import { checkNetwork } from './network-requirements.js';
 import { type AnyRole, checkRole } from './role.js';
 import { checkPlainValue, type Value } from './value.js';
 

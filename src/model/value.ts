@@ -1,7 +1,7 @@
-import { ArgumentError } from './errors.js';
-import { freezeCanonical, NotAValue, rejectHiddenProperties, type Value } from './kept.js';
+import { ArgumentError } from '../util/errors.js';
+import { freezeCanonical, NotAValue, rejectHiddenProperties, type Value } from './freeze-canonical.js';
 
-export { NotAValue, type Value } from './kept.js';
+export { NotAValue, type Value } from './freeze-canonical.js';
 
 /**
  * The depth at which an engine's own records around a value begin, so that they do not count towards the limit on its depth.

@@ -1,8 +1,8 @@
 import { type ExploreOptions, explore } from '../engines/explore/explore.js';
-import type { Property } from '../engines/explore/properties.js';
-import type { Run } from '../engines/run.js';
-import { ArgumentError } from '../model/errors.js';
+import type { Run } from '../engines/simulate/run.js';
+import type { Property } from '../engines/state-space/properties.js';
 import type { System } from '../model/system.js';
+import { ArgumentError } from '../util/errors.js';
 
 /**
  * The shortest run that speaks against a property: what `explore` finds, where it is known to find one.

@@ -4,11 +4,6 @@
  * @packageDocumentation
  */
 
-export { challenge } from './challenge.js';
-export { check } from './check.js';
-export { openComm, registerComm } from './comm.js';
-export { counterexample } from './counterexample.js';
-export { decisions } from './decisions.js';
 export {
   clearOutput,
   type Display,
@@ -17,15 +12,24 @@ export {
   markdown,
   newDisplay,
   show,
-} from './display.js';
-export { type EventList, type EventListOptions, eventList } from './events.js';
-export { type ExplainOptions, type Explanation, explain } from './explain.js';
-export { type GuessedOptions, guessed } from './guessed.js';
-export type { Comm, CommMessage } from './kernel.js';
+} from '../jupyter/display.js';
+export type { Comm, CommMessage } from '../jupyter/kernel-bridge.js';
+export { openComm, registerComm } from '../widgets/comm.js';
+export { challenge } from '../widgets/game/challenge.js';
+export { type Play, type PlayOptions, play } from '../widgets/game/play.js';
+export {
+  type PlayedGenerals,
+  type PlayGeneralsOptions,
+  playGenerals,
+} from '../widgets/generals/play-generals.js';
+export { type Sliders, type SlidersOptions, sliders } from '../widgets/sliders/sliders.js';
+export { type Widget, type WidgetOptions, widget } from '../widgets/widget.js';
+export { check } from './check-assignments.js';
+export { type GuessedOptions, guessed } from './compare-guess.js';
+export { counterexample } from './counterexample.js';
+export { type EventList, type EventListOptions, eventList } from './event-list.js';
+export { type ExplainOptions, type Explanation, explain } from './explain-run.js';
 export { myPoints } from './my-points.js';
-export { type Play, type PlayOptions, play } from './play.js';
-export { type PlayedGenerals, type PlayGeneralsOptions, playGenerals } from './play-generals.js';
-export { withProgress } from './progress.js';
-export { type Sliders, type SlidersOptions, sliders } from './sliders.js';
+export { decisions } from './node-decisions.js';
+export { withProgress } from './progress-bar.js';
 export { percent, type Table, type TableRow, table } from './table.js';
-export { type Widget, type WidgetOptions, widget } from './widget.js';

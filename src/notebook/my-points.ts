@@ -1,6 +1,6 @@
-import { ArgumentError } from '../model/errors.js';
-import { type Displayable, displaySymbol } from './display.js';
-import { type FileCell, parseNotebookCells } from './ipynb.js';
+import { type Displayable, displaySymbol } from '../jupyter/display.js';
+import { type FileCell, parseNotebookCells } from '../jupyter/parse-ipynb.js';
+import { ArgumentError } from '../util/errors.js';
 import { notebooksHere, type SavedNotebook } from './notebooks.node.js';
 import { table } from './table.js';
 

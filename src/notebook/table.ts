@@ -1,10 +1,10 @@
-import { formatCsv } from '../experiments/csv-text.js';
-import { parseEnding } from '../figures/save-options.js';
-import { escapeMarkup } from '../figures/words.js';
-import { checkInteger, checkOptionNames, formatValue } from '../model/check.js';
-import { ArgumentError } from '../model/errors.js';
-import { alignColumns } from '../stats/table.js';
-import { type Displayable, displaySymbol } from './display.js';
+import { escapeMarkup } from '../figures/core/format-text.js';
+import { parseEnding } from '../figures/saving/save-options.js';
+import { type Displayable, displaySymbol } from '../jupyter/display.js';
+import { formatCsv } from '../sweep-files/format-csv.js';
+import { alignColumns } from '../util/align-columns.js';
+import { checkInteger, checkOptionNames, formatValue } from '../util/argument-checks.js';
+import { ArgumentError } from '../util/errors.js';
 import { formatLatex, formatMarkdown, type TableText } from './table-formats.js';
 
 /** A row of a table: a number or a text in each column. */
@@ -79,7 +79,7 @@ export function table(rows: readonly TableRow[]): Table {
     async save(path, options: object = {}) {
       const ending = parseEnding('table', path, Object.keys(FORMATS)) as keyof typeof FORMATS;
       checkOptionNames('save of a table', options, []);
-      const { saveFile } = await import('../figures/save.node.js');
+      const { saveFile } = await import('../figures/saving/save.node.js');
       await saveFile(path, FORMATS[ending](snapshot));
       return path;
     },

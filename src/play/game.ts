@@ -1,16 +1,16 @@
-import { checkProperties, evaluatePredicate, type Property } from '../engines/explore/properties.js';
 import {
   type ExploreFaults,
   type FaultRules,
   resolveFaults,
   silenceByzantineNodes,
-} from '../engines/explore/rules.js';
-import { resolveNodeNames } from '../figures/node-names.js';
-import { checkArray, checkInteger, checkOptionNames, checkString } from '../model/check.js';
-import { ArgumentError } from '../model/errors.js';
-import { withPrintOnce } from '../model/step.js';
+} from '../engines/state-space/fault-rules.js';
+import { checkProperties, evaluatePredicate, type Property } from '../engines/state-space/properties.js';
+import { resolveNodeNames } from '../figures/narration/node-names.js';
+import { withPrintOnce } from '../model/local-step.js';
 import { checkSystem, type End, type System } from '../model/system.js';
-import { isUnknown } from './recorded.js';
+import { checkArray, checkInteger, checkOptionNames, checkString } from '../util/argument-checks.js';
+import { ArgumentError } from '../util/errors.js';
+import { isUnknown } from './handler-table.js';
 
 /** What can be played: who plays with what, and what the player tries to reach. */
 export interface GameOptions {

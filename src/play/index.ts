@@ -4,9 +4,10 @@
  * @packageDocumentation
  */
 
-export type { Choice } from './choices.js';
 export { type Game, type GameOptions, gameOf } from './game.js';
-export { linkOf, movesOf } from './link.js';
+export { type WayOn, wayOn } from './hint-search.js';
+export { linkOf, movesOf } from './move-link.js';
+export type { Choice } from './next-choices.js';
 export {
   type Ended,
   type Stage,
@@ -14,5 +15,4 @@ export {
   type StageEvent,
   type StageNode,
   stageOf,
-} from './stage.js';
-export { type WayOn, wayOn } from './way-on.js';
+} from './stage-view-model.js';

@@ -1,6 +1,6 @@
 import { broadcast, cancelTimer, setTimer } from '../model/actions.js';
-import { checkInteger, checkNumber, checkOptionNames } from '../model/check.js';
 import { type Role, role } from '../model/role.js';
+import { checkInteger, checkNumber, checkOptionNames } from '../util/argument-checks.js';
 
 /** "I am alive", for the first, second, … time. */
 export interface HeartbeatMessage {

@@ -1,6 +1,6 @@
 import { type Action, cancelTimer, send, setTimer, toss } from '../model/actions.js';
-import { checkChoice, checkInteger, checkNumber, checkOptionNames } from '../model/check.js';
 import { type Role, role, type Self, type Step } from '../model/role.js';
+import { checkChoice, checkInteger, checkNumber, checkOptionNames } from '../util/argument-checks.js';
 
 /*
  * Gossip: a rumour spreads like an epidemic, from one node to others that are chosen at random (A. Demers et al., "Epidemic

@@ -4,16 +4,26 @@
  * @packageDocumentation
  */
 
+export { type BrachaMessage, type BrachaNode, brachaNode } from './byzantine/bracha-broadcast.js';
+export { majorityVoter, type Voter } from './byzantine/majority-vote.js';
+export { type OralGeneral, type OrdersMessage, oralGeneral } from './byzantine/oral-messages.js';
+export { type PhaseKingMessage, type PhaseKingNode, phaseKingNode } from './byzantine/phase-king.js';
+export { ordersSent } from './byzantine/relay-paths.js';
+export { type SignatureKind, type Signing, signingWith } from './byzantine/signatures.js';
+export { type SignedGeneral, type SignedOrder, signedGeneral } from './byzantine/signed-messages.js';
+export { anything, type Listeners, lying, silent, type Tale } from './byzantine/traitors.js';
+export { type CommitByPaxos, commitByPaxos } from './commit/commit-by-paxos.js';
 export {
-  type Account,
-  type BankOptions,
-  bank,
-  type RandomAccount,
-  type RandomBankOptions,
-  randomBank,
-  type ScheduledTransfer,
-  type Transfer,
-} from './bank.js';
+  type Awaited,
+  type CommitMessage,
+  type CommitOptions,
+  type CommitVote,
+  type Coordinator,
+  coordinator,
+  type Decision,
+  type Participant,
+  participant,
+} from './commit/two-phase-commit.js';
 export {
   type BenOrMessage,
   type BenOrNode,
@@ -23,15 +33,7 @@ export {
   type HalfRound,
   type ProposalMessage,
   type ReportMessage,
-} from './ben-or.js';
-export { type BrachaMessage, type BrachaNode, brachaNode } from './bracha.js';
-export {
-  type BullyMessage,
-  type BullyNode,
-  type BullyOptions,
-  bully,
-  bullyMessages,
-} from './bully.js';
+} from './consensus/ben-or.js';
 export {
   alwaysZero,
   type Bit,
@@ -42,22 +44,28 @@ export {
   type Vote,
   type Votes,
   waitForAll,
-} from './candidates.js';
+} from './consensus/candidates.js';
 export {
-  Marker,
-  type MarkerMessage,
-  type Recording,
-  type SnapshotOptions,
-  type Snapshotting,
-  snapshotting,
-} from './chandy-lamport.js';
+  type FloodSetNode,
+  type FloodSetOptions,
+  floodSetNode,
+  type KnownMessage,
+} from './consensus/flood-set.js';
+export { paxosLedBy, raftDeciding } from './consensus/single-value-paxos-raft.js';
 export {
-  mutantSnapshotting,
-  type SnapshotMutant,
-  snapshotMutants,
-} from './chandy-lamport-mutants.js';
-export { type CommitByPaxos, commitByPaxos } from './commit-by-paxos.js';
-export { type Diner, type DinersOptions, type Doing, diners, type ForkMessage } from './diners.js';
+  type BullyMessage,
+  type BullyNode,
+  type BullyOptions,
+  bully,
+  bullyMessages,
+} from './election/bully.js';
+export {
+  type RingElectionOptions,
+  type RingMessage,
+  type RingNode,
+  ringElection,
+  ringElectionMessages,
+} from './election/ring-election.js';
 export {
   type FailureDetectorNode,
   type FailureDetectorNodeOptions,
@@ -73,12 +81,8 @@ export {
   type WatcherOptions,
   watcher,
 } from './failure-detector.js';
-export {
-  type FloodSetNode,
-  type FloodSetOptions,
-  floodSetNode,
-  type KnownMessage,
-} from './flood-set.js';
+export { promising } from './flawed/catalog.js';
+export type { Promising } from './flawed/promising-type.js';
 export {
   type Exchange,
   exchanges,
@@ -88,8 +92,6 @@ export {
   gossip,
 } from './gossip.js';
 export type { Initiator } from './initiators.js';
-export { acceptorTelling, type Learner, learner } from './learner.js';
-export { majorityVoter, type Voter } from './majority-vote.js';
 export {
   type MutualExclusionMessage,
   type MutualExclusionNode,
@@ -97,7 +99,8 @@ export {
   mutualExclusion,
   type ResourceRequest,
 } from './mutual-exclusion.js';
-export { type OralGeneral, type OrdersMessage, oralGeneral } from './oral-messages.js';
+export { acceptorTelling, type Learner, learner } from './paxos/learner.js';
+export { type WritingOptions, writing } from './paxos/log-writer.js';
 export {
   Accept,
   type Accepted,
@@ -111,7 +114,7 @@ export {
   majority,
   type PaxosMessage,
   startOfRound,
-} from './paxos.js';
+} from './paxos/paxos.js';
 export {
   type Backoff,
   backoffs,
@@ -124,21 +127,8 @@ export {
   paxosNode,
   type SuccessMessage,
   type WouldBeLeader,
-} from './paxos-node.js';
-export { type PhaseKingMessage, type PhaseKingNode, phaseKingNode } from './phase-king.js';
-export type { Promising } from './promising/idea.js';
-export { paxosLedBy, raftDeciding } from './promising/one-value.js';
-export { promising } from './promising/promising.js';
-export { proposing } from './proposing.js';
-export {
-  type RaftMessage,
-  type RaftMutant,
-  type RaftNode,
-  type RaftOptions,
-  raft,
-  raftMutants,
-} from './raft.js';
-export type { RaftEntry, RaftLog } from './raft-log.js';
+} from './paxos/paxos-node.js';
+export { proposing } from './paxos/proposing-client.js';
 export {
   type KeptLast,
   type Mutant,
@@ -146,8 +136,7 @@ export {
   type ReferenceLeader,
   referenceAcceptor,
   referenceLeader,
-} from './reference-paxos.js';
-export { ordersSent } from './relayed-orders.js';
+} from './paxos/reference-paxos.js';
 export {
   Append,
   type AppendMessage,
@@ -158,15 +147,17 @@ export {
   type ReplicatedLogOptions,
   replicatedLog,
   type SlotMessage,
-} from './replicated-log.js';
+} from './paxos/replicated-log.js';
+export { type TimedLeaderOptions, timedLeader } from './paxos/timed-leader.js';
 export {
-  type RingElectionOptions,
-  type RingMessage,
-  type RingNode,
-  ringElection,
-  ringElectionMessages,
-} from './ring-election.js';
-export { asking, type Question } from './services/asking.js';
+  type RaftMessage,
+  type RaftMutant,
+  type RaftNode,
+  type RaftOptions,
+  raft,
+  raftMutants,
+} from './raft/raft.js';
+export type { RaftEntry, RaftLog } from './raft/raft-log.js';
 export { type CopyMessage, localCopies } from './services/local-copies.js';
 export {
   fenced,
@@ -177,15 +168,44 @@ export {
   type StoreMessage,
   type StoreOptions,
   store,
-} from './services/lock-user.js';
-export { type Lock, type LockOperation, list, lock, register } from './services/objects.js';
+} from './services/lock-client-and-store.js';
 export { oneServer, type ServerMessage } from './services/one-server.js';
-export { replicated } from './services/replicated.js';
-export { type AnswerMessage, Ask, type AskMessage, type Service } from './services/service.js';
-export { type SignatureKind, type Signing, signingWith } from './signatures.js';
-export { type SignedGeneral, type SignedOrder, signedGeneral } from './signed-messages.js';
-export { type TimedLeaderOptions, timedLeader } from './timed-leader.js';
-export { type Token, type TokenHolder, type TokenRingOptions, tokenRing } from './token-ring.js';
+export { asking, type Question } from './services/scripted-client.js';
+export { type Lock, type LockOperation, list, lock, register } from './services/sequential-objects.js';
+export { type AnswerMessage, Ask, type AskMessage, type Service } from './services/service-interface.js';
+export { replicated } from './services/state-machine-replication.js';
+export {
+  type Account,
+  type BankOptions,
+  bank,
+  type RandomAccount,
+  type RandomBankOptions,
+  randomBank,
+  type ScheduledTransfer,
+  type Transfer,
+} from './snapshots/bank.js';
+export {
+  Marker,
+  type MarkerMessage,
+  type Recording,
+  type SnapshotOptions,
+  type Snapshotting,
+  snapshotting,
+} from './snapshots/chandy-lamport.js';
+export {
+  mutantSnapshotting,
+  type SnapshotMutant,
+  snapshotMutants,
+} from './snapshots/chandy-lamport-mutants.js';
+export {
+  type Diner,
+  type DinersOptions,
+  type Doing,
+  diners,
+  type ForkMessage,
+} from './snapshots/dining-philosophers.js';
+export { type Token, type TokenHolder, type TokenRingOptions, tokenRing } from './snapshots/token-ring.js';
+export { type Job, type QueueWorker, type WorkQueueOptions, workQueue } from './snapshots/work-queue.js';
 export {
   channelsOf,
   distancesFrom,
@@ -196,7 +216,6 @@ export {
   topology,
   topologyShapes,
 } from './topology.js';
-export { anything, type Listeners, lying, silent, type Tale } from './traitors.js';
 export {
   acknowledgingGeneral,
   type General,
@@ -206,16 +225,3 @@ export {
   type ResentLetter,
   resendingGeneral,
 } from './two-generals.js';
-export {
-  type Awaited,
-  type CommitMessage,
-  type CommitOptions,
-  type CommitVote,
-  type Coordinator,
-  coordinator,
-  type Decision,
-  type Participant,
-  participant,
-} from './two-phase-commit.js';
-export { type Job, type QueueWorker, type WorkQueueOptions, workQueue } from './work-queue.js';
-export { type WritingOptions, writing } from './writing.js';

@@ -1,6 +1,6 @@
 import { type Action, setTimer } from '../model/actions.js';
-import { checkArray, checkInteger, checkNumber, checkOptionNames } from '../model/check.js';
 import type { Self } from '../model/role.js';
+import { checkArray, checkInteger, checkNumber, checkOptionNames } from '../util/argument-checks.js';
 
 /** Who begins something of its own accord, and when: `at` so many ms after its node has started. */
 export interface Initiator {

@@ -1,6 +1,6 @@
 import { broadcast, send, setTimer } from '../model/actions.js';
-import { checkNumber, checkOptionNames } from '../model/check.js';
 import { normalizeStep, type Role, role, type Self, type Step } from '../model/role.js';
+import { checkNumber, checkOptionNames } from '../util/argument-checks.js';
 import { checkInitiators, createInitiatorTimers, type Initiator } from './initiators.js';
 
 /*

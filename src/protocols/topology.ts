@@ -6,8 +6,8 @@ import {
   checkOptionNames,
   checkProbability,
   formatValue,
-} from '../model/check.js';
-import { ArgumentError } from '../model/errors.js';
+} from '../util/argument-checks.js';
+import { ArgumentError } from '../util/errors.js';
 
 /*
  * Who has a channel to whom. A network carries messages between any two nodes; a topology says which of those

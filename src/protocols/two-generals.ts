@@ -1,6 +1,6 @@
 import { cancelTimer, decide, send, setTimer } from '../model/actions.js';
-import { checkInteger, checkNumber } from '../model/check.js';
 import { type Role, role } from '../model/role.js';
+import { checkInteger, checkNumber } from '../util/argument-checks.js';
 
 /** What the messengers carry: an hour is proposed, and every message after it confirms the one before. */
 export type Letter =

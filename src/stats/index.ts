@@ -4,5 +4,5 @@
  * @packageDocumentation
  */
 
-export { type Estimate, wilson } from './interval.js';
-export type { Measured } from './measured.js';
+export { type Estimate, wilson } from './confidence-interval.js';
+export type { Measured } from './histogram.js';

@@ -1,15 +1,15 @@
 import { describe, expect, test } from 'vitest';
-import type { Bivalence } from '../../src/adversaries/bivalence/answers.js';
+import type { Bivalence } from '../../src/adversaries/bivalence/results.js';
 import { type BivalenceOptions, bivalence } from '../../src/adversaries/bivalence.js';
 import { type Roles, rerun } from '../../src/adversaries/refutation.js';
-import type { Move } from '../../src/engines/explore/move.js';
-import { replay } from '../../src/engines/explore/replay.js';
+import type { Move } from '../../src/engines/state-space/moves.js';
+import { replay } from '../../src/engines/state-space/replay.js';
 import { decide } from '../../src/model/actions.js';
 import { role } from '../../src/model/role.js';
 import { system } from '../../src/model/system.js';
-import { benOrNode } from '../../src/protocols/ben-or.js';
-import { alwaysZero, leaderDecides, ownBit, waitForAll } from '../../src/protocols/candidates.js';
-import { paxosLedBy, raftDeciding } from '../../src/protocols/promising/one-value.js';
+import { benOrNode } from '../../src/protocols/consensus/ben-or.js';
+import { alwaysZero, leaderDecides, ownBit, waitForAll } from '../../src/protocols/consensus/candidates.js';
+import { paxosLedBy, raftDeciding } from '../../src/protocols/consensus/single-value-paxos-raft.js';
 import { randomTable } from './random-protocols.js';
 
 /** For more of them: CASES=5000 npx vitest run bivalence. */

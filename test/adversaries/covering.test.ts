@@ -3,12 +3,12 @@ import { type Covering, type CoveringOptions, covering } from '../../src/adversa
 import { type Roles, rerun } from '../../src/adversaries/refutation.js';
 import { broadcast, decide, send, setTimer } from '../../src/model/actions.js';
 import { role } from '../../src/model/role.js';
-import { benOrNode } from '../../src/protocols/ben-or.js';
-import { ownBit } from '../../src/protocols/candidates.js';
-import { oralGeneral } from '../../src/protocols/oral-messages.js';
-import { phaseKingNode } from '../../src/protocols/phase-king.js';
-import { signingWith } from '../../src/protocols/signatures.js';
-import { signedGeneral } from '../../src/protocols/signed-messages.js';
+import { oralGeneral } from '../../src/protocols/byzantine/oral-messages.js';
+import { phaseKingNode } from '../../src/protocols/byzantine/phase-king.js';
+import { signingWith } from '../../src/protocols/byzantine/signatures.js';
+import { signedGeneral } from '../../src/protocols/byzantine/signed-messages.js';
+import { benOrNode } from '../../src/protocols/consensus/ben-or.js';
+import { ownBit } from '../../src/protocols/consensus/candidates.js';
 import { randomRounds, randomTable } from './random-protocols.js';
 
 /** For more of them: CASES=5000 npx vitest run covering. */

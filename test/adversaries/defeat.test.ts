@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { defeat } from '../../src/adversaries/defeat.js';
-import { run } from '../../src/engines/run.js';
-import { paxos, paxosRound } from '../../src/experiments/paxos.js';
+import { run } from '../../src/engines/simulate/run.js';
+import { paxos, paxosRound } from '../../src/experiments/paxos/paxos.js';
 import { twoGenerals, twoGeneralsResend } from '../../src/experiments/two-generals.js';
 import { broadcast, decide, send, setTimer, toss } from '../../src/model/actions.js';
 import { exponential, uniform } from '../../src/model/network.js';

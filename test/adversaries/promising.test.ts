@@ -3,9 +3,9 @@ import { bivalence } from '../../src/adversaries/bivalence.js';
 import { covering } from '../../src/adversaries/covering.js';
 import { lastMessage } from '../../src/adversaries/last-message.js';
 import type { Refutation, Roles } from '../../src/adversaries/refutation.js';
-import { run } from '../../src/engines/run.js';
+import { run } from '../../src/engines/simulate/run.js';
 import { system } from '../../src/model/system.js';
-import { promising } from '../../src/protocols/promising/promising.js';
+import { promising } from '../../src/protocols/flawed/catalog.js';
 
 const refute: { readonly [theorem in keyof typeof promising]: (role: Roles) => Refutation } = {
   'last-message': (role) => lastMessage(role),

@@ -1,4 +1,4 @@
-import { run } from '../../src/engines/run.js';
+import { run } from '../../src/engines/simulate/run.js';
 import {
   type Action,
   broadcast,

@@ -4,9 +4,9 @@ import { join } from 'node:path';
 import { build } from 'esbuild';
 import type { Browser, BrowserContextOptions, Page } from 'playwright-core';
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
-import { css } from '../../dist/play/page-text.js';
-import { root } from '../notebooks/workbook.js';
-import { openBrowser } from './chromium.js';
+import { css } from '../../dist/widgets/game/game-bundle.js';
+import { root } from '../notebooks/load-notebooks.js';
+import { openBrowser } from './launch-browser.js';
 
 const source = join(root, 'src', 'play', 'page');
 let browser: Browser;

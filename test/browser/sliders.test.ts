@@ -4,12 +4,12 @@ import { join } from 'node:path';
 import { build } from 'esbuild';
 import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { css } from '../../dist/notebook/sliders-text.js';
+import { css } from '../../dist/widgets/sliders/sliders-bundle.js';
 import { paxosRound, playGenerals, sliders } from '../../src/index.js';
-import { displaySymbol } from '../../src/notebook/display.js';
-import { curvesOf, type SlidersState } from '../../src/notebook/sliders.js';
-import { root } from '../notebooks/workbook.js';
-import { openBrowser } from './chromium.js';
+import { displaySymbol } from '../../src/jupyter/display.js';
+import { curvesOf, type SlidersState } from '../../src/widgets/sliders/sliders.js';
+import { root } from '../notebooks/load-notebooks.js';
+import { openBrowser } from './launch-browser.js';
 
 let browser: Browser;
 beforeAll(async () => {
@@ -17,7 +17,7 @@ beforeAll(async () => {
 });
 afterAll(() => browser?.close());
 
-const source = join(root, 'src', 'notebook', 'sliders-page');
+const source = join(root, 'src', 'widgets', 'sliders', 'page');
 
 test('the curves are the closed forms; a slider moves the curve, and the numbers say what it shows', async () => {
   const data = curvesOf(paxosRound, { nodes: [3, 5] });

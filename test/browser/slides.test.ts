@@ -7,8 +7,8 @@ import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { folder, python, root } from '../notebooks/workbook.js';
-import { openBrowser } from './chromium.js';
+import { folder, python, root } from '../notebooks/load-notebooks.js';
+import { openBrowser } from './launch-browser.js';
 
 const NOTEBOOK = '04-two-generals';
 let browser: Browser;

@@ -12,10 +12,10 @@ import { json } from 'node:stream/consumers';
 import { promisify } from 'node:util';
 import type { Page } from 'playwright-core';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { Client, repo } from '../../kernel/test/client.js';
+import { Client, repo } from '../../kernel/test/support/kernel-client.js';
 import { PATIENCE } from '../patience.ts';
-import { requireProgram } from '../support/programs.ts';
-import { openBrowser } from './chromium.js';
+import { requireProgram } from '../support/external-programs.ts';
+import { openBrowser } from './launch-browser.js';
 
 const run = promisify(execFile);
 

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { experiments } from '../../src/experiments/registry.js';
-import { called, quorumlab, root } from './quorumlab.js';
+import { called, quorumlab, root } from './run-cli.js';
 
 describe('help', () => {
   it('is shown without arguments, with examples', async () => {

@@ -1,10 +1,10 @@
 import type { ChildProcess } from 'node:child_process';
 import { constants } from 'node:os';
 import { expect, it, onTestFinished } from 'vitest';
-import { sample } from '../../src/engines/sample.js';
-import { paxosRound } from '../../src/experiments/paxos.js';
-import { folderWith, GREETING } from './folder.js';
-import { quorumlab } from './quorumlab.js';
+import { sample } from '../../src/engines/simulate/sample.js';
+import { paxosRound } from '../../src/experiments/paxos/paxos.js';
+import { folderWith, GREETING } from '../support/temp-folder.js';
+import { quorumlab } from './run-cli.js';
 
 /** Runs it, and sends Ctrl-C's signal when the file has printed that it goes round in circles. */
 async function interrupted(args: string[], cwd: string) {

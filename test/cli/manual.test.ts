@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { folderWith } from './folder.js';
-import { quorumlab, root } from './quorumlab.js';
+import { folderWith } from '../support/temp-folder.js';
+import { quorumlab, root } from './run-cli.js';
 
 const manual = readFileSync(join(root, 'docs', 'command-line.md'), 'utf8');
 const blocks = (language: string): string[] =>

@@ -2,9 +2,9 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
-import { Jupyter } from '../../kernel/test/python.js';
-import { right } from '../grading/right.js';
-import { called, root } from './quorumlab.js';
+import { Jupyter } from '../../kernel/test/support/jupyter-environment.js';
+import { right } from '../grading/correct-answers.js';
+import { called, root } from './run-cli.js';
 
 const jupyter = new Jupyter();
 const NAME = '04-two-generals';

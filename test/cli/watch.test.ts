@@ -2,8 +2,8 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, onTestFailed, onTestFinished } from 'vitest';
-import { folderWith, GREETING } from './folder.js';
-import { root } from './quorumlab.js';
+import { folderWith, GREETING } from '../support/temp-folder.js';
+import { root } from './run-cli.js';
 
 /** Starts the command line, and lets a test wait for what it prints, in order. */
 function watching(args: string[], cwd: string) {

@@ -1,4 +1,4 @@
-import { createRunner } from '../../src/engines/run.js';
+import { createRunner } from '../../src/engines/simulate/run.js';
 import type { System } from '../../src/model/system.js';
 
 /** How often an outcome comes about with so many messages lost and so many kept, over all patterns of losses. */

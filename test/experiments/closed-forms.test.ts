@@ -1,19 +1,19 @@
 import cdf from '@stdlib/stats-base-dists-binomial-cdf';
 import { describe, expect, test } from 'vitest';
-import { run } from '../../src/engines/run.js';
-import { sample } from '../../src/engines/sample.js';
+import { run } from '../../src/engines/simulate/run.js';
+import { sample } from '../../src/engines/simulate/sample.js';
 import { solve } from '../../src/engines/solve/solve.js';
-import { benOr, benOrRounds } from '../../src/experiments/ben-or.js';
-import { candidates } from '../../src/experiments/candidates.js';
+import { benOr, benOrRounds } from '../../src/experiments/consensus/ben-or.js';
+import { candidates } from '../../src/experiments/consensus/candidates.js';
+import { floodSet } from '../../src/experiments/consensus/flood-set.js';
 import { failureDetector } from '../../src/experiments/failure-detector.js';
-import { floodSet } from '../../src/experiments/floodset.js';
-import { paxos, paxosCrash, paxosRound } from '../../src/experiments/paxos.js';
-import { referencePaxos } from '../../src/experiments/reference-paxos.js';
+import { paxos, paxosCrash, paxosRound } from '../../src/experiments/paxos/paxos.js';
+import { referencePaxos } from '../../src/experiments/paxos/reference-paxos.js';
 import { experiments } from '../../src/experiments/registry.js';
 import { twoGenerals, twoGeneralsResend } from '../../src/experiments/two-generals.js';
 import { type Delay, exponential, pareto, uniform } from '../../src/model/network.js';
 import type { System } from '../../src/model/system.js';
-import { mutants } from '../../src/protocols/reference-paxos.js';
+import { mutants } from '../../src/protocols/paxos/reference-paxos.js';
 import { isLikely } from '../engines/statistics.js';
 import { allPatterns, probabilityOf } from './brute-force.js';
 

@@ -89,7 +89,7 @@ let typeOfLine: (line: number) => string;
 
 beforeAll(() => {
   const options = {
-    // As the kernel has it (kernel/src/options.ts); but the library's own declarations are checked too.
+    // As the kernel has it (kernel/src/compiler/compiler-options.ts); but the library's own declarations are checked too.
     module: ts.ModuleKind.ESNext,
     moduleResolution: ts.ModuleResolutionKind.Bundler,
     esModuleInterop: true,

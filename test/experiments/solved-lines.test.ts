@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
+import { type Grid, gridPoints, range, sweep } from '../../src/engines/simulate/sweep.js';
 import { solve } from '../../src/engines/solve/solve.js';
-import { type Grid, gridPoints, range, sweep } from '../../src/engines/sweep.js';
-import type { Experiment } from '../../src/experiments/experiment.js';
+import type { Experiment } from '../../src/experiments/define-experiment.js';
 import { experiments } from '../../src/experiments/registry.js';
-import { lossCurve } from '../../src/figures/loss-curve.js';
-import { mutants } from '../../src/protocols/reference-paxos.js';
+import { lossCurve } from '../../src/figures/charts/loss-curve/loss-curve.js';
+import { mutants } from '../../src/protocols/paxos/reference-paxos.js';
 
 /*
  * Two ways to the same number that have nothing in common: the closed form, derived on paper, and the protocol, solved.

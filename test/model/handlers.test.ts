@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { run } from '../../src/engines/run.js';
-import { sample } from '../../src/engines/sample.js';
+import { run } from '../../src/engines/simulate/run.js';
+import { sample } from '../../src/engines/simulate/sample.js';
 import {
   broadcast,
   cancelTimer,
@@ -11,10 +11,10 @@ import {
   toEveryone,
   toss,
 } from '../../src/model/actions.js';
-import { ProtocolError } from '../../src/model/errors.js';
 import type { AnyRole } from '../../src/model/role.js';
 import { system } from '../../src/model/system.js';
 import type { Value } from '../../src/model/value.js';
+import { ProtocolError } from '../../src/util/errors.js';
 
 /** Two nodes; node 0 sends node 1 a Hello, whose handler is the one under test. */
 const pair = (hello: unknown, more: Partial<AnyRole> = {}) =>

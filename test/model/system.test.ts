@@ -1,5 +1,4 @@
 import { describe, expect, test } from 'vitest';
-import { ArgumentError } from '../../src/model/errors.js';
 import type { FaultOptions } from '../../src/model/faults.js';
 import {
   constant,
@@ -10,6 +9,7 @@ import {
   uniform,
 } from '../../src/model/network.js';
 import { system } from '../../src/model/system.js';
+import { ArgumentError } from '../../src/util/errors.js';
 
 const still = { start: () => 0 };
 const cycle: unknown[] = [];

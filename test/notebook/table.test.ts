@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
-import { displaySymbol, type MimeBundle } from '../../src/notebook/display.js';
+import { displaySymbol, type MimeBundle } from '../../src/jupyter/display.js';
 import { percent, table } from '../../src/notebook/table.js';
 
 const bundle = (rows: unknown): MimeBundle => table(rows as never)[displaySymbol]() as MimeBundle;

@@ -2,7 +2,7 @@ import { execFile } from 'node:child_process';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { folder, notebooks, python, root, runInBrowser } from './workbook.js';
+import { folder, notebooks, python, root, runInBrowser } from './load-notebooks.js';
 
 describe('a notebook that is run again gives the outputs it was committed with, to the byte', () => {
   // The others are compared in `test/browser`, as JupyterLab saves them.

@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { unfounded } from './claims.js';
-import { type Cell, folder, notebooks } from './workbook.js';
+import { type Cell, folder, notebooks } from './load-notebooks.js';
+import { unfounded } from './unsupported-numbers.js';
 
 /** What a cell shows as a plot, in each form. */
 const PLOT = 'application/vnd.plotly.v1+json';

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { build } from 'esbuild';
 import { afterAll, expect, test } from 'vitest';
-import { repository } from './project.js';
+import { repository } from './consumer-project.js';
 
 const readJson = (path: string) => JSON.parse(readFileSync(join(repository, path), 'utf8'));
 const entries: Record<string, string> = readJson('test/stored/d3982ea/public-names.json');

@@ -4,7 +4,7 @@ import { execFileSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { repository } from './project.js';
+import { repository } from './consumer-project.js';
 
 const INSTALL = String.raw`(?:npm (?:install|i|add)|%npm|pip3? install)(?: [\w@-]+)*`;
 const EXECUTE = String.raw`(?:npx|npm exec)(?: (?!--no-install)-[\w-]+)*`;

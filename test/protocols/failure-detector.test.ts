@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { run } from '../../src/engines/run.js';
+import { run } from '../../src/engines/simulate/run.js';
 import { exponential, uniform } from '../../src/model/network.js';
 import { type NodeEnd, system } from '../../src/model/system.js';
 import {

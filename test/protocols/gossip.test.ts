@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { sample } from '../../src/engines/sample.js';
+import { sample } from '../../src/engines/simulate/sample.js';
 import { solve } from '../../src/engines/solve/solve.js';
 import { gossip } from '../../src/experiments/gossip.js';
 import { exchanges } from '../../src/protocols/gossip.js';

@@ -1,7 +1,7 @@
 import { resolve } from 'node:path';
 import { expect, test } from 'vitest';
 import { parse } from '../../scripts/lib/arguments.mjs';
-import { UserError } from '../../scripts/lib/complaint.mjs';
+import { UserError } from '../../scripts/lib/errors.mjs';
 
 test('the defaults of start: a browser, and whichever port is free', () => {
   expect(parse(['start'])).toEqual({ command: 'start', browser: true, port: undefined });

@@ -6,7 +6,7 @@ import { join, resolve } from 'node:path';
 import { createInterface } from 'node:readline';
 import { pathToFileURL } from 'node:url';
 import { expect, test } from 'vitest';
-import { resolvePaths } from '../../scripts/lib/places.mjs';
+import { resolvePaths } from '../../scripts/lib/paths.mjs';
 
 const root = resolve(import.meta.dirname, '..', '..');
 const moduleOf = (name: string) => JSON.stringify(pathToFileURL(join(root, 'scripts', 'lib', name)).href);

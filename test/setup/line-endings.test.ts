@@ -2,8 +2,8 @@ import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { places } from '../../scripts/lib/places.mjs';
-import { folderWith } from '../cli/folder.js';
+import { places } from '../../scripts/lib/paths.mjs';
+import { folderWith } from '../support/temp-folder.js';
 
 test('core.autocrlf=true changes no source, binary file or stored fixture', { tags: ['git'] }, () => {
   const files = {

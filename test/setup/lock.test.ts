@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { withLock } from '../../scripts/lib/lock.mjs';
+import { withLock } from '../../scripts/lib/setup-lock.mjs';
 
 const module = pathToFileURL(resolve(import.meta.dirname, '..', '..', 'scripts', 'lib', 'lock.mjs')).href;
 let folder: string;

@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { places, pythonOf } from '../../scripts/lib/places.mjs';
+import { places, pythonOf } from '../../scripts/lib/paths.mjs';
 import { checkPython } from '../../scripts/lib/python-checks.mjs';
-import { folderWith } from '../cli/folder.js';
+import { folderWith } from '../support/temp-folder.js';
 
 function checkFiles(files: Record<string, string>): ReturnType<typeof checkPython> {
   const settings = ['ruff.toml', 'mypy.ini'].map((name) => [

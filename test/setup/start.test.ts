@@ -1,8 +1,12 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { expect, test } from 'vitest';
-import { resolvePaths } from '../../scripts/lib/places.mjs';
-import { createLogFilter, jupyterArguments, waitUntilListening } from '../../scripts/lib/start.mjs';
+import { resolvePaths } from '../../scripts/lib/paths.mjs';
+import {
+  createLogFilter,
+  jupyterArguments,
+  waitUntilListening,
+} from '../../scripts/lib/start-jupyterlab.mjs';
 
 test('Jupyter listens on loopback, with its token, on the port asked for and no other', () => {
   const args = jupyterArguments(resolvePaths('/some where/quorumlab'), { browser: false, port: 8899 });

@@ -3,10 +3,10 @@ import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { choose, exportAs } from '../browser/sheet.js';
-import { type Notebook, notebooks, root } from '../notebooks/workbook.js';
-import { differences } from './differences.js';
-import { openSite, runAll, runCode, type Site } from './site.js';
+import { choose, exportAs } from '../browser/notebook-helpers.js';
+import { type Notebook, notebooks, root } from '../notebooks/load-notebooks.js';
+import { differences } from './compare-outputs.js';
+import { openSite, runAll, runCode, type Site } from './site-driver.js';
 
 /** `npm run site -- --check` runs all notebooks, and in pages that may share memory with workers: the other way to stop a cell. */
 const isLong = process.env.QUORUMLAB_SITE === 'all';
@@ -16,7 +16,7 @@ let site: Site;
 const away: string[] = [];
 
 beforeAll(async () => {
-  execFileSync(process.execPath, [join(root, 'lite', 'build', 'site.mjs')], { stdio: 'pipe' });
+  execFileSync(process.execPath, [join(root, 'web', 'build', 'site.mjs')], { stdio: 'pipe' });
   site = await openSite({ isolated: isLong });
   site.context.on('request', (request) => {
     const { origin } = new URL(request.url());

@@ -1,5 +1,5 @@
 import type { Reporter, TestModule } from 'vitest/node';
-import { describeMissing, PROGRAM_TAGS, shouldSkip } from './programs.ts';
+import { describeMissing, PROGRAM_TAGS, shouldSkip } from './external-programs.ts';
 
 /** Ends a run with the tests that were skipped because a program is missing, and how to install it. */
 export default class SkipReporter implements Reporter {

@@ -1,7 +1,7 @@
 import { findFigureNumber } from './captions.js';
-import { type Block, createParagraph, createText } from './document.js';
-import { asArray, asObject, asText, type JsonObject } from './notebook.js';
-import { isPlot } from './outputs.js';
+import { isPlot } from './convert-outputs.js';
+import { type Block, createParagraph, createText } from './document-model.js';
+import { asArray, asObject, asText, type JsonObject } from './parse-notebook.js';
 import { createTable } from './tables.js';
 
 /** The version, and the parameters, seed and trials behind each plot. */

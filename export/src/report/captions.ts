@@ -1,6 +1,6 @@
-import { type Block, createText, type Inline, toPlainText } from './document.js';
-import { asText, type Cell } from './notebook.js';
-import { isPlot } from './outputs.js';
+import { isPlot } from './convert-outputs.js';
+import { type Block, createText, type Inline, toPlainText } from './document-model.js';
+import { asText, type Cell } from './parse-notebook.js';
 
 /** The blocks made from one cell. */
 export interface Section {

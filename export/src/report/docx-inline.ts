@@ -3,7 +3,7 @@ import { Resvg } from '@resvg/resvg-js';
 import { ExternalHyperlink, ImageRun, type ParagraphChild, TextRun } from 'docx';
 import { describeMissingGlyphs, findFallbackFonts } from '../font-fallback.js';
 import { faces, fontFamily } from '../fonts.js';
-import { type Image, type Inline, isRightToLeft, type Text, type Warn } from './document.js';
+import { type Image, type Inline, isRightToLeft, type Text, type Warn } from './document-model.js';
 import { writeEquation } from './docx-math.js';
 import { showAsSource } from './equations.js';
 import { omitImage } from './images.js';

@@ -6,8 +6,8 @@ import { type ParagraphChild, Math as WordMath } from 'docx';
 import { htmlToRuns } from 'docx/html';
 import { latexToMath } from 'docx/math';
 import { toHtml } from 'hast-util-to-html';
-import type { Equation } from './document.js';
-import { getText } from './hast.js';
+import type { Equation } from './document-model.js';
+import { getText } from './html-tree.js';
 
 /** @throws Error for a construct that Word cannot show */
 export function writeEquation({ source, mathml, usesMacros }: Equation): readonly ParagraphChild[] {

@@ -25,7 +25,7 @@ import {
   TEXT_WIDTH,
   toPlainText,
   type Warn,
-} from './document.js';
+} from './document-model.js';
 import { writeRuns } from './docx-inline.js';
 import { sum } from './tables.js';
 

@@ -1,8 +1,8 @@
 import type { Element } from 'hast';
 import temml from 'temml';
-import { abbreviate, COLORS, createText, type Equation, type Text } from './document.js';
-import { findElements, getElements, parseHtml } from './hast.js';
-import type { CellContext } from './notebook.js';
+import { abbreviate, COLORS, createText, type Equation, type Text } from './document-model.js';
+import { findElements, getElements, parseHtml } from './html-tree.js';
+import type { CellContext } from './parse-notebook.js';
 
 /** Parses LaTeX, given with its delimiters, into MathML. An invalid equation comes back as its source. */
 export function parseEquation(source: string, { cell, macros, warn }: CellContext): Equation | Text {

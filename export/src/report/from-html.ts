@@ -1,6 +1,5 @@
 /** Converts HTML, from an output or from Markdown, to document blocks. Unknown elements contribute their text. */
 import type { Element, RootContent } from 'hast';
-import { highlightCode } from './code.js';
 import {
   type Block,
   COLORS,
@@ -9,12 +8,21 @@ import {
   createText,
   type Inline,
   type TextStyle,
-} from './document.js';
+} from './document-model.js';
 import { parseEquation } from './equations.js';
-import { findColor, findElements, getAttribute, getElements, getStyle, getText, parseHtml } from './hast.js';
+import { highlightCode } from './format-code.js';
+import {
+  findColor,
+  findElements,
+  getAttribute,
+  getElements,
+  getStyle,
+  getText,
+  parseHtml,
+} from './html-tree.js';
 import { loadImage, serializeSvg } from './images.js';
 import { PLACEHOLDER, renderMarkdown, restoreEquations } from './markdown.js';
-import type { CellContext } from './notebook.js';
+import type { CellContext } from './parse-notebook.js';
 import { layOutTable, type UnplacedCell } from './tables.js';
 
 interface Context extends CellContext {

@@ -2,7 +2,7 @@
 
 import type { Element } from 'hast';
 import { toHtml } from 'hast-util-to-html';
-import { buildDocument } from './build.js';
+import { buildDocument } from './build-document.js';
 import {
   type Block,
   COLORS,
@@ -18,12 +18,12 @@ import {
   type Table,
   type Text,
   toPlainText,
-} from './document.js';
-import { escapeHtml, getElements, getText } from './hast.js';
+} from './document-model.js';
+import { escapeHtml, getElements, getText } from './html-tree.js';
 import { IMAGE_TYPES } from './images.js';
-import { parseNotebook } from './notebook.js';
+import { parseNotebook } from './parse-notebook.js';
 
-export type { Report, ReportOptions } from './document.js';
+export type { Report, ReportOptions } from './document-model.js';
 
 /**
  * @param notebook a parsed .ipynb file

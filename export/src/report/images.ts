@@ -1,9 +1,9 @@
 import type { Element } from 'hast';
 import { toHtml } from 'hast-util-to-html';
 import { imageSize } from 'image-size';
-import { abbreviate, cleanText, createNote, type Image, TEXT_WIDTH, type Text } from './document.js';
-import { findElements, getAttribute, getElements, getText, parseHtml } from './hast.js';
-import { asObject, asText, type CellContext, type JsonObject } from './notebook.js';
+import { abbreviate, cleanText, createNote, type Image, TEXT_WIDTH, type Text } from './document-model.js';
+import { findElements, getAttribute, getElements, getText, parseHtml } from './html-tree.js';
+import { asObject, asText, type CellContext, type JsonObject } from './parse-notebook.js';
 
 /** In order of preference. */
 export const IMAGE_TYPES = {

@@ -1,12 +1,12 @@
 /** A notebook as a PDF, Word or HTML report. A separate entry point, so that saving a figure loads none of it. */
 import { checkNode } from '../node-version.js';
-import { selectAnswers } from './answers.js';
-import { buildDocument } from './build.js';
-import { collectWarnings, type Report, type ReportOptions } from './document.js';
+import { buildDocument } from './build-document.js';
+import { collectWarnings, type Report, type ReportOptions } from './document-model.js';
 import { writeHtml } from './html.js';
-import { parseNotebook } from './notebook.js';
+import { parseNotebook } from './parse-notebook.js';
+import { selectAnswers } from './select-answers.js';
 
-export type { Report, ReportOptions } from './document.js';
+export type { Report, ReportOptions } from './document-model.js';
 
 checkNode();
 

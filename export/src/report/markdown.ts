@@ -1,7 +1,7 @@
 /** Markdown as JupyterLab reads it: equations are set aside first, then marked parses the rest. */
 import { Marked } from 'marked';
-import { cleanText } from './document.js';
-import { escapeHtml } from './hast.js';
+import { cleanText } from './document-model.js';
+import { escapeHtml } from './html-tree.js';
 
 /** Stands for an equation. `cleanText` removes these noncharacters from the input, so a cell cannot contain one. */
 export const PLACEHOLDER = /\ufdd0(\d+)\ufdd1/g;

@@ -3,9 +3,16 @@ import { join } from 'node:path';
 import { NodeCompiler } from '@myriaddreamin/typst-ts-node-compiler';
 import { describeMissingGlyphs, findFallbackFonts } from '../font-fallback.js';
 import { faces } from '../fonts.js';
-import { COLORS, type Equation, type Image, type ReportDocument, type Text, type Warn } from './document.js';
+import {
+  COLORS,
+  type Equation,
+  type Image,
+  type ReportDocument,
+  type Text,
+  type Warn,
+} from './document-model.js';
 import { showAsSource } from './equations.js';
-import { findElements, getText } from './hast.js';
+import { findElements, getText } from './html-tree.js';
 import { omitImage } from './images.js';
 import { writeTypst } from './typst.js';
 import { quote, translateMath } from './typst-math.js';

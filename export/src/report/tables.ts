@@ -8,8 +8,8 @@ import {
   type Table,
   type TableCell,
   TEXT_WIDTH,
-} from './document.js';
-import { getText } from './hast.js';
+} from './document-model.js';
+import { getText } from './html-tree.js';
 
 export type UnplacedCell = Omit<TableCell, 'column'>;
 

@@ -3,7 +3,7 @@
  * input through, where it would run as code; here the notebook's characters only ever appear in string literals.
  */
 import type { Element } from 'hast';
-import { findColor, getAttribute, getElements, getStyle, getText } from './hast.js';
+import { findColor, getAttribute, getElements, getStyle, getText } from './html-tree.js';
 
 export const quote = (text: string): string =>
   `"${text.replace(/["\\]/g, '\\$&').replace(/[\r\n]/g, '\\n')}"`;

@@ -12,7 +12,7 @@ import {
   TEXT_WIDTH,
   type Text,
   toPlainText,
-} from './document.js';
+} from './document-model.js';
 import { MAX_WORD_LENGTH, sum } from './tables.js';
 import { concatenate, quote } from './typst-math.js';
 

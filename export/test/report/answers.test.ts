@@ -1,9 +1,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { createStudentCopy, type Notebook } from '../../../src/grading/release.js';
-import { fingerprint } from '../../src/report/answers.js';
-import { asText } from '../../src/report/notebook.js';
+import { createStudentCopy, type Notebook } from '../../../src/grading/student-copy.js';
+import { asText } from '../../src/report/parse-notebook.js';
+import { fingerprint } from '../../src/report/select-answers.js';
 import { code, display, markdown, openReport } from './notebooks.js';
 
 const folder = join(import.meta.dirname, '../../../notebooks');

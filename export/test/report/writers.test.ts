@@ -2,7 +2,7 @@ import { NodeCompiler } from '@myriaddreamin/typst-ts-node-compiler';
 import fc from 'fast-check';
 import temml from 'temml';
 import { expect, it } from 'vitest';
-import { getElements, parseHtml } from '../../src/report/hast.js';
+import { getElements, parseHtml } from '../../src/report/html-tree.js';
 import { createReport } from '../../src/report/index.js';
 import { quote, translateMath } from '../../src/report/typst-math.js';
 import { code, display, markdown, openReport, PNG, plot, stream } from './notebooks.js';

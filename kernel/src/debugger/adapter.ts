@@ -1,10 +1,11 @@
 /** The debug adapter: answers the requests of the protocol, and those that Jupyter adds to it. */
-import { evictOldest } from '../make-room.js';
-import { type Content, isRecord } from '../wire.js';
+
+import { type Content, isRecord } from '../protocol/wire-format.js';
+import { evictOldest } from '../util/evict-oldest.js';
 import type { RequestedBreakpoint } from './breakpoints.js';
 import { cellPath, HASH_SEED, PREFIX, SUFFIX } from './cell-path.js';
 import type { Connection } from './connection.js';
-import { type Emit, THREAD } from './protocol.js';
+import { type Emit, THREAD } from './protocol-types.js';
 
 /** JupyterLab's menu shows the words of `filter`. */
 const EXCEPTIONS = [

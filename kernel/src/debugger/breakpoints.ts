@@ -3,12 +3,12 @@
  * each time that it runs it is a new script: V8 gets them for every one.
  */
 import { pathToFileURL } from 'node:url';
-import { distUrl } from '../places.js';
-import type { Position } from '../source-map.js';
+import type { Position } from '../diagnostics/source-map.js';
+import { distUrl } from '../dist-url.js';
 import { PREFIX } from './cell-path.js';
-import type { SourceText } from './inside.js';
-import { type Inspector, wrapUserCode } from './inspector.js';
-import type { Breakpoint, Source } from './protocol.js';
+import { type Inspector, wrapUserCode } from './inspector-session.js';
+import type { SourceText } from './main-thread-agent.js';
+import type { Breakpoint, Source } from './protocol-types.js';
 
 /** Code that no one steps through: Node's, the kernel's, and that of packages. */
 export const SKIPPED_SCRIPTS = ['^node:', `^${escaped(distUrl('.').href)}`, '/node_modules/'];

@@ -1,9 +1,9 @@
 /** What is there while someone debugs, or looks at variables. */
 import { Breakpoints } from './breakpoints.js';
-import { Execution } from './execution.js';
-import { Inspector } from './inspector.js';
-import type { Emit } from './protocol.js';
-import { Values } from './values.js';
+import { Execution } from './execution-control.js';
+import { Inspector } from './inspector-session.js';
+import type { Emit } from './protocol-types.js';
+import { Values } from './variables.js';
 
 export interface Connection {
   readonly breakpoints: Breakpoints;

@@ -1,7 +1,7 @@
-import { initialLocals } from '../../engines/explore/beginning.js';
-import type { Move } from '../../engines/explore/move.js';
+import { initialLocals } from '../../engines/state-space/initial-locals.js';
+import type { Move } from '../../engines/state-space/moves.js';
 import type { NodeEvent } from '../../model/event.js';
-import { type Local, localStep } from '../../model/step.js';
+import { type Local, localStep } from '../../model/local-step.js';
 import type { System } from '../../model/system.js';
 import { canonicalJson, type Value, WRAPPER_DEPTH } from '../../model/value.js';
 

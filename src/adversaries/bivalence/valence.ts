@@ -1,5 +1,5 @@
+import type { ConfigurationGraph } from './configuration-graph.js';
 import type { Configuration } from './configurations.js';
-import type { ConfigurationGraph } from './graph.js';
 
 /** What can still be decided: nothing, only 0, only 1, or both. */
 export type Valence = 'none' | '0' | '1' | 'both';

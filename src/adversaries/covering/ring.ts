@@ -1,7 +1,7 @@
 import { system } from '../../model/system.js';
 import type { Roles } from '../refutation.js';
-import type { Form, Problem } from './question.js';
-import type { Place } from './synchronous.js';
+import type { Form, Problem } from './problem.js';
+import type { Place } from './synchronous-network.js';
 
 /*
  * The covering of M. J. Fischer, N. A. Lynch and M. Merritt (1986): several copies of a system, wired into one ring. The nodes are in

@@ -1,5 +1,5 @@
-import { checkFunction, checkInteger } from '../../model/check.js';
-import type { Predicate, Property } from './properties.js';
+import { checkFunction, checkInteger } from '../../util/argument-checks.js';
+import type { Predicate, Property } from '../state-space/properties.js';
 
 /**
  * Which states a search expands. Those outside are counted, and properties are asked about them, but they are not expanded.

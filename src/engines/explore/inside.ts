@@ -1,8 +1,8 @@
-import { buildEnd } from '../end.js';
-import type { Behaviour } from './behaviour.js';
+import { buildEnd } from '../end-state.js';
+import type { Behaviour } from '../state-space/local-transitions.js';
+import { evaluatePredicate } from '../state-space/properties.js';
+import type { GlobalState } from '../state-space/successors.js';
 import type { Constraint } from './constraint.js';
-import type { GlobalState } from './graph.js';
-import { evaluatePredicate } from './properties.js';
 
 /** Whether the constraint holds in a state, so that the search expands it. */
 export function createConstraintCheck(

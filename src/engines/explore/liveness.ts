@@ -1,13 +1,19 @@
-import { buildEnd } from '../end.js';
-import type { Behaviour } from './behaviour.js';
-import { stronglyConnectedComponents } from './components.js';
+import { stronglyConnectedComponents } from '../../util/strongly-connected-components.js';
+import { buildEnd } from '../end-state.js';
+import type { FaultRules } from '../state-space/fault-rules.js';
+import type { Behaviour } from '../state-space/local-transitions.js';
+import type { EncodedMove, Move } from '../state-space/moves.js';
+import { evaluatePredicate, type Property } from '../state-space/properties.js';
+import {
+  type Edge,
+  type GlobalState,
+  initialState,
+  stateKey,
+  successors,
+} from '../state-space/successors.js';
 import type { Constraint } from './constraint.js';
-import { type Edge, type GlobalState, initialState, stateKey, successors } from './graph.js';
 import { createConstraintCheck } from './inside.js';
-import type { EncodedMove, Move } from './move.js';
-import { decodePath } from './path.js';
-import { evaluatePredicate, type Property } from './properties.js';
-import type { FaultRules } from './rules.js';
+import { decodePath } from './path-reconstruction.js';
 
 /** A run in which a property of the kind `eventually` never holds. */
 export interface Lasso {

@@ -1,12 +1,12 @@
-import { formatValue } from '../../model/check.js';
-import { ArgumentError } from '../../model/errors.js';
 import { checkSystem, type End, type System } from '../../model/system.js';
-import type { Run, RunMessage } from '../record.js';
-import { initialLocals } from './beginning.js';
-import type { Move } from './move.js';
-import { checkProperties, evaluatePredicate, type Property } from './properties.js';
-import { Replay, replay } from './replay.js';
-import { silenceByzantineNodes } from './rules.js';
+import { formatValue } from '../../util/argument-checks.js';
+import { ArgumentError } from '../../util/errors.js';
+import type { Run, RunMessage } from '../run-record.js';
+import { silenceByzantineNodes } from '../state-space/fault-rules.js';
+import { initialLocals } from '../state-space/initial-locals.js';
+import type { Move } from '../state-space/moves.js';
+import { checkProperties, evaluatePredicate, type Property } from '../state-space/properties.js';
+import { Replay, replay } from '../state-space/replay.js';
 
 /** A minimized run. */
 export interface Minimized<Outcome extends string = string> {

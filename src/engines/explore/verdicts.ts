@@ -1,16 +1,16 @@
 import type { System } from '../../model/system.js';
-import type { Run } from '../record.js';
-import type { Activity } from './activity.js';
-import { Behaviour } from './behaviour.js';
+import type { Run } from '../run-record.js';
+import type { FaultRules } from '../state-space/fault-rules.js';
+import type { Activity } from '../state-space/handler-activity.js';
+import { Behaviour } from '../state-space/local-transitions.js';
+import type { Move } from '../state-space/moves.js';
+import type { Property } from '../state-space/properties.js';
+import { replay } from '../state-space/replay.js';
+import { Search } from './breadth-first-search.js';
 import type { Constraint } from './constraint.js';
 import { findLasso } from './liveness.js';
-import type { Move } from './move.js';
-import { reconstructPath } from './path.js';
-import type { Property } from './properties.js';
-import { replay } from './replay.js';
-import type { FaultRules } from './rules.js';
-import { Search } from './search.js';
-import type { ParallelSearch } from './team.js';
+import { reconstructPath } from './path-reconstruction.js';
+import type { ParallelSearch } from './workers/parallel-search.js';
 
 /** The result for a property. */
 export interface Verdict<Outcome extends string = string> {

@@ -1,4 +1,4 @@
-import type { StepCache } from '../tables.js';
+import type { StepCache } from '../simulate/step-cache.js';
 import { chargeWork } from './work-limit.js';
 
 /**

@@ -1,6 +1,6 @@
-import { checkChoice, checkProbability, formatValue } from '../../model/check.js';
-import { ArgumentError } from '../../model/errors.js';
-import { formatList } from '../../model/listed.js';
+import { checkChoice, checkProbability, formatValue } from '../../util/argument-checks.js';
+import { ArgumentError } from '../../util/errors.js';
+import { formatList } from '../../util/format-list.js';
 import { formatLatex } from './algebra/latex.js';
 import {
   coefficients,
@@ -10,9 +10,15 @@ import {
   sortedTerms,
   totalDegree,
 } from './algebra/polynomial.js';
-import { differentiate, isPolynomial, type RationalFunction, ratioOf, valueAt } from './algebra/ratio.js';
-import { formatRational, type Rational, rational, toNumber, toRational } from './algebra/rational.js';
-import { type Crossing, findCrossings } from './crossings.js';
+import {
+  differentiate,
+  isPolynomial,
+  type RationalFunction,
+  ratioOf,
+  valueAt,
+} from './algebra/rational-function.js';
+import { formatRational, type Rational, rational, toNumber, toRational } from './algebra/rational-number.js';
+import { type Crossing, findCrossings } from './curve-crossings.js';
 
 /** The value of a curve at one point: exactly, and as a float. */
 export interface CurveValue {

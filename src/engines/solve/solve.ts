@@ -1,17 +1,17 @@
-import { checkFunction, checkInteger, checkNumber, checkOptionNames } from '../../model/check.js';
-import { ArgumentError } from '../../model/errors.js';
-import { drain } from '../../model/last.js';
-import { withPrintOnce } from '../../model/step.js';
+import { withPrintOnce } from '../../model/local-step.js';
 import { checkSystem, type End, type Outcomes, type Parameters, type System } from '../../model/system.js';
-import { describeGrowth } from '../growth.js';
-import type { Questions } from './answers.js';
-import { type Counts, validateCounts } from './counts.js';
-import type { Condition } from './given.js';
+import { checkFunction, checkInteger, checkNumber, checkOptionNames } from '../../util/argument-checks.js';
+import { drain } from '../../util/drain.js';
+import { ArgumentError } from '../../util/errors.js';
+import { describeGrowth } from '../unbounded-growth.js';
+import type { Questions } from './build-solutions.js';
+import type { Condition } from './condition.js';
+import { type Counts, validateCounts } from './event-counts.js';
+import type { Resumable, SolveProgress } from './propagate-probabilities.js';
 import type { Solution } from './solution.js';
-import { type SolverLimits, solveWithSymmetryFallback } from './solving.js';
-import { Transitions } from './steps.js';
+import { type SolverLimits, solveWithSymmetryFallback } from './strategy.js';
+import { Transitions } from './transitions.js';
 import { resolveUnknowns } from './unknowns.js';
-import type { Resumable, SolveProgress } from './walk.js';
 import { DEFAULT_WORK_LIMIT, limitWork } from './work-limit.js';
 
 export interface SolveOptions<

@@ -1,10 +1,10 @@
-import { checkArray, checkString } from '../../model/check.js';
-import { ArgumentError } from '../../model/errors.js';
 import type { Crash } from '../../model/faults.js';
-import { rejectUnmetNeed } from '../../model/needs.js';
+import { rejectUnmetNeed } from '../../model/network-requirements.js';
 import type { System } from '../../model/system.js';
+import { checkArray, checkString } from '../../util/argument-checks.js';
+import { ArgumentError } from '../../util/errors.js';
 import { constantPolynomial, ONE, type Polynomial, unknownPolynomial } from './algebra/polynomial.js';
-import { toRational } from './algebra/rational.js';
+import { toRational } from './algebra/rational-number.js';
 
 /** All probabilities of a system, as polynomials: an unknown where it was asked for, else the number in the system. */
 export interface Unknowns {

@@ -3,7 +3,7 @@
  * thousands of messages and its probability thousands of terms. So every loop whose length depends on the system charges
  * for it. One unit is about the cost of updating one coefficient; the other weights are relative to that.
  */
-import { NoSolutionError } from './no-answer.js';
+import { NoSolutionError } from './no-solution-error.js';
 
 export const DEFAULT_WORK_LIMIT = 150_000_000;
 

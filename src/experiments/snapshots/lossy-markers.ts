@@ -1,6 +1,6 @@
 import { flip } from '../../model/actions.js';
 import type { AnyRole, Role, Self, Step } from '../../model/role.js';
-import type { MarkerMessage, Snapshotting } from '../../protocols/chandy-lamport.js';
+import type { MarkerMessage, Snapshotting } from '../../protocols/snapshots/chandy-lamport.js';
 
 /** A node at which a marker is arriving, or is not. */
 interface Arriving extends Snapshotting {

@@ -1,11 +1,11 @@
-import { checkArray, checkOptionNames } from '../../model/check.js';
 import { type Delay, uniform } from '../../model/network.js';
 import { type System, system } from '../../model/system.js';
-import { bank } from '../../protocols/bank.js';
-import { snapshotting } from '../../protocols/chandy-lamport.js';
-import { mutantSnapshotting, type SnapshotMutant } from '../../protocols/chandy-lamport-mutants.js';
 import type { Initiator } from '../../protocols/initiators.js';
+import { bank } from '../../protocols/snapshots/bank.js';
+import { snapshotting } from '../../protocols/snapshots/chandy-lamport.js';
+import { mutantSnapshotting, type SnapshotMutant } from '../../protocols/snapshots/chandy-lamport-mutants.js';
 import { type Shape, topology } from '../../protocols/topology.js';
+import { checkArray, checkOptionNames } from '../../util/argument-checks.js';
 
 export interface SnapshotBankOptions {
   /** What is in each account at first. Default 10. */

@@ -1,8 +1,14 @@
 import { broadcast } from '../../model/actions.js';
 import { type Role, role } from '../../model/role.js';
-import { checkSequentialObject, type SequentialObject } from '../../model/sequential.js';
+import { checkSequentialObject, type SequentialObject } from '../../model/sequential-object.js';
 import type { Value } from '../../model/value.js';
-import { type AnswerMessage, type AskMessage, recordAnswer, recordCall, type Service } from './service.js';
+import {
+  type AnswerMessage,
+  type AskMessage,
+  recordAnswer,
+  recordCall,
+  type Service,
+} from './service-interface.js';
 
 export type CopyMessage = AskMessage | AnswerMessage | { readonly type: 'Update'; readonly operation: Value };
 

@@ -1,9 +1,15 @@
 import { send } from '../../model/actions.js';
-import { checkInteger } from '../../model/check.js';
 import { type Role, role } from '../../model/role.js';
-import { checkSequentialObject, type SequentialObject } from '../../model/sequential.js';
+import { checkSequentialObject, type SequentialObject } from '../../model/sequential-object.js';
 import type { Value } from '../../model/value.js';
-import { type AnswerMessage, type AskMessage, recordAnswer, recordCall, type Service } from './service.js';
+import { checkInteger } from '../../util/argument-checks.js';
+import {
+  type AnswerMessage,
+  type AskMessage,
+  recordAnswer,
+  recordCall,
+  type Service,
+} from './service-interface.js';
 
 export type ServerMessage =
   | AskMessage

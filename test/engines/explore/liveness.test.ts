@@ -1,17 +1,16 @@
 /** What is to happen sooner or later: where it need not, a run is shown that ends, or goes round for ever. */
 import { expect, test } from 'vitest';
-import { buildEnd } from '../../../src/engines/end.js';
-import { Behaviour } from '../../../src/engines/explore/behaviour.js';
-import { stronglyConnectedComponents } from '../../../src/engines/explore/components.js';
+import { buildEnd } from '../../../src/engines/end-state.js';
+import { resolveFaults } from '../../../src/engines/state-space/fault-rules.js';
+import { Behaviour } from '../../../src/engines/state-space/local-transitions.js';
+import { buildMove, decodeStep } from '../../../src/engines/state-space/moves.js';
 import {
   type Edge,
   type GlobalState,
   initialState,
   stateKey,
   successors,
-} from '../../../src/engines/explore/graph.js';
-import { buildMove, decodeStep } from '../../../src/engines/explore/move.js';
-import { resolveFaults } from '../../../src/engines/explore/rules.js';
+} from '../../../src/engines/state-space/successors.js';
 import {
   cancelTimer,
   decide,
@@ -29,6 +28,7 @@ import {
   toss,
   twoGenerals,
 } from '../../../src/index.js';
+import { stronglyConnectedComponents } from '../../../src/util/strongly-connected-components.js';
 import { randomCase } from './random-protocols.js';
 
 const only = <T>(items: readonly T[]): T => items[0] as T;

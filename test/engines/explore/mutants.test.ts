@@ -25,9 +25,9 @@ import {
   replay,
   type System,
 } from '../../../src/index.js';
-import { decided, initial, type Model, make } from './reference-model.js';
-import { inItsWords, inOurWords } from './reference-moves.js';
-import { type Searched, search } from './reference-search.js';
+import { decided, initial, type Model, make } from './oracles/reference-model.js';
+import { inItsWords, inOurWords } from './oracles/reference-moves.js';
+import { type Searched, search } from './oracles/reference-search.js';
 
 const d = (quorum: number): number => 1 + 4 * quorum;
 const two = { leaders: 2, acceptors: 3, crash: false };

@@ -12,7 +12,7 @@ import {
 import type { AnyRole, Self } from '../../../src/model/role.js';
 import { type End, type System, system } from '../../../src/model/system.js';
 import { Draw } from '../draw.js';
-import { type Faults, type Found, type Property, plainSearch, remembered } from './plain-search.js';
+import { type Faults, type Found, type Property, plainSearch, remembered } from './oracles/plain-search.js';
 
 /*
  * Small protocols that make no sense, but use all there is, in spaces small enough to be searched to the end: each is

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { solve } from '../../../src/engines/solve/solve.js';
 import type { System } from '../../../src/model/system.js';
-import { allRuns, denominator, type Leaf, probabilityOf, type Twentieths } from './all-runs.js';
+import { allRuns, denominator, type Leaf, probabilityOf, type Twentieths } from './brute-force-oracle.js';
 import { randomSystem } from './random-systems.js';
 
 /** Messages and tosses of a run, at most: polynomials of that degree that agree in more points are the same. */

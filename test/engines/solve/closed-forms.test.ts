@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { solve } from '../../../src/engines/solve/solve.js';
-import { paxos, paxosRound } from '../../../src/experiments/paxos.js';
+import { paxos, paxosRound } from '../../../src/experiments/paxos/paxos.js';
 import { twoGenerals, twoGeneralsResend } from '../../../src/experiments/two-generals.js';
 
 /*

@@ -11,10 +11,10 @@ import {
   unknownPolynomial,
   ZERO,
 } from '../../../src/engines/solve/algebra/polynomial.js';
-import { lowestTerms, ratioOf } from '../../../src/engines/solve/algebra/ratio.js';
-import { type Rational, rational } from '../../../src/engines/solve/algebra/rational.js';
+import { lowestTerms, ratioOf } from '../../../src/engines/solve/algebra/rational-function.js';
+import { type Rational, rational } from '../../../src/engines/solve/algebra/rational-number.js';
 import { solve } from '../../../src/engines/solve/solve.js';
-import { paxosRound } from '../../../src/experiments/paxos.js';
+import { paxosRound } from '../../../src/experiments/paxos/paxos.js';
 import { twoGenerals } from '../../../src/experiments/two-generals.js';
 
 const polynomial = (ascending: readonly Rational[]) =>

@@ -20,7 +20,7 @@ import {
   rational,
   toNumber,
   toRational,
-} from '../../../src/engines/solve/algebra/rational.js';
+} from '../../../src/engines/solve/algebra/rational-number.js';
 
 const whole = fc.bigInt({ min: -(10n ** 20n), max: 10n ** 20n });
 const fraction = fc.tuple(whole, fc.bigInt({ min: 1n, max: 1000n })).map(([a, b]) => rational(a, b));

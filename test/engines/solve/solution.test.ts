@@ -9,8 +9,8 @@ import {
   type Polynomial,
   unknownPolynomial,
 } from '../../../src/engines/solve/algebra/polynomial.js';
-import { lowestTerms, ratioOf } from '../../../src/engines/solve/algebra/ratio.js';
-import { rational } from '../../../src/engines/solve/algebra/rational.js';
+import { lowestTerms, ratioOf } from '../../../src/engines/solve/algebra/rational-function.js';
+import { rational } from '../../../src/engines/solve/algebra/rational-number.js';
 import { exactCurve, exactSolution } from '../../../src/engines/solve/solution.js';
 
 const [p, d] = [unknownPolynomial(0), unknownPolynomial(1)];

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { messagesSent } from '../../../src/engines/solve/counts.js';
+import { messagesSent } from '../../../src/engines/solve/event-counts.js';
 import { solve, solveSteps } from '../../../src/engines/solve/solve.js';
-import { paxos } from '../../../src/experiments/paxos.js';
-import { election } from './protocols.js';
+import { paxos } from '../../../src/experiments/paxos/paxos.js';
+import { election } from './cyclic-protocols.js';
 
 const one = paxos({ nodes: 5, rounds: 3, loss: 0.2 });
 

@@ -1,16 +1,16 @@
 import cdf from '@stdlib/stats-base-dists-binomial-cdf';
 import { describe, expect, test } from 'vitest';
-import { sample } from '../../../src/engines/sample.js';
+import { sample } from '../../../src/engines/simulate/sample.js';
 import { solve } from '../../../src/engines/solve/solve.js';
-import { paxos, paxosRound } from '../../../src/experiments/paxos.js';
-import { referencePaxos } from '../../../src/experiments/reference-paxos.js';
+import { paxos, paxosRound } from '../../../src/experiments/paxos/paxos.js';
+import { referencePaxos } from '../../../src/experiments/paxos/reference-paxos.js';
 import { twoGenerals, twoGeneralsResend } from '../../../src/experiments/two-generals.js';
 import { broadcast, cancelTimer, decide, send, setTimer, toss } from '../../../src/model/actions.js';
-import { ArgumentError, ProtocolError } from '../../../src/model/errors.js';
 import { exponential, pareto, uniform } from '../../../src/model/network.js';
 import { role } from '../../../src/model/role.js';
 import { type End, type System, system } from '../../../src/model/system.js';
-import { ticking, untilAcknowledged, untilHeads, type Word } from './protocols.js';
+import { ArgumentError, ProtocolError } from '../../../src/util/errors.js';
+import { ticking, untilAcknowledged, untilHeads, type Word } from './cyclic-protocols.js';
 
 describe('a solution', () => {
   const { success } = solve(paxosRound({ nodes: 3 })).outcomes;

@@ -1,17 +1,17 @@
 import cdf from '@stdlib/stats-base-dists-binomial-cdf';
 import { describe, expect, test } from 'vitest';
 import { solve } from '../../../src/engines/solve/solve.js';
-import { paxosRound } from '../../../src/experiments/paxos.js';
+import { paxosRound } from '../../../src/experiments/paxos/paxos.js';
 import { twoGenerals } from '../../../src/experiments/two-generals.js';
 import { type Action, broadcast, cancelTimer, decide, send, setTimer } from '../../../src/model/actions.js';
 import type { NetworkOptions } from '../../../src/model/network.js';
 import { role, type Step } from '../../../src/model/role.js';
 import { type End, type System, system } from '../../../src/model/system.js';
-import type { Acceptor } from '../../../src/protocols/paxos.js';
+import type { Acceptor } from '../../../src/protocols/paxos/paxos.js';
 import { Draw } from '../draw.js';
-import { randomStar } from './random-stars.js';
+import { randomStar } from './random-star-systems.js';
 import { randomSystem } from './random-systems.js';
-import { withoutSymmetry } from './without-symmetry.js';
+import { withoutSymmetry } from './solve-without-symmetry.js';
 
 const LIMITS = { states: 1000, draws: 1000 };
 

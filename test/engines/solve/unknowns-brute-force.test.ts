@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
 import { evaluate } from '../../../src/engines/solve/algebra/polynomial.js';
-import { rational } from '../../../src/engines/solve/algebra/rational.js';
+import { rational } from '../../../src/engines/solve/algebra/rational-number.js';
 import { type Action, flip } from '../../../src/model/actions.js';
 import type { Crash } from '../../../src/model/faults.js';
 import type { AnyRole } from '../../../src/model/role.js';
 import type { System } from '../../../src/model/system.js';
 import { Draw } from '../draw.js';
 import { randomSystem } from './random-systems.js';
-import { everyWay, type Way } from './unknowns-every-way.js';
-import { polynomialsOf } from './unknowns-paths.js';
+import { everyWay, type Way } from './unknowns-brute-force-oracle.js';
+import { polynomialsOf } from './unknowns-path-sum-oracle.js';
 
 /** The first whose runs can go in some ways, but not in many. Most others have too many, and to find that out takes long. */
 const SEEDS = [

@@ -1,16 +1,16 @@
 import { describe, expect, test } from 'vitest';
-import { countOutcomes } from '../../../src/engines/sample.js';
-import { rational } from '../../../src/engines/solve/algebra/rational.js';
+import { countOutcomes } from '../../../src/engines/simulate/sample.js';
+import { rational } from '../../../src/engines/solve/algebra/rational-number.js';
 import { resolveUnknowns } from '../../../src/engines/solve/unknowns.js';
 import { broadcast, decide, flip, send, toss } from '../../../src/model/actions.js';
-import { ArgumentError } from '../../../src/model/errors.js';
 import type { Crash, FaultOptions } from '../../../src/model/faults.js';
 import type { NetworkOptions } from '../../../src/model/network.js';
-import { perhaps } from '../../../src/model/perhaps.js';
+import { perhaps } from '../../../src/model/random-traitor.js';
 import { type AnyRole, role } from '../../../src/model/role.js';
 import { type End, system } from '../../../src/model/system.js';
+import { ArgumentError } from '../../../src/util/errors.js';
 import { isLikely } from '../statistics.js';
-import { curveOf, polynomialsOf } from './unknowns-paths.js';
+import { curveOf, polynomialsOf } from './unknowns-path-sum-oracle.js';
 
 type Word = { type: 'Alive' };
 

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import { solve, solveSteps } from '../../../src/engines/solve/solve.js';
 import { gossip } from '../../../src/experiments/gossip.js';
-import { paxosRound } from '../../../src/experiments/paxos.js';
+import { paxosRound } from '../../../src/experiments/paxos/paxos.js';
 import { twoGenerals } from '../../../src/experiments/two-generals.js';
 import { setTimer } from '../../../src/model/actions.js';
-import { drain } from '../../../src/model/last.js';
 import { role } from '../../../src/model/role.js';
 import { system } from '../../../src/model/system.js';
+import { drain } from '../../../src/util/drain.js';
 
 const appender = role<{ log: number[] }, never>({
   start: () => [{ log: [] }, setTimer('append', 1)],

@@ -1,6 +1,6 @@
-import type { GlobalState } from '../graph.js';
-import { createCanonicaliser, type UnpackedState } from './canonical.js';
-import type { SymmetricBehaviour } from './images.js';
+import type { GlobalState } from '../../state-space/successors.js';
+import { createCanonicaliser, type UnpackedState } from './canonical-form.js';
+import type { SymmetricBehaviour } from './symmetric-behaviour.js';
 
 /** Replaces states as plain objects by the representatives of all their renamings. */
 export function createStateCanonicaliser(behaviour: SymmetricBehaviour): (state: GlobalState) => GlobalState {

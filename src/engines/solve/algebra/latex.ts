@@ -10,8 +10,8 @@ import {
   unknownPolynomial,
   ZERO,
 } from './polynomial.js';
-import { isPolynomial, type RationalFunction } from './ratio.js';
-import { type Rational, rational } from './rational.js';
+import { isPolynomial, type RationalFunction } from './rational-function.js';
+import { type Rational, rational } from './rational-number.js';
 
 const LETTERS: { readonly [kind: string]: string } = { loss: 'p', duplication: 'd', crash: 'c', toss: 't' };
 

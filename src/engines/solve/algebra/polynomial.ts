@@ -1,5 +1,5 @@
 import { chargeWork } from '../work-limit.js';
-import { arithmeticCost, greatestCommonDivisor, type Rational, rational } from './rational.js';
+import { arithmeticCost, greatestCommonDivisor, type Rational, rational } from './rational-number.js';
 
 /**
  * An exact polynomial: whole coefficients over one common denominator. The unknowns have the numbers 0 to 2. All exponents of

@@ -1,0 +1,53 @@
+/*
+ * What both simulators written by hand need: a binary heap of events, in the plainest form, and the random numbers of `sample`,
+ * so that each trial is the same here and there.
+ */
+import { drawDelay } from '../../dist/engines/simulate/random-delays.js';
+import { drawFrom, trialStreams } from '../../dist/engines/simulate/random-streams.js';
+import type { RandomDelay } from '../../dist/model/network.js';
+
+const stream = { s0: 0, s1: 0, s2: 0, c: 1 };
+const start = trialStreams(7);
+export const startTrial = (trial: number): void => start(trial, stream);
+
+export const random = (): number => drawFrom(stream);
+export const draw = (delay: RandomDelay): number => drawDelay(delay, stream);
+
+export class Queue<Event extends { readonly due: number }> {
+  private readonly heap: Event[] = [];
+
+  clear(): void {
+    this.heap.length = 0;
+  }
+
+  add(event: Event): void {
+    const { heap } = this;
+    let i = heap.length;
+    heap.push(event);
+    while (i > 0) {
+      const parent = (i - 1) >> 1;
+      if (heap[parent]!.due <= event.due) break;
+      heap[i] = heap[parent]!;
+      i = parent;
+    }
+    heap[i] = event;
+  }
+
+  next(): Event | undefined {
+    const { heap } = this;
+    const first = heap[0];
+    const last = heap.pop();
+    if (last === undefined || heap.length === 0) return first;
+    let i = 0;
+    for (;;) {
+      let child = 2 * i + 1;
+      if (child >= heap.length) break;
+      if (child + 1 < heap.length && heap[child + 1]!.due < heap[child]!.due) child++;
+      if (heap[child]!.due >= last.due) break;
+      heap[i] = heap[child]!;
+      i = child;
+    }
+    heap[i] = last;
+    return first;
+  }
+}

@@ -1,0 +1,69 @@
+import { cleanSvg, type Picture } from './clean-svg.js';
+import type { Drawing, Output } from './figure-types.js';
+import { fontFamily, subset } from './fonts.js';
+import { drawWithPlotly } from './headless-plotly.js';
+import { resizeSvg } from './print-size.js';
+import { checkTraces, removeLinkedImages } from './unsupported-features.js';
+
+const drawn = new WeakMap<Drawing, Map<string, Promise<Picture>>>();
+
+/** The picture of a drawing. One that goes into several files is drawn once. */
+export function renderPicture(drawing: Drawing, size: Output): Promise<Picture> {
+  const sizes = drawn.get(drawing) ?? new Map<string, Promise<Picture>>();
+  drawn.set(drawing, sizes);
+  const key = JSON.stringify(size);
+  let made = sizes.get(key);
+  if (!made) {
+    made = draw(drawing, size);
+    made.catch(() => sizes.delete(key));
+    sizes.set(key, made);
+  }
+  return made;
+}
+
+async function draw(drawing: Drawing, size: Output): Promise<Picture> {
+  let plotted: string;
+  try {
+    checkTraces(drawing.data);
+    const { width, height } = size;
+    plotted = await drawWithPlotly(drawing.data, removeLinkedImages(drawing.layout), { width, height });
+  } catch (error) {
+    const problem = isErrorLike(error) ? error.message : String(error);
+    throw new Error(
+      `Figure '${drawing.name}' cannot be drawn as a still picture, which is made without a browser: ${problem}. Lines, points, bars and boxes can; what needs a canvas (heat maps, 3D, maps) cannot.`,
+    );
+  }
+  return cleanSvg(plotted, drawing, size);
+}
+
+/** Errors of the page that plotly runs in are not instances of this one's Error. */
+function isErrorLike(error: unknown): error is { message: string } {
+  return typeof (error as { message?: unknown } | null)?.message === 'string';
+}
+
+/** A picture at the size of its page, with its fonts inside. */
+export async function embedFonts({ svg, name, characters, page }: Picture): Promise<string> {
+  const alias = (family: string): string =>
+    family === fontFamily ? `figure-${name}` : `figure-${name} ${family}`;
+  const rules = await fontRules(characters, alias);
+  const embedded = svg.replace(/(<(svg|tspan) [^>]*font-family=)"'([^']*)'">/g, (_, start, tag, family) => {
+    const style = tag === 'svg' && rules !== '' ? `<style>${rules}</style>` : '';
+    return `${start}"'${alias(family)}','${family}',sans-serif">${style}`;
+  });
+  return page ? resizeSvg(embedded, page) : embedded;
+}
+
+/** CSS that embeds the given characters of each face, under the name that `alias` gives its family. */
+export async function fontRules(
+  characters: Picture['characters'],
+  alias = (family: string): string => family,
+): Promise<string> {
+  const rules = await Promise.all(
+    [...characters].map(async ([face, used]) => {
+      const data = Buffer.from(await subset(face, used)).toString('base64');
+      const style = face.italic ? 'font-style:italic;' : '';
+      return `@font-face{font-family:'${alias(face.family)}';font-weight:${face.weight};${style}src:url(data:font/woff2;base64,${data})format('woff2')}`;
+    }),
+  );
+  return rules.join('');
+}

@@ -1,0 +1,33 @@
+/** The thread that draws (`index.ts`). */
+import { enableCompileCache, flushCompileCache } from 'node:module';
+import { parentPort } from 'node:worker_threads';
+import type { Drawing } from './figure-types.js';
+import type { Answer, Order } from './index.js';
+
+// What draws is megabytes of code: from the second time on it need not be compiled again.
+enableCompileCache();
+const { runOperation: fileOf } = await import('./render-formats.js');
+
+/** How many drawings are remembered: one that goes into several files is drawn once. */
+const REMEMBERED = 8;
+const drawings = new Map<string, Drawing>();
+
+function drawingIn(text: string): Drawing {
+  const drawing = drawings.get(text) ?? (JSON.parse(text) as Drawing);
+  drawings.delete(text);
+  drawings.set(text, drawing);
+  const [oldest = ''] = drawings.keys();
+  if (drawings.size > REMEMBERED) drawings.delete(oldest);
+  return drawing;
+}
+
+parentPort?.on('message', async ({ id, kind, drawing, rest }: Order) => {
+  const answer = (how: Omit<Answer, 'id'>): void => parentPort?.postMessage({ id, ...how });
+  try {
+    answer({ file: await fileOf(kind, drawingIn(drawing), JSON.parse(rest) as unknown[]) });
+    // The thread may never end by itself.
+    flushCompileCache();
+  } catch (error) {
+    answer({ problem: (error as Error | null)?.message ?? String(error) });
+  }
+});

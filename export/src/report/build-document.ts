@@ -1,0 +1,110 @@
+/** Builds the document tree of a notebook. */
+import { createAppendix } from './appendix.js';
+import { attachCaptions, type Section } from './captions.js';
+import { convertOutputs } from './convert-outputs.js';
+import {
+  abbreviate,
+  type Block,
+  cleanText,
+  createNote,
+  createParagraph,
+  createText,
+  type Inline,
+  type ReportDocument,
+  type ReportOptions,
+  toPlainText,
+  type Warn,
+} from './document-model.js';
+import { formatOutput, highlightCode } from './format-code.js';
+import { convertMarkdown } from './from-html.js';
+import { asObject, asText, type Cell, type CellContext, type Notebook } from './parse-notebook.js';
+
+/** The cells to print, and what to put before them. */
+export interface Selection {
+  readonly cells: readonly Cell[];
+  readonly summary: readonly Block[];
+}
+
+export async function buildDocument(
+  { cells, metadata }: Notebook,
+  options: ReportOptions,
+  warn: Warn,
+  selection: Selection = { cells, summary: [] },
+): Promise<ReportDocument> {
+  const selected = new Set(selection.cells);
+  const macros = {};
+  const sections: Section[] = [];
+  // Markdown outside the selection is read too, for the title and for macros.
+  for (const cell of cells.filter((cell) => selected.has(cell) || cell.type === 'markdown')) {
+    const context = {
+      cell,
+      macros,
+      readImage: options.readImage,
+      warn: (message: string) => selected.has(cell) && warn(message, cell.number),
+    };
+    sections.push({ cell, blocks: await convertCell(context, options.code ?? true) });
+  }
+  const unrun = selection.cells.filter(isUnrun).map(({ number }) => number);
+  if (unrun.length > 0) {
+    warn(
+      `${unrun.length === 1 ? 'cell' : 'cells'} ${abbreviate(unrun.join(', '))}: not run, so there is no output. Run all cells and save first.`,
+    );
+  }
+
+  const title = takeTitle(sections, options.title ?? asText(metadata.title)) ?? [
+    createText(options.name ?? 'Report'),
+  ];
+  const body = attachCaptions(sections.filter(({ cell }) => selected.has(cell)));
+  const authors = [metadata.authors ?? metadata.author]
+    .flat()
+    .map((author) => asText(asObject(author).name ?? author));
+  return {
+    title,
+    author: cleanText(options.author ?? authors.filter(Boolean).join(', ')),
+    date: cleanText(
+      options.date ??
+        (asText(metadata.date) || new Date().toLocaleDateString('en-GB', { dateStyle: 'long' })),
+    ),
+    paper: options.paper ?? 'a4',
+    blocks: [...selection.summary, ...body, ...createAppendix(body, options.version)],
+  };
+}
+
+const isUnrun = ({ type, wasRun, source }: Cell): boolean =>
+  type === 'code' && !wasRun && source.trim() !== '';
+
+/** A leading top-level heading moves into the title block, unless the report has a different title. */
+function takeTitle(sections: readonly Section[], given: string): readonly Inline[] | undefined {
+  const blocks =
+    sections.find(({ cell, blocks }) => cell.type === 'markdown' && blocks.length > 0)?.blocks ?? [];
+  const [first] = blocks;
+  if (first?.type === 'heading' && first.level === 1 && (!given || given === toPlainText(first.content))) {
+    blocks.shift();
+    return first.content;
+  }
+  return given ? [createText(given)] : undefined;
+}
+
+async function convertCell(context: CellContext, showCode: boolean): Promise<Block[]> {
+  const { cell } = context;
+  const listSource = (language = ''): Block[] =>
+    cell.source.trim() ? [highlightCode(cell.source, language)] : [];
+  const code = cell.type === 'code' && showCode ? listSource('typescript') : [];
+  try {
+    if (cell.type === 'markdown') return await convertMarkdown(cell.source, context);
+    if (cell.type !== 'code') return listSource();
+    if (showCode && isUnrun(cell)) return [...code, createParagraph(createNote('Not run'))];
+    return [...code, ...(await convertOutputs(context))];
+  } catch (error) {
+    // Markup that is nested too deeply, for us or for a parser's stack.
+    if (!(error instanceof RangeError)) throw error;
+    context.warn(`it cannot be formatted (${error.message.split('\n')[0]}) and appears as plain text.`);
+    if (cell.type !== 'code') return listSource();
+    return [
+      ...code,
+      ...cell.outputs.flatMap(({ text, data }) =>
+        formatOutput(asText(text ?? asObject(data)['text/plain']), context),
+      ),
+    ];
+  }
+}

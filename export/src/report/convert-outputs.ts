@@ -1,0 +1,114 @@
+/** Chooses the printable form of each output of a code cell. */
+
+import {
+  type Block,
+  COLORS,
+  createNote,
+  createParagraph,
+  createText,
+  type Figure,
+} from './document-model.js';
+import { parseEquation } from './equations.js';
+import { formatOutput } from './format-code.js';
+import { convertHtml, convertMarkdown } from './from-html.js';
+import { findImageType, loadImage } from './images.js';
+import { asArray, asObject, asText, type CellContext, type JsonObject } from './parse-notebook.js';
+
+const PLOTLY = 'application/vnd.plotly.v1+json';
+const WIDGET = 'application/vnd.jupyter.widget-view+json';
+
+/** A figure of the library, with the `layout.meta` that holds its name and provenance. */
+export interface Plot extends Figure {
+  readonly meta: JsonObject;
+}
+
+export const isPlot = (block: Block): block is Plot => 'meta' in block;
+
+export async function convertOutputs(context: CellContext): Promise<Block[]> {
+  const blocks: Block[][] = [];
+  for (const output of mergeStreams(context.cell.outputs)) {
+    if (output.output_type === 'stream') {
+      blocks.push(
+        formatOutput(asText(output.text), context, output.name === 'stderr' ? { color: COLORS.error } : {}),
+      );
+    } else if (output.output_type === 'error') blocks.push(convertError(output, context));
+    else blocks.push(await convertBundle(output, context));
+  }
+  return blocks.flat();
+}
+
+/** The kernel splits a stream at arbitrary points. */
+function mergeStreams(outputs: readonly JsonObject[]): JsonObject[] {
+  const merged: Record<string, unknown>[] = [];
+  for (const output of outputs) {
+    const last = merged.at(-1);
+    if (output.output_type === 'stream' && last?.output_type === 'stream' && last.name === output.name)
+      last.text += asText(output.text);
+    else merged.push({ ...output, text: asText(output.text) });
+  }
+  return merged;
+}
+
+function convertError({ ename, evalue, traceback }: JsonObject, context: CellContext): Block[] {
+  context.warn(`it ended with an error (${asText(ename)}), which appears in the report.`);
+  const trace = asArray(traceback).map(asText).join('\n');
+  const hasMessage = trace !== '' && trace.includes(asText(evalue));
+  return formatOutput(hasMessage ? trace : `${asText(ename)}: ${asText(evalue)}\n${trace}`, context, {
+    color: COLORS.error,
+  });
+}
+
+async function convertBundle(output: JsonObject, context: CellContext): Promise<Block[]> {
+  const data = asObject(output.data);
+  const plain = asText(data['text/plain']);
+  const html = asText(data['text/html']);
+  const isWidget = WIDGET in data || html.startsWith('<div data-ql-');
+  const imageType = findImageType(data);
+  if (imageType) {
+    const width = asText(asObject(asObject(output.metadata)[imageType]).width);
+    const image = await loadImage({ source: data, alt: plain, width }, context);
+    if (image.type === 'text') return [createParagraph(image)];
+    if (!(PLOTLY in data)) return [{ type: 'figure', image, caption: isWidget ? [createText(plain)] : [] }];
+    const plot: Plot = {
+      type: 'figure',
+      image,
+      caption: [],
+      meta: asObject(asObject(asObject(data[PLOTLY]).layout).meta),
+    };
+    return [plot];
+  }
+  if (PLOTLY in data) {
+    context.warn(
+      'a plot has no stored picture, so only its description appears. Run the cell again and save.',
+    );
+    return [createParagraph(createNote(`Plot left out. ${plain}`.trim()))];
+  }
+  if (isWidget)
+    return [createParagraph(createNote(`Interactive output with no saved picture. ${plain}`.trim()))];
+  if (html) {
+    const blocks = await convertHtml(html, context);
+    if (blocks.length > 0) return blocks;
+  }
+  if ('text/markdown' in data) return convertMarkdown(asText(data['text/markdown']), context);
+  if ('text/latex' in data) {
+    const latex = asText(data['text/latex']).trim();
+    return latex.includes('$')
+      ? convertMarkdown(latex, context)
+      : [createParagraph(parseEquation(latex, context))];
+  }
+  if ('application/json' in data)
+    return formatOutput(JSON.stringify(data['application/json'], null, 2), context);
+
+  const unknown = output.data
+    ? Object.keys(data)
+        .filter((type) => type !== 'text/plain' && type !== 'text/html')
+        .join(', ')
+    : 'unknown';
+  if (unknown)
+    context.warn(
+      `an output of type ${unknown} cannot be printed${plain ? '; its plain text appears instead' : ''}.`,
+    );
+  return unknown && !plain
+    ? [createParagraph(createNote(`Output of type ${unknown} left out`))]
+    : formatOutput(plain, context);
+}

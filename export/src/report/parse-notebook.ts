@@ -1,0 +1,74 @@
+/** Reads a parsed .ipynb file without trusting its shape. */
+import type { ReportOptions, Warn } from './document-model.js';
+
+export type JsonObject = { readonly [key: string]: unknown };
+
+export interface Cell {
+  /** One-based, counting cells of every type. */
+  readonly number: number;
+  readonly type: string;
+  readonly source: string;
+  readonly metadata: JsonObject;
+  readonly attachments: JsonObject;
+  readonly outputs: readonly JsonObject[];
+  readonly wasRun: boolean;
+}
+
+export interface Notebook {
+  readonly metadata: JsonObject;
+  readonly cells: readonly Cell[];
+}
+
+/** What the conversion of one cell needs. */
+export interface CellContext {
+  readonly cell: Cell;
+  readonly warn: (message: string) => void;
+  readonly readImage: ReportOptions['readImage'];
+  /** LaTeX macros, shared by all cells as in JupyterLab. */
+  readonly macros: Record<string, string>;
+}
+
+export const asObject = (value: unknown): JsonObject =>
+  typeof value === 'object' && value !== null && !Array.isArray(value) ? (value as JsonObject) : {};
+
+export const asArray = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : []);
+
+/** Jupyter stores text as one string or as a list of lines. */
+export const asText = (value: unknown): string =>
+  [value]
+    .flat()
+    .filter((line) => typeof line === 'string' || typeof line === 'number')
+    .join('')
+    .replaceAll('\r\n', '\n');
+
+export function parseNotebook(json: unknown, warn: Warn): Notebook {
+  const { cells, metadata } = asObject(json);
+  if (!Array.isArray(cells))
+    throw new TypeError('This is not a notebook of format 4: it has no list of cells.');
+  return {
+    metadata: asObject(metadata),
+    cells: cells.map(asObject).map((cell, index) => {
+      const number = index + 1;
+      const type = asText(cell.cell_type);
+      const outputs = asArray(cell.outputs).map(asObject);
+      const isValid =
+        ['code', 'markdown', 'raw'].includes(type) &&
+        [cell.source].flat().every((line) => typeof line === 'string') &&
+        Array.isArray(cell.outputs ?? []);
+      if (!isValid)
+        warn(
+          'its type, source or outputs are malformed, so it may be incomplete. Open and save the notebook in JupyterLab.',
+          number,
+        );
+      return {
+        number,
+        type,
+        source: asText(cell.source),
+        metadata: asObject(cell.metadata),
+        attachments: asObject(cell.attachments),
+        outputs,
+        wasRun: outputs.length > 0 || Boolean(cell.execution_count),
+      };
+    }),
+  };
+}

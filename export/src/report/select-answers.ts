@@ -1,0 +1,99 @@
+/**
+ * Selects the assignments and the student's own cells.
+ *
+ * Students edit the handout in place, and cell ids and metadata survive editing. So a handout cell is recognized by a
+ * fingerprint of its source. A cell that is not recognized is kept: a student's work is never lost.
+ */
+import { createHash } from 'node:crypto';
+import { readFileSync } from 'node:fs';
+import type { Selection } from './build-document.js';
+import { type Block, createParagraph, createText, type Warn } from './document-model.js';
+import { asArray, asObject, asText, type Cell, type Notebook } from './parse-notebook.js';
+import { createTable, sum } from './tables.js';
+
+/** "**4.2 (3 points).**", or "**4.4**" for an ungraded assignment. */
+const STATEMENT = /^\*\*(\d+[a-z]?\.\d+)(?: \((\d+) points?\)|\*\*)/gm;
+const FOLDED = /<details>\s*<summary>\s*(hint|solution)s?[\s\d.:]*</i;
+const VERDICT = /^[○✗✓] ([a-z ]+) \(assignment ([^,]+), ([\d.]+) of (\d+) points?\)/;
+
+export const fingerprint = (source: string): string =>
+  createHash('sha256').update(source.normalize().replace(/\s+/g, ' ').trim()).digest('base64url').slice(0, 8);
+
+/** @param handout a teacher's own handout, in place of the workbook's notebooks */
+export function selectAnswers(notebook: Notebook, handout: Notebook | undefined, warn: Warn): Selection {
+  const candidates = handout
+    ? [handout.cells.map(({ source }) => fingerprint(source))]
+    : readWorkbookFingerprints();
+  const fingerprints = notebook.cells.map(({ source }) => fingerprint(source));
+  // Only the best match counts: a cell copied from another notebook is the student's addition.
+  const [known = new Set()] = candidates
+    .map((list) => new Set(list.filter((entry) => fingerprints.includes(entry))))
+    .sort((a, b) => b.size - a.size);
+  if (known.size === 0)
+    warn(
+      'no cell matches the handout, so --answers keeps every cell. Name the original notebook with --handout.',
+    );
+
+  let inAssignment = false;
+  const cells = notebook.cells.filter((cell, index) => {
+    const entry = fingerprints[index] ?? '';
+    const isOwn = !known.has(entry) || fingerprints.indexOf(entry) < index;
+    if (isOwn && known.size > 0 && cell.type === 'markdown' && FOLDED.test(cell.source))
+      warn('a folded hint or solution is left out. If it is your work, write <details open>.', cell.number);
+    if (findStatements(cell).length > 0) inAssignment ||= !isOwn || /^#+ Assignments/m.test(cell.source);
+    else if (!isOwn && cell.type === 'markdown' && /^#+ /m.test(cell.source)) inAssignment = false;
+    return (
+      isOwn ||
+      inAssignment ||
+      asArray(cell.metadata.tags).includes('assignment') ||
+      findVerdicts(cell).length > 0
+    );
+  });
+  if (cells.length === 0)
+    warn('the notebook has no assignments and no cells of your own. Leave out --answers to print all of it.');
+  return { cells, summary: summarizePoints(cells) };
+}
+
+/** `npm run handouts` writes the file: a line for each notebook, with its name and its fingerprints. */
+const readWorkbookFingerprints = (): string[][] =>
+  readFileSync(new URL('./handouts.txt', import.meta.url), 'utf8')
+    .split(/\r?\n/)
+    .map((line) => line.split(' ').slice(1));
+
+const findStatements = ({ type, source }: Cell): RegExpExecArray[] =>
+  type === 'markdown' ? [...source.matchAll(STATEMENT)] : [];
+
+const findVerdicts = ({ outputs }: Cell): RegExpExecArray[] =>
+  outputs
+    .map(({ data }) => VERDICT.exec(asText(asObject(data)['text/plain'])))
+    .filter((match) => match !== null);
+
+function summarizePoints(cells: readonly Cell[]): Block[] {
+  const results = new Map<string, { verdict: string; earned: number; possible: number }>();
+  for (const [, name = '', possible] of cells.flatMap(findStatements)) {
+    if (possible)
+      results.set(name, {
+        verdict: 'not checked',
+        earned: 0,
+        possible: Number(possible),
+      });
+  }
+  for (const [, verdict = '', name = '', earned, possible] of cells.flatMap(findVerdicts)) {
+    results.set(name, { verdict, earned: Number(earned), possible: Number(possible) });
+  }
+  if (results.size === 0) return [];
+  const total = (key: 'earned' | 'possible'): number =>
+    sum([...results.values()].map((result) => result[key]));
+  return [
+    createParagraph(createText('Points according to the last check of each assignment in this notebook:')),
+    ...createTable([
+      ['Assignment', 'Verdict', 'Points'],
+      ...[...results].map(([name, { verdict, earned, possible }]) => [
+        name,
+        verdict,
+        possible > 0 ? `${earned} of ${possible}` : 'not graded',
+      ]),
+      ['Total', '', `${total('earned')} of ${total('possible')}`],
+    ]),
+  ];
+}

@@ -1,0 +1,61 @@
+/**
+ * The debugger for VS Code, whose Jupyter extension passes on debug requests for Python only. Our own extension (`kernel/vscode/`)
+ * sends them through a Unix socket, each as a line of JSON.
+ */
+import { once } from 'node:events';
+import { existsSync, rmSync } from 'node:fs';
+import { createServer, type Server, type Socket } from 'node:net';
+import { createInterface } from 'node:readline';
+import { type Content, isRecord } from '../protocol/wire-format.js';
+import type { Adapter } from './adapter.js';
+import { socketPath } from './vscode-socket-path.js';
+
+export class DebugSocket {
+  readonly #adapter: Adapter;
+  /** By path: several notebooks may share a kernel. */
+  readonly #servers = new Map<string, Server>();
+  readonly #clients = new Set<Socket>();
+
+  constructor(adapter: Adapter) {
+    this.#adapter = adapter;
+  }
+
+  /** Listens for the notebook of a cell, in place of any earlier kernel of it. */
+  async open(cell: string): Promise<void> {
+    const path = socketPath(cell);
+    // An earlier kernel that ends late removes the socket.
+    if (this.#servers.has(path) && existsSync(path)) return;
+    this.#servers.get(path)?.close();
+    rmSync(path, { force: true });
+    const server = createServer((client) => void this.#serve(client)).listen(path);
+    this.#servers.set(path, server);
+    await once(server, 'listening');
+  }
+
+  publish(event: Content): void {
+    for (const client of this.#clients) send(client, event);
+  }
+
+  async #serve(client: Socket): Promise<void> {
+    this.#clients.add(client);
+    client.on('error', () => {});
+    try {
+      for await (const line of createInterface(client)) {
+        const request: unknown = JSON.parse(line);
+        if (isRecord(request)) void this.#adapter.answer(request).then((reply) => send(client, reply));
+      }
+    } catch {
+      // The client is gone, or speaks something else.
+    }
+    client.destroy();
+    this.#clients.delete(client);
+    // A cell would stand at its breakpoint for ever.
+    if (this.#clients.size === 0) await this.#adapter.answer({ command: 'disconnect' });
+  }
+}
+
+/** `readline` also ends a line at two characters that JSON leaves as they are. */
+export function send(socket: Socket, message: object): void {
+  const line = JSON.stringify(message).replaceAll('\u2028', '\\u2028').replaceAll('\u2029', '\\u2029');
+  socket.write(`${line}\n`);
+}

@@ -1,0 +1,59 @@
+/** The kernel's side of `show`: what a cell's code finds at `globalThis[Symbol.for('quorumlab.kernel')]`. */
+
+import { randomUUID } from 'node:crypto';
+import type { CommBridge, DisplayOptions, KernelBridge, MimeBundle } from '../contract.js';
+import { inStep } from '../interrupt/shared-state.js';
+import type { Content } from '../protocol/wire-format.js';
+import { currentOutput, log } from './capture-streams.js';
+import { installJupyter } from './jupyter-global.js';
+import { cloneAsJson, inspectText, requireObject as recordOf, serializeBundle } from './mime-bundle.js';
+
+/** Told when something a cell shows could not be made. */
+export type OnFailure = (error: unknown) => void;
+
+/** Puts the bridge up, and gives it. `failureOf` gives, for the running cell, who is told of failures. */
+export function installBridge(failureOf: () => OnFailure, comms: CommBridge): KernelBridge {
+  const bridge: KernelBridge = {
+    display(bundle, { atOnce, ...options } = {}) {
+      const output = currentOutput();
+      if (!output) return log('something was shown before any cell ran');
+      if (atOnce) {
+        const transient = { display_id: randomUUID() };
+        output.message('display_data', content(atOnce, { transient }));
+        return bridge.display(bundle, { transient, update: true });
+      }
+      const type = options.update ? 'update_display_data' : 'display_data';
+      if (!(bundle instanceof Promise)) {
+        output.message(type, content(bundle, options));
+        return;
+      }
+      const failed = failureOf();
+      const made = bundle
+        .then((value) => content(value, options))
+        .catch((error: unknown) => {
+          failed(error);
+          return null;
+        });
+      output.hold(type, made);
+    },
+    clearOutput(wait = false) {
+      currentOutput()?.message('clear_output', { wait });
+    },
+    inspect: inspectText,
+    inStep,
+    comms,
+  };
+  Object.defineProperty(globalThis, Symbol.for('quorumlab.kernel'), { value: bridge, configurable: true });
+  installJupyter(bridge.display);
+  return bridge;
+}
+
+function content(bundle: MimeBundle, { metadata, transient }: DisplayOptions): Content {
+  const record = (what: string, value: unknown, example: string): Content =>
+    recordOf(`The ${what} of a display`, cloneAsJson(what, value ?? {}), example);
+  return {
+    data: serializeBundle(bundle),
+    metadata: record('metadata', metadata, '{ isolated: true }'),
+    transient: record('transient data', transient, "{ display_id: 'a' }"),
+  };
+}

@@ -1,0 +1,112 @@
+/** Makes the snapshot (`fit.ts`), for this Node, beside the kernel's code. */
+import { execFileSync } from 'node:child_process';
+import { existsSync, mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { dirname, join, resolve } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import type {
+  CompilerOptions,
+  ResolvedModuleWithFailedLookupLocations,
+  SourceFile,
+} from '@tslab/typescript-for-tslab';
+import type { WithResolvedModules } from '../compiler/check-modules.js';
+import { loadTslab, type Tslab } from '../compiler/load-tslab.js';
+import { distUrl } from '../dist-url.js';
+import { isProvidedType, providedTypes, providePackages } from '../modules/provided-packages.js';
+import { stampFile } from '../util/file-changes.js';
+import { tempPathFor } from '../util/temp-files.js';
+import { buildLockFolder, canUseSnapshot, snapshotFile, stampsFile } from './restart-from-snapshot.js';
+import type { SnapshotInput } from './snapshot-contents.js';
+
+/** The compiler, as `kernel/bundle.mjs` shortens it. */
+const SHORT = fileURLToPath(distUrl('snapshot/compiler.cjs'));
+/** It has something of everything: V8 keeps the code of the compiler that has run. */
+const CELL = `
+import { readFileSync } from 'node:fs';
+interface Vote { readonly by: number }
+class Box<T> { constructor(readonly value: T) {} }
+const votes: Vote[] = [1, 2].map((by) => ({ by }));
+let total = 0;
+for (const { by } of votes) total += by;
+async function read(): Promise<string> { return \`\${readFileSync('x', 'utf8')} \${await 1}\`; }
+console.log(new Box(total).value, read);
+export { Box, votes, total, read };
+`;
+
+/**
+ * @param packages folders of packages that notebooks may import: their declarations are in it, too
+ * @throws Error where there can be none
+ */
+export function buildSnapshot(packages: readonly string[]): void {
+  if (!canUseSnapshot) throw new Error('on this system Node cannot begin anew in a running process.');
+  providePackages(packages.map((folder) => resolve(folder)));
+  // The types that notebooks get which have none of their own.
+  process.chdir(dirname(dirname(snapshotFile)));
+  const { ts, compiler, program, createConverter } = loadTslab();
+  const { sys } = ts;
+  const { readFile } = sys;
+  const read = new Set([compiler]);
+  sys.readFile = (path, encoding) => {
+    if (path.endsWith('.d.ts')) read.add(path);
+    return readFile(path, encoding);
+  };
+  const converter = createConverter();
+  const imports = providedTypes().map(
+    ({ path }) => `import ${JSON.stringify(path.replace(/\.d\.ts$/, '.js'))};\n`,
+  );
+  if (imports.length > 0) converter.convert('', imports.join(''));
+  converter.close();
+  const { current } = program;
+  if (!current) throw new Error('The compiler has made no program.');
+  const files = current.getSourceFiles().filter(({ fileName }) => read.has(fileName));
+  const stampsOf = (lent: boolean): Record<string, string> =>
+    Object.fromEntries(
+      [...read].filter((path) => isProvidedType(path) === lent).map((path) => [path, stampFile(path).stamp]),
+    );
+  const ingredients: SnapshotInput = {
+    compiler,
+    code: existsSync(SHORT) ? SHORT : compiler,
+    options: current.getCompilerOptions(),
+    library: files.find((file) => current.isSourceFileDefaultLibrary(file))?.fileName ?? '',
+    declarations: Object.fromEntries(files.map(({ fileName, text }) => [fileName, text])),
+    imports: Object.fromEntries(files.map((file) => [file.fileName, importsOf(file)])),
+    types: typesFor(ts, current.getCompilerOptions()),
+    lent: stampsOf(true),
+    cell: { name: `${current.getCurrentDirectory()}/cell.ts`, text: CELL },
+  };
+  // There is a whole one, or none.
+  const scratch = tempPathFor(join(dirname(snapshotFile), '.snapshot'));
+  mkdirSync(scratch);
+  try {
+    const [given, blob, stamps] = ['given.json', 'blob', 'stamps.json'].map((name) =>
+      join(scratch, name),
+    ) as [string, string, string];
+    writeFileSync(given, JSON.stringify(ingredients));
+    const inside = fileURLToPath(new URL('snapshot-entry.cjs', import.meta.url));
+    execFileSync(process.execPath, ['--snapshot-blob', blob, '--build-snapshot', inside, given]);
+    writeFileSync(stamps, JSON.stringify(stampsOf(false)));
+    renameSync(blob, snapshotFile);
+    renameSync(stamps, stampsFile);
+    rmSync(buildLockFolder, { recursive: true, force: true });
+  } finally {
+    rmSync(scratch, { recursive: true, force: true, maxRetries: 3 });
+  }
+}
+
+/** What the types were found to be that every cell has. */
+function typesFor(ts: Tslab['ts'], options: CompilerOptions): SnapshotInput['types'] {
+  const { types = [], typeRoots = [] } = options;
+  return Object.fromEntries(
+    types.map((name) => [
+      typeRoots.map((root) => `${root}/${name}`).find(ts.sys.directoryExists),
+      ts.resolveTypeReferenceDirective(name, undefined, options, ts.sys),
+    ]),
+  );
+}
+
+function importsOf(file: SourceFile): Record<string, ResolvedModuleWithFailedLookupLocations> {
+  const found: Record<string, ResolvedModuleWithFailedLookupLocations> = {};
+  (file as WithResolvedModules).resolvedModules?.forEach(({ resolvedModule }, name) => {
+    if (resolvedModule) found[name] = { resolvedModule };
+  });
+  return found;
+}

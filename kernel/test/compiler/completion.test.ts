@@ -1,0 +1,41 @@
+/** What the Tab key puts where the cursor is. */
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { Client } from '../support/kernel-client.js';
+
+let kernel: Client;
+beforeAll(async () => {
+  kernel = await Client.start();
+  await kernel.run(`
+    const votes = { yes: 1, 'not yet': 2 };
+    function paint(colour: 'red' | 'rose') { return colour; }
+    const newest = 3;`);
+});
+afterAll(() => kernel.close());
+
+/** The text after `choice` was taken, with the cursor where the | is. */
+async function complete(text: string, choice: string): Promise<string> {
+  const at = text.indexOf('|');
+  const code = text.replace('|', '');
+  const { reply } = await kernel.ask('complete_request', { code, cursor_pos: at });
+  expect(reply.matches).toContain(choice);
+  return code.slice(0, reply.cursor_start) + choice + code.slice(reply.cursor_end);
+}
+
+test.each([
+  ["paint('r|", 'red', "paint('red"],
+  ["paint('r|')", 'rose', "paint('rose')"],
+  ['paint("|")', 'red', 'paint("red")'],
+  ['votes["y|', 'yes', 'votes["yes'],
+  ["votes['not |']", 'not yet', "votes['not yet']"],
+  // What is typed is a word of the language so far.
+  ['new|', 'newest', 'newest'],
+  ['1 + new| + 1', 'newest', '1 + newest + 1'],
+  [
+    'class Box { #inside = 1; get() { return this.#in|; } }',
+    '#inside',
+    'class Box { #inside = 1; get() { return this.#inside; } }',
+  ],
+  ['votes.|', 'yes', 'votes.yes'],
+])('%s: what is typed does not stay beside the choice', async (text, choice, completed) => {
+  expect(await complete(text, choice)).toBe(completed);
+});

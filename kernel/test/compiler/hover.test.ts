@@ -1,0 +1,83 @@
+/** What is shown of a name that the cursor is on. */
+import { join } from 'node:path';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { Client, repo } from '../support/kernel-client.js';
+
+let kernel: Client;
+beforeAll(async () => {
+  kernel = await Client.start();
+});
+afterAll(() => kernel.close());
+
+/** What is known of the name that ends `code`; `after` stands behind the cursor. */
+async function hover(code: string, after = ''): Promise<string> {
+  const { reply } = await kernel.ask('inspect_request', {
+    code: code + after,
+    cursor_pos: code.length,
+    detail_level: 0,
+  });
+  return reply.data['text/plain'] ?? '';
+}
+
+test('a public name has its comment, where it is named and where it is called', async () => {
+  const library = await import(join(repo, 'dist', 'index.js'));
+  // That each has one is seen where the reference is made of them.
+  for (const name of Object.keys(library).filter((_, at) => at % 10 === 0)) {
+    const code = `import { ${name} } from 'quorumlab';\n${name}`;
+    // Before the type stands a sentence.
+    const sentence = new RegExp(`^\\S+ .*\\w[^]*\\n\\n.*\\b${name}\\b`);
+    expect(await hover(code), name).toMatch(sentence);
+    if (typeof library[name] === 'function') expect(await hover(code, '(1)'), `${name}()`).toMatch(sentence);
+  }
+});
+
+test('first comes what it does, then what it takes, and its type last and short', async () => {
+  await kernel.run(`
+    /**
+     * Counts the votes.
+     *
+     * @param votes who voted for what
+     * @param quorum - how many are enough
+     * @example
+     * count({ yes: 3 }, 2)
+     */
+    function count(votes: Record<string, number>, quorum: number): boolean { return true; }
+    const long = { ${Array.from({ length: 9 }, (_, i) => `name${i}: { first: ${i}, second: 'text ${i}' }`)} };`);
+  expect(await hover('count')).toBe(
+    [
+      'Counts the votes.',
+      'votes: who voted for what\nquorum: how many are enough',
+      'Example:\ncount({ yes: 3 }, 2)',
+      'function count(votes: Record<string, number>, quorum: number): boolean',
+    ].join('\n\n'),
+  );
+  expect(await hover('long')).toMatch(/^const long: \{ name0: …; name1: …; .*\}$/);
+});
+
+test('between the parentheses of a call, the function is explained', async () => {
+  const start = /^Returns the larger of a set/;
+  for (const [code, after] of [
+    ['Math.max(', ''],
+    ['Math.max(1, ', ''],
+    ['Math.max(1, ', ')\nconst next = 1;'],
+    ["const most = Math.max(1, 'a'.length + ", ');'],
+  ] as const) {
+    expect(await hover(code, after), code).toMatch(start);
+  }
+  // On a name it is that name, and behind the call nothing.
+  expect(await hover('const few = 2;\nMath.max(few', ')')).toBe('const few: 2');
+  expect(await hover('Math.max(1) ')).toBe('');
+});
+
+test('names of JavaScript, of Node and of packages have their comments, and so have the parameters in an object', async () => {
+  expect(await hover('[1].map')).toMatch(/^Calls a defined callback function on each element/);
+  expect(await hover("import { readFileSync } from 'node:fs';\nreadFileSync")).toMatch(
+    /^Returns the contents of/,
+  );
+  const sampling = "import { sample, twoGenerals } from 'quorumlab';\nsample(twoGenerals(), { trials";
+  expect(await hover(sampling, ': 3 })')).toMatch(/^\S+ .*\n\n.*\btrials\b/);
+  // A link in a comment is read as what it links to.
+  const parameters = await hover("new URL('').searchParams");
+  expect(parameters).toContain('use the search setter');
+  expect(parameters).not.toContain('{@link');
+});

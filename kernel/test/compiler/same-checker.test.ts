@@ -1,0 +1,93 @@
+/** Cells share a type checker. They must get the verdicts that each would get from a new one. */
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { setTimeout as pause } from 'node:timers/promises';
+import { stripVTControlCharacters } from 'node:util';
+import { expect, test } from 'vitest';
+import { Client } from '../support/kernel-client.js';
+
+/** A cell with the text of its result, or what its error says; or a new text for `quorum.ts`. */
+type Step = readonly [code: string, expected?: string | RegExp] | { readonly quorum: string };
+
+const NAMES_AND_FILES: readonly Step[] = [
+  ['let size = 3;'],
+  ['size.toFixed(1)', "'3.0'"],
+  // The same mistake at the same place, and then none there.
+  ['size.length; 1', /'length' does not exist/],
+  ['size.length; 2', /'length' does not exist/],
+  ['size.toFixed; 3', '3'],
+  ['// @ts-ignore\nsize.length; 4', '4'],
+  ['// no mistake\nsize.toFixed; 5', '5'],
+  // Names that mean something else from cell to cell.
+  ["let size = 'three';"],
+  ['size.length', '5'],
+  ['interface Vote { by: number }\nconst vote: Vote = { by: 1 };'],
+  ['interface Vote { yes: boolean }\nconst other: Vote = { yes: true };'],
+  ['[vote.by, other.yes]', '[ 1, true ]'],
+  ['vote.yes', /'yes' does not exist/],
+  ['enum Phase { One, Two }\nclass Box<T> { constructor(readonly value: T) {} }'],
+  ['const box = new Box(Phase.Two);'],
+  ['({ box }).box.value', '1'],
+  ['{ const inner = 1; }'],
+  ['inner', /Cannot find name 'inner'/],
+  // A type of another file, which a later cell is the first to name.
+  ["import { quorum } from './quorum';"],
+  ['quorum().size', '2'],
+  ['quorum().size + 1', '3'],
+  ['const first = quorum();'],
+  ['first.size + 2', '4'],
+  ['first.nodes', /'nodes' does not exist/],
+  ['first.size', '2'],
+  ['first.size + 1', '3'],
+  { quorum: 'export const quorum = () => ({ nodes: [0, 1] });' },
+  ['quorum().size', /'size' does not exist/],
+];
+
+const AUGMENTATIONS: readonly Step[] = [
+  ['1', '1'],
+  ['declare global { var rounds: number }\nrounds = 2;', '2'],
+  ['rounds + 1', '3'],
+  ['rounds.length', /'length' does not exist/],
+  ['declare global { interface Error { node?: number } }'],
+  ['declare global { interface Error { round?: number } }'],
+  ["declare global { var rounds: string }\nrounds = 'two';", "'two'"],
+  ['interface Vote { by: number }\nconst vote: Vote = { by: 1 };'],
+  ['interface Vote { yes: boolean }\nrounds.length', '3'],
+  ['[rounds.length, new Error().node, new Error().round]', '[ 3, undefined, undefined ]'],
+  ["import { quorum } from './quorum';\ndeclare module './types' { interface Quorum { leader?: number } }"],
+  ['quorum().leader ?? 0', '0'],
+  ['quorum().leader ?? 1', '1'],
+];
+
+test.concurrent.for([
+  ['one after the other', NAMES_AND_FILES, false],
+  ['with a new checker for each, as after Tab', NAMES_AND_FILES, true],
+  ['that add to what is global, or to a module', AUGMENTATIONS, false],
+] as const)('cells %s', async ([, steps, isNew], { onTestFinished }) => {
+  const folder = mkdtempSync(join(tmpdir(), 'quorumlab-checker-'));
+  const write = (name: string, text: string) => writeFileSync(join(folder, name), text);
+  write('types.ts', 'export interface Quorum { size: number }');
+  write(
+    'quorum.ts',
+    "import type { Quorum } from './types'; export const quorum = (): Quorum => ({ size: 2 });",
+  );
+  // A file that is younger counts as changed before each cell.
+  const [kernel] = await Promise.all([Client.start(folder), pause(2100)]);
+  onTestFinished(async () => {
+    await kernel.close();
+    rmSync(folder, { recursive: true, force: true });
+  });
+  for (const step of steps) {
+    if ('quorum' in step) {
+      write('quorum.ts', step.quorum);
+      continue;
+    }
+    const [code, expected] = step;
+    if (isNew) await kernel.ask('complete_request', { code: 'Math.', cursor_pos: 5 });
+    const { reply, outputs } = await kernel.run(code);
+    const error = stripVTControlCharacters((reply.traceback ?? []).join('\n'));
+    if (expected instanceof RegExp) expect(error, code).toMatch(expected);
+    else expect(error || outputs.at(-1)?.content.data['text/plain'], code).toBe(expected);
+  }
+});

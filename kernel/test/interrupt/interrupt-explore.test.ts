@@ -1,0 +1,158 @@
+/** A search in a cell: one sees how far it has come, can stop it, and has what it found. */
+import { readdirSync, readFileSync } from 'node:fs';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { Client } from '../support/kernel-client.js';
+
+let kernel: Client;
+beforeAll(async () => {
+  kernel = await Client.start();
+});
+afterAll(() => kernel.close());
+
+test('a search without end draws how far it is in one place, is stopped, and can be asked, or go on', async () => {
+  await kernel.run(`
+    import { broadcast, exploreSteps, role, send, system, withProgress } from 'quorumlab';
+    const talk = role<{ n: number }, { type: 'Go' }>({
+      start: () => [{ n: 0 }, broadcast({ type: 'Go' })],
+      on: { Go: (me, go, from) => [{ n: me.n + 1 }, send(from, go)] },
+    });
+    const steps = exploreSteps(system({ nodes: 3, role: talk }), { limits: { states: 1e9 } });`);
+  const id = await kernel.begin('await withProgress(steps)');
+  const drawn = () => kernel.under(id).filter(({ type }) => /display_data/.test(type));
+  await kernel.until(() => drawn().length >= 3);
+  await kernel.ask('interrupt_request', {}, 'control');
+  const { reply } = await kernel.answer(id);
+  expect(reply.ename).toBe('Interrupted');
+  expect(new Set(drawn().map(({ content }) => content.transient.display_id)).size).toBe(1);
+  expect(drawn()[0]?.content.data['text/html']).toMatch(
+    /[\d,]+ states, [\d,]+ a second, up to \d+ steps away, [\d,]+ waiting, \d+ MB/,
+  );
+  const more = await kernel.run(
+    'const before = steps.next().value; steps.next().value.states > before.states',
+  );
+  expect(more.outputs.at(-1)?.content.data['text/plain']).toBe('true');
+  const { outputs } = await kernel.run(
+    "const result = steps.next('stop').value as any; [result.complete, result.stopped, result.states >= before.states]",
+  );
+  expect(outputs[0]?.content.data['text/plain']).toBe("[ false, 'interrupted', true ]");
+});
+
+test('a search that shows nothing is stopped as well, and the kernel goes on', async () => {
+  const id = await kernel.begin(`
+    import { explore, referencePaxos } from 'quorumlab';
+    console.log('on');
+    explore(referencePaxos({ leaders: 3, acceptors: 5 }), { limits: { states: 1e9 } });`);
+  await kernel.until(() => kernel.printed(id).includes('on\n'));
+  await kernel.ask('interrupt_request', {}, 'control');
+  expect((await kernel.answer(id)).reply.ename).toBe('Interrupted');
+  const { outputs } = await kernel.run('explore(referencePaxos({ leaders: 1, acceptors: 3 })).states');
+  expect(outputs[0]?.content.data['text/plain']).toBe('210');
+});
+
+/** Busy for so long, in ms: much longer than a loop is left alone. */
+const LONG = 300;
+
+test('a step that takes long is not torn: its work is stopped after it, and goes on', async () => {
+  await kernel.run(`
+    function* slowly() {
+      for (let done = 1; done <= 4; done++) {
+        console.log('step', done);
+        for (const until = performance.now() + ${LONG}; performance.now() < until; );
+        yield { done, of: 4 };
+      }
+      return 'all four';
+    }
+    const slow = slowly();`);
+  const id = await kernel.begin('await withProgress(slow)');
+  await kernel.until(() => kernel.printed(id).includes('step 1\n'));
+  await kernel.ask('interrupt_request', {}, 'control');
+  expect((await kernel.answer(id)).reply.ename).toBe('Interrupted');
+  expect(kernel.printed(id)).not.toContain('step 4');
+  const { outputs } = await kernel.run('await withProgress(slow)');
+  expect(outputs.at(-1)?.content.data?.['text/plain']).toBe("'all four'");
+});
+
+test('a step without an end is ended all the same', async () => {
+  const id = await kernel.begin(`
+    function* stuck() { console.log('on'); while (true) {} }
+    await withProgress(stuck() as any);`);
+  await kernel.until(() => kernel.printed(id).includes('on\n'));
+  await kernel.ask('interrupt_request', {}, 'control');
+  expect((await kernel.answer(id)).reply.ename).toBe('Interrupted');
+  expect((await kernel.run('1 + 1')).reply.status).toBe('ok');
+});
+
+test('a search in two threads is interrupted and goes on, in the same cell or another', async () => {
+  await kernel.run(`
+    const inTwo = exploreSteps(referencePaxos({ leaders: 2, acceptors: 4 }), { threads: 2 });
+    const first = inTwo.next();`);
+  const id = await kernel.begin('await withProgress(inTwo)');
+  const drawn = () => kernel.under(id).filter(({ type }) => /display_data/.test(type));
+  // So far that the other thread has joined.
+  const states = () =>
+    Number(
+      /[\d,]+(?= states)/.exec(drawn().at(-1)?.content.data['text/html'] ?? '0')?.[0].replaceAll(',', ''),
+    );
+  await kernel.until(() => states() > 300_000);
+  await kernel.ask('interrupt_request', {}, 'control');
+  expect((await kernel.answer(id)).reply.ename).toBe('Interrupted');
+  const { outputs } = await kernel.run(
+    'const { states: all, transitions: moves } = await withProgress(inTwo); [all, moves]',
+  );
+  expect(outputs.at(-1)?.content.data['text/plain']).toBe('[ 1945556, 12316276 ]');
+});
+
+test('a search in two threads that is forced to end leaves no thread behind', async () => {
+  const tasks = `/proc/${kernel.process.pid}/task`;
+  const isSearching = (task: string): boolean => {
+    try {
+      return readFileSync(`${tasks}/${task}/comm`, 'utf8').startsWith('outlives');
+    } catch {
+      // It has ended since the folder was read.
+      return false;
+    }
+  };
+  const threads = () => readdirSync(tasks).filter(isSearching).length;
+  // The thread of a search before this one may still be ending: it does not say that this cell has begun.
+  await expect.poll(threads).toBe(0);
+  const id = await kernel.begin(
+    'explore(referencePaxos({ leaders: 3, acceptors: 5 }), { threads: 2, limits: { states: 1e9 } });',
+  );
+  await expect.poll(threads).toBe(1);
+  await kernel.ask('interrupt_request', {}, 'control');
+  expect((await kernel.answer(id)).reply.ename).toBe('Interrupted');
+  // It ends when what is left of the search is collected.
+  await kernel.run(`
+    import { setFlagsFromString } from 'node:v8';
+    import { runInNewContext } from 'node:vm';
+    setFlagsFromString('--expose-gc');
+    for (let turn = 0; turn < 20; turn++) {
+      runInNewContext('gc')();
+      await new Promise((resume) => setTimeout(resume, 20));
+    }`);
+  expect(threads()).toBe(0);
+});
+
+// Last, as its other thread stays.
+test("two threads that count a cell's own protocol are stopped with the cell, and count the next one", async () => {
+  await kernel.run(`
+    import { broadcast, role, sample, system } from 'quorumlab';
+    const least = 2;
+    const group = system({
+      nodes: 3,
+      role: role<{ got: number }, { type: 'Hello' }>({
+        start: () => [{ got: 0 }, broadcast({ type: 'Hello' })],
+        on: { Hello: (me) => ({ got: me.got + 1 }) },
+      }),
+      network: { loss: 0.3 },
+      outcomes: { enough: ({ nodes }) => nodes.every(({ state }) => state.got >= least) },
+    });`);
+  const id = await kernel.begin("console.log('on'); sample(group, { trials: 1e12, workers: 2 });");
+  await kernel.until(() => kernel.printed(id).includes('on\n'));
+  await kernel.ask('interrupt_request', {}, 'control');
+  expect((await kernel.answer(id)).reply.ename).toBe('Interrupted');
+  const { outputs } = await kernel.run(`
+    const [one, two] = [1, 2].map((workers) => sample(group, { trials: 300_000, workers }));
+    one.enough.count === two.enough.count`);
+  expect(outputs.map(({ content }) => content.data?.['text/plain'] ?? content.text)).toEqual(['true']);
+});

@@ -1,0 +1,113 @@
+/** What was typed is kept, across restarts and whatever happens to the file. */
+import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { DatabaseSync } from 'node:sqlite';
+import { stripVTControlCharacters } from 'node:util';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { History } from '../../src/protocol/cell-history.js';
+import { Client } from '../support/kernel-client.js';
+
+let folder: string;
+beforeEach(() => {
+  folder = mkdtempSync(join(tmpdir(), 'quorumlab-history-'));
+});
+afterEach(() => rmSync(folder, { recursive: true, force: true }));
+
+/** A session in which these cells were run; `state` is what a kernel is told by QUORUMLAB_STATE. */
+function session(codes: readonly string[], state = folder): History {
+  const history = new History(join(state, 'history.sqlite'));
+  for (const [at, code] of codes.entries()) history.add(at + 1, code);
+  return history;
+}
+const ask = (history: History, content: object) =>
+  history.reply({ raw: true, output: false, ...content }).history;
+
+/** What `work` returns, and what it logged. */
+function logged<T>(work: () => T): [result: T, log: string] {
+  const write = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
+  try {
+    const result = work();
+    return [result, write.mock.calls.map(([text]) => text).join('')];
+  } finally {
+    write.mockRestore();
+  }
+}
+
+test('after a restart, a name leads to the cell that declares it; kernels that run at once have sessions of their own', async () => {
+  const start = () => Client.start({ env: { QUORUMLAB_STATE: folder } });
+  const before = await start();
+  await before.run('// Votes, by name.\nconst counts = { yes: 2 };\ncounts.yes');
+  await before.close();
+  const [kernel, other] = await Promise.all([start(), start()]);
+  const [{ reply }, { reply: same }] = await Promise.all([
+    kernel.run('counts.yes + 1'),
+    other.run('counts.yes + 1'),
+  ]);
+  expect(same.evalue).toBe(reply.evalue);
+  expect(stripVTControlCharacters(reply.traceback.join('\n')).split('\n').slice(0, 3)).toEqual([
+    "TypeScriptError: Cannot find name 'counts'.",
+    '  Another cell declares it: const counts = { yes: 2 };',
+    '  Run that cell first, or all above this one (in JupyterLab: Run > Run All Above Selected Cell).',
+  ]);
+  const asked = await kernel.ask('history_request', {
+    raw: true,
+    output: false,
+    hist_access_type: 'tail',
+    n: 10,
+  });
+  const rows: [number, number, string][] = asked.reply.history;
+  expect(rows.map(([session, line]) => [session, line]).sort()).toEqual([
+    [1, 1],
+    [2, 1],
+    [3, 1],
+  ]);
+  await Promise.all([kernel.close(), other.close()]);
+});
+
+test('cells of earlier sessions can be asked for: the last, a session, a pattern', () => {
+  session(['"one"', '"two"']);
+  session(['"three"']);
+  const now = session(['"now"']);
+  expect(ask(now, { hist_access_type: 'tail', n: 3 })).toEqual([
+    [1, 2, '"two"'],
+    [2, 1, '"three"'],
+    [3, 1, '"now"'],
+  ]);
+  expect(ask(now, { hist_access_type: 'range', session: 1, start: 1, stop: 2 })).toEqual([[1, 1, '"one"']]);
+  // 0 is this session, and -1 the one before.
+  expect(ask(now, { hist_access_type: 'range', session: 0 })).toEqual([[3, 1, '"now"']]);
+  expect(ask(now, { hist_access_type: 'range', session: -1 })).toEqual([[2, 1, '"three"']]);
+  expect(ask(now, { hist_access_type: 'search', pattern: '"t*"' })).toEqual([
+    [1, 2, '"two"'],
+    [2, 1, '"three"'],
+  ]);
+});
+
+test('a damaged file is kept aside, and another one begun', () => {
+  writeFileSync(join(folder, 'history.sqlite'), 'this is no database, and has never been one'.repeat(100));
+  const [history, log] = logged(() => session(['"fine"']));
+  expect(log).toContain('is damaged');
+  expect(ask(history, { hist_access_type: 'tail', n: 10 })).toEqual([[1, 1, '"fine"']]);
+  expect(readdirSync(folder)).toContain('history.sqlite.damaged');
+});
+
+test('a database that can be read and not written to is told of once, and not opened again and again', () => {
+  // Another program's tables, under our names: every insertion fails.
+  const database = new DatabaseSync(join(folder, 'history.sqlite'));
+  database.exec('CREATE TABLE sessions (session INTEGER PRIMARY KEY CHECK (false))');
+  database.close();
+  const [history, log] = logged(() => session(['1', '2', '3', '4', '5']));
+  expect(ask(history, { hist_access_type: 'tail', n: 1 })).toEqual([[1, 5, '5']]);
+  expect(log.match(/ends with this session/g)).toHaveLength(1);
+});
+
+test('where nothing can be written, history lasts as long as the kernel', () => {
+  writeFileSync(join(folder, 'a-file'), '');
+  mkdirSync(join(folder, 'history.sqlite'));
+  for (const state of [join(folder, 'a-file', 'below'), folder]) {
+    const [history, log] = logged(() => session(['"kept"'], state));
+    expect(ask(history, { hist_access_type: 'tail', n: 1 })).toEqual([[1, 1, '"kept"']]);
+    expect(log).toContain('ends with this session');
+  }
+});

@@ -1,0 +1,85 @@
+/** A session of three hundred cells stays as large as one of half as many, but for what the cells keep. */
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { Client } from '../support/kernel-client.js';
+
+let kernel: Client;
+beforeAll(async () => {
+  kernel = await Client.start();
+  await kernel.run(`
+    import v8 from 'node:v8';
+    import vm from 'node:vm';
+    import { show } from 'quorumlab/dist/jupyter/display';
+    v8.setFlagsFromString('--expose-gc');
+    const gc: () => void = vm.runInNewContext('gc');
+  `);
+});
+afterAll(() => kernel.close());
+
+const kinds: readonly ((n: number) => string)[] = [
+  (n) => `let x = ${n}; const list = Array.from({ length: 1000 }, (_, i) => i + x); list.length`,
+  (n) =>
+    `import { sample, twoGenerals } from 'quorumlab'; sample(twoGenerals({ messages: 1, loss: 0.5 }), { trials: 10, seed: ${n} }).trials`,
+  (n) =>
+    `show({ [Symbol.for('Jupyter.display')]: () => ({
+       'application/vnd.plotly.v1+json': { data: [{ y: Array.from({ length: 500 }, (_, i) => i * ${n}) }] },
+       'text/plain': 'figure ${n}' }) });`,
+  (n) => `for (let i = 0; i < 200; i += 1) console.log('line', i, ${n});`,
+  (n) => `function fail(): never { throw new RangeError('cell ${n}'); } fail();`,
+  () =>
+    'setTimeout(() => console.log("late"), 1); const t = setInterval(() => clearInterval(t), 1); undefined',
+  (n) =>
+    `await new Promise<void>((go) => setTimeout(go, 1)); class Box { constructor(readonly inside = ${n}) {} } new Box()`,
+  (n) => `const wrong${n}: string = ${n};`,
+];
+
+interface Size {
+  readonly heap: number;
+  readonly resources: number;
+  readonly listeners: number;
+}
+
+/** What the kernel holds, in a cell of its own: bytes of heap in use, what keeps the process, listeners. */
+async function size(): Promise<Size> {
+  // What timers of the last cells print is out, and their cells forgotten.
+  await kernel.run('await new Promise<void>((go) => setTimeout(go, 100));');
+  const { outputs } = await kernel.run(`
+    gc();
+    JSON.stringify({
+      heap: process.memoryUsage().heapUsed,
+      resources: process.getActiveResourcesInfo().length,
+      listeners: process.eventNames().reduce((sum, name) => sum + process.listenerCount(name as string), 0),
+    })`);
+  return JSON.parse(outputs[0]?.content.data['text/plain'].slice(1, -1));
+}
+
+async function run(from: number, to: number, code: (n: number) => string): Promise<void> {
+  for (let n = from; n < to; n += 1) await kernel.run(code(n));
+}
+
+test('hundreds of cells that compute, import, draw, print, fail and set timers', async () => {
+  const code = (n: number): string => kinds[n % kinds.length]?.(n) as string;
+  await run(0, 150, code);
+  const early = await size();
+  await run(150, 300, code);
+  const late = await size();
+  expect(late.resources).toBeLessThanOrEqual(early.resources);
+  expect(late.listeners).toBe(early.listeners);
+  // Measured: 12 kB a cell (91.6 MB of heap at cell 150, 93.4 MB at cell 300). That is the source and the source
+  // maps of the last thousand cells, kept for the frames of errors, and no more of them are. A cell's output or
+  // its figure, were one kept, is 10 kB or more; a program of the compiler's is megabytes.
+  expect((late.heap - early.heap) / 150).toBeLessThan(16_000);
+});
+
+test('what is declared again takes the place of what it was, and no new one', async () => {
+  // A cell is compiled with what all cells before it declared. So only new names cost: with a thousand of
+  // them a cell takes 24 to 27 ms where it took 17 at first.
+  const again = (n: number): string =>
+    `const again = ${n}; type Again = ${n}; class Once {} function repeat(): Again { return again; }`;
+  const known = async (): Promise<string[]> =>
+    (await kernel.ask('complete_request', { code: '', cursor_pos: 0 })).reply.matches;
+  await run(0, 2, again);
+  const before = await known();
+  expect(before).toContain('repeat');
+  await run(2, 20, again);
+  expect(await known()).toEqual(before);
+});

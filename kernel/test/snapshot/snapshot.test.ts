@@ -1,0 +1,85 @@
+/** A kernel that starts from the snapshot is the same as one that starts without, and starts no other kernels. */
+import { spawn, spawnSync } from 'node:child_process';
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { hostname, tmpdir } from 'node:os';
+import { basename, join } from 'node:path';
+import { expect, test } from 'vitest';
+import { tempPathFor } from '../../src/util/temp-files.js';
+import { Client } from '../support/kernel-client.js';
+
+/** What has to do with the declarations that are in it, and with those that are not. */
+const CELLS = [
+  'const version: number = process.version;\nconst sorted: string = [3, 1].sort();',
+  "import { createServer } from 'node:http2';\nconst port: string = createServer().listen;",
+  "import { Session } from 'node:inspector';\nnew Session().post('Runtime.evaluate', { expression: 1 });",
+  'Promise.withResolvers<number>().promise.then((value) => value.length);',
+  "const wrong = { ...new Map([['a', 1]]).get('a') }.b;",
+  '[1, 2].map((x) => x + 1)',
+];
+
+async function saidBy(kernel: Client): Promise<unknown[]> {
+  const said: unknown[] = [];
+  for (const code of CELLS) {
+    const { reply, outputs } = await kernel.run(code);
+    said.push(reply.evalue ?? outputs.map(({ content }) => content.data));
+  }
+  const code = "import { readFileSync } from 'node:fs';\nreadFileSync";
+  const { reply } = await kernel.ask('inspect_request', { code, cursor_pos: code.length, detail_level: 0 });
+  return [...said, reply.data];
+}
+
+test('what a killed process left beside its place is removed, and nothing that is being written', () => {
+  const folder = mkdtempSync(join(tmpdir(), 'quorumlab-beside-'));
+  const { pid: gone } = spawnSync(process.execPath, ['--version']);
+  const names = [`${gone}@${hostname()}`, `${process.ppid}@${hostname()}`, `${gone}@elsewhere`];
+  for (const name of names) writeFileSync(join(folder, `a.${name}`), '');
+  const own = tempPathFor(join(folder, 'a'));
+  writeFileSync(own, '');
+  const left = [...names.slice(1).map((name) => `a.${name}`), basename(own)];
+  expect(readdirSync(folder).sort()).toEqual(left.sort());
+  rmSync(folder, { recursive: true });
+});
+
+test.runIf(process.platform === 'linux')(
+  'with its snapshot and without, a kernel says the same',
+  async () => {
+    const usual = await Client.start();
+    // The command that would look for a snapshot is left out.
+    const without = await Client.start({
+      start: (command, args, options) =>
+        spawn(
+          command,
+          args.map((arg) => arg.replace(/main\.js$/, 'kernel.js')),
+          options,
+        ),
+    });
+    const folder = mkdtempSync(join(tmpdir(), 'quorumlab-snapshot-'));
+    try {
+      const begunWith = ({ process }: Client) => readFileSync(`/proc/${process.pid}/cmdline`, 'utf8');
+      expect(begunWith(usual)).toContain('--snapshot-blob');
+      expect(begunWith(without)).not.toContain('--snapshot-blob');
+      const said = await saidBy(usual);
+      expect(said).toEqual(await saidBy(without));
+      expect(said.filter((text) => typeof text === 'string')).toHaveLength(5);
+
+      // Node's modules can be loaded in threads, too.
+      const thread = await usual.run(
+        `import { Worker } from 'node:worker_threads';
+        await new Promise((resolve) => new Worker("require('node:net')", { eval: true }).on('exit', resolve));`,
+      );
+      expect(thread.reply.status).toBe('ok');
+
+      // What Node was started with is handed on to children.
+      const [child, written] = [join(folder, 'child.cjs'), join(folder, 'written')];
+      writeFileSync(child, `require('node:fs').writeFileSync(${JSON.stringify(written)}, '')`);
+      await usual.run(
+        `import { fork } from 'node:child_process';
+      await new Promise((resolve) => fork(${JSON.stringify(child)}).on('exit', resolve));`,
+      );
+      expect(existsSync(written)).toBe(true);
+    } finally {
+      await Promise.all([usual.close(), without.close()]);
+      rmSync(folder, { recursive: true, force: true });
+    }
+  },
+);

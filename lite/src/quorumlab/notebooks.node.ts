@@ -1,5 +1,0 @@
-import type { SavedNotebook } from '../../../dist/notebook/notebooks.node.js';
-import { page } from '../worker/page.js';
-
-/** The page keeps the reader's notebooks. */
-export const notebooksHere = (): Promise<readonly SavedNotebook[]> => page.notebooks();

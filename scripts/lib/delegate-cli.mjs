@@ -1,0 +1,18 @@
+/** From the Node that runs the shim to the one that the set-up brought. */
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { places } from './paths.mjs';
+import { chosenNode } from './setup.mjs';
+import { foreground } from './subprocess.mjs';
+
+/**
+ * @param {string[]} args
+ * @returns {Promise<boolean>} false where this Node may do it itself, or there is no other
+ */
+export async function delegateCli(args) {
+  const node = chosenNode();
+  const program = join(places.dist, 'cli', 'main.js');
+  if (!node || node === process.execPath || !existsSync(program)) return false;
+  process.exitCode = await foreground(node, [program, ...args], { env: process.env });
+  return true;
+}

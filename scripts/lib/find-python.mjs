@@ -1,0 +1,37 @@
+/** Finding a Python that can make a virtual environment. */
+
+import { missingPythonError } from './errors.mjs';
+import { capture } from './subprocess.mjs';
+
+/** Programs to try, in order. `py` is the Windows launcher; `python` may be Python 2 on old systems. */
+const candidates = ['python3', 'python', 'py', ...[14, 13, 12, 11, 10].map((minor) => `python3.${minor}`)];
+
+// What is in a virtual environment that somebody has activated, may be ours, and about to be deleted: hence the
+// base. Debian splits ensurepip off into python3-venv: without it, `import venv` works and making one fails.
+const probe = `
+import sys
+print(getattr(sys, "_base_executable", sys.executable))
+print("%d.%d.%d" % sys.version_info[:3])
+try:
+  import venv, ensurepip
+  print("able" if sys.version_info >= (3, 10) else "old")
+except ImportError:
+  print("without venv")`;
+
+/**
+ * @param {typeof capture} [execute] for tests
+ * @returns {Promise<string>} its path
+ * @throws {import('./errors.mjs').UserError} which says what was found instead
+ */
+export async function findPython(execute = capture) {
+  const found = [];
+  for (const name of candidates) {
+    const { code, output } = await execute(name, ['-c', probe]);
+    const [path, version, state] = output.trim().split(/\r?\n/).slice(-3);
+    // Where there is none, Windows has a program of that name that opens its shop.
+    if (code !== 0 || !path || !/^\d+\.\d+\.\d+$/.test(version ?? '')) continue;
+    if (state === 'able') return path;
+    found.push(`${name} is Python ${version}${state === 'old' ? '' : ` ${state}`}`);
+  }
+  throw missingPythonError(found);
+}

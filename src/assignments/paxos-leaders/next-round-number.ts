@@ -1,0 +1,71 @@
+import { wholeFinding } from '../shared/check-integer-formula.js';
+import { type Feedback, feedback } from '../shared/feedback.js';
+
+/**
+ * 7b.2: the next round that a node may begin, where node 0 of three has the rounds 1, 4, 7, …, node 1 has 2, 5, 8, … and so on. Right
+ * is the node's first round after `newest`.
+ */
+export function nextRound(answer: (node: number, nodes: number, newest: number) => number): Feedback {
+  return feedback('7b.2', 3, () =>
+    wholeFinding(answer, {
+      call: 'nextRound(node, nodes, newest)',
+      counts: 'the number of a round',
+      points: [1, 2, 3, 5].flatMap((nodes) =>
+        Array.from({ length: nodes }, (_, node) => node).flatMap((node) =>
+          [0, 1, 2, 3, 4, 5, 6, 7, 11, 30].map((newest) => [node, nodes, newest]),
+        ),
+      ),
+      isPossible: (node = 0, nodes = 1) => node < nodes,
+      exact: first,
+      mistakes: [
+        {
+          formula: (_, _nodes, newest = 0) => newest + 1,
+          message: 'That round may belong to another node. Then two leaders would use the same round.',
+        },
+        {
+          formula: (_, nodes = 1, newest = 0) => newest + nodes,
+          message:
+            'That is right only if the newest round was its own. After a round of another node it gets a round of that node.',
+        },
+        {
+          formula: (node = 0, nodes = 1, newest = 0) => node + 1 + nodes * newest,
+          message:
+            'The round belongs to the node, but it leaves out many rounds: take the first one after newest.',
+        },
+        {
+          formula: (node = 0, nodes = 1, newest = 0) => first(node, nodes, newest - 1),
+          message: 'The round must be newer than the newest: that one has begun already.',
+        },
+        {
+          formula: (node = 0, nodes = 1, newest = 0) => first(node, nodes, newest + 1) - 1,
+          message: 'Nearly: node 0 begins with round 1, not with round 0.',
+        },
+        {
+          formula: (node = 0, nodes = 1, newest = 0) => node + 1 + nodes * Math.ceil(newest / nodes),
+          message:
+            'It is a round of the node, and new. But sometimes the node has an earlier one that is new, too.',
+        },
+        {
+          formula: (node = 0, nodes = 1, newest = 0) => node + 1 + nodes * Math.floor(newest / nodes),
+          message: 'It is a round of the node, but not always newer than the newest.',
+        },
+      ],
+      right:
+        'No two nodes ever share a round, and a node always has a newer one. One way to write it: begin with node + 1, and add nodes ' +
+        'until the round is newer than newest.',
+      story: ([node = 0, nodes = 1, newest = 0], given) => {
+        const rounds = `Node ${node} of ${nodes} has the rounds ${[1, 1 + nodes, 1 + 2 * nodes].map((one) => one + node).join(', ')} and so on.`;
+        if (given <= newest) return `${rounds} The next one must be newer than round ${newest}.`;
+        return (given - node - 1) % nodes === 0 && given > 0
+          ? `${rounds} Round ${first(node, nodes, newest)} is newer than round ${newest}, too, and comes first.`
+          : `${rounds} Round ${given} belongs to another node.`;
+      },
+    }),
+  );
+}
+
+function first(node: number, nodes: number, newest: number): number {
+  let round = node + 1;
+  while (round <= newest) round += nodes;
+  return round;
+}

@@ -1,0 +1,90 @@
+import type { Run } from '../../engines/simulate/run.js';
+import type { Move } from '../../engines/state-space/moves.js';
+import { replay } from '../../engines/state-space/replay.js';
+import { referencePaxos } from '../../experiments/paxos/reference-paxos.js';
+import type { Value } from '../../model/value.js';
+import {
+  Accept,
+  type Accepted,
+  Begin,
+  Collect,
+  Last,
+  type PaxosMessage,
+} from '../../protocols/paxos/paxos.js';
+
+/** The acceptors, after four leaders. */
+const [A, B, C] = [4, 5, 6] as const;
+
+const deliver = (from: number, to: number, message: PaxosMessage): Move => ({
+  ...{ move: 'deliver', from, to },
+  message: message as unknown as Value,
+});
+
+/** A round as far as some acceptors have accepted its value. `told`: what each acceptor answers that is asked. */
+function round(
+  number: number,
+  value: number,
+  told: readonly (readonly [acceptor: number, accepted: Accepted | null])[],
+  accepting: readonly number[],
+): readonly Move[] {
+  const leader = number - 1;
+  return [
+    { move: 'start', node: leader },
+    ...told.flatMap(([acceptor, accepted]) => [
+      deliver(leader, acceptor, Collect(number)),
+      deliver(acceptor, leader, Last(number, accepted)),
+    ]),
+    ...accepting.map((acceptor) => deliver(leader, acceptor, Begin(number, value))),
+  ];
+}
+
+/**
+ * A run of Paxos in which two of three acceptors accept the value 1, in different rounds, and 2 is decided: a majority for a value
+ * must be of one round.
+ */
+export function sameValueTwice(): { readonly run: Run; readonly names: readonly string[] } {
+  const [one, two] = [1, 2].map((number) => ({ round: number, value: number })) as [Accepted, Accepted];
+  const moves = [
+    ...round(
+      1,
+      1,
+      [
+        [A, null],
+        [B, null],
+      ],
+      [A],
+    ),
+    ...round(
+      2,
+      2,
+      [
+        [B, null],
+        [C, null],
+      ],
+      [C],
+    ),
+    ...round(
+      3,
+      1,
+      [
+        [A, one],
+        [B, null],
+      ],
+      [B],
+    ),
+    ...round(
+      4,
+      2,
+      [
+        [A, one],
+        [C, two],
+      ],
+      [A, C],
+    ),
+    ...[A, C].map((acceptor) => deliver(acceptor, 3, Accept(4, 2))),
+  ];
+  return {
+    run: replay(referencePaxos({ leaders: 4, acceptors: 3 }), moves),
+    names: ['leader 1', 'leader 2', 'leader 3', 'leader 4', 'acceptor A', 'acceptor B', 'acceptor C'],
+  };
+}

@@ -1,0 +1,186 @@
+import { formatValue } from '../../util/argument-checks.js';
+import { answered, type Feedback, type Finding, feedback, notAFunction } from '../shared/feedback.js';
+import { sameValueTwice } from './cross-round-counterexample.js';
+
+/** An Accept as somebody hears it who wants to know the result: which acceptor sent it, in which round, for which value. */
+export interface HeardAccept {
+  readonly acceptor: string;
+  readonly round: number;
+  readonly value: string;
+}
+
+type Rule = (accepts: readonly HeardAccept[], nodes: number) => string | null;
+
+/**
+ * 7.2: which value is decided, from all Accepts that were sent so far. Right is the value that more than half of the acceptors
+ * have accepted in one and the same round; null where there is none.
+ */
+export function decidedValue(answer: Rule): Feedback {
+  return feedback('7.2', 4, () => {
+    const shape = notAFunction(answer, 'decidedValue(accepts, nodes)');
+    if (shape !== null) return shape;
+    const given = CASES.map(({ accepts, nodes }): unknown => answer(structuredClone(accepts), nodes));
+    const shapeless = given.findIndex((value) => typeof value !== 'string' && value !== null);
+    if (shapeless >= 0) {
+      // A promise's failure is not the news: unhandled, it would end the process.
+      Promise.resolve(given[shapeless]).catch(() => {});
+      return {
+        verdict: 'wrong shape',
+        message: `${told(shapeless)} your function must return a value, a text, or null, but it returns ${answered(given[shapeless])}.`,
+      };
+    }
+    const saysAs = (rule: Rule) => CASES.every(({ accepts, nodes }, i) => given[i] === rule(accepts, nodes));
+    if (saysAs(inOneRound)) return { verdict: 'right', message: RIGHT };
+    const mistake = MISTAKES.find(({ rule }) => saysAs(rule));
+    if (mistake !== undefined)
+      return { verdict: 'known mistake', message: mistake.message, ...mistake.shows?.() };
+    const off = CASES.findIndex(({ accepts, nodes }, i) => given[i] !== inOneRound(accepts, nodes));
+    const { accepts, nodes } = CASES[off] as Case;
+    const wanted = inOneRound(accepts, nodes);
+    const why =
+      wanted === null
+        ? 'In no round have more than half of the acceptors accepted a value.'
+        : 'In one round more than half of the acceptors have accepted it.';
+    return {
+      verdict: 'wrong',
+      message: `${told(off)} your function returns ${formatValue(given[off])}, and should return ${formatValue(wanted)}. ${why}`,
+    };
+  });
+}
+
+const RIGHT =
+  'A value is decided when more than half of the acceptors have accepted it in the same round. One way to write it: take the ' +
+  'acceptors of each round into a Set, and look for a Set with more than nodes / 2 members.';
+
+interface Case {
+  readonly accepts: readonly HeardAccept[];
+  readonly nodes: number;
+}
+
+/** Such as 'A1 tea, B1 tea': acceptor, round and value. */
+const heard = (text: string, nodes: number): Case => ({
+  nodes,
+  accepts: text
+    .split(', ')
+    .filter((one) => one !== '')
+    .map((one) => ({
+      acceptor: one.slice(0, 1),
+      round: Number.parseInt(one.slice(1), 10),
+      value: one.slice(one.indexOf(' ') + 1),
+    })),
+});
+
+/** Each can happen in Paxos; messages may arrive twice, and in any order. */
+const CASES: readonly Case[] = [
+  heard('', 3),
+  heard('A1 tea', 3),
+  heard('A1 tea, B1 tea', 3),
+  heard('A1 tea, A1 tea', 3),
+  heard('A1 tea, B1 tea', 4),
+  heard('A1 tea, C1 tea, D1 tea', 4),
+  heard('A1 tea, C2 coffee', 3),
+  heard('A1 tea, B2 coffee, C2 coffee', 3),
+  heard('B2 coffee, A1 tea, C2 coffee', 3),
+  heard('C2 coffee, B2 coffee, A1 tea', 3),
+  heard('A1 tea, C2 coffee, B3 tea', 3),
+  heard('A1 tea, B1 tea, A2 tea', 3),
+  heard('A1 tea, B1 tea, C2 tea', 3),
+  heard('A1 tea, B1 tea, C2 tea, A2 tea, B2 tea', 3),
+  heard('A1 tea, B1 tea, D2 coffee, C3 tea', 5),
+  heard('A1 tea, B1 tea, C12 coffee, D12 coffee, E12 coffee', 5),
+  heard('A1 tea', 1),
+];
+
+const told = (at: number): string => {
+  const { accepts, nodes } = CASES[at] as Case;
+  const list = accepts.map(({ acceptor, round, value }) => `${acceptor} accepts ${value} in round ${round}`);
+  return `With ${nodes} ${nodes === 1 ? 'acceptor' : 'acceptors'}, and ${list.length === 0 ? 'no Accept yet' : list.join(', ')}:`;
+};
+
+/** The first value whose Accepts of one group, such as a round, come from enough acceptors. */
+const grouped =
+  (
+    groupOf: (accept: HeardAccept) => unknown,
+    enough: (acceptors: number, nodes: number) => boolean = (acceptors, nodes) => acceptors > nodes / 2,
+    voices: (accepts: readonly HeardAccept[]) => number = (accepts) =>
+      new Set(accepts.map(({ acceptor }) => acceptor)).size,
+  ): Rule =>
+  (accepts, nodes) =>
+    accepts.find((one) => enough(voices(accepts.filter((other) => groupOf(other) === groupOf(one))), nodes))
+      ?.value ?? null;
+
+const byRound = ({ round }: HeardAccept) => round;
+const inOneRound = grouped(byRound);
+
+/** The newest Accept of each acceptor. */
+const newestOfEach = (accepts: readonly HeardAccept[]): readonly HeardAccept[] =>
+  accepts.filter((one) =>
+    accepts.every((other) => other.acceptor !== one.acceptor || other.round <= one.round),
+  );
+
+const newest = (accepts: readonly HeardAccept[]): HeardAccept | undefined =>
+  accepts.reduce<HeardAccept | undefined>(
+    (best, one) => (best === undefined || one.round > best.round ? one : best),
+    undefined,
+  );
+
+const SAME_VALUE =
+  'It counts the acceptors of a value in different rounds together. That is not enough: a later round may still decide another ' +
+  'value. In this run A accepts 1 in round 1, and B accepts 1 in round 3. C accepts 2 in round 2. Then leader 4 hears from A and ' +
+  'C, takes the newest value, and decides 2.';
+
+const MISTAKES: readonly {
+  readonly rule: Rule;
+  readonly message: string;
+  readonly shows?: () => Pick<Finding, 'run' | 'names'>;
+}[] = [
+  { rule: grouped(({ value }) => value), message: SAME_VALUE, shows: sameValueTwice },
+  {
+    rule: (accepts, nodes) => grouped(({ value }) => value)(newestOfEach(accepts), nodes),
+    message: SAME_VALUE,
+    shows: sameValueTwice,
+  },
+  {
+    rule: grouped(byRound, undefined, (accepts) => accepts.length),
+    message: 'It counts messages. A message may arrive twice: count each acceptor once.',
+  },
+  {
+    rule: grouped(
+      ({ value }) => value,
+      undefined,
+      (accepts) => accepts.length,
+    ),
+    message:
+      'It counts the messages with a value. They may come from different rounds, and a message may arrive twice: count the acceptors of one round.',
+  },
+  {
+    rule: grouped(byRound, (acceptors, nodes) => acceptors >= nodes / 2),
+    message: 'Half of the acceptors are not enough. The other half may accept another value.',
+  },
+  {
+    rule: grouped(byRound, (acceptors, nodes) => acceptors === nodes),
+    message: 'It waits for all acceptors. One that has stopped never answers, and more than half are enough.',
+  },
+  {
+    rule: (accepts, nodes) => inOneRound(newestOfEach(accepts), nodes),
+    message:
+      'It looks only at the newest Accept of each acceptor. A value stays decided when an acceptor accepts it again in a later round.',
+  },
+  {
+    rule: (accepts, nodes) =>
+      inOneRound(
+        accepts.filter(({ round }) => round === newest(accepts)?.round),
+        nodes,
+      ),
+    message:
+      'It looks only at the newest round. That round may not be finished, while an older one has decided the value already.',
+  },
+  {
+    rule: (accepts) => newest(accepts)?.value ?? null,
+    message: 'That is the newest value that anybody has accepted. A single acceptor decides nothing.',
+  },
+  {
+    rule: (accepts) => accepts[0]?.value ?? null,
+    message: 'That is the first value that anybody has accepted. A single acceptor decides nothing.',
+  },
+];

@@ -1,0 +1,72 @@
+import { type AskedChance, chanceFinding } from '../shared/check-probability-formula.js';
+import { type Feedback, feedback } from '../shared/feedback.js';
+
+/**
+ * 1.1: the chance that a snapshot finishes, where each of `nodes` nodes has a channel to every other and a marker is
+ * lost with probability `loss`. Right is q^(n(n − 1)).
+ */
+export function allRecorded(answer: (nodes: number, loss: number) => number): Feedback {
+  return feedback('1.1', 2, () =>
+    chanceFinding(answer, {
+      call: 'allRecorded(nodes, loss)',
+      points: [2, 3, 4, 5, 7, 12, 40].flatMap((nodes) =>
+        [0, 0.01, 0.1, 0.377, 0.5, 1].map((loss) => [nodes, loss]),
+      ),
+      // Each node sends a marker to each other one, once.
+      exact: (nodes, loss) => (1 - loss) ** (nodes * (nodes - 1)),
+      mistakes: MISTAKES,
+      right: 'There are n (n − 1) channels, with one marker in each. All markers must arrive.',
+      hint: 'Count the channels first. How many markers go through each channel? Which of them may be lost?',
+    }),
+  );
+}
+
+const MISTAKES: AskedChance['mistakes'] = [
+  {
+    formula: (nodes, loss) => (1 - loss) ** (nodes - 1),
+    message: "That counts only the initiator's markers. All other nodes send markers, too.",
+  },
+  {
+    formula: (nodes, loss) => (1 - loss) ** nodes,
+    message: 'That is one marker for each node. But a node sends one marker into each of its channels.',
+  },
+  {
+    formula: (nodes, loss) => (1 - loss) ** ((nodes * (nodes - 1)) / 2),
+    message:
+      'That counts each pair of nodes once. A channel goes in one direction, so a pair has two channels and two markers.',
+  },
+  {
+    formula: (nodes, loss) => (1 - loss) ** (nodes * nodes),
+    message: 'That also counts a channel from each node to itself. There are only n (n − 1) channels.',
+  },
+  {
+    formula: (nodes, loss) => (1 - loss) ** (2 * (nodes - 1)),
+    message:
+      "That counts the initiator's markers and the answers to them. The other nodes send markers to each other, too.",
+  },
+  {
+    formula: (nodes, loss) => 1 - loss ** (nodes * (nodes - 1)),
+    message: 'That is the chance that at least one marker arrives. But all of them must arrive.',
+  },
+  {
+    formula: (nodes, loss) => 1 - (1 - loss) ** (nodes * (nodes - 1)),
+    message: 'That is the chance that at least one marker is lost. You need the opposite.',
+  },
+  {
+    formula: (nodes, loss) => loss ** (nodes * (nodes - 1)),
+    message: 'That is the chance that every marker is lost.',
+  },
+  ...[(share: number) => share, (share: number) => Math.max(0, share)].map((kept) => ({
+    formula: (nodes: number, loss: number) => kept(1 - loss * nodes * (nodes - 1)),
+    message:
+      'You cannot add up the chances of losing one marker each, because two markers can be lost in one run. Multiply the chances that they arrive.',
+  })),
+  {
+    formula: (_, loss) => 1 - loss,
+    message: 'That is right for one marker, but it is the same for any number of markers.',
+  },
+  {
+    formula: (nodes, loss) => 100 * (1 - loss) ** (nodes * (nodes - 1)),
+    message: 'That is right in per cent. But a probability is a number from 0 to 1.',
+  },
+];

@@ -1,0 +1,114 @@
+import { answered, type Feedback, feedback, notAFunction } from '../shared/feedback.js';
+
+/** On which side of a cut something happened. */
+export type CutSide = 'before' | 'after';
+
+/** What a message is to a cut: in its way, part of a channel's state, or neither. */
+export type CutRole = 'orphan' | 'in channel' | 'neither';
+
+/** 1.3: what a message is to a cut, by where it was sent and received. Asked about all four cases. */
+export function cutRole(answer: (sent: CutSide, received: CutSide) => CutRole): Feedback {
+  return feedback('1.3', 3, () => {
+    const shape = notAFunction(answer, "roleOf('before', 'after')");
+    if (shape !== null) return shape;
+    const given = CASES.map(({ sent, received }): unknown => {
+      const role: unknown = answer(sent, received);
+      // A promise's failure is not the news: unhandled, it would end the process.
+      if (typeof role !== 'string') Promise.resolve(role).catch(() => {});
+      return role;
+    });
+    const shapeless = given.findIndex((role) => !ROLES.includes(role as CutRole));
+    if (shapeless >= 0) {
+      return {
+        verdict: 'wrong shape',
+        message: `${called(shapeless)} must be ${ROLES.map((role) => `'${role}'`).join(', ')}, one of them, but is ${answered(given[shapeless])}.`,
+      };
+    }
+    const off = CASES.findIndex(({ role }, i) => role !== given[i]);
+    if (off < 0) {
+      return {
+        verdict: 'right',
+        message:
+          'A message that was sent before the cut and received after it is in the channel. A message that was received before the cut but sent after it makes the cut inconsistent.',
+      };
+    }
+    const mistake = MISTAKES.find(({ roles }) => roles.every((role, i) => role === given[i]));
+    if (mistake !== undefined) return { verdict: 'known mistake', message: mistake.message };
+    const { sent, received, why } = CASES[off] as (typeof CASES)[number];
+    return {
+      verdict: 'wrong',
+      message: `A message sent ${sent} the cut and received ${received} it: you say '${given[off]}'. ${why}`,
+    };
+  });
+}
+
+const ROLES: readonly CutRole[] = ['orphan', 'in channel', 'neither'];
+
+const CASES: readonly {
+  readonly sent: CutSide;
+  readonly received: CutSide;
+  readonly role: CutRole;
+  /** What to think of. */
+  readonly why: string;
+}[] = [
+  {
+    sent: 'before',
+    received: 'before',
+    role: 'neither',
+    why: 'It is already in the recorded state of its receiver.',
+  },
+  {
+    sent: 'before',
+    received: 'after',
+    role: 'in channel',
+    why: 'At the cut it is sent, but not yet received. Where is it then?',
+  },
+  {
+    sent: 'after',
+    received: 'before',
+    role: 'orphan',
+    why: 'Can a node receive a message that is not yet sent?',
+  },
+  {
+    sent: 'after',
+    received: 'after',
+    role: 'neither',
+    why: 'At the cut this message does not exist yet.',
+  },
+];
+
+const called = (i: number): string => `roleOf('${CASES[i]?.sent}', '${CASES[i]?.received}')`;
+
+/** Answers to the four cases, in their order, that are wrong as many first ones are. */
+const MISTAKES: readonly { readonly roles: readonly CutRole[]; readonly message: string }[] = [
+  {
+    roles: ['neither', 'orphan', 'in channel', 'neither'],
+    message:
+      'You have exchanged the two cases. A message that is sent and not yet received is in the channel. A message that is received but not yet sent is impossible.',
+  },
+  {
+    roles: ['neither', 'orphan', 'orphan', 'neither'],
+    message:
+      'A message that is sent before the cut and received after it is allowed: it is in the channel. Only a message that is received before the cut and sent after it is an orphan.',
+  },
+  {
+    roles: ['neither', 'in channel', 'in channel', 'neither'],
+    message:
+      'Both messages cross the cut, but in different directions. A message that is received before the cut and sent after it cannot be in a channel.',
+  },
+  {
+    roles: ['in channel', 'in channel', 'orphan', 'neither'],
+    message:
+      'A message that is received before the cut is already in the recorded state of its receiver. If it is also in the channel, it is counted twice.',
+  },
+  {
+    roles: ['neither', 'in channel', 'orphan', 'in channel'],
+    message:
+      'A message that is sent after the cut does not exist at the cut. So it is in no state and in no channel.',
+  },
+  {
+    roles: ['neither', 'in channel', 'neither', 'neither'],
+    message:
+      'One case makes the cut inconsistent: received before it, but sent after it. Then the money is in two accounts, in the sender’s and in the receiver’s.',
+  },
+];

@@ -1,0 +1,62 @@
+import { type AskedChance, chanceFinding } from '../shared/check-probability-formula.js';
+import { type Feedback, feedback } from '../shared/feedback.js';
+
+/** 4.1: the chance that both attack with `messages` messages at a loss rate of `loss`. Right is q^m. */
+export function bothAttack(answer: (messages: number, loss: number) => number): Feedback {
+  return feedback('4.1', 2, () =>
+    chanceFinding(answer, {
+      call: 'bothAttack(messages, loss)',
+      points: [1, 2, 3, 4, 5, 7, 8, 13].flatMap((messages) =>
+        [0, 0.1, 0.2, 0.377, 0.5, 0.9, 1].map((loss) => [messages, loss]),
+      ),
+      exact: (messages, loss) => (1 - loss) ** messages,
+      mistakes: MISTAKES,
+      right: 'All messages must arrive. They are lost independently, so the probabilities multiply.',
+      hint: 'Begin with one message, and then take two. What must happen to each of them?',
+    }),
+  );
+}
+
+const MISTAKES: AskedChance['mistakes'] = [
+  {
+    formula: (messages, loss) => 1 - loss ** messages,
+    message: 'That is the chance that at least one message arrives. But the generals wait for all of them.',
+  },
+  {
+    formula: (messages, loss) => loss ** messages,
+    message: 'That is the chance that every message is lost.',
+  },
+  {
+    formula: (messages, loss) => 1 - (1 - loss) ** messages,
+    message: 'That is the chance that at least one message is lost. You need the opposite.',
+  },
+  {
+    formula: (messages, loss) => loss * (1 - loss) ** (messages - 1),
+    message: 'That is the chance that only the last message is lost. Then one general attacks alone.',
+  },
+  ...[(share: number) => share, (share: number) => Math.max(0, share)].map((kept) => ({
+    formula: (messages: number, loss: number) => kept(1 - loss * messages),
+    message:
+      'You cannot add up the chances of losing one message each, because two messages can be lost in one run. Multiply the chances that they arrive.',
+  })),
+  {
+    formula: (messages, loss) => (1 - loss) ** (messages - 1),
+    message: 'That is the chance that all messages but the last arrive. The last one must arrive, too.',
+  },
+  {
+    formula: (messages, loss) => (1 - loss) ** (messages + 1),
+    message: 'That is one message too many. The proposal is message 1.',
+  },
+  {
+    formula: (_, loss) => 1 - loss,
+    message: 'That is right for one message, but it is the same for any number of messages.',
+  },
+  {
+    formula: (messages, loss) => messages * (1 - loss),
+    message: 'That is how many messages arrive on average. All must arrive, so multiply the chances.',
+  },
+  {
+    formula: (messages, loss) => 100 * (1 - loss) ** messages,
+    message: 'That is right in per cent. But a probability is a number from 0 to 1.',
+  },
+];

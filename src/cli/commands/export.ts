@@ -1,0 +1,189 @@
+import { existsSync, statSync } from 'node:fs';
+import { basename, extname, join } from 'node:path';
+import { stderr, stdout } from 'node:process';
+import type { Command } from 'commander';
+import type { Figure } from '../../figures/core/figure.js';
+import { figureFromPlotly } from '../../figures/core/from-plotly.js';
+import { parseSaveOptions, type SaveOptions, takesSize } from '../../figures/saving/save-options.js';
+import { ArgumentError } from '../../util/errors.js';
+import { executeNotebook, type Notebook, readNotebook } from '../notebook-runner.js';
+import { plotSweepFile } from '../plot-sweep-file.js';
+import { createProgressLine } from '../progress-line.js';
+
+const PLOTLY = 'application/vnd.plotly.v1+json';
+
+export function addExport(program: Command): void {
+  program
+    .command('export')
+    .description(
+      'execute a notebook and save every figure it shows, or plot a saved sweep; the file itself stays as it is',
+    )
+    .argument('<notebook or sweep>', 'an .ipynb file, or a .csv, .json or .parquet file written by sweep')
+    .option('--to <folder>', 'where to', 'out')
+    .option(
+      '--formats <list>',
+      'svg, png, pdf, html, json (the plotly specification), csv (the numbers)',
+      'svg',
+    )
+    .option('--width <length>', 'of each picture: 12cm, 85mm, 3.5in, or a number of pixels')
+    .option('--height <length>', 'of each picture, like --width')
+    .option('--dpi <number>', 'the resolution of png files (default: 574)')
+    .option('--no-execute', 'take the outputs that the notebook holds')
+    .option(
+      '--x <parameter>',
+      "a sweep's x axis (default: loss, crash, or the last numeric parameter that varies)",
+    )
+    .addHelpText(
+      'after',
+      `
+Each file is named after its figure: two-generals-loss.svg. A second figure of that name is two-generals-loss-2.
+A sweep gives a figure for each outcome and each measure.
+
+Examples:
+  quorumlab export paxos-round.csv --formats png --width 12cm --dpi 300
+  quorumlab export notebooks/04-two-generals.ipynb --to out --formats svg,pdf`,
+    )
+    .action(exportCommand);
+}
+
+interface ExportFlags {
+  readonly to: string;
+  readonly formats: string;
+  readonly execute: boolean;
+  readonly x?: string;
+  readonly width?: string;
+  readonly height?: string;
+  readonly dpi?: string;
+}
+
+async function exportCommand(path: string, flags: ExportFlags): Promise<void> {
+  const { to, formats, execute, x, width, height } = flags;
+  // Loaded here, since no other command needs the libraries it brings.
+  const { endings } = await import('../../figures/saving/save.node.js');
+  const known = endings.map((ending) => ending.slice(1));
+  const wanted = [...new Set(formats.split(',').map((format) => format.trim().toLowerCase()))];
+  const unknown = wanted.find((format) => !known.includes(format));
+  if (unknown !== undefined) {
+    throw new ArgumentError(
+      `--formats takes ${known.join(', ')}, separated by commas, but not '${unknown}'.`,
+    );
+  }
+
+  const options = assignOptions(wanted, flags);
+  if (isSweepFile(path)) return saveFigures(plotSweepFile(path, x), to, options);
+  if (x !== undefined)
+    throw new ArgumentError(`--x applies to a sweep file, but '${path}' is not one. Remove the flag.`);
+  const committed = readNotebook(path);
+  // The kernel inherits this, and lays each chart out for the size.
+  process.env.QUORUMLAB_EXPORT_SIZE = (width ?? height) ? JSON.stringify({ width, height }) : '';
+  const line = createProgressLine();
+  const { notebook, failed } = execute
+    ? await executeNotebook(path, (cell, of) => line.draw(`${path}: cell ${cell} of ${of}`)).finally(
+        line.clear,
+      )
+    : { notebook: committed, failed: null };
+  const plots = plotsOf(notebook, basename(path, extname(path)));
+  if (plots.length === 0 && failed === null) {
+    stderr.write(
+      `${path} shows no figure${execute ? '' : ' in the outputs it holds'}: nothing was written.\n`,
+    );
+    return;
+  }
+  await saveFigures(
+    plots.map((plot) => figureFromPlotly(plot)),
+    to,
+    options,
+  );
+  // What was shown before a cell failed is written all the same.
+  if (failed !== null) throw failed;
+}
+
+/** Gives each format the options that apply to it, and refuses a flag that applies to none. */
+function assignOptions(
+  formats: readonly string[],
+  { width, height, dpi }: ExportFlags,
+): Map<string, SaveOptions> {
+  const size = { ...(width === undefined ? {} : { width }), ...(height === undefined ? {} : { height }) };
+  if (dpi !== undefined && Number.isNaN(Number(dpi))) {
+    throw new ArgumentError(`--dpi takes a number, such as 300, but not '${dpi}'.`);
+  }
+  const resolution = dpi === undefined ? {} : { dpi: Number(dpi) };
+  const { unit } = parseSaveOptions({ ...size, ...resolution });
+  const sized = formats.filter((format) => takesSize(`.${format}`, unit));
+  if (dpi !== undefined && !formats.includes('png')) {
+    throw new ArgumentError('--dpi applies only to png. Add png to --formats, or remove --dpi.');
+  }
+  if ((width ?? height) && sized.length === 0) {
+    throw new ArgumentError(
+      '--width and --height apply to pictures. Add svg, png, pdf or html to --formats.',
+    );
+  }
+  return new Map(
+    formats.map((format) => [
+      format,
+      { ...(sized.includes(format) && size), ...(format === 'png' && resolution) },
+    ]),
+  );
+}
+
+/** Both kinds of file may have any extension: a file that is not a notebook is taken for a sweep. */
+function isSweepFile(path: string): boolean {
+  if (/\.ipynb$/i.test(path)) return false;
+  if (/\.(csv|parquet)$/i.test(path)) return true;
+  try {
+    readNotebook(path);
+    return false;
+  } catch {
+    return existsSync(path) && statSync(path).isFile();
+  }
+}
+
+async function saveFigures(
+  figures: readonly Figure[],
+  to: string,
+  formats: ReadonlyMap<string, SaveOptions>,
+): Promise<void> {
+  const { saveFigure } = await import('../../figures/saving/save.node.js');
+  const taken = new Set<string>();
+  for (const figure of figures) {
+    const name = freeName(figure.name, taken);
+    for (const [format, options] of formats) {
+      const file = join(to, `${name}.${format}`);
+      if (format === 'csv' && figure.rows.length === 0) {
+        stderr.write(`${name} has no numbers, so there is no ${file}.\n`);
+      } else {
+        stdout.write(`${await saveFigure(figure, file, options)}\n`);
+      }
+    }
+  }
+}
+
+interface Plot {
+  readonly data: unknown;
+  readonly layout: { readonly meta?: object };
+}
+
+/** The plots a notebook shows, in order. One that was not made from a figure is named after the notebook. */
+function plotsOf(notebook: Notebook, stem: string): Plot[] {
+  const plots = notebook.cells
+    .flatMap((cell) => cell.outputs ?? [])
+    .flatMap((output) => (output.data?.[PLOTLY] as Plot | undefined) ?? []);
+  const name =
+    stem
+      .toLowerCase()
+      .replace(/[^a-z0-9]+/g, '-')
+      .replace(/^-|-$/g, '') || 'notebook';
+  const words = { name: `${name}-figure`, alt: '', caption: '', rows: [] };
+  return plots.map((plot) => ({
+    data: plot.data,
+    layout: { ...plot.layout, meta: { ...words, ...plot.layout?.meta } },
+  }));
+}
+
+/** A name no file has had yet: the name itself, or with -2, -3 and so on after it. */
+function freeName(name: string, taken: Set<string>): string {
+  let free = name;
+  for (let i = 2; taken.has(free); i++) free = `${name}-${i}`;
+  taken.add(free);
+  return free;
+}

@@ -1,0 +1,151 @@
+import { existsSync, statSync } from 'node:fs';
+import { readFile, realpath, stat } from 'node:fs/promises';
+import { basename, dirname, extname, isAbsolute, join, relative, resolve, sep } from 'node:path';
+import { stderr, stdout } from 'node:process';
+import type { Command } from 'commander';
+import { figureFromPlotly } from '../../figures/core/from-plotly.js';
+import { ensureWritable, writeFileAtomically } from '../../util/atomic-write.node.js';
+import { ArgumentError } from '../../util/errors.js';
+import { loadOptional } from '../../util/optional-dependency.node.js';
+import { CommandError } from '../command-error.js';
+import { executeNotebook, type Notebook, readNotebook } from '../notebook-runner.js';
+import { readVersion } from '../package-info.js';
+import { createProgressLine } from '../progress-line.js';
+
+export function addReport(program: Command): void {
+  program
+    .command('report')
+    .description('turn a notebook into a PDF, Word or HTML report; the notebook is not changed')
+    .argument('<notebook>', 'an .ipynb file')
+    .option('--out <file>', 'a .pdf, .docx or .html file (default: a PDF beside the notebook)')
+    .option('--execute', 'run the notebook first instead of using its stored outputs')
+    .option('--no-code', 'hide the source of code cells')
+    .option('--answers', 'keep only the assignments and the cells you added or changed')
+    .option('--handout <notebook>', "for --answers: the original, if it is not one of the workbook's")
+    .option('--title <text>', "default: the notebook's metadata or first heading")
+    .option('--author <text>', "default: the notebook's metadata")
+    .option('--date <text>', "default: the notebook's metadata, or today")
+    .option('--paper <size>', 'a4 or letter', (size) => size.toLowerCase(), 'a4')
+    .option('--resource-path <folder>', "the base of relative image paths (default: the notebook's folder)")
+    .addHelpText(
+      'after',
+      `
+Examples:
+  quorumlab report notebooks/04-two-generals.ipynb --out report.pdf
+  quorumlab report notebooks/04-two-generals.ipynb --answers --author Ada --out answers.docx`,
+    )
+    .action(reportCommand);
+}
+
+interface ReportFlags {
+  readonly out?: string;
+  readonly execute?: boolean;
+  readonly code: boolean;
+  readonly answers?: boolean;
+  readonly handout?: string;
+  readonly title?: string;
+  readonly author?: string;
+  readonly date?: string;
+  readonly paper: string;
+  readonly resourcePath?: string;
+}
+
+/** The part of `quorumlab-export/report` used here. The library builds without that package. */
+interface Reporter {
+  createReport(
+    notebook: Notebook,
+    options: object,
+  ): Promise<{ content: string | Uint8Array; warnings: string[] }>;
+}
+
+const MAX_IMAGE_BYTES = 50e6;
+
+async function reportCommand(path: string, flags: ReportFlags): Promise<void> {
+  const name = basename(path, extname(path));
+  const {
+    out = join(dirname(path), `${name}.pdf`),
+    resourcePath = dirname(path),
+    execute,
+    ...options
+  } = flags;
+  const format = extname(out).slice(1).toLowerCase();
+  if (!['pdf', 'docx', 'html'].includes(format))
+    throw new ArgumentError(`--out must end in .pdf, .docx or .html, but is '${out}'.`);
+  if (resolve(out) === resolve(path))
+    throw new ArgumentError(`The report would overwrite '${path}'. Name another file with --out.`);
+  if (!['a4', 'letter'].includes(flags.paper))
+    throw new ArgumentError(`--paper must be a4 or letter, but is '${flags.paper}'.`);
+  if (flags.handout !== undefined && !flags.answers)
+    throw new ArgumentError('--handout applies only to --answers. Add that flag.');
+  const stored = readNotebook(path);
+  const handout = flags.handout === undefined ? undefined : readNotebook(flags.handout);
+  if (!existsSync(resourcePath) || !statSync(resourcePath).isDirectory()) {
+    throw new ArgumentError(`--resource-path must be a folder, but '${resourcePath}' is not one.`);
+  }
+  const reporter = await loadOptional<Reporter>('quorumlab-export/report');
+  if (!reporter) {
+    throw new ArgumentError(
+      `'${out}' was not written: reports need the package quorumlab-export, installed with npm install /path/to/clone/export.`,
+    );
+  }
+  await ensureWritable(out);
+
+  const notebook = execute ? await runNotebook(path) : stored;
+  await drawMissingPictures(notebook);
+  const { content, warnings } = await reporter.createReport(notebook, {
+    ...options,
+    name,
+    format,
+    handout,
+    version: readVersion(),
+    readImage: (image: string) => readImage(resourcePath, image),
+  });
+  await writeFileAtomically(out, content);
+  for (const warning of warnings) stderr.write(`warning: ${warning}\n`);
+  stdout.write(`${out}\n`);
+}
+
+async function runNotebook(path: string): Promise<Notebook> {
+  const line = createProgressLine();
+  const { notebook, failed } = await executeNotebook(path, (cell, of) =>
+    line.draw(`${path}: cell ${cell} of ${of}`),
+  ).finally(line.clear);
+  if (failed)
+    throw new CommandError(
+      `${failed.message} (No report was written. Fix the cell, or leave out --execute.)`,
+    );
+  return notebook;
+}
+
+/** A notebook downloaded from the site stores its plots as plotly JSON only. */
+async function drawMissingPictures({ cells }: Notebook): Promise<void> {
+  for (const output of cells.flatMap((cell) => cell?.outputs ?? [])) {
+    const data = output?.data ?? {};
+    const plot = data['application/vnd.plotly.v1+json'];
+    if (!plot || data['image/svg+xml'] || data['image/png']) continue;
+    try {
+      Object.assign(data, { 'image/svg+xml': await figureFromPlotly(plot).svg() });
+    } catch {
+      // The report warns about each plot that still has no picture, and names its cell.
+    }
+  }
+}
+
+/** A notebook may be somebody else's, so it cannot pull in files from elsewhere on the disk. */
+async function readImage(folder: string, path: string): Promise<Uint8Array> {
+  const file = await realpath(resolve(folder, path)).catch(() => {
+    throw new Error(`there is no such file in '${folder}'`);
+  });
+  const roots = await Promise.all([realpath(folder), realpath('.')]);
+  const isInside = roots
+    .map((root) => relative(root, file))
+    .some((route) => route.split(sep)[0] !== '..' && !isAbsolute(route));
+  if (!isInside)
+    throw new Error(
+      "it is outside the notebook's folder and the working directory. Copy it beside the notebook",
+    );
+  const info = await stat(file);
+  if (!info.isFile() || info.size > MAX_IMAGE_BYTES)
+    throw new Error(`it must be a file of at most ${MAX_IMAGE_BYTES / 1e6} MB`);
+  return readFile(file);
+}

@@ -1,0 +1,239 @@
+import { types } from 'node:util';
+import { LEXICAL_KEYWORDS, type Reference } from '../../../syntax/free-variables.js';
+import { isCache } from '../../../util/cache-marker.js';
+import { inspectBuiltins, isObject, PORTABLE_GLOBALS } from './builtins.node.js';
+import { type Scopes, withScopes } from './captured-variables.node.js';
+import {
+  classifyObject,
+  isCellScope,
+  isMutation,
+  isNamespace,
+  listFunctionKeys,
+} from './copyable-shapes.node.js';
+import { ENGINE, LIBRARY } from './library-modules.js';
+import { knownByName, type Names } from './library-names.node.js';
+import { type Code, parseFunction } from './parse-function.js';
+import {
+  extendPath,
+  formatLocation,
+  type Location,
+  refuse,
+  SerializationError,
+} from './serialization-error.js';
+
+export interface SerializedClosure {
+  /** The source of an ES module whose default export is a copy of the value. */
+  readonly program: string;
+  /** Names a variable that has changed since the copy was made. This finds writes through an alias, which no syntax shows. */
+  readonly findChange: () => string | undefined;
+}
+
+/**
+ * Serializes a value for another thread or machine, with its functions and the variables that they capture.
+ *
+ * @param others further exports of the module
+ * @param known library values that the module imports instead of copying
+ * @throws SerializationError unless everything is known to copy exactly; see `shapes.node.ts`
+ */
+export function serializeClosure(
+  value: unknown,
+  others: { readonly [name: string]: unknown } = {},
+  known: Names = knownByName(),
+): SerializedClosure {
+  const serialize = (): Serialized =>
+    withScopes((scopesOf) => new Serializer(scopesOf, known).serializeModule({ ...others, default: value }));
+  const { program, contents } = serialize();
+  const findChange = (): string | undefined => {
+    try {
+      const changed = serialize().contents.find(({ text }, i) => text !== contents[i]?.text);
+      return changed && `${formatLocation(changed.at)} was modified during the simulation`;
+    } catch (error) {
+      if (error instanceof SerializationError) return error.message;
+      throw error;
+    }
+  };
+  return { program, findChange };
+}
+
+interface Serialized {
+  readonly program: string;
+  /** The serialized content of each object and variable, in traversal order. */
+  readonly contents: readonly { readonly at: Location; readonly text: string }[];
+}
+
+const MODULES = { ...LIBRARY, engine: ENGINE };
+
+/** Captured variables are bound last, so that functions can refer to each other and to the objects that hold them. */
+const PRELUDE = [
+  'const q$bindings = [];',
+  'const q$label = (f, name, length) => Object.defineProperties(f, { name: { value: name }, length: { value: length } });',
+];
+
+/** Keeps the recursion well within the stack. */
+const MAX_DEPTH = 500;
+
+/** A module with more elements than this takes longer to compile than workers usually save. */
+const MAX_ELEMENTS = 2_000_000;
+
+class Serializer {
+  private readonly scopesOf: (one: object) => Scopes;
+  private readonly known: Names;
+  private readonly builtins = inspectBuiltins();
+  private readonly names = new Map<object, string>();
+  /** The objects that contain the one being serialized. */
+  private readonly ancestors = new Set<object>();
+  /** In dependency order. A function reserves its place, and is filled in when its variables are serialized. */
+  private readonly declarations: string[] = [];
+  private readonly pending: (() => void)[] = [];
+  private readonly contents: Serialized['contents'][number][] = [];
+  private elements = 0;
+
+  constructor(scopesOf: (one: object) => Scopes, known: Names) {
+    this.scopesOf = scopesOf;
+    this.known = known;
+  }
+
+  serializeModule(exported: { readonly [name: string]: unknown }): Serialized {
+    const exports = Object.entries(exported).map(([name, value]) =>
+      name === 'default'
+        ? `export default ${this.serialize(value, { path: 'protocol' })};`
+        : `export const ${name} = ${this.serialize(value, { path: name })};`,
+    );
+    // The list grows during the loop.
+    for (const finish of this.pending) finish();
+    const bind = 'for (const bind of q$bindings) bind();';
+    const body = [...PRELUDE, ...this.declarations, bind, ...exports, ''].join('\n');
+    const imports = Object.entries(MODULES)
+      .filter(([name]) => body.includes(`${name}$.`))
+      .map(([name, module]) => `import * as ${name}$ from '${module}';\n`);
+    return { program: imports.join('') + body, contents: this.contents };
+  }
+
+  /** Returns an expression for the value, after declaring what it depends on. */
+  private serialize(value: unknown, at: Location): string {
+    if (typeof value === 'string') return JSON.stringify(value);
+    if (typeof value === 'bigint') return `${value}n`;
+    if (typeof value === 'symbol') refuse(at, 'is a symbol');
+    if (!isObject(value)) return Object.is(value, -0) ? '-0' : String(value);
+    if (this.ancestors.has(value)) refuse(at, 'is a circular reference');
+    const known = this.names.get(value) ?? this.known.get(value) ?? this.builtins.names.get(value);
+    if (known !== undefined) return known;
+    if (this.known.has(value)) refuse(at, 'needs the whole library');
+    if (types.isProxy(value)) refuse(at, 'is a Proxy');
+    if (this.ancestors.size > MAX_DEPTH)
+      refuse({ ...at, path: `${at.path.slice(0, 40)}…` }, 'is nested too deeply');
+
+    const name = `q$${this.names.size}`;
+    this.names.set(value, name);
+    this.ancestors.add(value);
+    if (typeof value === 'function') this.declareFunction(name, value, at);
+    else this.declarations.push(`const ${name} = ${this.record(at, this.serializeObject(value, at))};`);
+    this.ancestors.delete(value);
+    if (!Object.isExtensible(value)) {
+      const lock = Object.isFrozen(value) ? 'freeze' : Object.isSealed(value) ? 'seal' : 'preventExtensions';
+      this.declarations.push(`Object.${lock}(${name});`);
+    }
+    return name;
+  }
+
+  private record(at: Location, text: string): string {
+    this.contents.push({ at, text });
+    return text;
+  }
+
+  private serializeObject(value: object, at: Location): string {
+    if (isCache(value)) return types.isWeakMap(value) ? 'new WeakMap()' : 'new Map()';
+    if (Array.isArray(value) || types.isTypedArray(value)) this.elements += value.length;
+    if (this.elements > MAX_ELEMENTS) refuse(at, 'is too large');
+    const kind = classifyObject(value, at);
+    if (kind === 'RegExp') return String(value);
+    if (kind === 'Object') {
+      const literal = this.serializeProperties(value, Object.keys(value), at);
+      return Object.getPrototypeOf(value) === null ? `Object.setPrototypeOf(${literal}, null)` : literal;
+    }
+    const items = Array.from(value as unknown[], (item, i) => this.serialize(item, extendPath(at, `[${i}]`)));
+    return kind === 'Array' ? `[${items.join(', ')}]` : `new ${kind}([${items.join(', ')}])`;
+  }
+
+  private serializeProperties(value: object, keys: readonly string[], at: Location): string {
+    return formatObject(keys, (key) => this.serialize(Reflect.get(value, key), extendPath(at, `.${key}`)));
+  }
+
+  private declareFunction(name: string, value: object, at: Location): void {
+    const code = parseFunction(value, at);
+    const keys = listFunctionKeys(value, code, at);
+    const label = ['name', 'length'].map((key) => this.serialize(Reflect.get(value, key), at));
+    // A superclass is needed when the class is defined, before other variables are bound.
+    const parent = code.superclass === undefined ? '' : this.serialize(Object.getPrototypeOf(value), at);
+    const place = this.declarations.push('') - 1;
+    if (keys.length > 0) {
+      const properties = this.record(at, this.serializeProperties(value, keys, at));
+      this.declarations.push(`Object.assign(${name}, ${properties});`);
+    }
+    this.pending.push(() => {
+      const variables = this.serializeVariables(value, code, at.path);
+      const declare = [...variables.keys()].map((variable) => `var ${variable}; `).join('');
+      const assign = [...variables].map(([variable, text]) => `${variable} = ${text}; `).join('');
+      const factory = `(${code.superclass ?? ''}) => { ${declare}q$bindings.push(() => { ${assign}}); return ${code.text}; }`;
+      this.declarations[place] = `const ${name} = q$label((${factory})(${parent}), ${label.join(', ')});`;
+    });
+  }
+
+  /** Returns an expression for each variable that a function captures. */
+  private serializeVariables(value: object, code: Code, owner: string): Map<string, string> {
+    for (const [member, path] of this.builtins.patched)
+      if (code.words.has(member)) refuse({ path, owner }, 'is a modified built-in');
+    // Asking V8 is the slowest step, so skip it where possible.
+    const scopes = code.references.size === 0 ? [] : this.scopesOf(value);
+    const variables = new Map<string, string>();
+    for (const [variable, references] of code.references) {
+      const at = { path: variable, owner };
+      if (LEXICAL_KEYWORDS.has(variable)) refuse(at, 'refers to the surrounding code');
+      const scope = scopes.find((candidate) => Object.hasOwn(candidate, variable));
+      if (variable === code.name) {
+        // In the copy, a function's own name always means the function itself.
+        if (scope !== undefined && scope[variable] !== value) refuse(at, 'was reassigned');
+        this.serializeVariable(value, references, at);
+      } else if (scope === undefined) checkGlobal(variable, references, at);
+      else variables.set(variable, this.serializeVariable(scope[variable], references, at));
+    }
+    return variables;
+  }
+
+  private serializeVariable(value: unknown, references: readonly Reference[], at: Location): string {
+    if (isNamespace(value)) return this.serializeNamespace(value, references, at);
+    if (references.some((reference) => isMutation(value, reference))) refuse(at, 'is modified');
+    return this.record(at, this.serialize(value, at));
+  }
+
+  /** Copies only the members that the function names. */
+  private serializeNamespace(namespace: object, references: readonly Reference[], at: Location): string {
+    const keys = references.map(({ members }) => members[0] ?? refuse(at, 'is a module used as a whole'));
+    return formatObject([...new Set(keys)], (key) => {
+      const inside = isCellScope(namespace) ? { ...at, path: key } : extendPath(at, `.${key}`);
+      const uses = references
+        .filter(({ members }) => members[0] === key)
+        .map(({ members, access }) => ({ members: members.slice(1), access }));
+      let member: unknown;
+      try {
+        member = Reflect.get(namespace, key);
+      } catch {
+        refuse(inside, 'is not initialized');
+      }
+      return this.serializeVariable(member, uses, inside);
+    });
+  }
+}
+
+/** Keys are computed so that `__proto__` is an ordinary key. */
+const formatObject = (keys: readonly string[], serialize: (key: string) => string): string =>
+  `{ ${keys.map((key) => `[${JSON.stringify(key)}]: ${serialize(key)}`).join(', ')} }`;
+
+function checkGlobal(name: string, references: readonly Reference[], at: Location): void {
+  for (const { members, access } of references) {
+    const inside = members[0] ? extendPath(at, `.${members[0]}`) : at;
+    if (!PORTABLE_GLOBALS.has(name) || inside.path === 'Math.random')
+      refuse(inside, 'is a global that may differ between threads');
+    if (access === 'write') refuse(inside, 'is modified');
+  }
+}

@@ -1,0 +1,101 @@
+import { parse } from 'acorn';
+import { findFreeVariables, type SyntaxNode, type Uses } from '../../../syntax/free-variables.js';
+import { type Location, refuse } from './serialization-error.js';
+
+/** The variables that occur in a piece of code. Rather too many than too few: a parameter counts, too. */
+export function namesIn(tree: unknown): Set<string> {
+  return new Set(
+    [...nodesIn(tree)].flatMap(({ type, name }) => (type === 'Identifier' ? [name as string] : [])),
+  );
+}
+
+/** All nodes of a tree but labels: `a.b`, and `{ b: 1 }`, name no variable b. */
+function* nodesIn(tree: unknown): Generator<SyntaxNode> {
+  if (Array.isArray(tree)) for (const one of tree) yield* nodesIn(one);
+  if (typeof (tree as SyntaxNode | null)?.type !== 'string') return;
+  const node = tree as SyntaxNode;
+  yield node;
+  for (const [key, inner] of Object.entries(node)) {
+    const isLabel = (key === 'property' || (key === 'key' && !node.shorthand)) && !node.computed;
+    if (!isLabel && typeof inner === 'object') yield* nodesIn(inner);
+  }
+}
+
+/** The source of a function or class, and what it refers to. */
+export interface Code {
+  /** An expression that evaluates to the function. */
+  readonly text: string;
+  /** The name that the source declares. */
+  readonly name: string | undefined;
+  readonly references: Uses;
+  /** Every identifier and property name in the source, and possibly more. */
+  readonly words: ReadonlySet<string>;
+  /** The variable that a class extends. */
+  readonly superclass: string | undefined;
+  /** The names of a class's methods and accessors, by their source. */
+  readonly methods: ReadonlyMap<string, string>;
+}
+
+/** By source: a protocol has the same handlers each time it is built. */
+const cache = new Map<string, Code>();
+const MAX_CACHED = 10_000;
+
+/** @throws SerializationError if evaluating the function's source would not reproduce it */
+export function parseFunction(value: object, at: Location): Code {
+  const source = Function.prototype.toString.call(value);
+  const code = cache.get(source) ?? analyse(source, at);
+  if (cache.size >= MAX_CACHED) cache.clear();
+  cache.set(source, code);
+  return code;
+}
+
+function analyse(source: string, at: Location): Code {
+  if (source.endsWith('{ [native code] }')) refuse(at, 'is a native or bound function');
+  const text = `(${source})`;
+  const tree = parseExpression(text);
+  if (tree === undefined) return analyse(convertMethod(source, at), at);
+  const parent = tree.superClass as SyntaxNode | null | undefined;
+  if (parent && parent.type !== 'Identifier') refuse(at, 'is a class that extends an expression');
+  const members =
+    tree.type === 'ClassExpression' ? ((tree.body as SyntaxNode).body as readonly SyntaxNode[]) : [];
+  const methods = new Map<string, string>();
+  for (const member of members) {
+    const isMethod = member.type === 'MethodDefinition';
+    if (member.computed || member.type === 'StaticBlock' || (member.static && !isMethod))
+      refuse(at, 'is a class with static state or computed keys');
+    const method = text.slice(member.start, member.end).replace(/^static\s+/, '');
+    if (isMethod) methods.set(method, (member.key as SyntaxNode).name as string);
+  }
+  return {
+    text,
+    name: (tree.id as SyntaxNode | null)?.name as string | undefined,
+    // The serializer checks uses of the function's own name, and binds the superclass itself.
+    references: findFreeVariables({ ...tree, id: null, superClass: null }),
+    words: new Set(source.match(/[\p{ID_Continue}$]+/gu)),
+    superclass: parent?.name as string | undefined,
+    methods,
+  };
+}
+
+/** Rewrites a method, `name(a) { … }`, as a function expression. */
+function convertMethod(source: string, at: Location): string {
+  const text = `({ ${source} })`;
+  const method = (parseExpression(text)?.properties as readonly SyntaxNode[] | undefined)?.[0]?.value as
+    | SyntaxNode
+    | undefined;
+  const converted =
+    method &&
+    `${method.async ? 'async ' : ''}function${method.generator ? '*' : ''} ${text.slice(method.start, method.end)}`;
+  if (converted === undefined || parseExpression(`(${converted})`) === undefined)
+    refuse(at, 'uses super, a private field or syntax that a module does not allow');
+  return converted;
+}
+
+function parseExpression(text: string): SyntaxNode | undefined {
+  try {
+    const [statement] = parse(text, { ecmaVersion: 'latest', sourceType: 'module' }).body;
+    return (statement as unknown as SyntaxNode).expression as SyntaxNode;
+  } catch {
+    return undefined;
+  }
+}

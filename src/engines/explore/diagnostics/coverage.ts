@@ -1,0 +1,68 @@
+import { handlerName } from '../../../model/event.js';
+import type { AnyRole } from '../../../model/role.js';
+import type { System } from '../../../model/system.js';
+import { formatList } from '../../../util/format-list.js';
+import { stripClient } from '../../linearizability/client-routing.js';
+import type { Activity } from '../../state-space/handler-activity.js';
+import type { Search } from '../breadth-first-search.js';
+
+/**
+ * Which handlers a search ran: `'start'`, `'on Vote'`, `'timer resend'`, `'toss coin'`, `'recover'`. If a handler ran in one
+ * role and its namesake in another did not, each entry names its nodes: `'on Vote of nodes 1 and 2'`. Byzantine nodes are
+ * left out.
+ */
+export interface Coverage {
+  readonly ran: readonly string[];
+  readonly neverRan: readonly string[];
+}
+
+/** The names of a role's handlers. */
+export function listHandlers(role: AnyRole): string[] {
+  const named = (['on', 'timer', 'toss'] as const).flatMap((kind) =>
+    Object.keys(role[kind] ?? {}).map((name) => stripClient(`${kind} ${name}`)),
+  );
+  return ['start', ...new Set(named), ...(role.recover ? ['recover'] : [])];
+}
+
+/** Counts the events that `dropDead` removed as handled: without it, their handlers would have run and ignored them. */
+export function recordDeadEvents(search: Search): void {
+  const { behaviour, reduction, subject } = search;
+  const isDead = reduction?.isDead;
+  if (isDead === undefined) return;
+  const sent = new Set([
+    ...behaviour.scheduled,
+    ...subject.lies,
+    ...search.globalState(0).pendingEvents.keys(),
+  ]);
+  const { activity, pendingEvents, locals } = behaviour;
+  for (const [pending, { node, event }] of pendingEvents.entries()) {
+    const handler = handlerName(event);
+    const ran = activity?.ran[node];
+    if (!ran || ran.has(handler) || !sent.has(pending)) continue;
+    if (locals[node]?.some(({ up }, local) => local > 0 && up && isDead(node, local, pending)))
+      ran.add(handler);
+  }
+}
+
+/** @param symmetry groups of nodes in which the search let one node stand for the others */
+export function computeCoverage(system: System, activity: Activity, symmetry: System['symmetry']): Coverage {
+  const honest = [...system.roles.entries()].filter(([node]) => !(node in system.faults.byzantine));
+  const ranByRole = new Map(honest.map(([, role]) => [role, new Set<string>()]));
+  for (const [node, role] of honest) {
+    for (const peer of symmetry.find((group) => group.includes(node)) ?? [node]) {
+      for (const handler of activity.ran[peer] ?? []) ranByRole.get(role)?.add(stripClient(handler));
+    }
+  }
+  const [ran, neverRan] = [new Map<string, string[]>(), new Map<string, string[]>()];
+  for (const [node, role] of honest) {
+    for (const handler of listHandlers(role)) {
+      const nodes = ranByRole.get(role)?.has(handler) ? ran : neverRan;
+      nodes.set(handler, [...(nodes.get(handler) ?? []), String(node)]);
+    }
+  }
+  const format = ([handler, nodes]: [string, string[]]): string =>
+    ran.has(handler) && neverRan.has(handler)
+      ? `${handler} of ${nodes.length === 1 ? 'node' : 'nodes'} ${formatList(nodes)}`
+      : handler;
+  return { ran: [...ran].map(format), neverRan: [...neverRan].map(format) };
+}

@@ -1,0 +1,131 @@
+import type { End, System } from '../../../model/system.js';
+import { ArgumentError } from '../../../util/errors.js';
+import { formatList } from '../../../util/format-list.js';
+import { runMuted } from '../../../util/mute-console.js';
+import { describePredicate, type Predicate } from '../../state-space/properties.js';
+import type * as OuterState from './mutated-variables.node.js';
+
+/** A property or a constraint behaved differently on the same state. */
+export class ImpurePredicateError extends ArgumentError {}
+
+/** A call that is repeated after the search. */
+interface Probe {
+  readonly at: End;
+  readonly answer: boolean;
+  /** The fields that the predicate read, in order, and its answer to that traced call. */
+  readonly reads: string;
+}
+
+/** The first calls are all probed; after them, the gaps grow by a factor. */
+const FIRST_PROBES = 16;
+const GROWTH = 1.5;
+
+/** Loads the parser only for source that may write something, and only in Node: an import would add it to every web page. */
+function findOuterState(source: string): string[] {
+  const withoutDeclarations = source.replace(/\b(const|let|var)\s[^=;]*=/g, '');
+  const mayWrite = /[^=!<>]=(?![=>])|\+\+|--|\.(assign|push|pop|shift|unshift|splice|add|set|delete|clear)\(/;
+  if (!mayWrite.test(withoutDeclarations)) return [];
+  let analysis: typeof OuterState | undefined;
+  try {
+    const node = globalThis.process?.getBuiltinModule?.('node:module');
+    analysis = node?.createRequire(import.meta.url)('./mutated-variables.node.js');
+  } catch (error) {
+    // An application's bundle lacks the file, as a page does.
+    if (!/MODULE_NOT_FOUND|INVALID_ARG/.test(String((error as { code?: unknown }).code))) throw error;
+  }
+  return analysis?.findOuterState(source) ?? [];
+}
+
+const ADVICE =
+  'It may not remember anything in variables outside it, because explore visits the states of many runs in turn. Keep ' +
+  "the history in a node's state instead.";
+
+/**
+ * Spot-checks that a property or a constraint is a pure function of the state. Comparing answers is not enough: a predicate
+ * that has latched onto "true" repeats it for ever. But a pure function also reads the same fields of the same state each time.
+ */
+export class PurityMonitor<Given extends Predicate = Predicate> {
+  readonly question: Given;
+  /** What the search asks in place of the question. */
+  readonly monitored: Given;
+  wasTrue = false;
+  private wasFalse = false;
+  private readonly system: System;
+  private readonly probes: Probe[] = [];
+  private calls = 0;
+  private nextProbe = 0;
+
+  constructor(question: Given, system: System) {
+    this.question = question;
+    this.system = system;
+    this.monitored = { ...question, holds: (at: End) => this.ask(at) };
+  }
+
+  /** The call on the initial state. */
+  get first(): Probe | undefined {
+    return this.probes[0];
+  }
+
+  /** @throws ArgumentError if the predicate no longer behaves as it did during the search */
+  verify(): void {
+    for (const { at, answer, reads } of this.probes) {
+      if (this.repeat({ nodes: at.nodes.slice() }) === answer && this.traceReads(at) === reads) continue;
+      throw new ImpurePredicateError(
+        `${describePredicate(this.question)} keeps state between calls or uses random numbers: it behaved differently when ` +
+          `called again on the same state. ${ADVICE}`,
+      );
+    }
+  }
+
+  /** A warning if the source shows state that the probes may have missed; else null. */
+  findWarning(): string | null {
+    const variables = findOuterState(String(this.question.holds)).map((name) => `'${name}'`);
+    if (variables.length === 0) return null;
+    return `${describePredicate(this.question)} keeps state between calls, in ${formatList(variables)}. ${ADVICE}`;
+  }
+
+  private ask(at: End): boolean {
+    const { holds } = this.question;
+    const isDue = this.calls++ >= this.nextProbe;
+    // The predicate may sort or shorten the array that it is given.
+    const nodes = at.nodes.slice();
+    const answer = holds(at, this.system);
+    // The first call with either answer may settle the verdict.
+    if (typeof answer === 'boolean' && (isDue || !(answer ? this.wasTrue : this.wasFalse))) {
+      this.probes.push({ at: { nodes }, answer, reads: this.traceReads({ nodes }) });
+      this.nextProbe = this.calls < FIRST_PROBES ? 0 : this.calls * GROWTH;
+      this.wasTrue ||= answer;
+      this.wasFalse ||= !answer;
+    }
+    return answer;
+  }
+
+  /** Always follows a call on the same state, so a predicate that merely caches its answers takes the same path each time. */
+  private traceReads({ nodes }: End): string {
+    const reads: string[] = [];
+    // Getters rather than a Proxy, which structuredClone would reject.
+    const watch = <Fields extends object>(fields: Fields, label: number | string): Fields => {
+      const watched = {} as Fields;
+      for (const [key, value] of Object.entries(fields)) {
+        const get = (): unknown => {
+          reads.push(`${label}.${key}`);
+          return value;
+        };
+        Object.defineProperty(watched, key, { get, enumerable: true });
+      }
+      return watched;
+    };
+    const answer = this.repeat(watch({ nodes: nodes.map(watch) }, 'end'));
+    return `${reads.join()}: ${answer}`;
+  }
+
+  /** Calls the predicate without letting it print; undefined if it throws. */
+  private repeat(at: End): boolean | undefined {
+    const { holds } = this.question;
+    try {
+      return runMuted(() => holds(at, this.system)).answer;
+    } catch {
+      return undefined;
+    }
+  }
+}

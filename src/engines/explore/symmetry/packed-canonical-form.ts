@@ -1,0 +1,105 @@
+import {
+  createLayout,
+  type Field,
+  type Layout,
+  valueAt,
+  type Widths,
+  WORD,
+} from '../packed-states/bit-layout.js';
+import { createCanonicaliser, emptyState, type UnpackedState } from './canonical-form.js';
+import { findSlots } from './node-slots.js';
+import type { SymmetricBehaviour } from './symmetric-behaviour.js';
+
+/** How states are replaced by the representatives of all their renamings. */
+export interface PackedCanonicaliser {
+  /** Replaces the packed state that begins at a word. */
+  readonly represent: (words: Int32Array, at: number) => void;
+  /** Replaces it by the first one, in the order of their texts, that these exchanges can turn it into. */
+  readonly choose: (words: Int32Array, at: number, swaps: readonly number[]) => void;
+}
+
+/** Finds representatives of packed states by unpacking them. */
+export function createPackedCanonicaliser(
+  behaviour: SymmetricBehaviour,
+  layout: Layout,
+): PackedCanonicaliser {
+  const { canonicalise, settle } = createCanonicaliser(behaviour);
+  const { unpack, pack } = packingOf(behaviour, layout);
+  return {
+    represent: (words, at) => {
+      const state = unpack(words, at);
+      if (canonicalise(state)) pack(state, words, at);
+    },
+    choose: (words, at, swaps) => {
+      const state = unpack(words, at);
+      if (settle(state, swaps)) pack(state, words, at);
+    },
+  };
+}
+
+/** Converts between packed and unpacked states. */
+function packingOf(behaviour: SymmetricBehaviour, { words: size, nodes, pendingEvents }: Layout) {
+  const state = emptyState(behaviour);
+  const bitsOf = (fields: readonly Field[]): number[] =>
+    Array.from({ length: size }, (_, k) =>
+      fields.reduce((bits, { word, mask }) => (word === k ? bits | mask : bits), 0),
+    );
+  const [nodeBits, pendingBits] = [bitsOf(nodes), bitsOf(pendingEvents)];
+  const pendingAt = Array.from({ length: size }, () => new Int32Array(WORD));
+  for (const [pending, { word, shift, bits }] of pendingEvents.entries())
+    pendingAt[word]?.fill(pending, shift, shift + bits);
+
+  function unpack(words: Int32Array, from: number): UnpackedState {
+    for (let node = 0; node < nodes.length; node++) {
+      state.locals[node] = valueAt(words, from, nodes[node] as Field);
+    }
+    let count = 0;
+    for (let k = 0; k < size; k++) {
+      const at = pendingAt[k] as Int32Array;
+      for (let rest = (words[from + k] as number) & (pendingBits[k] as number); rest !== 0; count++) {
+        const pending = at[31 - Math.clz32(rest & -rest)] as number;
+        const field = pendingEvents[pending] as Field;
+        state.pendingEvents[count] = pending;
+        state.times[count] = valueAt(words, from, field);
+        rest &= ~field.mask;
+      }
+    }
+    state.count = count;
+    return state;
+  }
+
+  function pack(
+    { locals, pendingEvents: under, times, count }: UnpackedState,
+    words: Int32Array,
+    at: number,
+  ): void {
+    for (let k = 0; k < size; k++) {
+      words[at + k] = (words[at + k] as number) & ~((nodeBits[k] as number) | (pendingBits[k] as number));
+    }
+    const put = ({ word, shift }: Field, value: number): void => {
+      words[at + word] = (words[at + word] as number) | (value << shift);
+    };
+    for (let node = 0; node < nodes.length; node++) put(nodes[node] as Field, locals[node] as number);
+    for (let i = 0; i < count; i++) put(pendingEvents[under[i] as number] as Field, times[i] as number);
+  }
+
+  return { unpack, pack };
+}
+
+/** A layout with as much room for each pending event as for its images; in strips, where that is possible. */
+export function createSymmetricLayout(behaviour: SymmetricBehaviour, widths: Widths): Layout {
+  const { pendingImages } = behaviour;
+  // There is no room for unknown events: these come with their images, and then get a strip.
+  const pendingEvents = widths.pendingEvents.slice(0, behaviour.pendingEvents.length);
+  for (let before = -1, after = 0; before !== after; ) {
+    before = after;
+    for (const images of pendingImages) {
+      for (const [pending, image] of images.entries())
+        pendingEvents[pending] = Math.max(pendingEvents[pending] as number, pendingEvents[image] as number);
+    }
+    after = pendingEvents.reduce((sum, bits) => sum + bits, 0);
+  }
+  // There is one 32-bit number with a bit for each swap.
+  const slots = behaviour.swaps.length < 32 ? findSlots(behaviour, pendingEvents.length) : null;
+  return createLayout({ ...widths, pendingEvents }, slots ?? []);
+}

@@ -1,0 +1,20 @@
+/** What stands for `team.ts` in a page, where one thread searches. */
+import { ArgumentError } from '../../../util/errors.js';
+import type { Search } from '../breadth-first-search.js';
+
+export class SingleThreadRequired extends Error {}
+
+export class ParallelSearch {}
+
+export class SearchWorkers {
+  /** @throws ArgumentError for more than one thread */
+  constructor(count: number) {
+    if (count > 1) throw new ArgumentError('More than one thread needs Node; here, set threads to 1.');
+  }
+
+  join(search: Search): Search {
+    return search;
+  }
+
+  end(): void {}
+}

@@ -1,0 +1,122 @@
+import type { Call } from '../../model/sequential-object.js';
+import { checkPlainValue, type Value } from '../../model/value.js';
+import {
+  checkArray,
+  checkFunction,
+  checkInteger,
+  checkNumber,
+  checkOptionNames,
+  formatValue,
+} from '../../util/argument-checks.js';
+import { ArgumentError } from '../../util/errors.js';
+import { type Run, requireRun } from '../run-record.js';
+import { listStartedClients } from './client-state.js';
+
+/** An operation as it can be seen from the outside: who asked for what, when, and what came back, and when. */
+export interface TimedCall<Operation = Value> extends Call<Operation> {
+  readonly node: number;
+  /** When it was asked for, in ms. */
+  readonly called: number;
+  /** When the answer came, in ms; null where none did: then the operation may have taken effect, or not. */
+  readonly answered: number | null;
+}
+
+type Writable<T> = { -readonly [key in keyof T]: T[key] };
+
+/**
+ * The history of a run: all operations that its nodes have asked for, in the order in which they did.
+ *
+ * @param run whose nodes keep their calls in their states
+ * @param callsOf a node's calls, out of its state: the list grows at its end only, and an answer that has come stays.
+ *   Byzantine nodes are not asked; in a run of an `observed` system, only its clients are
+ * @throws ArgumentError for what is no run, or where callsOf gives no such list
+ * @example
+ * type Client = { calls: readonly Call[] };
+ * const client = role<Client, { type: 'Read' } | { type: 'Value'; value: number }>({
+ *   start: ({ id }) => (id === 0 ? { calls: [] } : [{ calls: [{ operation: 'read', answer: null }] }, send(0, { type: 'Read' })]),
+ *   on: {
+ *     Read: (me, _, from) => [me, send(from, { type: 'Value', value: 7 })],
+ *     Value: (me, { value }) => ({ calls: [{ operation: 'read', answer: value }] }),
+ *   },
+ * });
+ * const two = run(system({ nodes: 2, role: client }));
+ * historyOf(two, ({ calls }: Client) => calls)   // [{ node: 1, operation: 'read', answer: 7, called: 0, answered: 2 }]
+ */
+export function historyOf<State, Operation = Value>(
+  run: Run,
+  callsOf: (state: State) => readonly Call<Operation>[],
+): TimedCall<Operation>[] {
+  const { events, byzantine, end } = requireRun('historyOf', run);
+  checkFunction('callsOf of historyOf', callsOf, "from a node's state to its calls");
+  const history: Writable<TimedCall<Operation>>[] = [];
+  const known = new Map<number, Writable<TimedCall<Operation>>[]>();
+  const isObserved = end.nodes.some(({ state }) => listStartedClients(state) !== null);
+  const callers = events.flatMap(({ node, time, after }) => {
+    if (after === null || byzantine.includes(node)) return [];
+    const states = isObserved ? (listStartedClients(after) ?? []) : [[node, after] as const];
+    return states.map(([caller, state]) => ({ node: caller, time, state }));
+  });
+  for (const { node, time, state } of callers) {
+    const own = known.get(node) ?? [];
+    known.set(node, own);
+    const calls = callsOf(state as State);
+    if (!Array.isArray(calls)) {
+      throw new ArgumentError(
+        `callsOf of historyOf must give an array of calls, empty for a node that makes none, but gave ${formatValue(calls)} for node ${node}.`,
+      );
+    }
+    if (calls.length < own.length) {
+      throw new ArgumentError(
+        `Node ${node} has made ${own.length} calls, but at ${time} ms its state knows of ${calls.length}: a state must keep them all, over a crash, too.`,
+      );
+    }
+    for (const [i, { operation, answer }] of calls.entries()) {
+      const call = own[i] ?? { node, operation, answer: null, called: time, answered: null };
+      if (own[i] === undefined) {
+        own.push(call);
+        history.push(call);
+      }
+      if (call.answered === null && answer !== null) {
+        call.answer = answer;
+        call.answered = time;
+      }
+    }
+  }
+  return history;
+}
+
+/**
+ * The operations of a history, those with an answer first, each sort in the order of their calls; and how many have one.
+ *
+ * @param what the function that was given it
+ * @throws ArgumentError saying which entry cannot be, and why
+ */
+export function sortHistory<Operation>(
+  what: string,
+  history: readonly TimedCall<Operation>[],
+): { readonly calls: readonly TimedCall<Operation>[]; readonly answered: number } {
+  checkArray(`The history of ${what}`, history);
+  for (const [i, call] of history.entries()) checkCall(`history[${i}]`, call);
+  const byCall = [...history].sort((a, b) => a.called - b.called);
+  const answered = byCall.filter((call) => call.answered !== null);
+  const pending = byCall.filter((call) => call.answered === null);
+  return { calls: [...answered, ...pending], answered: answered.length };
+}
+
+function checkCall(what: string, given: unknown): void {
+  checkOptionNames(what, given, ['node', 'operation', 'answer', 'called', 'answered']);
+  const { node, operation, answer, called, answered } = given as {
+    readonly [key in keyof TimedCall]: unknown;
+  };
+  checkInteger(`node of ${what}`, node, 0);
+  checkPlainValue(`operation of ${what}`, operation);
+  checkPlainValue(`answer of ${what}`, answer);
+  checkNumber(`called of ${what}`, called, 0);
+  if ((answer === null) !== (answered === null)) {
+    throw new ArgumentError(
+      `${what} has ${answer === null ? `no answer, but was answered at ${formatValue(answered)} ms` : 'an answer, but no time when it came'}: both are null, or neither.`,
+    );
+  }
+  if (answered === null) return;
+  checkNumber(`answered of ${what}, which was called at ${called} ms,`, answered, called as number);
+}

@@ -1,0 +1,121 @@
+import {
+  add,
+  degree,
+  derivative,
+  divide,
+  evaluate,
+  MAX_UNKNOWNS,
+  multiply,
+  negative,
+  ONE,
+  type Polynomial,
+  ZERO,
+} from './polynomial.js';
+import { polynomialGcd } from './polynomial-gcd.js';
+import { type Rational, rational } from './rational-number.js';
+
+/** One polynomial over another: needed for runs of any length, and for conditional probabilities. */
+export interface RationalFunction {
+  readonly numerator: Polynomial;
+  /** Not zero. */
+  readonly denominator: Polynomial;
+}
+
+export const ZERO_FUNCTION: RationalFunction = { numerator: ZERO, denominator: ONE };
+export const ratioOf = (numerator: Polynomial, denominator: Polynomial = ONE): RationalFunction => ({
+  numerator,
+  denominator,
+});
+
+/** Whether the denominator is a number. */
+export const isPolynomial = ({ denominator }: RationalFunction): boolean =>
+  denominator.terms.size === 1 && denominator.terms.has(0);
+
+/**
+ * Reduces to lowest terms: whole coefficients without a common divisor, and the lowest one of the denominator above 0. A
+ * polynomial gets the denominator 1, and keeps its own coefficients.
+ */
+export function lowestTerms(ratio: RationalFunction): RationalFunction {
+  const { numerator, denominator } = ratio;
+  if (numerator.terms.size === 0) return ZERO_FUNCTION;
+  if (denominator === ONE) return ratio;
+  const above = scaled(numerator.terms, denominator.denominator);
+  const below = scaled(denominator.terms, numerator.denominator);
+  const common = polynomialGcd(above, below, lastUnknown(above, below));
+  const [top, bottom] = [divide(above, common) as Polynomial, divide(below, common) as Polynomial];
+  const lowest = bottom.terms.get(Math.min(...bottom.terms.keys())) as bigint;
+  const [a, b] = lowest > 0n ? [top, bottom] : [negative(top), negative(bottom)];
+  const number = b.terms.get(0);
+  return b.terms.size === 1 && number !== undefined
+    ? ratioOf({ terms: a.terms, denominator: number })
+    : ratioOf(a, b);
+}
+
+const scaled = (terms: Polynomial['terms'], by: bigint): Polynomial => ({
+  terms: by === 1n ? terms : new Map(Array.from(terms, ([term, coefficient]) => [term, coefficient * by])),
+  denominator: 1n,
+});
+
+/** The last unknown that occurs. */
+function lastUnknown(...polynomials: readonly Polynomial[]): number {
+  for (let unknown = MAX_UNKNOWNS - 1; unknown > 0; unknown--) {
+    if (polynomials.some((polynomial) => degree(polynomial, unknown) > 0)) return unknown;
+  }
+  return 0;
+}
+
+/** The sum, over a common denominator; not in lowest terms. */
+export function plus(a: RationalFunction, b: RationalFunction): RationalFunction {
+  if (a.numerator.terms.size === 0) return b;
+  if (b.numerator.terms.size === 0) return a;
+  if (isSame(a.denominator, b.denominator)) return ratioOf(add(a.numerator, b.numerator), a.denominator);
+  const [below, other] = [a.denominator, b.denominator];
+  const common = polynomialGcd(below, other, lastUnknown(below, other));
+  const [left, right] = [divide(other, common) as Polynomial, divide(below, common) as Polynomial];
+  return ratioOf(add(multiply(a.numerator, left), multiply(b.numerator, right)), multiply(below, left));
+}
+
+function isSame(a: Polynomial, b: Polynomial): boolean {
+  if (a === b) return true;
+  if (a.denominator !== b.denominator || a.terms.size !== b.terms.size) return false;
+  for (const [term, coefficient] of a.terms) if (b.terms.get(term) !== coefficient) return false;
+  return true;
+}
+
+/** The product; not in lowest terms. */
+export const times = (a: RationalFunction, b: RationalFunction): RationalFunction =>
+  ratioOf(multiply(a.numerator, b.numerator), multiply(a.denominator, b.denominator));
+
+/** The quotient of two; the second is not zero. */
+export const quotient = (a: RationalFunction, b: RationalFunction): RationalFunction =>
+  lowestTerms(ratioOf(multiply(a.numerator, b.denominator), multiply(a.denominator, b.numerator)));
+
+/** 1 / (1 − a): how often something happens on average that happens once, and after each time again with probability a. */
+export const geometricSeries = ({ numerator, denominator }: RationalFunction): RationalFunction =>
+  lowestTerms(ratioOf(denominator, add(denominator, negative(numerator))));
+
+/** The derivative, by the quotient rule. */
+export const differentiate = (
+  { numerator, denominator }: RationalFunction,
+  unknown: number,
+): RationalFunction =>
+  lowestTerms(
+    ratioOf(
+      add(
+        multiply(derivative(numerator, unknown), denominator),
+        negative(multiply(numerator, derivative(denominator, unknown))),
+      ),
+      multiply(denominator, denominator),
+    ),
+  );
+
+/** The value where the unknowns have these values; null at a pole. */
+export function valueAt(
+  { numerator, denominator }: RationalFunction,
+  values: readonly Rational[],
+): Rational | null {
+  const [above, below] = [evaluate(numerator, values), evaluate(denominator, values)];
+  if (below.numerator === 0n) return null;
+  const sign = below.numerator < 0n ? -1n : 1n;
+  return rational(sign * above.numerator * below.denominator, sign * below.numerator * above.denominator);
+}

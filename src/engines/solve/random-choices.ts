@@ -1,0 +1,67 @@
+import type { Crash } from '../../model/faults.js';
+import type { Network } from '../../model/network.js';
+import type { LocalEffect } from '../simulate/step-cache.js';
+import { add, complement, constantPolynomial, multiply, ONE, type Polynomial } from './algebra/polynomial.js';
+import { rational } from './algebra/rational-number.js';
+import type { Unknowns } from './unknowns.js';
+
+/** Something that may happen, and its probability as a polynomial in the unknowns. */
+export interface Chance<What> {
+  readonly chance: Polynomial;
+  readonly what: What;
+}
+
+const possible = <What>(chances: Chance<What>[]): Chance<What>[] =>
+  chances.filter(({ chance }) => chance.terms.size > 0);
+
+/** The faces that a toss may show. */
+export function tossChances(
+  { name, sides, chance }: Extract<LocalEffect, { action: 'toss' }>,
+  unknowns: Unknowns,
+): Chance<number>[] {
+  const one = unknowns.flip(name, chance);
+  if (one !== undefined) return yesOrNo(one);
+  const each = constantPolynomial(rational(1n, BigInt(sides)));
+  return Array.from({ length: sides }, (_, what) => ({ what, chance: each }));
+}
+
+/** How often a crash happens: once or never. */
+export const chancesOfCrash = (crash: Crash, unknowns: Unknowns): Chance<number>[] =>
+  yesOrNo(unknowns.crash(crash));
+
+const yesOrNo = (yes: Polynomial): Chance<number>[] =>
+  possible([
+    { what: 0, chance: complement(yes) },
+    { what: 1, chance: yes },
+  ]);
+
+/** How many copies of a message arrive over a link. */
+export function arrivalChances(
+  { loss }: Network,
+  unknowns: Unknowns,
+): (from: number, to: number) => Chance<number>[] {
+  const twice = unknowns.duplication();
+  const byRate = new Map<number, Chance<number>[]>();
+  return (from, to) => {
+    const rate = typeof loss === 'number' ? loss : (loss[from]?.[to] as number);
+    const known = byRate.get(rate) ?? copies(unknowns.loss(rate), twice);
+    byRate.set(rate, known);
+    return known;
+  };
+}
+
+/** Each copy is lost independently. */
+function copies(lost: Polynomial, twice: Polynomial): Chance<number>[] {
+  const arrives = complement(lost);
+  const once = complement(twice);
+  const two = (a: Polynomial, b: Polynomial) => multiply(twice, multiply(a, b));
+  const one = two(lost, arrives);
+  return possible([
+    { what: 0, chance: add(multiply(once, lost), two(lost, lost)) },
+    { what: 1, chance: add(multiply(once, arrives), add(one, one)) },
+    { what: 2, chance: two(arrives, arrives) },
+  ]);
+}
+
+/** A single possibility, with probability 1. */
+export const certainly = <What>(what: What): Chance<What>[] => [{ what, chance: ONE }];

@@ -1,0 +1,106 @@
+import type { LocalEffect, StepCache } from '../../simulate/step-cache.js';
+import { formatRational } from '../algebra/rational-number.js';
+import type { StepCounter } from '../event-counts.js';
+import type { Transitions } from '../transitions.js';
+import { chargeWork } from '../work-limit.js';
+import { NO_NODE, type Shapes } from './anonymous-shapes.js';
+import { AsymmetryError, type Groups } from './node-groups.js';
+
+/**
+ * Checks that interchangeable nodes do the same. When a step is taken for the first time, it is tried with every node
+ * of the group as its node, and as its sender; all results must have the same form.
+ */
+export class EquivalenceCheck {
+  private readonly steps: Transitions;
+  private readonly shapes: Shapes;
+  private readonly groups: Groups;
+  private readonly tally: StepCounter;
+  private readonly seen = new Set<string>();
+
+  constructor(steps: Transitions, shapes: Shapes, groups: Groups, tally: StepCounter) {
+    this.steps = steps;
+    this.shapes = shapes;
+    this.groups = groups;
+    this.tally = tally;
+  }
+
+  /** @throws NotAlike where a step, of an event in a local state of its node, tells nodes of a group apart */
+  check(local: number, event: number): void {
+    const { shapes, groups, steps } = this;
+    const node = steps.tables.to[event] as number;
+    const from = shapes.from(event);
+    const [state, what] = [shapes.ofLocal(local), shapes.ofEvent(event)];
+    const kind = (one: number) =>
+      one === NO_NODE || groups.of[one] === NO_NODE ? `=${one}` : `*${groups.of[one]}`;
+    const key = `${kind(node)} ${kind(from)} ${state} ${what}`;
+    if (this.seen.has(key)) return;
+    this.seen.add(key);
+    const form = this.formOf(local, event);
+    for (const to of groups.placesOf(node)) {
+      for (const sender of from === NO_NODE ? [NO_NODE] : groups.placesOf(from)) {
+        if (sender === to) continue;
+        if (this.formOf(shapes.local(state, to), shapes.event(what, to, sender)) !== form) {
+          throw new AsymmetryError(`nodes ${node} and ${to} do not do the same`);
+        }
+      }
+    }
+  }
+
+  /** The result of a step as a text that does not depend on which nodes of the groups take part. */
+  private formOf(local: number, event: number): string {
+    const { shapes, groups, steps } = this;
+    const { tables } = steps;
+    const node = tables.to[event] as number;
+    const from = shapes.from(event);
+    const result = steps.resultOf(local, event);
+    chargeWork(20);
+    const timers: string[] = [];
+    const sends = new Map<string, number>();
+    /** A message to a group must go to each of its nodes, and equally often. */
+    const toGroups = new Map<string, Map<number, number>>();
+    for (const effect of effectsOf(tables, result)) {
+      if (effect < 0) {
+        timers.push(timerInWords(tables, tables.specials[~effect]));
+        continue;
+      }
+      const to = tables.to[effect] as number;
+      const what = shapes.ofEvent(effect);
+      if (to === from || groups.of[to] === NO_NODE) {
+        const key = to === from ? `${what} back` : `${what} to ${to}`;
+        sends.set(key, (sends.get(key) ?? 0) + 1);
+      } else {
+        const key = `${what} to all of ${groups.of[to]}`;
+        const counts = toGroups.get(key) ?? new Map<number, number>();
+        toGroups.set(key, counts);
+        counts.set(to, (counts.get(to) ?? 0) + 1);
+      }
+    }
+    for (const [key, counts] of toGroups) {
+      const [to, often] = [...counts][0] as [number, number];
+      const others = groups.placesOf(to).filter((other) => other !== node && other !== from);
+      if (others.some((other) => counts.get(other) !== often)) {
+        throw new AsymmetryError(`node ${node} sends to some nodes of a group and not to others`);
+      }
+      sends.set(key, often);
+    }
+    // A sender outside all groups is always the same node: so "back" and "to" mean the same for every node of a group.
+    const sent = Array.from(sends, ([key, often]) => `${often} ${key}`).sort();
+    const counted = this.tally(result).map(formatRational);
+    return `${shapes.ofLocal(tables.next[result] as number)}; ${sent.join(', ')}; ${timers.join(', ')}; ${counted.join()}`;
+  }
+}
+
+export function effectsOf(tables: StepCache, result: number): number[] {
+  const effects = tables.effects.subarray(tables.effectsFrom[result], tables.effectsFrom[result + 1]);
+  chargeWork(8 + 2 * effects.length);
+  return [...effects];
+}
+
+function timerInWords(tables: StepCache, special: LocalEffect | undefined): string {
+  if (special === undefined || special.action === 'toss') throw new AsymmetryError('nodes toss');
+  // Where the step really happens, solve refuses it.
+  if (special.action === 'setRandomTimer') throw new AsymmetryError('a timer has a random delay');
+  const timer = tables.events[special.timer] as { readonly name: string };
+  if (special.action === 'cancelTimer') return `cancel ${timer.name}`;
+  return `set ${timer.name} ${special.delay}`;
+}

@@ -1,0 +1,92 @@
+import type { Value } from '../../model/value.js';
+import { ArgumentError } from '../../util/errors.js';
+import type { Behaviour, LocalTransition } from './local-transitions.js';
+
+/** Kinds of moves. A move as a number is its kind plus `KINDS` times the number of the node or the pending event. */
+export const MOVE = { start: 0, crash: 1, recover: 2, happen: 3, lose: 4, duplicate: 5, lie: 6 } as const;
+export const KINDS = 8;
+
+/** One transition, as plain data. */
+export type Move =
+  | {
+      readonly move: 'start' | 'crash' | 'recover';
+      readonly node: number;
+      readonly faces?: readonly number[];
+    }
+  | {
+      readonly move: 'deliver';
+      readonly from: number;
+      readonly to: number;
+      readonly message: Value;
+      /** The faces that the tosses of this step showed. */
+      readonly faces?: readonly number[];
+    }
+  | {
+      readonly move: 'timer';
+      readonly node: number;
+      readonly name: string;
+      readonly faces?: readonly number[];
+    }
+  /**
+   * The network loses or duplicates a message, or a Byzantine node sends one. Where channels are FIFO, `place` says
+   * which message, from 0, the oldest; a copy comes right behind it.
+   */
+  | {
+      readonly move: 'lose' | 'duplicate' | 'lie';
+      readonly from: number;
+      readonly to: number;
+      readonly message: Value;
+      readonly place?: number;
+    };
+
+const NAMES = ['start', 'crash', 'recover', 'happen', 'lose', 'duplicate', 'lie'] as const;
+
+/** The move that a number stands for; `change` is what the node did, if it did something. */
+export function buildMove(
+  behaviour: Behaviour,
+  code: number,
+  change: LocalTransition | undefined,
+  choice: number,
+): Move {
+  const move = NAMES[code % KINDS] as (typeof NAMES)[number];
+  const number = Math.floor(code / KINDS);
+  const faces = change && change.faces.length > 0 ? { faces: change.faces } : {};
+  if (move === 'start' || move === 'crash' || move === 'recover') return { move, node: number, ...faces };
+  const pending = behaviour.pendingEvents[number];
+  if (pending === undefined) throw new ArgumentError(`There is no message or timer ${number}.`);
+  const { node, event } = pending;
+  if (event.event === 'timer') return { move: 'timer', node, name: event.name, ...faces };
+  const { from, message } = event;
+  if (move === 'happen') return { move: 'deliver', from, to: node, message, ...faces };
+  const place = (move === 'lose' || move === 'duplicate') && behaviour.channels ? { place: choice } : {};
+  return { move, from, to: node, message, ...place };
+}
+
+/** A transition in numbers: the move, and which of its choices. */
+export interface EncodedMove {
+  readonly code: number;
+  readonly choice: number;
+}
+
+/**
+ * Decodes a transition from these local states; also returns the node that changes and its next local state, if there is one.
+ */
+export function decodeMove(
+  behaviour: Behaviour,
+  locals: readonly number[],
+  { code, choice }: EncodedMove,
+): { readonly move: Move; readonly node: number | null; readonly next: number | null } {
+  const step = decodeStep(behaviour, code);
+  const change = step && behaviour.changes(step.node, locals[step.node] as number, step.event)?.[choice];
+  const move = buildMove(behaviour, code, change ?? undefined, choice);
+  return { move, node: change ? step.node : null, next: change?.next ?? null };
+}
+
+/** The node that takes a step in an encoded move, and the event that it sees; null for a move of the network. */
+export function decodeStep(behaviour: Behaviour, code: number): { node: number; event: number } | null {
+  const kind = code % KINDS;
+  const number = Math.floor(code / KINDS);
+  if (kind <= MOVE.recover) return { node: number, event: -1 - kind };
+  if (kind !== MOVE.happen) return null;
+  return { node: behaviour.pendingEvents[number]?.node as number, event: number };
+}

@@ -1,0 +1,168 @@
+import { constant, type Delay } from '../../model/network.js';
+import type { AnyRole } from '../../model/role.js';
+import { type System, system } from '../../model/system.js';
+import { oralGeneral } from '../../protocols/byzantine/oral-messages.js';
+import { COMMANDER, ordersSent } from '../../protocols/byzantine/relay-paths.js';
+import type { Bit } from '../../protocols/consensus/candidates.js';
+import { checkInteger, checkOptionNames } from '../../util/argument-checks.js';
+import { ArgumentError } from '../../util/errors.js';
+import { experiment } from '../define-experiment.js';
+import { requireDelayBound } from '../two-generals.js';
+import { chooseTraitorIds, createTraitors, GENERALS, MAX_GENERALS, STRATEGY } from './assign-traitors.js';
+import { consistencyOutcomes } from './interactive-consistency.js';
+import { withRandomBit } from './random-input.js';
+import type { Traitors } from './worst-case-search.js';
+
+const NAME = 'oral-messages';
+/** The number of orders grows with the nodes to the power of the depth. */
+const MOST_ORDERS = 300_000;
+
+interface Plan {
+  readonly nodes: number;
+  readonly depth: number;
+  readonly loss?: number;
+  readonly delay?: Delay;
+  readonly order?: Bit | null;
+}
+
+/** What a loyal general does; the commander's order is a random bit where none is given. */
+const loyalIn = ({ depth, delay = constant(1), order = null }: Plan) => {
+  const given = oralGeneral(depth, requireDelayBound(delay, NAME) + 1);
+  const drawing = withRandomBit(given);
+  return { given, loyal: (id: number): AnyRole => (id === COMMANDER && order === null ? drawing : given) };
+};
+
+/** @throws ArgumentError where OM(m) sends more orders than can be simulated */
+export function checkOrders(nodes: number, depth: number): void {
+  const orders = ordersSent(nodes, depth);
+  if (orders <= MOST_ORDERS) return;
+  throw new ArgumentError(
+    `OM(${depth}) on ${nodes} nodes would send ${orders.toLocaleString('en')} orders; ${MOST_ORDERS.toLocaleString('en')} are the most here. Take fewer nodes, or less depth.`,
+  );
+}
+
+function partsOf(plan: Plan, traitors: Traitors) {
+  const { nodes, depth, loss = 0, delay = constant(1), order } = plan;
+  if (depth > nodes - 2) {
+    throw new ArgumentError(
+      `depth of ${NAME} must be at most ${nodes - 2} with ${nodes} nodes, but is ${depth}: an order is passed on by another lieutenant each time.`,
+    );
+  }
+  checkOrders(nodes, depth);
+  return {
+    nodes,
+    role: loyalIn(plan).loyal,
+    inputs: Array.from({ length: nodes }, () => order ?? 0),
+    network: { loss, delay },
+    faults: { byzantine: traitors },
+    outcomes: consistencyOutcomes,
+  };
+}
+
+/** A traitor's role, or how to make one from a loyal general's. */
+export type GeneralsTraitor = AnyRole | ((general: AnyRole) => AnyRole);
+
+export interface GeneralsOptions {
+  /** With the commander, which is node 0. 2 to 30. */
+  readonly nodes: number;
+  /** The m of OM(m): how often orders are passed on. */
+  readonly depth: number;
+  /** The commander's order. Default: a random bit. */
+  readonly order?: Bit;
+  /** For each traitor its role, or how to make it from a loyal general's. Default: all are loyal. */
+  readonly traitors?: { readonly [node: number]: GeneralsTraitor };
+  /** The probability that a message is lost. Default 0. */
+  readonly loss?: number;
+}
+
+/**
+ * The Byzantine generals with oral messages, and traitors of one's own.
+ *
+ * @throws ArgumentError for an option that is unknown or out of range, or a depth for which there are not enough nodes
+ * @example
+ * const traitors = { 2: (general: AnyRole) => lying(general, (bit) => 1 - bit) };
+ * run(generals({ nodes: 3, depth: 1, order: 1, traitors })).outcomes   // { ic1: true, ic2: false, both: false }
+ */
+export function generals(options: GeneralsOptions): System<'ic1' | 'ic2' | 'both'> {
+  checkOptionNames('generals', options, ['nodes', 'depth', 'order', 'traitors', 'loss']);
+  const nodes = checkInteger('nodes of generals', options.nodes, 2, MAX_GENERALS);
+  const depth = checkInteger('depth of generals', options.depth, 0);
+  const { order, traitors = {}, loss = 0 } = options;
+  if (order !== undefined) checkInteger('order of generals', order, 0, 1);
+  const plan: Plan = { nodes, depth, loss, order: order ?? null };
+  const { loyal } = loyalIn(plan);
+  const roles = Object.entries(traitors).map(([id, one]) => [
+    id,
+    typeof one === 'function' ? one(loyal(Number(id))) : one,
+  ]);
+  return system({
+    name: 'generals',
+    ...partsOf(plan, Object.fromEntries(roles) as Traitors),
+    parameters: { nodes, depth, loss },
+  });
+}
+
+/**
+ * The Byzantine generals with oral messages, OM(m) (slide "Byzantine Failures"). Of n generals, node 0 is the commander. The
+ * traitors are the commander, if it is one, and for the rest the lieutenants with the highest numbers. `ic1`: all loyal
+ * lieutenants obey the same order. `ic2`: if the commander is loyal, it is its order. With at most m traitors among more than
+ * 3m generals, `both` hold for certain.
+ *
+ * `messages` are the orders sent in a trial, as the paper counts them, the commander's included: (n − 1) + (n − 1)(n − 2) + … with
+ * m + 1 terms, less those of traitors who say nothing. (What one tells another in a round is sent as one message.)
+ *
+ * @throws ArgumentError, when called, for a parameter out of range; more traitors than nodes; a depth for which there are not
+ *   enough nodes; or the worst strategy where there are too many to search, with their number
+ * @example
+ * sample(oralMessages({ nodes: 3, strategy: 'liar' })).both.rate              // about 0.5
+ * sample(oralMessages({ nodes: 4, strategy: 'liar' })).both.rate              // 1
+ * oralMessages({ nodes: 7, traitors: 2, depth: 2, strategy: 'split' }).exact  // { ic1: 1, ic2: 1, both: 1 }
+ */
+export const oralMessages = experiment({
+  name: NAME,
+  about: 'Byzantine generals who pass orders on by word of mouth: do the loyal ones agree?',
+  slide: 'Byzantine Failures',
+  parameters: {
+    nodes: GENERALS.nodes,
+    traitors: GENERALS.traitors,
+    depth: {
+      kind: 'whole',
+      least: 0,
+      most: 28,
+      default: 1,
+      about: 'm of OM(m): how often orders are passed on',
+    },
+    commander: GENERALS.commander,
+    strategy: STRATEGY,
+    loss: { kind: 'probability', default: 0, about: 'probability that a message is lost' },
+  },
+  system: ({ nodes, traitors, depth, commander, strategy, loss }, delay) => {
+    const numbers = chooseTraitorIds(NAME, nodes, traitors, commander, 'commander');
+    const plan: Plan = { nodes, depth, loss, delay };
+    const { given, loyal } = loyalIn(plan);
+    const searched = { ...plan, loss: 0 };
+    partsOf(plan, {});
+    return partsOf(
+      plan,
+      createTraitors({
+        ...{ nodes, traitors: numbers, strategy, loyal, given: () => given, byClock: true, outcome: 'both' },
+        build: (roles) => system({ name: NAME, ...partsOf(searched, roles) }),
+      }),
+    );
+  },
+  exact: ({ nodes, traitors, depth, loss }) =>
+    traitors === 0
+      ? loss === 0
+        ? { ic1: 1, ic2: 1, both: 1 }
+        : {}
+      : loss === 0 && traitors <= depth && nodes > 3 * depth
+        ? { ic1: 1, ic2: 1, both: 1 }
+        : {},
+  means: ({ nodes, traitors, depth, commander, strategy }) => {
+    const all = ordersSent(nodes, depth);
+    const ofLieutenant = (all - (nodes - 1)) / (nodes - 1);
+    const ofTraitors =
+      commander === 'traitor' ? nodes - 1 + (traitors - 1) * ofLieutenant : traitors * ofLieutenant;
+    return { messages: strategy === 'silent' ? all - ofTraitors : all };
+  },
+});

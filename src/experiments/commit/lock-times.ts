@@ -1,0 +1,28 @@
+import { type Run, requireRun } from '../../engines/run-record.js';
+import type { CommitMessage } from '../../protocols/commit/two-phase-commit.js';
+
+/**
+ * How long the participants of a commit hold their locks in a run, in ms: from the yes of each to its decision; Infinity
+ * where none comes.
+ *
+ * @param run of two-phase commit, or of a commit by Paxos
+ * @returns a number for each participant that has said yes
+ * @throws ArgumentError for what is no run
+ * @example
+ * // The coordinator crashes before it has all votes, 2 ms after its start, and comes back 50 ms later.
+ * const books = system({
+ *   nodes: 3,
+ *   role: (id) => (id === 0 ? coordinator() : participant()),
+ *   faults: { crash: [{ node: 0, afterEvents: 2, recoverAfter: 50 }] },
+ * });
+ * lockTimes(run(books))   // [52, 52]
+ */
+export function lockTimes(run: Run): number[] {
+  const { events, messages } = requireRun('lockTimes', run);
+  return messages
+    .filter(({ message }) => (message as unknown as CommitMessage).type === 'Yes')
+    .map(({ from, sent }) => {
+      const decides = events.find(({ node, decided }) => node === from && decided !== undefined);
+      return (decides?.time ?? Infinity) - sent;
+    });
+}

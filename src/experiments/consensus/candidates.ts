@@ -1,0 +1,139 @@
+import { decisionsIn } from '../../engines/state-space/properties.js';
+import type { Delay } from '../../model/network.js';
+import type { AnyRole } from '../../model/role.js';
+import type { End } from '../../model/system.js';
+import {
+  alwaysZero,
+  type Bit,
+  leaderDecides,
+  majorityByDeadline,
+  ownBit,
+  waitForAll,
+} from '../../protocols/consensus/candidates.js';
+import { experiment, LOSS } from '../define-experiment.js';
+import { checkCrashed } from '../parameter-checks.js';
+import { requireDelayBound } from '../two-generals.js';
+
+const NAME = 'candidates';
+
+const words = ['always-zero', 'own-bit', 'wait-for-all', 'majority-by-deadline', 'leader-decides'] as const;
+type Candidate = (typeof words)[number];
+
+function roleOf(candidate: Candidate, delay: Delay): AnyRole {
+  switch (candidate) {
+    case 'always-zero':
+      return alwaysZero;
+    case 'own-bit':
+      return ownBit;
+    case 'wait-for-all':
+      return waitForAll;
+    case 'majority-by-deadline':
+      // When every vote that was not lost has come.
+      return majorityByDeadline(requireDelayBound(delay, `${NAME} (${candidate})`) + 1);
+    case 'leader-decides':
+      return leaderDecides;
+  }
+}
+
+const bitsOf = (nodes: number): Bit[] => Array.from({ length: nodes }, (_, id) => (id % 2) as Bit);
+
+/** No two values are decided; and every node that is up has decided. */
+const outcomes = {
+  consistent: (end: End) => decisionsIn(end).length < 2,
+  terminated: ({ nodes }: End) => nodes.every(({ decided, crashed }) => decided !== undefined || crashed),
+};
+
+/**
+ * Candidates for consensus on a bit, where messages are lost and nodes are down from the beginning (slide "Fault
+ * Tolerance"). Node i has the bit i mod 2; of n nodes the first k, 0 to k − 1, are down. With q = 1 − loss:
+ *
+ * - `always-zero` is `consistent` and `terminated` for certain; `own-bit` is `terminated`, and `consistent` only where
+ *   fewer than two nodes are up.
+ * - `wait-for-all` and `leader-decides` are `consistent`. With all nodes up they are `terminated` when every message
+ *   arrives: q^(n(n − 1)) and q^(n − 1). With k > 0 nobody decides: they are `terminated` only where nobody is up.
+ * - `majority-by-deadline` is `terminated`. Each node that is up hears each other one with probability q, independently
+ *   of what other nodes hear. So where a node decides 1 with probability s, by its own bit, it is `consistent` with the
+ *   product of all s and that of all 1 − s. Of Z others with a 0 and O with a 1, s is P(1 + Bin(O, q) > Bin(Z, q)) for a
+ *   node with a 1, and P(Bin(O, q) > 1 + Bin(Z, q)) for one with a 0.
+ *
+ * @throws ArgumentError, when called, for a parameter out of range, more nodes down than there are, or, with
+ *   `majority-by-deadline`, a delay without a bound
+ * @example
+ * candidates({ candidate: 'wait-for-all', nodes: 3, loss: 0.5 }).exact            // { consistent: 1, terminated: 0.015625 }
+ * const vote = candidates({ candidate: 'majority-by-deadline', nodes: 3, loss: 0.5 });
+ * vote.exact                                                                      // { consistent: 0.75, terminated: 1 }
+ * sample(vote).consistent.rate                                                    // about 0.75
+ */
+export const candidates = experiment({
+  name: NAME,
+  about: 'small candidates for consensus on a bit: do they agree, and does everyone decide?',
+  slide: 'Fault Tolerance',
+  parameters: {
+    candidate: { kind: 'word', choices: words, default: 'wait-for-all', about: 'how the nodes decide' },
+    nodes: { kind: 'whole', least: 1, most: 100, default: 3, about: 'nodes; every second has the bit 1' },
+    loss: LOSS,
+    crashed: {
+      kind: 'whole',
+      least: 0,
+      most: 100,
+      default: 0,
+      about: 'nodes that are down from the beginning: 0, 1, …; at most all',
+    },
+  },
+  system: ({ candidate, nodes, loss, crashed }, delay) => {
+    checkCrashed(NAME, crashed, nodes);
+    return {
+      nodes,
+      role: roleOf(candidate, delay),
+      inputs: bitsOf(nodes),
+      network: { loss, delay },
+      faults: { crash: Array.from({ length: crashed }, (_, node) => ({ node, at: 0 })) },
+      outcomes,
+    };
+  },
+  exact: ({ candidate, nodes, loss, crashed }) => {
+    const up = bitsOf(nodes).slice(crashed);
+    const ifAllArrive = (messages: number): number =>
+      crashed > 0 ? Number(up.length === 0) : (1 - loss) ** messages;
+    switch (candidate) {
+      case 'always-zero':
+        return { consistent: 1, terminated: 1 };
+      case 'own-bit':
+        return { consistent: Number(up.length < 2), terminated: 1 };
+      case 'wait-for-all':
+        return { consistent: 1, terminated: ifAllArrive(nodes * (nodes - 1)) };
+      case 'majority-by-deadline':
+        return { consistent: oneOutcome(up, 1 - loss), terminated: 1 };
+      case 'leader-decides':
+        return { consistent: 1, terminated: ifAllArrive(nodes - 1) };
+    }
+  },
+});
+
+/** The probability that all decide the same, each the majority of its own bit and of those that it hears. */
+function oneOutcome(bits: readonly Bit[], heard: number): number {
+  if (bits.length === 0) return 1;
+  const chanceOfOne = ([0, 1] as const).map((own) => {
+    const others = bits.toSpliced(bits.indexOf(own), 1);
+    return bits.includes(own) ? decidesOne(own, others, heard) : 0;
+  });
+  const product = (chance: (one: number) => number): number =>
+    bits.reduce<number>((all, bit) => all * chance(chanceOfOne[bit] as number), 1);
+  return product((one) => one) + product((one) => 1 - one);
+}
+
+/** The probability that more ones than zeros are heard, one's own bit among them. */
+function decidesOne(own: Bit, others: readonly Bit[], heard: number): number {
+  // How likely the ones are ahead by so many.
+  let leads = new Map([[own === 1 ? 1 : -1, 1]]);
+  for (const bit of others) {
+    const next = new Map<number, number>();
+    const add = (lead: number, chance: number) => next.set(lead, (next.get(lead) ?? 0) + chance);
+    for (const [lead, chance] of leads) {
+      add(lead, chance * (1 - heard));
+      add(lead + (bit === 1 ? 1 : -1), chance * heard);
+    }
+    leads = next;
+  }
+  return [...leads].reduce((sum, [lead, chance]) => (lead > 0 ? sum + chance : sum), 0);
+}

@@ -1,0 +1,56 @@
+import type { Account, Transfer } from '../../protocols/snapshots/bank.js';
+import { formatValue } from '../../util/argument-checks.js';
+import { ArgumentError } from '../../util/errors.js';
+import { type Snapshot, totalIn } from './assemble-snapshot.js';
+
+/**
+ * Whether a snapshot of a bank is consistent, by the books alone: no account has received in it what no account has paid.
+ * (`consistentCut` says the same from the events of a run; this can be asked where there is none, as in `explore`.)
+ *
+ * @param snapshot in which every account is recorded; one that is not has neither paid nor received anything
+ * @throws ArgumentError for what is no snapshot of a bank
+ * @example
+ * const account = (paid: number[], received: number[]) => ({ balance: 5, paid, received });
+ * const parts = { number: 1, channels: [], finished: true };
+ * booksAgree({ ...parts, states: [account([1], []), account([], [1])] })   // true
+ * booksAgree({ ...parts, states: [account([], []), account([], [1])] })    // false
+ */
+export function booksAgree(snapshot: Snapshot<Account>): boolean {
+  const accounts = accountsIn('booksAgree', snapshot);
+  const paid = new Set(accounts.flatMap((account) => account.paid));
+  return accounts.flatMap(({ received }) => received).every((number) => paid.has(number));
+}
+
+/**
+ * The money that a snapshot of a bank shows, in accounts and under way.
+ *
+ * @param snapshot by `snapshotOf` or `snapshotIn`
+ * @throws ArgumentError for what is no snapshot of a bank
+ * @example
+ * const transfer = { type: 'Transfer', number: 1, amount: 2 };
+ * const channels = [{ from: 0, to: 1, messages: [transfer], recording: false }];
+ * const states = [{ balance: 3, paid: [1], received: [] }, { balance: 5, paid: [], received: [] }];
+ * moneyIn({ number: 1, states, channels, finished: true })   // 10
+ */
+export function moneyIn(snapshot: Snapshot<Account>): number {
+  accountsIn('moneyIn', snapshot);
+  return totalIn(snapshot, {
+    state: ({ balance }: Account) => balance,
+    message: ({ amount }: Transfer) => amount,
+  });
+}
+
+/** The accounts that are recorded. */
+function accountsIn(what: string, snapshot: unknown): Account[] {
+  const { states, channels } = (snapshot ?? {}) as Partial<Snapshot<Account>>;
+  const accounts = Array.isArray(states)
+    ? (states as Snapshot<Account>['states']).filter((account) => account !== undefined)
+    : null;
+  const isBank = accounts?.every(
+    (account) => Array.isArray(account?.paid) && Array.isArray(account.received),
+  );
+  if (isBank && Array.isArray(channels)) return accounts as Account[];
+  throw new ArgumentError(
+    `${what} takes a snapshot of a bank, such as snapshotOf(run, 1), but was given ${formatValue(snapshot)}.`,
+  );
+}

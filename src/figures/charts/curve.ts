@@ -1,0 +1,398 @@
+import { type Estimate, isEstimate } from '../../stats/confidence-interval.js';
+import { isMeasured, type Measured } from '../../stats/histogram.js';
+import {
+  checkArray,
+  checkFunction,
+  checkOptionNames,
+  checkString,
+  formatValue,
+} from '../../util/argument-checks.js';
+import { ArgumentError } from '../../util/errors.js';
+import { formatList } from '../../util/format-list.js';
+import type { Figure, Row } from '../core/figure.js';
+import {
+  capitalize,
+  formatAxisName,
+  formatAxisTitle,
+  formatNumeral,
+  formatQuantity,
+  formatRateTitle,
+  formatSetting,
+  formatShare,
+  isShare,
+  slugify,
+  stripTitle,
+  toAxisUnits,
+  toPercent,
+} from '../core/format-text.js';
+import { CHART_OPTIONS, type ChartOptions, checkFlag, parseStyle } from '../core/options.js';
+import { describeRowSources } from '../core/provenance.js';
+import { formatCutoffNote } from './cutoff-note.js';
+import { describeTrends } from './describe-trends.js';
+import { evaluateGuess, type Guess } from './guess.js';
+import { formatNotes, formatRange, resolveAxes } from './line-chart/axes.js';
+import {
+  type ChartPoint,
+  formatHiddenBarsNote,
+  type Mark,
+  PERCENT_AXIS,
+  type Series,
+  spreadValues,
+  ticksAt,
+} from './line-chart/chart-types.js';
+import {
+  complementEstimate,
+  complementExact,
+  FAILURE_AXIS,
+  nameFailure,
+} from './line-chart/failure-probability.js';
+import { createLineChart } from './line-chart/line-chart.js';
+import { evaluateFormula, nameFormula } from './row-formula.js';
+
+/** A row as a formula over its columns sees it: an estimate is its rate. */
+export type Plain<R> = { readonly [column in keyof R]: R[column] extends Estimate ? number : R[column] };
+
+/** The height of an exact line at a place of the x axis, both in the units of the columns. */
+export type Exactly = (x: number) => number;
+
+/** What to draw: a column's name, or a formula over a row such as `r => r.alone / (r.alone + r.both)`. */
+export type Drawn<R> = (keyof R & string) | ((row: Plain<R>) => number);
+
+export interface CurveOptions<R> extends ChartOptions {
+  /** The column along the x axis. */
+  readonly x: keyof R & string;
+  /** One line each. */
+  readonly y: Drawn<R> | readonly Drawn<R>[];
+  /** A reader's guess about the first line: how it goes from its first to its last value, or that last value. */
+  readonly guess?: Guess | null;
+  /** The exact line behind the points; with several lines, one for each, in their order, or null. Default: none. */
+  readonly exact?: Exactly | readonly (Exactly | null)[];
+  /** Places to point out, in the units of the columns: `{ x: 18.35, y: 0, label: '18.35 %' }`. */
+  readonly marks?: readonly Mark[];
+  /** Names the figure's files. Default: the columns, such as 'both-alone-by-messages'. */
+  readonly name?: string;
+  /** Draws one minus each rate, and likewise for `exact` and `marks`, on a log axis unless `yType` is 'linear'. */
+  readonly failure?: boolean;
+  /** Whether y is a share, shown from 0 to 100 %. Default: if the values are estimates or shares. */
+  readonly percent?: boolean;
+}
+
+const OPTIONS = ['x', 'y', 'exact', 'guess', 'marks', 'name', 'percent', 'failure', ...CHART_OPTIONS];
+
+interface Value {
+  /** The row it is from. */
+  readonly row: number;
+  readonly x: number;
+  readonly y: number;
+  readonly estimate: Estimate | null;
+  readonly interval: Pick<Estimate, 'low' | 'high' | 'confidence'> | null;
+}
+
+/** An exact line is drawn through so many spots. */
+const FINE = 201;
+
+/**
+ * Columns of rows against another column: counts with their intervals, or plain numbers.
+ *
+ * @throws ArgumentError for an unknown option or column, or a value that is no number
+ * @example
+ * const rows = [1, 2, 3].map((messages) => ({ ...sample(twoGenerals({ messages, loss: 0.2 })), messages }));
+ * curve(rows, { x: 'messages', y: ['both', 'alone'] }).name   // 'both-alone-by-messages'
+ */
+export function curve<R extends object>(rows: readonly R[], options: CurveOptions<R>): Figure {
+  const style = parseStyle(
+    'curve',
+    options?.failure ? { ...options, yType: options.yType ?? 'log' } : options,
+    OPTIONS,
+  );
+  const { failure } = options;
+  if (!Array.isArray(rows) || rows.length === 0) {
+    throw new ArgumentError(
+      `curve draws an array of rows, one at least, but was given ${formatValue(rows)}.`,
+    );
+  }
+  for (const [i, row] of rows.entries()) {
+    if (typeof row !== 'object' || row === null) {
+      throw new ArgumentError(
+        `Row ${i} of a curve must be an object such as { nodes: 3 }, but is ${formatValue(row)}.`,
+      );
+    }
+  }
+  if (options.name !== undefined) checkString('name', options.name);
+  checkFlag('percent', options.percent);
+  checkFlag('failure', failure);
+  const marks = checkedMarks(options.marks ?? []).map((mark) =>
+    failure ? { ...mark, y: 1 - mark.y } : mark,
+  );
+  const x = checkString('x of a curve', options.x) as keyof R & string;
+  const drawn = [options.y].flat() as readonly Drawn<R>[];
+  for (const y of drawn) {
+    if (typeof y !== 'function') checkString('y of a curve (a formula, or the name of a column)', y);
+  }
+  if (drawn.length === 0) throw new ArgumentError('y is empty; name a column, several, or give a formula.');
+  const lines = drawn
+    .map((y) => ({ label: labelOf(y), values: valuesOf(rows, x, y) }))
+    .map((line) => (failure ? complementLine(line) : line));
+  const shares = options.percent ?? (!failure && lines.every(({ values }) => looksLikeShares(values)));
+  const estimates = lines.every(({ values }) => values.every(({ estimate }) => estimate !== null));
+  const exact = checkedExact(options.exact, drawn.length).map((line) =>
+    failure && line ? (at: number) => complementExact(line(at)) : line,
+  );
+  const series = lines.map(
+    (line, i): Series => seriesOf(line, x, shares, exact[i] ?? null, style.xType === 'log'),
+  );
+
+  const labels = lines.map(({ label }) => label);
+  const isRate = shares && estimates && (lines.length > 1 || typeof drawn[0] === 'string');
+  const quantity = failure
+    ? FAILURE_AXIS.title
+    : capitalize(lines.length === 1 ? (labels[0] as string) : estimates ? 'share of runs' : 'value');
+  const xTitle = options.xTitle || formatAxisTitle(x);
+  const yTitle = options.yTitle || (isRate ? formatRateTitle(labels) : `${quantity}${shares ? ' (%)' : ''}`);
+  const yAxis = shares ? PERCENT_AXIS : plainAxis(series);
+  const places = series.flatMap(({ points }) => points.map((point) => point.x));
+  const say = (value: number) => (shares ? formatShare(value / 100) : formatNumeral(value));
+  const guessed = evaluateGuess(options.guess, series[0] as Series, lines.length > 1, { shares, say });
+  const chart = resolveAxes(
+    {
+      series,
+      x: {
+        title: xTitle,
+        low: Math.min(...places),
+        high: Math.max(...places),
+        ...ticksAt(places),
+        ...(isShare(x) && { unit: ' %' }),
+      },
+      y: { title: yTitle, ...yAxis },
+      marks: marks.map((mark) => ({
+        ...mark,
+        x: toAxisUnits(x, mark.x),
+        y: shares ? toPercent(mark.y) : mark.y,
+      })),
+      ...guessed,
+    },
+    style,
+  );
+
+  const found = describeTrends(series, {
+    subject: lines.length === 1 ? stripTitle(yTitle) : null,
+    x: (value, alone) =>
+      isShare(x)
+        ? `${Math.round(value)} %${alone ? '' : ` ${x}`}`
+        : alone
+          ? formatNumeral(value)
+          : formatSetting(x, value),
+    y: say,
+    least: 0.01 * Math.abs(chart.y.high - chart.y.low),
+    half: null,
+  });
+  const marked = marks.length === 0 ? '' : `; marked: ${formatList(marks.map(({ label }) => label))}`;
+  // Lines that the rows do not already have as a column of that name.
+  const derived = lines.filter(({ label, values }) =>
+    values.some(({ row, y }) => rowOf(rows[row] as R, [])[label] !== y),
+  );
+  return createLineChart(chart, style, {
+    name:
+      options.name ??
+      slugify(`${drawn.map((y) => (typeof y === 'string' ? y : 'formula')).join(' ')} by ${x}`),
+    sources: describeRowSources(rows),
+    alt:
+      `Line chart, ${lines.length === 1 ? 'one line' : `${lines.length} lines (${formatList(lines.map(({ label }) => label))})`}: ` +
+      `${stripTitle(yTitle)}, ${formatRange(chart.y)}, against ${stripTitle(xTitle)}, ` +
+      `${formatRange(chart.x)}. ${capitalize(found)}${marked}.`,
+    caption: [
+      captionOf(
+        rows,
+        lines.map(({ values }) => values),
+        x,
+        formatHiddenBarsNote(chart),
+      ) + formatNotes(chart),
+      ...(series.every(({ exact }) => exact.length > 0) ? ['Lines: exact.'] : []),
+      ...(guessed.answer === undefined ? [] : [guessed.answer]),
+    ].join(' '),
+    rows: rows.map((row, i) =>
+      rowOf(
+        row,
+        derived.map(({ label, values }) => [label, values.find((value) => value.row === i)]),
+      ),
+    ),
+  });
+}
+
+function complementLine({ label, values }: { label: string; values: Value[] }): {
+  label: string;
+  values: Value[];
+} {
+  const complement = (value: Value): Value => {
+    const estimate = value.estimate && complementEstimate(value.estimate);
+    if (estimate) return { ...value, y: estimate.rate, estimate, interval: estimate };
+    if (value.interval === null && value.y >= 0 && value.y <= 1) return { ...value, y: 1 - value.y };
+    throw new ArgumentError(
+      `failure needs rates from 0 to 1, but '${label}' in row ${value.row} is not one. Remove the option.`,
+    );
+  };
+  return { label: nameFailure(label), values: values.map(complement) };
+}
+
+function checkedExact(given: unknown, lines: number): readonly (Exactly | null)[] {
+  if (given === undefined) return [];
+  const all = Array.isArray(given) ? given : [given];
+  if (all.length > lines) {
+    throw new ArgumentError(`exact of a curve gives ${all.length} lines, but there are ${lines} to draw.`);
+  }
+  for (const one of all) if (one !== null) checkFunction('exact of a curve', one, 'from x to a number');
+  return all;
+}
+
+function checkedMarks(given: readonly Mark[]): readonly Mark[] {
+  for (const [i, mark] of checkArray('marks of a curve', given).entries()) {
+    const what = `marks[${i}] of a curve`;
+    checkOptionNames(what, mark, ['x', 'y', 'label']);
+    const { x, y, label } = mark as Mark;
+    checkString(`label of ${what}`, label);
+    if (Number.isFinite(x) && Number.isFinite(y)) continue;
+    throw new ArgumentError(
+      `${what} must have numbers x and y, but they are ${formatValue(x)} and ${formatValue(y)}.`,
+    );
+  }
+  return given;
+}
+
+function labelOf<R>(y: Drawn<R>): string {
+  return typeof y === 'string' ? formatAxisName(y) : nameFormula(y);
+}
+
+function valuesOf<R extends object>(rows: readonly R[], x: keyof R & string, y: Drawn<R>): Value[] {
+  return rows
+    .map((row, i) => {
+      const at = row[x] as unknown;
+      if (typeof at !== 'number' || !Number.isFinite(at)) refuse(row, i, x, at);
+      const value =
+        typeof y === 'string' ? (row[y] as unknown) : evaluateFormula(row, y as (row: object) => number);
+      const place = { row: i, x: at as number, estimate: null, interval: null };
+      if (isEstimate(value)) return { ...place, y: value.rate, estimate: value, interval: value };
+      if (isMeasured(value) && Number.isFinite(value.mean)) {
+        return { ...place, y: value.mean, interval: value };
+      }
+      if (typeof value === 'number' && Number.isFinite(value)) return { ...place, y: value };
+      return refuse(row, i, typeof y === 'string' ? y : nameFormula(y), value);
+    })
+    .sort((a, b) => a.x - b.x);
+}
+
+function refuse(row: object, i: number, column: string, value: unknown): never {
+  const there = Object.entries(row).flatMap(([name, of]) =>
+    typeof of === 'number' || isEstimate(of) ? [name] : [],
+  );
+  throw new ArgumentError(
+    `Row ${i} has no number to draw for '${column}', but ${formatValue(value)}; its columns with numbers are ${formatList(there) || 'none'}.`,
+  );
+}
+
+function looksLikeShares(values: readonly Value[]): boolean {
+  if (values.every(({ estimate }) => estimate !== null)) return true;
+  return values.every(({ y }) => y >= 0 && y <= 1) && values.some(({ y }) => y > 0 && y < 1);
+}
+
+function seriesOf(
+  { label, values }: { label: string; values: readonly Value[] },
+  x: string,
+  shares: boolean,
+  exact: Exactly | null,
+  logX: boolean,
+): Series {
+  const scaled = (value: number) => (shares ? toPercent(value) : value);
+  const points = values.map(({ x: at, y, interval }): ChartPoint => {
+    const say = (value: number) => (shares ? formatShare(value) : formatNumeral(value));
+    const between =
+      interval === null
+        ? ''
+        : `\n${formatShare(interval.confidence)} interval: ${say(interval.low)} to ${say(interval.high)}`;
+    return {
+      x: toAxisUnits(x, at),
+      y: scaled(y),
+      ...(interval === null ? {} : { low: scaled(interval.low), high: scaled(interval.high) }),
+      hover: `${label}, ${formatSetting(x, at)}\n${say(y)}${between}`,
+    };
+  });
+  const [first, last] = [values.find((value) => !logX || value.x > 0)?.x ?? 0, values.at(-1)?.x ?? 0];
+  const spots =
+    exact === null
+      ? []
+      : spreadValues(first, last, FINE, logX).map((at) => ({ x: toAxisUnits(x, at), y: scaled(exact(at)) }));
+  return { label, points, exact: spots.filter(({ y }) => Number.isFinite(y)), recorded: [] };
+}
+
+export function plainAxis(series: readonly Series[]): { low: number; high: number } {
+  const values = series.flatMap(({ points, exact }) => [
+    ...points.flatMap(({ y, low = y, high = y }) => [low, y, high]),
+    ...exact.map(({ y }) => y),
+  ]);
+  const [least, most] = [Math.min(0, ...values), Math.max(...values)];
+  return most > least
+    ? { low: least, high: least + (most - least) * 1.06 }
+    : { low: least - 1, high: most + 1 };
+}
+
+function captionOf(
+  rows: readonly object[],
+  values: readonly (readonly Value[])[],
+  x: string,
+  within: string,
+): string {
+  const all = values.flat();
+  const intervals = all.flatMap(({ interval }) => (interval === null ? [] : [interval]));
+  const [first] = intervals;
+  if (first === undefined)
+    return `${formatQuantity(rows.length, 'point')}, joined along ${formatAxisName(x)}.`;
+  const seeds = [
+    ...new Set(rows.map((row) => (row as { seed?: unknown }).seed).filter((seed) => seed !== undefined)),
+  ];
+  const told = rows.map((row) => (row as { trials?: unknown }).trials);
+  const trials = [...new Set(told.filter((count) => typeof count === 'number'))] as number[];
+  const from =
+    trials.length === 1
+      ? `${formatQuantity(trials[0] as number, 'trial')} per point`
+      : `${formatQuantity(rows.length, 'point')}`;
+  const bars = intervals.length === all.length ? 'Bars show' : 'Bars on sampled values show';
+  const method = all.some(({ estimate }) => estimate !== null) ? ' (Wilson)' : '';
+  return `${capitalize(from)}${seeds.length > 0 ? `, seed ${formatList(seeds.map(String))}` : ''}. ${bars} ${formatShare(first.confidence)} intervals${method}${within}.${formatCutoffNote(rows)}`;
+}
+
+/** A row's plain values, estimates and measures, side by side. */
+function rowOf(row: object, drawn: readonly (readonly [string, Value | undefined])[]): Row {
+  const columns = new Map<string, Row[string]>();
+  const add = (cells: Row): void => {
+    for (const [name, value] of Object.entries(cells)) {
+      // A derived heading such as `both low` may already be taken.
+      let heading = name;
+      for (let copy = 2; columns.has(heading); copy++) heading = `${name} (${copy})`;
+      columns.set(heading, value);
+    }
+  };
+  for (const [name, value] of Object.entries(row)) {
+    if (typeof value === 'number' || typeof value === 'string') add({ [name]: value });
+    else if (isEstimate(value)) add(estimateColumns(name, value));
+    else if (isMeasured(value)) add(measuredColumns(name, value));
+  }
+  for (const [name, value] of Object.entries((row as { measured?: object }).measured ?? {})) {
+    if (isMeasured(value) && !Object.values(row).includes(value)) add(measuredColumns(name, value));
+  }
+  for (const [label, value] of drawn) {
+    if (value === undefined) continue;
+    const { y, estimate } = value;
+    add({
+      [label]: y,
+      ...(estimate && { [`${label} low`]: estimate.low, [`${label} high`]: estimate.high }),
+    });
+  }
+  return Object.fromEntries(columns);
+}
+
+function measuredColumns(name: string, { mean, low, high, p95 }: Measured): Row {
+  return { [name]: mean, [`${name} low`]: low, [`${name} high`]: high, [`${name} p95`]: p95 };
+}
+
+function estimateColumns(name: string, { count, rate, low, high }: Estimate): Row {
+  return { [name]: rate, [`${name} count`]: count, [`${name} low`]: low, [`${name} high`]: high };
+}

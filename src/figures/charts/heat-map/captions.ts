@@ -1,0 +1,130 @@
+import { formatList } from '../../../util/format-list.js';
+import type { Row } from '../../core/figure-types.js';
+import {
+  capitalize,
+  formatAxisName,
+  formatNumeral,
+  formatQuantity,
+  formatRateTitle,
+  formatSetting,
+  formatShare,
+  isShare,
+  toAxisUnits,
+} from '../../core/format-text.js';
+import { formatCutoffNote } from '../cutoff-note.js';
+import { type Category, type Cell, distinct, type HeatMap } from './cells.js';
+
+export const formatCategory = (column: string, value: Category): string =>
+  typeof value === 'string'
+    ? value
+    : isShare(column)
+      ? String(toAxisUnits(column, value))
+      : formatNumeral(value);
+
+export function formatHover<R>(
+  { column, line, value, isMean, estimate }: Cell<R>,
+  { x, y, xs, ys, label }: HeatMap<R>,
+): string {
+  const format = isMean ? formatNumeral : formatShare;
+  const interval =
+    estimate === null
+      ? ''
+      : `\n${formatShare(estimate.confidence)} interval: ${format(estimate.low)} to ${format(estimate.high)}`;
+  return `${formatSetting(x, xs[column] as Category)}, ${formatSetting(y, ys[line] as Category)}\n${label}: ${format(value)}${interval}`;
+}
+
+export function formatAltText<R>({
+  cells,
+  headings,
+  label,
+  x,
+  y,
+  xs,
+  ys,
+  scale,
+  boundary,
+  boundaryLabel,
+}: HeatMap<R>): string {
+  const span = (column: string, values: readonly Category[]): string => {
+    const labels = values.map((value) => formatCategory(column, value));
+    if (values.some((value) => typeof value === 'string'))
+      return `${formatAxisName(column)} (${formatList(labels)})`;
+    return `${formatAxisName(column)}, ${labels[0]} to ${labels.at(-1)}${isShare(column) ? ' %' : ''}`;
+  };
+  const format = scale.isPercent ? formatShare : formatNumeral;
+  const range = (those: readonly Cell<R>[]): string => {
+    const values = those.map(({ value }) => value);
+    const [least, most] = [Math.min(...values), Math.max(...values)];
+    return least === most ? `${format(least)} everywhere` : `from ${format(least)} to ${format(most)}`;
+  };
+  const found = cells.map((those, map) => {
+    const where = headings.length === 0 ? '' : `${headings[map]}: `;
+    if (boundary === undefined) return `${where}${range(those)}`;
+    const [inside, outside] = [true, false].map((side) =>
+      those.filter(({ row }) => boundary(row) === side),
+    ) as [Cell<R>[], Cell<R>[]];
+    const parts = [
+      ...(inside.length > 0 ? [`${range(inside)} with ${boundaryLabel ?? 'what the line asks for'}`] : []),
+      ...(outside.length > 0 ? [`${range(outside)} elsewhere`] : []),
+    ];
+    return `${where}${formatList(parts)}`;
+  });
+  return (
+    `${cells.length === 1 ? 'Heat map' : `${cells.length} heat maps (${formatList(headings)})`} of ${label}, ${scale.low} to ${scale.high}${scale.isPercent ? ' %' : ''}, by ${span(x, xs)}, and ${span(y, ys)}. ` +
+    `${capitalize(found.join('; '))}.`
+  );
+}
+
+/** What the numbers are, and what the line is: a text for each line of the key. */
+export function formatKey<R>({ label, cells, scale, boundary, boundaryLabel }: HeatMap<R>): string[] {
+  const isRate = label === 'success' || label === 'failure';
+  const numbers = scale.isPercent
+    ? isRate
+      ? formatRateTitle([label])
+      : `${capitalize(label)} (%)`
+    : `Mean ${label}`;
+  if (boundary === undefined || boundaryLabel === undefined) return [numbers];
+  return [numbers, `${sideOf(cells.flat(), boundary)} the line: ${boundaryLabel}`];
+}
+
+/** Where the cells are for which the condition is true. */
+function sideOf<R>(cells: readonly Cell<R>[], boundary: (row: R) => boolean): string {
+  const [inside, outside] = [
+    cells.filter(({ row }) => boundary(row)),
+    cells.filter(({ row }) => !boundary(row)),
+  ];
+  const listOffsets = (same: 'line' | 'column', along: 'line' | 'column'): number[] =>
+    inside.flatMap((one) =>
+      outside.filter((other) => other[same] === one[same]).map((other) => one[along] - other[along]),
+    );
+  const [across, up] = [listOffsets('line', 'column'), listOffsets('column', 'line')];
+  if (across.length > 0) return across.every((offset) => offset > 0) ? 'Right of' : 'On one side of';
+  if (new Set(up.map(Math.sign)).size !== 1) return 'On one side of';
+  return up.every((offset) => offset > 0) ? 'Above' : 'Below';
+}
+
+export function formatCaption<R>({ cells: groups, scale, boundaryLabel }: HeatMap<R>): string {
+  const cells = groups.flat();
+  const trials = distinct(cells.flatMap(({ estimate }) => (estimate === null ? [] : [estimate.trials])));
+  const from = trials.length === 1 ? ` ${formatQuantity(trials[0] as number, 'trial')} per cell.` : '';
+  return `${scale.isPercent ? 'Values in percent' : 'Means'}; dark is ${scale.low}, white is ${scale.high}.${from}${boundaryLabel === undefined ? '' : ` On one side of the line: ${boundaryLabel}.`}${formatCutoffNote(cells.map(({ row }) => row as object))}`;
+}
+
+export function tabulateCell<R extends object>(
+  { row, value, isMean, estimate }: Cell<R>,
+  {
+    x,
+    y,
+    label,
+    beside,
+    map,
+  }: { x: keyof R & string; y: keyof R & string; label: string; beside: string | undefined; map: unknown },
+): Row {
+  return {
+    ...(beside === undefined ? {} : { [beside]: String(map) }),
+    [x]: row[x] as Category,
+    [y]: row[y] as Category,
+    [isMean ? `${label} mean` : label]: value,
+    ...(estimate === null ? {} : { [`${label} low`]: estimate.low, [`${label} high`]: estimate.high }),
+  };
+}

@@ -1,0 +1,166 @@
+import { ArgumentError } from '../../../util/errors.js';
+import { createFigure, type Description } from '../../core/create-figure.js';
+import type { Figure } from '../../core/figure.js';
+import type { PlotlyPart } from '../../core/figure-types.js';
+import { escapeMarkup } from '../../core/format-text.js';
+import { findTickOverride } from '../../core/layout-overrides.js';
+import { drawAxisText, drawTitle, fitFrame, measurePlotArea } from '../../core/margins.js';
+import type { Style } from '../../core/options.js';
+import type { Plot } from '../../core/redraw.js';
+import { textWidth } from '../../core/text-width.js';
+import {
+  ANSWER_HEIGHT,
+  applyTheme,
+  FONT_SIZE,
+  HAIRLINE,
+  INK,
+  type SeriesStyle,
+  seriesStyle,
+} from '../../core/theme.js';
+import { annotateAbove } from '../../core/wrap-text.js';
+import type { LineChart } from './chart-types.js';
+import { endsApart, labelAlong, labelEnds } from './labels.js';
+import { type Naming, type Plan, placesLegend, planFrame } from './plan-margins.js';
+import { computeRange, hasBreak } from './ticks.js';
+import { drawTraces } from './traces.js';
+
+/** More lines than this are told apart by a legend, fewer by labels on them. */
+const MOST_LABELS = 4;
+
+/** @param chart the result of `resolveAxes` */
+export function createLineChart(chart: LineChart, style: Style, description: Description): Figure {
+  const { guess: _guess, answer: _answer, ...plain } = chart;
+  const draw = (current: Style): Plot => drawLineChart(current.hideGuess ? plain : chart, current);
+  return createFigure(description, { style, draw, resizable: true });
+}
+
+function drawLineChart(chart: LineChart, style: Style): Plot {
+  const colorway = (style.layout.colorway ?? []) as readonly string[];
+  const styles = chart.series.map((_, i): SeriesStyle => {
+    const colour = colorway[i % colorway.length];
+    return { ...seriesStyle(i), ...(colour && { colour, text: colour }) };
+  });
+  const { plan, labels, showlegend } = arrange(chart, style, styles);
+  const { width, height, margin, fontSize, notes } = plan;
+  return {
+    data: drawTraces(chart, styles, showlegend, Math.min(1, Math.max(0.5, fontSize / FONT_SIZE))),
+    layout: applyTheme({
+      width,
+      height,
+      margin,
+      font: { size: fontSize },
+      ...drawTitle(plan.title),
+      xaxis: drawAxis('x', chart, plan, style),
+      yaxis: drawAxis('y', chart, plan, style),
+      showlegend,
+      ...(showlegend && { legend: drawLegend(plan, style) }),
+      ...(hasBreak(chart.y) && { shapes: [drawAxisBreak(fontSize)] }),
+      annotations: [
+        ...labels,
+        ...(notes.text === '' ? [] : [annotateAbove(notes, 2)]),
+        ...(chart.answer === undefined ? [] : [drawAnswer(chart.answer, plan)]),
+      ],
+    }),
+  };
+}
+
+/** Tries labels at the ends of the lines, then labels along them, then a legend. */
+function arrange(
+  chart: LineChart,
+  style: Style,
+  styles: readonly SeriesStyle[],
+): { plan: Plan; labels: PlotlyPart[]; showlegend: boolean } {
+  const count = chart.series.length;
+  const planFor = (naming: Naming): Plan => fitFrame(style, (size) => planFrame(chart, style, naming, size));
+  const use = (naming: Naming) => {
+    const plan = planFor(naming);
+    const ends = naming === 'ends' ? labelEnds(chart, plan, styles) : [];
+    return {
+      plan,
+      labels: [...ends, ...(labelAlong(chart, plan, []) ?? [])],
+      showlegend: naming === 'legend',
+    };
+  };
+  if (style.showlegend ?? (count > MOST_LABELS || 'legend' in style.layout)) return use('legend');
+  if (count === 1) return use('none');
+
+  const plan = planFor('along');
+  const withEnds = planFrame(chart, style, 'ends', plan.fontSize);
+  const hasRoom = measurePlotArea(withEnds).width >= 0.45 * plan.width && withEnds.margin.r > plan.margin.r;
+  if (hasRoom && endsApart(chart, withEnds)) return use('ends');
+  const labels = count <= 2 * MOST_LABELS ? labelAlong(chart, plan, styles) : null;
+  if (labels !== null) return { plan, labels, showlegend: false };
+  if (style.showlegend === undefined) return use('legend');
+  if (count * plan.fontSize <= measurePlotArea(withEnds).height) return use('ends');
+  throw new ArgumentError(
+    `There is no room to label ${count} lines. Remove showlegend: false, increase height, or reduce fontSize.`,
+  );
+}
+
+function drawAxis(name: 'x' | 'y', chart: LineChart, plan: Plan, style: Style): PlotlyPart {
+  const { title, ticks } = plan[name];
+  const stroke = Math.min(1, plan.fontSize / FONT_SIZE);
+  return {
+    ...drawAxisText(title, plan.fontSize),
+    ...(chart[name].log && { type: 'log', exponentformat: 'power' }),
+    range: computeRange(chart[name]),
+    ticklen: 7 * stroke,
+    linewidth: HAIRLINE * stroke,
+    tickwidth: HAIRLINE * stroke,
+    gridwidth: HAIRLINE * stroke,
+    ...(findTickOverride(style.layout, `${name}axis`)
+      ? { automargin: true }
+      : { ...ticks.layout, tickangle: 0 }),
+  };
+}
+
+function drawLegend(plan: Plan, style: Style): PlotlyPart {
+  const { entrywidth, itemwidth } = plan.legend;
+  // Without maxheight, a long legend would scroll in a cell.
+  const common = {
+    font: { size: plan.fontSize, color: INK },
+    itemwidth,
+    traceorder: 'normal',
+    maxheight: plan.height,
+  };
+  if (placesLegend(style)) return common;
+  const y = 1 + (plan.notes.height + 2) / Math.max(1, measurePlotArea(plan).height);
+  return {
+    ...common,
+    orientation: 'h',
+    x: 0,
+    xanchor: 'left',
+    y,
+    yanchor: 'bottom',
+    entrywidth,
+    bgcolor: 'rgba(0,0,0,0)',
+    title: { side: 'top' },
+  };
+}
+
+/** Two slashes across the foot of the y axis: the usual sign that it does not start at zero. */
+function drawAxisBreak(fontSize: number): PlotlyPart {
+  const [half, rise] = [Math.round(0.4 * fontSize), Math.round(0.3 * fontSize)];
+  return {
+    type: 'path',
+    name: 'axis break',
+    xref: 'paper',
+    yref: 'paper',
+    xsizemode: 'pixel',
+    ysizemode: 'pixel',
+    xanchor: 0,
+    yanchor: 0.045,
+    path: `M${-half},${-rise}L${half},0M${-half},0L${half},${rise}`,
+    line: { color: INK, width: 2 },
+  };
+}
+
+/** Always ANSWER_ROOM high, so that `withoutGuess` can remove it from a stored figure. */
+function drawAnswer(answer: string, { width, margin, fontSize, legend, notes }: Plan): PlotlyPart {
+  const size = Math.max(1, Math.min(fontSize, Math.floor(width / textWidth(answer, 1))));
+  return {
+    ...annotateAbove({ text: escapeMarkup(answer), size }, ANSWER_HEIGHT + legend.height + notes.height),
+    yanchor: 'middle',
+    xshift: Math.min(0, Math.round(width - margin.l - textWidth(answer, size))),
+  };
+}

@@ -1,0 +1,165 @@
+import type { PlotlyPart } from '../../core/figure-types.js';
+import { escapeLines, escapeMarkup } from '../../core/format-text.js';
+import type { Point } from '../../core/geometry.js';
+import { mapLeaves } from '../../core/layout-overrides.js';
+import { HAIRLINE, INK, LINE, MARKER, PAPER, type SeriesStyle } from '../../core/theme.js';
+import type { ChartPoint, LineChart, Mark, Series } from './chart-types.js';
+
+const STAR = 22;
+/** A recorded point lies around a live one and must not shout: there are many, and the line says the same. */
+const RING = MARKER + 5;
+/** Thinner than what the eye is to follow. */
+export const THIN = 1.6;
+/** What stands beside the reader's star. */
+export const GUESS = 'your guess';
+
+/** @param scale of markers and lines, which shrink with the font */
+export function drawTraces(
+  chart: LineChart,
+  styles: readonly SeriesStyle[],
+  legend: boolean,
+  scale: number,
+): PlotlyPart[] {
+  const { series, guess, marks = [] } = chart;
+  const traces = [
+    ...(guess === undefined ? [] : [guessMark(guess)]),
+    ...series.flatMap((one, i) => tracesOf(one, styles[i] as SeriesStyle, i)),
+    ...(marks.length === 0 ? [] : [marksTrace(marks)]),
+    ...(legend ? series.map((one, i) => legendEntry(one, styles[i] as SeriesStyle)) : []),
+  ];
+  if (scale === 1) return traces;
+  return mapLeaves(traces, (value, key) =>
+    /^(size|width|thickness)$/.test(key) ? (value as number) * scale : value,
+  );
+}
+
+function tracesOf(series: Series, style: SeriesStyle, index: number): PlotlyPart[] {
+  const { label, exact } = series;
+  const points = series.points.filter(({ isBound }) => !isBound);
+  const recorded = series.recorded.filter(({ isBound }) => !isBound);
+  const bounds = [...series.points, ...series.recorded].filter(({ isBound }) => isBound);
+  const { colour, dash, symbol } = style;
+  const at = (spots: readonly Point[]) => ({ x: spots.map(({ x }) => x), y: spots.map(({ y }) => y) });
+  const common = {
+    type: 'scatter',
+    name: escapeMarkup(label),
+    legendgroup: label,
+    showlegend: false,
+    cliponaxis: false,
+  };
+  const hover = (of: readonly ChartPoint[]) => ({
+    hoverinfo: 'text',
+    hovertext: of.map((point) => escapeLines(point.hover)),
+  });
+  const sampled = points.some(({ low }) => low !== undefined);
+  const traces: PlotlyPart[] = [];
+  if (exact.length > 0) {
+    traces.push({
+      ...common,
+      ...at(exact),
+      meta: 'exact',
+      mode: 'lines',
+      line: { color: colour, dash, width: LINE, simplify: false },
+      hoverinfo: 'skip',
+    });
+  }
+  if (recorded.length > 0) {
+    const marker = {
+      symbol: `${symbol}-open`,
+      size: RING,
+      color: colour,
+      line: { width: THIN, color: colour },
+    };
+    traces.push({
+      ...common,
+      ...at(recorded),
+      ...hover(recorded),
+      meta: 'recorded',
+      mode: 'markers',
+      marker,
+    });
+  }
+  if (points.length > 0) {
+    const joined = exact.length === 0;
+    traces.push({
+      ...common,
+      ...at(points),
+      ...hover(points),
+      meta: sampled ? 'sampled' : 'computed',
+      mode: joined ? 'lines+markers' : 'markers',
+      ...(joined ? { line: { color: colour, dash, width: sampled ? HAIRLINE : LINE } } : {}),
+      marker: { symbol, size: MARKER, color: colour, opacity: 1, line: { color: PAPER, width: 1 } },
+      ...(sampled ? { error_y: bars(points, colour) } : {}),
+    });
+  }
+  if (bounds.length > 0) {
+    // Series with the same number of trials have the same bound; different sizes keep each one visible.
+    const marker = {
+      symbol: 'triangle-down-open',
+      size: MARKER - 2 + 6 * (index % 4),
+      color: colour,
+      line: { width: THIN },
+    };
+    traces.push({ ...common, ...at(bounds), ...hover(bounds), meta: 'bound', mode: 'markers', marker });
+  }
+  return traces;
+}
+
+function bars(points: readonly ChartPoint[], colour: string): PlotlyPart {
+  return {
+    type: 'data',
+    symmetric: false,
+    array: points.map(({ y, high = y }) => high - y),
+    arrayminus: points.map(({ y, low = y }) => y - low),
+    color: colour,
+    thickness: HAIRLINE,
+    // Without caps: an interval smaller than its mark would show nothing but their ends.
+    width: 0,
+  };
+}
+
+/** A trace without a point: the legend's entry shows line and mark together. */
+function legendEntry({ label }: Series, { colour, dash, symbol }: SeriesStyle): PlotlyPart {
+  return {
+    type: 'scatter',
+    mode: 'lines+markers',
+    name: escapeMarkup(label),
+    legendgroup: label,
+    x: [null],
+    y: [null],
+    line: { color: colour, dash, width: LINE },
+    marker: { symbol, size: MARKER, color: colour },
+  };
+}
+
+/** Rings in ink: they lie over the lines, and hide none. */
+function marksTrace(marks: readonly Mark[]): PlotlyPart {
+  return {
+    type: 'scatter',
+    mode: 'markers',
+    meta: 'marks',
+    showlegend: false,
+    cliponaxis: false,
+    x: marks.map(({ x }) => x),
+    y: marks.map(({ y }) => y),
+    hoverinfo: 'text',
+    hovertext: marks.map(({ label }) => escapeLines(label)),
+    marker: { symbol: 'circle-open', size: RING, color: INK, line: { width: HAIRLINE, color: INK } },
+  };
+}
+
+/** Lies under the data: a guess that is right must not hide them. */
+function guessMark({ x, y }: Point): PlotlyPart {
+  return {
+    type: 'scatter',
+    mode: 'markers',
+    name: GUESS,
+    meta: 'guess',
+    showlegend: false,
+    cliponaxis: false,
+    x: [x],
+    y: [y],
+    hoverinfo: 'name',
+    marker: { symbol: 'star', size: STAR, color: PAPER, line: { color: INK, width: HAIRLINE } },
+  };
+}

@@ -1,0 +1,178 @@
+import type { Seed } from '../../../engines/simulate/random-streams.js';
+import type { Sweep } from '../../../engines/simulate/sweep.js';
+import type { Parameters } from '../../../model/system.js';
+import type { Estimate } from '../../../stats/confidence-interval.js';
+import { ArgumentError } from '../../../util/errors.js';
+import { formatList } from '../../../util/format-list.js';
+import {
+  formatLineLabel,
+  formatNumeral,
+  formatQuantity,
+  formatSetting,
+  formatShare,
+  isShare,
+  toAxisUnits,
+  toPercent,
+} from '../../core/format-text.js';
+import type { Point } from '../../core/geometry.js';
+import type { Style } from '../../core/options.js';
+import { type ChartPoint, type Series, spreadValues } from '../line-chart/chart-types.js';
+import { complementEstimate, complementExact } from '../line-chart/failure-probability.js';
+
+/** Points sampled earlier, with many more trials: a sweep, or what was read from a file of one. */
+export interface Recorded<Outcome extends string = string> {
+  readonly points: readonly {
+    readonly parameters: Parameters;
+    readonly sample: { readonly [name in Outcome]?: Estimate } | { readonly [name: string]: Estimate };
+  }[];
+  readonly trials: number;
+  readonly seed: Seed;
+}
+
+/** The exact probabilities for any parameters. */
+export type ExactAt<Outcome extends string> = (parameters: Parameters) => {
+  readonly [name in Outcome]?: number;
+};
+
+/** How many spots an exact curve is drawn through. */
+const FINE = 101;
+
+/** One line of the figure: an outcome, and the values that tell it from the others of its outcome. */
+export interface Line<Outcome extends string> {
+  readonly outcome: Outcome;
+  /** The values that tell this line from the others of its outcome. */
+  readonly group: Parameters;
+  readonly label: string;
+  readonly points: Sweep<Outcome>['points'];
+  readonly exact: readonly Point[];
+  /** Where the exact line comes from; null for nowhere. */
+  readonly source: ExactSource<Outcome> | null;
+}
+
+/** Exact probabilities, and who says so: the protocol, solved; a closed form; or a formula that the figure was given. */
+export interface ExactSource<Outcome extends string> {
+  readonly origin: 'protocol' | 'closed form' | 'given';
+  readonly exactAt: ExactAt<Outcome>;
+  /** Whether it knows what is between the points. */
+  readonly between: boolean;
+}
+
+/**
+ * A line for each outcome and each combination of the parameters `others`.
+ *
+ * @param sourceOf where the exact probabilities along some points, by ascending x, are to come from; null for nowhere
+ */
+export function groupIntoLines<Outcome extends string>(
+  sweep: Sweep<Outcome>,
+  x: string,
+  others: readonly string[],
+  outcomes: readonly Outcome[],
+  sourceOf: (points: Sweep<Outcome>['points']) => ExactSource<Outcome> | null,
+  style: Style,
+): Line<Outcome>[] {
+  const groups = new Map<string, { group: Parameters; points: Sweep<Outcome>['points'][number][] }>();
+  for (const point of sweep.points) {
+    const group = Object.fromEntries(others.map((name) => [name, point.parameters[name] as number | string]));
+    const key = JSON.stringify(group);
+    const found = groups.get(key) ?? { group, points: [] };
+    found.points.push(point);
+    groups.set(key, found);
+  }
+  const sorted = Array.from(groups.values(), ({ group, points }) => {
+    const ascending = [...points].sort((a, b) => readParameter(a, x) - readParameter(b, x));
+    return { group, points: ascending, source: sourceOf(ascending) };
+  });
+  return outcomes.flatMap((outcome) =>
+    sorted.map(({ group, points, source }) => {
+      const words = [
+        ...(outcomes.length > 1 ? [outcome] : []),
+        ...(others.length > 0 ? [formatLineLabel(group)] : []),
+      ];
+      const exact = source === null ? [] : exactCurve(points, x, outcome, source, style);
+      const label = words.length > 0 ? words.join(', ') : outcome;
+      return { outcome, group, label, points, exact, source };
+    }),
+  );
+}
+
+/** Along a probability the curve is drawn through many spots; other parameters have no values in between. */
+function exactCurve<Outcome extends string>(
+  points: Sweep<Outcome>['points'],
+  x: string,
+  outcome: Outcome,
+  { exactAt, between }: ExactSource<Outcome>,
+  { xType, xRange }: Style,
+): Point[] {
+  const log = xType === 'log';
+  const first = points.find((point) => !log || readParameter(point, x) > 0);
+  const last = points.at(-1);
+  if (first === undefined || last === undefined) return [];
+  const [from, to] = [readParameter(first, x), readParameter(last, x)];
+  // A narrow range needs its own spots to look smooth.
+  const [start = 0, end = 0] = xRange ?? [];
+  const zoomed = spreadValues(start / 100, end / 100, xRange ? FINE : 0, log).filter(
+    (value) => value > from && value < to,
+  );
+  const values = [...new Set([...spreadValues(from, to, FINE, log), ...zoomed])].sort((a, b) => a - b);
+  const spots =
+    isShare(x) && between
+      ? values.map((value) => ({ x: value, y: exactAt({ ...first.parameters, [x]: value })[outcome] }))
+      : points.map((point) => ({
+          x: readParameter(point, x),
+          y: exactAt(point.parameters)[outcome],
+        }));
+  if (spots.some(({ y }) => typeof y !== 'number')) return [];
+  return spots.map(({ x: value, y }) => ({ x: toAxisUnits(x, value), y: toPercent(y as number) }));
+}
+
+/** A line as the chart draws it, with the recorded points that belong to it. */
+export function buildSeries<Outcome extends string>(
+  line: Line<Outcome>,
+  x: string,
+  recorded: Recorded<Outcome> | undefined,
+  failure: boolean,
+): Series {
+  const [scale, format] = failure ? [Number, formatNumeral] : [toPercent, formatShare];
+  const pointOf = ({ parameters, sample }: Recorded<Outcome>['points'][number]): ChartPoint => {
+    const found: Estimate | undefined = sample[line.outcome];
+    if (found === undefined) {
+      throw new ArgumentError(
+        `The recorded points have no outcome '${line.outcome}'; they have ${formatList(Object.keys(sample))}.`,
+      );
+    }
+    const { rate, low, high, count, trials, confidence } = failure ? complementEstimate(found) : found;
+    return {
+      x: toAxisUnits(x, parameters[x] as number),
+      y: scale(rate),
+      low: scale(low),
+      high: scale(high),
+      hover:
+        `${line.label}, ${formatSetting(x, parameters[x] as number)}\n${format(rate)}: ${formatNumeral(count)} of ${formatQuantity(trials, 'trial')}` +
+        `\n${formatShare(confidence)} interval: ${format(low)} to ${format(high)}`,
+    };
+  };
+  return {
+    label: line.label,
+    points: line.points.map(pointOf),
+    exact: failure ? line.exact.map((spot) => ({ ...spot, y: complementExact(spot.y / 100) })) : line.exact,
+    recorded: (recorded?.points ?? []).filter((point) => belongsToLine(point, line, x)).map(pointOf),
+  };
+}
+
+export function readParameter({ parameters }: { readonly parameters: Parameters }, x: string): number {
+  return parameters[x] as number;
+}
+
+/** Whether a recorded point is one of a line: its parameters are the line's, and its x lies where the line runs. */
+export function belongsToLine<Outcome extends string>(
+  { parameters }: { readonly parameters: Parameters },
+  line: Line<Outcome>,
+  x: string,
+): boolean {
+  const [first, last] = [line.points[0], line.points.at(-1)];
+  const value = parameters[x];
+  if (first === undefined || last === undefined || typeof value !== 'number') return false;
+  const alike = ([name, own]: [string, number | string]) => (parameters[name] ?? own) === own;
+  const others = Object.entries(first.parameters).filter(([name]) => name !== x);
+  return others.every(alike) && value >= readParameter(first, x) && value <= readParameter(last, x);
+}

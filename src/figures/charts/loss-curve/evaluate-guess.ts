@@ -1,0 +1,102 @@
+import { checkOptionNames, formatValue } from '../../../util/argument-checks.js';
+import { ArgumentError } from '../../../util/errors.js';
+import { formatList } from '../../../util/format-list.js';
+import {
+  formatLineLabel,
+  formatSetting,
+  formatShare,
+  isShare,
+  toAxisUnits,
+  toPercent,
+} from '../../core/format-text.js';
+import type { Point } from '../../core/geometry.js';
+import { findCrossing, heightAt } from '../describe-trends.js';
+import { ANSWER_PREFIX } from '../guess.js';
+import { type Line, readParameter } from './build-series.js';
+
+/**
+ * Where a reader's guess stands, and its answer by name.
+ *
+ * @param asked what was guessed: the outcome at a given place (the default), or, where it is `x`, the
+ *   place at which the outcome has a given share
+ * @throws ArgumentError where it does not say what is guessed about which line
+ */
+export function evaluateCurveGuess<Outcome extends string>(
+  lines: readonly Line<Outcome>[],
+  x: string,
+  outcomes: readonly Outcome[],
+  guess: { readonly [name: string]: number | string },
+  asked?: string,
+): { at: Point; answer: string; more: string } {
+  const groups = Object.keys(lines[0]?.group ?? {});
+  checkOptionNames('guess', guess, [x, ...groups, ...outcomes]);
+  const named = outcomes.filter((outcome) => guess[outcome] !== undefined);
+  const [outcome] = named;
+  const like = `{ ${x}: …, ${groups.map((name) => `${name}: …, `).join('')}${outcomes[0]}: … }`;
+  if (named.length !== 1 || outcome === undefined || typeof guess[x] !== 'number') {
+    throw new ArgumentError(`guess must give ${x} and one of ${formatList(outcomes)}, such as ${like}.`);
+  }
+  const share = guess[outcome];
+  if (typeof share !== 'number' || !(share >= 0 && share <= 1)) {
+    throw new ArgumentError(
+      `A guessed share must be a number from 0 to 1, but ${outcome} is ${formatValue(share)}.`,
+    );
+  }
+  const found = lines.filter(
+    (line) =>
+      line.outcome === outcome &&
+      groups.every((name) => guess[name] === undefined || guess[name] === line.group[name]),
+  );
+  const [line] = found;
+  for (const name of groups) {
+    const values = [...new Set(lines.map((one) => one.group[name]))];
+    if (guess[name] !== undefined && !values.includes(guess[name])) {
+      const there = formatList(values.map(String));
+      throw new ArgumentError(
+        `guess is about ${name} ${formatValue(guess[name])}, for which there is no line; there is ${there}.`,
+      );
+    }
+  }
+  if (line === undefined || found.length > 1) {
+    throw new ArgumentError(`guess must say which line it is about, such as ${like}.`);
+  }
+  const path =
+    line.exact.length > 0
+      ? line.exact
+      : line.points.map((p) => ({
+          x: toAxisUnits(x, readParameter(p, x)),
+          y: toPercent(p.sample[outcome].rate),
+        }));
+  const place = toAxisUnits(x, guess[x] as number);
+  const actual = heightAt(path, place);
+  if (actual === null) {
+    throw new ArgumentError(
+      `guess is about ${formatSetting(x, guess[x] as number)}, outside what was swept.`,
+    );
+  }
+  const where = [
+    ...(groups.length > 0 ? [formatLineLabel(line.group)] : []),
+    formatSetting(x, guess[x] as number),
+  ];
+  // The reader may have guessed the place and not the height: then it is the place that answers.
+  const crossing = findCrossing(path, toPercent(share));
+  const there =
+    crossing === null ? null : isShare(x) ? crossing / 100 : path.find((spot) => spot.x >= crossing)?.x;
+  const spot = { x: place, y: toPercent(share) };
+  if (asked === x) {
+    const group = groups.length > 0 ? `${formatLineLabel(line.group)}, ` : '';
+    // The axis has the name of a share: without it the answer fits above the plot.
+    const say = (value: number) => (isShare(x) ? formatShare(value) : formatSetting(x, value));
+    const actually = typeof there === 'number' ? `it is ${say(there)}` : 'it is nowhere';
+    const answer = `${ANSWER_PREFIX} ${say(guess[x] as number)}; ${actually} (${group}${outcome} ${formatShare(share)}).`;
+    return { at: spot, answer, more: '' };
+  }
+  return {
+    at: spot,
+    answer: `${ANSWER_PREFIX} ${formatShare(share)}; it is ${formatShare(actual / 100)} (${where.join(', ')}).`,
+    more:
+      typeof there === 'number'
+        ? ` It passes ${formatShare(share)} at ${isShare(x) ? `${x} ${formatShare(there)}` : formatSetting(x, there)}.`
+        : '',
+  };
+}

@@ -1,0 +1,55 @@
+import type { Sweep, SweepPoint } from '../../../engines/simulate/sweep.js';
+import { checkFunction, formatValue } from '../../../util/argument-checks.js';
+import { ArgumentError } from '../../../util/errors.js';
+import type { ExactAt, ExactSource, Line } from './build-series.js';
+import { solveExactCurve } from './solve-exact-curve.js';
+
+export function validateExact<Outcome extends string>(
+  exact: false | ExactAt<Outcome> | undefined,
+): false | ExactAt<Outcome> | undefined {
+  if (exact === undefined || exact === false) return exact;
+  checkFunction('exact', exact, 'of all parameters (or false)');
+  return (parameters) => {
+    const answer: unknown = exact(parameters);
+    const wanted = 'exact must answer with a probability by outcome, such as { success: 0.9 }';
+    if (typeof answer !== 'object' || answer === null) {
+      throw new ArgumentError(`${wanted}, but answered ${formatValue(answer)}.`);
+    }
+    for (const [outcome, value] of Object.entries(answer)) {
+      if (value === undefined || Number.isFinite(value)) continue;
+      throw new ArgumentError(`${wanted}, but answered ${formatValue(value)} for '${outcome}'.`);
+    }
+    return answer as ReturnType<ExactAt<Outcome>>;
+  };
+}
+
+/** Where the exact line through some points comes from. */
+export function chooseExactSource<Outcome extends string>(
+  sweep: Sweep<Outcome>,
+  x: string,
+  exact: false | ExactAt<Outcome> | undefined,
+): (points: Sweep<Outcome>['points']) => ExactSource<Outcome> | null {
+  if (exact === false) return () => null;
+  if (exact !== undefined) return () => ({ origin: 'given', exactAt: exact, between: true });
+  return (points) => {
+    const { exactAt } = sweep;
+    const sampled: ExactAt<Outcome> = (parameters) =>
+      points.find((point) => point.parameters === parameters)?.exact ?? {};
+    return (
+      solveExactCurve(sweep, x, points) ?? {
+        origin: 'closed form',
+        exactAt: exactAt ?? sampled,
+        between: exactAt !== undefined,
+      }
+    );
+  };
+}
+
+/** What is known exactly at a point: what a solved line says there, else the closed form. */
+export function exactOf<Outcome extends string>(
+  point: SweepPoint<Outcome>,
+  lines: readonly Line<Outcome>[],
+): SweepPoint<Outcome>['exact'] {
+  const source = lines.find(({ points }) => points.includes(point))?.source;
+  return source?.origin === 'protocol' ? source.exactAt(point.parameters) : point.exact;
+}

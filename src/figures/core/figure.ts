@@ -1,0 +1,127 @@
+import { checkArray, checkOptionNames, formatValue } from '../../util/argument-checks.js';
+import { ArgumentError } from '../../util/errors.js';
+import type { SaveOptions } from '../saving/save-options.js';
+import type { FigureParts, FigureProvenance, PlotlyPart, Row } from './figure-types.js';
+import { applyFontSize } from './redraw.js';
+import { registerRelayout } from './relayout.js';
+import { liveBundle } from './to-plotly.js';
+
+export type { FigureParts, PlotlyPart, Row } from './figure-types.js';
+
+/**
+ * A picture with its words and its numbers. It shows itself in a cell, and saves itself to a file.
+ *
+ * @example
+ * const figure = lossCurve(sweep(paxosRound, { loss: range(0, 1, 0.25) }, { trials: 200 }));
+ * figure.name                                  // 'paxos-round-loss'
+ * await figure.save('out/paxos-round-loss.csv');
+ * figure.rows.length                           // 5
+ */
+export class Figure implements FigureParts {
+  readonly name: string;
+  readonly data: readonly PlotlyPart[];
+  readonly layout: PlotlyPart;
+  readonly live?: PlotlyPart;
+  readonly alt: string;
+  readonly caption: string;
+  readonly rows: readonly Row[];
+  declare readonly provenance?: FigureProvenance;
+
+  /** @throws ArgumentError where a part is missing or of another kind, or the name could not be a file's */
+  constructor(parts: FigureParts) {
+    checkOptionNames('Figure', parts, [
+      'name',
+      'data',
+      'layout',
+      'live',
+      'alt',
+      'caption',
+      'rows',
+      'provenance',
+      'relayout',
+    ]);
+    const {
+      name,
+      data,
+      layout,
+      live = {},
+      alt,
+      caption,
+      rows,
+    } = parts as {
+      readonly [part in keyof FigureParts]?: unknown;
+    };
+    if (typeof name !== 'string' || !/^[a-z0-9]+(-[a-z0-9]+)*$/.test(name)) {
+      throw new ArgumentError(
+        `A figure's name is made of lower-case letters, digits and hyphens, such as 'loss-curve', but is ${formatValue(name)}.`,
+      );
+    }
+    checkArray('data of a figure', data);
+    checkArray('rows of a figure', rows);
+    for (const [what, part] of Object.entries({ layout, live })) {
+      if (typeof part !== 'object' || part === null || Array.isArray(part)) {
+        throw new ArgumentError(`${what} of a figure must be an object, but is ${formatValue(part)}.`);
+      }
+    }
+    for (const [what, words] of Object.entries({ alt, caption })) {
+      if (typeof words !== 'string')
+        throw new ArgumentError(`${what} of a figure must be a text, but is ${formatValue(words)}.`);
+    }
+    const { provenance, relayout } = parts;
+    if (
+      provenance !== undefined &&
+      !(typeof provenance?.version === 'string' && Array.isArray(provenance.sources))
+    ) {
+      throw new ArgumentError(
+        `provenance of a figure must be { version, sources }, but is ${formatValue(provenance)}.`,
+      );
+    }
+    if (relayout !== undefined && typeof relayout !== 'function') {
+      throw new ArgumentError(`relayout of a figure must be a function, but is ${formatValue(relayout)}.`);
+    }
+    const plot = applyFontSize(parts);
+    this.name = parts.name;
+    this.data = plot.data;
+    this.layout = plot.layout;
+    if (parts.live !== undefined) this.live = parts.live;
+    this.alt = parts.alt;
+    this.caption = parts.caption;
+    this.rows = parts.rows;
+    if (provenance !== undefined) this.provenance = provenance;
+    if (plot.relayout !== undefined) registerRelayout(this, plot.relayout);
+  }
+
+  /**
+   * Writes the figure to a file; its ending says which kind: .svg, .png, .pdf, .html, .json or .csv.
+   *
+   * Missing folders are made; a file that exists is replaced in one step.
+   *
+   * A chart is laid out again for the given size. A missing font or glyph, or illegibly small text, prints a warning.
+   *
+   * @param options such as `{ width: '12cm', dpi: 300 }`
+   * @returns the path that was written
+   * @throws ArgumentError for an ending that is none of these, an option that the format lacks, a path that cannot be
+   *   written, or a picture where the package `quorumlab-export` is not installed
+   */
+  async save(path: string, options: SaveOptions = {}): Promise<string> {
+    const { saveFigure } = await import('../saving/save.node.js');
+    return saveFigure(this, path, options);
+  }
+
+  /** The picture as SVG, with its font in it. */
+  async svg(): Promise<string> {
+    const { svgOf } = await import('../saving/save.node.js');
+    return svgOf(this);
+  }
+
+  /** What a notebook shows until the still picture is drawn. */
+  [Symbol.for('quorumlab.display.atOnce')](): Record<string, unknown> {
+    return liveBundle(this);
+  }
+
+  /** What a notebook shows: the live plot, the same plot as a still picture, and words. */
+  async [Symbol.for('Jupyter.display')](): Promise<Record<string, unknown>> {
+    const { displayBundle } = await import('../saving/save.node.js');
+    return displayBundle(this);
+  }
+}

@@ -1,0 +1,80 @@
+import type { Run } from '../../engines/simulate/run.js';
+import { forcedChoices, type SampleOrigin, sampleOrigins } from '../../engines/simulate/sample-origin.js';
+import { formatParameter, type SweepData } from '../../sweep-files/tabulate-sweep.js';
+import type { FigureSource } from './figure-types.js';
+
+export function describeSweepSource({ name, seed, trials, until, points }: SweepData): FigureSource {
+  return mergeOrigins(
+    points.map(({ parameters, sample }) => ({
+      system: name,
+      // The system also knows the defaults that the grid left out.
+      parameters: {
+        ...findOrigins(sample)[0]?.parameters,
+        ...parameters,
+        ...(until !== undefined && { until }),
+      },
+      seed,
+      trials: sample.trials ?? trials,
+    })),
+  );
+}
+
+/** One source for each system and seed that the estimates and measures in these rows were sampled with. */
+export function describeRowSources(rows: readonly object[]): FigureSource[] {
+  const groups = new Map<string, SampleOrigin[]>();
+  for (const origin of new Set(rows.flatMap(findOrigins))) {
+    const key = JSON.stringify([origin.system, origin.seed]);
+    if (!groups.has(key)) groups.set(key, []);
+    groups.get(key)?.push(origin);
+  }
+  return [...groups.values()].map(mergeOrigins);
+}
+
+export function describeRunSource({
+  system,
+  parameters,
+  seed,
+  point,
+  trial,
+  events,
+  stoppedAt,
+}: Run): FigureSource {
+  return {
+    system,
+    parameters: mergeParameters([
+      {
+        ...parameters,
+        ...(point > 0 && { point }),
+        ...(trial > 0 && { trial }),
+        ...(stoppedAt !== undefined && { until: stoppedAt }),
+        ...(seed === 'explore' && { schedule: 'chosen moves' }),
+        ...forcedChoices.get(events),
+      },
+    ]),
+    ...(seed !== 'explore' && { seed, trials: 1 }),
+  };
+}
+
+function findOrigins(row: { readonly measured?: object }): SampleOrigin[] {
+  return [row, ...Object.values(row), ...Object.values(row.measured ?? {})].flatMap(
+    (value) => sampleOrigins.get(value) ?? [],
+  );
+}
+
+function mergeOrigins(origins: readonly SampleOrigin[]): FigureSource {
+  const { system, seed } = origins[0] as SampleOrigin;
+  const counts = [...new Set(origins.map(({ trials }) => trials))];
+  const [min, max] = [Math.min(...counts), Math.max(...counts)];
+  const parameters = mergeParameters(origins.map((origin) => origin.parameters));
+  return { system, parameters, seed, trials: min === max ? min : [min, max] };
+}
+
+function mergeParameters(all: readonly object[]): Record<string, unknown> {
+  const values = new Map<string, Set<number | string>>();
+  for (const [name, value] of all.flatMap((parameters) => Object.entries(parameters))) {
+    values.set(name, (values.get(name) ?? new Set<number | string>()).add(formatParameter(value)));
+  }
+  return Object.fromEntries(
+    [...values].map(([name, set]) => [name, set.size === 1 ? [...set][0] : [...set]]),
+  );
+}

@@ -1,0 +1,69 @@
+import type { FigureParts, PlotlyPart, Size } from './figure-types.js';
+import { mapLeaves, readPart } from './layout-overrides.js';
+import type { Style } from './options.js';
+import { deepMerge, isPlain } from './theme.js';
+
+export type Plot = Pick<FigureParts, 'data' | 'layout' | 'live'>;
+
+/** How a figure was drawn, so that it can be drawn again in another style. */
+export interface Recipe {
+  readonly style: Style;
+  readonly draw: (style: Style) => Plot;
+  /** Whether `draw` follows the style's width, height and font size. */
+  readonly resizable: boolean;
+}
+
+/** Keyed by the traces, which `{ ...figure }` shares. The snapshots reveal a user's edits. */
+const recipes = new WeakMap<object, Recipe & { readonly data: string; readonly layout: string }>();
+
+export function drawRecipe(recipe: Recipe): Plot & Pick<FigureParts, 'relayout'> {
+  const { draw, style, resizable } = recipe;
+  const plot = draw(style);
+  recipes.set(plot.data, { ...recipe, data: JSON.stringify(plot.data), layout: JSON.stringify(plot.layout) });
+  return resizable ? { ...plot, relayout: (size: Size) => draw({ ...style, ...size }) } : plot;
+}
+
+/** Undefined for a figure that was loaded or edited. */
+export function findRecipe({ data, layout }: Plot): Recipe | undefined {
+  const recipe = recipes.get(data);
+  return recipe?.data === JSON.stringify(data) && recipe.layout === JSON.stringify(layout)
+    ? recipe
+    : undefined;
+}
+
+/** If `parts` are a copy of a figure with another `layout.font.size`, applies that size to all text and keeps the other edits. */
+export function applyFontSize(parts: FigureParts): FigureParts {
+  const recipe = recipes.get(parts.data);
+  const fontSize = readPart(parts.layout, 'font').size;
+  if (recipe === undefined || typeof fontSize !== 'number' || !(fontSize >= 1)) return parts;
+  const original = JSON.parse(recipe.layout) as PlotlyPart;
+  const originalSize = readPart(original, 'font').size;
+  if (fontSize === originalSize) return parts;
+
+  const resize = (layout: PlotlyPart): PlotlyPart =>
+    mapLeaves(layout, (value, key, parent) =>
+      key === 'size' && parent.endsWith('font') && value === originalSize ? fontSize : value,
+    );
+  if (!recipe.resizable || recipe.data !== JSON.stringify(parts.data))
+    return { ...parts, layout: resize(parts.layout) };
+
+  const { width, height, ...edits } = resize(diffLayouts(original, parts.layout));
+  const size = { ...(typeof width === 'number' && { width }), ...(typeof height === 'number' && { height }) };
+  const draw = (style: Style): Plot => {
+    const { data, layout } = recipe.draw(style);
+    return { data, layout: deepMerge(layout, edits) as PlotlyPart };
+  };
+  return {
+    ...parts,
+    ...drawRecipe({ draw, style: { ...recipe.style, ...size, fontSize }, resizable: true }),
+  };
+}
+
+function diffLayouts(before: PlotlyPart, after: PlotlyPart): PlotlyPart {
+  const changes = Object.entries(after).flatMap(([key, value]) => {
+    const old = before[key];
+    if (JSON.stringify(old) === JSON.stringify(value)) return [];
+    return [[key, isPlain(old) && isPlain(value) ? diffLayouts(old, value) : value]];
+  });
+  return Object.fromEntries(changes);
+}

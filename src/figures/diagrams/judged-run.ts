@@ -1,0 +1,47 @@
+import type { Claim, Fault, Judgement } from '../../experiments/consensus/judge-candidates.js';
+import { checkArray, checkOptionNames, checkString } from '../../util/argument-checks.js';
+import { ArgumentError } from '../../util/errors.js';
+import type { Figure } from '../core/figure.js';
+import { FIGURE_OPTIONS, type FigureOptions } from '../core/options.js';
+import { type SpaceTimeOptions, spaceTime } from './space-time/space-time.js';
+
+export interface JudgedRunOptions extends FigureOptions, Pick<SpaceTimeOptions, 'xTitle' | 'label' | 'name'> {
+  readonly candidate: string;
+  readonly claim: Claim;
+  /** Default: 'no fault'. */
+  readonly fault?: Fault;
+}
+
+/**
+ * The run behind a ✗ of `verdictMatrix`: a shortest one in which a candidate breaks a claim. Its nodes are called A, B
+ * and so on, each with its bit.
+ *
+ * @param judged what `judge` has found
+ * @param options `label`: as `spaceTime` takes it, the bit of a message unless given
+ * @throws ArgumentError where there is no such run: the claim holds, or was not judged
+ * @example
+ * const judged = judge({ 'own bit': ownBit });
+ * judgedRun(judged, { candidate: 'own bit', claim: 'consistency' }).name   // 'candidate-run'
+ */
+export function judgedRun(judged: readonly Judgement[], options: JudgedRunOptions): Figure {
+  checkArray('What judgedRun draws', judged);
+  checkOptionNames('judgedRun', options, [
+    'candidate',
+    'claim',
+    'fault',
+    'label',
+    'name',
+    'xTitle',
+    ...FIGURE_OPTIONS,
+  ]);
+  const { candidate, claim, fault = 'no fault', label = 'bit', ...named } = options;
+  checkString('candidate of judgedRun', candidate);
+  const found = judged.find(
+    (one) => one?.candidate === candidate && one.claim === claim && one.fault === fault,
+  );
+  if (!found?.run) {
+    throw new ArgumentError(`No run was found in which '${candidate}' breaks ${claim} with ${fault}.`);
+  }
+  const names = (found.bits ?? []).map((bit, id) => `${String.fromCharCode(65 + id)}, bit ${bit}`);
+  return spaceTime(found.run, { names, label, ...named });
+}

@@ -1,0 +1,108 @@
+import type { PlotlyPart } from '../../core/figure-types.js';
+import { escapeLines } from '../../core/format-text.js';
+import type { Point } from '../../core/geometry.js';
+import { applyTheme, FONT_SIZE, HAIRLINE, INK, PAPER } from '../../core/theme.js';
+
+/** How a line looks. What looks alike and means the same is one trace, which `meta` names. */
+export interface Stroke {
+  readonly meta: string;
+  readonly colour: string;
+  readonly width?: number;
+  readonly dash?: string;
+  /** The size of the head at its end, in px; 0: none. */
+  readonly head?: number;
+}
+
+/** How a mark looks. */
+export interface Mark {
+  readonly meta: string;
+  readonly colour: string;
+  readonly symbol: string;
+  readonly size: number;
+  /** Filled with that; default: its own colour. */
+  readonly fill?: string;
+}
+
+/** A picture in px, y downwards, that is made of lines, marks and texts. */
+export class DrawingBuilder {
+  private readonly strokes = new Map<string, { stroke: Stroke; lines: (readonly Point[])[] }>();
+  private readonly marks = new Map<string, { mark: Mark; spots: Point[] }>();
+  private readonly texts: PlotlyPart[] = [];
+
+  line(stroke: Stroke, ...spots: readonly Point[]): void {
+    const key = JSON.stringify(stroke);
+    const known = this.strokes.get(key) ?? { stroke, lines: [] };
+    known.lines.push(spots);
+    this.strokes.set(key, known);
+  }
+
+  mark(mark: Mark, ...spots: readonly Point[]): void {
+    const key = JSON.stringify(mark);
+    const known = this.marks.get(key) ?? { mark, spots: [] };
+    known.spots.push(...spots);
+    this.marks.set(key, known);
+  }
+
+  text(words: string, { x, y }: Point, colour = INK, xanchor: 'left' | 'center' | 'right' = 'center'): void {
+    const at = { text: escapeLines(words), x, y, xref: 'x', yref: 'y', xanchor, showarrow: false };
+    this.texts.push({ ...at, font: { size: FONT_SIZE, color: colour } });
+  }
+
+  /** Lines first, in the order of their first use, and marks over them. */
+  data(): PlotlyPart[] {
+    const common = { type: 'scatter', showlegend: false, hoverinfo: 'skip', cliponaxis: false };
+    const drawn = [...this.strokes.values()].map(({ stroke, lines: all }) => {
+      const { meta, colour, width = HAIRLINE, dash = 'solid', head = 0 } = stroke;
+      const along = (axis: 'x' | 'y') => all.flatMap((spots) => [...spots.map((spot) => spot[axis]), null]);
+      const heads = all.flatMap((spots) => [...spots.map((_, i) => (i === spots.length - 1 ? head : 0)), 0]);
+      return {
+        ...common,
+        meta,
+        mode: head > 0 ? 'lines+markers' : 'lines',
+        // Else plotly leaves out points of an arc.
+        line: { color: colour, width, dash, simplify: false },
+        ...(head > 0
+          ? {
+              marker: {
+                symbol: 'arrow',
+                angleref: 'previous',
+                opacity: 1,
+                color: colour,
+                size: heads,
+                line: { width: 0 },
+              },
+            }
+          : {}),
+        x: along('x'),
+        y: along('y'),
+      };
+    });
+    const marked = [...this.marks.values()].map(({ mark: { meta, colour, symbol, size, fill }, spots }) => ({
+      ...common,
+      meta,
+      mode: 'markers',
+      marker: {
+        symbol,
+        size,
+        opacity: 1,
+        color: fill ?? colour,
+        line: { color: colour, width: HAIRLINE },
+      },
+      x: spots.map(({ x }) => x),
+      y: spots.map(({ y }) => y),
+    }));
+    return [...drawn, ...marked];
+  }
+
+  layout(width: number, height: number): PlotlyPart {
+    return applyTheme({
+      width,
+      height,
+      margin: { l: 0, r: 0, t: 0, b: 0 },
+      plot_bgcolor: PAPER,
+      xaxis: { visible: false, range: [0, width] },
+      yaxis: { visible: false, range: [height, 0] },
+      annotations: this.texts,
+    });
+  }
+}

@@ -1,0 +1,203 @@
+import type { StateGraph } from '../../../engines/explore/state-graph.js';
+import { formatValue } from '../../../util/argument-checks.js';
+import { ArgumentError } from '../../../util/errors.js';
+import type { Figure } from '../../core/figure.js';
+import { formatNumeral, formatQuantity } from '../../core/format-text.js';
+import type { Point } from '../../core/geometry.js';
+import { FIGURE_OPTIONS, type FigureOptions, parseStyle, type Style } from '../../core/options.js';
+import { FAINT, HAIRLINE, INK, LINE, seriesStyle, WIDTH } from '../../core/theme.js';
+import { createDiagram } from '../create-diagram.js';
+import { layOutGraph } from '../state-graph/sugiyama-layout.js';
+import { DrawingBuilder } from './drawing-builder.js';
+
+type Valence = 'none' | '0' | '1' | 'both';
+
+/** What `bivalence` returns, as far as it is drawn. */
+export interface WithValences {
+  readonly valences: {
+    readonly valence: readonly Valence[];
+    readonly next: readonly (readonly number[])[];
+    readonly path: readonly number[];
+  } | null;
+  readonly undecided: {
+    readonly stages: readonly {
+      readonly at: number;
+      readonly toZero: readonly unknown[];
+      readonly toOne: readonly unknown[];
+    }[];
+  } | null;
+  readonly steps: number;
+}
+
+export interface ValencesOptions extends FigureOptions {
+  /** Names the figure's files. Default: 'valences'. */
+  readonly name?: string;
+}
+
+/** What can still be decided: each has its colour and its mark. */
+const LOOKS: {
+  readonly [valence in Valence]: {
+    readonly colour: string;
+    readonly text: string;
+    readonly symbol: string;
+    readonly words: string;
+  };
+} = {
+  both: { colour: INK, text: INK, symbol: 'diamond', words: '0 or 1' },
+  '0': { ...seriesStyle(1), words: 'only 0' },
+  '1': { ...seriesStyle(0), words: 'only 1' },
+  none: { colour: FAINT, text: FAINT, symbol: 'x', words: 'nothing' },
+};
+
+/** What leads from one configuration to the next, behind all else; and the run among them. */
+const [PALE, RUN] = ['#c9c9c9', '#e69f00'];
+
+/** More than these are a cloud. */
+const MOST = 300;
+
+/**
+ * What can still be decided, as `bivalence` has found it. Where there are few configurations: a mark for each, the first at the
+ * left, and the run that never decides as a thick line. Where there is no end of them: the schedule that keeps the protocol undecided,
+ * and where ways branch off to 0 and to 1.
+ *
+ * @param found what `bivalence` returned
+ * @throws ArgumentError for what has neither, more than 300 configurations, or an unknown option
+ * @example
+ * const found = bivalence(leaderDecides, { nodes: 3 });
+ * valences(found).rows[0]                                 // { configuration: 0, valence: '0', path: 'yes' }
+ * const undecided = bivalence(paxosLedBy(2), { nodes: 3, steps: 50 });
+ * valences(undecided).rows[0].steps                       // 0
+ */
+export function valences(found: WithValences, options: ValencesOptions = {}): Figure {
+  const style = parseStyle('valences', options, ['name', ...FIGURE_OPTIONS]);
+  const { valences: all, undecided } = (found ?? {}) as Partial<WithValences>;
+  const name = options.name ?? 'valences';
+  if (all) return graphOf(all, name, style);
+  if (undecided) return scheduleOf(undecided, (found as WithValences).steps, name, style);
+  throw new ArgumentError(
+    `valences draws what bivalence has kept from deciding, but was given ${formatValue(found)} without configurations or a schedule.`,
+  );
+}
+
+function graphOf(
+  { valence, next, path }: NonNullable<WithValences['valences']>,
+  name: string,
+  style: Style,
+): Figure {
+  if (valence.length > MOST) {
+    throw new ArgumentError(
+      `There are ${formatNumeral(valence.length)} configurations; a picture can show ${MOST}. Take fewer nodes.`,
+    );
+  }
+  const depth = [0];
+  for (const from of depth.keys())
+    for (const to of next[from] ?? []) depth[to] ??= (depth[from] as number) + 1;
+  const edges = next.flatMap((those, from) => those.filter((to) => to !== from).map((to) => ({ from, to })));
+  const graph = { states: valence.map((_, i) => ({ depth: depth[i] ?? 0 })), edges } as unknown as StateGraph;
+  const { states, ways, columns, rows } = layOutGraph(graph);
+  const height = Math.min(460, 90 + 34 * rows);
+  const px = ({ x, y }: Point): Point => ({
+    x: 26 + ((WIDTH - 52) * x) / Math.max(1, columns - 1),
+    y: 62 + ((height - 84) * (y + 0.5)) / rows,
+  });
+  const drawing = new DrawingBuilder();
+  for (const [i, way] of ways.entries()) {
+    const { from, to } = edges[i] as (typeof edges)[number];
+    const spots = way ?? [states[from] as Point, states[to] as Point];
+    drawing.line({ meta: 'next', colour: PALE, width: HAIRLINE / 2 }, ...spots.map(px));
+  }
+  drawing.line({ meta: 'run', colour: RUN, width: 2 * LINE }, ...path.map((at) => px(states[at] as Point)));
+  for (const [i, spot] of states.entries()) {
+    const { colour, symbol } = LOOKS[valence[i] as Valence];
+    drawing.mark(
+      { meta: valence[i] as Valence, colour, symbol, size: valence.length > 100 ? 8 : 12 },
+      px(spot),
+    );
+  }
+  key(drawing, [...new Set(valence)]);
+  const counts = Object.entries(LOOKS).map(
+    ([kind, { words }]) => `${valence.filter((one) => one === kind).length} ${words}`,
+  );
+  return createDiagram(style, {
+    needsColour: true,
+    name,
+    data: drawing.data(),
+    layout: drawing.layout(WIDTH, height),
+    alt: `A graph of ${formatQuantity(valence.length, 'configuration')}, the first at the left, coloured by what can still be decided: ${counts.join(', ')}. A run that never decides is a thick line.`,
+    caption: `All ${formatNumeral(valence.length)} configurations, by what can still be decided. Thick: the run in which nobody decides, or somebody never does.`,
+    rows: valence.map((one, i) => ({
+      configuration: i,
+      valence: one,
+      path: path.includes(i) ? 'yes' : 'no',
+    })),
+  });
+}
+
+/** The marks with their words, above the picture. */
+function key(drawing: DrawingBuilder, kinds: readonly Valence[]): void {
+  drawing.text('can decide:', { x: 14, y: 22 }, INK, 'left');
+  for (const [i, kind] of (Object.keys(LOOKS) as Valence[]).filter((one) => kinds.includes(one)).entries()) {
+    const { colour, text, symbol, words } = LOOKS[kind];
+    drawing.mark({ meta: 'key', colour, symbol, size: 12 }, { x: 148 + 110 * i, y: 22 });
+    drawing.text(words, { x: 161 + 110 * i, y: 22 }, text, 'left');
+  }
+}
+
+/** So many branches are drawn before the last. */
+const BRANCHES = 9;
+
+function scheduleOf(
+  { stages }: NonNullable<WithValences['undecided']>,
+  steps: number,
+  name: string,
+  style: Style,
+): Figure {
+  const [height, left, right] = [300, 30, WIDTH - 250];
+  const middle = height / 2;
+  const x = (at: number) => left + ((right - left) * at) / Math.max(1, steps);
+  const drawing = new DrawingBuilder();
+  const spaced = Array.from(
+    { length: BRANCHES },
+    (_, i) => stages[Math.floor((i * stages.length) / BRANCHES)],
+  );
+  const last = stages.at(-1) as (typeof stages)[number];
+  drawing.line(
+    { meta: 'schedule', colour: INK, width: 2 * LINE },
+    { x: left, y: middle },
+    { x: right, y: middle },
+  );
+  for (const stage of new Set([...spaced, last])) {
+    if (stage === undefined) continue;
+    const isLast = stage === last;
+    for (const [value, way, side] of [
+      ['1', stage.toOne, -1],
+      ['0', stage.toZero, 1],
+    ] as const) {
+      const { colour, text, symbol } = LOOKS[value];
+      const end = { x: x(stage.at) + (isLast ? 60 : 22), y: middle + side * (isLast ? 95 : 48) };
+      drawing.line(
+        { meta: `to ${value}`, colour, width: isLast ? 1.5 * LINE : HAIRLINE },
+        { x: x(stage.at), y: middle },
+        end,
+      );
+      drawing.mark({ meta: value, colour, symbol, size: isLast ? 16 : 9 }, end);
+      if (isLast)
+        drawing.text(
+          `${value} after ${formatQuantity(way.length, 'step')}`,
+          { x: end.x + 14, y: end.y },
+          text,
+          'left',
+        );
+    }
+  }
+  drawing.text(`undecided for ${formatNumeral(steps)} steps`, { x: left, y: height - 18 }, INK, 'left');
+  return createDiagram(style, {
+    needsColour: true,
+    name,
+    data: drawing.data(),
+    layout: drawing.layout(WIDTH, height),
+    alt: `A line for a schedule of ${formatQuantity(steps, 'step')}, in which nothing is decided. Ways branch off it to the decisions 0 and 1; from its end they take ${last.toZero.length} and ${last.toOne.length} steps.`,
+    caption: `The schedule keeps the protocol undecided. At its end, as before, one way on leads to 0 and another to 1, after so many more steps.`,
+    rows: stages.map(({ at, toZero, toOne }) => ({ steps: at, 'to 0': toZero.length, 'to 1': toOne.length })),
+  });
+}

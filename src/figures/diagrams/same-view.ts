@@ -1,0 +1,272 @@
+import type { Run } from '../../engines/simulate/run.js';
+import { canonicalJson, type Value } from '../../model/value.js';
+import { checkArray, checkInteger } from '../../util/argument-checks.js';
+import { ArgumentError } from '../../util/errors.js';
+import { formatList } from '../../util/format-list.js';
+import { checkRun } from '../core/check-arguments.js';
+import type { Figure } from '../core/figure.js';
+import type { PlotlyPart } from '../core/figure-types.js';
+import { escapeMarkup, slugify } from '../core/format-text.js';
+import { FIGURE_OPTIONS, type FigureOptions, parseStyle } from '../core/options.js';
+import { describeRunSource } from '../core/provenance.js';
+import { textWidth } from '../core/text-width.js';
+import {
+  applyTheme,
+  FAINT,
+  FONT_SIZE,
+  HAIRLINE,
+  INK,
+  LINE,
+  PAPER,
+  seriesStyle,
+  WIDTH,
+} from '../core/theme.js';
+import { messageLabel } from '../narration/describe-value.js';
+import { createLabeller, type Labelling } from '../narration/message-labels.js';
+import { resolveNodeNames } from '../narration/node-names.js';
+import { createDiagram } from './create-diagram.js';
+
+export interface SameViewOptions extends FigureOptions {
+  /** Whose view it is. */
+  readonly node: number;
+  /** What the nodes are called, one name each. Default: 'node 0', 'node 1', … */
+  readonly names?: readonly string[];
+  /** The short text of a message, or the name of the field that has it. Default: its type and its plain fields. */
+  readonly label?: Labelling;
+  /** Names the figure's files. Default: the system's name and '-same-view'. */
+  readonly name?: string;
+}
+
+const TRAITOR = '#8c1c13';
+/** In px: the circle on which the nodes stand, a node, and how far an arrow keeps from its line, as there is one each way. */
+const [RING, NODE, ASIDE] = [105, 40, 9];
+const HEIGHT = 330;
+
+/** All that one node sends another in a run. */
+interface Sent {
+  readonly from: number;
+  readonly to: number;
+  readonly texts: readonly string[];
+}
+
+/**
+ * Two runs side by side: who says what to whom. What one node hears is thick, and marked = where it hears the same in both: if that is
+ * all of it, nothing tells this node in which of the two it is, and it must do the same in both.
+ *
+ * @param runs two runs of as many nodes
+ * @throws ArgumentError for what are not two such runs, an unknown option, or what is none of their nodes
+ * @example
+ * const opposite = (general: AnyRole) => lying(general, (bit) => 1 - bit);
+ * const split = (general: AnyRole) => lying(general, (_, to) => to % 2);
+ * const liar = run(generals({ nodes: 3, depth: 1, order: 1, traitors: { 2: opposite } }));
+ * const commander = run(generals({ nodes: 3, depth: 1, order: 1, traitors: { 0: split } }));
+ * sameView([liar, commander], { node: 1 }).alt.includes('node 1 hears the same in both')   // true
+ */
+export function sameView(runs: readonly [Run, Run], options: SameViewOptions): Figure {
+  if (checkArray('What sameView draws', runs).length !== 2) {
+    throw new ArgumentError(`sameView draws two runs, but was given ${runs.length}.`);
+  }
+  for (const run of runs) checkRun('sameView', run);
+  const style = parseStyle('sameView', options, ['node', 'names', 'label', 'name', ...FIGURE_OPTIONS]);
+  const [{ nodes, system }, other] = runs;
+  if (other.nodes !== nodes) {
+    throw new ArgumentError(
+      `The runs of sameView must have as many nodes, but have ${nodes} and ${other.nodes}.`,
+    );
+  }
+  const viewer = checkInteger('node of sameView', options.node, 0, nodes - 1);
+  const names = resolveNodeNames(nodes, options.names);
+  const label = createLabeller(options.label ?? messageLabel);
+  const sent = runs.map((run) => sentIn(run, label));
+  const heard = (run: Run): string =>
+    canonicalJson(
+      run.messages.flatMap(({ from, to, message, arrived }) =>
+        to === viewer && arrived !== null ? [[arrived, from, message]] : [],
+      ),
+      'what was heard',
+    );
+  const isSame = heard(runs[0]) === heard(other);
+
+  const panel = WIDTH / 2;
+  const place = (node: number, run: number) => {
+    const angle = (2 * Math.PI * node) / nodes;
+    return {
+      x: panel * (run + 0.5) + RING * 1.1 * Math.sin(angle),
+      y: HEIGHT / 2 + 12 - RING * Math.cos(angle),
+    };
+  };
+  const same = ({ from, to, texts }: Sent, run: number): boolean =>
+    sent[1 - run]?.some((one) => one.from === from && one.to === to && one.texts.join() === texts.join()) ===
+    true;
+  const arrows = sent.flatMap((those, run) =>
+    those.map((one) => {
+      const [a, b] = [place(one.from, run), place(one.to, run)];
+      const length = Math.hypot(b.x - a.x, b.y - a.y);
+      // To its right, as traffic goes.
+      const [right, up] = [-(b.y - a.y) / length, (b.x - a.x) / length];
+      const [along, aside] = [(part: number) => part * length, ASIDE];
+      const at = (distance: number, off: number) => ({
+        x: a.x + ((b.x - a.x) * distance) / length + right * off,
+        y: a.y + ((b.y - a.y) * distance) / length + up * off,
+      });
+      const isHeard = one.to === viewer;
+      return {
+        one,
+        run,
+        isHeard,
+        from: at(NODE / 2 + 3, aside),
+        to: at(along(1) - NODE / 2 - 3, aside),
+        text: at(
+          along(0.5),
+          aside +
+            11 +
+            Math.abs(right) * (textWidth(one.texts.join(', '), FONT_SIZE) / 2 + (isHeard ? 14 : 0)),
+        ),
+      };
+    }),
+  );
+  const highlight = seriesStyle(0);
+  const text = (words: string, x: number, y: number, colour = INK): PlotlyPart => ({
+    ...{
+      text: escapeMarkup(words),
+      x,
+      y,
+      xref: 'x',
+      yref: 'y',
+      showarrow: false,
+      font: { size: FONT_SIZE, color: colour },
+    },
+  });
+  const everyone = runs.flatMap((run, i) =>
+    Array.from({ length: nodes }, (_, node) => ({
+      ...place(node, i),
+      node,
+      run: i,
+      isTraitor: run.byzantine.includes(node),
+    })),
+  );
+  const heardWords =
+    sent[0]
+      ?.filter(({ to }) => to === viewer)
+      .map(({ from, texts }) => `${texts.join(', ')} from ${names[from]}`) ?? [];
+  const traitors = runs.map(
+    ({ byzantine }) => formatList(byzantine.map((node) => names[node] as string)) || 'nobody',
+  );
+  return createDiagram(style, {
+    sources: runs.map(describeRunSource),
+    name: options.name ?? slugify(`${system} same view`),
+    data: [
+      ...[false, true].map((isHeard) =>
+        arrowTrace(
+          arrows.filter((arrow) => arrow.isHeard === isHeard),
+          isHeard ? highlight.colour : FAINT,
+          isHeard ? LINE + 1.5 : HAIRLINE,
+        ),
+      ),
+      ...[false, true].map((isTraitor) =>
+        nodeTrace(
+          everyone.filter((one) => one.isTraitor === isTraitor),
+          isTraitor,
+        ),
+      ),
+    ].filter((trace) => (trace.x as readonly unknown[]).length > 0),
+    layout: applyTheme({
+      width: WIDTH,
+      height: HEIGHT,
+      margin: { l: 0, r: 0, t: 0, b: 0 },
+      xaxis: { visible: false, range: [0, WIDTH], fixedrange: true },
+      yaxis: { visible: false, range: [HEIGHT, 0], fixedrange: true },
+      shapes: [
+        {
+          type: 'line',
+          x0: panel,
+          x1: panel,
+          y0: 14,
+          y1: HEIGHT - 14,
+          line: { color: FAINT, width: HAIRLINE, dash: '2px,6px' },
+        },
+      ],
+      annotations: [
+        ...arrows.map(({ one, run, isHeard, text: at }) =>
+          text(
+            `${one.texts.join(', ')}${isHeard ? (same(one, run) ? ' =' : ' ≠') : ''}`,
+            at.x,
+            at.y,
+            isHeard ? highlight.text : INK,
+          ),
+        ),
+        ...everyone.map(({ x, y, node, isTraitor }) => {
+          const above = y < HEIGHT / 2;
+          return text(
+            `${names[node]}${isTraitor ? ' (traitor)' : ''}`,
+            x,
+            y + (above ? -1 : 1) * (NODE / 2 + 14),
+            isTraitor ? TRAITOR : INK,
+          );
+        }),
+      ],
+    }),
+    alt:
+      `Two runs side by side, with the same ${nodes} nodes and arrows for what they say; the traitors are ${traitors[0]} on the left and ${traitors[1]} on the right. ` +
+      `${names[viewer]} hears ${isSame ? `the same in both: ${formatList(heardWords)}` : 'different things in them'}.`,
+    caption: `Thick: what ${names[viewer]} hears; = the same in both runs.`,
+    rows: sent.flatMap((those, run) =>
+      those.map(({ from, to, texts }) => ({ run: run + 1, from, to, said: texts.join(', ') })),
+    ),
+  });
+}
+
+function sentIn({ messages }: Run, label: (message: Value) => string): Sent[] {
+  const pairs = new Map<string, Sent>();
+  for (const { from, to, message } of messages) {
+    const known = pairs.get(`${from} ${to}`) ?? { from, to, texts: [] };
+    pairs.set(`${from} ${to}`, { ...known, texts: [...known.texts, label(message)] });
+  }
+  return [...pairs.values()];
+}
+
+interface Line {
+  readonly from: { readonly x: number; readonly y: number };
+  readonly to: { readonly x: number; readonly y: number };
+}
+
+const arrowTrace = (arrows: readonly Line[], colour: string, width: number): PlotlyPart => ({
+  type: 'scatter',
+  mode: 'lines+markers',
+  meta: 'said',
+  showlegend: false,
+  hoverinfo: 'skip',
+  line: { color: colour, width },
+  marker: {
+    symbol: 'arrow',
+    angleref: 'previous',
+    opacity: 1,
+    color: colour,
+    size: arrows.flatMap(() => [0, 17, 0]),
+  },
+  x: arrows.flatMap(({ from, to }) => [from.x, to.x, null]),
+  y: arrows.flatMap(({ from, to }) => [from.y, to.y, null]),
+});
+
+const nodeTrace = (
+  those: readonly { readonly x: number; readonly y: number; readonly node: number }[],
+  isTraitor: boolean,
+): PlotlyPart => ({
+  type: 'scatter',
+  mode: 'markers+text',
+  meta: isTraitor ? 'traitor' : 'node',
+  showlegend: false,
+  cliponaxis: false,
+  hoverinfo: 'skip',
+  x: those.map(({ x }) => x),
+  y: those.map(({ y }) => y),
+  text: those.map(({ node }) => String(node)),
+  textfont: { size: FONT_SIZE, color: isTraitor ? PAPER : INK },
+  marker: {
+    symbol: isTraitor ? 'triangle-down' : 'circle',
+    size: isTraitor ? NODE + 6 : NODE,
+    color: isTraitor ? TRAITOR : PAPER,
+    opacity: 1,
+    line: { color: INK, width: HAIRLINE },
+  },
+});

@@ -1,0 +1,140 @@
+import type { RunMessage } from '../../../engines/simulate/run.js';
+import type { Value } from '../../../model/value.js';
+import { formatList } from '../../../util/format-list.js';
+import { formatNumeral, formatQuantity, formatSettings } from '../../core/format-text.js';
+import { describeValue } from '../../narration/describe-value.js';
+import { isExplored, timeAxisOf } from '../time-axis.js';
+import type { Mark } from './event-markers.js';
+import type { TimeWindow } from './time-window.js';
+
+/** At most this many of a kind are named one by one. */
+const MOST = 4;
+
+/** A space-time diagram in two sentences: what it shows, and what happens in it. */
+export function spaceTimeAlt(
+  window: TimeWindow,
+  names: readonly string[],
+  label: (message: Value) => string,
+): string {
+  const { run, isPart, length } = window;
+  const clock = timeAxisOf(run);
+  const lost = run.messages.filter((message) => message.lost);
+  const fates = [
+    lost.length === 0
+      ? run.messages.length > 0
+        ? 'no message is lost'
+        : 'no message is sent'
+      : `${lostWords(lost.length, run.messages.length)}${
+          lost.length <= MOST
+            ? ` (${formatList(lost.map(({ message, from, to }) => `${label(message)} from ${names[from]} to ${names[to]}`.trim()))})`
+            : ''
+        }`,
+  ];
+  const happened = (kind: 'crash' | 'recover', word: string) => {
+    const those = run.events.filter((event) => event.kind === kind);
+    return those.length === 0
+      ? []
+      : [formatList(those.map(({ node, time }) => `${names[node]} ${word} at ${clock.moment(time)}`))];
+  };
+  const timers = run.events.filter(({ kind }) => kind === 'timer').length;
+  const decided = run.events.filter((event) => event.decided !== undefined);
+  const decisions =
+    decided.length === 0
+      ? ['no node decides']
+      : decided.length > MOST
+        ? [`${decided.length} nodes decide`]
+        : [
+            formatList(
+              decided.map(
+                ({ node, time, decided: value }) =>
+                  `${names[node]} decides ${describeValue(value as Value)} at ${clock.moment(time)}`,
+              ),
+            ),
+          ];
+  const held = Object.entries(run.outcomes).flatMap(([name, holds]) => (holds ? [name] : []));
+  const happenings = [
+    ...fates,
+    ...happened('crash', 'crashes'),
+    ...happened('recover', 'recovers'),
+    ...(timers > 0 ? [`${formatQuantity(timers, 'timer')} run${timers === 1 ? 's' : ''} out`] : []),
+    ...decisions,
+    ...(held.length > 0 ? [`outcome: ${formatList(held)}`] : []),
+  ].join('; ');
+  const cut = cutArrows(window);
+  const edges = cut > 0 ? `, ${formatNumeral(cut)} of them cut off at the edges` : '';
+  const traitors =
+    run.byzantine.length === 0
+      ? ''
+      : `, ${formatList(run.byzantine.map((node) => String(names[node])))} a traitor`;
+  return (
+    `Space-time diagram of a run of ${run.system}: a line for each of ${formatQuantity(run.nodes, 'node')}${traitors}, time from left to ` +
+    `right from ${isPart ? partWords(window) : clock.span(0, length)}, ${formatQuantity(run.messages.length, 'message')} as arrows${edges}. ` +
+    `${happenings.charAt(0).toUpperCase()}${happenings.slice(1)}.`
+  );
+}
+
+/** `3 to 9 ms of a run of 40 ms`. */
+function partWords({ from, to, length, run }: TimeWindow): string {
+  const clock = timeAxisOf(run);
+  return `${clock.span(from, to)} of a run of ${clock.length(length)}`;
+}
+
+/** How many arrows go on beyond an edge. */
+const cutArrows = ({ arrows }: TimeWindow): number =>
+  arrows.filter(({ begins, ends }) => begins !== undefined || ends !== undefined).length;
+
+/** What was drawn and from what, and what its marks mean. */
+export function spaceTimeCaption(
+  window: TimeWindow,
+  names: readonly string[],
+  marks: readonly Mark[],
+): string {
+  const { run, isPart } = window;
+  const kinds = new Set(marks.map(({ kind }) => kind));
+  const has = (kind: string) => run.events.some((event) => event.kind === kind);
+  const shows = (fate: (message: RunMessage) => boolean) =>
+    run.messages.some((message, i) => window.arrows[i]?.ends === undefined && fate(message));
+  const keys = [
+    ...(shows(({ lost }) => lost) ? ['cross: message lost'] : []),
+    ...(run.events.some(({ decided }) => decided !== undefined) ? ['star: decision'] : []),
+    ...(has('timer') ? ['hourglass: timer'] : []),
+    ...(has('toss') ? ['hexagon: toss'] : []),
+    ...(has('crash') ? ['octagon: crash'] : []),
+    ...(has('recover') ? ['open octagon: recovery'] : []),
+    ...(kinds.has('still') ? ['open dot: nothing changed'] : []),
+    ...(shows(({ lost, arrived }) => !lost && arrived === null) ? ['open end: still under way'] : []),
+    ...(run.byzantine.length > 0
+      ? [
+          `triangle and dashed line: traitor (${formatList(run.byzantine.map((node) => String(names[node])))})`,
+        ]
+      : []),
+  ];
+  const parameters = Object.keys(run.parameters).length > 0 ? `, ${formatSettings(run.parameters)}` : '';
+  const point = run.point > 0 ? `, point ${run.point}` : '';
+  const found = isExplored(run);
+  const origin = found ? 'found by exploring' : `seed ${run.seed}${point}, trial ${run.trial}`;
+  // What was found ends where it shows what was looked for.
+  const cut =
+    run.stoppedAt !== undefined
+      ? ` Stopped at ${timeAxisOf(run).moment(run.stoppedAt)}.`
+      : run.finished || found
+        ? ''
+        : ' Cut off before its end.';
+  const crossing = cutArrows(window);
+  const crossed =
+    crossing > 0
+      ? `; ${formatQuantity(crossing, 'arrow')} ${crossing === 1 ? 'is' : 'are'} cut off at its edges`
+      : '';
+  const part = isPart ? ` Shown: ${partWords(window)}${crossed}.` : '';
+  const key = keys.join(', ');
+  return (
+    `One run of ${run.system}${parameters}; ${origin}.${cut}${part}` +
+    (key === '' ? '' : ` ${key.charAt(0).toUpperCase()}${key.slice(1)}.`)
+  );
+}
+
+function lostWords(lost: number, of: number): string {
+  return of === 1
+    ? 'the only message is lost'
+    : `${lost} of ${of} messages ${lost === 1 ? 'is' : 'are'} lost`;
+}

@@ -1,0 +1,62 @@
+import type { Run } from '../../../engines/simulate/run.js';
+import type { Value } from '../../../model/value.js';
+import type { Row } from '../../core/figure-types.js';
+import type { AnalysedCut } from './analyse-cuts.js';
+
+/**
+ * The events and messages of a run, for a file; and for each cut and node when the node's first event after it happens.
+ *
+ * @param all the events of the whole run
+ */
+export function tabulateRun(run: Run, all: Run['events'], cuts: readonly AnalysedCut[]): Row[] {
+  const text = (value: Value | undefined): string | null =>
+    value === undefined ? null : JSON.stringify(value);
+  const events = run.events.map((event) => ({
+    what: 'event',
+    time: event.time,
+    node: event.node,
+    kind: event.kind,
+    name: event.name ?? null,
+    from: event.from ?? null,
+    to: null,
+    number: event.number ?? null,
+    message: text(event.message),
+    arrived: null,
+    before: text(event.before),
+    after: text(event.after),
+    decided: text(event.decided),
+  }));
+  const messages = run.messages.map((message) => ({
+    what: 'message',
+    time: message.sent,
+    node: message.from,
+    kind: message.lost ? 'lost' : message.arrived === null ? 'under way' : 'arrived',
+    name: null,
+    from: message.from,
+    to: message.to,
+    number: message.number,
+    message: text(message.message),
+    arrived: message.arrived,
+    before: null,
+    after: null,
+    decided: null,
+  }));
+  const places = cuts.flatMap(({ name, cut, orphans }) =>
+    cut.map((place, node) => ({
+      what: 'cut',
+      time: place === null ? null : (all[place]?.time ?? null),
+      node,
+      kind: orphans.length === 0 ? 'consistent' : 'not consistent',
+      name,
+      from: null,
+      to: null,
+      number: null,
+      message: null,
+      arrived: null,
+      before: null,
+      after: null,
+      decided: null,
+    })),
+  );
+  return [...events, ...messages, ...places];
+}

@@ -1,0 +1,76 @@
+import type { Run, RunMessage } from '../../../engines/simulate/run.js';
+import type { PlotlyPart } from '../../core/figure-types.js';
+import type { Point } from '../../core/geometry.js';
+import { type CutStyle, cutStyle } from '../../core/theme.js';
+import type { AnalysedCut } from './analyse-cuts.js';
+import { type CutTimes, timeAt } from './cut-lines.js';
+import type { Arrow } from './message-arrows.js';
+
+/** Across, in px. */
+const BAND = 14;
+/** How far a band reaches from where its arrow goes over the cut, where there are several cuts. */
+const BEAD = 30;
+
+/**
+ * Bands under the arrows that go over cuts: a pale one where a channel holds the message, another under an orphan. With
+ * several cuts a band is no longer than it takes to see at which of them it lies.
+ *
+ * @param passages where the cuts pass the nodes
+ * @param px where ms and nodes lie on the picture
+ */
+export function cutBands(
+  run: Run,
+  arrows: readonly Arrow[],
+  cuts: readonly AnalysedCut[],
+  passages: CutTimes,
+  px: (spot: Point) => Point,
+): PlotlyPart[] {
+  const band = (meta: string, over: (cut: AnalysedCut) => readonly RunMessage[], { tint }: CutStyle) => {
+    const under = cuts.flatMap((cut, i) => {
+      const messages = new Set(over(cut));
+      const those = arrows.filter((_, j) => messages.has(run.messages[j] as RunMessage));
+      return cuts.length === 1
+        ? those
+        : those.flatMap((arrow) => partAt(arrow, passages[i] as CutTimes[number], px));
+    });
+    if (under.length === 0) return [];
+    return [
+      {
+        type: 'scatter',
+        mode: 'lines',
+        meta,
+        name: meta,
+        showlegend: false,
+        hoverinfo: 'skip',
+        x: under.flatMap(({ from, to }) => [from.x, to.x, null]),
+        y: under.flatMap(({ from, to }) => [from.y, to.y, null]),
+        line: { color: tint, width: BAND },
+      },
+    ];
+  };
+  return [
+    ...band('in channel', ({ channel }) => channel, cutStyle(true)),
+    ...band('orphan', ({ orphans }) => orphans, cutStyle(false)),
+  ];
+}
+
+/**
+ * What of an arrow lies near the line of a cut: nothing where they meet outside of the picture, and all where they do not
+ * meet, as one does that has come to a crashed node before the cut.
+ */
+function partAt(
+  arrow: Arrow,
+  passages: readonly number[],
+  px: (spot: Point) => Point,
+): Pick<Arrow, 'from' | 'to'>[] {
+  const { from, to, begins, ends } = arrow;
+  const at = (t: number): Point => ({ x: from.x + t * (to.x - from.x), y: from.y + t * (to.y - from.y) });
+  const beside = ({ x, y }: Point) => x < timeAt(passages, y);
+  const step = 1 / 256;
+  const steps = Array.from({ length: 256 }, (_, i) => i * step);
+  const meets = steps.find((t) => beside(at(t)) !== beside(at(t + step)));
+  if (meets === undefined) return begins === undefined && ends === undefined ? [arrow] : [];
+  const [tail, head] = [px(from), px(to)];
+  const reach = BEAD / Math.hypot(head.x - tail.x, head.y - tail.y);
+  return [{ from: at(Math.max(0, meets - reach)), to: at(Math.min(1, meets + reach)) }];
+}

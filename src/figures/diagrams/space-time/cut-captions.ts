@@ -1,0 +1,65 @@
+import type { RunMessage } from '../../../engines/simulate/run.js';
+import type { Value } from '../../../model/value.js';
+import { capitalize } from '../../core/format-text.js';
+import { cutStyle } from '../../core/theme.js';
+import type { AnalysedCut } from './analyse-cuts.js';
+
+/** At most this many messages are named one by one. */
+const MOST = 4;
+
+/** What stands at the end of a cut's line: that it is not consistent is told by more than its colour. */
+export const cutLabel = ({ name, orphans }: AnalysedCut): string =>
+  orphans.length === 0 ? name : `${name}: not consistent`;
+
+/** A cut in words: whether it is consistent, and which messages go over it. */
+export function describeCut(
+  { name, channel, orphans }: AnalysedCut,
+  names: readonly string[],
+  label: (message: Value) => string,
+): string {
+  // What has no label on its arrow is called by its type.
+  const called = (message: Value) => label(message) || (message as { readonly type: string }).type;
+  // Labels have commas themselves.
+  const told = (messages: readonly RunMessage[], words: (message: RunMessage) => string) =>
+    [
+      ...messages.slice(0, MOST).map(words),
+      ...(messages.length > MOST ? [`and ${messages.length - MOST} more`] : []),
+    ].join('; ');
+  const held = told(
+    channel,
+    ({ message, from, to }) => `${called(message)} from ${names[from]} to ${names[to]}`,
+  );
+  const inChannels = channel.length === 0 ? 'no message is in a channel.' : `in the channels: ${held}.`;
+  if (orphans.length === 0) {
+    return `The cut “${name}” is consistent: no message is received before it and sent after it. ${capitalize(inChannels)}`;
+  }
+  const wrong = told(
+    orphans,
+    ({ message, from, to }) =>
+      `${names[to]} has received ${called(message)} from ${names[from]}, who has not sent it yet`,
+  );
+  return `The cut “${name}” is not consistent: ${wrong}. ${capitalize(inChannels)}`;
+}
+
+/** What the lines of cuts and the bands under arrows mean. */
+export function cutKeys(cuts: readonly AnalysedCut[]): string[] {
+  const [right, wrong] = [cutStyle(true).called, cutStyle(false).called];
+  const keys = [
+    [`solid ${right} line: a consistent cut`, cuts.some(({ orphans }) => orphans.length === 0)],
+    [`dashed ${wrong} line: a cut that is not consistent`, cuts.some(({ orphans }) => orphans.length > 0)],
+    [`${right} band: message in a channel at a cut`, cuts.some(({ channel }) => channel.length > 0)],
+    [
+      `${wrong} band: message received before a cut and sent after it`,
+      cuts.some(({ orphans }) => orphans.length > 0),
+    ],
+  ] as const;
+  const shown = keys.flatMap(([key, isShown]) => (isShown ? [key] : []));
+  return shown.length === 0 ? [] : [`${capitalize(shown.join(', '))}.`];
+}
+
+/** What is said of a message to who points at its arrow, a line for each cut that it goes over. */
+export const messageAtCuts = (cuts: readonly AnalysedCut[], message: RunMessage): string[] =>
+  cuts.flatMap(({ name, channel, orphans }) => [
+    ...(channel.includes(message) ? [`in the channel at the cut “${name}”`] : []),
+    ...(orphans.includes(message) ? [`received before the cut “${name}”, but sent after it`] : []),
+  ]);

@@ -1,0 +1,120 @@
+import { findTerminalStates, type StateEdge, type StateGraph } from '../../../engines/explore/state-graph.js';
+import type { PlotlyPart } from '../../core/figure-types.js';
+import { escapeLines } from '../../core/format-text.js';
+import type { Point } from '../../core/geometry.js';
+import { HAIRLINE, INK } from '../../core/theme.js';
+import { isFault } from './captions.js';
+import type { PixelLayout } from './pixel-layout.js';
+import { LEGEND_ONLY, roundPixels, TRACE_DEFAULTS } from './trace-defaults.js';
+
+/** Steps of the protocol, and what goes wrong: lighter, and dashed. Where there are many, all are lighter. */
+const [STEP, STEP_OF_MANY] = ['#5a5a5a', '#909090'];
+const [FAULT, FAULT_OF_MANY] = ['#b0b0b0', '#c8c8c8'];
+const [SOME, MANY] = [80, 200];
+
+/** The transitions: faults below. Lines end under the states; heads, which come over all lines, at their edge. */
+export function edgeTraces(graph: StateGraph, sheet: PixelLayout, faults: string): PlotlyPart[] {
+  const { edges } = graph;
+  const ends = new Set(findTerminalStates(graph));
+  const ways = edges.map((edge, i) => ({ edge, way: sheet.ways[i] as readonly Point[] }));
+  const many = edges.length > MANY;
+  const width = many ? 1 : edges.length > SOME ? 1.6 : 2.2;
+  const kinds = [
+    {
+      meta: 'fault',
+      those: ways.filter(({ edge }) => isFault(edge)),
+      color: many ? FAULT_OF_MANY : FAULT,
+      dash: '5px,4px',
+    },
+    {
+      meta: 'step',
+      those: ways.filter(({ edge }) => !isFault(edge)),
+      color: many ? STEP_OF_MANY : STEP,
+      dash: 'solid',
+    },
+  ].filter(({ those }) => those.length > 0);
+  const paths = kinds.map(({ meta, those, color, dash }) => ({
+    ...TRACE_DEFAULTS,
+    ...joined(those.map(({ way }) => way)),
+    meta,
+    mode: 'lines',
+    name: meta,
+    line: { color, width, dash },
+  }));
+  const heads = kinds.map(({ meta, those, color }) => ({
+    ...TRACE_DEFAULTS,
+    ...joined(those.map(({ way }) => way.slice(-2))),
+    meta: `${meta} head`,
+    mode: 'markers',
+    name: meta,
+    marker: {
+      symbol: 'arrow',
+      size: those.flatMap(() => [0, 4 + 4 * width, 0]),
+      color,
+      line: { width: 0 },
+      opacity: 1,
+      angleref: 'previous',
+      standoff: those.flatMap(({ edge: { to } }) => [0, (ends.has(to) ? sheet.ring : sheet.size) / 2, 0]),
+    },
+  }));
+  const legend = paths
+    .filter(({ meta }) => meta === 'fault')
+    .map((path) => ({ ...path, ...LEGEND_ONLY, meta: 'legend', name: faults, legendrank: 1002 }));
+  return [...paths, ...heads, ...legend];
+}
+
+/** Several ways as one trace. */
+function joined(ways: readonly (readonly Point[])[]): { readonly x: unknown[]; readonly y: unknown[] } {
+  const along = (axis: 'x' | 'y') =>
+    ways.flatMap((way) => [...way.map((spot) => roundPixels(spot[axis])), null]);
+  return { x: along('x'), y: along('y') };
+}
+
+/** Unseen points on the transitions, to point at. */
+export function edgeHovers(
+  { edges }: StateGraph,
+  sheet: PixelLayout,
+  told: (edge: StateEdge) => string,
+): PlotlyPart {
+  const middles = sheet.ways.map(middle);
+  return {
+    ...TRACE_DEFAULTS,
+    meta: 'hover',
+    mode: 'markers',
+    name: 'transitions',
+    x: middles.map(({ x }) => roundPixels(x)),
+    y: middles.map(({ y }) => roundPixels(y)),
+    marker: { size: Math.min(12, sheet.size), opacity: 0 },
+    hoverinfo: 'text',
+    hovertext: edges.map((edge) => escapeLines(told(edge))),
+  };
+}
+
+function middle(way: readonly Point[]): Point {
+  const at = (way.length - 1) / 2;
+  const [a, b] = [way[Math.floor(at)] as Point, way[Math.ceil(at)] as Point];
+  return { x: (a.x + b.x) / 2, y: (a.y + b.y) / 2 };
+}
+
+/** The arrow from nowhere that points at the first state. */
+export function initialArrow(sheet: PixelLayout): PlotlyPart {
+  const { x, y } = sheet.states[0] as Point;
+  return {
+    ...TRACE_DEFAULTS,
+    meta: 'first',
+    mode: 'lines+markers',
+    name: 'first state',
+    x: [x - 40 - sheet.size / 2, x],
+    y: [y, y],
+    line: { color: INK, width: HAIRLINE },
+    marker: {
+      symbol: 'arrow',
+      size: [0, 15],
+      color: INK,
+      line: { width: 0 },
+      opacity: 1,
+      angleref: 'previous',
+      standoff: sheet.size / 2 + 1,
+    },
+  };
+}

@@ -1,0 +1,159 @@
+import type { Exploration } from '../../../engines/explore/explore.js';
+import {
+  buildStateGraph,
+  findDepthWithin,
+  getSearchSetup,
+  type SearchSetup,
+} from '../../../engines/explore/state-graph.js';
+import type { Value } from '../../../model/value.js';
+import { formatValue } from '../../../util/argument-checks.js';
+import { ArgumentError } from '../../../util/errors.js';
+import type { Figure } from '../../core/figure.js';
+import { formatNumeral, slugify } from '../../core/format-text.js';
+import { FIGURE_OPTIONS, type FigureOptions, parseStyle } from '../../core/options.js';
+import { applyTheme } from '../../core/theme.js';
+import { describeMessage, messageLabel } from '../../narration/describe-value.js';
+import { createLabeller } from '../../narration/message-labels.js';
+import { resolveNodeNames } from '../../narration/node-names.js';
+import { createDiagram } from '../create-diagram.js';
+import { edgeHover, edgeLabel, faultKey, stateGraphAlt, stateGraphCaption, stateHover } from './captions.js';
+import { classifyByDecision, classifyByValency } from './classify-states.js';
+import { tabulateGraph } from './csv-rows.js';
+import { edgeLabels } from './edge-labels.js';
+import { edgeHovers, edgeTraces, initialArrow } from './edge-traces.js';
+import { PixelLayout } from './pixel-layout.js';
+import { stateTraces } from './state-traces.js';
+import { layOutGraph } from './sugiyama-layout.js';
+
+/** More than this is a cloud, in which nobody finds anything. */
+const MOST_STATES = 300;
+
+export interface StateGraphOptions extends FigureOptions {
+  /**
+   * What the colours tell: what has been decided, or the valency, that is, which decisions can still follow. Default:
+   * 'decided'. Valency needs every state.
+   */
+  readonly colour?: 'decided' | 'valency';
+  /** What the nodes are called, one name each. Default: 'node 0', 'node 1', … */
+  readonly names?: readonly string[];
+  /** A message in a few words. Default: its type and its plain fields, such as 'Collect 1'. */
+  readonly label?: (message: Value) => string;
+  /** Names the figure's files. Default: the system's name and '-states'. */
+  readonly name?: string;
+}
+
+/**
+ * The graph of all states that `explore` visited: a dot for each state, the first at the left; an arrow from each to
+ * those that can be next; rings around states in which nothing can happen any more. Colours tell which values have
+ * been decided so far, and red is where two different ones have. In JupyterLab one who points at a dot is told where
+ * each node stands, and what is under way. For small models: at most 300 states.
+ *
+ * @param exploration as `explore` returned it
+ * @throws ArgumentError for what is no exploration, or a copy of one; for more than 300 states, with what to do; for
+ *   a search that was stopped in the middle of a level, or made with `symmetry` or `partialOrder`; for valency where not every state was visited; for an unknown
+ *   option, or names that are not one a node
+ * @example
+ * const all = explore(referencePaxos({ leaders: 1, acceptors: 2 }), { faults: { lose: 'any' } });
+ * const figure = stateGraph(all, { names: ['leader', 'acceptor A', 'acceptor B'] });
+ * figure.name                                                   // 'reference-paxos-states'
+ * figure.rows.filter(({ what }) => what === 'state').length     // 50
+ */
+export function stateGraph(exploration: Exploration, options: StateGraphOptions = {}): Figure {
+  const searched = searchedFor(exploration);
+  const style = parseStyle('stateGraph', options, ['colour', 'names', 'label', 'name', ...FIGURE_OPTIONS]);
+  const { colour = 'decided' } = options;
+  if (colour !== 'decided' && colour !== 'valency') {
+    throw new ArgumentError(
+      `colour of stateGraph must be 'decided' or 'valency', but is ${formatValue(colour)}.`,
+    );
+  }
+  const { system } = searched;
+  const names = resolveNodeNames(system.nodes, options.names);
+  const short = { names, label: createLabeller(options.label ?? messageLabel) };
+  const calling = { names, label: options.label === undefined ? describeMessage : short.label };
+  checkDrawable(exploration, searched, colour);
+  const graph = buildStateGraph(searched, exploration);
+  const classes = colour === 'valency' ? classifyByValency(graph) : classifyByDecision(graph);
+  const faults = faultKey(graph);
+  const sheet = new PixelLayout(layOutGraph(graph), graph.edges, [
+    ...classes.classes.map(({ name }) => name),
+    'end',
+    faults,
+  ]);
+  const { width, height, above } = sheet;
+  return createDiagram(style, {
+    needsColour: true,
+    name: options.name ?? slugify(`${exploration.system} states`),
+    data: [
+      ...edgeTraces(graph, sheet, faults),
+      initialArrow(sheet),
+      edgeHovers(graph, sheet, (edge) => edgeHover(edge, calling)),
+      ...stateTraces(graph, classes, sheet, (i, group) => stateHover(i, graph, system, group, calling)),
+    ],
+    layout: applyTheme({
+      width,
+      height,
+      margin: { l: 0, r: 0, t: above, b: 0 },
+      showlegend: true,
+      legend: { orientation: 'h', x: 0.02, xanchor: 'left', y: 1, yanchor: 'bottom', itemsizing: 'constant' },
+      xaxis: { visible: false, range: [0, width] },
+      yaxis: { visible: false, range: [height, above] },
+      annotations: edgeLabels(graph.edges, sheet, (edge) => edgeLabel(edge, short)),
+    }),
+    alt: stateGraphAlt(exploration, graph, classes),
+    caption: stateGraphCaption(exploration, graph, searched),
+    rows: tabulateGraph(graph, classes, calling),
+  });
+}
+
+function searchedFor(exploration: unknown): SearchSetup {
+  const searched =
+    typeof exploration === 'object' && exploration !== null
+      ? getSearchSetup(exploration as Exploration)
+      : undefined;
+  if (searched !== undefined) return searched;
+  const copied = typeof (exploration as Partial<Exploration> | null | undefined)?.states === 'number';
+  throw new ArgumentError(
+    `stateGraph takes an exploration as explore returned it, such as explore(twoGenerals({ messages: 3 })), but was given ` +
+      `${copied ? 'a copy of one' : formatValue(exploration)}${hint(exploration)}.`,
+  );
+}
+
+/** A step was left out: the likeliest mistake. */
+function hint(given: unknown): string {
+  if (typeof given === 'function') return ' (explore what it makes first)';
+  return typeof given === 'object' && given !== null && 'roles' in given
+    ? ' that is a system (explore it first)'
+    : '';
+}
+
+function checkDrawable(exploration: Exploration, searched: SearchSetup, colour: 'decided' | 'valency'): void {
+  const { states, complete, stopped } = exploration;
+  if (!searched.isWhole) {
+    throw new ArgumentError(
+      'stateGraph draws all that leads from a state to others, and this search left some of it out. Explore without symmetry ' +
+        'and partialOrder of reduce.',
+    );
+  }
+  if (states > MOST_STATES) {
+    const { depth, states: within } = findDepthWithin(searched, MOST_STATES);
+    const losses = searched.rules.lose > 0 && !searched.system.network.fifo;
+    throw new ArgumentError(
+      `This graph has ${formatNumeral(states)} states${complete ? '' : ' and more'}; a picture can show ${MOST_STATES}. Explore ` +
+        `fewer nodes; or a part: explore(system, { limits: { depth: ${depth} } }) has ${formatNumeral(within)} states` +
+        `${losses ? '; or leave out losses that cannot matter: explore(system, { reduce: { dropDead: true } })' : ''}.`,
+    );
+  }
+  if (stopped === 'states' || stopped === 'interrupted') {
+    throw new ArgumentError(
+      `This search was stopped ${stopped === 'states' ? `at its limit of states, after ${formatNumeral(states)}` : 'while it went on'}, ` +
+        'maybe in the middle of a level, so its graph has no clear edge. Stop it at a depth: explore(system, { limits: { depth: 5 } }).',
+    );
+  }
+  if (colour === 'valency' && !complete) {
+    throw new ArgumentError(
+      'Valency is about all that can follow, and this search did not visit every state. Explore without a limit, or ' +
+        'without properties that end it early; or colour by what is decided.',
+    );
+  }
+}

@@ -1,0 +1,77 @@
+import { findTerminalStates, type StateGraph } from '../../../engines/explore/state-graph.js';
+import type { PlotlyPart } from '../../core/figure-types.js';
+import { escapeLines, escapeMarkup } from '../../core/format-text.js';
+import { INK, PAPER } from '../../core/theme.js';
+import type { Classes, StateClass } from './classify-states.js';
+import type { PixelLayout } from './pixel-layout.js';
+import { LEGEND_ONLY, roundPixels, TRACE_DEFAULTS } from './trace-defaults.js';
+
+/** The states, a trace for each class, and rings around those in which nothing can happen. */
+export function stateTraces(
+  graph: StateGraph,
+  { classes, of }: Classes,
+  sheet: PixelLayout,
+  told: (state: number, group: StateClass) => string,
+): PlotlyPart[] {
+  const places = (those: readonly number[]): PlotlyPart => ({
+    x: those.map((i) => roundPixels(sheet.states[i]?.x as number)),
+    y: those.map((i) => roundPixels(sheet.states[i]?.y as number)),
+  });
+  const { states } = graph;
+  const all = [...states.keys()];
+  const ends = findTerminalStates(graph);
+  const open = all.filter((i) => !states[i]?.expanded);
+  const { outline } = sheet;
+  const ring = { color: PAPER, line: { color: INK, width: outline }, opacity: 1 };
+  const rings = { ...TRACE_DEFAULTS, meta: 'end', mode: 'markers', name: 'end' };
+  return [
+    ...(ends.length > 0
+      ? [
+          { ...rings, ...places(ends), marker: { ...ring, symbol: 'circle', size: sheet.ring } },
+          // In a legend, one ring in the other.
+          {
+            ...rings,
+            ...LEGEND_ONLY,
+            meta: 'legend',
+            marker: { ...ring, color: INK, symbol: 'circle-open-dot', size: 16 },
+            legendrank: 1001,
+          },
+        ]
+      : []),
+    ...classes.map((group): PlotlyPart => {
+      const those = all.filter((i) => of[i] === group);
+      return {
+        ...TRACE_DEFAULTS,
+        meta: 'state',
+        mode: 'markers',
+        name: escapeMarkup(group.name),
+        showlegend: true,
+        ...places(those),
+        marker: {
+          symbol: group.symbol,
+          size: sheet.size,
+          color: group.colour,
+          line: { color: INK, width: outline },
+          opacity: 1,
+        },
+        hoverinfo: 'text',
+        hovertext: those.map((i) => escapeLines(told(i, group))),
+      };
+    }),
+    ...(open.length > 0
+      ? [
+          {
+            ...TRACE_DEFAULTS,
+            meta: 'open',
+            mode: 'text',
+            name: 'not searched further',
+            x: open.map((i) => roundPixels((sheet.states[i]?.x as number) + sheet.size / 2 + 3)),
+            y: open.map((i) => roundPixels(sheet.states[i]?.y as number)),
+            text: open.map(() => '…'),
+            textposition: 'middle right',
+            textfont: { size: Math.max(12, sheet.size), color: INK },
+          },
+        ]
+      : []),
+  ];
+}

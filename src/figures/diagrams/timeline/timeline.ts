@@ -1,0 +1,257 @@
+import type { TimedCall } from '../../../engines/linearizability/history.js';
+import type { LinearizeOptions } from '../../../engines/linearizability/linearize.js';
+import { findConflict } from '../../../engines/linearizability/minimal-conflict.js';
+import type { SequentialObject } from '../../../model/sequential-object.js';
+import type { Value } from '../../../model/value.js';
+import { checkChoice, checkFunction, formatValue } from '../../../util/argument-checks.js';
+import { ArgumentError } from '../../../util/errors.js';
+import { formatList } from '../../../util/format-list.js';
+import type { Figure } from '../../core/figure.js';
+import type { PlotlyPart } from '../../core/figure-types.js';
+import { escapeMarkup, formatQuantity } from '../../core/format-text.js';
+import { FIGURE_OPTIONS, type FigureOptions, parseStyle } from '../../core/options.js';
+import { textWidth } from '../../core/text-width.js';
+import { applyTheme, FAINT, FONT_SIZE, HAIRLINE, INK, WIDTH } from '../../core/theme.js';
+import { describeValue } from '../../narration/describe-value.js';
+import { resolveNodeNames } from '../../narration/node-names.js';
+import { createDiagram } from '../create-diagram.js';
+import { type TimeAxis, timeAxisFor } from '../time-axis.js';
+import { placeBarTexts } from './label-placement.js';
+import { assignLanes } from './lanes.js';
+
+export interface TimelineOptions extends FigureOptions, Pick<LinearizeOptions, 'mostSteps'> {
+  /** Default: 'Time (ms)' or 'Step'. */
+  readonly xTitle?: string;
+  /** What the nodes are called, one name each. Default: 'node 0', 'node 1', … */
+  readonly names?: readonly string[];
+  /** The text at an operation's bar. Default: the operation and its answer, such as 'write 5 → ok'. */
+  readonly label?: (call: TimedCall) => string;
+  /** What the times count. Default 'ms'; for the history of a run that `explore` found, 'steps'. */
+  readonly unit?: 'ms' | 'steps';
+  /** Names the figure's files. Default 'history'. */
+  readonly name?: string;
+}
+
+/** In px: from bar to bar of a node, and more from node to node; above the first bar; below the last one; the axis. */
+const [LANE, GAP, TOP, FOOT, AXIS] = [54, 10, 44, 24, 70];
+/** As wide as a cell of JupyterLab. */
+const WIDEST = 840;
+const RIGHT = 24;
+
+/** Told apart by colour and width, and by the sign at the text. */
+const LOOKS = {
+  conflict: { colour: '#b04d00', width: 15, sign: '✗ ' },
+  other: { colour: '#56b4e9', width: 7, sign: '' },
+} as const;
+
+/**
+ * A history as a picture: a line for each node, time from left to right, a bar from each call to its answer. Where the
+ * history is not linearizable, a set of operations that contradict one another is marked: `conflictIn` finds it. A bar
+ * without an end has no answer. Texts that find no room are left out; in JupyterLab whoever points at a bar's end is told.
+ *
+ * @param history as `linearize` takes it
+ * @param object what a single machine would do
+ * @throws ArgumentError for what is no history or no object, an empty history, an unknown option, or names that are not one a
+ *   node; and where looking for the conflict takes more than `mostSteps`
+ * @example
+ * const register: SequentialObject<number, { write: number } | 'read'> = {
+ *   name: 'register',
+ *   first: 0,
+ *   apply: (value, use) => (use === 'read' ? [value, value] : [use.write, 'ok']),
+ * };
+ * const write = { node: 0, operation: { write: 5 }, answer: 'ok', called: 0, answered: 4 };
+ * const stale = { node: 1, operation: 'read', answer: 0, called: 6, answered: 8 };
+ * const figure = timeline([write, stale], register);
+ * figure.rows.map(({ conflict }) => conflict)   // ['yes', 'yes']
+ */
+export function timeline(
+  history: readonly TimedCall[],
+  // biome-ignore lint/suspicious/noExplicitAny: a history out of a run knows its operations as plain data only
+  object: SequentialObject<any, any>,
+  options: TimelineOptions = {},
+): Figure {
+  const style = parseStyle('timeline', options, [
+    'names',
+    'label',
+    'unit',
+    'name',
+    'mostSteps',
+    'xTitle',
+    ...FIGURE_OPTIONS,
+  ]);
+  const { mostSteps, label = callText } = options;
+  checkFunction('label of timeline', label, 'from a call to its text');
+  const clock = timeAxisFor(checkChoice('unit of timeline', options.unit ?? 'ms', ['ms', 'steps']));
+  const conflict = findConflict('timeline', history, object, mostSteps === undefined ? {} : { mostSteps });
+  if (history.length === 0)
+    throw new ArgumentError('timeline needs a history with an operation; it is empty.');
+  const names = resolveNodeNames(
+    options.names?.length ?? Math.max(...history.map(({ node }) => node)) + 1,
+    options.names,
+  );
+  const unnamed = history.find(({ node }) => node >= names.length);
+  if (unnamed !== undefined) {
+    throw new ArgumentError(
+      `names of timeline must name node ${unnamed.node}, too, but are ${names.length}.`,
+    );
+  }
+  const textOf = (call: TimedCall): string => {
+    const text: unknown = label(call);
+    if (typeof text === 'string') return text;
+    throw new ArgumentError(`label of timeline must answer with a text, but answered ${formatValue(text)}.`);
+  };
+
+  const lanes = assignLanes(history);
+  const nodes = [...new Set(lanes.map(({ node }) => node))];
+  const heights = lanes.map(({ node }, lane) => TOP + lane * LANE + nodes.indexOf(node) * GAP);
+  const [from, last] = [
+    Math.min(...history.map(({ called }) => called)),
+    Math.max(...history.map(({ called, answered }) => answered ?? called)),
+  ];
+  const span = last - from || 1;
+  // Bars without an end go on a little.
+  const [start, end] = [from - 0.02 * span, last + 0.08 * span];
+  const left = Math.ceil(Math.max(...nodes.map((node) => textWidth(names[node] as string, FONT_SIZE)))) + 18;
+  const bars = lanes.flatMap(({ calls }, lane) =>
+    calls.map((call) => {
+      const look = LOOKS[conflict.includes(call) ? 'conflict' : 'other'];
+      const text = look.sign + textOf(call);
+      return { call, lane, look, text, from: call.called, to: call.answered ?? end };
+    }),
+  );
+  const { width, texts } = placeBarTexts(
+    bars.map((bar) => ({
+      ...bar,
+      length: textWidth(bar.text, FONT_SIZE),
+      first: bar.look === LOOKS.conflict,
+    })),
+    { start, end, least: WIDTH - left - RIGHT, most: WIDEST - left - RIGHT },
+  );
+  const height = (heights.at(-1) as number) + FOOT;
+  const found = findingOf(conflict, object.name ?? 'object', history.length, (call) =>
+    toldOf(call, names, textOf, clock),
+  );
+  return createDiagram(style, {
+    name: options.name ?? 'history',
+    data: [
+      ...heights.map((y) => lineAt(y, start, end)),
+      ...Object.entries(LOOKS).flatMap(([kind, look]) =>
+        [true, false].flatMap((isAnswered) => {
+          const those = bars.filter(
+            (bar) => bar.look === look && (bar.call.answered !== null) === isAnswered,
+          );
+          if (those.length === 0) return [];
+          const hover = those.map(({ call }) => escapeMarkup(toldOf(call, names, textOf, clock)));
+          return [
+            {
+              type: 'scatter',
+              mode: 'lines+markers',
+              meta: kind,
+              name: kind,
+              cliponaxis: false,
+              x: those.flatMap((bar) => [bar.from, bar.to, null]),
+              y: those.flatMap(({ lane }) => [heights[lane], heights[lane], null]),
+              line: { color: look.colour, width: look.width, dash: isAnswered ? 'solid' : '5px,5px' },
+              marker: {
+                symbol: 'line-ns',
+                size: those.flatMap(() => [20, isAnswered ? 20 : 0, 0]),
+                opacity: 1,
+                line: { color: INK, width: those.flatMap(() => [HAIRLINE, isAnswered ? HAIRLINE : 0, 0]) },
+              },
+              hoverinfo: 'text',
+              hovertext: hover.flatMap((text) => [text, text, '']),
+            },
+          ];
+        }),
+      ),
+    ],
+    layout: applyTheme({
+      width: left + width + RIGHT,
+      height: height + AXIS,
+      margin: { l: left, r: RIGHT, t: 0, b: AXIS },
+      xaxis: { title: { text: clock.title }, range: [start, end], ...clock.ticks(from, last) },
+      yaxis: {
+        range: [height, 0],
+        showgrid: false,
+        showline: false,
+        ticks: '',
+        tickmode: 'array',
+        tickvals: nodes.map((node) => middle(heights.filter((_, lane) => lanes[lane]?.node === node))),
+        ticktext: nodes.map((node) => `${escapeMarkup(names[node] as string)} `),
+      },
+      annotations: texts.map(({ text, lane, look, x }) => ({
+        text: escapeMarkup(text),
+        x,
+        y: (heights[lane] as number) - 23,
+        xref: 'x',
+        yref: 'y',
+        showarrow: false,
+        xanchor: 'center',
+        yanchor: 'middle',
+        font: { size: FONT_SIZE, color: look === LOOKS.conflict ? look.colour : INK },
+      })),
+    }),
+    alt:
+      `History of ${formatQuantity(history.length, 'operation')} on ${formatList(nodes.map((node) => names[node] as string))}: time from ` +
+      `left to right from ${clock.span(from, last)}, a bar from each call to its answer. ${found}`,
+    caption: [
+      found,
+      ...(conflict.length > 0 ? ['These are marked ✗.'] : []),
+      ...(history.some(({ answered }) => answered === null) ? ['Dashed: no answer.'] : []),
+      ...(texts.length < bars.length ? [`No room for the text of ${bars.length - texts.length}.`] : []),
+    ].join(' '),
+    rows: [...history].map((call) => ({
+      node: call.node,
+      operation: JSON.stringify(call.operation),
+      answer: call.answer === null ? null : JSON.stringify(call.answer),
+      called: call.called,
+      answered: call.answered,
+      conflict: conflict.includes(call) ? 'yes' : 'no',
+    })),
+  });
+}
+
+const middle = (heights: readonly number[]): number =>
+  ((heights[0] as number) + (heights.at(-1) as number)) / 2;
+
+const callText = ({ operation, answer }: TimedCall): string =>
+  answer === null
+    ? describeValue(operation)
+    : `${describeValue(operation)} → ${describeValue(answer as Value)}`;
+
+/** `node 1: read → 0, 6 to 8 ms`. */
+function toldOf(
+  call: TimedCall,
+  names: readonly string[],
+  textOf: (call: TimedCall) => string,
+  clock: TimeAxis,
+): string {
+  const { node, called, answered } = call;
+  const when =
+    answered === null ? `from ${clock.moment(called)} on, no answer` : clock.span(called, answered);
+  return `${names[node]}: ${textOf(call)}, ${when}`;
+}
+
+/** What the picture shows, in a sentence that holds of any object. */
+function findingOf(
+  conflict: readonly TimedCall[],
+  object: string,
+  operations: number,
+  told: (call: TimedCall) => string,
+): string {
+  if (conflict.length === 0) {
+    return `Linearizable: a single machine with the ${object} could have given all answers to ${formatQuantity(operations, 'operation')}.`;
+  }
+  const those = conflict.map(told).join('; ');
+  return `Not linearizable. Whatever else was done, no single machine with the ${object} could have answered so: ${those}.`;
+}
+
+const lineAt = (y: number, start: number, end: number): PlotlyPart => ({
+  type: 'scatter',
+  mode: 'lines',
+  meta: 'node',
+  hoverinfo: 'skip',
+  x: [start, end],
+  y: [y, y],
+  line: { color: FAINT, width: 1 },
+});

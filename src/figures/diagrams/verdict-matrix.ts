@@ -1,0 +1,168 @@
+import {
+  type Claim,
+  claims,
+  type Fault,
+  faults,
+  type Judgement,
+} from '../../experiments/consensus/judge-candidates.js';
+import { formatValue } from '../../util/argument-checks.js';
+import { ArgumentError } from '../../util/errors.js';
+import { formatList } from '../../util/format-list.js';
+import type { Figure } from '../core/figure.js';
+import type { PlotlyPart } from '../core/figure-types.js';
+import { escapeLines, escapeMarkup } from '../core/format-text.js';
+import { FIGURE_OPTIONS, type FigureOptions, parseStyle } from '../core/options.js';
+import { textWidth } from '../core/text-width.js';
+import { applyTheme, FONT_SIZE, INK, PAPER, WIDTH } from '../core/theme.js';
+import { createDiagram } from './create-diagram.js';
+
+export interface VerdictMatrixOptions extends FigureOptions {
+  /** Names the figure's files. Default 'verdict-matrix'. */
+  readonly name?: string;
+}
+
+type Verdict = Judgement['verdict'];
+
+/** Told apart by the sign and its word, the colour, and the ground. */
+const LOOKS: {
+  readonly [verdict in Verdict]: { sign: string; word: string; colour: string; ground: string };
+} = {
+  holds: { sign: '✓', word: 'holds', colour: '#00629a', ground: '#e3eef6' },
+  violated: { sign: '✗', word: 'violated', colour: '#a33b00', ground: '#fbd9c3' },
+  open: { sign: '?', word: 'open', colour: INK, ground: PAPER },
+};
+
+/** In px: from column to column and from row to row, between claims, around everything, and the lines of heads. */
+const [CELL, ROW, GAP, EDGE, HEAD] = [52, 46, 8, 8, 82];
+/** A sign, and the square under it. */
+const [SIGN, SQUARE] = [25, 40];
+
+/**
+ * What `judge` found, as a matrix: a row for each candidate; for each claim three columns, for when nothing goes wrong,
+ * one message is lost, or one node crashes. In JupyterLab one who points at a sign is told how the claim is broken.
+ *
+ * @param judgements as `judge` returns them, or several such lists in one
+ * @throws ArgumentError for what are no judgements, or an unknown option
+ * @example
+ * const figure = verdictMatrix(judge({ 'always 0': alwaysZero, 'own bit': ownBit }));
+ * figure.rows.length                                              // 18
+ * figure.rows.filter(({ verdict }) => verdict === 'violated').length   // 6
+ */
+export function verdictMatrix(judgements: readonly Judgement[], options: VerdictMatrixOptions = {}): Figure {
+  checkJudgements(judgements);
+  const style = parseStyle('verdictMatrix', options, ['name', ...FIGURE_OPTIONS]);
+  const candidates = [...new Set(judgements.map(({ candidate }) => candidate))];
+  const names = Math.ceil(Math.max(...candidates.map((name) => textWidth(name, FONT_SIZE)))) + 12;
+  const columns = claims.length * faults.length * CELL + (claims.length - 1) * GAP;
+  const width = Math.max(WIDTH, EDGE + names + columns + EDGE);
+  const left = width - EDGE - columns;
+  const height = HEAD + candidates.length * ROW + 44;
+
+  const leftOf = (claim: Claim) => left + claims.indexOf(claim) * (faults.length * CELL + GAP);
+  const placeOf = ({ candidate, claim, fault }: Judgement) => ({
+    x: leftOf(claim) + (faults.indexOf(fault) + 0.5) * CELL,
+    y: HEAD + (candidates.indexOf(candidate) + 0.5) * ROW,
+  });
+  const text = (words: string, x: number, y: number, more: PlotlyPart = {}): PlotlyPart => ({
+    text: escapeLines(words),
+    x,
+    y,
+    xref: 'x',
+    yref: 'y',
+    showarrow: false,
+    xanchor: 'center',
+    yanchor: 'middle',
+    font: { size: FONT_SIZE, color: INK },
+    ...more,
+  });
+  return createDiagram(style, {
+    name: options.name ?? 'verdict-matrix',
+    data: [...new Set(judgements.map(({ verdict }) => verdict))].map((verdict) => {
+      const those = judgements.filter((one) => one.verdict === verdict);
+      const { sign, colour, ground } = LOOKS[verdict];
+      return {
+        type: 'scatter',
+        mode: 'markers+text',
+        meta: verdict,
+        x: those.map((one) => placeOf(one).x),
+        y: those.map((one) => placeOf(one).y),
+        text: those.map(() => sign),
+        textposition: 'middle center',
+        textfont: { size: SIGN, color: colour },
+        marker: { symbol: 'square', size: SQUARE, color: ground, opacity: 1 },
+        hoverinfo: 'text',
+        hovertext: those.map((one) => escapeMarkup(hoverOf(one))),
+      };
+    }),
+    layout: applyTheme({
+      width,
+      height,
+      margin: { l: 0, r: 0, t: 0, b: 0 },
+      xaxis: { visible: false, range: [0, width], fixedrange: true },
+      yaxis: { visible: false, range: [height, 0], fixedrange: true },
+      annotations: [
+        ...claims.flatMap((claim) => [
+          text(claim, leftOf(claim) + (faults.length * CELL) / 2, 17),
+          ...faults.map((fault, i) => text(fault.replace(' ', '\n'), leftOf(claim) + (i + 0.5) * CELL, 56)),
+        ]),
+        ...candidates.map((name, i) => text(name, left - 10, HEAD + (i + 0.5) * ROW, { xanchor: 'right' })),
+        text(keyOf(judgements), width - EDGE, height - 20, { xanchor: 'right' }),
+      ],
+    }),
+    alt: altOf(candidates, judgements),
+    caption: 'Every order of events and every row of bits was tried.',
+    rows: judgements.map(({ candidate, claim, fault, verdict, bits }) => ({
+      candidate,
+      claim,
+      fault,
+      verdict,
+      bits: bits?.join(' ') ?? null,
+    })),
+  });
+}
+
+/** The signs there are, in words. */
+function keyOf(judgements: readonly Judgement[]): string {
+  const looks = Object.entries(LOOKS).filter(([verdict]) =>
+    judgements.some((one) => one.verdict === verdict),
+  );
+  return looks.map(([, { sign, word }]) => `${sign} ${word}`).join('\u2003');
+}
+
+function hoverOf({ candidate, claim, fault, verdict, bits }: Judgement): string {
+  const began = bits === null ? '' : `, for one with the bits ${bits.join(' ')}`;
+  return `${candidate}, ${claim}, ${fault}: ${LOOKS[verdict].word}${began}`;
+}
+
+function altOf(candidates: readonly string[], judgements: readonly Judgement[]): string {
+  const broken = candidates.map((candidate) => {
+    const against = claims.flatMap((claim) => {
+      const those = judgements.filter(
+        (one) => one.candidate === candidate && one.claim === claim && one.verdict === 'violated',
+      );
+      const when = those.length === faults.length ? '' : ` (${formatList(those.map(({ fault }) => fault))})`;
+      return those.length === 0 ? [] : [`${claim}${when}`];
+    });
+    return `${candidate} breaks ${formatList(against) || 'nothing'}`;
+  });
+  return (
+    `Matrix of ${formatList(candidates)} against ${formatList(claims)}, each with ${formatList(faults)}. ` +
+    `In it ${broken.join('; ')}.`
+  );
+}
+
+function checkJudgements(given: unknown): void {
+  const isJudgement = (one: unknown) => {
+    const { candidate, claim, fault, verdict } = (one ?? {}) as Partial<Judgement>;
+    return (
+      typeof candidate === 'string' &&
+      claims.includes(claim as Claim) &&
+      faults.includes(fault as Fault) &&
+      Object.hasOwn(LOOKS, String(verdict))
+    );
+  };
+  if (Array.isArray(given) && given.length > 0 && given.every(isJudgement)) return;
+  throw new ArgumentError(
+    `verdictMatrix takes judgements, such as judge({ 'always 0': alwaysZero }) returns, but was given ${formatValue(given)}.`,
+  );
+}

@@ -1,0 +1,36 @@
+import { extname } from 'node:path';
+import { ArgumentError } from '../../util/errors.js';
+import { loadOptional } from '../../util/optional-dependency.node.js';
+import type { FigureParts, PlotlyPart } from '../core/figure-types.js';
+import type { Output } from './save-plan.js';
+
+/**
+ * What draws pictures without a browser. It is a package of its own, since what it needs weighs over 100 MB: installed
+ * where pictures are wanted.
+ */
+export interface Exporter {
+  svg(figure: FigureParts, size: Output): Promise<string>;
+  png(figure: FigureParts, size: Output): Promise<Uint8Array>;
+  pdf(figure: FigureParts, size: Output): Promise<Uint8Array>;
+  checkPicture(figure: FigureParts, size: Output): Promise<readonly string[]>;
+  checkLayout(figure: FigureParts): Promise<readonly string[]>;
+  html(
+    figure: FigureParts,
+    size: Output,
+    live: { readonly data: readonly PlotlyPart[]; readonly layout: PlotlyPart; readonly config: PlotlyPart },
+  ): Promise<string>;
+}
+
+const NAME = 'quorumlab-export';
+
+/** Undefined where it is not installed. */
+export const findExporter = (): Promise<Exporter | undefined> => loadOptional<Exporter>(NAME);
+
+/** @throws ArgumentError where it is not installed, saying what to do for the file at `path` */
+export async function requireExporter(path: string): Promise<Exporter> {
+  const exporter = await findExporter();
+  if (exporter) return exporter;
+  throw new ArgumentError(
+    `'${path}' was not written: pictures (${extname(path)}) need the package ${NAME}, installed with npm install /path/to/clone/export; .json and .csv need nothing.`,
+  );
+}

@@ -1,0 +1,36 @@
+import type { Sweep } from '../../engines/simulate/sweep.js';
+import type { RecordedSweep } from '../../sweep-files/recorded-types.js';
+import { deriveProvenance, SWEEP_FORMATS, serializeSweep } from '../../sweep-files/serialize-sweep.js';
+import { checkString, formatValue } from '../../util/argument-checks.js';
+import { ArgumentError } from '../../util/errors.js';
+import { checkSweep } from '../core/check-arguments.js';
+import { VERSION } from '../core/version.js';
+
+/**
+ * Saves a sweep with all its parameters, outcomes and measures, as `quorumlab sweep --out` does. `recorded` loads it again.
+ *
+ * @param path ends in .csv, .json or .parquet; missing folders are created, and an existing file is replaced atomically
+ * @returns the path
+ * @throws ArgumentError for another extension, a path that cannot be written, or a sweep that has a point twice
+ * @example
+ * const swept = sweep(paxosRound, { loss: [0, 0.2, 0.4] }, { trials: 200 });
+ * await saveSweep(swept, 'out/round.csv');
+ * recorded('out/round.csv').points.length   // 3
+ */
+export async function saveSweep<Outcome extends string>(
+  sweep: Sweep<Outcome> | RecordedSweep,
+  path: string,
+): Promise<string> {
+  checkSweep('saveSweep', sweep);
+  checkString('path of saveSweep', path);
+  const format = SWEEP_FORMATS.find((name) => path.toLowerCase().endsWith(`.${name}`));
+  if (format === undefined) {
+    throw new ArgumentError(
+      `The path of a sweep must end in .csv, .json or .parquet, but is ${formatValue(path)}.`,
+    );
+  }
+  const { saveFile } = await import('./save.node.js');
+  const files = await serializeSweep(sweep, path, format, deriveProvenance(sweep, VERSION));
+  for (const [file, content] of files) await saveFile(file, content);
+  return path;
+}

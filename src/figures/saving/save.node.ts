@@ -1,0 +1,60 @@
+import { writeFileAtomically } from '../../util/atomic-write.node.js';
+import type { FigureParts } from '../core/figure-types.js';
+import { livePlot, plotlySpecification } from '../core/to-plotly.js';
+import { formatFigureCsv } from './figure-csv.js';
+import { findExporter, requireExporter } from './load-exporter.node.js';
+import { parseEnding, type SaveOptions } from './save-options.js';
+import { type Output, planSave, printWarnings, sizeOf } from './save-plan.js';
+
+/** The endings that `saveFigure` knows, with their dots. */
+export const endings: readonly string[] = ['.svg', '.png', '.pdf', '.html', '.json', '.csv'];
+
+/** Implements `Figure.save`. */
+export async function saveFigure(
+  given: FigureParts,
+  path: string,
+  options: SaveOptions = {},
+): Promise<string> {
+  const ending = parseEnding('figure', path, endings);
+  const { figure, output, warnings } = planSave(given, ending, options);
+  printWarnings(path, warnings);
+  await writeFileAtomically(path, await render(figure, output, ending, path));
+  return path;
+}
+
+async function render(
+  figure: FigureParts,
+  output: Output,
+  ending: string,
+  path: string,
+): Promise<string | Uint8Array> {
+  if (ending === '.csv') return formatFigureCsv(figure);
+  if (ending === '.json') return `${JSON.stringify(plotlySpecification(figure), null, 1)}\n`;
+  const exporter = await requireExporter(path);
+  printWarnings(path, await exporter.checkPicture(figure, output));
+  printWarnings(path, await exporter.checkLayout(figure));
+  if (ending === '.html') return exporter.html(figure, output, livePlot(figure));
+  return exporter[ending.slice(1) as 'svg' | 'png' | 'pdf'](figure, output);
+}
+
+/** What a notebook shows of a figure: the live plot, the same plot as a still picture where that can be drawn, and words. */
+export async function displayBundle(given: FigureParts): Promise<Record<string, unknown>> {
+  // Set by `quorumlab export`: only the kernel still has the chart that can place labels for another size.
+  const size = process.env.QUORUMLAB_EXPORT_SIZE;
+  const figure = size ? planSave(given, '.svg', JSON.parse(size)).figure : given;
+  const exporter = await findExporter();
+  const still = await exporter?.svg(figure, sizeOf(figure));
+  if (exporter) printWarnings(`figure '${figure.name}'`, await exporter.checkLayout(figure));
+  return {
+    'application/vnd.plotly.v1+json': livePlot(figure),
+    ...(still === undefined ? {} : { 'image/svg+xml': still }),
+    'text/plain': figure.alt,
+  };
+}
+
+/** The picture of a figure as SVG, with its font in it. */
+export async function svgOf(figure: FigureParts): Promise<string> {
+  return (await render(figure, sizeOf(figure), '.svg', `${figure.name}.svg`)) as string;
+}
+
+export { writeFileAtomically as saveFile };

@@ -1,0 +1,58 @@
+import { findHandler, getSelf } from './bound-handler.js';
+import type { NodeEvent } from './event.js';
+import { Copier } from './generated-copier.js';
+import type { AnyRole, Self } from './role.js';
+import type { System } from './system.js';
+import type { Value } from './value.js';
+
+/** A node's role, with what is looked up in it at each step. */
+export interface HandlerTable extends Parts {
+  readonly self: Self;
+}
+
+interface Parts {
+  readonly role: AnyRole;
+  readonly on: ReadonlyMap<string, Handler>;
+  /** The names of its timers and tosses. */
+  readonly timers: ReadonlySet<string>;
+  readonly tosses: ReadonlySet<string>;
+  /** Copies the states that its handlers return. */
+  readonly states: Copier;
+}
+
+type Handler = (state: Value, message: Value, from: number, self: Self) => unknown;
+
+export function createHandlerTables(system: System): readonly HandlerTable[] {
+  const parts = new Map(system.roles.map((role) => [role, partsOf(role)]));
+  return system.roles.map((role, id) => ({ ...(parts.get(role) as Parts), self: getSelf(system, id) }));
+}
+
+const partsOf = (role: AnyRole): Parts => ({
+  role,
+  on: new Map(Object.entries((role.on ?? {}) as { readonly [type: string]: Handler })),
+  timers: new Set(Object.keys(role.timer ?? {})),
+  tosses: new Set(Object.keys(role.toss ?? {})),
+  states: new Copier(),
+});
+
+/** The answer where there is no handler for an event. */
+export const NO_HANDLER = Symbol('unheard');
+
+/** Calls the handler for an event, and returns what it answers. */
+export function callHandler(
+  { role, on, self }: HandlerTable,
+  event: NodeEvent,
+  state: Value,
+  message = getEventMessage(event),
+): unknown {
+  if (event.event === 'message') {
+    const handler = on.get((message as { readonly type: string }).type);
+    return handler === undefined ? NO_HANDLER : handler(state, message, event.from, self);
+  }
+  const call = findHandler(role, event);
+  return call === null ? NO_HANDLER : call({ state, message, self });
+}
+
+/** The message of an event; null where it is none. */
+export const getEventMessage = (event: NodeEvent): Value =>
+  event.event === 'message' ? event.message : null;

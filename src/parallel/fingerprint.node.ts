@@ -1,0 +1,54 @@
+import { createHash } from 'node:crypto';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { basename, dirname, join, relative, sep } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import type { SampleOptions } from '../engines/simulate/sample.js';
+import { isFileSource, type Source } from '../loader/load-protocol.node.js';
+import { needsOf } from '../loader/module-dependencies.node.js';
+import { type Basis, UNSERIALIZABLE } from './checkpoint.node.js';
+
+/** All that the counts of one trial depend on, but for its own number and that of its point. */
+export function fingerprintJob(
+  source: Source | undefined,
+  parameters: object,
+  { seed = 1, until, maxEvents }: SampleOptions,
+): Basis {
+  return { quorumlab: libraryVersion(), protocol: codeOf(source), parameters, seed, until, maxEvents };
+}
+
+function codeOf(source: Source | undefined): string {
+  if (source === undefined) return UNSERIALIZABLE;
+  if (typeof source !== 'string') return hashTexts([source.program]);
+  if (!isFileSource(source)) return source;
+  const { files, packages } = needsOf(source);
+  return `${basename(fileURLToPath(source))} (${short(hashTexts([...files.values(), ...packages]))})`;
+}
+
+let code: string | undefined;
+
+/** The version of this library, and a digest of its code: two that were built from different sources may count differently. */
+export function libraryVersion(): string {
+  if (code !== undefined) return code;
+  const here = fileURLToPath(import.meta.url);
+  let root = dirname(here);
+  while (!existsSync(join(root, 'package.json'))) root = dirname(root);
+  const { version } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as { version: string };
+  const built = join(root, relative(root, here).split(sep)[0] as string);
+  const files = readdirSync(built, { recursive: true, encoding: 'utf8' })
+    // In `modules` the same stands once more, for bundlers.
+    .filter((name) => /(?<!\.d)\.[jt]s$/.test(name) && !name.startsWith('modules'))
+    .map((name) => name.replaceAll(sep, '/'))
+    .sort();
+  const texts = files.flatMap((name) => [name, readFileSync(join(built, name), 'utf8')]);
+  code = `${version} (${short(hashTexts(texts))})`;
+  return code;
+}
+
+export function hashTexts(texts: readonly string[]): string {
+  const hash = createHash('sha256');
+  for (const text of texts) hash.update(`${text.length}:`).update(text);
+  return hash.digest('hex').slice(0, 32);
+}
+
+/** As people can compare it. */
+const short = (digest: string): string => digest.slice(0, 12);

@@ -1,0 +1,34 @@
+/** Heartbeats that tell callers and workers which versions are on the other side. They only serve diagnostics. */
+import type { Redis } from 'ioredis';
+import { libraryVersion } from '../fingerprint.node.js';
+import { LEGACY_QUEUE, PREFIX } from './job-format.node.js';
+
+type Side = 'callers' | 'workers';
+
+export const HEARTBEAT_MS = 1000;
+
+/** A version counts as present for this long after its last heartbeat. */
+const PRESENCE_SECONDS = 10;
+
+/** Legacy builds send no heartbeat. Their workers keep renewing one BullMQ key, and their callers fill another. */
+const LEGACY_SIGNS = { workers: `${LEGACY_QUEUE}:stalled-check`, callers: `${LEGACY_QUEUE}:wait` };
+
+// Both use the server's clock, because the machines' clocks may disagree.
+const ANNOUNCE = `
+  redis.call('ZADD', KEYS[1], redis.call('TIME')[1] + ARGV[2], ARGV[1])
+  redis.call('EXPIRE', KEYS[1], ARGV[2])`;
+const LIST = `return redis.call('ZRANGEBYSCORE', KEYS[1], redis.call('TIME')[1], '+inf')`;
+
+export async function sendHeartbeat(redis: Redis, side: Side): Promise<void> {
+  await redis.eval(ANNOUNCE, 1, `${PREFIX}:${side}`, libraryVersion(), PRESENCE_SECONDS);
+}
+
+export async function listVersions(redis: Redis, side: Side): Promise<string[]> {
+  const versions = (await redis.eval(LIST, 1, `${PREFIX}:${side}`)) as string[];
+  if (await redis.exists(LEGACY_SIGNS[side])) versions.push('an older build');
+  return versions.sort();
+}
+
+export function describeMismatch(versions: readonly string[]): string {
+  return `another version of quorumlab: ${versions.join(', ')}. This is ${libraryVersion()}. Install the same version on all machines.`;
+}

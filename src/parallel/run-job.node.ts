@@ -1,0 +1,123 @@
+/** Decides where a parallel job runs: in threads, on a queue, or on this thread when workers cannot be trusted with it. */
+
+import { serializeClosure } from '../engines/batches/serializer/closure-serializer.node.js';
+import { SerializationError } from '../engines/batches/serializer/serialization-error.js';
+import { type JobResult, MAX_WORKERS } from '../engines/batches/sync-driver.js';
+import { formatFallback, WorkerMismatch } from '../engines/batches/worker-audit.js';
+import { type Counts, createRangeSimulator, type SampleOptions } from '../engines/simulate/sample.js';
+import { experiments } from '../experiments/registry.js';
+import { ANONYMOUS, loadProtocol, resolveSource, type Source } from '../loader/load-protocol.node.js';
+import { portable } from '../loader/portable-source.node.js';
+import { type Protocol, protocolFromExport } from '../loader/protocol-from-export.js';
+import { isSystem, type System } from '../model/system.js';
+import { checkInteger, checkString } from '../util/argument-checks.js';
+import { ArgumentError } from '../util/errors.js';
+import { runMuted } from '../util/mute-console.js';
+import type { Counter, StoppableOptions } from './async-driver.node.js';
+import type { ParameterValues } from './batch-worker.node.js';
+import { Checkpoint } from './checkpoint.node.js';
+import { countEnough } from './count-to-precision.node.js';
+import { fingerprintJob } from './fingerprint.node.js';
+import { connectCaller } from './queue/caller.node.js';
+
+interface Target {
+  /** The caller's own protocol, never a copy. */
+  readonly protocol: Protocol;
+  /** What workers load, or why there is nothing that they could. */
+  readonly source: Source | SerializationError;
+  /** See `SerializedClosure`. */
+  readonly findChange?: () => string | undefined;
+}
+
+interface Point {
+  readonly point: number;
+  readonly given: ParameterValues;
+  readonly system: System;
+}
+
+/** Workers get an experiment or a file by name, and any other protocol as a serialized closure. */
+export async function loadTarget(what: unknown): Promise<Target> {
+  const isClosure =
+    isSystem(what) || (typeof what === 'function' && !experiments.some((one) => one === what));
+  if (!isClosure) {
+    const source = resolveSource(what);
+    return { source, protocol: (await loadProtocol(source)).protocol };
+  }
+  const protocol = protocolFromExport(what, ANONYMOUS);
+  try {
+    const { program, findChange } = serializeClosure(what);
+    return { protocol, source: { program }, findChange };
+  } catch (error) {
+    if (error instanceof SerializationError) return { protocol, source: error };
+    throw error;
+  }
+}
+
+/**
+ * Simulates every point, with the checkpoint and the queue that the options name.
+ *
+ * @param parameters identify the job in its checkpoint
+ */
+export async function runJob(
+  target: Target,
+  points: readonly Point[],
+  parameters: object,
+  asked: SampleOptions & StoppableOptions,
+): Promise<JobResult<Counts[]>> {
+  const { workers, onProgress, signal, checkpoint: path, queue, onWarning = warn, ...options } = asked;
+  if (workers !== undefined) checkInteger('workers', workers, 1, MAX_WORKERS);
+  if (workers !== undefined && queue !== undefined) {
+    throw new ArgumentError(
+      'workers are threads of this machine, and with a queue other machines count: give one of the two.',
+    );
+  }
+  const systems = new Map(points.map(({ point, system }) => [point, system]));
+  const simulate = createRangeSimulator((point) => systems.get(point) as System, options);
+  const source = target.source instanceof SerializationError ? undefined : target.source;
+  const checkpoint =
+    path === undefined
+      ? undefined
+      : new Checkpoint(
+          checkString('checkpoint', path),
+          fingerprintJob(source, parameters, options),
+          onWarning,
+        );
+  await checkpoint?.verify(simulate, signal);
+
+  const run = (source: Source | undefined, remote?: Counter): Promise<Counts[]> =>
+    countEnough({ simulate, source }, points, options, { workers, onProgress, signal, checkpoint, remote });
+  const runOnQueue = async (source: Source): Promise<Counts[]> => {
+    const sent = await portable(source);
+    const remote = await connectCaller(queue, onWarning);
+    try {
+      return await run(source, (batch) => remote.ask('part', { ...batch, source: sent }));
+    } finally {
+      await remote.close();
+    }
+  };
+
+  const checkUnchanged = (): void => {
+    const change = target.findChange?.();
+    if (change !== undefined) throw new SerializationError(change);
+  };
+
+  try {
+    if (source === undefined && workers !== 1) throw target.source;
+    if (target.findChange !== undefined) {
+      // One trial usually shows a protocol that modifies what it captures, before any work is wasted.
+      runMuted(() => simulate({ point: (points[0] as Point).point, from: 0, trials: 1 }));
+      checkUnchanged();
+    }
+    const result = await (source === undefined || queue === undefined ? run(source) : runOnQueue(source));
+    checkUnchanged();
+    return { result, warning: undefined };
+  } catch (error) {
+    if (!(error instanceof SerializationError || error instanceof WorkerMismatch)) throw error;
+    const warning = error instanceof WorkerMismatch ? error.message : formatFallback(error.message);
+    onWarning(warning);
+    checkpoint?.rollBack();
+    return { result: await run(undefined), warning };
+  }
+}
+
+const warn = (text: string): void => process.emitWarning(text);

@@ -1,0 +1,171 @@
+import { toRunEvent } from '../engines/run-record.js';
+import type { Run, RunMessage } from '../engines/simulate/run.js';
+import type { Move } from '../engines/state-space/moves.js';
+import type { Position } from '../engines/state-space/position.js';
+import { possibleMoves } from '../engines/state-space/possible-moves.js';
+import { capitalize } from '../figures/core/format-text.js';
+import { describeMessage, messageLabel } from '../figures/narration/describe-value.js';
+import { narrateRun } from '../figures/narration/narrate-run.js';
+import type { NodeEvent } from '../model/event.js';
+import { type Local, localStep } from '../model/local-step.js';
+import { canonicalJson, deepEqual } from '../model/value.js';
+import type { Game } from './game.js';
+
+/** Something that waits at the end of a node's line. */
+export interface Choice {
+  /** The same as long as it waits. */
+  readonly key: string;
+  readonly node: number;
+  /** Who sent the message; null for anything else. */
+  readonly from: number | null;
+  /** Whom a Byzantine node would tell it; null for anything else. */
+  readonly to: number | null;
+  readonly label: string;
+  /** The numbers of the messages that it is about: several where copies wait. */
+  readonly numbers: readonly number[];
+  /** The colour: the node whose start or timer it goes back to. */
+  readonly thread: number;
+  /** Makes it happen; null where it has to wait, and `tells` says for what. */
+  readonly move: Move | null;
+  readonly lose: Move | null;
+  readonly duplicate: Move | null;
+  /** What would happen: handlers are pure, so it is known before. */
+  readonly tells: string;
+  /** Whether that would change nothing. */
+  readonly idle: boolean;
+  /** A timer that would run out before all messages for its node have arrived. */
+  readonly early: boolean;
+}
+
+type Draft = { -readonly [part in keyof Choice]: Choice[part] };
+
+/** What can happen next, in the order of `possibleMoves`, the oldest message first. */
+export function choicesOf(
+  game: Game,
+  moves: readonly Move[],
+  { locals, messages }: Position,
+  run: Run,
+  threads: ReadonlyMap<number, number>,
+): { readonly choices: readonly Choice[]; readonly crashes: ReadonlyMap<number, Move> } {
+  const { names } = game;
+  const crashes = new Map<number, Move>();
+  const choices = new Map<string, Draft>();
+  const add = (key: string, node: number, parts: Partial<Draft>): void => {
+    const none = {
+      from: null,
+      to: null,
+      numbers: [],
+      thread: node,
+      move: null,
+      lose: null,
+      duplicate: null,
+      tells: '',
+    };
+    choices.set(key, { key, node, label: '', ...none, idle: false, early: false, ...parts });
+  };
+
+  const inFlight = run.messages.filter(({ lost, arrived }) => !lost && arrived === null);
+  for (const { from, to, message, number } of inFlight) {
+    const key = keyOf({ from, to, message });
+    const known = choices.get(key);
+    if (known) known.numbers = [...known.numbers, number];
+    else {
+      const waits = locals[to]?.started
+        ? 'An older message of this channel has to arrive first.'
+        : `${capitalize(names[to] as string)} has not started yet.`;
+      add(key, to, {
+        numbers: [number],
+        from,
+        label: messageLabel(message),
+        thread: threads.get(number) as number,
+        tells: waits,
+      });
+    }
+  }
+  for (const move of possibleMoves(game.given, moves, { faults: game.faults })) {
+    const faces = 'faces' in move && move.faces ? move.faces : [];
+    const shows = faces.length > 0 ? ` · ${faces.join(' ')}` : '';
+    switch (move.move) {
+      case 'crash':
+        crashes.set(move.node, move);
+        break;
+      case 'lose':
+      case 'duplicate': {
+        const message = choices.get(keyOf(move)) as Draft;
+        message[move.move] ??= move;
+        break;
+      }
+      case 'lie':
+        add(`lie ${keyOf(move)}`, move.from, {
+          to: move.to,
+          label: messageLabel(move.message),
+          move,
+          tells: `${capitalize(names[move.from] as string)} sends ${describeMessage(move.message)} to ${names[move.to]}.`,
+          // What it would be worth if it arrived at once.
+          idle:
+            locals[move.to]?.started === true &&
+            foreseen(game, locals, move.to, { event: 'message', from: move.from, message: move.message })
+              .idle,
+        });
+        break;
+      case 'deliver': {
+        const key = keyOf(move);
+        const message = choices.get(key) as Draft;
+        const { from, to, message: content } = move;
+        const next = foreseen(game, locals, to, { event: 'message', from, message: content });
+        const label = `${messageLabel(content)}${shows}`;
+        if (message.move === null) Object.assign(message, { ...next, move, label });
+        else
+          add(`${key}${shows}`, to, {
+            ...message,
+            key: `${key}${shows}`,
+            lose: null,
+            duplicate: null,
+            ...next,
+            move,
+            label,
+          });
+        break;
+      }
+      default: {
+        const { node } = move;
+        const event =
+          move.move === 'timer' ? ({ event: 'timer', name: move.name } as const) : { event: move.move };
+        const name = move.move === 'timer' ? move.name : move.move;
+        add(`${move.move} ${node} ${name}${shows}`, node, {
+          label: `${name}${shows}`,
+          move,
+          early: move.move === 'timer' && messages.some(({ to }) => to === node),
+          ...foreseen(game, locals, node, event),
+        });
+      }
+    }
+  }
+  return { choices: [...choices.values()], crashes };
+}
+
+const keyOf = ({ from, to, message }: Pick<RunMessage, 'from' | 'to' | 'message'>): string =>
+  canonicalJson([from, to, message], 'a message');
+
+/** What a node would do on an event, as the sentences of a run tell it. */
+function foreseen({ system, names }: Game, locals: readonly Local[], node: number, event: NodeEvent) {
+  const before = locals[node] as Local;
+  const { calls, after, effects } = localStep(system, node, before, event);
+  // Messages to the node itself have arrived within the step.
+  const sent = calls.flatMap((call, sentBy) =>
+    call.effects.flatMap((effect) =>
+      effect.action === 'send' && effect.to !== node
+        ? { to: effect.to, message: effect.message, sentBy }
+        : [],
+    ),
+  );
+  const messages = sent.map((one, i): RunMessage => {
+    return { ...one, number: i + 1, from: node, sent: 0, lost: false, arrived: null, receivedBy: null };
+  });
+  const events = calls.map((call, i) => toRunEvent(call, i, 0, node, undefined));
+  const told = narrateRun({ events, messages }, names, describeMessage);
+  return {
+    tells: told.map(({ text }) => capitalize(text)).join(' '),
+    idle: effects.length === 0 && deepEqual(after, before),
+  };
+}

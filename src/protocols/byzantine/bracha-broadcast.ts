@@ -1,0 +1,85 @@
+import { type Action, decide, toEveryone } from '../../model/actions.js';
+import { type Role, role, type Self } from '../../model/role.js';
+import { type Voters, withVoter } from '../../model/voter-set.js';
+import { checkInteger } from '../../util/argument-checks.js';
+import type { Bit } from '../consensus/candidates.js';
+
+/*
+ * Reliable broadcast (G. Bracha, "Asynchronous Byzantine agreement protocols", Information and Computation 75 (1987)): node 0
+ * tells everyone a bit. There is no clock: nobody waits for a time, but for so many others. With k traitors among more than 3k
+ * nodes, all loyal nodes deliver the same bit or none does; and node 0's, if it is loyal.
+ *
+ * 1. The sender sends Initial to everyone.
+ * 2. On Initial, or Echo from more than (n + k)/2 nodes, or Ready from k + 1: send Echo to everyone, once.
+ * 3. On Echo from more than (n + k)/2 nodes, or Ready from k + 1: send Ready to everyone, once.
+ * 4. On Ready from 2k + 1 nodes: deliver.
+ */
+
+export type BrachaMessage =
+  | { readonly type: 'Initial'; readonly bit: Bit }
+  | { readonly type: 'Echo'; readonly bit: Bit }
+  | { readonly type: 'Ready'; readonly bit: Bit };
+
+export const SENDER = 0;
+
+export interface BrachaNode {
+  /** The sender's bit; null for all others. */
+  readonly input: Bit | null;
+  readonly echoed: boolean;
+  readonly ready: boolean;
+  /** Who has sent Echo, and Ready, for 0 and for 1. */
+  readonly echoes: readonly [Voters, Voters];
+  readonly readies: readonly [Voters, Voters];
+}
+
+/**
+ * A node of Bracha's reliable broadcast. Node 0 is the sender, and its input the bit; to deliver is to decide.
+ *
+ * @param traitors k: how many it is made for
+ * @throws ArgumentError where that is no whole number of at least 0
+ * @example
+ * const four = system({ nodes: 4, role: brachaNode(1), inputs: [1, null, null, null] });
+ * const { end, messages } = run(four);
+ * end.nodes.map(({ decided }) => decided)   // [1, 1, 1, 1]
+ * messages.length                           // 27
+ */
+export function brachaNode(traitors: number): Role<BrachaNode, BrachaMessage, Bit> {
+  checkInteger('traitors of brachaNode', traitors, 0);
+  /** What is to be done after something was heard about a bit. */
+  const react = (me: BrachaNode, bit: Bit, isInitial: boolean, self: Self) => {
+    const [echoes, readies] = [me.echoes[bit].length, me.readies[bit].length];
+    const enough = echoes > (self.nodes + traitors) / 2 || readies > traitors;
+    const actions: Action<BrachaMessage>[] = [];
+    if (!me.echoed && (isInitial || enough))
+      actions.push(...toEveryone<BrachaMessage>(self, { type: 'Echo', bit }));
+    if (!me.ready && enough) actions.push(...toEveryone<BrachaMessage>(self, { type: 'Ready', bit }));
+    if (readies > 2 * traitors) actions.push(decide(bit));
+    return [
+      { ...me, echoed: me.echoed || isInitial || enough, ready: me.ready || enough },
+      ...actions,
+    ] as const;
+  };
+  const heard = ([zeros, ones]: readonly [Voters, Voters], bit: Bit, from: number) =>
+    bit === 0 ? ([withVoter(zeros, from), ones] as const) : ([zeros, withVoter(ones, from)] as const);
+  return role<BrachaNode, BrachaMessage, Bit>({
+    start: (self) => {
+      const first: BrachaNode = {
+        input: self.id === SENDER ? self.input : null,
+        echoed: false,
+        ready: false,
+        echoes: [[], []],
+        readies: [[], []],
+      };
+      return self.id === SENDER
+        ? [first, ...toEveryone<BrachaMessage>(self, { type: 'Initial', bit: self.input })]
+        : first;
+    },
+    on: {
+      Initial: (me, { bit }, from, self) => (from === SENDER ? react(me, bit, true, self) : me),
+      Echo: (me, { bit }, from, self) =>
+        react({ ...me, echoes: heard(me.echoes, bit, from) }, bit, false, self),
+      Ready: (me, { bit }, from, self) =>
+        react({ ...me, readies: heard(me.readies, bit, from) }, bit, false, self),
+    },
+  });
+}

@@ -1,0 +1,39 @@
+import { send, setTimer } from '../../model/actions.js';
+import { type Role, role } from '../../model/role.js';
+import type { Value } from '../../model/value.js';
+import { checkInteger, checkNumber, checkOptionNames } from '../../util/argument-checks.js';
+import { Append, type AppendMessage } from './replicated-log.js';
+
+export interface WritingOptions {
+  /** How many entries each node writes that has an input. */
+  readonly entries: number;
+  /** The time from one entry to the next, in ms. */
+  readonly every: number;
+}
+
+/**
+ * A role beside `replicatedLog` that writes entries to the log: the node's input with a number, such as 'tea 0', 'tea 1'. A node without
+ * input (null) writes nothing.
+ *
+ * @throws ArgumentError for an unknown option, or a number out of range
+ * @example
+ * const member = together({ writer: writing({ entries: 2, every: 6 }), log: replicatedLog({ timeout: 6 }) });
+ * const { end } = run(system({ nodes: 3, role: member, inputs: ['tea', null, null] }));
+ * const { log } = end.nodes[2]?.state as { log: ReplicatedLog };
+ * log.entries.map(({ command }) => command)   // ['tea 0', 'tea 1']
+ */
+export function writing(options: WritingOptions): Role<number, AppendMessage, Value> {
+  checkOptionNames('writing', options, ['entries', 'every']);
+  const entries = checkInteger('entries of writing', options.entries, 1);
+  const every = checkNumber('every of writing', options.every, 0);
+  return role<number, AppendMessage, Value>({
+    start: ({ input }) => (input === null ? 0 : [0, setTimer('write', 0)]),
+    timer: {
+      write: (written, { id, input }) => [
+        written + 1,
+        send(id, Append(`${input} ${written}`)),
+        ...(written + 1 < entries ? [setTimer('write', every)] : []),
+      ],
+    },
+  });
+}

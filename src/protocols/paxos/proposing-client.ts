@@ -1,0 +1,29 @@
+import { send, setTimer } from '../../model/actions.js';
+import { type Role, role } from '../../model/role.js';
+import type { Value } from '../../model/value.js';
+import { checkArray, checkNumber } from '../../util/argument-checks.js';
+import { Propose, type ProposeMessage } from './paxos-node.js';
+
+/**
+ * A role beside `paxosNode` that proposes the node's input. A node without input (null) proposes nothing. After a crash it proposes
+ * again.
+ *
+ * @param after how many ms each node waits before it proposes, by its number. Default: none
+ * @throws ArgumentError for a time that is no number of at least 0
+ * @example
+ * const member = together({ client: proposing([0, 20]), paxos: paxosNode({ timeout: 6 }) });
+ * const { end } = run(system({ nodes: 3, role: member, inputs: ['tea', 'coffee', null] }));
+ * end.nodes[1].decided   // 'tea': node 1 proposes too late
+ */
+export function proposing(after: readonly number[] = []): Role<object, ProposeMessage, Value> {
+  for (const [node, ms] of checkArray('after of proposing', after).entries()) {
+    checkNumber(`after[${node}] of proposing`, ms, 0);
+  }
+  return role<object, ProposeMessage, Value>({
+    start: ({ id, input }) => {
+      if (input === null) return {};
+      return [{}, after[id] ? setTimer('propose', after[id]) : send(id, Propose(input))];
+    },
+    timer: { propose: (me, { id, input }) => [me, send(id, Propose(input))] },
+  });
+}

@@ -1,0 +1,35 @@
+import { send } from '../../model/actions.js';
+import { type Role, role } from '../../model/role.js';
+import { checkPlainValue, type Value } from '../../model/value.js';
+import { checkArray } from '../../util/argument-checks.js';
+import { checkInitiators, createInitiatorTimers, type Initiator } from '../initiators.js';
+import { Ask, type AskMessage } from './service-interface.js';
+
+/** What a node asks its service for, and when: `at` so many ms after its start. */
+export interface Question extends Initiator {
+  readonly operation: Value;
+}
+
+/**
+ * A user who asks for certain things at certain times, whatever comes back.
+ *
+ * @param questions `node`: who asks; `at`: when, in ms after its start; `operation`: for what
+ * @throws ArgumentError for what is no such list
+ * @example
+ * const user = asking([{ node: 1, at: 2, operation: { write: 5 } }]);
+ * const { end } = run(system({ nodes: 2, role: together({ user, service: oneServer(register) }) }));
+ * end.nodes.map(({ state }) => (state as { service: Service }).service.copy)   // [5, 0]: node 0 is the server
+ */
+export function asking(questions: readonly Question[]): Role<object, AskMessage> {
+  const operations = checkArray('The questions of asking', questions).map((one, i) =>
+    checkPlainValue(`operation of question ${i + 1}`, (one as Partial<Question> | null)?.operation),
+  );
+  const initiators = checkInitiators(
+    'asking',
+    questions.map(({ node, at }) => ({ node, at })),
+  );
+  const ask = createInitiatorTimers('ask', initiators, (number) => (me: object, { id }: { id: number }) => {
+    return [me, send(id, Ask(operations[number - 1] as Value))] as const;
+  });
+  return role<object, AskMessage>({ start: (self) => [{}, ...ask.set(self)], timer: ask.timer });
+}

@@ -1,0 +1,190 @@
+import { type Action, send, setTimer, toss } from '../../model/actions.js';
+import { type Role, role, type Self } from '../../model/role.js';
+import { checkArray, checkInteger, checkNumber, checkOptionNames } from '../../util/argument-checks.js';
+import { ArgumentError } from '../../util/errors.js';
+import { checkTopology, type Topology } from '../topology.js';
+
+/*
+ * A bank with a branch at each node, whose transfers neither make money nor lose any: what is missing in one account is in
+ * another, or under way. Amounts are whole numbers, so sums are exact. A computation to take snapshots of.
+ */
+
+/** An account: never below 0. The book shows by their numbers which transfers it has paid and received, in order. */
+export interface Account {
+  readonly balance: number;
+  readonly paid: readonly number[];
+  readonly received: readonly number[];
+}
+
+/** Money under way. Its number is the transfer's own: no other has it. */
+export interface Transfer {
+  readonly type: 'Transfer';
+  readonly number: number;
+  readonly amount: number;
+}
+
+/** A transfer that is to be made. */
+export interface ScheduledTransfer {
+  /** In ms after the start. */
+  readonly at: number;
+  readonly from: number;
+  readonly to: number;
+  readonly amount: number;
+}
+
+export interface BankOptions {
+  readonly topology: Topology;
+  /** What is in each account at first. */
+  readonly balances: readonly number[];
+  /** The first is number 1, and so on. One that the account has not the money for is not made. */
+  readonly transfers: readonly ScheduledTransfer[];
+}
+
+const opened = (balance: number): Account => ({ balance, paid: [], received: [] });
+
+const inOrder = (numbers: readonly number[]) => [...numbers].sort((a, b) => a - b);
+
+/** Pays, unless that would overdraw the account. */
+const pay = <Payer extends Account>(me: Payer, to: number, amount: number, number: number) => {
+  if (amount > me.balance) return [me] as [Payer];
+  const payment: Transfer = { type: 'Transfer', number, amount };
+  return [
+    { ...me, balance: me.balance - amount, paid: inOrder([...me.paid, number]) },
+    send(to, payment),
+  ] as [Payer, Action<Transfer>];
+};
+
+/** Receives, unless it has this transfer already: a copy of a message is no money. */
+const receive = <Payee extends Account>(me: Payee, { number, amount }: Transfer): Payee =>
+  me.received.includes(number)
+    ? me
+    : { ...me, balance: me.balance + amount, received: inOrder([...me.received, number]) };
+
+/**
+ * A bank that makes the transfers of a list: the role of each of its branches.
+ *
+ * @param options `topology`: the channels; `balances`: what is in each account at first; `transfers`: `at` so many ms,
+ *   `from` one node `to` another, an `amount`
+ * @throws ArgumentError for a balance or an amount below 0, balances that are not one a node, or a transfer where there
+ *   is no channel
+ * @example
+ * const pair = bank({
+ *   topology: topology('complete', 2),
+ *   balances: [10, 0],
+ *   transfers: [{ at: 1, from: 0, to: 1, amount: 4 }, { at: 9, from: 1, to: 0, amount: 7 }],
+ * });
+ * // The second is not made: there are 4 in that account.
+ * run(system({ nodes: 2, role: pair })).end.nodes.map(({ state }) => (state as Account).balance)   // [6, 4]
+ */
+export function bank(options: BankOptions): Role<Account, Transfer> {
+  checkOptionNames('bank', options, ['topology', 'balances', 'transfers']);
+  const { topology, balances } = checkedAccounts('bank', options);
+  const transfers = checkArray('transfers of bank', options.transfers).map((given, i) => ({
+    ...checkedTransfer(given, topology),
+    number: i + 1,
+  }));
+  // Each account makes its own in the order of their times, one after the other.
+  const timer = ({ number }: { readonly number: number }) => `transfer ${number}`;
+  const ordersOf = (id: number) => transfers.filter(({ from }) => from === id).sort((a, b) => a.at - b.at);
+  const orders = balances.map((_, id) => ordersOf(id));
+  const next = (id: number, place: number) => {
+    const [before, order] = [orders[id]?.[place - 1], orders[id]?.[place]];
+    return order === undefined ? [] : [setTimer(timer(order), order.at - (before?.at ?? 0))];
+  };
+  return role<Account, Transfer>({
+    start: ({ id }) => [opened(balances[id] as number), ...next(id, 0)],
+    timer: Object.fromEntries(
+      orders.flatMap((own, id) =>
+        own.map((order, place) => [
+          timer(order),
+          (me: Account) =>
+            [...pay(me, order.to, order.amount, order.number), ...next(id, place + 1)] as const,
+        ]),
+      ),
+    ),
+    on: { Transfer: receive },
+  });
+}
+
+/** An account of a random bank: how many more payments it will make. */
+export interface RandomAccount extends Account {
+  readonly left: number;
+}
+
+export interface RandomBankOptions {
+  readonly topology: Topology;
+  readonly balances: readonly number[];
+  /** How many payments each account makes. */
+  readonly payments: number;
+  /** In ms, from one payment to the next. */
+  readonly every: number;
+  /** The largest amount. */
+  readonly most: number;
+}
+
+/**
+ * A bank whose accounts pay by chance: each so often, to one of those it has a channel to, an amount from 1 to the
+ * largest, all equally likely. What an account does not have it does not pay.
+ *
+ * @param options `topology`: the channels; `balances`: what is in each account at first; `payments`: how many each
+ *   makes; `every` so many ms; `most`: the largest amount
+ * @throws ArgumentError for a balance below 0, balances that are not one a node, or a number out of range
+ * @example
+ * const ring = topology('ring', 3);
+ * const branch = randomBank({ topology: ring, balances: [5, 5, 5], payments: 4, every: 1, most: 2 });
+ * const { end, messages } = run(system({ nodes: 3, role: branch }));
+ * end.nodes.reduce((sum, { state }) => sum + (state as Account).balance, 0)   // 15
+ * messages.length                                                             // 12
+ */
+export function randomBank(options: RandomBankOptions): Role<RandomAccount, Transfer> {
+  checkOptionNames('randomBank', options, ['topology', 'balances', 'payments', 'every', 'most']);
+  const { topology, balances } = checkedAccounts('randomBank', options);
+  const payments = checkInteger('payments of randomBank', options.payments, 0);
+  const every = checkNumber('every of randomBank', options.every, 0);
+  const most = checkInteger('most of randomBank', options.most, 1, 1_000_000);
+  const targets = ({ id }: Self) => topology.out[id] as readonly number[];
+  return role<RandomAccount, Transfer>({
+    start: (self) => {
+      const left = targets(self).length === 0 ? 0 : payments;
+      const me = { ...opened(balances[self.id] as number), left };
+      return left > 0 ? [me, setTimer('pay', every)] : me;
+    },
+    timer: { pay: (me, self) => [me, toss('payment', targets(self).length * most)] },
+    toss: {
+      payment: (me, face, self) => {
+        const to = targets(self)[face % targets(self).length] as number;
+        const amount = 1 + Math.floor(face / targets(self).length);
+        // No other account, and no other payment of this one, has that number.
+        const number = self.nodes * me.paid.length + self.id + 1;
+        const [after, ...sent] = pay({ ...me, left: me.left - 1 }, to, amount, number);
+        return [after, ...sent, ...(after.left > 0 ? [setTimer('pay', every)] : [])];
+      },
+    },
+    on: { Transfer: receive },
+  });
+}
+
+function checkedAccounts(
+  what: string,
+  options: { readonly topology: unknown; readonly balances: unknown },
+): { readonly topology: Topology; readonly balances: readonly number[] } {
+  const topology = checkTopology(what, options.topology);
+  const balances = checkArray(`balances of ${what}`, options.balances).map((balance, id) =>
+    checkInteger(`balances[${id}] of ${what}`, balance, 0),
+  );
+  if (balances.length === topology.out.length) return { topology, balances };
+  throw new ArgumentError(
+    `balances of ${what} must be ${topology.out.length}, one a node of the topology, but are ${balances.length}.`,
+  );
+}
+
+function checkedTransfer(given: unknown, { out }: Topology): ScheduledTransfer {
+  checkOptionNames('A transfer of bank', given, ['at', 'from', 'to', 'amount']);
+  const one = given as { readonly [part in keyof ScheduledTransfer]?: unknown };
+  const at = checkNumber('at of a transfer', one.at, 0);
+  const from = checkInteger('from of a transfer', one.from, 0, out.length - 1);
+  const to = checkInteger('to of a transfer', one.to, 0, out.length - 1);
+  const amount = checkInteger('amount of a transfer', one.amount, 0);
+  if (out[from]?.includes(to)) return { at, from, to, amount };
+  throw new ArgumentError(`A transfer goes from ${from} to ${to}, but the topology has no such channel.`);
+}

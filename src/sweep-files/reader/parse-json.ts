@@ -1,0 +1,77 @@
+import { formatValue } from '../../util/argument-checks.js';
+import { ArgumentError } from '../../util/errors.js';
+import { listHeadings } from '../format-csv.js';
+import type { Provenance } from '../tabulate-sweep.js';
+import { type Cell, RESTORE, type Table } from './raw-table.js';
+
+type Fields = { readonly [name: string]: unknown };
+
+const isObject = (value: unknown): value is Fields =>
+  typeof value === 'object' && value !== null && !Array.isArray(value);
+const isText = (value: unknown): value is string => typeof value === 'string';
+const isScalar = (value: unknown): value is Cell => isText(value) || Number.isFinite(value);
+
+export function parseJsonTable(file: string, text: string): Table {
+  const parsed = parseJson(file, text, RESTORE);
+  const { rows, ...provenance } = isObject(parsed) ? parsed : ({} as Fields);
+  if (!Array.isArray(rows) || !rows.every(isObject)) {
+    throw new ArgumentError(
+      `${file} is not a sweep: it has no array of objects called "rows". Give a file written by quorumlab sweep or ` +
+        'saveSweep, not a figure or the metadata file of a CSV.',
+    );
+  }
+  return createTable(file, rows, checkProvenance(file, provenance, RESTORE));
+}
+
+/** A table of typed rows, as JSON and Parquet have them. */
+export function createTable(
+  file: string,
+  records: readonly Fields[],
+  provenance: Provenance | undefined,
+): Table {
+  const rows = records.map((record, i) => ({
+    location: `row ${i + 1}`,
+    cells: new Map(
+      Object.entries(record).map(([name, value]) => [name, isScalar(value) ? value : String(value ?? '')]),
+    ),
+  }));
+  return { file, headings: listHeadings(records), rows, decimalMark: '.', provenance };
+}
+
+/** The provenance in the metadata file of a CSV. */
+export function parseMetadata(file: string, text: string): Provenance {
+  const fix = 'Restore this file, or remove it to load the table alone.';
+  const parsed = parseJson(file, text, fix);
+  return checkProvenance(file, isObject(parsed) && Array.isArray(parsed.notes) ? parsed.notes[0] : {}, fix);
+}
+
+export function parseJson(file: string, text: string, fix: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch (error) {
+    throw new ArgumentError(`${file} is not valid JSON: ${(error as Error).message}. ${fix}`, {
+      cause: error,
+    });
+  }
+}
+
+export function checkProvenance(file: string, provenance: unknown, fix: string): Provenance {
+  const fields: Fields = isObject(provenance) ? provenance : {};
+  const { experiment, parameters, seed, trials, until = 0, rowCount = 0, outcomes = [] } = fields;
+  const validity = {
+    experiment: isText(experiment),
+    parameters:
+      isObject(parameters) &&
+      Object.values(parameters).every((values) => values === null || [values].flat().every(isScalar)),
+    seed: isScalar(seed),
+    trials: Number.isInteger(trials),
+    until: Number.isFinite(until),
+    rowCount: Number.isInteger(rowCount),
+    outcomes: Array.isArray(outcomes) && outcomes.every(isText),
+  };
+  for (const [name, isValid] of Object.entries(validity)) {
+    if (!isValid)
+      throw new ArgumentError(`${file} has no valid "${name}": it is ${formatValue(fields[name])}. ${fix}`);
+  }
+  return provenance as Provenance;
+}

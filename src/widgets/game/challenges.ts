@@ -1,0 +1,180 @@
+import { always, consistency } from '../../engines/state-space/properties.js';
+import { referencePaxos, referencePaxosFaults } from '../../experiments/paxos/reference-paxos.js';
+import { twoGenerals } from '../../experiments/two-generals.js';
+import { broadcast, decide } from '../../model/actions.js';
+import { role } from '../../model/role.js';
+import { type System, system } from '../../model/system.js';
+import type { Bit, Vote } from '../../protocols/consensus/candidates.js';
+import { Accept, Last } from '../../protocols/paxos/paxos.js';
+import { type RaftNode, raft } from '../../protocols/raft/raft.js';
+import { type Account, bank, type Transfer } from '../../protocols/snapshots/bank.js';
+import type { Snapshotting } from '../../protocols/snapshots/chandy-lamport.js';
+import { mutantSnapshotting } from '../../protocols/snapshots/chandy-lamport-mutants.js';
+import { topology } from '../../protocols/topology.js';
+import type { PlayOptions } from './play.js';
+
+/*
+ * The challenges: what is played, and what is wrong with it. A property here uses nothing from outside, so that a page without a
+ * kernel can ask it.
+ */
+
+export interface Challenge {
+  readonly system: System;
+  readonly options: PlayOptions & { readonly goal: string };
+  /** The fewest moves that there are: the test looks for them. */
+  readonly fewest: number;
+}
+
+/** Leader 1 has round 1. */
+const paxosNames = (acceptors: string): string[] => [
+  ...['leader 1', 'leader 2'],
+  ...[...acceptors].map((letter) => `acceptor ${letter}`),
+];
+const forgetful = referencePaxos({ leaders: 2, acceptors: 3, mutant: 'forget-promise' });
+
+/** Without the rule that would save it: markers may be overtaken. */
+const pair = topology('complete', 2);
+const accounts = mutantSnapshotting(
+  'none',
+  bank({ topology: pair, balances: [2, 2], transfers: [{ at: 1, from: 0, to: 1, amount: 1 }] }),
+  { topology: pair, initiators: [{ node: 0, at: 1 }] },
+);
+
+/** Waits for a vote of everyone, and hears nobody twice. */
+const voter = role<{ readonly votes: readonly (Bit | null)[] }, Vote, Bit>({
+  start: ({ id, nodes, input }) => [
+    { votes: Array.from({ length: nodes }, (_, node) => (node === id ? input : null)) },
+    broadcast({ type: 'Vote', bit: input }),
+  ],
+  on: {
+    Vote: (me, { bit }, from) => {
+      if (me.votes[from] !== null) return me;
+      const votes = me.votes.with(from, bit);
+      const ones = votes.filter((vote) => vote === 1).length;
+      return votes.includes(null) ? { votes } : [{ votes }, decide(ones > votes.length / 2 ? 1 : 0)];
+    },
+  },
+});
+
+/** The easiest first. Each is won by a run that the engine accepts. */
+export const challenges = {
+  'lone attack': {
+    system: twoGenerals({ messages: 3 }),
+    options: {
+      goal: 'Lose a message so that one general attacks alone.',
+      names: ['general A', 'general B'],
+      atRest: [always('both attack, or neither', ({ nodes: [a, b] }) => a?.decided === b?.decided)],
+    },
+    fewest: 4,
+  },
+  'money from nowhere': {
+    system: system({ nodes: 2, role: accounts }),
+    options: {
+      goal: 'Two accounts have 2 each. Messages may overtake each other. Make a snapshot that does not show 4.',
+      names: ['account A', 'account B'],
+      shows: {
+        balance: 'own.balance',
+        recorded: 'snapshots.1.state.balance',
+        'on its way': 'snapshots.1.channels',
+      },
+      faults: {},
+      properties: [
+        always<Snapshotting<Account>>('the snapshot shows 4', ({ nodes }) => {
+          const recorded = nodes.map(({ state }) => state?.snapshots[1]);
+          if (!recorded.every((one) => one?.finished)) return true;
+          const amounts = recorded.flatMap((one) => [
+            one?.state.balance ?? 0,
+            ...Object.values(one?.channels ?? {}).flatMap((sent) =>
+              sent.map((transfer) => (transfer as unknown as Transfer).amount),
+            ),
+          ]);
+          return amounts.reduce((sum, amount) => sum + amount, 0) === 4;
+        }),
+      ],
+    },
+    fewest: 5,
+  },
+  'a traitor counts twice': {
+    system: system({ nodes: 3, role: voter, inputs: [1, 0, 0] }),
+    options: {
+      goal: 'Three vote, and the majority wins. You speak for C, a traitor. Make A and B decide different things.',
+      names: ['A', 'B', 'traitor C'],
+      faults: { byzantine: { 2: [0, 1].map((bit) => ({ type: 'Vote', bit })) } },
+      properties: [consistency],
+    },
+    fewest: 8,
+  },
+  'two leaders': {
+    system: system({
+      nodes: 3,
+      role: raft({ terms: 1, mutant: 'votes-twice' }),
+      inputs: [null, null, null],
+    }),
+    options: {
+      goal: 'In this Raft a server may vote for two candidates. Make two of them leaders in the same term.',
+      names: ['server A', 'server B', 'server C'],
+      shows: { role: 'role', term: 'currentTerm', 'votes of': 'votes', 'voted for': 'votedFor' },
+      properties: [
+        always<RaftNode>('one leader in a term', ({ nodes }) => {
+          const terms = nodes.flatMap(({ state }) => (state?.role === 'leader' ? state.currentTerm : []));
+          return new Set(terms).size === terms.length;
+        }),
+      ],
+    },
+    fewest: 8,
+  },
+  'half is enough': {
+    system: referencePaxos({ leaders: 2, acceptors: 2, mutant: 'half-quorum' }),
+    options: {
+      goal: 'Half of the votes are enough here. Make the leaders decide different values.',
+      names: paxosNames('AB'),
+      properties: [consistency],
+    },
+    fewest: 10,
+  },
+  'a traitor votes': {
+    system: referencePaxos({ leaders: 2, acceptors: 3 }),
+    options: {
+      goal: 'You speak for acceptor C, a traitor. Make the leaders decide different values.',
+      names: [...paxosNames('AB'), 'traitor C'],
+      faults: {
+        lose: 'any',
+        byzantine: { 4: [1, 2].flatMap((round) => [Last(round, null), Accept(round, round)]) },
+      },
+      properties: [consistency],
+    },
+    fewest: 18,
+  },
+  'the slide to the letter': {
+    system: referencePaxos({ leaders: 2, acceptors: 3, mutant: 'literal-accept' }),
+    options: {
+      goal: 'Acceptors accept whatever they get, as step 4 of the slide says. Make the leaders decide different values.',
+      names: paxosNames('ABC'),
+      properties: [consistency],
+    },
+    fewest: 18,
+  },
+  'a promise forgotten': {
+    system: forgetful,
+    options: {
+      goal: 'One acceptor may crash, and comes back without its promise. Make the leaders decide different values.',
+      names: paxosNames('ABC'),
+      faults: { lose: 'any', ...referencePaxosFaults(forgetful) },
+      properties: [consistency],
+    },
+    fewest: 20,
+  },
+  'nobody decides': {
+    system: referencePaxos({ leaders: 2, acceptors: 3 }),
+    options: {
+      goal: 'No message is lost, and no node stops: you only choose what arrives first. Keep both leaders from deciding, for 20 moves.',
+      names: paxosNames('ABC'),
+      faults: {},
+      properties: [
+        always('nothing is decided', ({ nodes }) => nodes.every(({ decided }) => decided === undefined)),
+      ],
+      lasting: 20,
+    },
+    fewest: 20,
+  },
+} as const satisfies Readonly<Record<string, Challenge>>;

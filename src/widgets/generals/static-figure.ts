@@ -1,0 +1,79 @@
+import { Figure } from '../../figures/core/figure.js';
+import { applyTheme, FAINT, FONT_SIZE, INK, PAPER, WIDTH } from '../../figures/core/theme.js';
+import { type GeneralsState, heardBy, loyalOf } from './order-tree.js';
+import { HALF, judgeDecisions, layOutTree, type Placed } from './tree-layout.js';
+
+/** In px: the space for a tree's title, and the narrowest column that holds the title. */
+const [TITLE_HEIGHT, MIN_COLUMN] = [34, 200];
+const LIE_FILL = '#fbd9c3';
+
+export function describeGenerals({ plan, lies }: GeneralsState): string {
+  const bits = loyalOf(plan).map((lieutenant) => heardBy(lieutenant, plan, lies).bit);
+  return [
+    `OM(${plan.depth}) with ${plan.nodes} generals.`,
+    `Traitors: ${plan.traitors.join(', ') || 'none'}. Lies told: ${lies.length}.`,
+    judgeDecisions(plan, bits).text,
+    'A circle is an order, above the number of its sender; a square is a majority.',
+  ].join(' ');
+}
+
+/** The tree of orders of each loyal lieutenant, in a grid. */
+export function drawGenerals(state: GeneralsState): Figure {
+  const { plan, lies } = state;
+  const trees = loyalOf(plan).map((id) => ({ id, ...layOutTree(heardBy(id, plan, lies)) }));
+  const columnWidth = Math.max(MIN_COLUMN, ...trees.map((tree) => tree.width + 2 * HALF));
+  const rowHeight = TITLE_HEIGHT + Math.max(...trees.map((tree) => tree.height)) + FONT_SIZE;
+  const width = Math.max(WIDTH, columnWidth);
+  const columns = Math.min(trees.length, Math.floor(width / columnWidth));
+  const height = Math.ceil(trees.length / columns) * rowHeight;
+
+  const shapes: object[] = [];
+  const labels: { x: number; y: number; text: string }[] = [];
+  for (const [i, tree] of trees.entries()) {
+    const centre = (((i % columns) + 0.5) * width) / columns;
+    const left = centre - tree.width / 2;
+    const top = Math.floor(i / columns) * rowHeight + TITLE_HEIGHT;
+    const title = `Lieutenant ${tree.id} ${tree.top.bit === 1 ? 'attacks' : 'retreats'}`;
+    labels.push({ x: centre, y: top - TITLE_HEIGHT / 2, text: title });
+    const drawNode = (node: Placed): void => {
+      const [x, y] = [left + node.x, top + node.y];
+      for (const part of node.parts) {
+        shapes.push({
+          type: 'line',
+          x0: x,
+          y0: y,
+          x1: left + part.x,
+          y1: top + part.y,
+          line: { color: FAINT },
+        });
+        drawNode(part);
+      }
+      const { told, bit } = node;
+      const box = { x0: x - HALF, x1: x + HALF, y0: y - HALF, y1: y + HALF };
+      const fillcolor = told?.isLie ? LIE_FILL : PAPER;
+      shapes.push({ type: told ? 'circle' : 'rect', ...box, fillcolor, line: { color: INK } });
+      labels.push({ x, y, text: String(bit) });
+      if (told) labels.push({ x, y: y + 2 * HALF, text: String(told.path.at(-1)) });
+      if (told?.isLie) labels.push({ x, y: y + 2 * HALF + FONT_SIZE, text: 'lie' });
+    };
+    drawNode(tree.top);
+  }
+
+  const layout = applyTheme({
+    width,
+    height,
+    margin: { l: 0, r: 0, t: 0, b: 0 },
+    xaxis: { visible: false, range: [0, width] },
+    yaxis: { visible: false, range: [height, 0] },
+    shapes: shapes.map((shape) => ({ ...shape, layer: 'below' })),
+  });
+  const trace = {
+    type: 'scatter',
+    mode: 'text',
+    x: labels.map(({ x }) => x),
+    y: labels.map(({ y }) => y),
+    text: labels.map(({ text }) => text),
+  };
+  const caption = describeGenerals(state);
+  return new Figure({ name: 'generals', data: [trace], layout, alt: caption, caption, rows: [] });
+}

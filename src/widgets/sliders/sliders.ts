@@ -1,0 +1,114 @@
+import { solve } from '../../engines/solve/solve.js';
+import type { Experiment } from '../../experiments/define-experiment.js';
+import { capitalize, formatSetting } from '../../figures/core/format-text.js';
+import { type Displayable, displaySymbol } from '../../jupyter/display.js';
+import type { Parameters } from '../../model/system.js';
+import { checkArray, checkChoice, checkOptionNames, formatValue } from '../../util/argument-checks.js';
+import { ArgumentError } from '../../util/errors.js';
+import { standingWidget } from '../standalone-html.js';
+import { css, esm } from './sliders-bundle.js';
+import { type Curves, describeSliders, drawSliders, type SlidersState } from './static-figure.js';
+
+export interface SlidersOptions<Outcome extends string = string> {
+  /** The outcomes that are drawn. Default: all. */
+  readonly outcomes?: readonly Outcome[];
+}
+
+/** Curves that follow the reader's sliders. */
+export interface Sliders extends Displayable {
+  /** Where the sliders stand: `{ loss: 0.2, nodes: 5 }`. */
+  readonly values: { readonly [parameter: string]: number };
+}
+
+export type { Curves, SlidersState };
+
+/** Loss rates at every per cent. */
+const LOSSES: readonly number[] = Array.from({ length: 101 }, (_, i) => i / 100);
+
+const MOST_CURVES = 100;
+
+/**
+ * Exact curves against the loss rate, with a slider for the loss and one for each parameter: they follow at once, since all of them
+ * are solved before.
+ *
+ * @param grid the values of each slider, such as `{ nodes: [3, 5, 7] }`
+ * @throws ArgumentError for an unknown parameter or outcome, or more than 100 combinations
+ * @example
+ * const success = sliders(paxosRound, { nodes: [3, 5] });
+ * success.values   // { loss: 0.2, nodes: 3 }
+ */
+export function sliders<Values extends Parameters, Outcome extends string>(
+  experiment: Experiment<Values, Outcome>,
+  grid: { readonly [name in keyof Values]?: readonly number[] },
+  options: SlidersOptions<Outcome> = {},
+): Sliders {
+  const data = curvesOf(experiment, grid, options);
+  const first = Object.fromEntries(data.parameters.map(({ name, values }) => [name, values[0] as number]));
+  const page = standingWidget<SlidersState>(
+    'sliders',
+    {
+      ...{ esm, css, about: `${experiment.about}: run this cell, and move the sliders.` },
+      state: { data, values: { loss: 0.2, ...first } },
+    },
+    {
+      input: 'values',
+      describe: (state) => `${capitalize(experiment.about)}. ${describeSliders(state)}`,
+      draw: drawSliders,
+    },
+  );
+  return {
+    get values() {
+      return page.get('values');
+    },
+    [displaySymbol]: page[displaySymbol],
+  };
+}
+
+/** Solves all that the sliders can ask for. */
+export function curvesOf<Values extends Parameters, Outcome extends string>(
+  experiment: Experiment<Values, Outcome>,
+  grid: { readonly [name in keyof Values]?: readonly number[] },
+  options: SlidersOptions<Outcome> = {},
+): Curves {
+  if (typeof experiment !== 'function') {
+    throw new ArgumentError(
+      `sliders takes an experiment, such as paxosRound, but was given ${formatValue(experiment)}.`,
+    );
+  }
+  checkOptionNames('sliders', options, ['outcomes']);
+  const parameters = Object.entries(grid ?? {}).map(([name, values]) => ({
+    name,
+    values: checkArray(`${name} of sliders`, values) as readonly number[],
+  }));
+  const empty = parameters.find(({ name, values }) => values.length === 0 || name === 'loss');
+  if (empty) {
+    throw new ArgumentError(
+      `sliders needs a value at least for each parameter but loss, which has a slider anyway: look at ${empty.name}.`,
+    );
+  }
+  const combinations = parameters.reduce<readonly (readonly number[])[]>(
+    (all, { values }) => all.flatMap((some) => values.map((value) => [...some, value])),
+    [[]],
+  );
+  if (combinations.length > MOST_CURVES) {
+    throw new ArgumentError(
+      `sliders solves ${MOST_CURVES} curves at most, but these are ${combinations.length}: give fewer values.`,
+    );
+  }
+  let names: readonly string[] = options.outcomes ?? [];
+  const curves = combinations.map((values) => {
+    const given = Object.fromEntries(parameters.map(({ name }, i) => [name, values[i]]));
+    const solved = solve(experiment(given as never)).outcomes as Record<
+      string,
+      { at(loss: number): { value: number } }
+    >;
+    if (names.length === 0) names = Object.keys(solved);
+    const rows = names.map((name) => {
+      const curve = solved[checkChoice('outcomes of sliders', name, Object.keys(solved))];
+      return LOSSES.map((loss) => curve?.at(loss).value as number);
+    });
+    const words = parameters.map(({ name }, i) => formatSetting(name, values[i] as number)).join(', ');
+    return [values.join(), { words, rows }] as const;
+  });
+  return { outcomes: names, parameters, curves: Object.fromEntries(curves) };
+}

@@ -1,0 +1,98 @@
+import { describe, expect, test } from 'vitest';
+import { learning } from '../../../src/assignments/asynchronous-consensus/adaptive-failure-detector.js';
+import { todo } from '../../../src/assignments/shared/feedback.js';
+import { setTimer } from '../../../src/model/actions.js';
+import { type AnyRole, role } from '../../../src/model/role.js';
+import { failureDetectorNode } from '../../../src/protocols/failure-detector.js';
+
+interface Mine {
+  readonly suspects: boolean;
+  readonly timeout: number;
+}
+type Handler = (me: Mine) => unknown;
+
+const detector = (
+  Heartbeat: Handler,
+  silence: Handler = (me) => ({ ...me, suspects: true }),
+  timeout = 1,
+): AnyRole =>
+  role({
+    start: () => [{ suspects: false, timeout }, setTimer('silence', timeout)],
+    timer: { silence: silence as never },
+    on: { Heartbeat: Heartbeat as never },
+  });
+
+const trusting = (timeout: number) => [{ suspects: false, timeout }, setTimer('silence', timeout)];
+
+describe('8.3, a failure detector that learns', () => {
+  test('not started, or half', () => {
+    expect(
+      learning(
+        detector(
+          () => todo(),
+          () => todo(),
+        ),
+      ),
+    ).toMatchObject({ verdict: 'not started', of: 4 });
+    expect(learning(detector(() => todo()))).toMatchObject({ verdict: 'not started' });
+  });
+
+  test.each<[string, unknown, RegExp]>([
+    ['no role', 3, /Your failure detector must be a role, .* but is 3/],
+    [
+      'no opinion',
+      role({ start: () => ({}) }),
+      /suspects of its state must be true or false, but .* undefined/,
+    ],
+    [
+      'no rest',
+      detector(
+        () => trusting(1),
+        (me) => [me, setTimer('silence', 0)],
+      ),
+      /never comes to rest/,
+    ],
+  ])('wrong shape: %s', (_, answer, message) => {
+    expect(learning(answer as AnyRole)).toMatchObject({
+      verdict: 'wrong shape',
+      message: expect.stringMatching(message),
+    });
+  });
+
+  test.each<[string, AnyRole, RegExp]>([
+    [
+      'never suspects',
+      detector(
+        (me) => trusting(me.timeout),
+        (me) => me,
+      ),
+      /never suspects A/,
+    ],
+    [
+      'long from the start',
+      detector((me) => trusting(me.timeout), undefined, 9),
+      /begin with 1 ms, and learn/,
+    ],
+    [
+      'no new timer',
+      detector((me) => ({ ...me, suspects: false })),
+      /does not notice.* start the timer again/,
+    ],
+    ['never trusts again', detector((me) => [me, setTimer('silence', me.timeout)]), /suspects it for ever/],
+    ['does not learn', detector((me) => trusting(me.timeout)), /after 10 heartbeats B still suspects it/],
+  ])('known mistake, with its run: %s', (_, answer, message) => {
+    const found = learning(answer);
+    expect(found).toMatchObject({ verdict: 'known mistake', message: expect.stringMatching(message) });
+    expect(found.run?.nodes).toBe(2);
+  });
+
+  test('right: by adding, by doubling, and the library’s own', () => {
+    for (const answer of [
+      detector((me) => trusting(me.suspects ? me.timeout + 1 : me.timeout)),
+      detector((me) => trusting(me.suspects ? 2 * me.timeout : me.timeout)),
+      failureDetectorNode({ timeout: 1, beats: 20, grows: 1 }),
+    ]) {
+      expect(learning(answer)).toMatchObject({ verdict: 'right', points: 4 });
+    }
+  });
+});

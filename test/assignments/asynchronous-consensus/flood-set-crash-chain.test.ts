@@ -1,0 +1,57 @@
+import { describe, expect, test } from 'vitest';
+import { chain } from '../../../src/assignments/asynchronous-consensus/flood-set-crash-chain.js';
+import { todo } from '../../../src/assignments/shared/feedback.js';
+
+describe('8.2, two crashes that part the others', () => {
+  const check = (answer: unknown) => chain(() => answer as never);
+
+  test('not started, or no function', () => {
+    expect(chain(() => todo())).toMatchObject({
+      verdict: 'not started',
+      points: 0,
+      of: 3,
+      assignment: '8.2',
+    });
+    expect(chain([1, 5] as never).message).toMatch(
+      /needs a function, to be called as stops\(\); it got an array/,
+    );
+  });
+
+  test.each([
+    [undefined, /needs two numbers, such as \[3, 3\].* It got undefined/],
+    [[1], /needs two numbers.* an array of 1/],
+    [[1, 7], /after 0 to 6 of them, but not after 7/],
+    [[1.5, 5], /not after 1\.5/],
+    [['1', 5], /not after '1'/],
+  ])('wrong shape: %j', (answer, message) => {
+    expect(check(answer)).toMatchObject({ verdict: 'wrong shape', message: expect.stringMatching(message) });
+  });
+
+  test.each([
+    [[0, 5], /before it has said a word.* both decide 1/],
+    [[2, 5], /out to C itself.* both decide 0/],
+    [[1, 3], /before round 2, and tells nobody.* both decide 1/],
+    [[1, 4], /is A, which is down.* both decide 1/],
+    [[1, 6], /to C and to D.* both decide 0/],
+  ])('known mistake, with its run: %j', (answer, message) => {
+    const found = check(answer);
+    expect(found).toMatchObject({
+      verdict: 'known mistake',
+      points: 0,
+      message: expect.stringMatching(message),
+    });
+    expect(found.run?.nodes).toBe(4);
+  });
+
+  test('right: one answer of 49', () => {
+    const right = Array.from({ length: 49 }, (_, i) => [Math.floor(i / 7), i % 7]).filter(
+      (answer) => check(answer).verdict === 'right',
+    );
+    expect(right).toEqual([[1, 5]]);
+    expect(check([1, 5])).toMatchObject({
+      points: 3,
+      of: 3,
+      message: expect.stringMatching(/^C decides 0, and D 1\./),
+    });
+  });
+});

@@ -1,0 +1,42 @@
+import { expect, test } from 'vitest';
+import { stillDuelling } from '../../../src/assignments/paxos-leaders/duelling-leaders-probability.js';
+import { todo } from '../../../src/assignments/shared/feedback.js';
+import { duel } from '../../../src/experiments/paxos/leader-duel.js';
+
+const check = (answer: unknown) => stillDuelling(answer as never);
+const right = (faces: number, rounds: number) => (1 / faces) ** (rounds - 1);
+
+test('7b.1: right is what the duel does, however it is written', () => {
+  const answers = [
+    right,
+    (f: number, r: number) => f ** (1 - r),
+    (f: number, r: number) => f / f ** r,
+    (f: number, r: number) => Math.exp((1 - r) * Math.log(f)),
+    (f: number, r: number) => Array.from({ length: r - 1 }, () => 1 / f).reduce((all, one) => all * one, 1),
+  ];
+  for (const answer of answers) {
+    expect(check(answer), String(answer)).toMatchObject({ verdict: 'right', points: 3, assignment: '7b.1' });
+  }
+  // Three rounds each are six of both.
+  expect(1 - right(4, 6)).toBeCloseTo(duel({ backoff: 'random', rounds: 3 }).exact.decided as number, 12);
+});
+
+test.each<[string, unknown, string, RegExp]>([
+  ['a stub', () => todo(), 'not started', /yours to write/],
+  ['one too many', (f: number, r: number) => f ** -r, 'known mistake', /the first round is overtaken/],
+  ['decided', (f: number, r: number) => 1 - right(f, r), 'known mistake', /they have decided/],
+  ['waits', (f: number, r: number) => (1 - 1 / f) ** (r - 1), 'known mistake', /shows 0, which is one face/],
+  ['one round', (f: number) => 1 / f, 'known mistake', /single round that may fail/],
+  ['added up', (f: number, r: number) => (r === 1 ? 1 : 1 / (f * (r - 1))), 'known mistake', /multiplied/],
+  ['one too few', (f: number, r: number) => f ** (2 - r), 'wrong shape', /from 0 to 1, but is/],
+  ['rounded', (f: number, r: number) => Number(right(f, r).toFixed(2)), 'known mistake', /Round nothing/],
+  ['no wait', (f: number, r: number) => (1 - 1 / f) ** r, 'wrong', /After one round nothing is decided yet/],
+  ['per cent', (f: number, r: number) => 100 * right(f, r), 'wrong shape', /from 0 to 1/],
+  ['at least one', (f: number, r: number) => Math.min(1, (r - 1) / f), 'wrong', /After one round/],
+  ['the faces', (f: number) => f, 'wrong shape', /from 0 to 1/],
+  ['a constant', () => 0.5, 'wrong', /After one round nothing is decided yet/],
+])('7b.1: %s', (_, answer, verdict, message) => {
+  const found = check(answer);
+  expect(found).toMatchObject({ verdict, points: 0 });
+  expect(found.message).toMatch(message);
+});

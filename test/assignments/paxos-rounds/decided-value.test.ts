@@ -1,0 +1,176 @@
+import { expect, test } from 'vitest';
+import { decidedValue, type HeardAccept } from '../../../src/assignments/paxos-rounds/decided-value.js';
+import { todo } from '../../../src/assignments/shared/feedback.js';
+import { decisionsIn } from '../../../src/engines/state-space/properties.js';
+import type { Acceptor } from '../../../src/protocols/paxos/paxos.js';
+
+type Accepts = readonly HeardAccept[];
+type Answer = (accepts: Accepts, nodes: number) => unknown;
+
+const check = (answer: unknown) => decidedValue(answer as never);
+const voters = (accepts: Accepts) => new Set(accepts.map(({ acceptor }) => acceptor)).size;
+const of = (accepts: Accepts, round: number) => accepts.filter((one) => one.round === round);
+
+test.each<[string, Answer]>([
+  [
+    'a set for each round',
+    (accepts, nodes) => accepts.find(({ round }) => voters(of(accepts, round)) > nodes / 2)?.value ?? null,
+  ],
+  [
+    'a map of sets',
+    (accepts, nodes) => {
+      const heard = new Map<number, Set<string>>();
+      for (const { acceptor, round, value } of accepts) {
+        const acceptors = (heard.get(round) ?? new Set()).add(acceptor);
+        heard.set(round, acceptors);
+        if (2 * acceptors.size > nodes) return value;
+      }
+      return null;
+    },
+  ],
+  [
+    'from the newest round on',
+    (accepts, nodes) => {
+      const rounds = accepts.map(({ round }) => round).toSorted((a, b) => b - a);
+      const round = rounds.find((one) => voters(of(accepts, one)) >= Math.floor(nodes / 2) + 1);
+      return accepts.find((one) => one.round === round)?.value ?? null;
+    },
+  ],
+  [
+    'each acceptor once, by text',
+    (accepts, nodes) => {
+      const once = [...new Set(accepts.map((one) => `${one.round} ${one.value} ${one.acceptor}`))].map(
+        (text) => text.slice(0, text.lastIndexOf(' ')),
+      );
+      const most = once.find((one) => once.filter((other) => other === one).length * 2 > nodes);
+      return most === undefined ? null : most.slice(most.indexOf(' ') + 1);
+    },
+  ],
+  [
+    'by round and value together',
+    (accepts, nodes) => {
+      const same = (a: HeardAccept, b: HeardAccept) => a.round === b.round && a.value === b.value;
+      const [first] = accepts.filter((a) => voters(accepts.filter((b) => same(a, b))) > nodes - nodes / 2);
+      return first ? first.value : null;
+    },
+  ],
+])('7.2: right: %s', (_, answer) => {
+  expect(check(answer)).toMatchObject({ verdict: 'right', points: 4, assignment: '7.2' });
+});
+
+const byValue = (accepts: Accepts, value: string) => accepts.filter((one) => one.value === value);
+const latest = (accepts: Accepts) =>
+  accepts.filter((a) => !accepts.some((b) => b.acceptor === a.acceptor && b.round > a.round));
+const newestRound = (accepts: Accepts) => Math.max(...accepts.map(({ round }) => round));
+
+test.each<[string, unknown, string, RegExp]>([
+  ['a stub', () => todo(), 'not started', /yours to write/],
+  ['no function', 'tea', 'wrong shape', /it got 'tea'/],
+  [
+    'no return',
+    () => {},
+    'wrong shape',
+    /^With 3 acceptors, and no Accept yet: .* is undefined|return missing/,
+  ],
+  [
+    'an Accept, not its value',
+    (accepts: Accepts) => accepts[0] ?? null,
+    'wrong shape',
+    /A accepts tea in round 1: .* a text, or null/,
+  ],
+  [
+    'rounds together',
+    (accepts: Accepts, nodes: number) =>
+      accepts.find(({ value }) => voters(byValue(accepts, value)) > nodes / 2)?.value ?? null,
+    'known mistake',
+    /in different rounds together/,
+  ],
+  [
+    'what each has accepted last, rounds together',
+    (accepts: Accepts, nodes: number) =>
+      latest(accepts).find(({ value }) => voters(byValue(latest(accepts), value)) > nodes / 2)?.value ?? null,
+    'known mistake',
+    /in different rounds together/,
+  ],
+  [
+    'messages',
+    (accepts: Accepts, nodes: number) =>
+      accepts.find(({ round }) => of(accepts, round).length > nodes / 2)?.value ?? null,
+    'known mistake',
+    /count each acceptor once/,
+  ],
+  [
+    'messages with a value',
+    (accepts: Accepts, nodes: number) =>
+      accepts.find(({ value }) => byValue(accepts, value).length > nodes / 2)?.value ?? null,
+    'known mistake',
+    /count the acceptors of one round/,
+  ],
+  [
+    'half of them',
+    (accepts: Accepts, nodes: number) =>
+      accepts.find(({ round }) => voters(of(accepts, round)) >= nodes / 2)?.value ?? null,
+    'known mistake',
+    /Half of the acceptors are not enough/,
+  ],
+  [
+    'all of them',
+    (accepts: Accepts, nodes: number) =>
+      accepts.find(({ round }) => voters(of(accepts, round)) === nodes)?.value ?? null,
+    'known mistake',
+    /It waits for all acceptors/,
+  ],
+  [
+    'what each has accepted last',
+    (accepts: Accepts, nodes: number) =>
+      latest(accepts).find(({ round }) => voters(of(latest(accepts), round)) > nodes / 2)?.value ?? null,
+    'known mistake',
+    /stays decided/,
+  ],
+  [
+    'the newest round',
+    (accepts: Accepts, nodes: number) => {
+      const newest = of(accepts, newestRound(accepts));
+      return voters(newest) > nodes / 2 ? newest[0]?.value : null;
+    },
+    'known mistake',
+    /only at the newest round/,
+  ],
+  [
+    'the newest value',
+    (accepts: Accepts) => of(accepts, newestRound(accepts))[0]?.value ?? null,
+    'known mistake',
+    /newest value that anybody has accepted/,
+  ],
+  [
+    'the first value',
+    (accepts: Accepts) => accepts[0]?.value ?? null,
+    'known mistake',
+    /first value that anybody/,
+  ],
+  ['always nothing', () => null, 'wrong', /should return 'tea'\. In one round more than half/],
+  [
+    'always tea',
+    () => 'tea',
+    'wrong',
+    /no Accept yet: .* returns 'tea', and should return null\. In no round/,
+  ],
+])('7.2: %s', (_, answer, verdict, message) => {
+  const found = check(answer);
+  expect(found.message).toMatch(message);
+  expect(found).toMatchObject({ verdict, points: 0 });
+});
+
+test('7.2: a run shows that two acceptors with the same value have not decided it', () => {
+  const { run } = check(
+    (accepts: Accepts, nodes: number) =>
+      accepts.find(({ value }) => voters(byValue(accepts, value)) > nodes / 2)?.value ?? null,
+  );
+  expect(run && decisionsIn(run.end)).toEqual([2]);
+  // A and B accept 1 before that, each in a round of its own.
+  const accepted = run?.events.flatMap(({ node, after }) => {
+    const { accepted = null } = (after ?? {}) as Partial<Acceptor>;
+    return accepted?.value === 1 ? [`${node} in round ${accepted.round}`] : [];
+  });
+  expect([...new Set(accepted)]).toEqual(['4 in round 1', '5 in round 3']);
+});

@@ -1,0 +1,65 @@
+import { describe, expect, test } from 'vitest';
+import { todo } from '../../../src/assignments/shared/feedback.js';
+import { survives } from '../../../src/assignments/shared/impossibility-challenges.js';
+import { role } from '../../../src/model/role.js';
+import { benOrNode } from '../../../src/protocols/consensus/ben-or.js';
+import { promising } from '../../../src/protocols/flawed/catalog.js';
+import { general } from '../../../src/protocols/two-generals.js';
+
+describe('write one that survives', () => {
+  const check = survives as (theorem: unknown, protocol: unknown) => ReturnType<typeof survives>;
+
+  test('not started', () => {
+    const stub = role({ start: () => todo() });
+    for (const theorem of Object.keys(promising)) expect(check(theorem, stub).verdict).toBe('not started');
+  });
+
+  test.each(Object.entries(promising))('%s: the feedback is the run that defeats it', (theorem, [first]) => {
+    const { verdict, run, names, message } = check(theorem, first!.role);
+    expect(verdict).toBe('wrong');
+    expect(run?.nodes).toBe(names?.length);
+    expect(message).toMatch(/That breaks (agreement|validity|termination), as you see below\.$/);
+  });
+
+  test('4.4: a dozen plans are refused, each with the run that breaks it; there is no right one', () => {
+    const plans = [...promising['last-message'].map((one) => one.role), ...[1, 2, 3, 4, 5].map(general)];
+    expect(plans).toHaveLength(12);
+    for (const plan of plans) {
+      const { verdict, run, message } = check('last-message', plan);
+      expect(verdict).toBe('wrong');
+      expect(run?.nodes).toBe(2);
+      expect(message).toMatch(/attacks? (alone|although)|both attack/);
+    }
+  });
+
+  test('a plan that never attacks is a known mistake', () => {
+    expect(check('last-message', role({ start: () => ({}) })).verdict).toBe('known mistake');
+  });
+
+  test('who is kept undecided sees how that begins', () => {
+    const found = check('bivalence', benOrNode({ tolerates: 1, otherwise: 'keep' }));
+    expect(found).toMatchObject({ verdict: 'wrong', assignment: '8.5' });
+    expect(found.message).toMatch(/^Undecided for 24 steps\./);
+  });
+
+  test('right is who tosses a coin where the theorem is about those who do not', () => {
+    const found = check('bivalence', benOrNode({ tolerates: 1 }));
+    expect(found.verdict).toBe('right');
+    expect(found.message).toContain('The theorem assumes: deterministic.');
+  });
+
+  test.each([
+    [
+      'gossip',
+      role({ start: () => ({}) }),
+      /must be one of last-message, bivalence, covering, but is 'gossip'/,
+    ],
+    ['covering', 3, /^Your protocol must be a role, with start and on, but is 3\.$/],
+    ['covering', {}, /without start\.$/],
+    ['covering', () => 3, /^The role of node 0 must be a role, .*is 3\.$/],
+  ])('wrong shape: %s, %s', (theorem, protocol, message) => {
+    const found = check(theorem, protocol);
+    expect(found.verdict).toBe('wrong shape');
+    expect(found.message).toMatch(message);
+  });
+});

@@ -1,0 +1,80 @@
+import { describe, expect, test } from 'vitest';
+import { todo } from '../../../src/assignments/shared/feedback.js';
+import { allRecorded } from '../../../src/assignments/snapshots/completion-probability.js';
+
+describe('1.1, the chance that a snapshot finishes', () => {
+  const check = (answer: unknown) => allRecorded(answer as never);
+
+  test('not started', () => {
+    expect(check(() => todo())).toMatchObject({
+      verdict: 'not started',
+      points: 0,
+      of: 2,
+      assignment: '1.1',
+    });
+  });
+
+  test.each<[string, unknown, RegExp]>([
+    ['a number', 0.5, /needs a function, to be called as allRecorded\(nodes, loss\); it got 0\.5/],
+    [
+      'no return',
+      () => {},
+      /allRecorded\(2, 0\) must be a probability, .* is undefined \(is a return missing/,
+    ],
+    ['NaN', () => Number.NaN, /but is NaN/],
+    ['async', async () => 1, /is a Promise \(the function may not be async\)/],
+    ['more than 1', () => 7, /must be a probability, .* but is 7/],
+    [
+      'throwing',
+      () => {
+        throw new RangeError('no');
+      },
+      /allRecorded\(2, 0\) threw RangeError: no/,
+    ],
+  ])('wrong shape: %s', (_, answer, message) => {
+    const found = check(answer);
+    expect(found.message).toMatch(message);
+    expect(found).toMatchObject({ verdict: 'wrong shape', points: 0 });
+  });
+
+  let calls = 0;
+  test.each<[string, (n: number, loss: number) => number, RegExp]>([
+    ["the initiator's only", (n, loss) => (1 - loss) ** (n - 1), /only the initiator's markers/],
+    ['one a node', (n, loss) => (1 - loss) ** n, /one marker for each node/],
+    ['one a pair', (n, loss) => (1 - loss) ** ((n * (n - 1)) / 2), /a pair has two/],
+    ['to itself, too', (n, loss) => (1 - loss) ** (n ** 2), /from each node to itself/],
+    ['there and back', (n, loss) => (1 - loss) ** (2 * n - 2), /the answers to them/],
+    ['one arrives', (n, loss) => 1 - loss ** (n * (n - 1)), /at least one marker arrives/],
+    ['one is lost', (n, loss) => 1 - (1 - loss) ** (n * (n - 1)), /at least one marker is lost/],
+    ['all are lost', (n, loss) => loss ** (n * (n - 1)), /every marker is lost/],
+    ['added up', (n, loss) => 1 - n * (n - 1) * loss, /cannot add up/],
+    ['one marker', (_, loss) => 1 - loss, /the same for any number/],
+    ['per cent', (n, loss) => 100 * (1 - loss) ** (n * (n - 1)), /right in per cent/],
+    ['another each time', (n, loss) => (1 - loss) ** (n * (n - 1)) - ++calls / 1e6, /it simulates/],
+  ])('known mistake: %s', (_, answer, message) => {
+    const found = check(answer);
+    expect(found.message).toMatch(message);
+    expect(found).toMatchObject({ verdict: 'known mistake', points: 0 });
+  });
+
+  test('wrong: the first place where it is off', () => {
+    const found = check((n: number, loss: number) => (1 - loss) ** (n * (n - 1) + 3));
+    expect(found).toMatchObject({ verdict: 'wrong', points: 0 });
+    expect(found.message).toContain(`allRecorded(2, 0.01) is ${0.99 ** 5}.`);
+  });
+
+  test.each<[string, (n: number, loss: number) => number]>([
+    ['a power', (n, loss) => (1 - loss) ** (n * (n - 1))],
+    ['in one node after the other', (n, loss) => ((1 - loss) ** (n - 1)) ** n],
+    [
+      'a loop over channels',
+      (n, loss) => {
+        let all = 1;
+        for (let from = 0; from < n; from++) for (let to = 0; to < n; to++) if (from !== to) all *= 1 - loss;
+        return all;
+      },
+    ],
+  ])('right: %s', (_, answer) => {
+    expect(check(answer)).toMatchObject({ verdict: 'right', points: 2 });
+  });
+});

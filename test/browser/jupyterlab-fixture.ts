@@ -1,0 +1,156 @@
+import { type ChildProcess, spawn } from 'node:child_process';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+import type { Page } from 'playwright-core';
+import { waitUntilListening } from '../../scripts/lib/start-jupyterlab.mjs';
+import { PATIENCE } from '../patience.js';
+import { openBrowser } from './launch-browser.js';
+
+/*
+ * A real JupyterLab in a real Chromium, for tests that look at the workbook as its readers do.
+ */
+
+const root = resolve(import.meta.dirname, '..', '..');
+const venv = join(root, '.venv', process.platform === 'win32' ? 'Scripts' : 'bin');
+
+export interface Lab {
+  /**
+   * Opens a notebook of the folder that is served. There is one page, and one notebook in it: the one before is closed
+   * without a question.
+   *
+   * @param options `kernel: 'same'`: the cells run where those of the notebook before did, which saves a start
+   */
+  open(notebook: string, options?: { kernel?: 'same' | 'new' }): Promise<Page>;
+  close(): Promise<void>;
+}
+
+/**
+ * Starts JupyterLab on `folder`, bound to loopback with a token, and a browser.
+ *
+ * @throws Error where there is no Chromium, or the server does not come up
+ */
+export async function startLab(folder: string): Promise<Lab> {
+  // The browser starts first, so that no server is left running if it fails.
+  const browser = await openBrowser();
+  const home = mkdtempSync(join(tmpdir(), 'quorumlab-lab-'));
+  const server = spawn(
+    join(venv, 'jupyter-lab'),
+    [
+      '--no-browser',
+      '--port=0',
+      '--ip=127.0.0.1',
+      '--allow-root',
+      `--ServerApp.root_dir=${folder}`,
+      '--LabApp.news_url=None',
+      // So that another notebook is opened without loading JupyterLab again, which takes ten seconds.
+      '--expose-app-in-browser',
+    ],
+    // Settings and runtime files of its own: what the developer's JupyterLab looks like must not matter.
+    {
+      env: {
+        ...process.env,
+        JUPYTER_CONFIG_DIR: home,
+        JUPYTER_RUNTIME_DIR: join(home, 'run'),
+        JUPYTERLAB_SETTINGS_DIR: join(home, 'settings'),
+        JUPYTERLAB_WORKSPACES_DIR: join(home, 'workspaces'),
+      },
+    },
+  );
+  const address = await addressOf(server);
+  await waitUntilListening(address.href, server);
+  const page = await browser.newPage({ viewport: { width: 1280, height: 900 } });
+  page.setDefaultTimeout(PATIENCE);
+  let last: Kernel | undefined;
+  return {
+    async open(notebook, { kernel = 'new' } = {}) {
+      last = await open(page, address, notebook, kernel === 'same' ? last : undefined);
+      return page;
+    },
+    async close() {
+      await browser.close();
+      const ended = new Promise((resolve) => server.once('exit', resolve));
+      server.kill('SIGTERM');
+      await ended;
+      rmSync(home, { recursive: true, force: true });
+    },
+  };
+}
+
+/** The server's address with its token, as it prints it. */
+function addressOf(server: ChildProcess): Promise<URL> {
+  return new Promise((resolve, reject) => {
+    let said = '';
+    server.stderr?.on('data', (text: Buffer) => {
+      said += text;
+      const address = /http:\/\/127\.0\.0\.1:\d+\/lab\?token=\w+/.exec(said);
+      if (address !== null) resolve(new URL(address[0]));
+    });
+    server.once('exit', (code) => reject(new Error(`JupyterLab ended with exit code ${code}:\n${said}`)));
+  });
+}
+
+interface Kernel {
+  readonly id: string;
+  readonly name: string;
+}
+
+/** What JupyterLab shows of itself to the page. */
+interface JupyterApp {
+  readonly shell: { widgets(area: 'main'): Iterable<{ dispose(): void }> };
+  readonly commands: { execute(command: string, options: object): Promise<unknown> };
+}
+
+async function open(page: Page, address: URL, notebook: string, given: Kernel | undefined): Promise<Kernel> {
+  if (page.url() === 'about:blank') {
+    await page.goto(`${address.origin}/lab/tree/${notebook}?reset&${address.searchParams}`);
+  } else {
+    await page.evaluate(
+      async (options) => {
+        const { shell, commands } = (globalThis as unknown as { jupyterapp: JupyterApp }).jupyterapp;
+        for (const widget of [...shell.widgets('main')]) widget.dispose();
+        await commands.execute('docmanager:open', options);
+      },
+      { path: notebook, kernel: given },
+    );
+  }
+  await page.waitForSelector('.jp-NotebookPanel .jp-Cell');
+  const kernel = await idleKernel(address, notebook);
+  await page.waitForSelector('.jp-Toolbar-kernelName:has-text("Quorumlab")');
+  return kernel;
+}
+
+/** Waits until the notebook has a kernel that is ready. (The page shows "idle" before it has any.) */
+async function idleKernel(address: URL, notebook: string): Promise<Kernel> {
+  for (const until = Date.now() + PATIENCE; Date.now() < until; ) {
+    const answer = await fetch(`${address.origin}/api/sessions?${address.searchParams}`);
+    const sessions = (await answer.json()) as {
+      path: string;
+      kernel: Kernel & { execution_state: string };
+    }[];
+    const kernel = sessions.find(({ path }) => path === notebook)?.kernel;
+    if (kernel?.name === 'quorumlab' && kernel.execution_state === 'idle') return kernel;
+    await new Promise((resume) => setTimeout(resume, 500));
+  }
+  throw new Error(`JupyterLab has started no kernel for ${notebook}.`);
+}
+
+/**
+ * Runs all cells from the menu, as a reader does, and waits until each has its number.
+ *
+ * @param codeCells how many there are; the page draws them as they come into view
+ * @throws Error where JupyterLab asks something instead
+ */
+export async function runAllCells(page: Page, codeCells: number): Promise<void> {
+  await page.click('.lm-MenuBar-item:has-text("Run")');
+  await page.click('.lm-Menu-item[data-command="runmenu:run-all"]');
+  const seen = await page.waitForFunction((count) => {
+    const dialog = document.querySelector('.jp-Dialog')?.textContent;
+    if (dialog) return dialog;
+    const prompts = [...document.querySelectorAll('.jp-CodeCell .jp-InputPrompt')];
+    const done = prompts.filter((prompt) => /\[\d+\]/.test(prompt.textContent ?? ''));
+    return done.length === count ? 'done' : false;
+  }, codeCells);
+  const answer = await seen.jsonValue();
+  if (answer !== 'done') throw new Error(`JupyterLab asks: ${answer}`);
+}

@@ -1,0 +1,445 @@
+/** What a reader does in JupyterLab: runs a notebook, touches pictures, answers questions, starts again. */
+// @module-tag browser
+import { mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { strFromU8, unzipSync } from 'fflate';
+import type { Page } from 'playwright-core';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { sample } from '../../src/engines/simulate/sample.js';
+import { paxosRound } from '../../src/experiments/paxos/paxos.js';
+import { folder as committed, notebooks, root, runInBrowser } from '../notebooks/load-notebooks.js';
+import { type Lab, runAllCells, startLab } from './jupyterlab-fixture.js';
+import {
+  cellAt,
+  choose,
+  exportAs,
+  openExportMenu,
+  outputs,
+  outputsOf,
+  prompt,
+  run,
+  start,
+  withoutOutputs,
+  writeNotebook,
+} from './notebook-helpers.js';
+
+const artifacts = join(root, 'artifacts');
+let lab: Lab;
+let folder: string;
+
+beforeAll(async () => {
+  mkdirSync(artifacts, { recursive: true });
+  // Inside the project, where cells find the library.
+  folder = mkdtempSync(join(artifacts, 'live-'));
+  lab = await startLab(folder);
+});
+
+afterAll(async () => {
+  await lab?.close();
+  rmSync(folder, { recursive: true, force: true });
+});
+
+/** A picture of the page, whatever comes of the test, for people to look at. */
+async function photographed(page: Page, name: string, test: () => Promise<void>): Promise<void> {
+  try {
+    await test();
+  } finally {
+    await page.screenshot({ path: join(artifacts, `${name}.png`) });
+  }
+}
+
+test.each(runInBrowser)(
+  'a reader opens %s in JupyterLab, runs all cells, and sees every plot and no error; what is saved is what was committed',
+  async (name) => {
+    const cells = notebooks.find(({ file }) => file === name)?.cells ?? [];
+    const expected = cells
+      .flatMap((cell) => cell.outputs)
+      .filter(({ data }) => data?.['application/vnd.plotly.v1+json'] !== undefined).length;
+    const page = await lab.open(withoutOutputs(folder, name));
+    const plots = page.locator('.js-plotly-plot');
+    expect(await plots.count()).toBe(0);
+
+    await photographed(page, name.replace(/\.ipynb$/, ''), async () => {
+      await runAllCells(page, cells.filter((cell) => cell.cell_type === 'code').length);
+      await expect.poll(() => plots.count()).toBe(expected);
+    });
+
+    expect(await page.locator('.jp-NotebookPanel-toolbar .jp-Toolbar-kernelName').textContent()).toContain(
+      'Quorumlab',
+    );
+    expect(await page.locator('[data-mime-type="application/vnd.jupyter.error"]').count()).toBe(0);
+    expect(await page.locator('[data-mime-type="application/vnd.jupyter.stderr"]').count()).toBe(0);
+    for (const plot of await plots.all()) {
+      // Drawn: lines or points with something in them, at a size one can read.
+      await expect.poll(() => plot.locator('.scatterlayer .trace path').count()).toBeGreaterThan(0);
+      const box = await plot.boundingBox();
+      expect(box?.width).toBeGreaterThan(300);
+      expect(box?.height).toBeGreaterThan(150);
+    }
+
+    await page.keyboard.press('Control+s');
+    await expect.poll(() => outputsOf(join(folder, name))).toEqual(outputsOf(join(committed, name)));
+  },
+);
+
+const slider = `
+import { paxosRound, sample, widget } from 'quorumlab';
+const esm = \`export default { render({ model, el }) {
+  el.innerHTML = '<input type="range" min="0" max="1" step="0.1"><output></output><div></div>';
+  const [input, output, picture] = el.children;
+  const draw = () => {
+    input.value = model.get('loss');
+    output.textContent = 'loss ' + model.get('loss') + ', success ' + model.get('success');
+    picture.innerHTML = model.get('svg');
+    picture.title = new TextDecoder().decode(model.get('bytes'));
+  };
+  input.oninput = () => { model.set('loss', Number(input.value)); model.save_changes(); };
+  model.on('change', draw);
+  model.on('msg:custom', (content) => { el.dataset.said = content.said; model.send({ heard: content.said }); });
+  draw();
+} }\`;
+const state = { loss: 0, success: 1, svg: '', bytes: new TextEncoder().encode('0 of 1') };
+const round = widget({ esm, css: 'output { color: rgb(120, 0, 60); }', state });
+round.on('loss', (loss) => {
+  const { rate } = sample(paxosRound({ nodes: 5, loss }), { trials: 10_000, seed: 7 }).success;
+  const bar = \`<rect width="\${300 * rate}" height="20" fill="steelblue"/>\`;
+  const bytes = new TextEncoder().encode(\`loss \${loss}\`);
+  round.set({ success: rate, svg: \`<svg width="300" height="20">\${bar}</svg>\`, bytes });
+});
+round.onMessage((content) => console.log('the page', content));
+round`;
+
+/** Drags the slider's thumb, as a reader does. */
+async function drag(page: Page, from: number, to: number): Promise<void> {
+  const box = await page.locator('.jp-OutputArea input[type=range]').boundingBox();
+  if (!box) throw new Error('no slider is seen');
+  // The middle of the thumb stays inside, by half of its width.
+  const at = (value: number) => box.x + 8 + value * (box.width - 16);
+  await page.mouse.move(at(from), box.y + box.height / 2);
+  await page.mouse.down();
+  await page.mouse.move(at(to), box.y + box.height / 2, { steps: 5 });
+  await page.mouse.up();
+}
+
+test('a slider is moved in the page, the kernel computes, and the picture changes', async () => {
+  const cells = [slider, 'round.set({ loss: 0.5 });', "round.send({ said: 'hello' });", 'round.get("loss")'];
+  const page = await lab.open(writeNotebook(folder, 'slider.ipynb', cells));
+  const rate = (loss: number) =>
+    sample(paxosRound({ nodes: 5, loss }), { trials: 10_000, seed: 7 }).success.rate;
+  const output = page.locator('.jp-OutputArea output');
+  const bar = page.locator('.jp-OutputArea svg rect');
+  await photographed(page, 'widget', async () => {
+    await run(page, 0);
+    await expect.poll(() => output.textContent()).toBe('loss 0, success 1');
+    expect(await output.evaluate((one) => getComputedStyle(one).color)).toBe('rgb(120, 0, 60)');
+
+    await drag(page, 0, 0.2);
+    await expect.poll(() => output.textContent()).toBe(`loss 0.2, success ${rate(0.2)}`);
+    await expect.poll(() => bar.getAttribute('width')).toBe(String(300 * rate(0.2)));
+    expect(await page.locator('.jp-OutputArea [title="loss 0.2"]').count()).toBe(1);
+
+    // The kernel sets.
+    await run(page, 1);
+    await expect.poll(() => output.textContent()).toBe(`loss 0.5, success ${rate(0.5)}`);
+    expect(await page.locator('.jp-OutputArea input[type=range]').inputValue()).toBe('0.5');
+
+    // Messages of the module's own, there and back.
+    await run(page, 2);
+    await page.locator('[data-said="hello"]').waitFor();
+    await outputs(page, 0).filter({ hasText: "the page { heard: 'hello' }" }).waitFor();
+  });
+
+  // Reloaded, the page shows it as it is now, and it lives.
+  await page.keyboard.press('Control+s');
+  await page
+    .locator('.jp-mod-dirty')
+    .waitFor({ state: 'detached' })
+    .catch(() => {});
+  await page.reload();
+  await photographed(page, 'widget-reloaded', async () => {
+    await expect.poll(() => output.textContent()).toBe(`loss 0.5, success ${rate(0.5)}`);
+    await drag(page, 0.5, 0.4);
+    await expect.poll(() => output.textContent()).toBe(`loss 0.4, success ${rate(0.4)}`);
+    await run(page, 3);
+    expect(await outputs(page, 3).textContent()).toBe('0.4');
+  });
+});
+
+test('a run is played in the page, and the cell takes it over', async () => {
+  const cells = [
+    `import { challenge, explain, replay } from 'quorumlab';
+const game = challenge('half is enough');
+game`,
+    "game.moves.map(({ move }) => move).join(' ')",
+    'game.run.outcomes.consistency',
+  ];
+  const page = await lab.open(writeNotebook(folder, 'play.ipynb', cells), { kernel: 'same' });
+  await photographed(page, 'play', async () => {
+    await run(page, 0);
+    await page.locator('.ql-play .choice .go').first().click();
+    await page.locator('.ql-play .lose:visible').first().click();
+    await page.locator('.ql-play .said').filter({ hasText: 'is lost' }).waitFor();
+    // JupyterLab hears of no key: x would cut the cell.
+    await page.keyboard.press('ArrowLeft');
+    await run(page, 1);
+    expect(await outputs(page, 1).textContent()).toBe("'start'");
+    await page.locator('.ql-play .asks').click();
+    await page.locator('.ql-play .said').filter({ hasText: 'Yes, in 9 more moves' }).waitFor();
+    await page.keyboard.press('End');
+    await page.locator('.ql-play .ended').filter({ hasText: 'Broken: consistency' }).waitFor();
+    await run(page, 2);
+    expect(await outputs(page, 2).textContent()).toBe('false');
+  });
+});
+
+test('what a student played is saved, and the export menu turns it into a report', async () => {
+  const file = writeNotebook(folder, 'my report é.ipynb', [
+    "import { challenge, markdown, playGenerals, sliders, twoGenerals } from 'quorumlab';\nchallenge('lone attack')",
+    'playGenerals({ nodes: 3, depth: 1, traitors: [2] })',
+    'sliders(twoGenerals, { messages: [2] })',
+    String.raw`markdown('$\\nosuchcommand$')`,
+  ]);
+  const page = await lab.open(file, { kernel: 'same' });
+  /** Saves, and returns one representation of the output of a cell. */
+  const saved = async (cell: number, type: string): Promise<string> => {
+    await page.evaluate('jupyterapp.shell.currentWidget.context.save()');
+    const { cells } = JSON.parse(readFileSync(join(folder, file), 'utf8'));
+    return cells[cell].outputs[0].data[type]?.join('') ?? '';
+  };
+  const picture = (cell: number) => expect.poll(() => saved(cell, 'image/svg+xml'), { interval: 500 });
+
+  await run(page, 0);
+  await page.locator('.ql-play .asks').click();
+  await page.locator('.ql-play .said').filter({ hasText: 'Yes, in 4 more moves' }).waitFor();
+  await page.keyboard.press('ArrowRight');
+  await picture(0).toContain('Propose');
+  // Storing the picture has not rebuilt the widget: it still has the focus and the remaining moves.
+  await page.keyboard.press('End');
+  await picture(0).toContain('decides attack');
+  await run(page, 1);
+  await page.locator('.ql-generals .told').click();
+  await picture(1).toContain('Lieutenant 1 retreats');
+  await run(page, 2);
+  await page.locator('.ql-sliders input').first().fill('50');
+  // Both attack only if both messages arrive.
+  await expect.poll(() => saved(2, 'text/plain')).toContain('both 25 %');
+  await picture(2).toContain('Message loss');
+
+  const entries = await openExportMenu(page);
+  expect(await entries.allTextContents()).toEqual([
+    'PDF',
+    'Word',
+    'HTML',
+    'Markdown',
+    'Reveal.js Slides',
+    'Executable Script',
+  ]);
+  await page.keyboard.press('Escape');
+  await page.keyboard.press('Escape');
+
+  const pdf = await exportAs(page, 'PDF');
+  expect(pdf.name).toBe('my report é.pdf');
+  expect(pdf.bytes.toString('latin1')).toMatch(/^%PDF-.*%%EOF\s*$/s);
+  const html = (await exportAs(page, 'HTML')).bytes.toString();
+  expect(html.match(/<figure>/g)).toHaveLength(3);
+  expect(html).toContain('Moves played: 4');
+  expect(html).not.toContain('data-ql-');
+  const archive = unzipSync((await exportAs(page, 'Markdown')).bytes);
+  expect(Object.keys(archive).filter((name) => name.endsWith('.svg'))).toHaveLength(3);
+  expect(strFromU8(archive['my report é.md'] as Uint8Array)).not.toContain('<script');
+  expect((await exportAs(page, 'Reveal.js Slides')).bytes.toString()).not.toContain('src="https:');
+
+  // With a warning, the file is still downloaded, and a tab names the cell.
+  await run(page, 3);
+  const word = unzipSync((await exportAs(page, 'Word')).bytes);
+  expect(strFromU8(word['word/document.xml'] as Uint8Array)).toContain('Moves played: 4');
+  const tab = page.context().pages().at(-1) as Page;
+  expect(await tab.locator('li').textContent()).toMatch(/cell 4.*nosuchcommand/i);
+  await tab.close();
+});
+
+test("a mistake in a widget's module is told where the picture would be", async () => {
+  const made = (name: string, esm: string) =>
+    `import { widget as ${name} } from 'quorumlab';\n${name}({ esm: ${JSON.stringify(esm)}, state: {} })`;
+  const cells = [
+    made('a', "export default { render() { throw new RangeError('no such node'); } }"),
+    made('b', 'export default { render( }'),
+    made('c', "export default async () => ({ render({ el }) { el.textContent = 'a function, drawn'; } })"),
+    made('d', 'export default {}'),
+  ];
+  const page = await lab.open(writeNotebook(folder, 'mistakes.ipynb', cells), { kernel: 'same' });
+  await photographed(page, 'widget-mistakes', async () => {
+    for (const i of cells.keys()) await run(page, i);
+    const failed = "This widget's module failed in the page: ";
+    await outputs(page, 0)
+      .filter({ hasText: `${failed}RangeError: no such node` })
+      .waitFor();
+    await outputs(page, 1)
+      .filter({ hasText: `${failed}SyntaxError: ` })
+      .waitFor();
+    await outputs(page, 2).filter({ hasText: 'a function, drawn' }).waitFor();
+    await outputs(page, 3)
+      .filter({ hasText: `${failed}TypeError: render is not a function` })
+      .waitFor();
+  });
+});
+
+test('prompt() asks in the page: answered, the cell goes on; interrupted, it ends', async () => {
+  const ask = "const name = prompt('Who proposes?'); name + ' proposes'";
+  const page = await lab.open(writeNotebook(folder, 'prompt.ipynb', [ask, '6 * 7']), { kernel: 'same' });
+  const question = page.locator('.jp-Stdin');
+  await photographed(page, 'prompt', async () => {
+    await start(page, 0);
+    await question.waitFor();
+    expect(await question.locator('.jp-Stdin-prompt').textContent()).toContain('Who proposes?');
+    await question.locator('input').fill('node 3');
+    await page.keyboard.press('Enter');
+    await outputs(page, 0).filter({ hasText: 'node 3 proposes' }).waitFor();
+  });
+  await start(page, 0);
+  await question.waitFor();
+  await photographed(page, 'prompt-interrupted', async () => {
+    await choose(page, 'Kernel', 'kernelmenu:interrupt');
+    await outputs(page, 0).filter({ hasText: 'Interrupted' }).waitFor();
+    // JupyterLab keeps the box (it does so for Python, too); an answer that comes too late harms nothing.
+    await question.locator('input').fill('late');
+    await page.keyboard.press('Enter');
+    await run(page, 1);
+    expect(await outputs(page, 1).textContent()).toBe('42');
+  });
+});
+
+test('Restart Kernel and Run All Cells begins anew', async () => {
+  const cells = ['const born = process.pid;', 'console.log(born === process.pid, process.pid)'];
+  const page = await lab.open(writeNotebook(folder, 'restart.ipynb', cells));
+  await run(page, 0);
+  await run(page, 1);
+  const before = await outputs(page, 1).textContent();
+  await run(page, 1);
+  expect(await prompt(page, 1).first().textContent()).toBe('[3]:');
+  await choose(page, 'Run', 'runmenu:restart-and-run-all');
+  await page.click('.jp-Dialog button:has-text("Restart")');
+  await photographed(page, 'restarted', async () => {
+    await expect.poll(() => prompt(page, 1).first().textContent()).toBe('[2]:');
+    const after = await outputs(page, 1).textContent();
+    expect(after).toMatch(/^true \d+/);
+    expect(after).not.toBe(before);
+  });
+});
+
+test('a display is drawn again in its place', async () => {
+  const cell = `
+import { html, newDisplay } from 'quorumlab';
+const place = newDisplay();
+console.log('below');
+for (let done = 1; done <= 20; done++) {
+  place.update(html(\`<b>\${done} of 20</b>\`));
+  await new Promise((resume) => setTimeout(resume, 20));
+}`;
+  const page = await lab.open(
+    writeNotebook(folder, 'display.ipynb', [cell, 'place.update("from another cell")']),
+    { kernel: 'same' },
+  );
+  await photographed(page, 'display', async () => {
+    await run(page, 0);
+    await expect.poll(() => outputs(page, 0).allInnerTexts()).toEqual(['below\n', '20 of 20']);
+    await run(page, 1);
+    await expect.poll(() => outputs(page, 0).allInnerTexts()).toEqual(['below\n', 'from another cell']);
+    expect(await outputs(page, 1).count()).toBe(0);
+  });
+});
+
+test('a cell that prints 200,000 lines leaves a page that answers', async () => {
+  const cells = ["for (let i = 0; i < 200_000; i++) console.log('line', i);", '6 * 7'];
+  const page = await lab.open(writeNotebook(folder, 'lines.ipynb', cells), { kernel: 'same' });
+  await photographed(page, 'lines', async () => {
+    await run(page, 0);
+    await outputs(page, 0).filter({ hasText: 'line 0\nline 1\n' }).waitFor();
+    await cellAt(page, 1).locator('.cm-content').click();
+    await page.keyboard.press('End');
+    await page.keyboard.type(' + 1');
+    await page.keyboard.press('Control+Enter');
+    await outputs(page, 1).filter({ hasText: '43' }).waitFor();
+  });
+});
+
+test('an error is shown in its colours, with the line and a caret under the place', async () => {
+  const cells = [
+    "function promised(round: number): number {\n  if (round > 2) throw new RangeError('no such round');\n  return round;\n}",
+    'const rounds = [1, 2, 3];\nrounds.map(promised)',
+    "const loss: number = '20 %';",
+    "console.error('a warning'); throw new Error('outer', { cause: new TypeError('inner') });",
+  ];
+  const page = await lab.open(writeNotebook(folder, 'errors.ipynb', cells));
+  await run(page, 0);
+  await photographed(page, 'errors', async () => {
+    for (const i of [1, 2, 3]) await run(page, i);
+    const error = outputs(page, 1);
+    expect(await error.textContent()).toContain('RangeError: no such round');
+    expect(await error.textContent()).toMatch(/Cell \[1\], line 2/);
+    expect(await error.textContent()).toMatch(/\n *\| +\^/);
+    // Its name in a colour that is not the text's, and no escape sequence left over.
+    const name = error.locator('.ansi-red-fg, .ansi-red-intense-fg').first();
+    expect(await name.textContent()).toBe('RangeError');
+    expect(await error.textContent()).not.toMatch(/\[\d+m/);
+    expect(await outputs(page, 2).textContent()).toContain(
+      "Type 'string' is not assignable to type 'number'",
+    );
+    expect((await outputs(page, 3).allInnerTexts()).join('\n')).toContain('inner');
+  });
+});
+
+test('the slider under a diagram goes through the run, a sentence a step', async () => {
+  const cell = `
+import { run, spaceTime, twoGenerals } from 'quorumlab';
+spaceTime(run(twoGenerals({ messages: 2, loss: 0 }), { lose: [2] }))`;
+  const page = await lab.open(writeNotebook(folder, 'steps.ipynb', [cell]), { kernel: 'same' });
+  await photographed(page, 'steps', async () => {
+    await run(page, 0);
+    const sentence = page.locator('.jp-OutputArea .g-gtitle');
+    await sentence.filter({ hasText: 'Move the slider' }).waitFor();
+    const rail = await page.locator('.jp-OutputArea .slider-rail-touch-rect').boundingBox();
+    if (!rail) throw new Error('no slider is seen');
+    await page.mouse.click(rail.x + 1, rail.y + rail.height / 2);
+    await sentence.filter({ hasText: '1. Node 0 starts, and sends Propose(number 1) to node 1.' }).waitFor();
+    // The whole run has five places on the rail: four steps, and all.
+    await page.mouse.click(rail.x + 0.75 * rail.width, rail.y + rail.height / 2);
+    await sentence.filter({ hasText: '4. The message Acknowledge(number 2)' }).waitFor();
+  });
+});
+
+test('a figure shrinks to fit a narrow window, and downloads at print resolution under its name', async () => {
+  const cell = `
+import { Figure } from 'quorumlab';
+const data = [{ x: [0, 1, 2], y: [1, 3, 2], text: ['first', 'second', 'third'], hoverinfo: 'text' }];
+new Figure({ name: 'my-plot', data, layout: { width: 640, height: 400 }, alt: '', caption: '', rows: [] })`;
+  const page = await lab.open(writeNotebook(folder, 'narrow.ipynb', [cell, '']), { kernel: 'same' });
+  const measure = (selector: string) =>
+    page
+      .locator(selector)
+      .first()
+      .evaluate((one) => one.getBoundingClientRect().toJSON() as DOMRect);
+  await run(page, 0);
+  await page.locator('.scatterlayer .point').first().waitFor();
+  await photographed(page, 'narrow', async () => {
+    for (const width of [820, 700]) {
+      await page.setViewportSize({ width, height: 900 });
+      await expect.poll(async () => (await measure('.svg-container')).right).toBeLessThan(width);
+      const [paper, area] = [await measure('.svg-container'), await measure('.jp-OutputArea')];
+      expect(paper.width / paper.height).toBeCloseTo(640 / 400);
+      expect(area.height - paper.height).toBeLessThan(30);
+    }
+    const point = await measure('.scatterlayer .point:last-child');
+    await page.mouse.move(point.x + point.width / 2, point.y + point.height / 2);
+    await page.locator('.hoverlayer').getByText('third').waitFor();
+  });
+  const [download] = await Promise.all([
+    page.waitForEvent('download'),
+    page.click('.modebar-btn[data-title^="Download plot as a PNG"]'),
+  ]);
+  expect(download.suggestedFilename()).toBe('my-plot.png');
+  const png = readFileSync(await download.path());
+  expect([png.readUInt32BE(16), png.readUInt32BE(20)]).toEqual([3 * 640, 3 * 400]);
+  await page.setViewportSize({ width: 1280, height: 900 });
+  await expect.poll(async () => (await measure('.svg-container')).width).toBe(640);
+});

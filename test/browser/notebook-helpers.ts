@@ -1,0 +1,111 @@
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Locator, Page } from 'playwright-core';
+import { BROUGHT, folder as committed } from '../notebooks/load-notebooks.js';
+import { PATIENCE } from '../patience.js';
+
+/*
+ * Notebooks made for a test, and their cells as a reader sees and uses them.
+ */
+
+/** Writes a notebook of code cells into `folder`. */
+export function writeNotebook(folder: string, file: string, cells: readonly string[]): string {
+  const notebook = {
+    cells: cells.map((source, i) => ({
+      cell_type: 'code',
+      id: `cell-${i}`,
+      source,
+      metadata: {},
+      outputs: [],
+      execution_count: null,
+    })),
+    metadata: { kernelspec: { name: 'quorumlab', display_name: 'TypeScript (Quorumlab)' } },
+    nbformat: 4,
+    nbformat_minor: 5,
+  };
+  writeFileSync(join(folder, file), JSON.stringify(notebook));
+  return file;
+}
+
+/** Writes a student's copy of one of the workbook's into `folder`, without outputs: what is seen later was made by its run. */
+export function withoutOutputs(folder: string, file: string): string {
+  const notebook = JSON.parse(readFileSync(join(committed, file), 'utf8'));
+  for (const cell of notebook.cells) {
+    if (cell.cell_type === 'code') Object.assign(cell, { outputs: [], execution_count: null });
+  }
+  writeFileSync(join(folder, file), JSON.stringify(notebook));
+  return file;
+}
+
+const WIDGET = 'application/vnd.jupyter.widget-view+json';
+
+/**
+ * The outputs of each cell. A text may be stored as its lines; JupyterLab adds a picture to each plot that it draws, and a widget
+ * has another id each time.
+ */
+export function outputsOf(path: string): unknown[] {
+  const { cells } = JSON.parse(readFileSync(path, 'utf8'), (_, value) => {
+    if (value?.['application/vnd.plotly.v1+json']) return { ...value, 'image/png': undefined };
+    if (value?.[WIDGET]) return { ...value, [WIDGET]: undefined };
+    const isText = Array.isArray(value) && value.every((line) => typeof line === 'string');
+    const whole = isText ? value.join('') : value;
+    return typeof whole === 'string' ? whole.replaceAll(BROUGHT, '') : whole;
+  });
+  return cells.map(({ id, outputs }: { id: string; outputs: unknown }) => ({ id, outputs }));
+}
+
+/** The code cell at `index`, from 0. */
+export const cellAt = (page: Page, index: number): Locator => page.locator('.jp-CodeCell').nth(index);
+
+/** What the cell at `index` shows. */
+export const outputs = (page: Page, index: number): Locator =>
+  cellAt(page, index).locator('.jp-OutputArea-output');
+
+/** What stands before a cell: `[*]:` while it runs, `[3]:` afterwards. */
+export const prompt = (page: Page, index: number): Locator => cellAt(page, index).locator('.jp-InputPrompt');
+
+/** Starts a cell, as a reader does. */
+export async function start(page: Page, index: number): Promise<void> {
+  await cellAt(page, index).locator('.cm-content').click();
+  // On a busy machine the keys would come first, and go nowhere.
+  await cellAt(page, index).locator('.cm-focused').waitFor();
+  await page.keyboard.press('Control+Enter');
+}
+
+/** Runs a cell, and waits until the page shows that it ended. */
+export async function run(page: Page, index: number): Promise<void> {
+  await start(page, index);
+  await ended(page, index);
+}
+
+export async function ended(page: Page, index: number): Promise<void> {
+  await prompt(page, index)
+    .filter({ hasText: /\[\d+\]/ })
+    .waitFor();
+}
+
+/** Chooses a command from the menu bar. */
+export async function choose(page: Page, menu: string, command: string): Promise<void> {
+  await page.click(`.lm-MenuBar-item:has-text("${menu}")`);
+  await page.click(`.lm-Menu-item[data-command="${command}"]`);
+}
+
+/** Opens File > Save and Export Notebook As, and returns its entries. */
+export async function openExportMenu(page: Page): Promise<Locator> {
+  await page.click('.lm-MenuBar-item:has-text("File")');
+  await page.click('.lm-Menu-item:has-text("Save and Export Notebook As")');
+  const entries = page.locator('[data-command="notebook:export-to-format"] .lm-Menu-itemLabel');
+  await entries.first().waitFor();
+  return entries;
+}
+
+/** Exports from the menu with the default options, and returns the downloaded file. */
+export async function exportAs(page: Page, entry: string): Promise<{ name: string; bytes: Buffer }> {
+  const entries = await openExportMenu(page);
+  // The download may belong to a new tab.
+  const started = page.context().waitForEvent('download', { timeout: PATIENCE });
+  await entries.getByText(entry, { exact: true }).click();
+  if (entry === 'HTML') await page.click('.jp-Dialog .jp-mod-accept');
+  const download = await started;
+  return { name: download.suggestedFilename(), bytes: readFileSync(await download.path()) };
+}

@@ -1,0 +1,28 @@
+import { cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { folderWith } from '../../support/temp-folder.js';
+import { called, root } from '../run-cli.js';
+
+const stored = join(root, 'test', 'stored', 'd3982ea');
+const expected = readFileSync(join(stored, 'grades.expected.csv'), 'utf8');
+
+/** Resumes grading a copy of the stored course, and returns its grades. */
+async function resume(editJournal = (text: string): string => text): Promise<string> {
+  const course = folderWith({});
+  cpSync(join(stored, 'course'), course, { recursive: true });
+  const journal = join(course, 'results', 'grades.csv.unfinished');
+  writeFileSync(journal, editJournal(readFileSync(journal, 'utf8')));
+  expect(await called(['grade', course, '--workers', '1'])).toMatchObject({ code: 0, stderr: '' });
+  expect(existsSync(journal)).toBe(false);
+  return readFileSync(join(course, 'results', 'grades.csv'), 'utf8');
+}
+
+test('a course that d3982ea left half graded resumes to the same grades', async () => {
+  expect(await resume()).toBe(expected);
+});
+
+test('the grades in its journal are reused, not computed again', async () => {
+  const grades = await resume((text) => text.replace('"points":2', '"points":1'));
+  expect(grades).toContain('ilse,04-two-generals,4.1,1,2,right');
+});

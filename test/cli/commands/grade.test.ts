@@ -1,0 +1,253 @@
+import { execFileSync } from 'node:child_process';
+import { existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { unzipSync } from 'fflate';
+import { expect, test, vi } from 'vitest';
+import { todo } from '../../../src/assignments/shared/feedback.js';
+import { check } from '../../../src/notebook/check-assignments.js';
+import { right } from '../../grading/correct-answers.js';
+import { PATIENCE } from '../../patience.js';
+import { folderWith } from '../../support/temp-folder.js';
+import { called, quorumlab } from '../run-cli.js';
+
+const notebook = (...cells: readonly string[]): string =>
+  JSON.stringify({
+    cells: cells.map((source) => ({ cell_type: 'code', source, outputs: [], metadata: {} })),
+    metadata: {},
+    nbformat: 4,
+    nbformat_minor: 5,
+  });
+const stub = 'const f = (): number => todo();\ncheck.';
+const [attack, letter] = [right.bothAttack, right.acknowledge] as [string, string];
+const whole = notebook(attack, letter);
+const utf16 = (text: string) => Buffer.from(`\ufeff${text}`, 'utf16le');
+
+test('copies for students are made in another folder or in one file', async () => {
+  const folder = folderWith({ 'mine/a.ipynb': whole });
+  const release = (...flags: readonly string[]) =>
+    called(['course', 'release', 'mine', '--to', ...flags], folder);
+  expect(await release('theirs')).toEqual({ code: 0, stdout: `${join('theirs', 'a.ipynb')}\n`, stderr: '' });
+  expect(JSON.parse(readFileSync(join(folder, 'theirs', 'a.ipynb'), 'utf8')).cells).toHaveLength(2);
+  expect((await release('mine')).stderr).toContain('--to must be another folder');
+  expect((await release('mine.zip', '--git')).stderr).toContain(
+    "--git needs a folder, but --to is 'mine.zip'",
+  );
+
+  expect(await release('theirs.zip')).toMatchObject({ code: 0, stdout: 'theirs.zip: 1 notebook\n' });
+  const unzipped = unzipSync(readFileSync(join(folder, 'theirs.zip')));
+  const copy = readFileSync(join(folder, 'theirs', 'a.ipynb'), 'utf8');
+  expect(new TextDecoder().decode(unzipped['a.ipynb'])).toBe(copy);
+});
+
+test('copies for students are committed to a git repository', { tags: ['git'] }, async () => {
+  const folder = folderWith({ 'mine/a.ipynb': whole });
+  const release = () => called(['course', 'release', 'mine', '--to', 'theirs', '--git'], folder);
+  for (const who of ['AUTHOR', 'COMMITTER']) {
+    vi.stubEnv(`GIT_${who}_NAME`, 'A teacher');
+    vi.stubEnv(`GIT_${who}_EMAIL`, 'teacher@example.org');
+  }
+  expect((await release()).code).toBe(0);
+  expect((await release()).stdout).toContain('Nothing has changed since the last commit.');
+  const log = execFileSync('git', ['-C', join(folder, 'theirs'), 'log', '--format=%an: %s']);
+  expect(String(log)).toBe('A teacher: Release notebooks\n');
+  vi.unstubAllEnvs();
+});
+
+test('a course has deadlines, and shows answers that are the same but for names side by side', async () => {
+  const acceptor = right.acceptor as string;
+  const submission = (student: string) => `course/submitted/${student}/paxos/paxos.ipynb`;
+  const folder = folderWith({
+    'course/course.json': JSON.stringify({
+      due: { paxos: '2027-02-01 12:00 +01:00' },
+      late: { freeDays: 1, lostPerDay: 0.25 },
+    }),
+    [submission('ada')]: notebook(acceptor),
+    'course/submitted/ada/paxos/timestamp.txt': '2027-02-01 11:00:00.000000 UTC',
+    [submission('bob')]: notebook(`// My own work.\n${acceptor.replaceAll('myAcceptor', 'mine')}`),
+    'course/submitted/bob/paxos/timestamp.txt': '2027-02-04 10:59:59 UTC',
+    // What the notebook showed as right, and is not: somebody has to look at it.
+    [submission('zoe')]: notebook('check.acceptor(null as any);').replace(
+      '"outputs":[]',
+      '"outputs":[{"data":{"text/plain":["✓ right (assignment 6.2, 5 of 5 points). So it was."]}}]',
+    ),
+    [submission('eve')]: notebook(acceptor.replace('<= me.promised', '< me.promised + 1')),
+  });
+  expect(await called(['grade', 'course', '--canvas', 'canvas.csv'], folder)).toMatchObject({ code: 0 });
+  const read = (path: string) => readFileSync(join(folder, path), 'utf8');
+  expect(
+    read('course/results/grades.csv'),
+  ).toBe(`student,notebook,assignment,points,possible,verdict,mistake,days late
+ada,paxos,6.2,5,5,right,,0
+bob,paxos,6.2,2.5,5,right,,3
+eve,paxos,6.2,5,5,right,,0
+zoe,paxos,6.2,0,5,by hand,"The notebook says that this is right, and the grader does not: Collect: The check needs a function, to be called as Collect(me, message, from); it got undefined.",0
+`);
+  expect(read('canvas.csv')).toBe(`Student,ID,SIS User ID,SIS Login ID,Section,paxos
+Points Possible,,,,,5
+ada,,,ada,,5
+bob,,,bob,,2.5
+eve,,,eve,,5
+zoe,,,zoe,,0
+`);
+  expect(read('course/results/students/bob.html')).toContain('3 days late: 2.5 points count.');
+  const report = read('course/results/class.html');
+  expect(report).toContain('Assignment 6.2, 2 students');
+  expect(report.match(/<figcaption><strong>(\w+)/g)?.join()).toMatch(/ada.*bob/);
+});
+
+test('in a course with own cases, a value must be right for the name of the folder; Moodle gets addresses', async () => {
+  const stub = 'const folded = (): Bit[] => todo();\ncheck.folded(folded);';
+  const folder = folderWith({ 'generals.ipynb': notebook(stub) });
+  const made = await called(['course', 'new', 'course', '--own-cases', '--from', 'generals.ipynb'], folder);
+  expect(made).toMatchObject({ code: 0 });
+  const handedOut = readFileSync(join(folder, 'course/source/generals/generals.ipynb'), 'utf8');
+  expect(handedOut).toContain("check.folded(folded, 'your name');");
+
+  const majorities = check.folded(todo, 'Ada Lovelace').task?.given?.map((row) => {
+    const votes = `${row['from itself']}${row['from the three others']}`;
+    return votes.replaceAll(/[^1]/g, '').length > 2 ? 1 : 0;
+  });
+  const answer = handedOut.replace('todo()', JSON.stringify(majorities));
+  const submissions = {
+    'Ada Lovelace_17_assignsubmission_file': answer.replace('your name', 'Ada Lovelace'),
+    bob: answer.replace('your name', 'Ada Lovelace'),
+    eve: answer.replace('your name', 'eve'),
+    // As in a notebook that sets the same case for all.
+    zoe: notebook(right.folded as string),
+  };
+  for (const [student, text] of Object.entries(submissions)) {
+    mkdirSync(join(folder, 'course/submitted', student));
+    writeFileSync(join(folder, 'course/submitted', student, 'generals.ipynb'), text);
+  }
+  writeFileSync(
+    join(folder, 'class.csv'),
+    'First name,Surname,Email address\nAda,Lovelace,ada@example.org\n',
+  );
+  const grade = ['grade', 'course', '--workers', '1', '--students', 'class.csv'];
+  expect(await called(grade, folder)).toMatchObject({
+    code: 0,
+    stderr: expect.stringMatching(/^Not in class\.csv, and so not in .*totals\.csv: bob, eve, zoe\.\n/),
+  });
+  expect(readFileSync(join(folder, 'course/results/totals.csv'), 'utf8')).toBe(
+    'student,email,generals,total\nAda Lovelace,ada@example.org,1,1\n',
+  );
+  const rows = readFileSync(join(folder, 'course/results/grades.csv'), 'utf8').trim().split('\n').slice(1);
+  const points = rows.map((row) => row.split(',')).map(([student, , , points]) => `${student} ${points}`);
+  expect(points).toEqual(['Ada Lovelace 1', 'bob 0', 'eve 0', 'zoe 0']);
+  writeFileSync(join(folder, 'course/course.json'), '{ "ownCases": "yes" }');
+  const { stderr } = await called(['grade', 'course'], folder);
+  expect(stderr).toContain("must be true or false, but is 'yes'");
+});
+
+test('a class is graded: right and wrong, half and empty, broken and hostile', async () => {
+  const folder = folderWith({
+    'all/right/two-generals.ipynb': whole,
+    'all/half/two-generals.ipynb': notebook(letter, `${stub}bothAttack(f);`),
+    'all/deleted/two-generals.ipynb': notebook(attack),
+    'all/copied/two-generals.ipynb': notebook(
+      `${stub}bothAttack(f);`,
+      attack,
+      `${stub}bothAttack(f);`,
+      letter,
+    ),
+    'all/endless/two-generals.ipynb': notebook('check.bothAttack(() => { for (;;); });', letter),
+    'all/=1+1/two-generals.ipynb': notebook('check.bothAttack(() => "<b>=2</b>");', letter),
+    'all/lines/two-generals.ipynb': `\ufeff${whole.replaceAll('\\n', '\\r\\n')}`,
+    'all/old/two-generals.ipynb': JSON.stringify({
+      nbformat: 3,
+      worksheets: [
+        { cells: [attack, letter].map((input) => ({ cell_type: 'code', input: input.split(/(?<=\n)/) })) },
+      ],
+    }),
+    'all/empty/two-generals.ipynb': '',
+    'all/merged/two-generals.ipynb': `<<<<<<< HEAD\n${whole}`,
+    'all/notes/.ipynb_checkpoints/two-generals-checkpoint.ipynb': whole,
+    'all/notes/two-generals.ipynb': notebook('const x = 1;'),
+    // A cell of another notebook: neither are its points counted twice, nor do the others miss it.
+    'all/renamed/my homework.ipynb': notebook(attack, letter, right.isQuorum as string, attack),
+    'elsewhere/two-generals.ipynb': whole,
+  });
+  symlinkSync(join(folder, 'elsewhere'), join(folder, 'all', 'linked'));
+  writeFileSync(join(folder, 'all', 'old', 'second.ipynb'), utf16(whole));
+
+  const files = [
+    '--out',
+    'grades.csv',
+    '--totals',
+    'totals.csv',
+    '--report',
+    'class.html',
+    '--feedback',
+    'pages',
+  ];
+  const { code, stdout, stderr } = await called(['grade', 'all', ...files], folder);
+  expect({ code, stderr }).toEqual({ code: 0, stderr: '' });
+  expect(stdout).toMatch(/^grades\.csv: \d+ grades of 12 students\n$/);
+
+  const read = (name: string) => readFileSync(join(folder, name), 'utf8');
+  const rows = read('grades.csv')
+    .trim()
+    .split('\n')
+    .map((row) => row.split(',').slice(0, 6).join(' '));
+  const graded = (student: string, ...two: readonly string[]) =>
+    two.map((grade, i) => `${student} two-generals 4.${i + 1} ${grade}`);
+  expect(rows).toEqual([
+    'student notebook assignment points possible verdict',
+    ...graded("'=1+1", '0 2 wrong shape', '3 3 right'),
+    ...graded('copied', '2 2 right', '3 3 right'),
+    ...graded('deleted', '2 2 right', '0 3 missing'),
+    ...graded('empty', '0 2 unreadable', '0 3 unreadable'),
+    ...graded('endless', '0 2 stopped', '3 3 right'),
+    ...graded('half', '0 2 not started', '3 3 right'),
+    ...graded('lines', '2 2 right', '3 3 right'),
+    ...graded('merged', '0 2 unreadable', '0 3 unreadable'),
+    ...graded('notes', '0 2 missing', '0 3 missing'),
+    ...graded('old', '2 2 right', '3 3 right'),
+    ...graded('renamed', '2 2 right', '3 3 right'),
+    'renamed my homework 6.1 2 2 right',
+    ...graded('right', '2 2 right', '3 3 right'),
+  ]);
+  expect(read('totals.csv').split('\n')[0]).toBe('student,my homework,two-generals,total');
+  expect(read('totals.csv')).toContain('\nold,0,5,5\n');
+  expect(read('class.html')).toContain('conflict marks (&lt;&lt;&lt;&lt;&lt;&lt;&lt;)');
+  expect(read('class.html')).not.toContain('<b>');
+  expect(read('pages/half.html')).toContain('3 of 5 points.');
+  expect(read('pages/=1+1.html')).not.toContain('<b>');
+});
+
+test('stopped half-way, it goes on, and ends with the same bytes', async () => {
+  const students = Object.fromEntries(
+    Array.from({ length: 12 }, (_, i) => [`all/student ${i}/a.ipynb`, notebook(`// ${i}\n${attack}`)]),
+  );
+  const folder = folderWith(students);
+  const journal = join(folder, 'grades.csv.unfinished');
+  const lines = () => (existsSync(journal) ? readFileSync(journal, 'utf8').split('\n').length - 1 : 0);
+  const stopped = await quorumlab(['grade', 'all', '--workers', '1'], {
+    cwd: folder,
+    onStart: (child) =>
+      void vi
+        .waitUntil(() => lines() >= 2, { timeout: PATIENCE, interval: 5 })
+        .then(() => child.kill('SIGKILL')),
+  });
+  expect(stopped.code).toBeNull();
+  const before = lines();
+  expect(before).toBeLessThan(12);
+  expect(existsSync(join(folder, 'grades.csv'))).toBe(false);
+
+  expect(await called(['grade', 'all'], folder)).toMatchObject({ code: 0 });
+  const resumed = readFileSync(join(folder, 'grades.csv'), 'utf8');
+  expect(existsSync(journal)).toBe(false);
+  await called(['grade', 'all', '--out', 'again.csv'], folder);
+  expect(resumed).toBe(readFileSync(join(folder, 'again.csv'), 'utf8'));
+});
+
+test.each([
+  [['nowhere'], "'nowhere' cannot be read"],
+  [['empty'], "There is no notebook to grade in 'empty': it should hold a folder for each student"],
+  [['empty', '--out', 'grades.xlsx'], "--out must end in .csv or .json, but is 'grades.xlsx'."],
+  [['empty', '--workers', '0'], '--workers must be a whole number of at least 1, but is 0.'],
+])('refused: %j', async (args, message) => {
+  const folder = folderWith({ 'empty/readme.txt': '' });
+  const { code, stderr } = await called(['grade', ...args], folder);
+  expect({ code, stderr }).toEqual({ code: 2, stderr: expect.stringContaining(message) });
+});

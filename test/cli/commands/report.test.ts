@@ -1,0 +1,111 @@
+import { readFileSync, symlinkSync } from 'node:fs';
+import { join } from 'node:path';
+import { strFromU8, unzipSync } from 'fflate';
+import { expect, it } from 'vitest';
+import { folderWith } from '../../support/temp-folder.js';
+import { called, quorumlab, root } from '../run-cli.js';
+
+const createNotebook = (cells: object[], metadata = {}): string =>
+  JSON.stringify({ nbformat: 4, nbformat_minor: 4, metadata, cells });
+const code = (source: string, ...outputs: object[]) => ({
+  cell_type: 'code',
+  metadata: {},
+  execution_count: null,
+  source,
+  outputs,
+});
+const read = (folder: string, name: string): string => readFileSync(join(folder, name), 'utf8');
+
+it('exports notebook 04 in all three formats, with every figure', async () => {
+  const folder = folderWith({});
+  const path = 'notebooks/04-two-generals.ipynb';
+  for (const out of ['r.pdf', 'r.docx', 'r.html']) {
+    const ended = await quorumlab(['report', join(root, path), '--out', out, '--paper', 'Letter'], {
+      cwd: folder,
+    });
+    expect(ended).toEqual({ code: 0, stdout: `${out}\n`, stderr: '' });
+  }
+  const figures = read(root, path).match(/"image\/svg\+xml":/g)!.length;
+  expect(read(folder, 'r.html').match(/<figcaption>/g)).toHaveLength(figures);
+  expect(read(folder, 'r.html')).not.toMatch(/<script|Hint 1/);
+  const word = strFromU8(unzipSync(readFileSync(join(folder, 'r.docx')))['word/document.xml']!);
+  expect(word.match(/"Caption"/g)).toHaveLength(figures);
+  expect(word).toContain('w:w="12240" w:h="15840"');
+  const pdf = read(folder, 'r.pdf');
+  expect(pdf).toMatch(/\/MediaBox\s*\[0 0 612 792\]/);
+  expect(pdf.match(/\/S\s*\/Figure/g)).toHaveLength(figures);
+  expect(pdf).not.toMatch(/\/Subtype\s*\/Image/);
+});
+
+it('takes the title block from flags before metadata', async () => {
+  const folder = folderWith({
+    'a.ipynb': createNotebook([], { title: 'Lab', authors: [{ name: 'Ada' }, 'Alan'], date: 'May' }),
+  });
+  await called(['report', 'a.ipynb', '--out', 'a.html'], folder);
+  expect(read(folder, 'a.html')).toContain('<h1>Lab</h1><p>Ada, Alan</p><p>May</p>');
+  await called(
+    ['report', 'a.ipynb', '--out', 'a.html', '--title', '<T>', '--author', 'Bo', '--date', ''],
+    folder,
+  );
+  expect(read(folder, 'a.html')).toContain('<h1>&lt;T&gt;</h1><p>Bo</p></header>');
+});
+
+it('runs the notebook with --execute, and keeps the earlier report if a cell fails', async () => {
+  const folder = folderWith({
+    'good.ipynb': createNotebook([code('console.log(1111 * 1111)')]),
+    'bad.ipynb': createNotebook([code('throw new Error("boom")')]),
+  });
+  const run = (name: string) =>
+    quorumlab(['report', name, '--execute', '--no-code', '--out', 'r.html'], { cwd: folder });
+  expect((await run('good.ipynb')).code).toBe(0);
+  expect(await run('bad.ipynb')).toMatchObject({ code: 1, stderr: expect.stringMatching(/cell 1.*boom/) });
+  expect(read(folder, 'r.html')).toContain('1234321');
+  expect(read(folder, 'r.html')).not.toContain('console');
+});
+
+it('draws a plot that the site saved without a picture', async () => {
+  const plot = {
+    data: [{ x: [1, 2], y: [3, 4] }],
+    layout: { meta: { name: 'a', alt: 'A line', caption: 'Mine.', rows: [] } },
+  };
+  const folder = folderWith({
+    'a.ipynb': createNotebook([
+      code('', { output_type: 'display_data', data: { 'application/vnd.plotly.v1+json': plot } }),
+    ]),
+  });
+  expect((await quorumlab(['report', 'a.ipynb', '--out', 'a.html'], { cwd: folder })).stderr).toBe('');
+  expect(read(folder, 'a.html')).toMatch(/image\/svg\+xml.*Mine\./);
+});
+
+it('embeds only images, and only from permitted folders', async () => {
+  const svg = '<svg width="9" height="9"></svg>';
+  const source = '![](ok.svg) ![](text.png) ![](../outside.svg) ![](link.svg) ![](missing.png)';
+  const folder = folderWith({
+    'work/a.ipynb': createNotebook([{ cell_type: 'markdown', source }]),
+    'images/ok.svg': svg,
+    'images/text.png': 'private',
+    'outside.svg': svg,
+  });
+  symlinkSync(join(folder, 'outside.svg'), join(folder, 'images/link.svg'));
+  const { stderr } = await called(
+    ['report', 'a.ipynb', '--out', 'a.html', '--resource-path', '../images'],
+    join(folder, 'work'),
+  );
+  expect(stderr).toMatch(/not a PNG.*\n.*is outside.*\n.*is outside.*\n.*no such file/);
+  expect(read(folder, 'work/a.html').match(/<img/g)).toHaveLength(1);
+});
+
+it.each([
+  ['a.ipynb --out a.odt', '.pdf, .docx or .html'],
+  ['a.ipynb --paper a5', 'a4 or letter'],
+  ['a.ipynb --handout a.ipynb', '--answers'],
+  ['a.ipynb --resource-path nowhere', 'must be a folder'],
+  ['broken.ipynb --out a.pdf', 'not JSON'],
+])('refuses %s', async (line, reason) => {
+  const folder = folderWith({ 'a.ipynb': createNotebook([]), 'broken.ipynb': '{', 'a.pdf': 'earlier' });
+  expect(await called(['report', ...line.split(' ')], folder)).toMatchObject({
+    code: 2,
+    stderr: expect.stringContaining(reason),
+  });
+  expect(read(folder, 'a.pdf')).toBe('earlier');
+});

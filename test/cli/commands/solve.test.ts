@@ -1,0 +1,150 @@
+import { describe, expect, it } from 'vitest';
+import { solutionToJson } from '../../../src/cli/commands/solve.js';
+import { solve } from '../../../src/engines/solve/solve.js';
+import { cancelTimer, decide, send, setTimer } from '../../../src/model/actions.js';
+import { role } from '../../../src/model/role.js';
+import { system } from '../../../src/model/system.js';
+import { called } from '../run-cli.js';
+
+interface Printed {
+  readonly outcomes: {
+    readonly [name: string]: { readonly coefficients: readonly string[]; readonly value: number };
+  };
+  readonly states: number;
+  readonly seconds: number;
+}
+
+async function printed(...args: string[]): Promise<Printed> {
+  const { code, stdout, stderr } = await called(['solve', ...args, '--json']);
+  expect({ code, stderr }).toEqual({ code: 0, stderr: '' });
+  return JSON.parse(stdout) as Printed;
+}
+
+/** Resends until it is acknowledged: in an odd try? */
+const resending = () => {
+  type Word = { type: 'Propose' } | { type: 'Acknowledge' };
+  const tries = (odd: boolean) =>
+    [{ odd }, send<Word>(1, { type: 'Propose' }), setTimer('again', 3)] as const;
+  const sender = role<{ odd: boolean }, Word>({
+    start: () => tries(true),
+    on: { Acknowledge: (me) => [me, decide('done'), cancelTimer('again')] },
+    timer: { again: ({ odd }) => tries(!odd) },
+  });
+  const receiver = role<object, Word>({
+    start: () => ({}),
+    on: { Propose: (me, _, from) => [me, send(from, { type: 'Acknowledge' })] },
+  });
+  return system({
+    nodes: 2,
+    role: (id) => (id === 0 ? sender : receiver),
+    outcomes: { odd: ({ nodes: [first] }) => (first?.state as { odd?: boolean } | undefined)?.odd === true },
+  });
+};
+
+describe('an outcome of a protocol without an end', () => {
+  const { odd } = solve(resending()).outcomes;
+
+  it('is printed as one polynomial over another', () => {
+    // a (1 + (1 − a)² + …) = 1 / (2 − a) with a = (1 − p)²
+    expect(solutionToJson(odd, true, 0.5)).toEqual({
+      numerator: ['1'],
+      denominator: ['1', '2', '-1'],
+      value: 4 / 7,
+    });
+  });
+
+  it('has no value where all is lost', () => {
+    expect(solutionToJson(odd, true, 1)).toEqual({
+      numerator: ['1'],
+      denominator: ['1', '2', '-1'],
+      value: null,
+    });
+  });
+
+  it('is printed as bounds where a limit was hit', () => {
+    const cut = solve(resending(), { limits: { draws: 3 } }).outcomes.odd;
+    // The first try, and of the second the first message.
+    expect(solutionToJson(cut, false, 0.5)).toEqual({ low: 0.25, high: 1 });
+  });
+});
+
+describe('quorumlab solve', () => {
+  it('prints one object, with the coefficients from the constant upwards', async () => {
+    const { seconds, states, ...rest } = await printed('two-generals', '--messages', '2', '--loss', '0.25');
+    // Both attack where neither of two messages is lost: (1 - p)². One alone where the second is lost; neither, the first.
+    expect(rest).toEqual({
+      experiment: 'two-generals',
+      parameters: { messages: 2, loss: 0.25 },
+      outcomes: {
+        both: { coefficients: ['1', '-2', '1'], value: 0.5625 },
+        alone: { coefficients: ['0', '1', '-1'], value: 0.1875 },
+        neither: { coefficients: ['0', '1'], value: 0.25 },
+      },
+    });
+    expect(states).toBeGreaterThan(0);
+    expect(seconds).toBeGreaterThanOrEqual(0);
+  });
+
+  it('agrees with the closed form', async () => {
+    const { outcomes } = await printed('paxos-round', '--nodes', '5', '--loss', '0.2');
+    // P(Binomial(4, q²) ≥ 2)², q = 0.8: a majority of five with the leader itself, heard twice.
+    const [heard, lost] = [0.8 ** 2, 1 - 0.8 ** 2];
+    const enough = 6 * heard ** 2 * lost ** 2 + 4 * heard ** 3 * lost + heard ** 4;
+    expect(outcomes.success?.value).toBeCloseTo(enough ** 2, 14);
+    expect(outcomes.success?.coefficients).toHaveLength(17);
+  });
+
+  it('prints a table to be read', async () => {
+    const { code, stdout } = await called(['solve', 'two-generals', '--messages', '1', '--loss', '0.5']);
+    expect(code).toBe(0);
+    expect(stdout).toMatch(/^two-generals: messages 1, loss 0\.5\n/);
+    expect(stdout).toMatch(/^both +0\.500000 +1$/m);
+    expect(stdout).toMatch(/states in \d+\.\d\d s; --json has the coefficients\n$/);
+  });
+
+  it('cut off by --states it gives bounds, says so, and exits with 3', async () => {
+    const { code, stdout, stderr } = await called([
+      'solve',
+      'paxos',
+      '--rounds',
+      '3',
+      '--states',
+      '100',
+      '--json',
+    ]);
+    expect(code).toBe(3);
+    expect(stderr).toMatch(/^quorumlab: It was cut off at [\d,]+ states: what is shown are bounds/);
+    const { success } = (JSON.parse(stdout) as { outcomes: Record<string, { low: number; high: number }> })
+      .outcomes;
+    expect(success?.low).toBeLessThan(success?.high ?? 0);
+  });
+
+  it.each([
+    [['nonsense'], /nonsense/],
+    [['paxos-round', '--loss', '2'], /loss of paxos-round must be/],
+    [['paxos-round', '--states', '0'], /states/],
+    [['paxos-round', '--trials', '5'], /--trials/],
+  ])('%j is refused, in one line', async (args, says) => {
+    const { code, stdout, stderr } = await called(['solve', ...args]);
+    expect({ code, stdout }).toEqual({ code: 2, stdout: '' });
+    expect(stderr).toMatch(says);
+    expect(stderr).not.toMatch(/ at .*\.[jt]s/);
+  });
+
+  it('is in the chance of a crash where nothing is lost', async () => {
+    const { outcomes } = await printed('commit', '--crash', '0.25');
+    expect(outcomes).toEqual({
+      atomic: { coefficients: ['1'], value: 1 },
+      blocked: { coefficients: ['0', '1'], value: 0.25 },
+    });
+    const { stdout } = await called(['solve', 'commit']);
+    expect(stdout).toMatch(/degree in the chance of a crash$/m);
+    expect(stdout).toMatch(/^blocked +0\.100000 +1$/m);
+  });
+
+  it('claims no polynomial in the loss rate where that is none of the network’s: of snapshot, its value alone', async () => {
+    // Three channels; each loses a marker with 1/2.
+    const { outcomes } = await printed('snapshot', '--topology', 'ring', '--loss', '0.5');
+    expect(outcomes.finished).toEqual({ value: 0.125 });
+  });
+});

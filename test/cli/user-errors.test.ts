@@ -1,0 +1,205 @@
+import { describe, expect, it } from 'vitest';
+import { folderWith, GREETING } from '../support/temp-folder.js';
+import { called, quorumlab } from './run-cli.js';
+
+/** The greeting stands in lines 1 to 6, so what follows begins in line 7. */
+const greetingAnd = (text: string): string => GREETING + text;
+
+/** What is in the file, its exit code, and what the one line says after the file's name. */
+const mistakes: readonly [what: string, text: string, code: number, said: string][] = [
+  ['a syntax error', 'const a = {\n  b: 1\n  c: 2,\n};', 1, ':3: Unexpected token, expected ","'],
+  ['a name declared twice', 'let a = 1;\nlet a = 2;', 1, ":2: Identifier 'a' has already been declared"],
+  ['a throw at its top', greetingAnd("\nthrow new Error('not today');"), 1, ':8: not today'],
+  [
+    'an import of no file',
+    "\nimport { a } from './no.js';\nexport default a;",
+    1,
+    ":2: there is no file 'no.js' to import.",
+  ],
+  [
+    'an import of no package',
+    "import a from 'no-such';\nexport default a;",
+    1,
+    ":1: there is no package 'no-such' here: install it with `npm install no-such`.",
+  ],
+  [
+    'an import of a package of ours that is not installed',
+    "import { svg } from 'quorumlab-export';\nexport default svg;",
+    1,
+    ":1: there is no package 'quorumlab-export' here: install 'quorumlab-export' from a clone that is set up, with `npm install /path/to/clone/export`.",
+  ],
+  [
+    'an import of no export',
+    "\nimport { raft } from 'quorumlab';\nexport default raft;",
+    1,
+    ":2: The requested module 'quorumlab' does not provide an export named 'raft'",
+  ],
+  [
+    'no default export',
+    greetingAnd('export const greet = greeting;'),
+    2,
+    ' has no default export, only greet: write `export default system({ nodes: 3, role })`, or a function from parameters to a system.',
+  ],
+  [
+    'a role as its default export',
+    greetingAnd('\nexport default greeting;'),
+    2,
+    ':8: The default export is a role, which is not yet a system: write `export default system({ nodes: 3, role })`.',
+  ],
+  [
+    'a number as its default export',
+    'export default 5;',
+    2,
+    ':1: The default export is 5, but must be a system, an experiment, or a function from parameters to a system: write `export default system({ nodes: 3, role })`.',
+  ],
+  [
+    'a function without a return',
+    greetingAnd('export default () => {\n  system({ nodes: 2, role: greeting });\n};'),
+    2,
+    ':7: The default export is a function that returns nothing: it must return a system, such as system({ nodes: 3, role }).',
+  ],
+  [
+    'an async function',
+    greetingAnd('export default async () => system({ nodes: 2, role: greeting });'),
+    2,
+    ':7: The default export is a function that returns a promise: await what it needs at the top of the file, and return the system itself.',
+  ],
+  [
+    'parameters one by one',
+    greetingAnd('export default (nodes = 2, loss = 0) => system({ nodes, role: greeting });'),
+    2,
+    ':7: The default export takes its parameters one by one; they come as one object: ({ nodes = 3, loss = 0 } = {}) => system({ … }).',
+  ],
+  [
+    'a function that throws',
+    greetingAnd("export default () => {\n  throw new TypeError('not today');\n};"),
+    1,
+    ':8: TypeError: not today',
+  ],
+  [
+    'a wrong option',
+    greetingAnd('export default system({\n  nodes: 0,\n  role: greeting,\n});'),
+    2,
+    ':7: nodes must be a whole number from 1 to 10000, but is 0.',
+  ],
+  [
+    'a handler that throws',
+    greetingAnd(
+      'export default system({\n  nodes: 2,\n  role: role({\n    start: ({ input }) => (input as any).value,\n  }),\n});',
+    ),
+    1,
+    ":10: Node 0, start: threw TypeError: Cannot read properties of null (reading 'value')",
+  ],
+  [
+    'a handler that changes its state',
+    greetingAnd(
+      'export default system({\n  nodes: 2,\n  role: role<any, any>({\n    ...greeting,\n    on: {\n      Hello: (me) => {\n        me.met = true;\n      },\n    },\n  }),\n});',
+    ),
+    1,
+    ':12: Node 1, on Hello: changed state.met, which it may only read; return a new state instead, such as { ...me, round: 2 }.',
+  ],
+];
+
+/** The same, of files that would take the process with them. */
+const ends: typeof mistakes = [
+  [
+    'an end of the process',
+    'process.exit(0);',
+    1,
+    ':1: This file ends the program while it is loaded, by process.exit.',
+  ],
+  [
+    'an await that never ends',
+    greetingAnd('\nawait new Promise(() => {});\nexport default 5;'),
+    1,
+    ':8: This file never finishes loading: what it awaits does not come.',
+  ],
+];
+
+describe('a file with a mistake is told where it is, in one line:', () => {
+  const args = ['sample', './mine.ts', '--trials', '9'];
+
+  it.each(mistakes)('%s', async (_, text, code, said) => {
+    const folder = folderWith({ 'mine.ts': text });
+    const stderr = `quorumlab: mine.ts${said}\n`;
+    expect(await called(args, folder)).toEqual({ code, stdout: '', stderr });
+  });
+
+  it.each(ends)('%s', async (_, text, code, said) => {
+    const folder = folderWith({ 'mine.ts': text });
+    const stderr = `quorumlab: mine.ts${said}\n`;
+    expect(await quorumlab(args, { cwd: folder })).toEqual({ code, stdout: '', stderr });
+  });
+
+  it('a mistake in a file that it imports', async () => {
+    const folder = folderWith({
+      'mine.ts': "export { a as default } from './parts/a.js';",
+      'parts/a.ts': '\nlet a = ;',
+    });
+    const { stderr } = await called(['explore', './mine.ts'], folder);
+    expect(stderr).toMatch(/^quorumlab: parts\/a\.ts:2: Unexpected token\n$/);
+  });
+
+  it('a handler that throws in another thread', async () => {
+    const text = greetingAnd(
+      'export default system({\n  nodes: 2,\n  role: role<any, any>({\n    ...greeting,\n    on: { Hello: (me) => me.no.where },\n  }),\n});',
+    );
+    const folder = folderWith({ 'mine.ts': text });
+    const said = /^quorumlab: mine\.ts:11: Node 1, on Hello: threw TypeError: .*\n$/;
+    expect((await quorumlab(['sample', './mine.ts', '--workers', '2'], { cwd: folder })).stderr).toMatch(
+      said,
+    );
+    expect((await called(['explore', './mine.ts'], folder)).stderr).toMatch(said);
+  });
+});
+
+describe('what cannot be run is refused, with what would be right:', () => {
+  const fixed = greetingAnd('export default system({ nodes: 3, role: greeting, outcomes });');
+  const asFunction = greetingAnd(
+    'export default ({ nodes = 3, seed = 1, loud = false } = {}) => system({ nodes, role: greeting, outcomes });',
+  );
+
+  it.each([
+    ['sample ./nowhere.ts', "There is no file './nowhere.ts' ("],
+    ['sample ./folder', "'./folder' is a folder: name the file in it"],
+    ['sample C:\\work\\raft.ts', "There is no file 'C:\\work\\raft.ts'"],
+    ['sample .\\raft', "There is no file '.\\raft'"],
+    [
+      'sample fixed',
+      "There is no experiment 'fixed'; there are snapshot, .* For the file fixed.ts write ./fixed.ts.",
+    ],
+    [
+      'sample ./greet.ts --nodse 4',
+      "unknown option '--nodse' (Did you mean --nodes?); greet takes --nodes, --loud, --loss, --trials",
+    ],
+    ['sample ./greet.ts --loud perhaps', "--loud must be true or false, but is 'perhaps'."],
+    ['sample ./greet.ts --nodes many', "--nodes must be a number, but is 'many'"],
+    ['sample ./greet.ts --nodes 0', 'greet.ts:7: nodes must be a whole number from 1 to 10000, but is 0.'],
+    ['sample ./greet.ts --loss 2', 'loss must be a number from 0 to 1, but is 2.'],
+    [
+      'sample ./fixed.ts --nodes 5',
+      'For --nodes, export a function that takes it: export default ({ nodes = 3 } = {}) => system({ … }).',
+    ],
+    ['explore ./greet.ts --loss 0.2', "unknown option '--loss' (Did you mean --lose?)"],
+    [
+      'explore ./greet.ts --property agreement',
+      "There is no property 'agreement' of greet; there are consistency, met, termination, validity.",
+    ],
+    [
+      'sample paxos --watch',
+      "--watch is for a file of yours; 'paxos' is an experiment, which does not change.",
+    ],
+  ])('%s', async (line, said) => {
+    const folder = folderWith({ 'fixed.ts': fixed, 'greet.ts': asFunction, 'folder/greet.ts': asFunction });
+    const { code, stdout, stderr } = await called(line.split(' '), folder);
+    expect({ code, stdout }).toEqual({ code: 2, stdout: '' });
+    expect(stderr).toMatch(/^quorumlab: [^\n]+\n$/);
+    for (const part of said.split('.*')) expect(stderr).toContain(part);
+  });
+
+  it('its help says which parameter has the name of a flag of the command', async () => {
+    const folder = folderWith({ 'greet.ts': asFunction });
+    const { stdout } = await called(['sample', './greet.ts', '--help'], folder);
+    expect(stdout).toContain('The parameter seed cannot be set here: --seed is a flag of sample itself.');
+  });
+});

@@ -1,0 +1,177 @@
+/**
+ * A protocol is a value, functions included: what another thread gets as a text is the same protocol. This is what was built, as
+ * a program names the library by its package.
+ */
+
+import { createServer } from 'node:net';
+import fc from 'fast-check';
+import { afterEach, expect, test } from 'vitest';
+import { serializeClosure } from '../../../dist/engines/batches/serializer/closure-serializer.node.js';
+import { importProgram } from '../../../dist/engines/batches/serializer/import-program.js';
+import { knownToEngine } from '../../../dist/engines/batches/serializer/library-names.node.js';
+import { SerializationError } from '../../../dist/engines/batches/serializer/serialization-error.js';
+import { experiments, recorded, sample, solve } from '../../../dist/index.js';
+import * as protocols from '../../../dist/protocols/index.js';
+import { buildClosure, COPYABLE, REFUSED, removeGlobals, shapeChains } from './random-closures.js';
+
+afterEach(removeGlobals);
+
+/** As the threads that count have it: protocols and experiments are copied, and no more of the library is loaded than counts them. */
+const copyForEngine = async <Value>(value: Value): Promise<Value> => {
+  const { program } = serializeClosure(value, {}, knownToEngine());
+  expect(program).not.toContain("'quorumlab'");
+  return (await importProgram(program)) as Value;
+};
+
+const copyOf = async <Value>(value: Value): Promise<Value> =>
+  (await importProgram(serializeClosure(value).program)) as Value;
+
+test.each(experiments.map((one) => [one.experiment, one] as const))('%s: the same counts', async (_, one) => {
+  const system = one();
+  const copy = await copyOf(system);
+  const counts = sample(system, { trials: 20, seed: 3 });
+  expect(sample(copy, { trials: 20, seed: 3 })).toEqual(counts);
+  expect(sample(await copyForEngine(system), { trials: 20, seed: 3 })).toEqual(counts);
+  expect(sample((await copyForEngine(one))(), { trials: 20, seed: 3 })).toEqual(counts);
+});
+
+test('every protocol of the library can be serialized, so none falls back to one thread', () => {
+  expect(() => serializeClosure({ ...protocols }, {}, knownToEngine())).not.toThrow();
+});
+
+test.each(['alternating-bit', 'gossip', 'mutual-exclusion', 'primary-backup', 'raft'])(
+  'the example %s copies exactly',
+  async (name) => {
+    const system = (await import(`../../../examples/${name}.ts`)).default();
+    expect(sample(await copyOf(system), { trials: 20 })).toEqual(sample(system, { trials: 20 }));
+  },
+);
+
+test('data of every kind', async () => {
+  const shared = { votes: [1, -0, Number.NaN, 2n ** 70n, undefined] };
+  const data = {
+    shared,
+    again: shared,
+    map: new Map([['a', new Set([1])]]),
+    bytes: new Uint16Array([7, 65_535]),
+    pattern: /vote\/(\d+)/i,
+    "it's": 'a `text` $5 \\ and 😀',
+    ['__proto__']: 'no prototype',
+  };
+  const copy = await copyOf(data);
+  expect(copy).toEqual(data);
+  expect(copy.again).toBe(copy.shared);
+});
+
+test('functions with what they use: each other, themselves, constants, classes', async () => {
+  const least = 2;
+  const isEven = (n: number): boolean => n === 0 || isOdd(n - 1);
+  const isOdd = (n: number): boolean => n !== 0 && isEven(n - 1);
+  function factorial(n: number): number {
+    return n < least ? 1 : n * factorial(n - 1);
+  }
+  class Counter {
+    count = 0;
+    add(n = least) {
+      this.count += n;
+      return this;
+    }
+  }
+  class Twice extends Counter {
+    override add() {
+      super.add();
+      return super.add(least);
+    }
+  }
+  const methods = {
+    async later(n: number) {
+      return n + least;
+    },
+    largest: Math.max,
+  };
+  const copy = await copyOf({ isEven, factorial, Twice, methods });
+  expect([copy.isEven(7), copy.isEven(8), copy.factorial(5)]).toEqual([false, true, 120]);
+  expect(new copy.Twice().add().count).toBe(4);
+  expect(await copy.methods.later(1)).toBe(3);
+  expect(copy.methods.largest(3, 4)).toBe(4);
+});
+
+test('a variable is what its own function says, whatever is called alike outside', async () => {
+  const [limit, votes, late] = [3, createServer(), createServer()];
+  const copy = await copyOf({
+    parameter: (votes: number, late = limit) => [votes, late],
+    pattern: ({ at: [votes = limit] = [] }: { at?: number[] }) => votes,
+    block: () => {
+      let sum = 0;
+      for (const votes of [1, limit]) sum += votes;
+      return sum;
+    },
+    label: () => ({ votes: limit }).votes,
+    caught: () => {
+      try {
+        throw limit;
+      } catch (late) {
+        return late;
+      }
+    },
+  });
+  expect([votes, late].map(({ listening }) => listening)).toEqual([false, false]);
+  expect([copy.parameter(1), copy.pattern({}), copy.block(), copy.label(), copy.caught()]).toEqual([
+    [1, 3],
+    3,
+    4,
+    3,
+    3,
+  ]);
+});
+
+test('what needs more of the library than counts trials is told apart', () => {
+  expect(() => serializeClosure(() => solve, {}, knownToEngine())).toThrow(
+    /solve' .* needs the whole library/,
+  );
+  expect(() => serializeClosure(() => recorded, {}, knownToEngine())).toThrow(
+    /recorded' .* needs the whole library/,
+  );
+  expect(serializeClosure(() => [solve, recorded]).program).toContain("from 'quorumlab'");
+});
+
+test('what cannot be copied is named, with the way there', () => {
+  let calls = 0;
+  const server = createServer();
+  const count = () => {
+    calls += 1;
+    return calls;
+  };
+  expect(() => serializeClosure({ on: { Hello: count } })).toThrow(
+    "'calls' (used by protocol.on.Hello) is modified",
+  );
+  expect(() => serializeClosure(() => server.listening)).toThrow(/'server' .* is an instance of Server/);
+  expect(() => serializeClosure([Symbol('mine')])).toThrow("'protocol[0]' is a symbol");
+});
+
+test.each(Object.entries(COPYABLE))('copies: %s', async (_, shape) => {
+  expect((await copyOf(buildClosure([shape], 3)))()).toBe(3);
+});
+
+test.each(Object.entries(REFUSED))('refuses, and names the variable: %s', (_, shape) => {
+  const closure = buildClosure([shape], 3);
+  expect(closure()).toBe(3);
+  expect(() => serializeClosure(closure)).toThrow(`'${shape[2]}'`);
+});
+
+test('a generated closure is either refused or copied exactly', async () => {
+  await fc.assert(
+    fc.asyncProperty(shapeChains, fc.integer({ min: 1, max: 99 }), async (shapes, value) => {
+      const copy = await copyOf(buildClosure(shapes, value)).catch((error: unknown) => error);
+      if (typeof copy === 'function') expect(copy()).toBe(value);
+      else expect(copy).toBeInstanceOf(SerializationError);
+    }),
+    { numRuns: 200 },
+  );
+});
+
+test('oversized data is refused', () => {
+  const list = Array.from({ length: 50_000 }).reduce((next) => ({ next }), null);
+  expect(() => serializeClosure(list)).toThrow('is nested too deeply');
+  expect(() => serializeClosure(new Uint8Array(50_000_000))).toThrow('is too large');
+});

@@ -1,0 +1,121 @@
+/** However many threads count, and in whatever parts, the same comes out. Threads are started from what was built. */
+import { expect, test, vi } from 'vitest';
+import { type Counter, runWithWorkers, type Stretch } from '../../../dist/engines/batches/sync-driver.js';
+import { broadcast, measure, paxosRound, role, sample, sweep, system } from '../../../dist/index.js';
+import { drain } from '../../../dist/util/drain.js';
+import { PATIENCE } from '../../patience.js';
+
+const countInParts = <Found>(counter: Counter<Found>, ranges: Stretch[], workers: number) =>
+  runWithWorkers(counter, workers, (count) => count(ranges));
+
+/** Adds up the numbers of the trials, slowly enough for other threads to join in. */
+const slowSum: Counter<{ sum: number; order: number[] }> = {
+  begin: () => {
+    const spin = (rounds: number): number => (rounds === 0 ? 0 : Math.sqrt(spin(rounds - 1)));
+    return ({ point, from, trials }) => {
+      let sum = 0;
+      for (let trial = from; trial < from + trials; trial++) sum += trial * (point + 1) + spin(2000);
+      return { sum, order: [from] };
+    };
+  },
+  add: (a, b) => ({ sum: a.sum + b.sum, order: [...a.order, ...b.order] }),
+  isEqual: (a, b) => a.sum === b.sum,
+};
+
+test('sums of every stretch, in the order of the trials', () => {
+  const stretches = [
+    { point: 0, from: 0, trials: 30_000 },
+    { point: 1, from: 10, trials: 1 },
+    { point: 2, from: 0, trials: 3_000 },
+  ];
+  const found = drain(countInParts(slowSum, stretches, 3)).result;
+  expect(found.map(({ sum }) => sum)).toEqual([(30_000 * 29_999) / 2, 20, (3 * 3_000 * 2_999) / 2]);
+  for (const { order } of found) expect(order).toEqual(order.toSorted((a, b) => a - b));
+});
+
+test('the error of the first trial that fails, whoever has met it', () => {
+  const failing: Counter<number> = {
+    begin: () => {
+      const count = slowSum.begin();
+      return (stretch: Stretch) => {
+        const end = stretch.from + stretch.trials;
+        if (end > 9_000) throw new RangeError(`trial ${Math.max(9_000, stretch.from) - (stretch.from % 1)}`);
+        return count(stretch).sum;
+      };
+    },
+    add: (a, b) => a + b,
+    isEqual: Object.is,
+  };
+  expect(() => drain(countInParts(failing, [{ point: 0, from: 0, trials: 40_000 }], 2))).toThrow(
+    'trial 9000',
+  );
+});
+
+test('where threads cannot have the protocol, one counts and says why', () => {
+  const warn = vi.spyOn(console, 'warn').mockImplementation(() => undefined);
+  const known = new (class Cache {
+    readonly #sums = 1;
+    one = () => this.#sums;
+  })();
+  const counter = {
+    ...slowSum,
+    begin: () => {
+      const count = slowSum.begin();
+      return (s: Stretch) => ({ ...count(s), known: known.one() });
+    },
+  };
+  expect(drain(countInParts(counter, [{ point: 0, from: 0, trials: 20_000 }], 2)).result).toMatchObject([
+    { sum: 199_990_000 },
+  ]);
+  expect(warn.mock.calls).toEqual([[expect.stringMatching(/'known' .* is an instance of Cache/)]]);
+  warn.mockRestore();
+});
+
+test.each([
+  ['return 2', 'a worker got a different result'],
+  ['throw 2', 'only a worker failed'],
+])('the audit catches what the serializer cannot see: %s', (inWorker, finding) => {
+  const warn = vi.spyOn(console, 'warn').mockImplementation(() => undefined);
+  const source = `if (process.getBuiltinModule('worker_threads').isMainThread) return 1; ${inWorker}`;
+  const counter: Counter<number> = {
+    begin: () => (range) => range.trials * Object.constructor(source)() + 0 * slowSum.begin()(range).sum,
+    add: (a, b) => a + b,
+    isEqual: Object.is,
+  };
+  // The first attempt is endless, so that it lasts until a worker has answered, however slow the machine.
+  const sizes = [2 ** 50, 100];
+  const job = runWithWorkers(counter, 2, (count) => count([{ point: 0, from: 0, trials: sizes.shift()! }]));
+  const deadline = Date.now() + PATIENCE;
+  let step = job.next();
+  while (!step.done && Date.now() < deadline) step = job.next();
+  expect(step.value).toEqual({ result: [100], warning: expect.stringContaining(finding) });
+  warn.mockRestore();
+});
+
+test('measure', () => {
+  const costs = { messages: ({ messages }: { messages: readonly unknown[] }) => messages.length };
+  const options = { trials: 3_000, seed: 'a' };
+  const one = measure(paxosRound(), costs, options);
+  expect(measure(paxosRound(), costs, { ...options, workers: 2 })).toEqual(one);
+});
+
+test("sample and sweep: a protocol of one's own, with and without precision", () => {
+  const least = 2;
+  const own = ({ nodes, loss }: { nodes: number; loss: number }) =>
+    system({
+      nodes,
+      role: role<{ got: number }, { type: 'Hello' }>({
+        start: () => [{ got: 0 }, broadcast({ type: 'Hello' })],
+        on: { Hello: (me) => ({ got: me.got + 1 }) },
+      }),
+      network: { loss },
+      outcomes: { enough: ({ nodes }) => nodes.every(({ state }) => state.got >= least) },
+    });
+  for (const options of [{ trials: 60_000 }, { precision: 0.003 }]) {
+    const one = sample(own({ nodes: 4, loss: 0.3 }), options);
+    expect(sample(own({ nodes: 4, loss: 0.3 }), { ...options, workers: 3 })).toEqual(one);
+    const grid = { nodes: [3, 4], loss: [0, 0.3] };
+    const swept = sweep(own, grid, { ...options, workers: 2 });
+    expect(swept.points).toEqual(sweep(own, grid, options).points);
+  }
+});

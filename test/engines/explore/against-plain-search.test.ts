@@ -1,0 +1,84 @@
+/** `explore` is held against a search written as plainly as possible, on thousands of small random protocols. */
+import { expect, test } from 'vitest';
+import { buildEnd } from '../../../src/engines/end-state.js';
+import { type End, explore, replay } from '../../../src/index.js';
+import { the } from '../../figures/inspect-figure.js';
+import { type Found, plainSearch } from './oracles/plain-search.js';
+import { randomCase } from './random-protocols.js';
+
+/** For more of them: CASES=5000 npx vitest run against-plain. */
+const CASES = Number(process.env.CASES ?? 80);
+
+test(`the same states, transitions, depth and verdicts on ${CASES} random protocols`, () => {
+  let [large, decided, saved] = [0, 0, 0];
+  for (let seed = 1; seed <= CASES; seed++) {
+    const { system, faults, properties, found } = randomCase(seed);
+    const { verdicts, ...plain } = found;
+    const result = explore(system, { faults, properties });
+    const { states, outside, transitions, depth } = result;
+    expect({ seed, states, outside, transitions, depth }).toEqual({ seed, ...plain });
+    expect(
+      result.properties.map(({ name, kind, verdict, steps }) => ({
+        ...{ name, kind, steps },
+        verdict: verdict === 'never' ? 'not found' : verdict,
+      })),
+    ).toEqual(verdicts);
+    // What is left out changes no verdict, and no number of steps.
+    const shorter = explore(system, { faults, properties, reduce: { dropDead: true } });
+    expect(shorter.properties.map(({ verdict, steps }) => [verdict, steps])).toEqual(
+      result.properties.map(({ verdict, steps }) => [verdict, steps]),
+    );
+    expect(shorter.states).toBeLessThanOrEqual(states);
+    if (shorter.states < states) saved += 1;
+    // Each run that is shown leads to what it is to show, in so many moves, and can be made again.
+    for (const [i, { kind, run, moves, steps }] of result.properties.entries()) {
+      if (run === null || moves === null) continue;
+      decided += 1;
+      expect(moves).toHaveLength(steps as number);
+      expect(properties[i]?.holds(run.end)).toBe(kind === 'sometimes');
+      expect(replay(system, moves)).toEqual(run);
+    }
+    if (states > 500) large += 1;
+  }
+  // That the protocols are worth it: many have a state space to get lost in, and many claims are settled.
+  expect(large).toBeGreaterThan(CASES / 20);
+  expect(decided).toBeGreaterThan(CASES / 4);
+  expect(saved).toBeGreaterThan(CASES / 10);
+});
+
+test('the same within random constraints, whatever is left out', () => {
+  let [cut, shown] = [0, 0];
+  // Of protocols that the test above has drawn.
+  const cases = Math.ceil(CASES / 4);
+  for (let seed = 1; seed <= cases; seed++) {
+    const { system, faults, properties } = randomCase(seed);
+    const [node, value] = [seed % system.nodes, seed % 3];
+    const within = ({ nodes }: End) => {
+      const { state, decided, crashed } = the(nodes[node]);
+      return seed % 2 === 0
+        ? (state as { s: number } | null)?.s !== value
+        : decided === undefined && !(crashed && value === 0);
+    };
+    const inside = ({ locals }: { locals: Parameters<typeof buildEnd>[1] }) =>
+      within(buildEnd(system, locals));
+    const plainly = plainSearch(system, faults, properties, Infinity, undefined, undefined, inside);
+    const { verdicts, ...plain } = plainly as Found;
+    const result = explore(system, { faults, properties, within });
+    const { states, outside, transitions, depth } = result;
+    expect({ seed, states, outside, transitions, depth }).toEqual({ seed, ...plain });
+    const steps = verdicts.map((verdict) => verdict.steps);
+    expect(result.properties.map((verdict) => verdict.steps)).toEqual(steps);
+    for (const { moves, run } of result.properties) {
+      if (moves === null) continue;
+      shown += 1;
+      expect(replay(system, moves)).toEqual(run);
+    }
+    if (result.stopped === 'outside') cut += 1;
+    const fewer = explore(system, { faults, properties, within, reduce: { dropDead: true } });
+    expect(fewer.properties.map((verdict) => verdict.steps)).toEqual(steps);
+    const inOrder = explore(system, { faults, properties, within, reduce: { partialOrder: true } });
+    const isFound = inOrder.properties.map(({ moves }) => moves !== null);
+    expect({ seed, isFound }).toEqual({ seed, isFound: steps.map((one) => one !== null) });
+  }
+  expect(Math.min(cut, shown)).toBeGreaterThan(cases / 10);
+});

@@ -1,0 +1,203 @@
+/** A constraint: states outside it are counted and looked at, and what could follow them is not visited. */
+import { expect, test } from 'vitest';
+import { buildStateGraph, getSearchSetup } from '../../../src/engines/explore/state-graph.js';
+import {
+  always,
+  broadcast,
+  cancelTimer,
+  decide,
+  type End,
+  eventually,
+  explore,
+  exploreSteps,
+  referencePaxos,
+  role,
+  send,
+  setTimer,
+  sometimes,
+  stateGraph,
+  system,
+  termination,
+} from '../../../src/index.js';
+import { the } from '../../figures/inspect-figure.js';
+import { plainSearch } from './oracles/plain-search.js';
+
+type Count = { readonly n: number };
+
+/** Each node counts for ever. */
+const counters = (nodes: number) =>
+  system({
+    nodes,
+    symmetry: nodes > 1 ? [Array.from({ length: nodes }, (_, id) => id)] : [],
+    role: role<Count, never>({
+      start: () => [{ n: 0 }, setTimer('tick', 1)],
+      timer: { tick: ({ n }) => [{ n: n + 1 }, setTimer('tick', 1)] },
+    }),
+  });
+const upTo =
+  (most: number) =>
+  ({ nodes }: End<Count>) =>
+    nodes.every(({ state }) => (state?.n ?? 0) <= most);
+
+test('a protocol without an end is explored up to a count, and the answer says so', () => {
+  const claims = [
+    always('never 5', ({ nodes }: End<Count>) => nodes[0]?.state?.n !== 5),
+    sometimes('7', ({ nodes }: End<Count>) => nodes[0]?.state?.n === 7),
+  ];
+  // Before the start, 0 to 3, and 4, which lies outside.
+  expect(explore(counters(1), { within: upTo(3), properties: claims })).toMatchObject({
+    states: 6,
+    outside: 1,
+    complete: false,
+    stopped: 'outside',
+    waiting: 0,
+    properties: [{ verdict: 'holds within' }, { verdict: 'never within' }],
+  });
+  // Of a state outside the properties are asked.
+  expect(explore(counters(1), { within: upTo(4), properties: claims }).properties).toMatchObject([
+    { verdict: 'violated', steps: 6 },
+    { verdict: 'never within' },
+  ]);
+});
+
+test('where nothing lies outside, every state was visited, and what holds, holds', () => {
+  const paxos = referencePaxos({ leaders: 1, acceptors: 3 });
+  expect(explore(paxos, { within: () => true, properties: [always('yes', () => true)] })).toMatchObject({
+    states: 210,
+    outside: 0,
+    complete: true,
+    stopped: null,
+    properties: [{ verdict: 'holds' }],
+  });
+  expect(explore(paxos, { within: () => false })).toMatchObject({ states: 1, outside: 1, transitions: 0 });
+});
+
+test('interchangeable nodes stay so, and a constraint that tells them apart is refused', () => {
+  const reduce = { symmetry: true };
+  // Each of two stands before its start, at 0 to 2, or at 3, beyond which neither goes on.
+  expect(explore(counters(2), { within: upTo(2) }).states).toBe(4 * 4 + 2 * 4);
+  expect(explore(counters(2), { within: upTo(2), reduce }).states).toBe((4 * 5) / 2 + 4);
+  const first = ({ nodes: [one] }: End<Count>) => (one?.state?.n ?? 0) < 2;
+  expect(() => explore(counters(2), { within: first, reduce })).toThrow(
+    /^The constraint within tells nodes 0 and 1 apart: .* Leave symmetry out/,
+  );
+});
+
+test('a constraint or a property that does not answer is told with the way there', () => {
+  const upset = (end: End<Count>) => {
+    if (end.nodes[0]?.state?.n === 2) throw new RangeError('two is too many');
+    return true;
+  };
+  const way =
+    /two is too many\. It came to that by these moves: 1\. node 0 starts; 2\. timer tick of node 0 rings; 3\. timer tick/;
+  expect(() => explore(counters(1), { within: upset })).toThrow(/^The constraint within threw RangeError/);
+  expect(() => explore(counters(1), { within: upset })).toThrow(way);
+  expect(() => explore(counters(1), { properties: [always('calm', upset)] })).toThrow(way);
+  expect(() => explore(counters(1), { within: (() => 1) as never })).toThrow(
+    'The constraint within must answer true or false, but answered 1.',
+  );
+  expect(() => explore(counters(1), { within: { n: 3 } as never })).toThrow(
+    /within of explore must be a function/,
+  );
+});
+
+test('of runs, those that stay within are judged', () => {
+  const late = system({
+    nodes: 1,
+    role: role<Count, never>({
+      start: () => [{ n: 0 }, setTimer('tick', 1)],
+      timer: { tick: ({ n }) => (n === 5 ? [{ n }, decide('done')] : [{ n: n + 1 }, setTimer('tick', 1)]) },
+    }),
+  });
+  const verdictWithin = (most: number) =>
+    explore(late, { within: upTo(most), properties: [termination] }).properties[0]?.verdict;
+  expect([3, 5].map(verdictWithin)).toEqual(['holds within', 'holds']);
+  // A node that goes round and never gets there does so within.
+  const round = system({
+    nodes: 2,
+    role: role<Count, { type: 'Go' }>({
+      start: () => [{ n: 0 }, broadcast({ type: 'Go' })],
+      on: { Go: ({ n }, go, from) => [{ n: (n + 1) % 2 }, send(from, go)] },
+    }),
+  });
+  const three = eventually<Count>('three', ({ nodes }) => nodes[0]?.state?.n === 3);
+  expect(explore(round, { within: upTo(1), properties: [three] }).properties[0]?.verdict).toBe('violated');
+});
+
+test('pieces, threads and graphs know of it', () => {
+  const steps = exploreSteps(counters(2), { within: upTo(100), threads: 2 });
+  let next = steps.next();
+  while (!next.done) next = steps.next();
+  expect(next.value).toMatchObject({ states: 102 ** 2 + 2 * 102, outside: 2 * 102, stopped: 'outside' });
+  const small = explore(counters(2), { within: upTo(1) });
+  const { states } = buildStateGraph(the(getSearchSetup(small)), small);
+  expect(states).toHaveLength(small.states);
+  expect(states.filter(({ expanded }) => !expanded)).toHaveLength(small.outside);
+  expect(JSON.stringify(stateGraph(small))).toContain('within the constraint');
+});
+
+/** A client that sends its request again whenever it has no answer. */
+const patient = (network: { readonly fifo: boolean }) =>
+  system({
+    nodes: 2,
+    network,
+    role: role<{ done: boolean }, { type: 'Ask' | 'Answer' }>({
+      start: ({ id }) =>
+        id === 0 ? [{ done: false }, send(1, { type: 'Ask' }), setTimer('again', 1)] : { done: false },
+      timer: { again: (me) => [me, send(1, { type: 'Ask' }), setTimer('again', 1)] },
+      on: {
+        Ask: (me, _, from) => [me, send(from, { type: 'Answer' })],
+        Answer: () => [{ done: true }, cancelTimer('again')],
+      },
+    }),
+  });
+
+test.each([false, true])(
+  'a protocol that resends for ever comes to an end with a cap on copies (fifo: %s)',
+  (fifo) => {
+    const limits = { copies: 2 };
+    const done = sometimes<{ done: boolean }>('done', ({ nodes }) => nodes[0]?.state?.done === true);
+    const claims = [done, always('yes', () => true)];
+    const most = (texts: readonly string[]) =>
+      Math.max(0, ...texts.map((one) => texts.filter((other) => other === one).length));
+    for (const faults of [{}, { lose: 'any' as const }, { duplicate: 1 }]) {
+      const plain = plainSearch(
+        patient({ fifo }),
+        faults,
+        [],
+        10_000,
+        undefined,
+        undefined,
+        ({ messages }) => most(messages) <= 2,
+      );
+      const { states, outside, transitions, depth, ...found } = explore(patient({ fifo }), {
+        faults,
+        limits,
+        properties: claims,
+      });
+      expect({ states, outside, transitions, depth }).toEqual({ ...plain, verdicts: undefined });
+      expect(outside).toBeGreaterThan(0);
+      expect(found).toMatchObject({
+        stopped: 'outside',
+        properties: [{ verdict: 'found' }, { verdict: 'holds within' }],
+      });
+      const fewer = explore(patient({ fifo }), {
+        faults,
+        limits,
+        properties: claims,
+        reduce: { dropDead: true },
+      });
+      expect(fewer.properties.map(({ verdict, steps }) => [verdict, steps])).toEqual([
+        ['found', 3],
+        ['holds within', null],
+      ]);
+    }
+    const reduce = { partialOrder: true };
+    expect(() => explore(patient({ fifo }), { limits, reduce })).toThrow(
+      /leave out copies of limits, or partialOrder/,
+    );
+    expect(() => explore(patient({ fifo }), { limits: { copies: 0 } })).toThrow(
+      /copies of limits must be .* 1/,
+    );
+  },
+);

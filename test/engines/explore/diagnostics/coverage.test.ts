@@ -1,0 +1,85 @@
+import { expect, test } from 'vitest';
+import { type AnyRole, explore, type System, send, setTimer, system, toss } from '../../../../src/index.js';
+import { plainSearch } from '../oracles/plain-search.js';
+import { randomCase } from '../random-protocols.js';
+import { randomSymmetricCase } from '../symmetry/random-symmetric-protocols.js';
+
+const CASES = Number(process.env.CASES ?? 25);
+
+const chain: AnyRole = {
+  start: () => [{ step: 0 }, setTimer('first', 1)],
+  timer: { first: () => [{ step: 1 }, setTimer('second', 1)], second: () => [{ step: 2 }, toss('coin', 2)] },
+  toss: { coin: (me, face) => (face === 1 ? [me, send(0, { type: 'Note' })] : me) },
+  on: { Note: (me: object) => me },
+  recover: () => ({ step: 0 }),
+};
+const single = system({ nodes: 1, role: chain });
+
+test('includes tosses, messages to oneself and recovery', () => {
+  expect(explore(single).coverage.neverRan).toEqual(['recover']);
+  expect(explore(single, { faults: { crash: 1, recover: 1 } }).coverage.neverRan).toEqual([]);
+});
+
+test('excludes what lies beyond a limit or a constraint', () => {
+  expect(explore(single, { limits: { depth: 2 } }).coverage.ran).toEqual(['start', 'timer first']);
+  expect(explore(single, { within: ({ nodes }) => !nodes[0]?.state?.step }).coverage.ran).toEqual([
+    'start',
+    'timer first',
+  ]);
+});
+
+test('tells apart roles that have a handler of the same name', () => {
+  const { ran, neverRan } = explore(system({ nodes: 2, role: () => ({ ...chain }) })).coverage;
+  expect(ran).toContain('on Note of node 0');
+  expect(neverRan).toEqual(['recover', 'on Note of node 1']);
+});
+
+/** The same system, in which honest nodes log the names of their message, timer and toss handlers. */
+function instrument(plain: System, called: Set<string>): System {
+  const wrap = (role: AnyRole, kind: 'on' | 'timer' | 'toss') =>
+    Object.fromEntries(
+      Object.entries(role[kind] ?? {}).map(([name, handler]) => [
+        name,
+        (...given: unknown[]) => {
+          called.add(`${kind} ${name}`);
+          return (handler as (...given: unknown[]) => unknown)(...given);
+        },
+      ]),
+    );
+  const roles = plain.roles.map((role, node) =>
+    node in plain.faults.byzantine
+      ? role
+      : {
+          ...role,
+          on: wrap(role, 'on'),
+          timer: wrap(role, 'timer'),
+          toss: wrap(role, 'toss'),
+        },
+  );
+  return { ...plain, roles };
+}
+
+test('lists the handlers that a plain search calls, with any reduction', () => {
+  for (let seed = 1; seed <= CASES; seed++) {
+    const { system, faults } = randomCase(seed);
+    const called = new Set<string>();
+    plainSearch(instrument(system, called), faults);
+    const { coverage, warning } = explore(system, { faults });
+    const names = coverage.ran
+      .map((name) => name.replace(/ of node.*/, ''))
+      .filter((name) => name.includes(' '));
+    expect(new Set(names), `seed ${seed}`).toEqual(called);
+    const reduced = explore(system, { faults, reduce: { dropDead: true, partialOrder: true } });
+    expect([reduced.coverage, reduced.warning], `seed ${seed}`).toEqual([coverage, warning]);
+  }
+});
+
+test('is the same with symmetry', () => {
+  for (let seed = 1; seed <= CASES / 2; seed++) {
+    const { system, faults } = randomSymmetricCase(seed);
+    const [full, reduced] = [false, true].map((symmetry) =>
+      explore(system, { faults, reduce: { symmetry } }),
+    );
+    expect([reduced?.coverage, reduced?.warning], `seed ${seed}`).toEqual([full?.coverage, full?.warning]);
+  }
+});

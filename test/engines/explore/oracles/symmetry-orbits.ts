@@ -1,0 +1,85 @@
+import type { Local } from '../../../../src/model/local-step.js';
+import type { System } from '../../../../src/model/system.js';
+import { canonicalJson, type Value } from '../../../../src/model/value.js';
+import { type Faults, plainSearch, remembered, type State, stateNames } from './plain-search.js';
+
+/*
+ * How many states there are when those that differ only by a renaming of interchangeable nodes are one, counted in the
+ * plainest way: all states are found, and of each all renamings are written down.
+ */
+
+/** A node's new number, by its old one. */
+export type Renaming = (node: number) => number;
+
+/** How a protocol's states and messages are renamed: it knows where they name nodes. */
+export interface Renamer {
+  readonly state: (state: never, to: Renaming) => unknown;
+  readonly message: (message: never, to: Renaming) => unknown;
+}
+
+/** For protocols whose states and messages name no nodes. */
+export const nameless: Renamer = { state: (state) => state, message: (message) => message };
+
+/**
+ * @param tidy what is left of a state, see `plainSearch`
+ * @returns how many states there are, and how many orbits of them under the renamings of the system's groups
+ */
+export function orbits(
+  system: System,
+  faults: Faults,
+  renamer: Renamer = nameless,
+  tidy?: (state: State) => State,
+): { readonly states: number; readonly orbits: number } {
+  const nameOf = stateNames();
+  const left = new Map<string, State>();
+  plainSearch(system, faults, [], Infinity, tidy, (state) => left.set(nameOf(state), state));
+  const states = left.size;
+  const renamings = renamingsOf(system).map((to) => renaming(to, renamer));
+  let count = 0;
+  for (const state of left.values()) {
+    count += 1;
+    for (const renamed of renamings) left.delete(nameOf(renamed(state)));
+  }
+  return { states, orbits: count };
+}
+
+/** Every way to give the nodes of each group each other's numbers. */
+function renamingsOf({ nodes, symmetry }: System): Renaming[] {
+  let all: number[][] = [Array.from({ length: nodes }, (_, node) => node)];
+  for (const group of symmetry) {
+    all = all.flatMap((one) =>
+      permutations(group).map((order) => one.map((node) => order[group.indexOf(node)] ?? node)),
+    );
+  }
+  return all.map((one) => (node) => one[node] as number);
+}
+
+function permutations(items: readonly number[]): number[][] {
+  if (items.length === 0) return [[]];
+  return items.flatMap((item) =>
+    permutations(items.filter((other) => other !== item)).map((rest) => [item, ...rest]),
+  );
+}
+
+/** A state as it is with the nodes renamed. */
+function renaming(to: Renaming, renamer: Renamer): (state: State) => State {
+  const localOf = remembered((local: Local): Local => {
+    const inner = local.state === null ? null : renamer.state(local.state as never, to);
+    return { ...local, state: JSON.parse(canonicalJson(inner, 'a state')) };
+  });
+  const messageOf = remembered((text: string): string => {
+    const one = JSON.parse(text) as { from: number; to: number; message: Value };
+    const message = renamer.message(one.message as never, to);
+    return canonicalJson({ from: to(one.from), to: to(one.to), message }, 'a message');
+  });
+  const timerOf = remembered((text: string): string => {
+    const { node, name } = JSON.parse(text) as { node: number; name: string };
+    return canonicalJson({ node: to(node), name }, 'a timer');
+  });
+  return (state) => {
+    const locals: Local[] = [];
+    for (const [node, local] of state.locals.entries()) locals[to(node)] = localOf(local);
+    const messages = state.messages.map(messageOf).sort();
+    return { ...state, locals, messages, timers: state.timers.map(timerOf).sort() };
+  };
+}

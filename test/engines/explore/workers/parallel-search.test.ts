@@ -1,0 +1,248 @@
+/**
+ * However many threads search, they find the same. They run what was built: a thread is started from a file.
+ */
+
+import { once } from 'node:events';
+import type { Worker } from 'node:worker_threads';
+import workers from 'node:worker_threads';
+import { expect, test } from 'vitest';
+import { Search } from '../../../../dist/engines/explore/breadth-first-search.js';
+import {
+  SearchWorkers,
+  SingleThreadRequired,
+} from '../../../../dist/engines/explore/workers/parallel-search.js';
+import { resolveFaults } from '../../../../dist/engines/state-space/fault-rules.js';
+import { Activity } from '../../../../dist/engines/state-space/handler-activity.js';
+import { Behaviour } from '../../../../dist/engines/state-space/local-transitions.js';
+import {
+  always,
+  consistency,
+  decide,
+  type ExploreOptions,
+  explore,
+  exploreSteps,
+  referencePaxos,
+  role,
+  send,
+  sometimes,
+  system,
+  validity,
+} from '../../../../dist/index.js';
+import { randomCase } from '../random-protocols.js';
+import { withWorkers } from './with-workers.js';
+
+const without = ({ bytes: _, ...rest }: ReturnType<typeof explore>) => rest;
+
+function same(
+  model: Parameters<typeof explore>[0],
+  options: ExploreOptions,
+  counts: readonly number[] = [2, 3],
+) {
+  const one = without(explore(model, options));
+  for (const threads of counts)
+    expect({ threads, ...without(explore(model, { ...options, threads })) }).toEqual({ threads, ...one });
+  return one;
+}
+
+test('the counts that other checkers found, in two and five threads', () => {
+  const found = same(referencePaxos({ leaders: 2, acceptors: 3 }), { properties: [consistency] }, [2, 5]);
+  expect(found).toMatchObject({ states: 101_408, transitions: 518_682, depth: 23, complete: true });
+  const losable = explore(referencePaxos({ leaders: 2, acceptors: 3 }), {
+    properties: [consistency, validity],
+    faults: { lose: 'any' },
+    threads: 2,
+  });
+  expect(losable).toMatchObject({ states: 895_971, transitions: 7_159_994, complete: true });
+});
+
+test('a violation: the same steps, and the same run', () => {
+  const mutant = referencePaxos({ leaders: 2, acceptors: 3, mutant: 'literal-accept' });
+  const { properties, complete, stopped } = same(mutant, { properties: [consistency] });
+  expect(properties).toMatchObject([{ verdict: 'violated', steps: 18 }]);
+  expect({ complete, stopped }).toEqual({ complete: false, stopped: 'decided' });
+});
+
+test('limits cut it off at the same place', () => {
+  const model = referencePaxos({ leaders: 2, acceptors: 4 });
+  const byStates = same(model, { properties: [consistency], limits: { states: 150_000 } }, [2]);
+  expect(byStates).toMatchObject({ complete: false, stopped: 'states', properties: [{ verdict: 'open' }] });
+  const byDepth = same(model, { properties: [consistency], limits: { depth: 14 } }, [2]);
+  expect(byDepth).toMatchObject({ complete: false, stopped: 'depth', depth: 14 });
+});
+
+test('a handler that throws late: the same error, with the way there', () => {
+  // Three counters that count each other's messages; the last one bears so many only.
+  const counter = role<number, { type: 'Up' }>({
+    start: ({ id }) => [0, send((id + 1) % 3, { type: 'Up' }), send((id + 2) % 3, { type: 'Up' })],
+    on: {
+      Up: (count, _, from, { id }) => {
+        if (id === 2 && count === 39) throw new Error('too many');
+        return [count + 1, send(from, { type: 'Up' })];
+      },
+    },
+  });
+  const model = system({ nodes: 3, role: () => counter });
+  const told = (threads: number) => {
+    try {
+      explore(model, { threads, limits: { states: 1_000_000 } });
+    } catch (error) {
+      return String(error);
+    }
+    return 'nothing';
+  };
+  expect(told(1)).toMatch(/too many/);
+  expect(told(2)).toBe(told(1));
+});
+
+test('a property that throws in many states: always the same one is told', () => {
+  const picky = always('picky', ({ nodes }) => {
+    if (nodes[0]?.decided === undefined || nodes[1]?.decided === undefined) return true;
+    throw new Error(JSON.stringify(nodes));
+  });
+  const told = (threads: number) => {
+    try {
+      explore(referencePaxos({ leaders: 2, acceptors: 3 }), {
+        threads,
+        properties: [picky],
+      });
+    } catch (error) {
+      return String(error);
+    }
+    return 'nothing';
+  };
+  const one = told(1);
+  expect(one).toMatch(/picky/);
+  for (const threads of [3, 3]) expect(told(threads)).toBe(one);
+});
+
+test('a claim that says it sees decisions only, and sees more, comes to an end', () => {
+  const claim = sometimes<{ promised: number; accepted: unknown }>('promised early', ({ nodes }) =>
+    nodes.every(({ state, decided }, node) =>
+      node < 2 ? decided === undefined : state?.promised === 2 && state.accepted === null,
+    ),
+  );
+  const properties = [{ ...claim, sees: 'decisions' as const }, sometimes('never', () => false)];
+  const found = same(referencePaxos({ leaders: 2, acceptors: 3 }), { properties }, [2]);
+  expect(found.properties).toMatchObject([{ verdict: 'found' }, { verdict: 'never' }]);
+});
+
+test('threads end with the search, and where it cannot begin there are none', async () => {
+  const ends: Promise<unknown>[] = [];
+  const { Worker } = workers;
+  workers.Worker = class extends Worker {
+    constructor(...given: ConstructorParameters<typeof Worker>) {
+      super(...given);
+      ends.push(once(this, 'exit'));
+    }
+  };
+  try {
+    explore(referencePaxos({ leaders: 1, acceptors: 3 }), { threads: 3 });
+    expect(ends).toHaveLength(2);
+    const broken = always('no answer', () => {
+      throw new Error('none');
+    });
+    const options = { threads: 3, properties: [broken] };
+    expect(() => explore(referencePaxos({ leaders: 1, acceptors: 3 }), options)).toThrow(/none/);
+    expect(ends).toHaveLength(2);
+  } finally {
+    workers.Worker = Worker;
+  }
+  await Promise.all(ends);
+});
+
+test('what was unknown when they began, and fields that are outgrown', () => {
+  // A sum that grows by any order of many messages has more local states than a walk meets.
+  const adder = role<number, { type: 'Add'; what: number }>({
+    start: () => 0,
+    on: { Add: (sum, { what }) => (sum + what > 4000 ? [sum, decide(sum)] : (3 * sum + what) % 5000) },
+  });
+  const source = role<null, { type: 'Add'; what: number }>({
+    start: () => [
+      null,
+      ...Array.from({ length: 8 }, (_, i) => send(2, { type: 'Add' as const, what: 2 ** i })),
+    ],
+  });
+  const model = system({ nodes: 3, role: (id) => (id === 2 ? adder : source) });
+  const asked = { properties: [sometimes('decides', ({ nodes }) => nodes[2]?.decided !== undefined)] };
+  const { states } = same(model, { ...asked, limits: { states: 3_000_000 } }, [2]);
+  expect(states).toBeGreaterThan(50_000);
+});
+
+test('random protocols, shared from their first states on', () => {
+  let shared = 0;
+  for (let seed = 1; seed <= 60 && shared < 3; seed++) {
+    const { system: model, faults, properties, found } = randomCase(seed);
+    if (model.network.fifo) continue;
+    // All steps are known from a first search: threads leave it to one of them to make room for new ones.
+    const behaviour = new Behaviour(model);
+    const searchFor = () => new Search(model, resolveFaults(faults, model), properties, behaviour);
+    for (const first = searchFor(); !first.complete; ) first.advance(1000);
+    const alone = searchFor();
+    if (alone.complete || alone.decided) continue;
+    const pool = new SearchWorkers(2, 1);
+    const search = withWorkers(pool, alone);
+    try {
+      while (!search.complete && !(search.decided && !search.isAmidLevel)) search.advance(50);
+    } catch (error) {
+      if (!(error instanceof SingleThreadRequired)) throw error;
+      continue;
+    } finally {
+      pool.end();
+    }
+    shared += 1;
+    const { states, transitions, depth } = found;
+    expect({ seed, states: search.states, transitions: search.transitions }).toEqual({
+      seed,
+      states,
+      transitions,
+    });
+    expect(search.waiting === 0 ? search.depth - 1 : search.depth).toBe(depth);
+    for (const { name, steps } of found.verdicts) expect(search.found.get(name)?.depth ?? null).toBe(steps);
+  }
+  expect(shared).toBe(3);
+});
+
+test('threads that leave many states to the first one take no more memory for that', () => {
+  const model = referencePaxos({ leaders: 2, acceptors: 3 });
+  const pool = new SearchWorkers(2, 1);
+  const search = withWorkers(pool, new Search(model, resolveFaults({}, model), [], new Behaviour(model)));
+  while (!search.complete) search.advance(1 << 16);
+  pool.end();
+  expect(search.states).toBe(101_408);
+  expect(search.bytes / search.states).toBeLessThan(45);
+});
+
+test('threads record the handlers that they reach, and not those that were only scouted', () => {
+  const model = referencePaxos({ leaders: 1, acceptors: 3 });
+  const activity = new Activity(model.nodes);
+  const pool = new SearchWorkers(2, 1);
+  const search = withWorkers(
+    pool,
+    new Search(model, resolveFaults({}, model), [], new Behaviour(model, activity)),
+  );
+  while (search.depth < 3) search.advance(50);
+  const early = new Set(activity.ran[0]);
+  while (!search.complete) search.advance(50);
+  pool.end();
+  expect(early).toEqual(new Set(['start', 'on Last']));
+  expect(activity.ran[0]).toEqual(new Set(['start', 'on Last', 'on Accept']));
+});
+
+test('where a thread is gone, one does it all', async () => {
+  const model = referencePaxos({ leaders: 2, acceptors: 3 });
+  let worker: Worker | undefined;
+  process.once('worker', (started: Worker) => {
+    worker = started;
+  });
+  const steps = exploreSteps(model, { threads: 2 });
+  // So far that it has joined.
+  for (let found = 0; found < 30_000; found = steps.next().value.states)
+    await new Promise((turn) => setTimeout(turn, 10));
+  await worker?.terminate();
+  for (;;) {
+    const { done, value } = steps.next();
+    if (!done) continue;
+    expect(value).toMatchObject({ states: 101_408, transitions: 518_682, complete: true });
+    break;
+  }
+});

@@ -1,0 +1,241 @@
+import { describe, expect, test } from 'vitest';
+import { explore } from '../../../src/engines/explore/explore.js';
+import { minimize } from '../../../src/engines/explore/minimize.js';
+import { historyOf } from '../../../src/engines/linearizability/history.js';
+import { linearize } from '../../../src/engines/linearizability/linearize.js';
+import { linearizable, observed } from '../../../src/engines/linearizability/observed.js';
+import { measure } from '../../../src/engines/simulate/measure.js';
+import { type Run, run } from '../../../src/engines/simulate/run.js';
+import { sample } from '../../../src/engines/simulate/sample.js';
+import { broadcast, send, setTimer, toss } from '../../../src/model/actions.js';
+import { constant } from '../../../src/model/network.js';
+import { role } from '../../../src/model/role.js';
+import type { Call } from '../../../src/model/sequential-object.js';
+import { type SystemOptions, system } from '../../../src/model/system.js';
+import { type Client, primaryBackup, register, type Use } from './primary-backup.js';
+
+const callsOf = ({ calls = [] }: Partial<Client>) => calls;
+const watch = { clients: [2, 3, 4], calls: callsOf, object: register };
+
+test('sample counts what measure finds by the histories of the plain system, run by run', () => {
+  const uses = [
+    [{ write: 1 }, 'read', { write: 2 }, 'read'],
+    ['read', { write: 3 }, 'read'],
+    [{ write: 5 }, 'read', 'read'],
+  ] as const;
+  const plain = primaryBackup(uses, 6);
+  const isOne = (one: Parameters<typeof historyOf>[0]) =>
+    Number(linearize(historyOf(one, callsOf), register) !== null);
+  const { mean } = measure(plain, { isOne }, { trials: 200 }).isOne;
+  const { rate } = sample(observed(plain, watch), { trials: 200 }).linearizable;
+  expect(rate).toBeCloseTo(mean, 12);
+  // Both happen, or nothing was compared.
+  expect(Math.min(rate, 1 - rate)).toBeGreaterThan(0.1);
+});
+
+describe('explore', () => {
+  const two = (patience?: number) =>
+    observed(primaryBackup([[{ write: 1 }], ['read']], patience), { ...watch, clients: [2, 3] });
+
+  test('finds a shortest stale read, where a client goes on with the backup', () => {
+    const [verdict] = explore(two(5), { properties: [linearizable] }).properties;
+    expect(verdict?.verdict).toBe('violated');
+    // Besides the start of all clients: the writer starts, gives up the primary, is served by the backup and hears of it;
+    // then the reader starts, is served by the primary and hears of it. With less, nobody writes or nobody reads.
+    expect(verdict?.run?.events).toHaveLength(1 + 4 + 3);
+    const history = historyOf(verdict?.run as never, callsOf);
+    expect(history).toMatchObject([
+      { node: 2, operation: { write: 1 }, answer: 'ok' },
+      { node: 3, operation: 'read', answer: 0 },
+    ]);
+    expect(history[0]?.answered).toBeLessThan(history[1]?.called as number);
+  });
+
+  test('finds none where all ask one server', () => {
+    const { complete, properties } = explore(two(), { properties: [linearizable], faults: { lose: 'any' } });
+    expect([complete, properties[0]?.verdict]).toEqual([true, 'holds']);
+  });
+
+  const pairs: readonly (readonly Use[])[] = [
+    [{ write: 1 }],
+    ['read', 'read'],
+    [{ write: 2 }, 'read'],
+    ['read', { write: 3 }],
+  ];
+  const cases = pairs.flatMap((one, i) => pairs.slice(i).map((other) => [one, other] as const));
+  test.each(cases)('agrees with samples and with histories: %j beside %j', (...uses) => {
+    for (const patience of [3, Infinity]) {
+      const plain = primaryBackup(uses, patience);
+      const watched = observed(plain, { ...watch, clients: [2, 3] });
+      const [found] = explore(watched, { properties: [linearizable] }).properties;
+      const { rate } = sample(watched, { trials: 3000 }).linearizable;
+      // What happens can happen; and what can happen is there to be seen.
+      if (rate < 1) expect(found?.verdict).toBe('violated');
+      if (found?.verdict === 'violated') {
+        expect(linearize(historyOf(found.run as never, callsOf), register)).toBeNull();
+      }
+    }
+  });
+
+  test('may let servers crash, but not bring the clients back', () => {
+    const search = (nodes: number[]) =>
+      explore(two(), {
+        properties: [linearizable],
+        faults: { crash: { nodes, atMost: 1 }, recover: 1 },
+      }).properties[0]?.verdict;
+    // It forgets what was written.
+    expect(search([0])).toBe('violated');
+    expect(() => search([2])).toThrow(/clients 2 and 3 are one node in observed, .*; let servers crash only/);
+  });
+});
+
+type Talk = { type: 'Hello'; word: number } | { type: 'Well'; word: number };
+type Heard = { heard: readonly unknown[] };
+
+/** Nodes 1 and 3 note all that they are told and know; nodes 0 and 2 talk to them, by everything that a role can do. */
+const noting = role<Heard, Talk>({
+  start: (self) => [{ heard: [self] }, broadcast({ type: 'Well', word: self.id })],
+  on: {
+    Hello: ({ heard }, message, from, self) => [
+      { heard: [...heard, [message, from, self]] },
+      send(from, { type: 'Well', word: message.word + 1 }),
+    ],
+    Well: ({ heard }, message, from, self) => ({ heard: [...heard, [message, from, self]] }),
+  },
+});
+type Talker = Heard & { calls: readonly Call[] };
+const talker = role<Talker, Talk>({
+  start: (self) => [{ heard: [self], calls: [] }, toss('face', 1), setTimer('later', 3 + self.id)],
+  toss: { face: (me, face, { id }) => [me, send(id === 0 ? 1 : 3, { type: 'Hello', word: 10 + face })] },
+  timer: {
+    later: (me, { id }) => [
+      me,
+      send(id, { type: 'Hello', word: 20 }),
+      broadcast({ type: 'Hello', word: 30 }),
+    ],
+  },
+  on: { Well: (me, message, from, self) => ({ ...me, heard: [...me.heard, [message, from, self]] }) },
+});
+const talk = (options: Partial<SystemOptions<never, unknown>> = {}) =>
+  system({
+    nodes: 4,
+    role: (id) => (id % 2 === 0 ? talker : noting),
+    inputs: ['a', 'b', 'c', 'd'],
+    ...options,
+  });
+const talkers = { ...watch, clients: [2, 0] };
+
+test('every node is told what it is told in the plain system, and by whom', () => {
+  /** Sorted, as the clients of an observed system start last. */
+  const heardBy = (state: unknown) => (state as Heard).heard.map((one) => JSON.stringify(one)).sort();
+  const plain = run(talk()).end.nodes.map(({ state }) => heardBy(state));
+  const [together, ...servers] = run(observed(talk(), talkers)).end.nodes.map(({ state }) => state);
+  const { clients } = together as { clients: { [node: number]: unknown } };
+  expect([clients[0], servers[0], clients[2], servers[1]].map(heardBy)).toEqual(plain);
+  for (const heard of plain) expect(heard.length).toBeGreaterThan(2);
+});
+
+test('a client that gets a message at the very beginning starts first, and once', () => {
+  const greeting = role<Heard, Talk>({
+    start: ({ id }) => [
+      { heard: ['start'] },
+      ...(id === 0 ? [send(1, { type: 'Well' as const, word: 7 })] : []),
+    ],
+    on: { Well: ({ heard }, { word }, from) => ({ heard: [...heard, word, from] }) },
+  });
+  const two = system({ nodes: 2, role: greeting, network: { delay: constant(0) } });
+  const [, client] = run(observed(two, { ...watch, clients: [1] })).end.nodes;
+  expect(client?.state).toMatchObject({ clients: { 1: { heard: ['start', 7, 0] } } });
+});
+
+test('minimize shortens a run that sample met, and the history tells why it is one', () => {
+  const plain = primaryBackup(
+    [
+      [{ write: 1 }, { write: 2 }, 'read'],
+      ['read', 'read', 'read'],
+    ],
+    3,
+  );
+  const watched = observed(plain, { ...watch, clients: [2, 3] });
+  const met = Array.from({ length: 200 }, (_, trial) => run(watched, { trial })).find(
+    ({ outcomes }) => !outcomes.linearizable,
+  );
+  const { run: short } = minimize(watched, met as Run, linearizable);
+  expect(short.events.length).toBeLessThan((met as Run).events.length);
+  expect(linearize(historyOf(short, callsOf), register)).toBeNull();
+});
+
+describe('what one node cannot stand for is refused, with the reason', () => {
+  test.each<[string, Partial<SystemOptions<never, unknown>>, RegExp]>([
+    [
+      'a client that crashes',
+      { faults: { crash: [{ node: 2, at: 3 }] } },
+      /^Node 2 crashes, so it cannot be a client/,
+    ],
+    ['a Byzantine client', { faults: { byzantine: { 0: noting } } }, /^Node 0 is Byzantine, so it cannot/],
+    [
+      'an order of messages',
+      { network: { fifo: true } },
+      /^The network keeps the order .* would be fifo: false\.$/,
+    ],
+    [
+      'a partition between clients',
+      { network: { partitions: [{ from: 0, until: 9, groups: [[0, 1]] }] } },
+      /^The network has a partition between clients, .* all clients in one group\.$/,
+    ],
+    [
+      'a link of one client that is worse',
+      { network: { loss: [0, 1, 2, 3].map((from) => [0, from === 2 ? 0.5 : 0, 0, 0]) } },
+      /^The network loses more messages of one client than of another, /,
+    ],
+  ])('%s', (_, options, reason) => {
+    expect(() => observed(talk(options), talkers)).toThrow(reason);
+  });
+
+  test('messages from client to client', () => {
+    const all = observed(talk({ role: noting }), talkers);
+    expect(() => run(all)).toThrow(/client 0 sends Well to client 2, .*; clients may send to servers only/);
+  });
+
+  test('what is no list of calls', () => {
+    const none = observed(talk(), { ...talkers, calls: () => 3 as never });
+    expect(() => run(none)).toThrow(/must give an array of calls for each client, but gave 3 for node 0/);
+  });
+
+  test('a client that forgets its calls', () => {
+    const calls = [{ operation: 'read', answer: null }];
+    const forgetful = role<{ calls: readonly Call[] }, never>({
+      start: () => [{ calls }, setTimer('forget', 1)],
+      timer: { forget: () => ({ calls: [] }) },
+    });
+    const one = observed(talk({ role: forgetful }), talkers);
+    expect(() => run(one)).toThrow(
+      /node 0 has made 1 calls, but its state knows of 0: it must keep them all/,
+    );
+  });
+
+  test('a system without an observer, where the property is asked', () => {
+    expect(() => explore(talk(), { properties: [linearizable] })).toThrow(/systems made by observed\(/);
+  });
+});
+
+test('servers may crash, be Byzantine or be cut off: the faults go with them', () => {
+  const { faults, network } = observed(
+    talk({
+      faults: { crash: [{ node: 3, at: 5 }], byzantine: { 1: noting } },
+      network: {
+        loss: [0, 1, 2, 3].map((from) => Array(4).fill((from % 2) / 2)),
+        partitions: [{ from: 0, until: 9, groups: [[0, 2, 1], [3]] }],
+      },
+    }),
+    talkers,
+  );
+  expect(faults.crash).toEqual([{ node: 2, at: 5 }]);
+  expect(Object.keys(faults.byzantine)).toEqual(['1']);
+  expect(network.loss).toEqual([
+    [0, 0, 0],
+    [0.5, 0.5, 0.5],
+    [0.5, 0.5, 0.5],
+  ]);
+  expect(network.partitions[0]?.groups).toEqual([[0, 1], [2]]);
+});

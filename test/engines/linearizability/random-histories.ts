@@ -1,0 +1,100 @@
+import fc from 'fast-check';
+import type { TimedCall } from '../../../src/engines/linearizability/history.js';
+import type { SequentialObject } from '../../../src/model/sequential-object.js';
+import type { Value } from '../../../src/model/value.js';
+
+/* Histories of a register and of a queue, told or random, and the definition of linearizability: slow, and short. */
+
+export type Use = { readonly write: number } | 'read';
+
+export const register: SequentialObject<number, Use> = {
+  name: 'register',
+  first: 0,
+  apply: (value, use) => (use === 'read' ? [value, value] : [use.write, 'ok']),
+};
+
+export const queue: SequentialObject<readonly Value[], { readonly enqueue: Value } | 'dequeue'> = {
+  name: 'queue',
+  first: [],
+  apply: (items, use) =>
+    use === 'dequeue' ? [items.slice(1), items[0] ?? 'empty'] : [[...items, use.enqueue], 'ok'],
+};
+
+/** A history told event by event, one a ms: `A E(x)` calls, `A ok` or `A x` is the answer to what A has called last. */
+export function told(...events: readonly string[]): TimedCall[] {
+  const history: { -readonly [key in keyof TimedCall]: TimedCall[key] }[] = [];
+  for (const [time, event] of events.entries()) {
+    const [, name = '', letter, operand, answer] = /^(\w) (?:([EDWR])\((\w?)\)|(\w+))$/.exec(event) ?? [];
+    const node = 'ABCD'.indexOf(name);
+    if (letter === undefined) {
+      const open = history.find((call) => call.node === node && call.answered === null);
+      Object.assign(open as object, {
+        answer: /\d/.test(answer as string) ? Number(answer) : answer,
+        answered: time,
+      });
+    } else {
+      const uses = { E: { enqueue: operand }, D: 'dequeue', W: { write: Number(operand) }, R: 'read' };
+      const operation = uses[letter as keyof typeof uses] as Value;
+      history.push({ node, operation, answer: null, called: time, answered: null });
+    }
+  }
+  return history;
+}
+
+/** All orders of a list. */
+export const orders = <One>(list: readonly One[]): One[][] =>
+  list.length === 0
+    ? [[]]
+    : list.flatMap((one, i) => orders(list.filter((_, j) => j !== i)).map((rest) => [one, ...rest]));
+
+/** All ways to take some of a list, or none. */
+export const choices = <One>([one, ...others]: readonly One[]): One[][] =>
+  one === undefined ? [[]] : choices(others).flatMap((some) => [some, [one, ...some]]);
+
+/** The definition: whether an order gives all answers, and turns nothing round that was one after the other. */
+export function isRight(order: readonly TimedCall<never>[], object: SequentialObject<never, never>) {
+  const isBefore = (a: TimedCall<never>, b: TimedCall<never>) =>
+    a.answered !== null &&
+    (a.answered < b.called || (a.answered === b.called && a.node === b.node && a.called < b.called));
+  if (order.some((b, i) => order.slice(i + 1).some((a) => isBefore(a, b)))) return false;
+  let state: unknown = object.first;
+  return order.every(({ operation, answer }) => {
+    const [next, said] = object.apply(state as never, operation);
+    state = next;
+    return answer === null || answer === said;
+  });
+}
+
+const times = { node: fc.nat(2), called: fc.nat(5), took: fc.option(fc.nat(4), { freq: 3 }) };
+const historiesOf = (uses: fc.Arbitrary<{ operation: unknown; answer: Value }>) =>
+  fc.array(fc.record({ ...times, use: uses }), { maxLength: 6 }).map((calls) =>
+    calls.map(({ node, called, took, use: { operation, answer } }) => ({
+      node,
+      operation,
+      called,
+      answer: took === null ? null : answer,
+      answered: took === null ? null : called + took,
+    })),
+  );
+export const registers = historiesOf(
+  fc.oneof(
+    fc.nat(2).map((write) => ({ operation: { write }, answer: 'ok' })),
+    fc.nat(2).map((value) => ({ operation: 'read', answer: value })),
+  ),
+);
+export const queues = historiesOf(
+  fc.oneof(
+    fc.constantFrom('x', 'y').map((enqueue) => ({ operation: { enqueue }, answer: 'ok' })),
+    fc.constantFrom('x', 'y', 'empty').map((item) => ({ operation: 'dequeue', answer: item })),
+  ),
+);
+
+/** Whether any order is right, with all that have an answer, and with any of the others. */
+export function hasOrder(
+  history: readonly TimedCall<never>[],
+  object: SequentialObject<never, never>,
+): boolean {
+  const answered = history.filter((call) => call.answered !== null);
+  const pending = history.filter((call) => call.answered === null);
+  return choices(pending).some((some) => orders([...answered, ...some]).some((one) => isRight(one, object)));
+}

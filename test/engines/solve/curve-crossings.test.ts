@@ -1,0 +1,96 @@
+import { describe, expect, test } from 'vitest';
+import { solve } from '../../../src/engines/solve/solve.js';
+import { paxosRound } from '../../../src/experiments/paxos/paxos.js';
+import { twoGenerals } from '../../../src/experiments/two-generals.js';
+import { send } from '../../../src/model/actions.js';
+import { role } from '../../../src/model/role.js';
+import { type End, system } from '../../../src/model/system.js';
+import type { Leader } from '../../../src/protocols/paxos/paxos.js';
+import { ArgumentError } from '../../../src/util/errors.js';
+
+const generals = (messages: number) => solve(twoGenerals({ messages })).outcomes;
+
+describe('where two curves are equal', () => {
+  test('as many attack together as one alone: q^m = (1 − q) q^(m − 1) has the only root q = 1/2', () => {
+    for (const messages of [1, 2, 5, 9]) {
+      const { both, alone } = generals(messages);
+      const half = { numerator: 1n, denominator: 2n, value: 0.5 };
+      expect(both.crossings(alone)).toEqual([{ value: 0.5, between: [half, half], polynomial: ['1', '-2'] }]);
+      expect(alone.crossings(both)).toEqual(both.crossings(alone));
+    }
+  });
+
+  test('a curve and a number: q^5 = 1/2, and p q² = 1/10 on both sides of its peak', () => {
+    const [half, ...others] = generals(5).both.crossings(0.5);
+    expect(others).toEqual([]);
+    expect(half?.value).toBeCloseTo(1 - 0.5 ** (1 / 5), 15);
+    const [low, high] = generals(3)
+      .alone.crossings(0.1)
+      .map(({ value }) => value);
+    for (const p of [low, high] as number[]) expect(p * (1 - p) ** 2).toBeCloseTo(0.1, 15);
+    expect(low).toBeLessThan(1 / 3);
+    expect(high).toBeGreaterThan(1 / 3);
+    expect(generals(3).alone.crossings(0.2)).toEqual([]);
+  });
+
+  test('a number is the digits that were typed: 0.1 is 1/10', () => {
+    expect(generals(1).both.crossings(0.9)[0]?.polynomial).toEqual(['1', '-10']);
+  });
+
+  test('everywhere is no answer', () => {
+    const { both } = generals(3);
+    expect(() => both.crossings(both)).toThrow(ArgumentError);
+    expect(() => both.crossings(both)).toThrow(/equal everywhere/);
+  });
+
+  test.each([
+    [
+      'nothing',
+      undefined,
+      /crossings takes another curve, such as .*, or a number, but was given undefined\./,
+    ],
+    ['a solved system', solve(twoGenerals()), /but was given an object/],
+    ['no number', Number.NaN, /must be a number.*but is NaN/],
+  ])('%s is refused', (_, other, message) => {
+    expect(() => generals(1).both.crossings(other as never)).toThrow(ArgumentError);
+    expect(() => generals(1).both.crossings(other as never)).toThrow(message);
+  });
+
+  test('curves in several unknowns, or in different ones, are refused', () => {
+    const twice = system({
+      nodes: 2,
+      role: role<object, { type: 'Hello' }>({
+        start: ({ id }) => (id === 0 ? [{ heard: 0 }, send(1, { type: 'Hello' })] : { heard: 0 }),
+        on: { Hello: () => ({ heard: 1 }) },
+      }),
+      network: { loss: 0.1, duplication: 0.2 },
+      outcomes: { heard: ({ nodes }: End) => (nodes[1] as { state: { heard: number } }).state.heard > 0 },
+    });
+    const of = (...unknowns: string[]) => solve(twice, { unknowns }).outcomes.heard;
+    expect(() => of('loss', 'duplication').crossings(0.5)).toThrow(/in one unknown.*loss and duplication/);
+    expect(() => of('loss').crossings(of('duplication'))).toThrow(/the same in both.*loss and duplication/);
+    expect(
+      of('loss')
+        .crossings(of())
+        .map(({ value }) => value),
+    ).toHaveLength(1);
+  });
+});
+
+describe('of curves that are solved', () => {
+  // Of n = 2k + 1 nodes, k of the 2k others must answer, each with s = q². Two more nodes and one more answer: lost where
+  // k answer and both are silent, C(2k, k) s^k (1 − s)^(k + 2), won where k − 1 do and both too, C(2k, k − 1) s^(k + 1)
+  // (1 − s)^(k + 1). Both are equal where s = (k + 1) / (2k + 1), more than half of the nodes over the nodes.
+  test.each([3, 5, 7, 9])('%i nodes and two more get a majority of answers equally often', (nodes) => {
+    const heard = ({ nodes: [first] }: End) =>
+      (first as { state: { leader: Leader } }).state.leader.phase !== 'collect';
+    const solved = (size: number) =>
+      solve(paxosRound({ nodes: size }), { outcomes: { heard } }).outcomes.heard;
+    const [found, ...others] = solved(nodes).crossings(solved(nodes + 2));
+    const half = (nodes + 1) / 2;
+    expect(others).toEqual([]);
+    expect(found?.value).toBeCloseTo(1 - Math.sqrt(half / nodes), 15);
+    // n (1 − p)² − half; for these n, the coefficients have no common divisor.
+    expect(found?.polynomial).toEqual([nodes - half, -2 * nodes, nodes].map(String));
+  });
+});

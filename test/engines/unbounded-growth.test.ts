@@ -1,0 +1,48 @@
+import { describe, expect, test } from 'vitest';
+import { explore } from '../../src/engines/explore/explore.js';
+import { solve } from '../../src/engines/solve/solve.js';
+import { referencePaxos } from '../../src/experiments/paxos/reference-paxos.js';
+import { raft } from '../../src/experiments/raft/raft.js';
+import { setTimer } from '../../src/model/actions.js';
+import { role } from '../../src/model/role.js';
+import { system } from '../../src/model/system.js';
+
+const counting = <State extends object>(first: State, next: (state: State) => State) =>
+  system({
+    nodes: 2,
+    role: (node) =>
+      role<State, never>({
+        start: () => [first, ...(node === 1 ? [setTimer('tick', 1)] : [])],
+        timer: { tick: (me) => [next(me), setTimer('tick', 1)] },
+      }),
+    outcomes: { never: () => false },
+  });
+const terms = counting({ at: { term: 1 } }, ({ at: { term } }) => ({ at: { term: term + 1 } }));
+const logs = counting({ log: [0] }, ({ log }) => ({ log: [...log, 0] }));
+
+describe('where a search does not end, what grows is named', () => {
+  test('a number in the state, or the length of a list', () => {
+    const limits = { states: 100 };
+    for (const [endless, growth] of [
+      [terms, 'at.term of node 1 keeps growing: 1, 2, 3, 4, …'],
+      [logs, 'the length of log of node 1 keeps growing: 1, 2, 3, 4, …'],
+    ] as const) {
+      expect(explore(endless, { limits }).growth).toBe(growth);
+      expect(solve(endless, { limits }).growth).toBe(growth);
+    }
+  });
+
+  test('of Raft, what its terms bring with them', () => {
+    expect(explore(raft({ nodes: 2 }), { limits: { states: 60 } }).growth).toMatch(/keeps growing: \d/);
+  });
+});
+
+test('a search that would have ended names nothing, and neither does one that has', () => {
+  expect(explore(referencePaxos(), { limits: { states: 1000 } })).toMatchObject({
+    stopped: 'states',
+    growth: null,
+  });
+  expect(explore(referencePaxos({ leaders: 1 })).growth).toBeNull();
+  const within = explore(terms, { within: ({ nodes }) => !(nodes[1]?.state?.at.term > 9) });
+  expect(within).toMatchObject({ stopped: 'outside', growth: null });
+});

@@ -1,0 +1,35 @@
+/** The protocols in `examples/`: what the commands in their heads are said to print, they print. */
+import { globSync, readFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { messagesSent, solve } from '../../dist/index.js';
+import { called } from '../cli/run-cli.js';
+
+const cwd = resolve(import.meta.dirname, '..', '..', 'examples');
+
+describe.each(globSync('*.ts', { cwd }))('%s', (file) => {
+  const [head = ''] = readFileSync(join(cwd, file), 'utf8').split(' */');
+  const claims = [...head.matchAll(/^ \* npx --no-install quorumlab (.*)\n \* {3}(.*)$/gm)];
+
+  test('says in its head what comes of it', () => expect(claims.length).toBeGreaterThan(1));
+
+  test.each(claims.map(([, command, text]) => [command as string, text as string]))(
+    '%s',
+    async (command, text) => {
+      const { stdout, code } = await called(command.split(' '), cwd);
+      expect(stdout).toContain(text);
+      expect(code).toBe(0);
+    },
+  );
+});
+
+test('the alternating bit takes as many messages as it should: of those that carry an item, one comes through at 1 − loss', async () => {
+  const { default: alternatingBit } = await import('../../examples/alternating-bit.js');
+  // With so many tries hardly an item is given up.
+  const two = solve(alternatingBit({ items: 2, tries: 60 }), { counts: { messages: messagesSent } });
+  for (const loss of [0, 0.2, 0.4]) {
+    const arrives = 1 - loss;
+    // An item is sent until it and its acknowledgement have come through; each that comes through is acknowledged.
+    expect(two.expected.messages.at(loss).value).toBeCloseTo(2 * (1 / arrives ** 2 + 1 / arrives), 6);
+  }
+});

@@ -1,0 +1,201 @@
+import cdf from '@stdlib/stats-base-dists-binomial-cdf';
+import { describe, expect, test } from 'vitest';
+import { everyRun } from '../../../src/engines/simulate/every-run.js';
+import { run } from '../../../src/engines/simulate/run.js';
+import { sample } from '../../../src/engines/simulate/sample.js';
+import { solve } from '../../../src/engines/solve/solve.js';
+import { bracha } from '../../../src/experiments/byzantine/bracha-broadcast.js';
+import { majorityVote } from '../../../src/experiments/byzantine/majority-vote.js';
+import { oralMessages } from '../../../src/experiments/byzantine/oral-messages.js';
+import { phaseKing } from '../../../src/experiments/byzantine/phase-king.js';
+import { signedMessages } from '../../../src/experiments/byzantine/signed-messages.js';
+import { traitorProbability } from '../../../src/experiments/byzantine/traitor-probability.js';
+import { strategies } from '../../../src/experiments/byzantine/traitor-strategies.js';
+import { exponential, uniform } from '../../../src/model/network.js';
+import type { System } from '../../../src/model/system.js';
+import type { SignedOrder } from '../../../src/protocols/byzantine/signed-messages.js';
+
+const first = ['loyal', 'traitor'] as const;
+const trials = { trials: 100, seed: 9 };
+
+/** What must hold for certain is sampled with every strategy. */
+const holds = (one: System) => {
+  expect(Object.keys(one.exact)).toEqual(Object.keys(one.outcomes));
+  const found = sample(one, trials);
+  for (const outcome of Object.keys(one.outcomes)) {
+    expect(one.exact[outcome]).toBe(1);
+    expect(found[outcome], `${one.name} ${JSON.stringify(one.parameters)}: ${outcome}`).toMatchObject({
+      rate: 1,
+    });
+  }
+};
+
+describe('with enough loyal nodes, no strategy does any harm', () => {
+  test.each(strategies)('%s', (strategy) => {
+    const few = strategy !== 'worst';
+    for (const one of first) {
+      holds(oralMessages({ nodes: 4, commander: one, strategy }));
+      if (few) holds(oralMessages({ nodes: 7, traitors: 2, depth: 2, commander: one, strategy }));
+      holds(signedMessages({ nodes: 3, commander: one, strategy }));
+      holds(signedMessages({ nodes: 4, traitors: 2, depth: 2, commander: one, strategy }));
+      if (few || one === 'loyal') holds(phaseKing({ nodes: 5, king: one, strategy }));
+      if (few) holds(phaseKing({ nodes: 9, traitors: 2, depth: 2, king: one, strategy }));
+      holds(bracha({ nodes: 4, sender: one, strategy }));
+      holds(bracha({ nodes: 4, sender: one, strategy, delay: exponential(1) }));
+    }
+  });
+});
+
+describe('with one loyal node too few, some strategy breaks it', () => {
+  const worst = { strategy: 'worst' } as const;
+  test.each<[string, System]>([
+    ['OM(1), three nodes', oralMessages({ nodes: 3, ...worst })],
+    [
+      'OM(1), two traitors among seven',
+      oralMessages({ nodes: 7, traitors: 2, commander: 'traitor', ...worst }),
+    ],
+    ['SM(1), two traitors', signedMessages({ nodes: 4, traitors: 2, commander: 'traitor', ...worst })],
+    ['phase king, four nodes', phaseKing({ nodes: 4, king: 'traitor', ...worst })],
+    ['reliable broadcast, three nodes', bracha({ nodes: 3, ...worst })],
+    ['majority vote, with as many nodes as one likes', majorityVote({ nodes: 9, ...worst })],
+  ])('%s', (_, one) => {
+    const found = sample(one, trials);
+    expect(Math.min(...Object.keys(one.outcomes).map((outcome) => found[outcome]?.rate ?? 0))).toBeLessThan(
+      0.95,
+    );
+    expect(Object.values(one.exact)).toEqual([]);
+  });
+
+  test('and none of the plain strategies does more than the worst', () => {
+    const both = (strategy: (typeof strategies)[number]) =>
+      everyRun(phaseKing({ nodes: 4, king: 'traitor', strategy: strategy === 'random' ? 'liar' : strategy }));
+    const share = (strategy: (typeof strategies)[number]) => {
+      const { runs, outcomes } = both(strategy);
+      return outcomes.both.count / runs;
+    };
+    const least = share('worst');
+    for (const strategy of strategies) expect(least).toBeLessThanOrEqual(share(strategy));
+  });
+});
+
+describe('a majority vote', () => {
+  test('stands k nodes that have crashed with 2k + 1 in all; with fewer, it fails as its closed form says', () => {
+    for (const [nodes, traitors] of [
+      [3, 1],
+      [5, 2],
+      [7, 3],
+      [2, 1],
+      [4, 2],
+      [5, 3],
+      [6, 4],
+    ] as const) {
+      const vote = majorityVote({ nodes, traitors, strategy: 'silent' });
+      const { runs, outcomes } = everyRun(vote);
+      for (const outcome of ['agreement', 'validity', 'both'] as const) {
+        expect(outcomes[outcome].count / runs).toBe(vote.exact[outcome]);
+      }
+      expect(vote.exact.both === 1).toBe(nodes > 2 * traitors);
+    }
+  });
+
+  test('is broken by k who collude where the loyal ones for 1 are no majority, and would be one with them', () => {
+    const chance = (nodes: number, traitors: number) => {
+      const most = Math.floor(nodes / 2);
+      const upTo = (ones: number) => (ones < 0 ? 0 : cdf(ones, nodes - traitors, 0.5));
+      return 1 - (upTo(most) - upTo(most - traitors));
+    };
+    for (const [nodes, traitors] of [
+      [3, 1],
+      [4, 1],
+      [7, 2],
+      [8, 3],
+    ] as const) {
+      const { runs, outcomes } = everyRun(majorityVote({ nodes, traitors, strategy: 'collude' }));
+      expect(outcomes.agreement.count / runs).toBeCloseTo(chance(nodes, traitors), 12);
+    }
+  });
+});
+
+test('what they send is what textbooks count', () => {
+  const sent = (one: System) => run(one).messages.length;
+  for (const nodes of [4, 7, 9]) {
+    // Everyone to everyone, and in each phase the king to everyone.
+    expect(sent(majorityVote({ nodes, traitors: 0 }))).toBe(nodes * (nodes - 1));
+    expect(sent(phaseKing({ nodes, traitors: 0, depth: 2 }))).toBe(3 * (nodes * (nodes - 1) + (nodes - 1)));
+    expect(sent(bracha({ nodes, traitors: 0 }))).toBe(nodes - 1 + 2 * nodes * (nodes - 1));
+    // A loyal commander's one order is passed on once by everyone, to those who have not signed it.
+    expect(sent(signedMessages({ nodes, traitors: 0, depth: 0 }))).toBe(nodes - 1);
+    expect(sent(signedMessages({ nodes, traitors: 0, depth: 2 }))).toBe(
+      nodes - 1 + (nodes - 1) * (nodes - 2),
+    );
+  }
+});
+
+describe('signatures', () => {
+  test('are real: an order that was changed on its way is refused, and nobody hears of it', () => {
+    for (const signatures of ['ed25519', 'symbolic'] as const) {
+      const one = run(signedMessages({ nodes: 4, strategy: 'liar', signatures }));
+      const order = one.end.nodes[0]?.decided;
+      const forged = one.messages.filter(({ message }) => (message as unknown as SignedOrder).bit !== order);
+      expect(forged.map(({ from, to }) => [from, to])).toEqual([
+        [3, 1],
+        [3, 2],
+      ]);
+      for (const { receivedBy } of forged) {
+        const { before, after } = one.events[receivedBy as number] as (typeof one.events)[number];
+        expect(after).toEqual(before);
+      }
+      expect(one.outcomes.both).toBe(true);
+    }
+  });
+
+  test('real and symbolic ones lead to the same ends', () => {
+    const ends = (signatures: 'ed25519' | 'symbolic') =>
+      Array.from({ length: 20 }, (_, trial) => {
+        const plot = signedMessages({
+          nodes: 5,
+          traitors: 2,
+          commander: 'traitor',
+          strategy: 'random',
+          signatures,
+        });
+        return run(plot, { trial }).end.nodes.map(({ decided }) => decided);
+      });
+    expect(ends('ed25519')).toEqual(ends('symbolic'));
+  });
+});
+
+test('sampled, solved and run through, a random traitor does the same harm', () => {
+  const three = oralMessages({ nodes: 3, strategy: 'random' });
+  // The commander says 1, and the traitor that it said 0: one case of four.
+  expect(solve(three).outcomes.both.at(0)).toMatchObject({ numerator: 3n, denominator: 4n });
+  const { runs, outcomes } = everyRun(three);
+  expect([runs, outcomes.both.count]).toEqual([4, 3]);
+  expect(sample(three, { trials: 20_000 }).both.rate).toBeCloseTo(0.75, 1);
+});
+
+test('traitors by chance: the threshold is a binomial probability, and few traitors do no harm', () => {
+  for (const protocol of ['oral-messages', 'phase-king', 'majority-vote'] as const) {
+    for (const nodes of [4, 5, 7]) {
+      const plot = traitorProbability({ nodes, protocol, probability: 0.2 });
+      const found = sample(plot, { trials: 400, seed: 2, confidence: 0.9999 });
+      const { low, high } = found['within-threshold'];
+      expect(plot.exact['within-threshold']).toBeGreaterThan(low);
+      expect(plot.exact['within-threshold']).toBeLessThan(high);
+      expect(found.both.count).toBeGreaterThanOrEqual(found['within-threshold'].count);
+    }
+  }
+});
+
+test('rounds are as long as the slowest message, and delays without a bound are refused', () => {
+  const late = { delay: uniform(2, 5) };
+  for (const one of [oralMessages, signedMessages, phaseKing, majorityVote, traitorProbability]) {
+    // Signed orders are passed on as soon as they come; all else waits for the end of a round.
+    const { messages } = one === signedMessages ? { messages: [] } : run(one(late) as System);
+    for (const { sent, arrived } of messages) {
+      const next = messages.map((other) => other.sent).filter((time) => time > sent);
+      if (next.length > 0) expect(arrived).toBeLessThan(Math.min(...next));
+    }
+    expect(() => one({ delay: exponential(1) })).toThrow(/its delay must have a bound/);
+  }
+});

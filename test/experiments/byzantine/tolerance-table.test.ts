@@ -1,0 +1,35 @@
+import { expect, test } from 'vitest';
+import { majorityVote } from '../../../src/experiments/byzantine/majority-vote.js';
+import { oralMessages } from '../../../src/experiments/byzantine/oral-messages.js';
+import { phaseKing } from '../../../src/experiments/byzantine/phase-king.js';
+import { underAttack } from '../../../src/experiments/byzantine/tolerance-table.js';
+
+test('oral messages fail with 3k generals or fewer, and never with more', () => {
+  const rows = underAttack(oralMessages, { nodes: [2, 3, 4, 5, 6, 7], traitors: [1, 2] });
+  // At least two are loyal.
+  expect(rows.map(({ nodes, traitors }) => `${nodes} ${traitors}`)).not.toContain('2 1');
+  for (const { nodes, traitors, success } of rows) {
+    expect(success === 1, `${nodes} with ${traitors}`).toBe(nodes > 3 * traitors);
+  }
+  // With four generals and two traitors, only a search finds the strategy that always does harm.
+  expect(rows.find(({ nodes, traitors }) => nodes === 4 && traitors === 2)).toMatchObject({
+    success: 0,
+    strategy: 'worst',
+    searched: true,
+  });
+});
+
+test('with one strategy, that one is tried: a vote with k silent nodes fails for some rows of bits with 2k, and not with 2k + 1', () => {
+  const silent = { strategy: 'silent' } as const;
+  const rows = underAttack(majorityVote, { nodes: [4, 5], traitors: [2] }, silent);
+  // Two nodes are left of four. If both have a 1, they are not more than half.
+  expect(rows.map(({ success }) => success)).toEqual([1 - 1 / 4, 1]);
+});
+
+test('random traitors are counted in trials, and the first king is loyal or not', () => {
+  const random = { strategy: 'random', trials: 400, seed: 3 } as const;
+  const [four, five] = underAttack(phaseKing, { nodes: [4, 5], traitors: [1] }, random);
+  expect(four?.success).toBeGreaterThan(0.5);
+  expect(four?.success).toBeLessThan(1);
+  expect(five).toMatchObject({ success: 1, strategy: 'random', searched: false });
+});

@@ -1,0 +1,92 @@
+import cdf from '@stdlib/stats-base-dists-binomial-cdf';
+import { describe, expect, test } from 'vitest';
+import { explore } from '../../../src/engines/explore/explore.js';
+import { run } from '../../../src/engines/simulate/run.js';
+import { sample } from '../../../src/engines/simulate/sample.js';
+import { range, sweep } from '../../../src/engines/simulate/sweep.js';
+import { solve } from '../../../src/engines/solve/solve.js';
+import { consistency, termination } from '../../../src/engines/state-space/properties.js';
+import { commit } from '../../../src/experiments/commit/atomic-commit.js';
+import { lockTimes } from '../../../src/experiments/commit/lock-times.js';
+import { lossCurve } from '../../../src/figures/charts/loss-curve/loss-curve.js';
+import { constant, exponential, pareto, uniform } from '../../../src/model/network.js';
+
+const protocols = ['two-phase', 'paxos'] as const;
+
+describe.each(protocols)('%s', (protocol) => {
+  test('of any size: all commit without a crash; with one they are blocked, or are not, by the protocol alone', () => {
+    for (const participants of range(2, 8, 1)) {
+      const without = run(commit({ participants, protocol, crash: 0 }));
+      expect(without.outcomes).toEqual({ atomic: true, blocked: false });
+      expect(without.end.nodes.every(({ decided }) => decided === 'commit')).toBe(true);
+      const { end, outcomes } = run(commit({ participants, protocol, crash: 1 }));
+      expect(end.nodes.map(({ crashed }) => crashed)).toEqual([true, ...Array(participants).fill(false)]);
+      expect(outcomes).toEqual({ atomic: true, blocked: protocol === 'two-phase' });
+    }
+  });
+
+  test('sampled, it is what the closed form says, whatever the delays', () => {
+    const trials = 4000;
+    for (const delay of [constant(1), uniform(0, 5), exponential(3), pareto(1, 1.1)]) {
+      const one = commit({ protocol, crash: 0.3, delay });
+      const { atomic, blocked, unfinished } = sample(one, { trials, seed: delay.law });
+      expect({ atomic: atomic.rate, unfinished }).toEqual({ atomic: 1, unfinished: 0 });
+      const rate = one.exact.blocked as number;
+      // That a count is so low, or so high, happens once in two million times.
+      expect(cdf(blocked.count, trials, rate)).toBeGreaterThan(5e-7);
+      expect(blocked.count === 0 ? 1 : 1 - cdf(blocked.count - 1, trials, rate)).toBeGreaterThan(5e-7);
+    }
+  });
+});
+
+test('solved for the chance of a crash: blocked is that chance, or 0', () => {
+  const [locked, free] = protocols.map(
+    (protocol) => solve(commit({ protocol }), { unknowns: ['crash'] }).outcomes.blocked,
+  );
+  expect(locked?.coefficients).toEqual(['0', '1']);
+  expect(free?.coefficients).toEqual(['0']);
+});
+
+test('explored, with any one crash at any moment: atomic, and blocked where the participants have said yes', () => {
+  const options = { properties: [consistency, termination], faults: { crash: 1 } };
+  const { properties } = explore(commit(), options);
+  expect(properties.map(({ verdict }) => verdict)).toEqual(['holds', 'violated']);
+  const alike = explore(commit(), { ...options, properties: [consistency], reduce: { symmetry: true } });
+  expect(alike.properties[0]?.verdict).toBe('holds');
+  expect(alike.complete).toBe(true);
+});
+
+test('its curve is drawn against the chance of a crash', () => {
+  const swept = sweep(commit, { crash: [0, 0.5, 1], protocol: ['two-phase', 'paxos'] }, { trials: 50 });
+  const { alt } = lossCurve(swept, { outcomes: 'blocked' });
+  expect(alt).toMatch(/blocked, 0 to 100 %, against crash probability, 0 to 100 %\./);
+});
+
+describe('how long participants hold their locks, with messages of 1 ms', () => {
+  const times = (protocol: (typeof protocols)[number], crash: number, recoverAfter?: number) => {
+    const one = commit({ protocol, crash, participants: 3 });
+    const [stops] = one.faults.crash as [(typeof one.faults.crash)[number]];
+    const back = recoverAfter === undefined ? stops : { ...stops, recoverAfter };
+    return lockTimes(run({ ...one, faults: { ...one.faults, crash: [back] } }));
+  };
+
+  test('without a crash: Yes and Commit; or Yes, Collect, Last, Begin, Accept and Success', () => {
+    expect(times('two-phase', 0)).toEqual([2, 2, 2]);
+    expect(times('paxos', 0)).toEqual([6, 6, 6]);
+  });
+
+  test('with one, by two-phase commit: for ever, or until the coordinator is back and has told them', () => {
+    expect(times('two-phase', 1)).toEqual([Infinity, Infinity, Infinity]);
+    expect(times('two-phase', 1, 50)).toEqual([52, 52, 52]);
+  });
+
+  test('with one, by Paxos: until their timeout of 7 ms has ended, and then a round', () => {
+    // Whose round succeeds, the highest, knows it a message before the others.
+    expect(times('paxos', 1)).toEqual([12, 12, 11]);
+    expect(times('paxos', 1, 50)).toEqual([12, 12, 11]);
+  });
+
+  test('who has not said yes holds none', () => {
+    expect(lockTimes(run(commit({ crash: 0 }), { lose: [1, 2, 3] }))).toEqual([]);
+  });
+});

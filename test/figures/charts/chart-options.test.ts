@@ -1,0 +1,256 @@
+import fc from 'fast-check';
+import { describe, expect, test } from 'vitest';
+import { extractSchema } from '../../../scripts/layout-schema.mjs';
+import { placeLabels } from '../../../src/figures/charts/line-chart/label-placement.js';
+import { chooseTicks } from '../../../src/figures/charts/line-chart/ticks.js';
+import { readList, readPart } from '../../../src/figures/core/layout-overrides.js';
+import { LAYOUT_SCHEMA } from '../../../src/figures/core/layout-schema.js';
+import type { Frame } from '../../../src/figures/core/margins.js';
+import { relayoutFigure } from '../../../src/figures/core/relayout.js';
+import { textWidth } from '../../../src/figures/core/text-width.js';
+import {
+  type ChartOptions,
+  curve,
+  duel,
+  Figure,
+  heatMap,
+  lossCurve,
+  majorityVote,
+  measure,
+  panels,
+  paxosRound,
+  range,
+  recorded,
+  run,
+  sample,
+  spaceTime,
+  sweep,
+  twoGenerals,
+} from '../../../src/index.js';
+import { axisOf, labelsOf, the, tracesOf } from '../inspect-figure.js';
+
+const swept = sweep(twoGenerals, { messages: [1, 2, 4], loss: range(0, 1, 0.25) }, { trials: 100, seed: 3 });
+const rare = sweep(twoGenerals, { messages: 2, loss: [0, 0.001, 0.03] }, { trials: 1000 });
+const rows = [1, 2, 3].map((messages) => ({
+  messages,
+  both: sample(twoGenerals({ messages, loss: 0.2 }), { trials: 50, seed: 8 }).both,
+}));
+const execution = run(paxosRound({ nodes: 3 }), { seed: 4 });
+const listFontSizes = (svg: string): number[] =>
+  [...svg.matchAll(/font-size:([\d.]+)px/g)].map(([, size]) => Number(size));
+
+describe.each<[string, (options: ChartOptions) => Figure]>([
+  ['lossCurve', (options) => lossCurve(swept, options)],
+  ['curve', (options) => curve(rows, { x: 'messages', y: 'both', ...options })],
+  ['heatMap', (options) => heatMap(swept, options)],
+  ['panels', (options) => panels([lossCurve(rare), lossCurve(swept, { showlegend: true })], options)],
+])('%s', (_, draw) => {
+  test('the picture has the title, font size, greyscale and layout', async () => {
+    const layout = { annotations: [{ text: 'My note', xref: 'paper', yref: 'paper', x: 0.5, y: 0.5 }] };
+    const svg = await draw({ title: 'a <b> $c$', fontSize: 24, greyscale: true, layout }).svg();
+    expect(svg).toContain('a &lt;b&gt; $c$');
+    expect(svg).toContain('My note');
+    expect(Math.min(...listFontSizes(svg))).toBe(24);
+    expect(svg).not.toMatch(/(?:fill|stroke):#(\w\w)(?!\1\1)/);
+  });
+
+  test('the three ways to set the font size agree', () => {
+    const [plain, { layout }] = [draw({}), draw({ fontSize: 26 })];
+    expect(draw({ layout: { font: { size: 26 } } }).layout).toEqual(layout);
+    expect(new Figure({ ...plain, layout: { ...plain.layout, font: { size: 26 } } }).layout).toEqual(layout);
+  });
+
+  test.each([50, 4000])('can be laid out at %i pixels', (side) => {
+    const { layout } = the(relayoutFigure(draw({}), { width: side, height: side }));
+    expect(layout).toMatchObject({ width: side, height: side });
+    expect(JSON.stringify(layout)).not.toContain('null');
+  });
+});
+
+test.each<[ChartOptions, RegExp]>([
+  [{ layout: { xaxis: { showGrid: true } } }, /layout.xaxis has no option 'showGrid'/],
+  [{ layout: { legend: { orientation: 'horizontal' } } }, /orientation must be one of/],
+  [{ yRange: [0.9, 1] }, /none of the data.*units/],
+  [{ yRange: [0, 100], yType: 'log' }, /positive/],
+  [{ xRange: [1, 1] }, /two different numbers/],
+  [{ fontSize: 60, width: 200 }, /no room/],
+  [{ greyscale: true, layout: { colorway: ['red'] } }, /cannot convert/],
+])('%j is refused', (options, message) => {
+  expect(() => lossCurve(rare, { outcomes: 'both', ...options })).toThrow(message);
+});
+
+test('the layout schema is that of the installed plotly', async () => {
+  expect(LAYOUT_SCHEMA).toEqual(await extractSchema());
+});
+
+test('axes set through layout are laid out like those set by options', () => {
+  const layout = { yaxis: { type: 'log', range: [0, 2], title: 'Rate' } };
+  expect(lossCurve(swept, { layout }).layout).toEqual(
+    lossCurve(swept, { yType: 'log', yRange: [1, 100], yTitle: 'Rate' }).layout,
+  );
+  expect(layout.yaxis.type).toBe('log');
+});
+
+test('a diagram keeps its slider under a title, and refuses what it cannot apply', () => {
+  const titled = spaceTime(execution, { title: 'One round' });
+  expect(labelsOf(titled)).toContain('One round');
+  expect(titled.live?.sliders).toEqual(spaceTime(execution).live?.sliders);
+  expect(() => spaceTime(execution, { layout: { yaxis: { type: 'log' } } })).toThrow(/layout.yaxis.type/);
+});
+
+test('at any size and font size, no curve runs through a label', () => {
+  const sizes = fc.record({
+    width: fc.integer({ min: 380, max: 1200 }),
+    height: fc.integer({ min: 280, max: 700 }),
+    fontSize: fc.integer({ min: 10, max: 24 }),
+  });
+  const property = fc.property(sizes, ({ fontSize, ...size }) => {
+    const figure = new Figure(the(relayoutFigure(lossCurve(swept, { fontSize }), size)));
+    const { margin } = figure.layout as unknown as Frame;
+    const span = (axis: 'x' | 'y'): number => axisOf(figure, axis).range.reduce((low, high) => high - low);
+    const xScale = (size.width - margin.l - margin.r) / span('x');
+    const yScale = (size.height - margin.t - margin.b) / span('y');
+    const labels = readList(figure.layout, 'annotations').filter(({ text }) => text !== '');
+    expect(labels).toHaveLength(figure.layout.showlegend ? 0 : 3);
+    for (const label of labels) {
+      const covers = (x: unknown, y: unknown): boolean =>
+        Math.abs(Number(x) - Number(label.x)) * xScale < textWidth(String(label.text), fontSize) / 2 &&
+        Math.abs(Number(y) - Number(label.y)) * yScale < fontSize / 2;
+      expect(tracesOf(figure, 'exact').some(({ x, y }) => x.some((value, i) => covers(value, y[i])))).toBe(
+        false,
+      );
+    }
+  });
+  fc.assert(property, { numRuns: 8, examples: [[{ width: 400, height: 280, fontSize: 19 }]] });
+});
+
+test('a fitted axis holds all intervals and is announced; a given range is kept', () => {
+  const figure = lossCurve(rare, { outcomes: 'both' });
+  const low = the(axisOf(figure, 'y').range[0]);
+  expect(low).toBeGreaterThan(85);
+  for (const row of figure.rows) expect(100 * Number(row.low)).toBeGreaterThan(low);
+  expect(labelsOf(figure).join()).toContain('zoomed');
+  expect(figure.caption).toContain('zoomed');
+  expect(figure.layout.shapes).toMatchObject([{ name: 'axis break' }]);
+  const full = lossCurve(rare, { outcomes: 'both', yRange: [0, 100] });
+  expect([axisOf(full, 'y').range, labelsOf(full)]).toEqual([[0, 100], []]);
+});
+
+test('failure probability follows the formula, and a zero count is an upper bound', () => {
+  const figure = lossCurve(rare, { failure: true });
+  expect(figure.layout.yaxis).toMatchObject({ type: 'log' });
+  const { x, y } = the(tracesOf(figure, 'exact')[0]);
+  for (const [i, loss] of x.entries()) expect(y[i]).toBeCloseTo(1 - (1 - Number(loss) / 100) ** 2, 10);
+  // Wilson's bound for 0 of n is z² / (n + z²).
+  expect(tracesOf(figure, 'bound')[0]).toMatchObject({ x: expect.arrayContaining([0]) });
+  expect(tracesOf(figure, 'bound')[0]?.y[0]).toBeCloseTo(1.96 ** 2 / (1000 + 1.96 ** 2), 6);
+  expect(figure.rows.map(({ count }) => count)).toEqual(
+    rare.points.map((point) => 1000 - point.sample.both.count),
+  );
+  const fromRows = curve(
+    rare.points.map((point) => ({ loss: point.parameters.loss, ...point.sample })),
+    { x: 'loss', y: 'both', failure: true },
+  );
+  for (const kind of ['bound', 'sampled'])
+    expect(tracesOf(fromRows, kind)[0]?.y).toEqual(tracesOf(figure, kind)[0]?.y);
+  expect(lossCurve(rare, { failure: true, xType: 'log' }).caption).toContain('omits 1 point');
+});
+
+test('several sweeps keep their own points, labels and provenance', () => {
+  const stored = recorded('paxos-round');
+  const figure = lossCurve({ Mine: swept, Paxos: stored });
+  const heights = (one: Figure) => tracesOf(one, 'sampled').map(({ y }) => y);
+  expect(heights(figure)).toEqual([...heights(lossCurve(swept)), ...heights(lossCurve(stored))]);
+  expect(new Set(figure.rows.map((row) => row.sweep))).toEqual(new Set(['Mine', 'Paxos']));
+  expect(figure.provenance?.sources).toMatchObject([
+    { system: 'two-generals', parameters: { messages: [1, 2, 4] }, seed: 3, trials: 100 },
+    { system: 'paxos-round', trials: 1_000_000 },
+  ]);
+  expect(new Set(lossCurve([rare, rare]).data.map(({ name }) => name)).size).toBe(2);
+  expect(() => lossCurve([swept, stored], { outcomes: 'both' })).toThrow(/'paxos-round' has none/);
+});
+
+test('samples and runs have provenance', () => {
+  expect(curve(rows, { x: 'messages', y: 'both' }).provenance?.sources).toMatchObject([
+    { system: 'two-generals', parameters: { messages: [1, 2, 3], loss: 0.2 }, seed: 8, trials: 50 },
+  ]);
+  const row = {
+    nodes: 3,
+    ...measure(paxosRound({ nodes: 3 }), { sent: (one) => one.messages.length }, { trials: 5 }),
+  };
+  expect(curve([row], { x: 'nodes', y: 'sent' }).provenance?.sources).toMatchObject([{ trials: 5 }]);
+  expect(spaceTime(execution).provenance?.sources).toMatchObject([{ system: 'paxos-round', seed: 4 }]);
+});
+
+test('the provenance of a run includes its forced losses', () => {
+  const { provenance } = spaceTime(run(twoGenerals({ messages: 3 }), { lose: [3] }));
+  expect(provenance?.sources).toMatchObject([{ parameters: { messages: 3, lose: '[3]' } }]);
+});
+
+test('a fitted axis has no tick on its break mark', () => {
+  const { values } = chooseTicks({ title: '', low: 85, high: 100, fitted: true }, 600, 16, 'y');
+  expect(Math.min(...values)).toBeGreaterThanOrEqual(85);
+});
+
+test('a label never gets a vertical leader, which would look like an error bar', () => {
+  // In so narrow a plot, every place for the label lies straight above or below the line.
+  const path = [
+    { x: 45, y: 150 },
+    { x: 55, y: 150 },
+  ];
+  const lines = [130, 170].map(
+    (y) =>
+      [
+        { x: 0, y },
+        { x: 100, y },
+      ] as const,
+  );
+  const region = { left: 0, right: 100, top: 0, bottom: 300, size: 16, lines, marks: [] };
+  expect(placeLabels([{ text: 'a long label', path }], region)).toEqual([null]);
+});
+
+test('a heat map of a sweep has a cell for each point, also along categories', () => {
+  const votes = sweep(
+    majorityVote,
+    { strategy: ['silent', 'random'], nodes: [4, 5, 6], traitors: 1 },
+    { trials: 20 },
+  );
+  const figure = heatMap(votes);
+  expect(axisOf(figure, 'y').ticktext).toEqual(['silent ', 'random ']);
+  expect(figure.rows).toMatchObject(
+    votes.points.map(({ parameters: { nodes, strategy }, sample }) => ({
+      nodes,
+      strategy,
+      agreement: sample.agreement.rate,
+    })),
+  );
+  expect(axisOf(heatMap(recorded('paxos'), { xRange: [10, 20] }), 'x').ticktext).toEqual(['10', '15', '20']);
+  expect(() => heatMap(votes, { yRange: [0, 1] })).toThrow(/categories/);
+  expect(() => heatMap(rare)).toThrow(/two or three parameters/);
+});
+
+test('panels are labelled, aligned and apart, each with its own axes', () => {
+  const figure = panels([
+    lossCurve(swept, { title: 'Rates' }),
+    lossCurve(rare, { failure: true }),
+    spaceTime(execution),
+  ]);
+  const domain = (axis: string) => readPart(figure.layout, axis).domain as [number, number];
+  expect(labelsOf(figure).slice(-3)).toEqual(['<b>(a)</b> Rates', '<b>(b)</b>', '<b>(c)</b>']);
+  expect(domain('yaxis2')).toEqual(domain('yaxis'));
+  expect(domain('xaxis')[1]).toBeLessThan(domain('xaxis2')[0]);
+  expect(domain('yaxis3')[1]).toBeLessThan(domain('yaxis')[0]);
+  expect(figure.layout.yaxis2).toMatchObject({ type: 'log' });
+  expect(tracesOf(figure, 'bound')).toMatchObject([{ xaxis: 'x2', yaxis: 'y2' }]);
+  expect(figure.provenance?.sources).toHaveLength(3);
+});
+
+test('a heat map tells a measure from the parameter of the same name', () => {
+  const duels = sweep(duel, { leaders: [1, 2], rounds: [1, 3] }, { trials: 5 });
+  expect(heatMap(duels, { value: 'rounds' }).rows).toMatchObject(
+    duels.points.map(({ parameters, sample }) => ({
+      ...parameters,
+      'rounds mean': sample.measured.rounds?.mean,
+    })),
+  );
+});

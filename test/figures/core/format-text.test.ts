@@ -1,0 +1,74 @@
+import { expect, test } from 'vitest';
+import {
+  escapeMarkup,
+  formatAxisName,
+  formatLineLabel,
+  formatNumeral,
+  formatQuantity,
+  formatSetting,
+  formatShare,
+  slugify,
+} from '../../../src/figures/core/format-text.js';
+import { formatList } from '../../../src/util/format-list.js';
+
+test.each([
+  [0, '0 %'],
+  [0.00001, '< 0.01 %'],
+  [0.0004, '0.04 %'],
+  [0.004, '0.4 %'],
+  [0.08, '8 %'],
+  [0.995, '99.5 %'],
+  [0.999999, '> 99.99 %'],
+  [1, '100 %'],
+])('a share of %s is said to be %s', (share, words) => {
+  expect(formatShare(share)).toBe(words);
+});
+
+test.each([
+  ['nodes', 5, '5 nodes'],
+  ['messages', 1, '1 message'],
+  ['tries', 1, '1 try'],
+  ['loss', 0.2, 'loss 20 %'],
+  ['round', 2, 'round 2'],
+  ['class', 2, 'class 2'],
+  ['mode', 'eager', 'eager'],
+])('the parameter %s at %s is called %s', (name, value, words) => {
+  expect(formatSetting(name, value)).toBe(words);
+});
+
+test('what tells a line from others is short: a word speaks for itself, a number does not', () => {
+  expect(formatLineLabel({ candidate: 'wait for all', nodes: 3 })).toBe('wait for all, 3 nodes');
+  expect(formatLineLabel({ loss: 0.1 })).toBe('loss 10 %');
+});
+
+test('axes are called by whole words', () => {
+  expect([formatAxisName('loss'), formatAxisName('mostEvents'), formatAxisName('nodes')]).toEqual([
+    'message loss',
+    'most events',
+    'nodes',
+  ]);
+});
+
+test('numbers, counts and lists read as in prose', () => {
+  expect([formatNumeral(1_000_000), formatNumeral(1 / 3), formatNumeral(-12)]).toEqual([
+    '1,000,000',
+    '0.3333',
+    '-12',
+  ]);
+  expect([formatQuantity(1, 'trial'), formatQuantity(2_000, 'trial')]).toEqual(['1 trial', '2,000 trials']);
+  expect([formatList([]), formatList(['a']), formatList(['a', 'b']), formatList(['a', 'b', 'c'])]).toEqual([
+    '',
+    'a',
+    'a and b',
+    'a, b and c',
+  ]);
+});
+
+test('HTML is made plain, and names fit for files', () => {
+  expect(escapeMarkup('<b a="1">&')).toBe('&lt;b a=&quot;1&quot;&gt;&amp;');
+  expect([slugify('Two generals (m = 3)'), slugify('Fünf'), slugify('…')]).toEqual([
+    'two-generals-m-3',
+    'funf',
+    'figure',
+  ]);
+});

@@ -1,0 +1,76 @@
+import { expect, test } from 'vitest';
+import { run } from '../../../src/engines/simulate/run.js';
+import { type GeneralsTraitor, generals } from '../../../src/experiments/byzantine/oral-messages.js';
+import { orderTree } from '../../../src/figures/diagrams/order-tree.js';
+import { sameView } from '../../../src/figures/diagrams/same-view.js';
+import type { AnyRole } from '../../../src/model/role.js';
+import { anything, lying, silent } from '../../../src/protocols/byzantine/traitors.js';
+import { labelsOf, the, tracesOf } from '../inspect-figure.js';
+
+type Traitors = { readonly [node: number]: GeneralsTraitor };
+const opposite = (general: AnyRole) => lying(general, (bit) => 1 - bit);
+
+test('the topmost majority is what the lieutenant obeys, whatever traitors say', () => {
+  for (const [nodes, depth] of [
+    [4, 0],
+    [4, 1],
+    [5, 2],
+    [6, 2],
+    [7, 2],
+  ] as const) {
+    const traitors = { 0: anything, [nodes - 1]: anything };
+    for (let trial = 0; trial < 20; trial++) {
+      const one = run(generals({ nodes, depth, traitors, loss: trial % 2 === 0 ? 0 : 0.2 }), { trial });
+      const { alt } = orderTree(one, { lieutenant: 1 });
+      expect(alt).toMatch(
+        one.end.nodes[1]?.decided === 1 ? /node 1 attacks \(1\)\.$/ : /node 1 retreats \(0\)\.$/,
+      );
+    }
+  }
+});
+
+test('lies are marked by their word, their colour and in the table; the truth about a lie is none', () => {
+  const figure = orderTree(run(generals({ nodes: 5, depth: 2, order: 1, traitors: { 4: opposite } })), {
+    lieutenant: 1,
+  });
+  const lies = figure.rows.filter(({ lie }) => lie === 'yes').map(({ by }) => by);
+  // 4 turns round all that it passes on. That it did so is passed on as it was heard.
+  expect(lies).toEqual(['0 2 4', '0 3 4', '0 4']);
+  expect(labelsOf(figure).filter((text) => text.includes('lie'))).toHaveLength(3);
+  expect(the(tracesOf(figure, 'lie')[0]).hovertext).toContain(
+    'node 4 says that node 2 says that node 0 said 0: a lie',
+  );
+  expect(tracesOf(figure, 'majority').map(({ x }) => x.length)).toEqual([3, 1]);
+});
+
+test('who says nothing has said 0', () => {
+  const figure = orderTree(run(generals({ nodes: 4, depth: 1, order: 1, traitors: { 3: silent } })), {
+    lieutenant: 1,
+  });
+  expect(figure.rows.at(-1)).toEqual({ said: 0, by: '0 3', lie: 'yes' });
+  expect(the(tracesOf(figure, 'lie')[0]).hovertext[0]).toContain('(nothing was heard)');
+});
+
+test('the slider folds one level after the other', () => {
+  const { data, live } = orderTree(run(generals({ nodes: 5, depth: 2 })), { lieutenant: 2 });
+  const [{ steps }] = the(live).sliders as [{ steps: { label: string; args: [{ visible: boolean[] }] }[] }];
+  expect(steps.map(({ label }) => label)).toEqual(['heard', 'folded 1', 'obeyed']);
+  const majorities = steps.map(
+    ({ args: [{ visible }] }) => visible.filter((seen, i) => seen && data[i]?.meta === 'majority').length,
+  );
+  expect(majorities).toEqual([0, 1, 2]);
+});
+
+test('two runs in which a node hears the same are told apart by others only', () => {
+  const three = (traitors: Traitors, order: 0 | 1 = 1) =>
+    run(generals({ nodes: 3, depth: 1, order, traitors }));
+  const liar = three({ 2: opposite });
+  const twoFaced = three({ 0: (general: AnyRole) => lying(general, (_, to) => to % 2) });
+  const same = sameView([liar, twoFaced], { node: 1, names: ['commander', 'A', 'B'] });
+  expect(same.alt).toContain('the traitors are B on the left and commander on the right');
+  expect(same.alt).toContain('A hears the same in both');
+  expect(labelsOf(same).filter((text) => text.endsWith(' ='))).toHaveLength(4);
+  const other = sameView([liar, three({}, 0)], { node: 1 });
+  expect(other.alt).toContain('node 1 hears different things in them');
+  expect(labelsOf(other).filter((text) => text.endsWith(' ≠'))).toHaveLength(2);
+});

@@ -1,0 +1,65 @@
+import { expect, test } from 'vitest';
+import { bivalence } from '../../../src/adversaries/bivalence.js';
+import { covering } from '../../../src/adversaries/covering.js';
+import { lastMessage } from '../../../src/adversaries/last-message.js';
+import { chainOfRuns } from '../../../src/figures/diagrams/proofs/chain-of-runs.js';
+import { coveringRing } from '../../../src/figures/diagrams/proofs/covering-ring.js';
+import { valences } from '../../../src/figures/diagrams/proofs/valences.js';
+import { phaseKingNode } from '../../../src/protocols/byzantine/phase-king.js';
+import { paxosLedBy } from '../../../src/protocols/consensus/single-value-paxos-raft.js';
+import { promising } from '../../../src/protocols/flawed/catalog.js';
+import { labelsOf, tracesOf } from '../inspect-figure.js';
+
+/** Lines and arrows are kept apart by a null. */
+const count = (xs: readonly (number | null)[] = []) => xs.filter((x) => x === null).length;
+
+test('a chain of runs: each shows whose view is as before, and from when on nothing arrives', () => {
+  const found = lastMessage(promising['last-message'][0]!.role);
+  const figure = chainOfRuns(found);
+  const [same] = tracesOf(figure, 'same');
+  expect(count(same?.x)).toBe(found.chain.length - 1);
+  expect(count(tracesOf(figure, 'end')[0]?.x)).toBe(found.chain.length);
+  expect(labelsOf(figure)).toContain('only A');
+  expect(figure.rows.map(({ arrive }) => arrive)).toEqual([5, 4, 3, 2, 1, 0]);
+});
+
+test('of a long chain the middle is left out, and all of it stands in the numbers', () => {
+  const many = promising['last-message'].find(({ name }) => name === 'five copies')!;
+  const [first, ...rest] = lastMessage(many.role).chain;
+  const figure = chainOfRuns({ chain: [first!, ...rest, ...rest] });
+  expect(labelsOf(figure)).toContain('…');
+  expect(figure.rows.length).toBe(11);
+});
+
+test('the ring has an arc for each scenario, and one of them is the real run', () => {
+  const found = covering(phaseKingNode(2, 2), { nodes: 6, traitors: 2 });
+  const figure = coveringRing(found);
+  expect(count(tracesOf(figure, 'scenario')[0]?.x)).toBe(2);
+  // One arc, and the line of each loyal node.
+  expect(count(tracesOf(figure, 'same')[0]?.x)).toBe(1 + 4);
+  expect(figure.rows.filter(({ shown }) => shown === 'yes').length).toBe(4);
+  // Neighbours in the ring, and so in the arc.
+  const shown = figure.rows.flatMap(({ shown }, at) => (shown === 'yes' ? at : []));
+  expect(shown.at(-1)! - shown[0]!).toBe(3);
+});
+
+test('configurations have the colour of their valence', () => {
+  const arbiter = promising.bivalence.find(({ name }) => name === 'an arbiter')!;
+  const found = bivalence(arbiter.role, { nodes: 3 });
+  const figure = valences(found);
+  for (const kind of ['0', '1', 'both'] as const) {
+    const all = found.valences!.valence.filter((one) => one === kind).length;
+    expect(all).toBeGreaterThan(0);
+    expect(tracesOf(figure, kind)[0]?.x.length).toBe(all);
+  }
+});
+
+test('a schedule without an end has two endings that branch off', () => {
+  const found = bivalence(paxosLedBy(2), { nodes: 3, steps: 40 });
+  const { toZero, toOne } = found.undecided!.stages.at(-1)!;
+  expect(labelsOf(valences(found))).toEqual([
+    `1 after ${toOne.length} steps`,
+    `0 after ${toZero.length} steps`,
+    'undecided for 40 steps',
+  ]);
+});

@@ -1,0 +1,94 @@
+import { expect, test } from 'vitest';
+import type { TimedCall } from '../../../src/engines/linearizability/history.js';
+import { timeline } from '../../../src/figures/diagrams/timeline/timeline.js';
+import type { SequentialObject } from '../../../src/model/sequential-object.js';
+import { axisOf, labelsOf, the, tracesOf } from '../inspect-figure.js';
+
+const register: SequentialObject = {
+  name: 'register',
+  first: 0,
+  apply: (value, use) => (use === 'read' ? [value, value] : [(use as { write: number }).write, 'ok']),
+};
+const write = (node: number, value: number, called: number, answered: number | null): TimedCall => ({
+  node,
+  operation: { write: value },
+  answer: answered === null ? null : 'ok',
+  called,
+  answered,
+});
+const read = (node: number, answer: number, called: number, answered: number): TimedCall => ({
+  node,
+  operation: 'read',
+  answer,
+  called,
+  answered,
+});
+
+const stale = [write(2, 5, 6, 9), read(3, 0, 12, 14), write(2, 7, 13, null), read(3, 0, 1, 8)];
+
+test('a bar from each call to its answer, at the line of its node; those in conflict look different', () => {
+  const figure = timeline(stale, register);
+  const bars = (kind: string) =>
+    tracesOf(figure, kind).flatMap(({ x, y }) =>
+      x.flatMap((from, i) => (i % 3 ? [] : [[from, x[i + 1], y[i]]])),
+    );
+  const [write5, read0] = bars('conflict');
+  expect([write5?.slice(0, 2), read0?.slice(0, 2)]).toEqual([
+    [6, 9],
+    [12, 14],
+  ]);
+  const [first, write7] = bars('other');
+  // The one without an answer goes on to the edge.
+  expect([first?.slice(0, 2), write7?.slice(0, 2)]).toEqual([
+    [1, 8],
+    [13, axisOf(figure, 'x').range[1]],
+  ]);
+  expect([write5?.[2], read0?.[2]]).toEqual([write7?.[2], first?.[2]]);
+  expect(axisOf(figure, 'y').tickvals).toEqual([write5?.[2], read0?.[2]]);
+  const [marked, other] = ['conflict', 'other'].map((kind) => the(tracesOf(figure, kind)[0]?.line));
+  expect(marked?.color).not.toBe(other?.color);
+  expect(marked?.width).toBeGreaterThan(1.5 * (other?.width as number));
+});
+
+test('is told in words: at the bars, in the caption, and in rows', () => {
+  const figure = timeline(stale, register, { names: ['P', 'B', 'Ann', 'Bob'] });
+  expect(labelsOf(figure).sort()).toEqual(['read → 0', 'write 7', '✗ read → 0', '✗ write 5 → ok']);
+  expect(figure.caption).toBe(
+    'Not linearizable. Whatever else was done, no single machine with the register could have answered so: ' +
+      'Ann: write 5 → ok, 6 to 9 ms; Bob: read → 0, 12 to 14 ms. These are marked ✗. Dashed: no answer.',
+  );
+  expect(figure.alt).toContain('4 operations on Ann and Bob: time from left to right from 1 to 14 ms');
+  expect(figure.rows.map(({ node, conflict }) => [node, conflict])).toEqual([
+    [2, 'yes'],
+    [3, 'yes'],
+    [2, 'no'],
+    [3, 'no'],
+  ]);
+});
+
+test('marks nothing where a single machine could have answered so', () => {
+  const figure = timeline([write(0, 5, 0, 4), read(1, 5, 1, 2)], register);
+  expect(tracesOf(figure, 'conflict')).toEqual([]);
+  expect(figure.caption).toMatch(/^Linearizable: .* all answers to 2 operations\.$/);
+});
+
+test('operations that a node has under way at once are on lines of their own', () => {
+  const figure = timeline([write(0, 1, 0, 4), write(0, 2, 1, 5), write(0, 3, 4, 6)], register);
+  const heights = tracesOf(figure, 'other').flatMap(({ y }) => y.filter((_, i) => i % 3 === 0));
+  expect(new Set(heights).size).toBe(2);
+  expect(heights).toHaveLength(3);
+});
+
+test('of a run that explore found, times are steps, counted from 1 as explain does', () => {
+  const figure = timeline([write(0, 5, 0, 1), read(1, 0, 2, 3)], register, { unit: 'steps' });
+  expect(axisOf(figure, 'x').title.text).toBe('Step');
+  expect(figure.caption).toContain('read → 0, step 3 to step 4');
+});
+
+test('texts never overlap; the caption says how many had no room', () => {
+  const many = Array.from({ length: 60 }, (_, i) => write(0, i, i, i + 1));
+  const figure = timeline(many, register, { label: () => 'a long text' });
+  const missing = 60 - labelsOf(figure).length;
+  expect(missing).toBeGreaterThan(20);
+  expect(figure.caption).toContain(`No room for the text of ${missing}.`);
+});

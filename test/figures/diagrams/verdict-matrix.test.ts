@@ -1,0 +1,57 @@
+import { expect, test } from 'vitest';
+import { judge } from '../../../src/experiments/consensus/judge-candidates.js';
+import { verdictMatrix } from '../../../src/figures/diagrams/verdict-matrix.js';
+import { alwaysZero, leaderDecides, ownBit } from '../../../src/protocols/consensus/candidates.js';
+import { labelsOf, tracesOf } from '../inspect-figure.js';
+
+const judged = judge({ 'always 0': alwaysZero, 'own <b>it</b>': ownBit, 'leader decides': leaderDecides });
+const figure = verdictMatrix(judged);
+
+test('a sign for each judgement, under its claim and beside its candidate', () => {
+  const [holds, violated] = [tracesOf(figure, 'holds'), tracesOf(figure, 'violated')].map(([trace]) => trace);
+  expect([holds?.x.length, violated?.x.length]).toEqual([19, 8]);
+  // Always 0 breaks the second claim, own bit the first, and the leader the third.
+  const xs = new Map<number, number[]>();
+  for (const [i, y] of (violated?.y ?? []).entries()) {
+    xs.set(y as number, [...(xs.get(y as number) ?? []), violated?.x[i] as number]);
+  }
+  const [zero, own, leader] = [...xs].sort(([a], [b]) => a - b).map(([, x]) => x);
+  expect(Math.max(...(own ?? []))).toBeLessThan(Math.min(...(zero ?? [])));
+  expect(Math.max(...(zero ?? []))).toBeLessThan(Math.min(...(leader ?? [])));
+  expect([zero?.length, own?.length, leader?.length]).toEqual([3, 3, 2]);
+});
+
+test('signs are told in words: in the picture, when pointed at, and for those who do not see it', () => {
+  expect(labelsOf(figure)).toEqual(
+    expect.arrayContaining(['termination', 'one<br>loss', 'own &lt;b&gt;it&lt;/b&gt;']),
+  );
+  expect(labelsOf(figure).at(-1)).toMatch(/✓ holds\s+✗ violated$/);
+  const hovers = tracesOf(figure, 'violated').flatMap(({ hovertext }) => hovertext);
+  expect(hovers).toContain('leader decides, termination, one crash: violated, for one with the bits 0 0 0');
+  expect(hovers).toContain('always 0, non-triviality, no fault: violated');
+  expect(figure.alt).toMatch(
+    /^Matrix of .*\. In it always 0 breaks non-triviality; own .* breaks consistency; /,
+  );
+  expect(figure.alt).toContain('leader decides breaks termination (one loss and one crash).');
+});
+
+test('its numbers: a row for each judgement', () => {
+  expect(figure.rows).toHaveLength(27);
+  expect(figure.rows[9]).toMatchObject({
+    claim: 'consistency',
+    fault: 'no fault',
+    verdict: 'violated',
+    bits: '1 0 0',
+  });
+});
+
+test('it grows with long names, and says what is open', () => {
+  const open = judged.map((one) => ({
+    ...one,
+    candidate: 'a candidate with a long name',
+    verdict: 'open' as const,
+  }));
+  const wide = verdictMatrix(open, { name: 'long-names' });
+  expect(wide.layout.width).toBeGreaterThan(figure.layout.width as number);
+  expect(labelsOf(wide).at(-1)).toBe('? open');
+});

@@ -1,0 +1,80 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { createAssignmentSheet } from '../../src/grading/assignment-sheet.js';
+import { createStudentCopy, type Notebook } from '../../src/grading/student-copy.js';
+import { problemsIn } from '../examples/expected-values.js';
+
+const markdown = (source: string) => ({ cell_type: 'markdown', source, metadata: {} });
+const code = (source: string, ...outputs: object[]) => ({
+  cell_type: 'code',
+  source,
+  metadata: { tags: ['kept'] },
+  outputs,
+  execution_count: 3,
+});
+
+test('a copy for students has no outputs, no solutions, and folds what a guess would be answered by', () => {
+  const notebook = {
+    nbformat: 4,
+    metadata: { kernelspec: { name: 'quorumlab' } },
+    cells: [
+      markdown('# Title'),
+      code('1', { output_type: 'stream' }),
+      markdown('It is one.\n\n**Guess.** And two?'),
+      code('const guess = 3; // yours'),
+      code('guess + 1', { output_type: 'stream' }),
+      markdown('It is four.\n\n**Guess.** And now?'),
+      code('const again = 5; // yours'),
+      code('again'),
+      markdown('Five.'),
+      markdown('## Assignments\n\nWrite it.'),
+      code('check.bothAttack(mine);'),
+      markdown('<details><summary>Solution</summary>\n\n`42`\n\n</details>\n\nThe next one.'),
+    ],
+  };
+  const copy = createStudentCopy(notebook);
+  expect(copy).toMatchObject({ nbformat: 4, metadata: notebook.metadata });
+  for (const cell of copy.cells) {
+    if (cell.cell_type === 'code')
+      expect(cell).toMatchObject({ outputs: [], execution_count: null, metadata: { tags: ['kept'] } });
+  }
+  // Whatever the cells above have made of it, an assignment has the library's check.
+  const [last] = copy.cells.filter(({ cell_type }) => cell_type === 'code').reverse();
+  expect(last?.source).toBe("import { check, todo } from 'quorumlab';\ncheck.bothAttack(mine);");
+  const open = '<details><summary>Run the cell above, then open this</summary>\n\n';
+  expect(copy.cells.filter(({ cell_type }) => cell_type === 'markdown').map(({ source }) => source)).toEqual([
+    '# Title',
+    'It is one.\n\n**Guess.** And two?',
+    `${open}It is four.\n\n</details>\n\n**Guess.** And now?`,
+    `${open}Five.\n\n</details>\n\n`,
+    '## Assignments\n\nWrite it.',
+    'The next one.',
+  ]);
+});
+
+test('of each notebook of the course a copy leaves out the solutions, and folds results; a sheet has what it needs', () => {
+  const folder = join(import.meta.dirname, '..', '..', 'notebooks');
+  const files = readdirSync(folder).filter((name) => name.endsWith('.ipynb'));
+  expect(files.length).toBeGreaterThan(9);
+  const sheets = new Map<string, string>();
+  for (const file of files) {
+    const copy = createStudentCopy(JSON.parse(readFileSync(join(folder, file), 'utf8')) as Notebook);
+    const sheet = createAssignmentSheet(copy);
+    const cells = sheet?.cells.filter(({ cell_type }) => cell_type === 'code') ?? [];
+    // A cell may declare again what is there: each is checked with the first one, which has what all of them use.
+    const [first, ...answers] = cells.map(({ source }) => [source].flat().join(''));
+    for (const [i, answer] of answers.entries()) {
+      const path = join(folder, '..', 'test', `${file}-${i}.ts`);
+      sheets.set(
+        path,
+        answer.includes('check.') && !first?.includes('check.') ? `${first}\n${answer}` : answer,
+      );
+    }
+    const text = JSON.stringify(copy);
+    expect(text, file).not.toContain('<summary>Solution');
+    expect(text, file).toContain('<summary>Run the cell above');
+  }
+  // In a sheet stands all that its assignments need.
+  for (const [path, problems] of problemsIn(sheets)) expect(problems, path).toEqual([]);
+});

@@ -1,0 +1,128 @@
+import { expect, test } from 'vitest';
+import { countOutcomes } from '../../src/engines/simulate/count-outcomes.js';
+import { addCounts } from '../../src/engines/simulate/counts.js';
+import {
+  type AnyRole,
+  consistency,
+  decide,
+  explore,
+  role,
+  run,
+  sample,
+  send,
+  setTimer,
+  sweep,
+  system,
+  toss,
+  uniform,
+} from '../../src/index.js';
+import { extractKeyOrderWarning } from '../../src/model/key-order-check.js';
+
+type Tally = { readonly [value: string]: number };
+
+test('a tie that is broken by Object.entries is reported by each engine', () => {
+  const voter: AnyRole = { start: ({ input }) => [{}, send(2, { type: 'Vote', value: input })] };
+  const counter = role<{ tally: Tally }, { type: 'Vote'; value: string }>({
+    start: () => ({ tally: { red: 1, blue: 1 } }),
+    on: {
+      Vote: (me, { value }) => {
+        const tally = { ...me.tally, [value]: 2 };
+        if (Object.values(tally).includes(1)) return { tally };
+        return [{ tally }, decide(Object.entries(tally).sort((a, b) => b[1] - a[1])[0]?.[0] ?? null)];
+      },
+    },
+  });
+  const election = system({
+    nodes: 3,
+    role: (id) => (id < 2 ? voter : counter),
+    inputs: ['red', 'blue', null],
+    network: { delay: uniform(1, 9) },
+  });
+  const { warning } = explore(election, { properties: [consistency] });
+  expect(warning).toMatch(/^The handler 'on Vote' depends on the order of object keys/);
+  expect(run(election).warning).toBe(warning);
+  expect(sample(election, { trials: 1 }).warning).toBe(warning);
+  expect(sweep(() => election, { x: [1, 2] }, { trials: 10 }).warning).toBe(warning);
+  expect(extractKeyOrderWarning(`${warning} All trials were cut off.`)).toBe(warning);
+});
+
+/** The warnings for a handler that gets the same object in its nested state, in a message, and as its input. */
+function collectWarnings(handle: (tally: Tally) => unknown, fifo = false): (string | undefined)[] {
+  const tally = { a: 0.1, b: 0.2, c: 0.3 };
+  const ignore = (me: object) => me;
+  return [0, 1, 2].map((source) => {
+    const node: AnyRole = {
+      start: ({ id }) => (id === 0 ? [{ deep: [tally] }, send(0, { type: 'Go', tally })] : {}),
+      on: {
+        Go: (me: { deep: Tally[] }, message: { tally: Tally }, _: number, self: { input: Tally }) =>
+          handle([me.deep[0], message.tally, self.input][source] as Tally),
+        Item: ignore,
+      },
+      timer: { a: ignore, b: ignore, c: ignore },
+    };
+    return explore(system({ nodes: 4, role: node, inputs: [tally, 0, 0, 0], network: { fifo } })).warning;
+  });
+}
+
+const sendEach = (to: (key: string) => number) => (tally: Tally) => [
+  {},
+  ...Object.keys(tally).map((key) => send(to(key), { type: 'Item', key })),
+];
+
+test.each<[string, (tally: Tally) => unknown, boolean?]>([
+  ['the first value', (tally) => ({ first: Object.values(tally)[0] })],
+  [
+    'the last key of for-in',
+    (tally) => {
+      let last = '';
+      for (const key in tally) last = key;
+      return { last };
+    },
+  ],
+  ['an invalid answer in the other order', (tally) => (Object.keys(tally)[0] === 'a' ? {} : undefined)],
+  ['sends on one FIFO channel', sendEach(() => 1), true],
+  ['sends to oneself', sendEach(() => 0)],
+])('warns of %s', (_, handle, fifo) => {
+  for (const warning of collectWarnings(handle, fifo))
+    expect(warning).toMatch(/'on Go' depends on the order/);
+});
+
+test.each<[string, (tally: Tally) => unknown, boolean?]>([
+  ['sorted keys', (tally) => ({ keys: Object.keys(tally).sort() })],
+  ['a floating-point sum', (tally) => ({ sum: Object.values(tally).reduce((a, b) => a + b) })],
+  ['sends on an unordered channel', sendEach(() => 1)],
+  ['sends on different FIFO channels', sendEach((key) => ' abc'.indexOf(key)), true],
+  ['different timers', (tally) => [{}, ...Object.keys(tally).map((key) => setTimer(key, 1))]],
+])('accepts %s', (_, handle, fifo) => {
+  const deciding = (tally: Tally) => [...[handle(tally)].flat(), decide(1)];
+  expect(collectWarnings(deciding, fifo)).toEqual([undefined, undefined, undefined]);
+});
+
+test('a handler that alternates between two answers is still impure', () => {
+  let calls = 0;
+  expect(() => collectWarnings(() => ({ odd: calls++ % 2 }))).toThrow(/answered differently/);
+});
+
+test('a batch reports the same whether or not its steps are cached', () => {
+  // Steps never recur, so a simulation that is reused stops caching them, while a fresh one still does.
+  const wanderer = role<{ left: number; face: number; key: string }, { type: 'Look' }>({
+    start: () => [{ left: 10, face: 0, key: '' }, toss('die', 1e6)],
+    toss: {
+      die: (me, face) =>
+        me.left === 0
+          ? me
+          : [{ ...me, left: me.left - 1, face }, send(0, { type: 'Look' }), toss('die', 1e6)],
+    },
+    on: { Look: (me) => (me.face % 3 === 0 ? { ...me, key: Object.keys(me)[0] as string } : me) },
+  });
+  const model = system({ nodes: 1, role: wanderer });
+  const learned = {};
+  const batches = Array.from({ length: 100 }, (_, i) => ({ from: 5 * i, trials: 5 }));
+  const fresh = batches.map((batch) => countOutcomes(model, batch));
+  expect(batches.map((batch) => countOutcomes(model, batch, learned))).toEqual(fresh);
+  expect(learned).toHaveProperty('simulation.remembers', false);
+  expect(new Set(fresh.slice(50).map(({ keyOrder }) => keyOrder?.join()))).toEqual(
+    new Set([undefined, 'on Look']),
+  );
+  expect(fresh.reduce(addCounts)).toEqual(countOutcomes(model, { trials: 500 }));
+});

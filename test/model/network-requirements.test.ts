@@ -1,0 +1,59 @@
+import { describe, expect, test } from 'vitest';
+import { explore } from '../../src/engines/explore/explore.js';
+import { run } from '../../src/engines/simulate/run.js';
+import { sample } from '../../src/engines/simulate/sample.js';
+import { solve } from '../../src/engines/solve/solve.js';
+import { paxosRound } from '../../src/experiments/paxos/paxos.js';
+import { together } from '../../src/model/compose-roles.js';
+import { type NetworkOptions, uniform } from '../../src/model/network.js';
+import { perhaps } from '../../src/model/random-traitor.js';
+import { type AnyRole, role } from '../../src/model/role.js';
+import { stopping } from '../../src/model/stop-after-sends.js';
+import { type System, system } from '../../src/model/system.js';
+
+const idle = role<object, never>({ start: () => ({}) });
+const needy = role<object, never>({
+  start: () => ({}),
+  needs: { noDuplicates: 'it counts', inOrder: 'it reads on' },
+});
+const on = (network: NetworkOptions, second: AnyRole = needy) =>
+  system({ nodes: 2, role: (id) => (id === 0 ? idle : second), network });
+
+describe('a network that is not what a role needs is refused', () => {
+  test.each<[NetworkOptions, RegExp]>([
+    [
+      { duplication: 0.3 },
+      /duplicates messages \(duplication: 0\.3\).*node 1 .*: it counts\. Right .* duplication: 0\.$/,
+    ],
+    [{ delay: uniform(1, 2) }, /overtake each other.*node 1 .*: it reads on\. Right .* fifo: true\.$/],
+  ])('%o', (network, message) => {
+    expect(() => on(network)).toThrow(message);
+    expect(() => on(network, idle)).not.toThrow();
+    for (const wrapped of [together({ needy }), stopping(needy, { after: 1 }), perhaps(0.5, idle, needy)]) {
+      expect(() => on(network, wrapped)).toThrow(message);
+    }
+  });
+
+  test('also where it is put in afterwards, or by what explore and solve look at', () => {
+    const round = paxosRound();
+    const twice = { ...round, network: { ...round.network, duplication: 0.3 } };
+    const asks: readonly ((one: System) => unknown)[] = [run, sample, solve, explore];
+    for (const ask of asks) expect(() => ask(twice)).toThrow(/it counts answers/);
+    expect(() => explore(round, { faults: { duplicate: 1 } })).toThrow(/duplicate: 1.*it counts answers/);
+    expect(() => solve(round, { unknowns: ['duplication'] })).toThrow(/it counts answers/);
+    expect(() => explore(on({}))).toThrow(/overtake each other.*it reads on/);
+    expect(explore(on({ fifo: true })).states).toBe(1);
+  });
+
+  test('but not for the sake of a Byzantine node', () => {
+    const faults = { byzantine: { 0: needy } };
+    expect(() => system({ nodes: 2, role: idle, faults, network: { duplication: 1 } })).not.toThrow();
+  });
+});
+
+test('needs are known ones, each with a reason', () => {
+  const needing = (needs: unknown) => () => role({ start: () => ({}), needs } as never);
+  expect(needing({ order: 'x' })).toThrow(/needs has no option 'order': it takes noDuplicates, inOrder\./);
+  expect(needing({ inOrder: '' })).toThrow(/inOrder of needs must be a text, but is empty/);
+  expect(needing(3)).toThrow(/needs takes its options as an object, but was given 3/);
+});

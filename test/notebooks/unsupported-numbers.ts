@@ -1,0 +1,119 @@
+import type { Cell } from './load-notebooks.js';
+
+/** A number in a sentence that nothing shows beside it: the sentence, and the number as it is written. */
+export interface Unfounded {
+  readonly number: string;
+  readonly sentence: string;
+}
+
+const PLOT = 'application/vnd.plotly.v1+json';
+
+/**
+ * What is no claim about a result: code, formulas, addresses, the numbers of figures, sections and the like (a notebook's
+ * begins with a 0), minutes of reading, and years.
+ */
+const NO_CLAIM = [
+  /```[\s\S]*?```/g,
+  /`[^`]*`/g,
+  /\$\$[\s\S]*?\$\$/g,
+  /\$[^$\n]*\$/g,
+  /\]\([^)]*\)/g,
+  /<[^>]*>/g,
+  /^#+ .*$/gm,
+  /^\s*\d+[.)]\s/gm,
+  /\*\d+ minutes\..*\*/g,
+  /\b(figures?|sections?|assignments?|notebooks?|steps?|slides?|lines?|rules?)\s+\d+\w?(\.\d+)*((, | and | to )\d+(\.\d+)*)*/gi,
+  /(?<![.,\d])0\d\w?\b(?!\.)/g,
+  /\b(1[89]|20)\d\d\b/g,
+];
+
+/** A number as it is written, such as 4, 18.35 or 100,000, with the per cent sign that may follow it. */
+const NUMBER = /(?<![\w.,])(\d{1,3}(?:,\d{3})+|\d+)(\.\d+)?(?![\w]|\.\d)( ?%)?/g;
+
+/** The numbers in the sentences of a notebook that are neither in what is shown beside them nor in the code that makes it. */
+export function unfounded(cells: readonly Cell[]): Unfounded[] {
+  return cells.flatMap((cell, i) => {
+    if (cell.cell_type !== 'markdown' || isTask(cells, i)) return [];
+    const known = beside(cells, i).flatMap(numbersOf);
+    return sentencesOf(cell.source).flatMap((sentence) =>
+      [...sentence.matchAll(NUMBER)]
+        .filter(
+          ([, whole = '', digits = '', percent]) => !isShown(known, whole, digits, percent !== undefined),
+        )
+        .map(([number]) => ({ number, sentence: sentence.trim() })),
+    );
+  });
+}
+
+/** Whether a text asks for something, or names sources: its numbers are no results. */
+const isTask = (cells: readonly Cell[], at: number): boolean =>
+  /^\*\*Read on/.test((cells[at] as Cell).source) || /^## Assignments/m.test(headOf(cells, at)?.source ?? '');
+
+/** The cell that begins the section. */
+const headOf = (cells: readonly Cell[], at: number): Cell | undefined =>
+  cells.slice(0, at + 1).findLast(isHead);
+
+const isHead = ({ cell_type, source }: Cell): boolean => cell_type === 'markdown' && /^## /m.test(source);
+
+/** The cells that a text speaks of: those next to it, and the figures that it names. A summary speaks of all. */
+function beside(cells: readonly Cell[], at: number): readonly Cell[] {
+  const { source } = cells[at] as Cell;
+  if (/^## What we know/m.test(source)) return cells;
+  const named = [...source.matchAll(/Figures? (\d+\w?\.\d+)/g)].flatMap(([, figure]) => {
+    const caption = cells.findIndex((cell) => cell.source.includes(`**Figure ${figure}.**`));
+    return caption < 0 ? [] : cells.slice(Math.max(0, caption - 2), caption);
+  });
+  return [...cells.slice(Math.max(0, at - 4), at + 4), ...named];
+}
+
+/** A number that is shown, and whether that is as a share, from 0 to 1 or in per cent. */
+interface Known {
+  readonly value: number;
+  readonly share: boolean;
+}
+
+/** What counts the events of a run and numbers its nodes, beside the times. */
+const COUNTERS = ['number', 'node', 'from', 'to'];
+
+/** The numbers that a code cell has: in its code, and in what it shows. */
+function numbersOf({ cell_type, source, outputs }: Cell): Known[] {
+  if (cell_type !== 'code') return [];
+  const code = source.replace(/(?<=\d)_(?=\d)/g, '');
+  const texts = outputs.flatMap(({ data, text }) => [text, data?.['text/plain'], data?.['text/markdown']]);
+  const plots = outputs.flatMap(({ data }) => {
+    const plot = data?.[PLOT] as { layout: { meta: { rows: object[]; caption: string } } } | undefined;
+    return plot === undefined ? [] : [plot.layout.meta];
+  });
+  const rows = plots.flatMap(({ rows }) => rows.flatMap((row) => Object.entries(row)));
+  return [
+    ...[code, ...texts.flat(), ...plots.map(({ caption }) => caption)].flatMap(numbersIn),
+    ...rows.flatMap(([column, value]) =>
+      typeof value === 'number' && !COUNTERS.includes(column) ? [{ value, share: isShare(value) }] : [],
+    ),
+  ];
+}
+
+const isShare = (value: number): boolean => value >= 0 && value <= 1;
+
+const numbersIn = (text: unknown): Known[] =>
+  [...String(text ?? '').matchAll(/(\d{1,3}(?:,\d{3})+(?:\.\d+)?|\d+(?:\.\d+)?)( ?%)?/g)].map(
+    ([, one = '', percent]) => {
+      const value = Number(one.replaceAll(',', ''));
+      return percent === undefined ? { value, share: isShare(value) } : { value: value / 100, share: true };
+    },
+  );
+
+/** Whether a number is there, to the digits with which it is written. */
+function isShown(known: readonly Known[], whole: string, digits: string, percent: boolean): boolean {
+  const said = Number(whole.replaceAll(',', '') + digits);
+  const half = 0.5 * 10 ** -Math.max(0, digits.length - 1) + 1e-9;
+  return known.some(({ value, share }) =>
+    percent ? share && Math.abs(100 * value - said) <= half : Math.abs(value - said) <= half,
+  );
+}
+
+/** The text in sentences, with what is no claim left out. */
+function sentencesOf(source: string): string[] {
+  const claims = NO_CLAIM.reduce((text, pattern) => text.replace(pattern, ' '), source);
+  return claims.split(/(?<=[.!?:])\s+|\n{2,}|\n(?=[-|])/).filter((one) => /\d/.test(one));
+}

@@ -1,0 +1,68 @@
+/** The library in a page, bundled as people bundle. */
+import { gzipSync } from 'node:zlib';
+import { build } from 'esbuild';
+import { expect, test } from 'vitest';
+import { sample } from '../../src/engines/simulate/sample.js';
+import { twoGenerals } from '../../src/experiments/two-generals.js';
+import { openBrowser } from '../browser/launch-browser.js';
+import { repository } from './consumer-project.js';
+
+/** What a module that a page would load becomes, with all it imports in it. */
+async function bundled(contents: string): Promise<string> {
+  const { outputFiles, warnings } = await build({
+    stdin: { contents, resolveDir: repository },
+    ...{ bundle: true, minify: true, write: false, format: 'esm', legalComments: 'none', logLevel: 'silent' },
+  });
+  expect(warnings).toEqual([]);
+  return outputFiles[0]?.text ?? '';
+}
+
+test('the core is under 70 kB, compressed as servers send it', async () => {
+  const core = await bundled(
+    `import { explore, role, run, sample, sweep, system } from 'quorumlab';
+    globalThis.core = { explore, role, run, sample, sweep, system };`,
+  );
+  expect(core).toContain('globalThis.core');
+  expect(gzipSync(core, { level: 9 }).length).toBeLessThan(70_000);
+});
+
+test('the whole library works in a page, with the same numbers; what needs files says so', {
+  tags: ['browser'],
+}, async () => {
+  const script = await bundled(
+    `import * as quorumlab from 'quorumlab';
+    const { explore, lossCurve, range, recorded, referencePaxos, sample, sweep, twoGenerals } = quorumlab;
+    const told = (work) => Promise.resolve().then(work).catch((error) => error.name + ': ' + error.message);
+    const figure = lossCurve(sweep(twoGenerals, { loss: range(0, 1, 0.5) }, { trials: 10 }));
+    globalThis.answers = Promise.all([
+      sample(twoGenerals({ messages: 3, loss: 0.2 }), { trials: 1000, seed: 4 }).both.rate,
+      explore(referencePaxos({ leaders: 1, acceptors: 3 }), { faults: { lose: 'any' } }).states,
+      told(() => figure.save('figure.pdf')),
+      told(() => recorded('paxos')),
+      Object.keys(await figure[Symbol.for('Jupyter.display')]()).join(),
+    ]);`,
+  );
+  const browser = await openBrowser();
+  try {
+    const page = await browser.newPage();
+    const errors: string[] = [];
+    page.on('pageerror', ({ message }) => errors.push(message));
+    await page.setContent('<title>A page</title>');
+    await page.addScriptTag({ type: 'module', content: script });
+    // A module script is deferred, so it may not have run when addScriptTag returns.
+    await expect
+      .poll(async () => errors.length > 0 || (await page.evaluate('"answers" in globalThis')))
+      .toBe(true);
+    expect(errors).toEqual([]);
+    const answers = await page.evaluate('globalThis.answers');
+    expect(answers).toEqual([
+      sample(twoGenerals({ messages: 3, loss: 0.2 }), { trials: 1000, seed: 4 }).both?.rate,
+      1117,
+      expect.stringMatching(/^ArgumentError: 'figure.pdf' was not written: a page has no files/),
+      expect.stringMatching(/^ArgumentError: .*works in Node only/),
+      'application/vnd.plotly.v1+json,text/plain',
+    ]);
+  } finally {
+    await browser.close();
+  }
+});

@@ -1,0 +1,25 @@
+/** The modules that `explore` runs are committed. Whoever compiles their source gets the same bytes. */
+import { cpSync, readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { afterAll, expect, test } from 'vitest';
+import { npm, Project, repository } from './consumer-project.js';
+
+const project = new Project();
+afterAll(() => project.remove());
+
+test('the loop of explore is what its source compiles to', async () => {
+  const folder = join(project.folder, 'loop');
+  for (const file of ['build.mjs', 'package.json', 'package-lock.json', 'src']) {
+    cpSync(join(repository, 'loop', file), join(folder, file), { recursive: true });
+  }
+  await npm(folder, 'ci', '--no-audit', '--no-fund');
+  const { modules } = (await import(
+    pathToFileURL(join(folder, 'build.mjs')).href
+  )) as typeof import('../../loop/build.mjs');
+  const committed = join(repository, 'src', 'engines', 'explore', 'modules');
+  const made = await modules();
+  expect([...made.keys()].sort()).toEqual(readdirSync(committed).sort());
+  for (const [name, bytes] of made)
+    expect(bytes.equals(readFileSync(join(committed, name))), name).toBe(true);
+});

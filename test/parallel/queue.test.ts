@@ -1,0 +1,233 @@
+// @module-tag redis
+import { appendFileSync, cpSync, readFileSync, symlinkSync } from 'node:fs';
+import { join } from 'node:path';
+import { setTimeout as passed } from 'node:timers/promises';
+import { pathToFileURL } from 'node:url';
+import { type Job, Queue } from 'bullmq';
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import { called, quorumlab, root } from '../cli/run-cli.js';
+import { startCommand, type Running as Worker } from '../cli/run-in-background.js';
+import { right } from '../grading/correct-answers.js';
+import { PATIENCE } from '../patience.js';
+import { folderWith, GREETING } from '../support/temp-folder.js';
+import { Redis } from './redis-server.js';
+
+const { sampleInParallel } = (await import(
+  pathToFileURL(join(root, 'dist', 'parallel.node.js')).href
+)) as typeof import('../../src/parallel.node.js');
+
+const { broadcast, decide, role, sample, system } = (await import(
+  pathToFileURL(join(root, 'dist', 'index.js')).href
+)) as typeof import('../../src/index.js');
+
+let redis: Redis;
+let queue: Queue;
+beforeAll(async () => {
+  redis = await Redis.started();
+  alive = await Promise.all([1, 2, 3, 4].map(() => startWorker()));
+  // The queue is named after the build.
+  const findName = async () => (await redis.client.keys('quorumlab:jobs-*'))[0]?.split(':')[1];
+  const name = await vi.waitUntil(findName, PATIENCE);
+  queue = new Queue(name, { prefix: 'quorumlab', connection: redis.client });
+  queue.on('error', () => {});
+});
+afterAll(async () => {
+  await Promise.all(workers.map((worker) => worker.end('SIGKILL')));
+  await queue.close();
+  await redis.remove();
+});
+
+const workers: Worker[] = [];
+let alive: readonly Worker[];
+
+/** A process that counts one part at a time. */
+async function startWorker(flags: readonly string[] = [], file?: string): Promise<Worker> {
+  const worker = startCommand(['worker', '--queue', 'QUEUE', '--workers', '1', ...flags], {
+    env: { QUEUE: redis.address() },
+    ...(file && { file }),
+  });
+  workers.push(worker);
+  await worker.prints(/Waiting for work/);
+  return worker;
+}
+
+const partOf = async ({ pid }: Worker) =>
+  (await queue.getActive()).find((job) => job?.processedBy?.endsWith(`-${pid}`));
+
+/** Waits until one of them is in the middle of a part, and stops it there. */
+async function stoppedInPart(workers: ReadonlySet<Worker>): Promise<{ worker: Worker; part: Job }> {
+  for (;;) {
+    for (const worker of workers) {
+      if ((await partOf(worker)) === undefined) continue;
+      process.kill(worker.pid, 'SIGSTOP');
+      const part = await partOf(worker);
+      if (part !== undefined) return { worker, part };
+      process.kill(worker.pid, 'SIGCONT');
+    }
+    await passed(20);
+  }
+}
+
+const SAMPLE = { trials: 20_000, seed: 1 };
+const counted = (options: object) => sampleInParallel('paxos', { loss: 0.3 }, { ...SAMPLE, ...options });
+
+describe.skipIf(process.platform === 'win32')('a queue', () => {
+  it('loses nothing and counts nothing twice when workers are killed and Redis restarts', {
+    tags: ['redis-tls'],
+  }, async () => {
+    const running = new Set(alive);
+    const line = 'sweep paxos --nodes 5,7 --loss 0.1,0.3 --trials 200000 --seed 2'.split(' ');
+    const swept = quorumlab([...line, '--queue', 'QUEUE'], {
+      env: { QUEUE: redis.addressWithTls, NODE_EXTRA_CA_CERTS: redis.certificate },
+    });
+    for (let kills = 0; kills < 2; kills++) {
+      const { worker, part } = await stoppedInPart(running);
+      expect(JSON.stringify(part)).not.toContain(Redis.PASSWORD);
+      await worker.end('SIGKILL');
+      expect(await part.getState()).toBe('active');
+      running.delete(worker);
+    }
+    alive = [...running];
+    await redis.stop();
+    await redis.start();
+    const { code, stdout, stderr } = await swept;
+    expect({ code, stdout }).toEqual({ code: 0, stdout: (await called(line)).stdout });
+    expect(stderr).toMatch(
+      /^(The queue rediss:\/\/localhost:\d+ (does not answer: waiting for it|is unavailable: LOADING.*)\.\n|No worker .*\n)*$/,
+    );
+    await expect
+      .poll(() => queue.getJobCounts('wait', 'active', 'completed', 'failed'))
+      .toEqual({
+        wait: 0,
+        active: 0,
+        completed: 0,
+        failed: 0,
+      });
+  });
+
+  it('serves several at once, also with the same question', async () => {
+    const queue = redis.address();
+    const found = await Promise.all([counted({ queue }), counted({ queue, seed: 2 }), counted({ queue })]);
+    const expected = await counted({});
+    expect(found).toEqual([expected, await counted({ seed: 2 }), expected]);
+  });
+
+  it('gets the part of a worker that is told to end', async () => {
+    const long = { seed: 3, trials: 600_000 };
+    const found = counted({ queue: redis.address(), ...long });
+    // Whichever takes it.
+    const { worker } = await stoppedInPart(new Set(alive));
+    const ended = worker.end('SIGTERM');
+    process.kill(worker.pid, 'SIGCONT');
+    const { code, stderr } = await ended;
+    alive = alive.filter((other) => other !== worker);
+    expect({ code, stderr }).toEqual({
+      code: 0,
+      stderr: expect.stringMatching(/Finishing the active jobs/),
+    });
+    expect(await partOf(worker)).toBeUndefined();
+    expect(await found).toEqual(await counted(long));
+  });
+
+  it('grades, too', async () => {
+    const cells = [right.bothAttack, right.acknowledge].map((source) => ({
+      cell_type: 'code',
+      source,
+      outputs: [],
+    }));
+    const folder = folderWith({
+      'class/ada/a.ipynb': JSON.stringify({ cells, metadata: {}, nbformat: 4, nbformat_minor: 5 }),
+      'class/bob/a.ipynb': JSON.stringify({
+        cells: cells.slice(1),
+        metadata: {},
+        nbformat: 4,
+        nbformat_minor: 5,
+      }),
+    });
+    const graded = async (out: string, ...flags: readonly string[]) => {
+      const { code, stderr } = await called(['grade', 'class', '--out', out, ...flags], folder);
+      expect({ code, stderr }).toEqual({ code: 0, stderr: '' });
+      return readFileSync(join(folder, out), 'utf8');
+    };
+    const there = await graded('there.csv', '--queue', redis.address());
+    expect(there).toContain('ada,a,');
+    expect(await redis.findKeys(/\b(ada|bob|bothAttack|verdict)\b/)).toEqual([]);
+    expect(there).toBe(await graded('here.csv'));
+  });
+
+  it('brings a protocol of a file along, for workers that are told to run it', async () => {
+    const folder = folderWith({
+      'greet.ts': `${GREETING}
+        export default ({ nodes = 3, loss = 0.5 } = {}) => system({ nodes, role: greeting, network: { loss }, outcomes });`,
+    });
+    const greeted = (options: object) =>
+      sampleInParallel(join(folder, 'greet.ts'), { nodes: 4 }, { trials: 50_000, ...options });
+    await expect(greeted({ queue: redis.address(), trials: 1e9 })).rejects.toThrow(
+      /refused a job: it came with code of its own. Start the worker with --untrusted/,
+    );
+    const ended = await Promise.all(alive.map((worker) => worker.end('SIGINT')));
+    expect(ended.map(({ stderr }) => stderr).join()).toContain('it came with code of its own');
+    const boxed = await startWorker(['--untrusted']);
+    expect(await greeted({ queue: redis.address() })).toEqual(await greeted({}));
+    // One that was made here goes the same way, with the constants that it uses.
+    const value = 'met';
+    const greeting = role<object, { type: 'Hello' }>({
+      start: ({ id }) => (id === 0 ? [{}, broadcast({ type: 'Hello' })] : {}),
+      on: { Hello: (me) => [me, decide(value)] },
+    });
+    const made = ({ loss }: { loss: number }) =>
+      system({
+        nodes: 3,
+        role: greeting,
+        network: { loss },
+        outcomes: { met: ({ nodes }) => nodes[2]?.decided === value },
+      });
+    const there = await sampleInParallel(made, { loss: 0.4 }, { trials: 50_000, queue: redis.address() });
+    expect(there).toEqual(sample(made({ loss: 0.4 }), { trials: 50_000 }));
+    await boxed.end('SIGINT');
+  });
+
+  it.each([
+    ['differs on the worker', `process.pid === ${process.pid} ? 0 : 1`, /a worker got a different result/],
+    ['cannot be serialized', 'Number(process.env.GREETING_LOSS ?? 0)', /'process.env'/],
+  ])('runs a protocol that %s here instead', async (_, loss, warning) => {
+    const folder = folderWith({
+      'greet.ts': `${GREETING} export default () => system({ nodes: 3, role: greeting, network: { loss: ${loss} }, outcomes });`,
+    });
+    const worker = await startWorker(['--trust-code']);
+    const options = { trials: 3_000_000, queue: redis.address(), onWarning() {} };
+    expect(await sampleInParallel(join(folder, 'greet.ts'), {}, options)).toMatchObject({
+      met: { count: options.trials },
+      warning: expect.stringMatching(warning),
+    });
+    await worker.end('SIGINT');
+  });
+
+  it('waits for a worker of its own version, and both sides say why', async () => {
+    const folder = folderWith({});
+    for (const name of ['dist', 'package.json'])
+      cpSync(join(root, name), join(folder, name), { recursive: true });
+    symlinkSync(join(root, 'node_modules'), join(folder, 'node_modules'));
+    appendFileSync(join(folder, 'dist', 'index.js'), '// It may count otherwise.');
+    const other = await startWorker([], join(folder, 'dist', 'cli', 'main.js'));
+    const line = 'sweep paxos --loss 0.3 --trials 1000000'.split(' ');
+    const caller = startCommand([...line, '--queue', redis.address()]);
+    workers.push(caller);
+    await caller.prints(/No worker .* another version of quorumlab: \d.* Install the same version/);
+    await other.prints(/Ignoring jobs .* another version of quorumlab/);
+    await startWorker();
+    expect(await caller.ended).toMatchObject({ code: 0, stdout: (await called(line)).stdout });
+  });
+
+  it('is named without its password, also where that is wrong', async () => {
+    const address = redis.address('wr:ong');
+    const { code, stdout, stderr } = await called(['sample', 'paxos', '--queue', address]);
+    expect({ code, stdout }).toEqual({ code: 2, stdout: '' });
+    expect(stderr).toMatch(/The queue redis:\/\/127.0.0.1:\d+ cannot be used: WRONGPASS/);
+    await expect(counted({ queue: redis.address().replace('redis:', 'http:') })).rejects.toThrow(
+      /^The address of the queue must be like redis:/,
+    );
+    await expect(counted({ queue: 'NO_SUCH_NAME' })).rejects.toThrow(/there is no variable NO_SUCH_NAME/);
+    await expect(counted({ queue: redis.address(), workers: 2 })).rejects.toThrow(/give one of the two/);
+  });
+});

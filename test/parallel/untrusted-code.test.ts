@@ -1,0 +1,85 @@
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { describe, expect, it, vi } from 'vitest';
+import { root } from '../cli/run-cli.js';
+import { folderWith, GREETING } from '../support/temp-folder.js';
+
+// They import files of users, for which Node's own loader is needed.
+const built = <Module>(path: string): Promise<Module> =>
+  import(pathToFileURL(join(root, 'dist', `${path}.js`)).href);
+const { portable } = await built<typeof import('../../src/loader/portable-source.node.js')>(
+  'loader/portable-source.node',
+);
+const { default: countPart } = await built<typeof import('../../src/parallel/batch-worker.node.js')>(
+  'parallel/batch-worker.node',
+);
+const { default: countBoxed } = await built<
+  typeof import('../../src/parallel/sandboxed-batch-worker.node.js')
+>('parallel/sandboxed-batch-worker.node');
+
+const SYSTEM = 'system({ nodes, role: greeting, network: { loss }, outcomes })';
+const options = { trials: 500, seed: 4, point: 0, from: 0 };
+
+describe('a protocol that is sent to another machine', () => {
+  it.each([
+    ['one file', { 'greet.ts': `${GREETING} export default ({ nodes = 3, loss = 0.5 } = {}) => ${SYSTEM};` }],
+    [
+      'several files, and leaves the loss to the network',
+      {
+        'greet.ts': `${GREETING} import { loss } from './loss.js'; export default ({ nodes = 3 } = {}) => ${SYSTEM};`,
+        'loss.ts': 'export const loss = 0.2;',
+      },
+    ],
+    ['a system', { 'greet.ts': `${GREETING} const [nodes, loss] = [3, 0]; export default ${SYSTEM};` }],
+  ])('is counted there as here, in the sandbox too: %s', async (_, files) => {
+    const source = pathToFileURL(join(folderWith(files), 'greet.ts')).href;
+    const sent = await portable(source);
+    const given = { loss: 0.4 };
+    const here = await countPart({ source, given, options });
+    expect('counts' in here && here.counts.reduce((sum, { trials }) => sum + trials, 0)).toBe(500);
+    expect(await countPart({ source: sent, given, options })).toEqual(here);
+    expect(await countBoxed({ source: sent, given, options })).toEqual(here);
+  });
+
+  it("carries the caller's environment with it", async () => {
+    const text = `${GREETING} const [nodes, loss] = [3, Number(process.env.GREETING_LOSS ?? 0)]; export default ${SYSTEM};`;
+    vi.stubEnv('GREETING_LOSS', '1');
+    const source = await portable(pathToFileURL(join(folderWith({ 'greet.ts': text }), 'greet.ts')).href);
+    vi.unstubAllEnvs();
+    const allLost = { outcomes: { met: 0 } };
+    expect(await countPart({ source, given: {}, options })).toMatchObject({ counts: [allLost, allLost] });
+  });
+
+  it('is refused where it holds what cannot be copied', async () => {
+    const folder = folderWith({
+      'greet.ts': `${GREETING} import { loss } from './loss.js'; const nodes = 2; let calls = 0;
+        export default () => { calls++; return ${SYSTEM}; };`,
+      'loss.ts': 'export const loss = 0.2;',
+    });
+    await expect(portable(pathToFileURL(join(folder, 'greet.ts')).href)).rejects.toThrow(
+      /'calls' .* is modified/,
+    );
+  });
+});
+
+describe('the sandbox', () => {
+  const role =
+    "import { role, system } from 'quorumlab'; export default system({ nodes: 2, role: role({ start: () =>";
+  it.each([
+    [
+      'an endless loop',
+      `${role} { for (;;); } }) })`,
+      'Your code ran too long: is there a loop without end?',
+    ],
+    ['the process', 'export default process.exit(3)', 'The sandbox of a worker has no process.'],
+    ['files', "import fs from 'node:fs'; export default fs.readdirSync('.')", 'has no node:fs.'],
+    ['an experiment', "import { paxos } from 'quorumlab'; export default () => paxos()", 'has no paxos.'],
+    ['too many nodes', `${role} ({}) }), nodes: 1e9 })`, 'nodes must be a whole number from 1 to 10000'],
+    ['no protocol', 'export default 5', 'The default export is 5, but must be a system'],
+  ])('ends or refuses %s', async (_, program, message) => {
+    expect(await countBoxed({ source: { program }, given: {}, options })).toEqual({
+      isSandboxError: true,
+      failure: expect.objectContaining({ name: 'ArgumentError', message: expect.stringContaining(message) }),
+    });
+  });
+});

@@ -1,0 +1,77 @@
+/** A play as plain data, as a page without a kernel has it. */
+import { describe, expect, test } from 'vitest';
+import { always, broadcast, type Move, possibleMoves, role, setTimer, system } from '../../src/index.js';
+import { type GameOptions, gameOf } from '../../src/play/game.js';
+import { wayOn } from '../../src/play/hint-search.js';
+import { gameFrom, type Saved, savedOf } from '../../src/play/saved-game.js';
+import { stageOf } from '../../src/play/stage-view-model.js';
+import { challenges } from '../../src/widgets/game/challenges.js';
+
+/** Through a file and back. */
+const restored = (saved: Saved) => gameFrom(JSON.parse(JSON.stringify(saved)));
+
+describe('a saved challenge', () => {
+  test.each(Object.entries(challenges))(
+    '%s: every move shows the same as with the protocol itself',
+    (_, one) => {
+      const game = gameOf(one.system, one.options as GameOptions);
+      const saved = savedOf(game, []);
+      expect(saved.system.isAll).toBe(true);
+      const { game: again, lost } = restored(saved);
+      expect(lost).toEqual([]);
+      const moves: Move[] = [];
+      for (let turn = 0; turn < 25; turn++) {
+        expect(stageOf(again, moves)).toEqual(stageOf(game, moves));
+        const possible = possibleMoves(one.system, moves, { faults: game.faults });
+        if (possible.length > 0) moves.push(possible[(5 * turn) % possible.length] as Move);
+      }
+    },
+  );
+});
+
+type Tick = { readonly type: 'Tick'; readonly count: number };
+const endless = role<{ readonly count: number }, Tick>({
+  start: () => [{ count: 0 }, setTimer('next', 1)],
+  timer: {
+    next: ({ count }) => [
+      { count: count + 1 },
+      setTimer('next', 1),
+      broadcast({ type: 'Tick', count } as const),
+    ],
+  },
+  on: { Tick: (me, { count }) => ({ count: Math.max(me.count, count) }) },
+});
+
+test('of a protocol without an end, the first part can be played; then the page says that it knows no more', () => {
+  const game = gameOf(system({ nodes: 2, role: endless }), {
+    properties: [always('nobody counts to a million', ({ nodes }) => nodes.every((n) => n.decided !== 1e6))],
+  });
+  const { game: again } = restored(savedOf(game, []));
+  expect(again.isAll).toBe(false);
+  const moves: Move[] = [];
+  const known = () => !JSON.stringify(stageOf(again, moves).nodes).includes('not in this page');
+  while (known() && moves.length < 200) {
+    expect(stageOf(again, moves).nodes).toEqual(stageOf(game, moves).nodes);
+    const next = stageOf(again, moves).choices.find(
+      ({ label, node }) => node === 0 && /start|next/.test(label),
+    );
+    moves.push(next?.move as Move);
+  }
+  expect(moves.length).toBeGreaterThan(10);
+  expect(known()).toBe(false);
+  // It claims nothing about what it does not know.
+  expect(wayOn(again, moves, 1_000).never).toBe(false);
+});
+
+test('a property that uses something from elsewhere is named, and the play goes on without it', () => {
+  const most = 1;
+  const few = always(
+    'few have counted',
+    ({ nodes }) => nodes.filter((n) => n.decided !== undefined).length <= most,
+  );
+  const whole = always('nobody has counted', ({ nodes }) => nodes.every((n) => n.decided === undefined));
+  const game = gameOf(system({ nodes: 2, role: endless }), { properties: [few, whole] });
+  const { game: again, lost } = restored(savedOf(game, []));
+  expect(lost).toEqual(['few have counted']);
+  expect(again.properties.map(({ name }) => name)).toEqual(['nobody has counted']);
+});

@@ -1,0 +1,21 @@
+import { expect, test } from 'vitest';
+import {
+  type SignatureKind,
+  signatureKinds,
+  signingWith,
+} from '../../../src/protocols/byzantine/signatures.js';
+
+test.each(signatureKinds)('%s: a signature is good for its node and its text alone', (kind) => {
+  const { sign, isSignedBy } = signingWith(kind);
+  const signature = sign(3, 'attack at dawn');
+  expect(isSignedBy(3, 'attack at dawn', signature)).toBe(true);
+  expect(isSignedBy(2, 'attack at dawn', signature)).toBe(false);
+  expect(isSignedBy(3, 'attack at noon', signature)).toBe(false);
+  expect(isSignedBy(3, 'attack at dawn', `${signature}0`)).toBe(false);
+});
+
+test('another kind is refused', () => {
+  expect(() => signingWith('rsa' as SignatureKind)).toThrow(
+    "the kind of signingWith must be one of ed25519, symbolic, but is 'rsa'.",
+  );
+});

@@ -1,0 +1,143 @@
+import fc from 'fast-check';
+import { describe, expect, test } from 'vitest';
+import { explore } from '../../../src/engines/explore/explore.js';
+import { run } from '../../../src/engines/simulate/run.js';
+import { messagesSent } from '../../../src/engines/solve/event-counts.js';
+import { solve } from '../../../src/engines/solve/solve.js';
+import { always, sometimes } from '../../../src/engines/state-space/properties.js';
+import { benOr, benOrRounds } from '../../../src/experiments/consensus/ben-or.js';
+import { exponential } from '../../../src/model/network.js';
+import { type End, system } from '../../../src/model/system.js';
+import { type BenOrNode, benOrNode } from '../../../src/protocols/consensus/ben-or.js';
+
+type At = End<BenOrNode | null>;
+
+const decided = ({ nodes }: At) => nodes.flatMap(({ decisions }) => decisions);
+/** The bits of those that have come to the end of the first round. */
+const next = ({ nodes }: At) =>
+  nodes.flatMap(({ state }) =>
+    state !== null && state.round === 1 && state.awaits === null ? [state.bit] : [],
+  );
+
+describe('Ben-Or’s protocol', () => {
+  /*
+   * Two rounds have too many states. One is enough: where somebody has decided, all go on with that bit. So all report it
+   * in the next round, propose it, and decide it.
+   */
+  test.each(['000', '011', '111'])(
+    'a decision binds the next round, in every order of events, with the bits %s',
+    (bits) => {
+      const inputs = [...bits].map(Number);
+      const one = system({
+        nodes: 3,
+        role: benOrNode({ tolerates: 1, rounds: 1 }),
+        inputs,
+        symmetry: bits === '011' ? [[1, 2]] : [[0, 1, 2]],
+      });
+      const { properties, complete } = explore(one, {
+        properties: [
+          always('a decision binds', (at: At) =>
+            decided(at).every((bit) => next(at).every((one) => one === bit)),
+          ),
+          always(
+            'a bit that all have is kept',
+            (at: At) => new Set(bits).size > 1 || next(at).every((bit) => bit === inputs[0]),
+          ),
+          sometimes(
+            'somebody decides while others go on',
+            (at: At) => decided(at).length > 0 && next(at).length === 3,
+          ),
+        ],
+        reduce: { dropDead: true, symmetry: true },
+      });
+      expect({ complete, verdicts: properties.map(({ verdict }) => verdict) }).toEqual({
+        complete: true,
+        verdicts: ['holds', 'holds', 'found'],
+      });
+    },
+  );
+
+  test('agrees and ends, whoever crashes whenever, and however slow messages are', () => {
+    const runs = fc.record({
+      bits: fc.array(fc.integer({ min: 0, max: 1 }), { minLength: 1, maxLength: 6 }),
+      crashes: fc.uniqueArray(fc.record({ node: fc.nat(5), at: fc.integer({ min: 0, max: 20 }) }), {
+        selector: ({ node }) => node,
+        maxLength: 2,
+      }),
+      seed: fc.nat(),
+    });
+    fc.assert(
+      fc.property(runs, ({ bits, crashes, seed }) => {
+        const tolerates = Math.ceil(bits.length / 2) - 1;
+        const crash = crashes.filter(({ node }) => node < bits.length).slice(0, tolerates);
+        const one = system({
+          nodes: bits.length,
+          role: benOrNode({ tolerates }),
+          inputs: bits,
+          network: { delay: exponential(3) },
+          faults: { crash },
+        });
+        const { end, finished } = run(one, { seed });
+        const up = end.nodes.filter(({ crashed }) => !crashed).map((node) => node.decided);
+        expect(finished).toBe(true);
+        expect(new Set(up).size).toBe(1);
+        expect(bits).toContain(up[0]);
+        expect(new Set(end.nodes.flatMap(({ decisions }) => decisions)).size).toBe(1);
+      }),
+      { numRuns: 300 },
+    );
+  });
+
+  test('without its coin it goes on for ever where messages always come in the same order', () => {
+    for (const rounds of [1, 2, 50]) {
+      const one = system({
+        nodes: 3,
+        role: benOrNode({ tolerates: 1, rounds, otherwise: 'keep' }),
+        inputs: [0, 1, 1],
+      });
+      const { end } = run(one);
+      expect(end.nodes.map(({ state, decided }) => [(state as BenOrNode).bit, decided])).toEqual([
+        [0, undefined],
+        [1, undefined],
+        [1, undefined],
+      ]);
+    }
+  });
+
+  test('takes as many rounds as the formula says: solved from the protocol itself', () => {
+    for (const [nodes, crashed] of [
+      [2, 0],
+      [3, 0],
+      [3, 1],
+    ] as const) {
+      const { expected, complete } = solve(benOr({ nodes, crashed }), { counts: { messages: messagesSent } });
+      const messages = expected.messages.at(0).value;
+      expect(complete).toBe(true);
+      // Two broadcasts of each node that is up, in each round and once more.
+      expect(messages / (2 * (nodes - 1) * (nodes - crashed)) - 1).toBeCloseTo(
+        benOrRounds({ nodes, crashed }),
+        12,
+      );
+    }
+  });
+
+  test('the formula is the sum over all bits', () => {
+    for (let nodes = 1; nodes <= 9; nodes++) {
+      for (let crashed = 0; crashed < nodes / 2; crashed++) {
+        const up = nodes - crashed;
+        const ending = Array.from(
+          { length: 2 ** up },
+          (_, bits) => bits.toString(2).replaceAll('0', '').length,
+        ).filter((ones) => ones > nodes / 2 || up - ones > nodes / 2);
+        expect(benOrRounds({ nodes, crashed })).toBeCloseTo(2 ** up / ending.length, 9);
+      }
+    }
+  });
+
+  test('says what is wrong with the system that it is part of', () => {
+    const half = system({ nodes: 4, role: benOrNode({ tolerates: 2 }), inputs: [0, 0, 1, 1] });
+    expect(() => run(half)).toThrow(/fewer than half of the nodes: of 4 at most 1, not 2/);
+    const words = system({ nodes: 1, role: benOrNode({ tolerates: 0 }), inputs: ['yes'] });
+    expect(() => run(words)).toThrow(/its input must be a bit, 0 or 1, but is 'yes'/);
+  });
+});

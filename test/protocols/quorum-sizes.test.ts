@@ -1,0 +1,206 @@
+import { describe, expect, test } from 'vitest';
+import { run } from '../../src/engines/simulate/run.js';
+import { decide, send, setTimer } from '../../src/model/actions.js';
+import { together } from '../../src/model/compose-roles.js';
+import { constant } from '../../src/model/network.js';
+import { type AnyRole, role } from '../../src/model/role.js';
+import { system } from '../../src/model/system.js';
+import * as protocols from '../../src/protocols/index.js';
+import { cellsOf } from './parse-table.js';
+
+/*
+ * How many votes it takes among so many nodes: more than half of all; of the acceptors, which are all but one, or of the
+ * lieutenants, who are all but their commander; all; or, for reliable broadcast, 2k + 1, where the k traitors are fewer than a
+ * third. With one vote less it is not enough, although each voter votes twice where the protocol may be told things twice.
+ */
+const votesNeeded = `
+| who counts         | 3 | 31 | 33 | 65 | 100 |
+| leader             | 2 | 16 | 17 | 33 | 51  |
+| referenceLeader    | 2 | 16 | 17 | 33 | 50  |
+| paxosNode          | 2 | 16 | 17 | 33 | 51  |
+| replicatedLog      | 2 | 16 | 17 | 33 | 51  |
+| raft               | 2 | 16 | 17 | 33 | 51  |
+| learner            | 2 | 16 | 17 | 33 | 51  |
+| benOrNode          | 2 | 16 | 17 | 33 | 51  |
+| majorityVoter      | 2 | 16 | 17 | 33 | 51  |
+| majorityByDeadline | 2 | 16 | 17 | 33 | 51  |
+| phaseKingNode      | 2 | 16 | 17 | 33 | 51  |
+| oralGeneral        | 2 | 16 | 17 | 33 | 50  |
+| brachaNode         | 1 | 21 | 21 | 43 | 67  |
+| waitForAll         | 3 | 31 | 33 | 65 | 100 |
+| coordinator        | 3 | 31 | 33 | 65 | 100 |
+| commitByPaxos      | 3 | 31 | 33 | 65 | 100 |
+`;
+
+type Message = { readonly type: string; readonly round?: number };
+
+/** Tells node 0 some things at its start, each `times`. */
+const says = (times: number, ...messages: Message[]): AnyRole =>
+  role<object, Message>({
+    start: () => [{}, ...Array.from({ length: times }, () => messages.map((one) => send(0, one))).flat()],
+  });
+const wish = (message: Message) => role<object, Message>({ start: ({ id }) => [{}, send(id, message)] });
+
+/** One who has nothing to say any more, and only listens. */
+const listening = { input: null, echoed: true, ready: true, echoes: [[], []], readies: [[], []] } as const;
+
+interface Counting {
+  /** The role of node 0, who counts; its own vote is one of them. */
+  readonly counts: (nodes: number) => AnyRole;
+  /** The roles of those who vote for it, and of those who do not. Default of the latter: silent. */
+  readonly votes: (nodes: number) => AnyRole;
+  readonly others?: AnyRole;
+  readonly input?: unknown;
+  /** What it then decides, or is. */
+  readonly decides: unknown;
+  readonly is?: (state: never) => unknown;
+  /** Node 0, where that is another one; then node 1 counts. */
+  readonly commander?: AnyRole;
+  /** It has no vote itself. */
+  readonly apart?: true;
+}
+
+const twice = 2;
+const ATTACK = { type: 'Orders', orders: '1' };
+const vote = (type: string, bit: number) => ({ type, bit });
+const traitors = (nodes: number) => Math.ceil(nodes / 3) - 1;
+
+const counting: { readonly [who: string]: Counting } = {
+  leader: {
+    counts: () => together({ leader: protocols.leader(1, 0), acceptor: protocols.acceptor }),
+    votes: () => protocols.acceptor,
+    ...{ input: 'tea', decides: 'tea' },
+  },
+  referenceLeader: {
+    counts: () => protocols.referenceLeader(1),
+    votes: () => protocols.referenceAcceptor(),
+    ...{ decides: 1, apart: true },
+  },
+  paxosNode: {
+    counts: () =>
+      together({
+        wish: wish(protocols.Propose('tea')),
+        paxos: protocols.paxosNode({ timeout: 9, rounds: 1 }),
+      }),
+    votes: () => protocols.paxosNode({ timeout: 9 }),
+    decides: 'tea',
+  },
+  replicatedLog: {
+    counts: () =>
+      together({
+        wish: wish(protocols.Append('tea')),
+        log: protocols.replicatedLog({ timeout: 9, rounds: 1 }),
+        reads: role<object, protocols.LogMessage>({
+          start: () => ({}),
+          on: { Entry: (me, { command }) => [me, decide(command)] },
+        }),
+      }),
+    votes: () => protocols.replicatedLog({ timeout: 9 }),
+    decides: 'tea',
+  },
+  raft: {
+    counts: () => protocols.raft({ election: constant(0.5), terms: 1 }),
+    votes: () => says(twice, { type: 'Vote', term: 1, voteGranted: true } as Message),
+    is: ({ role }: protocols.RaftNode) => role,
+    decides: 'leader',
+  },
+  learner: {
+    counts: () => together({ own: wish(protocols.Accept(1, 'tea')), learner: protocols.learner }),
+    votes: () => says(twice, protocols.Accept(1, 'tea')),
+    decides: 'tea',
+  },
+  benOrNode: {
+    counts: (nodes) => protocols.benOrNode({ tolerates: Math.ceil(nodes / 2) - 1, rounds: 1 }),
+    votes: () => says(twice, { ...vote('Report', 1), round: 1 }, { ...vote('Proposal', 1), round: 1 }),
+    ...{ input: 1, decides: 1 },
+  },
+  majorityVoter: {
+    counts: () => protocols.majorityVoter(2),
+    votes: () => says(twice, vote('Vote', 1)),
+    ...{ input: 1, decides: 1 },
+  },
+  majorityByDeadline: {
+    counts: () => protocols.majorityByDeadline(2),
+    votes: () => says(1, vote('Vote', 1)),
+    others: says(1, vote('Vote', 0)),
+    ...{ input: 1, decides: 1 },
+  },
+  phaseKingNode: {
+    counts: () => protocols.phaseKingNode(0, 2),
+    votes: () => says(twice, vote('Prefer', 1)),
+    ...{ input: 1, decides: 1 },
+  },
+  brachaNode: {
+    counts: (nodes) =>
+      together({
+        own: wish(vote('Ready', 1)),
+        node: { ...protocols.brachaNode(traitors(nodes)), start: () => listening },
+      }),
+    votes: () => says(twice, vote('Ready', 1)),
+    decides: 1,
+  },
+  // OM(1): the commander says 1, and so do all lieutenants who vote; silence is a 0.
+  oralGeneral: {
+    commander: role<object, Message>({ start: () => [{}, send(1, ATTACK)] }),
+    counts: () => protocols.oralGeneral(1, 2),
+    votes: () =>
+      role<object, Message>({
+        start: () => [{}, setTimer('second round', 2.5)],
+        timer: { 'second round': (me) => [me, send(1, ATTACK), send(1, ATTACK)] },
+      }),
+    decides: 1,
+  },
+  waitForAll: {
+    counts: () => protocols.waitForAll,
+    votes: () => says(1, vote('Vote', 1)),
+    ...{ input: 1, decides: 1 },
+  },
+  coordinator: {
+    counts: () => protocols.coordinator(),
+    votes: () => says(twice, { type: 'Yes' }),
+    decides: 'commit',
+  },
+  commitByPaxos: {
+    counts: () => protocols.commitByPaxos({ timeout: 9, rounds: 1 }),
+    votes: () => protocols.commitByPaxos({ timeout: 99 }),
+    decides: 'commit',
+  },
+};
+
+/** What the node that counts decides, where so many vote. */
+function decision(who: string, nodes: number, voters: number): unknown {
+  const {
+    counts,
+    votes,
+    others = protocols.silent,
+    input = null,
+    apart,
+    commander,
+    is,
+  } = counting[who] as Counting;
+  const [counter, voter] = [counts(nodes), votes(nodes)];
+  const at = commander === undefined ? 0 : 1;
+  const last = at + (apart ? voters : voters - 1);
+  const one = system({
+    nodes,
+    role: (id) => (id === at ? counter : id < at ? (commander as AnyRole) : id <= last ? voter : others),
+    inputs: Array.from({ length: nodes }, (_, id) => (id === 0 ? input : null)),
+  });
+  const end = run(one).end.nodes[at];
+  return is ? is(end?.state as never) : end?.decided;
+}
+
+describe('votes that it takes', () => {
+  test.each(cellsOf(votesNeeded))('%s, of %s nodes: %s', (who, nodes, needed) => {
+    const { decides } = counting[who] as Counting;
+    expect(decision(who, Number(nodes), Number(needed))).toBe(decides);
+    if (Number(needed) > 1) expect(decision(who, Number(nodes), Number(needed) - 1)).not.toBe(decides);
+  });
+});
+
+test('among 64 nodes that all have a 1, the phase king decides 1; and reliable broadcast delivers it', () => {
+  for (const role of [protocols.phaseKingNode(1, 2), protocols.brachaNode(21)]) {
+    const { end } = run(system({ nodes: 64, role, inputs: Array.from({ length: 64 }, () => 1) }));
+    expect(new Set(end.nodes.map(({ decided }) => decided))).toEqual(new Set([1]));
+  }
+});

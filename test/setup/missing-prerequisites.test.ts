@@ -1,0 +1,110 @@
+import { spawnSync } from 'node:child_process';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { afterAll, expect, test } from 'vitest';
+import { diagnose } from '../../scripts/lib/diagnose-failure.mjs';
+import { findPython } from '../../scripts/lib/find-python.mjs';
+import { findSystemNpm, satisfies } from '../../scripts/lib/node-runtime.mjs';
+
+const repository = resolve(import.meta.dirname, '..', '..');
+const empty = mkdtempSync(join(tmpdir(), 'quorumlab-empty-'));
+afterAll(() => rmSync(empty, { recursive: true, force: true }));
+
+/** A machine on which these programs are a Python, and say this of themselves. */
+const machine = (pythons: Record<string, string>) => async (name: string) => {
+  const said = pythons[name];
+  return said ? { code: 0, output: `/usr/bin/${name}\n${said}\n` } : { code: 127, output: 'not found' };
+};
+
+test.each([
+  ['no Python', {}, 'None was found here.'],
+  ['too old a Python', { python3: '3.9.18\nold' }, 'Here, python3 is Python 3.9.18.'],
+  [
+    'one without venv, as Debian packages it, and an older one',
+    { python3: '3.11.2\nwithout venv', python: '2.7.18\nold' },
+    'Here, python3 is Python 3.11.2 without venv, python is Python 2.7.18.',
+  ],
+])('%s: what is needed, what there is, and what to do on each system', async (_, pythons, found) => {
+  const search = findPython(machine(pythons));
+  await expect(search).rejects.toThrow(
+    `The workbook needs Python 3.10 or later, with its module venv. ${found}`,
+  );
+  await expect(search).rejects.toThrow(/Debian, Ubuntu: .*python3-venv\n.*macOS: .*\n.*Windows: /);
+});
+
+test('an old python3 does not hide a newer one', async () => {
+  const found = findPython(machine({ python3: '3.8.10\nold', 'python3.12': '3.12.1\nable' }));
+  expect(await found).toBe('/usr/bin/python3.12');
+});
+
+test('a machine without any Python in PATH', () => {
+  const script =
+    "import('./scripts/lib/python.mjs').then((m) => m.findPython()).catch((e) => console.log(e.message))";
+  const { stdout } = spawnSync(process.execPath, ['-e', script], {
+    cwd: repository,
+    encoding: 'utf8',
+    env: { ...process.env, PATH: empty, Path: empty },
+  });
+  expect(stdout).toContain('None was found here');
+});
+
+test.each([
+  ['workbook.mjs', '18'],
+  ['quorumlab.mjs', '20.19'],
+])('%s on a Node that is too old', (script, oldest) => {
+  const pretend = 'data:text/javascript,Object.defineProperty(process.versions,"node",{value:"16.20.2"})';
+  const { status, stderr } = spawnSync(
+    process.execPath,
+    ['--import', pretend, join(repository, 'scripts', script), 'start'],
+    { encoding: 'utf8' },
+  );
+  expect(stderr).toContain(`needs Node.js ${oldest} or later; this is Node.js 16.20.2`);
+  expect(stderr).not.toMatch(/at .*:\d+:\d+/);
+  expect(status).toBe(1);
+});
+
+test('a newer Node than asked serves, an older one does not', () => {
+  expect(satisfies('22.22.2', '>=22.22.2')).toBe(true);
+  expect(satisfies('24.0.0', '>=22.22.2')).toBe(true);
+  expect(satisfies('22.22.10', '>=22.22.2')).toBe(true);
+  expect(satisfies('22.9.0', '>=22.22.2')).toBe(false);
+  expect(satisfies('20.20.2', '>=22.22.2')).toBe(false);
+});
+
+test('another package manager is not taken for npm', () => {
+  expect(findSystemNpm({ npm_execpath: process.execPath, PATH: empty })).not.toBe(process.execPath);
+});
+
+test.each([
+  [
+    'npm error code ENOTFOUND\nnpm error network request to https://registry.example failed',
+    'could not be reached',
+  ],
+  ['npm error code EAI_AGAIN', 'could not be reached'],
+  ['npm error code ECONNREFUSED', 'could not be reached'],
+  [
+    'WARNING: Retrying ... NewConnectionError(... Failed to establish a new connection: [Errno 101]',
+    'could not be reached',
+  ],
+  [
+    'ERROR: Could not find a version that satisfies the requirement jupyterlab==4.6.6',
+    'could not be reached',
+  ],
+  ['ERROR: ResolutionImpossible: for help visit', 'could not be reached'],
+  ['npm error ENOSPC: no space left on device, write', 'disk is full'],
+  ['OSError: [Errno 28] No space left on device', 'disk is full'],
+  ["EACCES: permission denied, mkdir '/srv/quorumlab/.venv'", 'could not be written'],
+  ['ssl.SSLCertVerificationError: [SSL: CERTIFICATE_VERIFY_FAILED]', 'certificate'],
+  [
+    'error: Failed to fetch\n  cause: error sending request\n  cause: tcp connect error',
+    'could not be reached',
+  ],
+  ['cause: error sending request\n  cause: invalid peer certificate: UnknownIssuer', 'certificate'],
+])('%s', (output, advice) => {
+  expect(diagnose(output)).toContain(advice);
+});
+
+test('an unknown failure gets no invented cause', () => {
+  expect(diagnose('error TS2322: Type string is not assignable to type number.')).toBeUndefined();
+});

@@ -1,0 +1,67 @@
+import { expect, test } from 'vitest';
+import { createScope } from '../../kernel/src/compiler/shared-scope.js';
+import { compile } from '../../web/src/worker/compile-cell.js';
+
+/*
+ * Cells as the site's kernel compiles them, one after the other in one scope. What they give is what JavaScript's own rules give for
+ * one file.
+ */
+
+const AsyncFunction = (async () => {}).constructor as new (
+  ...text: string[]
+) => (...given: unknown[]) => Promise<unknown>;
+
+/** Runs cells, and gives the value of the last. */
+async function run(...cells: string[]): Promise<unknown> {
+  const scope = createScope();
+  const known = new Set<string>();
+  const load = async () => ({ default: 1, a: 2, b: 3 });
+  let value: unknown;
+  for (const code of cells) {
+    const { body, names } = compile(code, known);
+    for (const name of names) known.add(name);
+    // Loops look there whether they are to stop.
+    Object.assign(globalThis, { __look: () => 0 });
+    value = await new AsyncFunction('require', '__load', '__share', body)(
+      () => scope.exports,
+      load,
+      scope.share,
+    );
+  }
+  return value;
+}
+
+test.each<[wanted: unknown, ...cells: string[]]>([
+  // Functions see what later cells assign, and later cells what functions do.
+  [7, 'let n = 0; const inc = () => ++n; inc()', 'n += 5; inc()', 'n'],
+  [3, 'let n = 0; const inc = () => ++n;', 'inc(); inc()', 'const n = 9;', 'inc()'],
+  [{ a: 1, n: 7 }, 'const a = 1, n = 7;', '({ a, n })'],
+  [[1, 2, [3], { f: 5 }], 'const { a, b: [c, ...d], ...e } = { a: 1, b: [2, 3], f: 5 };', '[a, c, d, e]'],
+  // Hoisting, names, classes, enums.
+  [8, 'twice(4);\nfunction twice(x: number) { return 2 * x; }\ntwice(4)'],
+  ['f', 'const f = () => 1;', 'f.name'],
+  [4, 'class P { constructor(readonly z: number) {} }', 'class Q extends P {}\nnew Q(4).z'],
+  [1, 'enum Color { Red, Green }', 'Color.Green'],
+  [2, 'for (const k of [1, 2]) var last = k;', 'last'],
+  // What is inside hides what is outside.
+  [100, 'const n = 1;', 'const f = (n: number) => n * 10;', 'f(10)'],
+  [[1, 2, 3], 'import x, { a as two, type T } from "m"; import * as all from "m";', '[x, two, all.b]'],
+  [3, '(await import("m")).b'],
+  [3, 'export const y = 3;', 'y'],
+  [3, 'let sum = 0;\nfor (const x of [1, 2]) { await 0; sum += x; }\nsum;'],
+  [5, '/* before */ 5 /* behind */; // and later'],
+  [undefined, 'const n = 1;'],
+  [undefined, 'if (true) 5'],
+])('%j comes of %s', async (wanted, ...cells) => {
+  expect(await run(...cells)).toEqual(wanted);
+});
+
+test('a constant is one for later cells too', async () => {
+  await expect(run('const n = 1;', 'n = 2')).rejects.toThrow('Assignment to constant variable.');
+});
+
+test('what cannot be read is refused with its place', () => {
+  expect(() => compile('const ok = 1;\nconst = 2;', [])).toThrow(
+    expect.objectContaining({ loc: { line: 2, column: 7 } }),
+  );
+});

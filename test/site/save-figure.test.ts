@@ -1,0 +1,15 @@
+import { expect, test } from 'vitest';
+import { curve } from '../../dist/figures/charts/curve.js';
+import type { File } from '../../web/src/site/render-figure.js';
+import { saveFigure } from '../../web/src/stand-ins/library/save-figure.node.js';
+import { setPage } from '../../web/src/worker/page-proxy.js';
+
+test('a figure that is saved in a page has no guess in it either, unless it is asked for', async () => {
+  const saved: string[] = [];
+  setPage({ save: async ({ content }: File) => void saved.push(content) } as never);
+  const rows = [0, 1].map((x) => ({ x, y: x / 2 }));
+  const figure = curve(rows, { x: 'x', y: 'y', guess: 'more' });
+  await saveFigure(figure, 'report.json');
+  await saveFigure(figure, 'mine.json', { guess: true });
+  expect(saved.map((text) => text.includes('You guessed'))).toEqual([false, true]);
+});

@@ -1,0 +1,86 @@
+import { resolve } from 'node:path';
+import type { BrowserContext, Page } from 'playwright-core';
+import { serve } from '../../web/build/serve.mjs';
+import { openBrowser } from '../browser/launch-browser.ts';
+import type { Output } from '../notebooks/load-notebooks.js';
+import { PATIENCE } from '../patience.ts';
+
+/*
+ * The built site in a real Chromium, for tests that look at it as its readers do.
+ */
+
+export interface Site {
+  readonly url: string;
+  readonly context: BrowserContext;
+  /** Opens a notebook, and waits for its kernel. */
+  open(notebook: string): Promise<Page>;
+  /** Waits for the notebook's kernel. */
+  ready(page: Page): Promise<void>;
+  close(): Promise<void>;
+}
+
+/** With `isolated`, pages may share memory with workers: a host that sends these headers allows it. */
+const ISOLATING = {
+  'cross-origin-opener-policy': 'same-origin',
+  'cross-origin-embedder-policy': 'require-corp',
+};
+
+export async function openSite({ isolated = false } = {}): Promise<Site> {
+  const server = await serve(resolve(import.meta.dirname, '..', '..', 'site'), {
+    headers: isolated ? ISOLATING : {},
+    // Most sites are in a folder of their host.
+    at: '/some/course',
+  });
+  const browser = await openBrowser();
+  const context = await browser.newContext({ viewport: { width: 800, height: 600 } });
+  return {
+    ...{ url: server.url, context },
+    async open(notebook) {
+      const page = await context.newPage();
+      page.setDefaultTimeout(PATIENCE);
+      await page.goto(`${server.url}/notebooks/index.html?path=notebooks/${notebook}`);
+      await ready(page);
+      return page;
+    },
+    ready,
+    async close() {
+      await browser.close();
+      server.close();
+    },
+  };
+}
+
+export async function ready(page: Page): Promise<void> {
+  await page.waitForFunction(
+    "globalThis.jupyterapp?.shell?.currentWidget?.sessionContext?.session?.kernel?.status === 'idle'",
+  );
+}
+
+/**
+ * Runs `code` as a cell, and gives the text of all that it shows.
+ *
+ * @param options `interrupt`: stops it when it has run for a second
+ */
+export async function runCode(page: Page, code: string, { interrupt = false } = {}): Promise<string[]> {
+  return page.evaluate(`(async () => {
+    const { kernel } = jupyterapp.shell.currentWidget.sessionContext.session;
+    const shown = [];
+    const cell = kernel.requestExecute({ code: ${JSON.stringify(code)} });
+    cell.onIOPub = ({ content: { data, evalue, text } }) => {
+      const one = evalue ?? text ?? data?.['text/plain'];
+      if (one !== undefined) shown.push(one);
+    };
+    if (${interrupt}) setTimeout(() => kernel.interrupt(), 1000);
+    await cell.done;
+    return shown;
+  })()`);
+}
+
+/** Runs all cells, and gives what each shows, by its id. */
+export async function runAll(page: Page): Promise<Map<string, readonly Output[]>> {
+  await page.evaluate("jupyterapp.commands.execute('notebook:run-all-cells')");
+  const { cells } = (await page.evaluate('jupyterapp.shell.currentWidget.content.model.toJSON()')) as {
+    cells: { id: string; outputs?: Output[] }[];
+  };
+  return new Map(cells.map(({ id, outputs = [] }) => [id, outputs]));
+}

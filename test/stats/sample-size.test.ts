@@ -1,0 +1,86 @@
+import cdf from '@stdlib/stats-base-dists-binomial-cdf';
+import { describe, expect, test } from 'vitest';
+import { wilson } from '../../src/stats/confidence-interval.js';
+import { countRemainingTrials } from '../../src/stats/sample-size.js';
+
+const PRECISION = 0.05;
+const asked = { precision: PRECISION, confidence: 0.95 };
+
+const reach = (count: number, trials: number) => {
+  const { rate, low, high } = wilson(count, trials);
+  return Math.max(high - rate, rate - low);
+};
+
+/** The probability of each count among so many trials, where it is not negligible: from the likeliest one to both sides. */
+function counts(trials: number, p: number): [count: number, share: number][] {
+  const likeliest = Math.floor((trials + 1) * p);
+  const top = cdf(likeliest, trials, p) - (likeliest === 0 ? 0 : cdf(likeliest - 1, trials, p));
+  const found: [number, number][] = [];
+  for (let [count, share] = [likeliest, top]; share > 1e-10; count++) {
+    found.push([count, share]);
+    share *= (((trials - count) / (count + 1)) * p) / (1 - p);
+  }
+  for (let [count, share] = [likeliest, top]; ; count--) {
+    share *= ((count / (trials - count + 1)) * (1 - p)) / p;
+    if (share < 1e-10) return found;
+    found.push([count - 1, share]);
+  }
+}
+
+/** Follows every way that the counts may go, stage by stage: how likely the last interval holds `p`, and how many trials it took. */
+function followed(p: number) {
+  const stages = new Map([[0, new Map([[0, 1]])]]);
+  let [covered, trials, widest] = [0, 0, 0];
+  while (stages.size > 0) {
+    const now = Math.min(...stages.keys());
+    const next = new Map<number, [number, number][]>();
+    for (const [count, share] of stages.get(now) as Map<number, number>) {
+      const more = countRemainingTrials({ outcome: count }, now, asked);
+      if (share < 1e-10) continue;
+      if (more > 0) next.set(more, [...(next.get(more) ?? []), [count, share]]);
+      else {
+        const { low, high } = wilson(count, now);
+        if (low <= p && p <= high) covered += share;
+        trials += share * now;
+        widest = Math.max(widest, reach(count, now));
+      }
+    }
+    stages.delete(now);
+    for (const [more, before] of next) {
+      const after = stages.get(now + more) ?? new Map<number, number>();
+      stages.set(now + more, after);
+      for (const [added, chance] of counts(more, p)) {
+        for (const [count, share] of before) {
+          after.set(count + added, (after.get(count + added) ?? 0) + share * chance);
+        }
+      }
+    }
+  }
+  return { covered, trials, widest };
+}
+
+describe('counting until an interval is as narrow as asked', () => {
+  // The interval of a number of trials that was fixed beforehand varies around 95 % as well, by one or two.
+  test.each([0.01, 0.02, 0.05, 0.1, 0.2, 0.35, 0.5, 0.7, 0.97])('costs no confidence: p = %d', (p) => {
+    const { covered, widest } = followed(p);
+    expect(covered).toBeGreaterThan(0.94);
+    expect(covered).toBeLessThan(0.99);
+    expect(widest).toBeLessThan(PRECISION + 1e-12);
+  });
+
+  test('spends few trials more than somebody who knows the probability', () => {
+    for (const p of [0.05, 0.2, 0.5]) {
+      let known = 1;
+      while (reach(Math.round(known * p), known) > PRECISION) known++;
+      expect(followed(p).trials / known).toBeLessThan(1.15);
+    }
+  });
+
+  test('looks at all outcomes, and spends no more than allowed', () => {
+    const [rare, even] = [{ a: 0 }, { a: 0, b: 100 }];
+    expect(countRemainingTrials(rare, 200, asked)).toBe(0);
+    expect(countRemainingTrials(even, 200, asked)).toBeGreaterThan(100);
+    expect(countRemainingTrials(even, 200, { ...asked, trials: 250 })).toBe(50);
+    expect(countRemainingTrials(even, 200, { ...asked, trials: 200 })).toBe(0);
+  });
+});

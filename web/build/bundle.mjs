@@ -1,0 +1,171 @@
+/** The extension for JupyterLite, as esbuild makes it of the kernel's sources and the built library. */
+import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { join, relative, sep } from 'node:path';
+import { parse } from 'acorn';
+import { build } from 'esbuild';
+import MagicString from 'magic-string';
+import subsetFont from 'subset-font';
+import { COUNTER, instrumentLoops } from '../src/worker/interruptible-loops.ts';
+import { lite, root } from './paths.mjs';
+import { COMPILER_STAND_INS, KERNEL_STAND_INS, NODE_STAND_INS } from './stand-ins.mjs';
+import { declarations, typescript } from './type-declarations.mjs';
+
+const NAME = 'quorumlab-lite';
+
+const font = createRequire(import.meta.url).resolve(
+  '@expo-google-fonts/source-sans-3/400Regular/SourceSans3_400Regular.ttf',
+);
+/** What figures are written with: Latin, Greek, and signs. The whole font is six times as large. */
+const LETTERS = [
+  [0x20, 0x17f],
+  [0x370, 0x3ff],
+  [0x2010, 0x2044],
+  [0x2080, 0x2089],
+  [0x2190, 0x2199],
+  [0x2200, 0x2265],
+]
+  .flatMap(([from = 0, to = 0]) =>
+    Array.from({ length: to - from + 1 }, (_, i) => String.fromCodePoint(from + i)),
+  )
+  .join('');
+
+/** The library for bundlers; its types, and what Node loads, stand above it. */
+const dist = join(root, 'dist');
+const modules = join(dist, 'modules');
+
+/** The layers whose loops check for an interrupt, so that a search or a sweep can be stopped. */
+const INTERRUPTIBLE = [
+  ...['util', 'protocols', 'engines', 'adversaries', 'experiments', 'sweep-files'],
+  ...['jupyter', 'widgets', 'notebook'],
+];
+
+/**
+ * Adapts the kernel and the library to a browser.
+ * @param {Readonly<Record<string, string>>} standIns a table of stand-ins.mjs
+ * @param {Set<string>} unused the stand-ins that no import has matched yet; updated during the build
+ * @param {Record<string, string>} [versions] of the notebooks
+ * @returns {import('esbuild').Plugin}
+ */
+const createBrowserPlugin = (standIns, unused, versions = {}) => ({
+  name: 'browser',
+  setup({ onLoad, onResolve }) {
+    onResolve({ filter: /^node:/ }, ({ path }) => ({
+      path: join(root, NODE_STAND_INS, `${path.slice('node:'.length)}.ts`),
+    }));
+    onResolve({ filter: /^\.{1,2}\/.*\.js$/ }, ({ path, resolveDir }) => {
+      const requested = join(resolveDir, path);
+      const isNodeBuild = requested.startsWith(dist + sep) && !requested.startsWith(modules + sep);
+      const file = isNodeBuild ? join(modules, relative(dist, requested)) : requested;
+      const source = relative(root, file.replace(modules, join(root, 'src')))
+        .replaceAll(sep, '/')
+        .replace(/\.js$/, '.ts');
+      const standIn = standIns[source];
+      if (standIn === undefined) return isNodeBuild ? { path: file } : undefined;
+      unused.delete(source);
+      return { path: join(root, standIn) };
+    });
+    onResolve({ filter: /^site:/ }, ({ path }) => ({ path, namespace: 'site' }));
+    onLoad({ filter: /^site:data$/, namespace: 'site' }, () => ({
+      contents: JSON.stringify(textsIn(join(root, 'data'), /\.csv/)),
+      loader: 'json',
+    }));
+    onLoad({ filter: /^site:font$/, namespace: 'site' }, async () => ({
+      contents: await subsetFont(readFileSync(font), LETTERS, { targetFormat: 'woff2' }),
+      loader: 'file',
+    }));
+    onLoad({ filter: /^site:typescript$/, namespace: 'site' }, () => ({
+      contents: JSON.stringify(typescript),
+      loader: 'json',
+    }));
+    onLoad({ filter: /^site:versions$/, namespace: 'site' }, () => ({
+      contents: JSON.stringify(versions),
+      loader: 'json',
+    }));
+    onLoad({ filter: /^site:declarations$/, namespace: 'site' }, () => ({
+      contents: JSON.stringify(declarations()),
+      loader: 'json',
+    }));
+    onLoad(
+      {
+        filter: new RegExp(
+          ['', 'dist', 'modules', `(${INTERRUPTIBLE.join('|')})`, '.*\\.js$'].join('[/\\\\]'),
+        ),
+      },
+      ({ path }) => {
+        const text = new MagicString(readFileSync(path, 'utf8'));
+        instrumentLoops(parse(text.original, { ecmaVersion: 'latest', sourceType: 'module' }), text);
+        return { contents: COUNTER + text.toString() };
+      },
+    );
+  },
+});
+
+/**
+ * @param {string} folder
+ * @param {RegExp} wanted
+ */
+function textsIn(folder, wanted) {
+  const files = readdirSync(folder).filter((file) => wanted.test(file));
+  return Object.fromEntries(files.map((file) => [file, readFileSync(join(folder, file), 'utf8')]));
+}
+
+/**
+ * Makes the extension in `folder`, where JupyterLite's build looks for it.
+ * @param {string} folder
+ * @param {Record<string, string>} versions of the site's notebooks
+ */
+export async function bundle(folder, versions) {
+  const out = join(folder, NAME);
+  const unusedInKernel = new Set(Object.keys(KERNEL_STAND_INS));
+  const unusedInCompiler = new Set(Object.keys(COMPILER_STAND_INS));
+  /** @type {import('esbuild').BuildOptions} */
+  const options = {
+    ...{ bundle: true, minify: true, target: 'es2022', charset: 'utf8', logLevel: 'warning' },
+    ...{
+      absWorkingDir: lite,
+      plugins: [createBrowserPlugin(KERNEL_STAND_INS, unusedInKernel, versions)],
+      outdir: join(out, 'static'),
+    },
+    inject: [join(root, NODE_STAND_INS, 'globals.ts')],
+    define: { 'globalThis.process': 'process' },
+  };
+  await Promise.all([
+    build({
+      ...{ ...options, format: 'iife', entryPoints: { remoteEntry: 'src/extension.ts' } },
+      loader: { '.css': 'text' },
+    }),
+    build({
+      ...{ ...options, format: 'iife', entryPoints: { compiler: 'src/compiler/main.ts' } },
+      plugins: [createBrowserPlugin(COMPILER_STAND_INS, unusedInCompiler)],
+    }),
+    // Built separately, so that it does not split the kernel's bundle into more requests.
+    build({ ...options, format: 'esm', entryPoints: { report: 'src/site/html-report.ts' } }),
+    build({
+      ...{ ...options, format: 'esm', splitting: true },
+      entryPoints: {
+        worker: 'src/worker/main.ts',
+        plotly: 'src/site/plotly-bundle.ts',
+        pdf: 'src/site/svg-to-pdf.ts',
+      },
+      loader: { '.ttf': 'file' },
+      // What jsPDF would draw pages of HTML with.
+      external: ['canvg', 'dompurify', 'html2canvas'],
+    }),
+  ]);
+  const stale = [
+    ...unusedInKernel,
+    ...unusedInCompiler,
+    ...INTERRUPTIBLE.map((layer) => `src/${layer}`).filter((path) => !existsSync(join(root, path))),
+  ];
+  if (stale.length > 0) {
+    throw new Error(
+      `The site's build names paths that are not imported: ${stale.join(', ')}. If they were moved or deleted, update stand-ins.mjs or INTERRUPTIBLE in bundle.mjs.`,
+    );
+  }
+  const about = {
+    ...{ name: NAME, version: '0.1.0', license: 'Apache-2.0' },
+    jupyterlab: { extension: true, _build: { load: 'static/remoteEntry.js', extension: './extension' } },
+  };
+  writeFileSync(join(out, 'package.json'), JSON.stringify(about));
+}

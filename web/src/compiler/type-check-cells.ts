@@ -1,0 +1,94 @@
+/** What the compiler says of cells. Each is a module that imports what it uses of earlier ones. */
+import ts from '@tslab/typescript-for-tslab';
+import { parseAndBind } from '../../../kernel/src/compiler/cell-declarations.js';
+import type { CellDiagnostic } from '../../../kernel/src/compiler/cell-source.js';
+import { completionAt } from '../../../kernel/src/compiler/completion.js';
+import { hoverAt } from '../../../kernel/src/compiler/hover.js';
+import type { Tslab } from '../../../kernel/src/compiler/load-tslab.js';
+import { isImplicitAny } from '../../../kernel/src/compiler/strictness.js';
+import { convertDiagnostics } from '../../../kernel/src/diagnostics/convert-diagnostics.js';
+import { options, service, setFile } from './language-service.js';
+
+export interface Verdict {
+  readonly ename: 'SyntaxError' | 'TypeScriptError';
+  readonly mistakes: readonly CellDiagnostic[];
+}
+
+const tslab = { ts } as unknown as Tslab;
+/** The module that declared a name last. */
+const modules = new Map<string, string>();
+let count = 0;
+
+/** The Node kernel's name for the file of a cell. */
+const fileOf = (cell: string): string => `/${cell}/__tslab__.ts`;
+
+const WORDS = /[\p{ID_Start}$_][\p{ID_Continue}$]*/gu;
+
+/** Cells may set what other cells declared: to the compiler those are imports, or read-only. */
+const ALLOWED = new Set([2539, 2540, 2632]);
+
+/** What is wrong with `code`. If nothing is, or if it has run nevertheless, later cells know what it declares. */
+export function check(code: string, hasRun: boolean): Verdict {
+  const cell = `cell-${count + 1}`;
+  const file = fileOf(cell);
+  const names = namesIn(code);
+  const words = new Set(code.match(WORDS));
+  setFile(
+    file,
+    asModule(code, names, (name) => words.has(name)),
+  );
+  const syntax = service.getSyntacticDiagnostics(file);
+  const found = syntax.length > 0 ? syntax : service.getSemanticDiagnostics(file);
+  const wrong = found.filter((one) => !ALLOWED.has(one.code) && !isImplicitAny(one, options));
+  const mistakes = convertDiagnostics(wrong, {
+    ...{ ts: tslab.ts, cwd: '/', prefixOf: () => 1, lookedFor: () => [], declaring: () => undefined },
+  });
+  if (mistakes.length === 0 || hasRun) {
+    count += 1;
+    for (const name of names) modules.set(name, file.replace(/\.ts$/, ''));
+  }
+  return { ename: syntax.length > 0 ? 'SyntaxError' : 'TypeScriptError', mistakes };
+}
+
+/** `code`, with the names of earlier cells that `isWanted`. */
+function asModule(code: string, names: readonly string[], isWanted: (name: string) => boolean): string {
+  const imports = [...modules]
+    .filter(([name]) => !names.includes(name) && isWanted(name))
+    .map(([name, module]) => `import { ${name} } from '${module}';`);
+  return `${imports.join(' ')}\n${code}\nexport { ${names.join(', ')} };`;
+}
+
+/** What `code` declares for later cells. */
+function namesIn(code: string): string[] {
+  return [...parseAndBind(tslab, code).locals]
+    .filter(
+      ([, { declarations }]) => !declarations?.some((one) => ts.canHaveModifiers(one) && isExported(one)),
+    )
+    .map(([name]) => ts.unescapeLeadingUnderscores(name as ts.__String));
+}
+
+const isExported = (node: ts.HasModifiers): boolean =>
+  ts.getModifiers(node)?.some(({ kind }) => kind === ts.SyntaxKind.ExportKeyword) === true;
+
+const DRAFT = fileOf('draft');
+
+/** Takes in `code`, which is being typed, and gives how far it is moved. */
+function draft(code: string): number {
+  // Any name may be what is being typed.
+  const text = asModule(code, namesIn(code), () => true);
+  setFile(DRAFT, text);
+  return text.indexOf('\n') + 1;
+}
+
+export function complete(code: string, at: number): ReturnType<typeof completionAt> {
+  const ask = (code: string, at: number): ReturnType<typeof completionAt> => {
+    const found = service.getCompletionsAtPosition(DRAFT, draft(code) + at, {});
+    const entries = [...(found?.entries ?? [])].sort((a, b) => a.sortText.localeCompare(b.sortText));
+    return { start: at, end: at, candidates: entries.map(({ name }) => name) };
+  };
+  return completionAt(tslab, ask, code, at);
+}
+
+export function inspect(code: string, at: number): Record<string, string> | undefined {
+  return hoverAt(tslab, (code, at) => service.getQuickInfoAtPosition(DRAFT, draft(code) + at), code, at);
+}

@@ -1,0 +1,108 @@
+/** The extension's plugin: it tells JupyterLite of the kernel. */
+
+import dark from '../../scripts/dark.css';
+import type {
+  Application,
+  KernelClient,
+  KernelOptions,
+  KernelSpecs,
+  RenderMime,
+  Signal,
+} from './page/jupyterlab.js';
+import { type Helpers, Kernel } from './page/jupyterlite-kernel.js';
+import { containers, getSharedModule, setSharedModules } from './page/shared-modules.js';
+import { typesetLazily } from './site/lazy-mathjax.js';
+import { loadWidgets } from './site/lazy-widgets.js';
+import { installLinkHandler } from './site/link-handler.js';
+import { renameOutdatedCopies, trackVersions } from './site/notebook-versions.js';
+import { cacheSiteFiles } from './site/offline-cache.js';
+import { createPlotRenderer, loadPlotly } from './site/plot-renderer.js';
+import { createPrintPlugin } from './site/print-plugin.js';
+import { draw, readNotebooks, save } from './site/render-figure.js';
+
+const NAME = 'quorumlab-lite';
+
+async function plugin(): Promise<object> {
+  const { IKernelSpecs, IKernelClient } =
+    await getSharedModule<Record<string, unknown>>('@jupyterlite/services');
+  const { IRenderMimeRegistry } = await getSharedModule<Record<string, unknown>>('@jupyterlab/rendermime');
+  const signals = await getSharedModule<{ Signal: new (sender: unknown) => Signal }>('@lumino/signaling');
+  const { Notification } = await getSharedModule<{
+    Notification: { info(text: string, options: object): void };
+  }>('@jupyterlab/apputils');
+  const renderer = await createPlotRenderer();
+  return {
+    id: `${NAME}:kernel`,
+    autoStart: true,
+    requires: [IKernelSpecs, IKernelClient, IRenderMimeRegistry],
+    async activate(
+      application: Application,
+      specs: KernelSpecs,
+      client: KernelClient,
+      rendermime: RenderMime,
+    ) {
+      rendermime.addFactory(renderer, 0);
+      const loadMathJax = typesetLazily(rendermime);
+      installLinkHandler(rendermime);
+      document.head.append(Object.assign(document.createElement('style'), { textContent: dark }));
+      cacheSiteFiles();
+      const { contents } = application.serviceManager;
+      const kept = await renameOutdatedCopies(contents);
+      trackVersions(contents);
+      for (const [path, name] of kept) {
+        Notification.info(`There is a new version of ${path}. Yours is now ${name}.`, { autoClose: false });
+      }
+      let widgets: Promise<void> | undefined;
+      const helpers: Helpers = {
+        draw,
+        save: (file) => save(contents, file),
+        notebooks: () => readNotebooks(contents, 'notebooks'),
+        loadWidgets() {
+          widgets ??= loadWidgets(application).catch((error) => {
+            // The network may come back.
+            widgets = undefined;
+            throw error;
+          });
+          return widgets;
+        },
+        loadRest() {
+          loadMathJax();
+          helpers.loadWidgets().catch(console.error);
+        },
+      };
+      const kernels = new Map<string, Kernel>();
+      specs.register({
+        spec: {
+          name: 'quorumlab',
+          display_name: 'TypeScript (Quorumlab)',
+          language: 'typescript',
+          argv: [],
+          resources: {},
+        },
+        create: async (options: KernelOptions) => {
+          const kernel = new Kernel(options, (of) => new signals.Signal(of), helpers);
+          kernels.set(options.id, kernel);
+          // Where it does not come, JupyterLite says so.
+          await kernel.ready;
+          // The first figure needs it.
+          void loadPlotly();
+          return kernel;
+        },
+      });
+      // JupyterLite drops the cells that wait, and tells no kernel.
+      const { interrupt } = client;
+      client.interrupt = (id) => {
+        kernels.get(id)?.interrupt();
+        return interrupt.call(client, id);
+      };
+    },
+  };
+}
+
+containers[NAME] = {
+  init: setSharedModules,
+  get: async () => {
+    const module = { __esModule: true, default: [await plugin(), await createPrintPlugin(`${NAME}:print`)] };
+    return () => module;
+  },
+};

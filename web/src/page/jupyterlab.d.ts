@@ -1,0 +1,104 @@
+/** What this extension uses of JupyterLab and JupyterLite. */
+import type { Header } from '../worker-messages.js';
+
+/** A module by its name, with the versions that there are. */
+export type Modules = Record<string, Record<string, { get(): Promise<() => unknown> }>>;
+
+export interface Message {
+  readonly header: Header;
+  readonly content: Record<string, unknown>;
+  readonly metadata: Record<string, unknown>;
+  readonly buffers?: readonly (ArrayBuffer | ArrayBufferView<ArrayBuffer>)[];
+}
+
+export interface KernelOptions {
+  readonly id: string;
+  readonly name: string;
+  readonly location: string;
+  readonly sendMessage: (message: object) => void;
+}
+
+export interface KernelSpecs {
+  register(kernel: { readonly spec: object; create(options: KernelOptions): Promise<object> }): void;
+}
+
+export interface KernelClient {
+  interrupt(id: string): Promise<void>;
+}
+
+export interface FileChange {
+  readonly type: string;
+  readonly newValue?: { readonly path: string } | null;
+}
+
+export interface Contents {
+  get(
+    path: string,
+    options?: object,
+  ): Promise<{ readonly type: string; readonly format: string; readonly content: unknown }>;
+  resolvePath(folder: string, path: string): string;
+  save(path: string, model: object): Promise<unknown>;
+  delete(path: string): Promise<void>;
+  readonly fileChanged: {
+    connect(heard: (sender: unknown, change: FileChange) => void): void;
+  };
+}
+
+export interface Plugin {
+  readonly id: string;
+}
+
+export interface Application {
+  readonly serviceManager: { readonly contents: Contents };
+  readonly shell: { readonly currentWidget: unknown };
+  readonly commands: {
+    addCommand(id: string, options: object): void;
+    addKeyBinding(options: object): void;
+  };
+  hasPlugin(id: string): boolean;
+  registerPlugin(plugin: Plugin): void;
+  activatePlugin(id: string): Promise<void>;
+}
+
+export interface NotebookPanel {
+  readonly context: { readonly path: string; readonly model: { toJSON(): unknown } };
+}
+
+export interface MainMenu {
+  readonly fileMenu: { addGroup(items: readonly { readonly command: string }[], rank: number): void };
+}
+
+export interface Exporters {
+  register(
+    label: string,
+    exporter: {
+      readonly mimeType: string;
+      export(file: { readonly content: unknown }, path: string): Promise<void>;
+    },
+  ): void;
+}
+
+export interface Notifications {
+  readonly Notification: {
+    emit(text: string, type: string, options: object): string;
+    dismiss(id: string): void;
+  };
+  readonly Dialog: { okButton(): object };
+  showDialog(options: object): Promise<unknown>;
+}
+
+export interface RenderMime {
+  readonly linkHandler: { handleLink(node: HTMLElement, path: string, fragment?: string): void };
+  readonly latexTypesetter: { typeset(node: HTMLElement): unknown };
+  addFactory(factory: object, rank: number): void;
+}
+
+export interface Signal {
+  emit(value?: unknown): void;
+}
+
+/** The form in which JupyterLab loads extensions: a container of webpack's module federation. */
+export interface Container {
+  init(modules: Modules): unknown;
+  get(module: string): Promise<() => { readonly default: object }>;
+}

@@ -1,0 +1,96 @@
+/** Runs cells, one at a time. */
+import type { Outcome } from '../../../../kernel/src/compiler/cell-runner.js';
+import type { CellDiagnostic, CellSource } from '../../../../kernel/src/compiler/cell-source.js';
+import { createScope } from '../../../../kernel/src/compiler/shared-scope.js';
+import {
+  type CellError,
+  compileError,
+  InterruptedError,
+  interrupted,
+  runtimeError,
+} from '../../../../kernel/src/diagnostics/format-errors.js';
+import { originalPosition, type SourceMapChain } from '../../../../kernel/src/diagnostics/source-map.js';
+import { installStackFormatter } from '../../../../kernel/src/diagnostics/stack-traces.js';
+import type { Interruption } from '../../../../kernel/src/interrupt/interruptible-tasks.js';
+import { compile } from '../../worker/compile-cell.js';
+import { load } from '../../worker/importable-modules.js';
+import { typeCheck } from '../../worker/type-check-client.js';
+
+type Run = (require: () => unknown, load: unknown, share: unknown) => Promise<unknown>;
+const AsyncFunction = (async () => {}).constructor as new (...text: string[]) => Run;
+/** The lines that a function made of a text has above it. */
+const ABOVE = 2;
+
+export class CellRunner {
+  readonly #interruption: Interruption;
+  readonly #scope = createScope();
+  readonly #names = new Set<string>();
+  /** What ran, by the names that stack traces have for it. */
+  readonly #ran = new Map<string, { readonly source: CellSource; readonly chain: SourceMapChain }>();
+
+  constructor(_tslab: unknown, _cwd: string, interruption: Interruption) {
+    this.#interruption = interruption;
+    // Where the engine lets no one describe stacks, errors come without their places.
+    Error.prepareStackTrace ??= (error, sites) =>
+      [error, ...sites.map((site) => `    at ${site}`)].join('\n');
+    installStackFormatter((script, { line, column }) => {
+      const ran = this.#ran.get(script);
+      const place = ran && originalPosition(ran.chain, { line: line - ABOVE, column });
+      return ran && place ? { source: ran.source, place } : undefined;
+    });
+  }
+
+  /** Runs `code`; `label` is what its errors call it. */
+  async run(code: string, label: string): Promise<Outcome> {
+    const source = { label, code };
+    try {
+      const wrong = await this.#interruption.unless(typeCheck(source));
+      if (wrong) return { ok: false, error: compileError(wrong.ename, wrong.mistakes, source) };
+      return { ok: true, value: await this.#interruption.task(() => this.#run(source)) };
+    } catch (error) {
+      this.#scope.failed();
+      if (error instanceof Unreadable) {
+        return { ok: false, error: compileError('SyntaxError', [error.mistake], source) };
+      }
+      return { ok: false, error: this.errorNow(error) };
+    }
+  }
+
+  #run(source: CellSource): Promise<unknown> {
+    const script = `cell-${this.#ran.size + 1}.js`;
+    const { body, chain, names } = read(source.code, this.#names);
+    const run = new AsyncFunction('require', '__load', '__share', `${body}\n//# sourceURL=${script}`);
+    this.#ran.set(script, { source, chain });
+    for (const name of names) this.#names.add(name);
+    return run(() => this.#scope.exports, load, this.#scope.share);
+  }
+
+  async errorOf(thrown: unknown): Promise<CellError> {
+    return this.errorNow(thrown);
+  }
+
+  errorNow(thrown: unknown): CellError {
+    return thrown instanceof InterruptedError ? interrupted : runtimeError(thrown);
+  }
+}
+
+/** A cell that is no TypeScript. */
+class Unreadable extends Error {
+  readonly mistake: CellDiagnostic;
+
+  constructor({ message, loc }: Error & { loc?: { readonly line: number; readonly column: number } }) {
+    super(message);
+    const place = { line: (loc?.line ?? 1) - 1, column: loc?.column ?? 0 };
+    // Whoever reads it is shown the place.
+    const text = message.replace(/^.*Error transforming \S+: |\s*\(\d+:\d+\)$/g, '');
+    this.mistake = { message: text, details: [], start: place, end: place };
+  }
+}
+
+function read(code: string, names: Iterable<string>): ReturnType<typeof compile> {
+  try {
+    return compile(code, names);
+  } catch (error) {
+    throw new Unreadable(error as Error);
+  }
+}

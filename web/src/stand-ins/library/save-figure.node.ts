@@ -1,0 +1,49 @@
+/** Figures where there is no Node: the page draws them, live and into files. */
+
+import type { FigureParts } from '../../../../dist/figures/core/figure-types.js';
+import { plotlySpecification } from '../../../../dist/figures/core/to-plotly.js';
+import { formatFigureCsv } from '../../../../dist/figures/saving/figure-csv.js';
+import { parseEnding, type SaveOptions } from '../../../../dist/figures/saving/save-options.js';
+import { type Output, planSave, printWarnings, sizeOf } from '../../../../dist/figures/saving/save-plan.js';
+import type { Picture } from '../../site/render-figure.js';
+import { page } from '../../worker/page-proxy.js';
+
+export { displayBundle } from '../../../../dist/figures/saving/save.page.js';
+
+export async function saveFigure(
+  given: FigureParts,
+  path: string,
+  options: SaveOptions = {},
+): Promise<string> {
+  const ending = parseEnding('figure', path, ['.svg', '.png', '.pdf', '.json', '.csv']);
+  const { figure, output, warnings } = planSave(given, ending, options);
+  printWarnings(path, warnings);
+  if (ending === '.csv') await saveFile(path, formatFigureCsv(figure));
+  else if (ending === '.json')
+    await saveFile(path, `${JSON.stringify(plotlySpecification(figure), null, 1)}\n`);
+  else {
+    const content = await draw(figure, ending.slice(1) as Picture['format'], output, path);
+    await page.save({ path, format: ending === '.svg' ? 'text' : 'base64', content });
+  }
+  return path;
+}
+
+export const svgOf = (figure: FigureParts): Promise<string> =>
+  draw(figure, 'svg', sizeOf(figure), figure.name);
+
+async function draw(
+  { data, layout }: FigureParts,
+  format: Picture['format'],
+  output: Output,
+  path: string,
+): Promise<string> {
+  const plot = JSON.parse(JSON.stringify({ data, layout }));
+  const { content, warnings } = await page.draw({ ...output, format, plot });
+  printWarnings(path, warnings);
+  return content;
+}
+
+export async function saveFile(path: string, content: string | Uint8Array): Promise<void> {
+  if (typeof content === 'string') await page.save({ path, format: 'text', content });
+  else await page.save({ path, format: 'base64', content: Buffer.from(content).toString('base64') });
+}

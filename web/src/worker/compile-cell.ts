@@ -1,0 +1,126 @@
+/** A cell of TypeScript as the body of an async function. Its types are taken out; who checks them is another worker. */
+import { type ImportDeclaration, type Node, type Pattern, type Program, parse } from 'acorn';
+import MagicString from 'magic-string';
+import { type Options, transform } from 'sucrase';
+import type { MapPayload, SourceMapChain } from '../../../kernel/src/diagnostics/source-map.js';
+import { COUNTER, instrumentLoops, isFunction, walkTree } from './interruptible-loops.js';
+
+export interface Compiled {
+  /** Calls `__share` with an accessor for each of its variables, `__load` for modules, `require` for other cells' variables. */
+  readonly body: string;
+  /** From places in the body to those that were typed. */
+  readonly chain: SourceMapChain;
+  /** What it declares. */
+  readonly names: readonly string[];
+}
+
+const FILE = 'cell.ts';
+const IDENTIFIERS = /[\p{ID_Start}$_][\p{ID_Continue}$\u200c\u200d]*/gu;
+
+/**
+ * @param known the names that earlier cells declared
+ * @throws SyntaxError with its place in `loc`
+ */
+export function compile(code: string, known: Iterable<string>): Compiled {
+  const plain = through(code, ['typescript']);
+  const tree = parse(plain.code, { ecmaVersion: 'latest', sourceType: 'module' });
+  const text = new MagicString(plain.code);
+  const names = new Set(declaredIn(tree));
+  const imports = asStatements(tree, text);
+  instrumentLoops(tree, text);
+  const last = tree.body.at(-1);
+  if (last?.type === 'ExpressionStatement') {
+    text.appendLeft(last.start, 'return (').appendRight(last.expression.end, ')');
+  }
+  const accessors = [...names].map((name) => `get ${name}(){return ${name}},set ${name}(__to){${name}=__to}`);
+  // Sucrase finds what stands for an import wherever it is used: so it finds the variables of other cells.
+  const used = new Set(plain.code.match(IDENTIFIERS));
+  const others = [...known].filter((name) => used.has(name) && !names.has(name));
+  text.prepend(
+    `import { ${others.join(', ')} } from 'cells';${COUNTER}__share({${accessors.join()}});${imports}`,
+  );
+  const body = through(text.toString(), ['imports']);
+  const edited = text.generateMap({ source: FILE, hires: true }) as unknown as MapPayload;
+  return { body: body.code, chain: [body.map, edited, plain.map], names: [...names] };
+}
+
+function through(code: string, transforms: Options['transforms']): { code: string; map: MapPayload } {
+  const made = transform(code, {
+    transforms,
+    disableESTransforms: true,
+    keepUnusedImports: true,
+    preserveDynamicImport: true,
+    filePath: FILE,
+    sourceMapOptions: { compiledFilename: FILE },
+  });
+  return { code: made.code, map: made.sourceMap as MapPayload };
+}
+
+/** Takes out of `text` what only a module may have, and gives the statements that do what its imports did. */
+function asStatements(tree: Program, text: MagicString): string {
+  let imports = '';
+  for (const node of tree.body) {
+    if (node.type === 'ImportDeclaration') {
+      imports += asStatement(node);
+      blank(text, node.start, node.end);
+    } else if (node.type === 'ExportNamedDeclaration' || node.type === 'ExportDefaultDeclaration') {
+      blank(text, node.start, node.declaration?.start ?? node.end);
+    } else if (node.type === 'ExportAllDeclaration') blank(text, node.start, node.end);
+  }
+  for (const node of walkTree(tree)) {
+    if (node.type === 'ImportExpression') text.overwrite(node.start, node.start + 'import'.length, '__load');
+  }
+  return imports;
+}
+
+function asStatement({ source, specifiers }: ImportDeclaration): string {
+  const module = `await __load(${source.raw})`;
+  const wanted = specifiers.map((one) => {
+    if (one.type === 'ImportNamespaceSpecifier') return `${one.local.name}=${module}`;
+    const name =
+      one.type === 'ImportDefaultSpecifier'
+        ? 'default'
+        : one.imported.type === 'Identifier'
+          ? one.imported.name
+          : one.imported.raw;
+    return `{${name}:${one.local.name}}=${module}`;
+  });
+  return wanted.length === 0 ? `${module};` : `const ${wanted.join()};`;
+}
+
+/** Lines stay where they are. */
+function blank(text: MagicString, start: number, end: number): void {
+  if (start < end) text.overwrite(start, end, text.original.slice(start, end).replace(/[^\n]/g, '') || ' ');
+}
+
+/** The names that are the whole cell's. */
+function* declaredIn(tree: Program): Generator<string> {
+  for (const statement of tree.body) {
+    const node = (statement as { readonly declaration?: Node }).declaration ?? statement;
+    if (node.type === 'ImportDeclaration') {
+      for (const { local } of (node as ImportDeclaration).specifiers) yield local.name;
+    }
+    const { id } = node as { readonly id?: Pattern };
+    if (/^(Function|Class)Declaration$/.test(node.type) && id) yield* boundBy(id);
+    if (node.type === 'VariableDeclaration') yield* variablesOf(node);
+  }
+  for (const node of walkTree(tree, isFunction)) {
+    if ((node as { readonly kind?: unknown }).kind === 'var') yield* variablesOf(node);
+  }
+}
+
+function* variablesOf(node: Node): Generator<string> {
+  const { declarations = [] } = node as { readonly declarations?: readonly { readonly id: Pattern }[] };
+  for (const { id } of declarations) yield* boundBy(id);
+}
+
+function* boundBy(pattern: Pattern): Generator<string> {
+  if (pattern.type === 'Identifier') yield pattern.name;
+  else if (pattern.type === 'AssignmentPattern') yield* boundBy(pattern.left);
+  else if (pattern.type === 'RestElement') yield* boundBy(pattern.argument);
+  else if (pattern.type === 'ArrayPattern') {
+    for (const one of pattern.elements) if (one) yield* boundBy(one);
+  } else if (pattern.type === 'ObjectPattern') {
+    for (const one of pattern.properties) yield* boundBy(one.type === 'Property' ? one.value : one.argument);
+  }
+}
