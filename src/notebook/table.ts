@@ -5,6 +5,7 @@ import { formatCsv } from '../sweep-files/format-csv.js';
 import { alignColumns } from '../util/align-columns.js';
 import { checkInteger, checkOptionNames, formatValue } from '../util/argument-checks.js';
 import { ArgumentError } from '../util/errors.js';
+import { formatPercent } from '../util/format-percent.js';
 import { formatLatex, formatMarkdown, type TableText } from './table-formats.js';
 
 /** A row of a table: a number or a text in each column. */
@@ -39,7 +40,7 @@ export function percent(share: number, digits = 1): string {
     );
   }
   checkInteger('digits of percent', digits, 0, 20);
-  return `${(100 * share).toFixed(digits)} %`;
+  return formatPercent(share, digits);
 }
 
 /**

@@ -1,5 +1,7 @@
 /** Figures say what they show: the small words of axes, labels, captions and alternative texts. */
 
+import { formatPercent } from '../../util/format-percent.js';
+
 /** Text as plotly prints it: it takes some HTML, so what a reader wrote must not look like any. */
 export function escapeMarkup(text: string): string {
   return text.replace(/&/g, '&amp;').replace(/</g, '&lt;').replace(/>/g, '&gt;').replace(/"/g, '&quot;');
@@ -16,7 +18,7 @@ export function formatShare(share: number): string {
   const gap = Math.min(Math.abs(value), Math.abs(100 - value));
   if (gap > 1e-9 && gap < 0.00995) return value < 50 ? '< 0.01 %' : '> 99.99 %';
   const decimals = gap <= 1e-9 || gap >= 0.995 ? 0 : gap >= 0.0995 ? 1 : 2;
-  return `${value.toFixed(decimals)} %`;
+  return formatPercent(share, decimals);
 }
 
 /** A share in per cent, without the last bits that multiplying leaves: 0.07 is 7, not 7.000000000000001. */

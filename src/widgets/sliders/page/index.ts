@@ -1,3 +1,4 @@
+import { formatPercent } from '../../../util/format-percent.js';
 import { html, put, say, svg } from '../../page/dom.js';
 import { storeSnapshots } from '../../page/store-snapshots.js';
 import type { SlidersState } from '../sliders.js';
@@ -16,7 +17,7 @@ interface Model {
 const [LEFT, TOP, WIDE, HIGH] = [56, 12, 560, 260];
 const x = (share: number): number => LEFT + share * WIDE;
 const y = (share: number): number => TOP + (1 - share) * HIGH;
-const percent = (share: number, digits = 1): string => `${Number((100 * share).toFixed(digits))} %`;
+const percent = (share: number, digits = 1): string => formatPercent(share, digits, { trimZeros: true });
 
 function render({ model, el }: { readonly model: Model; readonly el: HTMLElement }): void {
   const { outcomes, parameters, curves } = model.get('data');
