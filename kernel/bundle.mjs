@@ -1,16 +1,16 @@
-/** What the kernel starts with, in few files and short ones: to find and read them takes longer than to run them. */
+/** Bundles the kernel, because finding and reading its modules takes longer than running them. */
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { build } from 'esbuild';
 
-/** Where its two threads begin. */
+/** The entry points of the two threads. */
 const THREADS = ['start.cjs', 'start-io.cjs'];
 
 const { resolve } = createRequire(createRequire(import.meta.url).resolve('tslab/package.json'));
 
 /**
- * Puts into the file with which a thread begins all modules that it needs; they stay for what else imports them, as what makes
- * the snapshot does. And the snapshot gets a compiler without spaces and long names.
+ * Bundles each thread into its entry point, and minifies the compiler for the snapshot. The individual modules remain
+ * for the other commands.
  * @param {string} dist the folder of the compiled modules
  */
 export async function bundleKernel(dist) {

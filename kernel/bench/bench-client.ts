@@ -1,7 +1,6 @@
 /*
- * A Jupyter client that measures. It starts a kernel as Jupyter would, in a process group of its own, and
- * notes when each message came. It reads on without limit, so that what is lost was lost by the kernel, and
- * waits for nothing without a limit, so that no kernel can hold up the benchmark.
+ * A Jupyter client for benchmarks. It starts a kernel in its own process group, as Jupyter does, and timestamps each
+ * message. Its receive queue is unlimited, so any loss is the kernel's, and every wait has a timeout.
  */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
@@ -11,69 +10,67 @@ import { join } from 'node:path';
 import { Dealer, Subscriber } from 'zeromq';
 import { freePorts } from '../test/support/free-ports.ts';
 import { cellContent, signed } from '../test/support/signed-messages.ts';
-import type { Peer } from './compared-kernels.ts';
+import type { ComparedKernel } from './compared-kernels.ts';
 
 // biome-ignore lint/suspicious/noExplicitAny: messages are whatever the kernel sent.
 type Json = any;
 
-/** The kernel's process has ended. */
+/** The kernel's process has exited. */
 export class Died extends Error {}
-/** What was waited for did not come in time. */
 export class TimedOut extends Error {}
 
-/** What has come for one request so far. */
+/** The messages received so far for one request. */
 export interface Request {
   readonly id: string;
   readonly sentAt: number;
   readonly replyAt?: number;
   readonly reply?: Json;
   readonly idleAt?: number;
-  /** Lines on its streams, before its idle. */
+  /** The number of stream lines received before idle. */
   readonly lines: number;
-  /** The first of what it published, status messages apart. */
+  /** Its first iopub messages, excluding status messages. */
   readonly published: readonly { readonly type: string; readonly content: Json; readonly late: boolean }[];
 }
-type Growing = { -readonly [key in keyof Request]: Request[key] } & { published: unknown[] };
+type MutableRequest = { -readonly [key in keyof Request]: Request[key] } & { published: unknown[] };
 
-/** How long a kernel may take to its first idle. */
+/** How long a kernel may take to become idle for the first time. */
 export const START_LIMIT_MS = 30_000;
-/** How long a kernel's first answer is waited for before it is asked again, as Jupyter's client does. */
+/** How long to wait for the first reply before asking again, as Jupyter's client does. */
 const ASK_AGAIN_MS = 1000;
-/** How long after the answer its idle must be one that was missed. */
+/** An idle status that has not arrived this long after the reply was missed. */
 const MISSED_MS = 25;
-/** How long what a dead kernel had sent may still be on its way. */
-const FAREWELL_MS = 200;
-/** Enough of a request's messages to judge it by; of those beyond, lines are counted. */
-const KEPT = 1000;
+/** How long to wait for the last messages of a kernel that has exited. */
+const DRAIN_MS = 200;
+/** How many messages are stored per request. Beyond that, only lines are counted. */
+const MAX_STORED = 1000;
 
-/** Kernels that run. */
 const running = new Set<ChildProcess>();
 
-/** Ends every kernel that still runs, with all it started. */
+/** Kills all running kernels and their child processes. */
 export function killAll(): void {
   for (const child of running) kill(child, 'SIGKILL');
 }
 
 export class Client {
-  readonly #peer: Peer;
+  readonly #peer: ComparedKernel;
   readonly #key = randomUUID();
   readonly #session = randomUUID();
   readonly #folder: string;
   readonly #sockets = { shell: new Dealer({ linger: 0 }), control: new Dealer({ linger: 0 }) };
-  // No high-water mark: this end drops nothing.
+  // Without a high-water mark, this end drops nothing.
   readonly #iopub = new Subscriber({ receiveHighWaterMark: 0, linger: 0 });
-  readonly #requests = new Map<string, Growing>();
+  readonly #requests = new Map<string, MutableRequest>();
   readonly #waiting = new Set<() => void>();
   #process!: ChildProcess;
   #dead = false;
-  /** The end of what the kernel wrote to its own stderr. */
+  /** The tail of the kernel's stderr. */
   #log = '';
-  /** When the process was started, and when the first idle after a kernel_info came. */
+  /** When the process started, and when its first idle status arrived. */
   startedAt = Number.NaN;
   firstIdleAt = Number.NaN;
 
-  /** Starts a kernel in `cwd`, its connection file somewhere in `scratch`; resolves after its first idle. */
-  static async start(peer: Peer, cwd: string, scratch: string): Promise<Client> {
+  /** Starts a kernel in `cwd`, with its connection file in `scratch`. Resolves after its first idle status. */
+  static async start(peer: ComparedKernel, cwd: string, scratch: string): Promise<Client> {
     const client = new Client(peer, scratch);
     try {
       await client.#start(cwd);
@@ -84,7 +81,7 @@ export class Client {
     return client;
   }
 
-  private constructor(peer: Peer, scratch: string) {
+  private constructor(peer: ComparedKernel, scratch: string) {
     this.#peer = peer;
     this.#folder = mkdtempSync(join(scratch, 'connection-'));
   }
@@ -103,7 +100,7 @@ export class Client {
       [this.#sockets.control, 'control'],
       [this.#iopub, 'iopub'],
     ] as const) {
-      // ZeroMQ looks every 100 ms otherwise whether the kernel has bound its sockets: too coarse a clock.
+      // The default of 100 ms is too coarse for timing the start.
       socket.reconnectInterval = 2;
       socket.connect(`tcp://127.0.0.1:${ports[`${name}_port`]}`);
       void this.#read(socket, name);
@@ -125,10 +122,9 @@ export class Client {
       this.#log += error.message;
       this.#end();
     });
-    this.#process.on('exit', () => setTimeout(() => this.#end(), FAREWELL_MS));
+    this.#process.on('exit', () => setTimeout(() => this.#end(), DRAIN_MS));
 
-    // A request that comes while the kernel binds may be lost, and the subscription may come too late for the
-    // first idle: as real clients do, we ask again.
+    // The first request or its idle status can be lost while the sockets connect, so retry, as real clients do.
     const asked: Request[] = [];
     const idle = (): boolean => asked.some(({ idleAt }) => idleAt !== undefined);
     while (!idle() && performance.now() - this.startedAt < START_LIMIT_MS) {
@@ -148,7 +144,7 @@ export class Client {
     return this.#process.exitCode === null && this.#process.signalCode === null && !this.#dead;
   }
 
-  /** Ends the kernel, and all it started. */
+  /** Kills the kernel and its child processes. */
   async close(): Promise<void> {
     const child = this.#process as ChildProcess | undefined;
     if (child) {
@@ -157,7 +153,7 @@ export class Client {
         child.exitCode === null &&
         child.signalCode === null &&
         once(child, 'exit');
-      // Also where it has ended: what it started may live.
+      // Its children may be alive even if it has exited.
       kill(child, 'SIGKILL');
       await ended;
       running.delete(child);
@@ -178,7 +174,7 @@ export class Client {
       version: '5.3',
     };
     const parts = [header, {}, {}, content].map((part) => JSON.stringify(part));
-    const request: Growing = { id, sentAt: performance.now(), lines: 0, published: [] };
+    const request: MutableRequest = { id, sentAt: performance.now(), lines: 0, published: [] };
     this.#requests.set(id, request);
     void this.#sockets[on].send(signed(this.#key, parts));
     return request;
@@ -189,28 +185,28 @@ export class Client {
     return this.send('execute_request', cellContent(code));
   }
 
-  /** Runs a cell to its reply and its idle. */
+  /** Runs a cell, and waits for its reply and idle status. */
   async run(code: string, limitMs: number): Promise<Request> {
     const cell = this.begin(code);
     await this.until(() => ended(cell), limitMs);
     return cell;
   }
 
-  /** Interrupts the kernel as its kernelspec says. */
+  /** Interrupts the kernel in the way that its kernelspec declares. */
   interrupt(): void {
     if (this.#peer.interrupt === 'message') this.send('interrupt_request', {}, 'control');
     else kill(this.#process, 'SIGINT');
   }
 
-  /** Waits until `condition` holds; it is tried whenever something comes in. */
+  /** Waits until `condition` holds, checking it after each message. */
   async until(condition: () => boolean, limitMs: number): Promise<true> {
     if (condition()) return true;
     return await new Promise((resolve, reject) => {
       const settle = (): void => {
         clearTimeout(timer);
-        this.#waiting.delete(look);
+        this.#waiting.delete(check);
       };
-      const look = (): void => {
+      const check = (): void => {
         if (condition()) resolve(true);
         else if (this.#dead) reject(new Died(this.#log));
         else return;
@@ -220,24 +216,24 @@ export class Client {
         settle();
         reject(new TimedOut());
       }, limitMs);
-      this.#waiting.add(look);
-      look();
+      this.#waiting.add(check);
+      check();
     });
   }
 
   #end(): void {
     this.#dead = true;
-    for (const look of this.#waiting) look();
+    for (const check of this.#waiting) check();
   }
 
   async #read(socket: Dealer | Subscriber, name: 'shell' | 'control' | 'iopub'): Promise<void> {
     for await (const frames of socket) {
       this.#note(frames, name);
-      for (const look of this.#waiting) look();
+      for (const check of this.#waiting) check();
     }
   }
 
-  /** Whether it is signed rightly is for the tests: here, counting must not be what takes the time. */
+  /** Records a message. Signatures are not verified, so that the client is not the bottleneck. */
   #note(frames: Buffer[], socket: 'shell' | 'control' | 'iopub'): void {
     const at = frames.findIndex((frame) => frame.length === 9 && frame.toString() === '<IDS|MSG>');
     const json = (index: number): Json => JSON.parse(String(frames[at + 2 + index]));
@@ -253,17 +249,16 @@ export class Client {
     } else {
       const late = request.idleAt !== undefined;
       if (type === 'stream' && !late) request.lines += newlines(content.text);
-      if (request.published.length < KEPT) request.published.push({ type, content, late });
+      if (request.published.length < MAX_STORED) request.published.push({ type, content, late });
     }
   }
 }
 
-/** Whether a request has had its reply. */
 export function replied({ replyAt }: Request): boolean {
   return replyAt !== undefined;
 }
 
-/** Whether a request has had its reply and its idle. */
+/** Checks whether both the reply and the idle status have arrived. */
 export function ended({ replyAt, idleAt }: Request): boolean {
   return replyAt !== undefined && idleAt !== undefined;
 }
@@ -281,6 +276,6 @@ function kill(child: ChildProcess, signal: NodeJS.Signals): void {
     if (process.platform === 'win32') child.kill(signal);
     else process.kill(-child.pid, signal);
   } catch {
-    // It had ended.
+    // It has already exited.
   }
 }

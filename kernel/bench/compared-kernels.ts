@@ -1,16 +1,16 @@
-/* The kernels that are compared: how each is started and interrupted, and the cells in its language. */
+/* The kernels in the comparison: how to start and interrupt each, and the test cells in its language. */
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { kernelCommand } from '../../scripts/lib/kernel-command.mjs';
 
-export interface Peer {
+export interface ComparedKernel {
   readonly name: string;
   readonly version: string;
-  /** As its kernelspec has it. */
+  /** The command from its kernelspec. */
   readonly command: (connectionFile: string) => string[];
-  /** Its kernelspec's interrupt_mode; where that is missing, Jupyter sends SIGINT. */
+  /** The kernelspec's interrupt_mode. By default, Jupyter sends SIGINT. */
   readonly interrupt: 'message' | 'signal';
   readonly env: Record<string, string>;
   readonly cells: Cells;
@@ -22,18 +22,18 @@ interface Cells {
   /** Prints the numbers below `count`, a line each. */
   readonly lines: (count: number) => string;
   readonly print: (text: string) => string;
-  /** Prints a text, and has a value. */
+  /** Prints a text, and evaluates to a value. */
   readonly printAndValue: (text: string, value: number) => string;
   /** Sets a variable to 42, and prints it. */
   readonly keep: string;
   readonly kept: string;
   readonly busyLoop: string;
   readonly endlessAwait: string;
-  /** Throws `late 42`, a text that is not in its code, from a timer after 50 ms. */
+  /** Throws `late 42` from a timer after 50 ms. That text does not appear in the code. */
   readonly lateThrow: string;
-  /** To go after it: waits for 300 ms. */
+  /** Appended to `lateThrow`: waits for 300 ms. */
   readonly wait: string;
-  /** A mistake of types; undefined where the language has none. */
+  /** Undefined if the language has no type errors. */
   readonly typeError: string | undefined;
   readonly syntaxError: string;
   /** Throws after 300 ms. */
@@ -79,16 +79,18 @@ const python: Cells = {
 const repo = fileURLToPath(new URL('../..', import.meta.url));
 const versionIn = (folder: string): string =>
   JSON.parse(readFileSync(join(repo, folder, 'package.json'), 'utf8')).version;
-const said = (command: string, ...args: string[]): string =>
+const readOutput = (command: string, ...args: string[]): string =>
   execFileSync(command, args, { encoding: 'utf8' }).trim();
 
 /**
- * @param pythonPath of an environment that has ipykernel and deno
- * @param scratch a folder for what they keep, so that the user's own history and caches are left alone
+ * Describes the kernels.
+ *
+ * @param pythonPath the Python of an environment that has ipykernel and deno
+ * @param scratch a folder for their state, so that the user's history and caches are untouched
  */
-export function peers(pythonPath: string, scratch: string): Peer[] {
+export function peers(pythonPath: string, scratch: string): ComparedKernel[] {
   const deno = join(dirname(pythonPath), process.platform === 'win32' ? 'deno.exe' : 'deno');
-  const pythonSays = said(
+  const pythonVersion = readOutput(
     pythonPath,
     '-c',
     "import platform; from importlib.metadata import version; print(version('ipykernel'), 'on Python', platform.python_version())",
@@ -118,7 +120,7 @@ export function peers(pythonPath: string, scratch: string): Peer[] {
     },
     {
       name: 'Deno',
-      version: said(deno, '--version').split('\n')[0]?.split(' ')[1] ?? '',
+      version: readOutput(deno, '--version').split('\n')[0]?.split(' ')[1] ?? '',
       command: (file) => [deno, 'jupyter', '--kernel', '--conn', file],
       interrupt: 'signal',
       env: { DENO_DIR: join(scratch, 'deno'), DENO_NO_UPDATE_CHECK: '1' },
@@ -126,7 +128,7 @@ export function peers(pythonPath: string, scratch: string): Peer[] {
     },
     {
       name: 'ipykernel',
-      version: pythonSays,
+      version: pythonVersion,
       command: (file) => [pythonPath, '-m', 'ipykernel_launcher', '-f', file],
       interrupt: 'signal',
       env: { IPYTHONDIR: join(scratch, 'ipython') },

@@ -1,7 +1,6 @@
 /*
- * What our kernel does, and how soon, beside tslab alone, Deno and ipykernel, in one run: each measurement
- * has a fresh kernel, and the kernels are measured in turn. A kernel that hangs or dies is recorded as doing
- * so, killed, and not asked that again.
+ * Compares our kernel with tslab, Deno and ipykernel. Each measurement uses a fresh kernel, and the kernels take
+ * turns. A kernel that hangs or dies is recorded as such, and skips the remaining rounds of that measurement.
  */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { availableParallelism, tmpdir } from 'node:os';
@@ -9,13 +8,13 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { signalCode } from '../../scripts/lib/subprocess.mjs';
 import { Client, killAll } from './bench-client.ts';
-import { type Peer, peers } from './compared-kernels.ts';
-import { distinct, hindrance, type Measure, measures, type Value } from './measurements.ts';
+import { type ComparedKernel, peers } from './compared-kernels.ts';
+import { describeFailure, distinct, type Measure, measures, type Value } from './measurements.ts';
 
-/** Where a reader's notebooks stand, and so where the kernels run. */
+/** The kernels run in the notebooks' folder, as they do for users. */
 const notebooks = fileURLToPath(new URL('../../notebooks', import.meta.url));
 
-/** @param python of an environment that has ipykernel and deno */
+/** @param python the Python of an environment that has ipykernel and deno */
 export async function benchKernel(python: string): Promise<void> {
   const scratch = mkdtempSync(join(tmpdir(), 'quorumlab-bench-'));
   process.on('exit', () => {
@@ -31,18 +30,18 @@ export async function benchKernel(python: string): Promise<void> {
   console.log(`on ${availableParallelism()} cores, ${process.platform} ${process.arch}\n`);
   for (const { name, version } of compared) console.log(`- ${name}: ${version}`);
 
-  // The first start of each fills its caches, and is not counted.
+  // The first start of each kernel warms its caches, and is not counted.
   for (const peer of compared) await measure({ rows: [], rounds: 1, run: measures[0]!.run }, peer, scratch);
   const table: string[][] = [['', ...compared.map(({ name }) => name)]];
   for (const [at, one] of measures.entries()) {
     const found = compared.map((): Value[][] => []);
     for (let round = 0; round < one.rounds; round++) {
       for (let turn = 0; turn < compared.length; turn++) {
-        // Whoever comes first differs, should that matter.
-        const whose = (round + turn) % compared.length;
-        const values = found[whose] as Value[][];
-        if (values.some((before) => before.some(isHindrance))) continue;
-        const peer = compared[whose] as Peer;
+        // Rotate the order, in case it matters.
+        const index = (round + turn) % compared.length;
+        const values = found[index] as Value[][];
+        if (values.some((before) => before.some(isFailure))) continue;
+        const peer = compared[index] as ComparedKernel;
         progress(`${at + 1} of ${measures.length}, round ${round + 1} of ${one.rounds}: ${peer.name}`);
         values.push(await measure(one, peer, scratch));
       }
@@ -63,8 +62,8 @@ export async function benchKernel(python: string): Promise<void> {
   console.log(`\n${markdown(table)}`);
 }
 
-/** One run of one measure, with a kernel of its own. */
-async function measure({ rows, run }: Measure, peer: Peer, scratch: string): Promise<Value[]> {
+/** Runs one round of a measurement on a fresh kernel. */
+async function measure({ rows, run }: Measure, peer: ComparedKernel, scratch: string): Promise<Value[]> {
   let client: Client | undefined;
   try {
     return await run(async () => {
@@ -72,17 +71,17 @@ async function measure({ rows, run }: Measure, peer: Peer, scratch: string): Pro
       return client;
     }, peer);
   } catch (error) {
-    const what = hindrance(error);
+    const what = describeFailure(error);
     return rows.map((_, at) => (at === 0 ? what : '–'));
   } finally {
     await client?.close();
   }
 }
 
-const isHindrance = (value: Value): boolean =>
+const isFailure = (value: Value): boolean =>
   typeof value === 'string' && /kernel dies|hangs|not in/.test(value);
 
-/** Numbers by their median or range, and all that was said. */
+/** Formats a table cell: the summary of the numbers, followed by any texts. */
 function cell(values: Value[], show: (numbers: number[]) => string): string {
   const numbers = values.filter((value) => typeof value === 'number');
   const texts = values.filter((value) => typeof value === 'string');
@@ -97,7 +96,7 @@ function markdown([head, ...body]: string[][]): string {
   return [line(head ?? []), line(widths.map((width) => '-'.repeat(width))), ...body.map(line)].join('\n');
 }
 
-/** Says what is being done, where someone looks on; the next word takes its place. */
+/** Overwrites the progress line, if stderr is a terminal. */
 function progress(text: string): void {
   if (process.stderr.isTTY) process.stderr.write(`\r\x1b[K${text}`);
 }

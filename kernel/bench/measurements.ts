@@ -1,24 +1,24 @@
 /*
- * What is measured of each kernel, and how. A measure fills one row of the table or several; each of its
- * runs has a fresh kernel. A number is measured; a text says what happened instead.
+ * The kernel measurements. Each fills one or more rows of the table, and each round uses a fresh kernel. A result is a
+ * number, or a text that says what happened instead.
  */
 import { type Client, Died, ended, type Request, replied, TimedOut } from './bench-client.ts';
-import type { Peer } from './compared-kernels.ts';
+import type { ComparedKernel } from './compared-kernels.ts';
 
 export type Value = number | string;
 
 export interface Row {
   readonly title: string;
-  /** The numbers of all rounds, as text. */
+  /** Summarizes the numbers of all rounds. */
   readonly show: (values: number[]) => string;
 }
 
 export interface Measure {
   readonly rows: readonly Row[];
-  /** How often it is done: times vary, facts hardly. */
+  /** Timings need more rounds than behaviours do. */
   readonly rounds: number;
   /** One value for each row. */
-  readonly run: (start: () => Promise<Client>, peer: Peer) => Promise<Value[]>;
+  readonly run: (start: () => Promise<Client>, peer: ComparedKernel) => Promise<Value[]>;
 }
 
 /** Time limits. */
@@ -26,18 +26,18 @@ const CELL_MS = 30_000;
 const LINES_MS = 60_000;
 const INTERRUPT_MS = 12_000;
 const NEXT_MS = 5000;
-/** Until a cell that was sent is surely running, whatever compiles it. */
+/** Long enough for any kernel to have compiled and started a cell. */
 const RUNNING_MS = 1000;
-/** How long what comes after its time is waited for. */
+/** How long to wait for late output. */
 const LATE_MS = 1500;
 
 const TRIVIAL = { warmUp: 20, count: 50 };
 const ONE_LINE_CELLS = 300;
 const ONE_LINE_MS = 2000;
-/** After so many cells that did not end, no more are tried. */
+/** Stop after this many cells have hung. */
 const GIVE_UP = 5;
-/** How often a cell that was aborted is sent again. */
-const AGAIN_MS = 10;
+/** The delay before resending an aborted cell. */
+const RETRY_MS = 10;
 
 const seconds = (values: number[]): string => `${(median(values) / 1000).toFixed(2)} s`;
 const milliseconds = (values: number[]): string =>
@@ -88,7 +88,7 @@ export const measures: readonly Measure[] = [
       for (let i = 0; i < ONE_LINE_CELLS && stuck < GIVE_UP; i++) {
         const cell = client.begin(cells.printAndValue(`line ${i}.`, 1000 + i));
         sent.push(cell);
-        if ((await attempt(client, cell, ONE_LINE_MS)).said !== 'runs') stuck += 1;
+        if ((await attempt(client, cell, ONE_LINE_MS)).outcome !== 'runs') stuck += 1;
       }
       await pause(LATE_MS);
       const onTime = sent.flatMap(({ published }, i) => {
@@ -102,8 +102,8 @@ export const measures: readonly Measure[] = [
   interrupting('an endless await', ({ cells }) => cells.endlessAwait),
   lateThrow('after its cell has ended', ({ cells }) => cells.lateThrow),
   lateThrow('while its cell waits', ({ cells }) => `${cells.lateThrow}\n${cells.wait}`),
-  mistake('type error', ({ cells }) => cells.typeError),
-  mistake('syntax error', ({ cells }) => cells.syntaxError),
+  compileFailure('type error', ({ cells }) => cells.typeError),
+  compileFailure('syntax error', ({ cells }) => cells.syntaxError),
   {
     rows: [
       { title: 'two cells queued behind an error', show: count },
@@ -122,7 +122,7 @@ export const measures: readonly Measure[] = [
   },
 ];
 
-/** How long a cell of `code` takes once some have run: the median. */
+/** Returns the median time of a cell, after a warm-up. */
 async function trivialCells(client: Client, code: (at: number) => string): Promise<number> {
   const times: number[] = [];
   for (let at = 0; at < TRIVIAL.warmUp + TRIVIAL.count; at++) {
@@ -148,14 +148,14 @@ function lines(total: number, rounds: number): Measure {
       const client = await ready(start, cells.trivial);
       const cell = client.begin(cells.lines(total));
       const idle = (): boolean => cell.idleAt !== undefined;
-      const end = await client.until(idle, LINES_MS).catch((error) => hindrance(error, LINES_MS));
+      const end = await client.until(idle, LINES_MS).catch((error) => describeFailure(error, LINES_MS));
       return [cell.lines, end === true ? (cell.idleAt as number) - cell.sentAt : `no idle: ${end}`];
     },
   };
 }
 
-/** A cell that does not end by itself, stopped. */
-function interrupting(what: string, code: (peer: Peer) => string): Measure {
+/** Interrupts a cell that never ends. */
+function interrupting(what: string, code: (peer: ComparedKernel) => string): Measure {
   return {
     rows: [
       { title: `interrupt ${what}: to the reply`, show: milliseconds },
@@ -173,11 +173,11 @@ function interrupting(what: string, code: (peer: Peer) => string): Measure {
       try {
         await client.until(() => replied(cell), INTERRUPT_MS);
       } catch (error) {
-        return [hindrance(error, INTERRUPT_MS), '–', '–'];
+        return [describeFailure(error, INTERRUPT_MS), '–', '–'];
       }
       const took = (cell.replyAt as number) - asked;
       const next = await nextCell(client, peer.cells.kept);
-      // Whether the variable is there shows only once a cell has run.
+      // Only a cell that runs can show whether the variable survived.
       const check = await attempt(client, client.begin(peer.cells.kept), NEXT_MS);
       const kept = check.cell.published.some(({ content }) => content.text === '42\n');
       return [took, kept ? 'yes' : 'no', next];
@@ -185,8 +185,8 @@ function interrupting(what: string, code: (peer: Peer) => string): Measure {
   };
 }
 
-/** A timer that throws: is the kernel still there afterwards, and is anyone told? */
-function lateThrow(when: string, code: (peer: Peer) => string): Measure {
+/** Throws in a timer, and checks that the kernel survives and reports the error. */
+function lateThrow(when: string, code: (peer: ComparedKernel) => string): Measure {
   return {
     rows: [
       { title: `a throw inside a timer ${when}: the next cell`, show: count },
@@ -203,13 +203,13 @@ function lateThrow(when: string, code: (peer: Peer) => string): Measure {
       const shows = ({ published }: Request): boolean =>
         published.some((message) => textOf(message).includes('late 42'));
       const where = shows(thrower) ? 'under its cell' : shows(next.cell) ? 'under the next cell' : 'no';
-      return [next.said, where];
+      return [next.outcome, where];
     },
   };
 }
 
-/** A cell with a mistake in it. */
-function mistake(what: string, code: (peer: Peer) => string | undefined): Measure {
+/** Runs a cell that has a compile error. */
+function compileFailure(what: string, code: (peer: ComparedKernel) => string | undefined): Measure {
   return {
     rows: [{ title: what, show: count }],
     rounds: 1,
@@ -224,7 +224,7 @@ function mistake(what: string, code: (peer: Peer) => string | undefined): Measur
   };
 }
 
-/** How a client learns that a cell failed, if it does. */
+/** Describes how a cell's failure is reported to the client. */
 function describe({ published, reply }: Request): string {
   const error = published.find(({ type }) => type === 'error');
   const text = published.find(({ type }) => type === 'stream');
@@ -238,55 +238,55 @@ function describe({ published, reply }: Request): string {
   return error && !reply.ename ? `${shown}, reply without` : shown;
 }
 
-/** A kernel that has run a first cell. */
+/** Starts a kernel and runs a first cell. */
 async function ready(start: () => Promise<Client>, code: string): Promise<Client> {
   const client = await start();
   await client.run(code, CELL_MS);
   return client;
 }
 
-/** Sends a cell at once; where it is aborted, again until it is not. */
+/** Sends a cell immediately, and resends it for as long as it is aborted. */
 async function nextCell(client: Client, code: string): Promise<string> {
   const since = performance.now();
   for (let tries = 1; ; tries++) {
-    const { cell, said } = await attempt(client, client.begin(code), NEXT_MS);
-    if (said === 'runs') {
+    const { cell, outcome } = await attempt(client, client.begin(code), NEXT_MS);
+    if (outcome === 'runs') {
       return tries === 1
         ? 'accepted at once'
         : `aborted for ${((cell.sentAt - since) / 1000).toFixed(1)} s more`;
     }
-    if (!/^abort/.test(said) || performance.now() - since > NEXT_MS) return said;
-    await pause(AGAIN_MS);
+    if (!/^abort/.test(outcome) || performance.now() - since > NEXT_MS) return outcome;
+    await pause(RETRY_MS);
   }
 }
 
-/** Waits for a cell to end, and says how it went. */
+/** Waits for a cell to end, and returns its outcome. */
 async function attempt(
   client: Client,
   cell: Request,
   limitMs: number,
-): Promise<{ cell: Request; said: string }> {
+): Promise<{ cell: Request; outcome: string }> {
   try {
     await client.until(() => ended(cell), limitMs);
-    return { cell, said: cell.reply.status === 'ok' ? 'runs' : cell.reply.status };
+    return { cell, outcome: cell.reply.status === 'ok' ? 'runs' : cell.reply.status };
   } catch (error) {
-    return { cell, said: hindrance(error, limitMs) };
+    return { cell, outcome: describeFailure(error, limitMs) };
   }
 }
 
-/** What kept a measurement from its end; other errors are ours, and thrown on. */
-export function hindrance(error: unknown, limitMs?: number): string {
+/** Describes a dead or hanging kernel. Other errors are bugs in the benchmark, and are rethrown. */
+export function describeFailure(error: unknown, limitMs?: number): string {
   if (error instanceof Died) return 'kernel dies';
   if (error instanceof TimedOut) return limitMs === undefined ? 'hangs' : `not in ${limitMs / 1000} s`;
   throw error;
 }
 
-/** Texts that say different things are all shown. */
+/** Joins the distinct texts. */
 export function distinct(texts: readonly string[]): string {
   return [...new Set(texts)].join(' / ');
 }
 
-/** The text of an output, whatever its kind. */
+/** Returns the text of any kind of output. */
 function textOf({ type, content }: Request['published'][number]): string {
   if (type === 'execute_input') return '';
   return content.text ?? content.data?.['text/plain'] ?? JSON.stringify(content);

@@ -1,4 +1,4 @@
-/** The kernel's side of the contract with a cell's code. Only types come from there: nothing of that package runs here. */
+/** The interface between the kernel and cell code. Only types are imported: the kernel runs no code of the library. */
 import type { MimeBundle } from '../../src/jupyter/kernel-contract.js';
 
 export type {
@@ -12,14 +12,14 @@ export type {
 
 export const displaySymbol: unique symbol = Symbol.for('Jupyter.display') as never;
 
-/** The bundle that `value` shows itself as; undefined where it leaves that to the kernel. */
+/** Returns the display method of `value`, bound to it, if it has one. */
 export function getDisplayMethod(value: unknown): (() => MimeBundle | Promise<MimeBundle>) | undefined {
   if (value === null || (typeof value !== 'object' && typeof value !== 'function')) return undefined;
   const show = (value as { readonly [displaySymbol]?: unknown })[displaySymbol];
   return typeof show === 'function' ? () => show.call(value) as MimeBundle : undefined;
 }
 
-/** What is seen of `value` until its bundle is made, if it says so itself. */
+/** Returns the bundle to show while the full one is rendering, if `value` provides one. */
 export function getImmediateBundle(value: unknown): MimeBundle | undefined {
   const show = (value as Record<symbol, unknown> | null | undefined)?.[
     Symbol.for('quorumlab.display.atOnce')
@@ -27,5 +27,5 @@ export function getImmediateBundle(value: unknown): MimeBundle | undefined {
   return typeof show === 'function' ? (show.call(value) as MimeBundle) : undefined;
 }
 
-/** The name of a thread that an interrupt of its cell does not end: what it does can go on in another cell. */
+/** Workers with this name survive an interrupt of their cell, so that later cells can reuse them. */
 export const PERSISTENT_WORKER_NAME = 'outlives its cell';

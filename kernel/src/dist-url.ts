@@ -1,2 +1,5 @@
-/** `file` in the folder of the built kernel. Where modules are joined, `import.meta.url` does not say where one was. */
+/**
+ * Resolves `file` against the kernel's dist folder. Modules in subfolders cannot use `import.meta.url`, because
+ * bundling changes it.
+ */
 export const distUrl = (file: string): URL => new URL(file, import.meta.url);

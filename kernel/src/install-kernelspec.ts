@@ -4,18 +4,23 @@ import { dirname, join, resolve, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { tempPathFor } from './util/temp-files.js';
 
-/** See scripts/lib/kernel-command.mjs: a cell can be ended by force in the middle of a callback of Node's. */
+/** An interrupt can terminate a cell inside a Node callback; see scripts/lib/kernel-command.mjs. */
 const OPTIONS = ['--no-force-async-hooks-checks'];
 
 /**
- * Registers this kernel with Jupyter as `typescript`, and as `quorumlab`, the name that the workbook's notebooks ask for.
+ * Registers the kernel with Jupyter as `typescript`, and as `quorumlab`, which the workbook's notebooks use.
  *
- * @param prefix that of a Python environment, whose Jupyter alone is to have it; default: every Jupyter of this user
+ * @param prefix a Python environment to install into; by default, all Jupyter installations of this user
  * @returns the folder of the `typescript` kernelspec
  */
 export function install(prefix: string | undefined): string {
-  const data = resolve(prefix === undefined ? dataOfUser() : join(prefix, 'share', 'jupyter'));
-  const argv = [process.execPath, ...OPTIONS, lasting(join(data, 'quorumlab-kernel')), '{connection_file}'];
+  const data = resolve(prefix === undefined ? userDataFolder() : join(prefix, 'share', 'jupyter'));
+  const argv = [
+    process.execPath,
+    ...OPTIONS,
+    ensurePermanent(join(data, 'quorumlab-kernel')),
+    '{connection_file}',
+  ];
   const general = join(data, 'kernels', 'typescript');
   const workbook = join(data, 'kernels', 'quorumlab');
   writeKernelspec(general, 'TypeScript', argv);
@@ -32,9 +37,9 @@ function writeKernelspec(folder: string, displayName: string, argv: readonly str
     metadata: { debugger: true },
   };
   mkdirSync(folder, { recursive: true });
-  const made = tempPathFor(join(folder, 'kernel.json'));
-  writeFileSync(made, `${JSON.stringify(spec, null, 2)}\n`);
-  renameSync(made, join(folder, 'kernel.json'));
+  const temp = tempPathFor(join(folder, 'kernel.json'));
+  writeFileSync(temp, `${JSON.stringify(spec, null, 2)}\n`);
+  renameSync(temp, join(folder, 'kernel.json'));
 }
 
 /** Whether a kernelspec has a valid `--package`, as a clone's or a JupyterHub's does. Replacing it would break imports. */
@@ -47,8 +52,8 @@ function providesPackage(folder: string): boolean {
   }
 }
 
-/** Where Jupyter looks for what belongs to its user: `jupyter --paths` lists it under data. */
-function dataOfUser(): string {
+/** Returns the user's Jupyter data folder, as listed by `jupyter --paths`. */
+function userDataFolder(): string {
   const { JUPYTER_DATA_DIR, APPDATA, XDG_DATA_HOME } = process.env;
   if (JUPYTER_DATA_DIR) return JUPYTER_DATA_DIR;
   if (process.platform === 'darwin') return join(homedir(), 'Library', 'Jupyter');
@@ -57,18 +62,18 @@ function dataOfUser(): string {
   return join(XDG_DATA_HOME || join(homedir(), '.local', 'share'), 'jupyter');
 }
 
-/** The path of this program; of a copy in `folder`, where npx has put it into its cache, which does not last. */
-function lasting(folder: string): string {
+/** Returns a permanent path to this program. If it runs from npx's temporary cache, it is copied to `folder` first. */
+function ensurePermanent(folder: string): string {
   const main = fileURLToPath(new URL('main.js', import.meta.url));
   const [cache] = main.split(`${sep}node_modules${sep}`);
   if (cache === undefined || !cache.includes(`${sep}_npx${sep}`)) return main;
   mkdirSync(dirname(folder), { recursive: true });
-  const made = tempPathFor(folder);
-  cpSync(join(cache, 'node_modules'), join(made, 'node_modules'), {
+  const temp = tempPathFor(folder);
+  cpSync(join(cache, 'node_modules'), join(temp, 'node_modules'), {
     recursive: true,
     verbatimSymlinks: true,
   });
   rmSync(folder, { recursive: true, force: true, maxRetries: 3 });
-  renameSync(made, folder);
+  renameSync(temp, folder);
   return join(folder, main.slice(cache.length));
 }

@@ -1,16 +1,16 @@
 #!/usr/bin/env node
 /**
- * The command `quorumlab-kernel`: it installs the kernel, makes its snapshot, or is the kernel, as the kernelspec says:
- * `node dist/main.js [--package <folder> …] <connection file>`. What an older Node lacks is loaded only after its version is known.
+ * The `quorumlab-kernel` command: installs the kernel, builds its snapshot, or runs it. Most imports are dynamic, so
+ * that an old Node reaches the version check.
  */
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import type { ParseArgsConfig } from 'node:util';
 
-const about = JSON.parse(readFileSync(new URL('../package.json', import.meta.url), 'utf8')) as {
+const manifest = JSON.parse(readFileSync(new URL('../package.json', import.meta.url), 'utf8')) as {
   readonly engines: { readonly node: string };
 };
-const needed = about.engines.node.replace('>=', '');
+const needed = manifest.engines.node.replace('>=', '');
 if (asNumber(process.versions.node) < asNumber(needed)) {
   fail(
     `quorumlab-kernel needs Node ${needed} or later; this is ${process.versions.node}, in ${process.execPath}. ` +
@@ -42,7 +42,6 @@ async function options<const Options extends NonNullable<ParseArgsConfig['option
   options: Options,
   usage: string,
 ) {
-  // Only here: to import it takes a tenth of the time in which a kernel starts.
   const { parseArgs } = await import('node:util');
   try {
     return parseArgs({ args: rest, options }).values;
@@ -51,7 +50,7 @@ async function options<const Options extends NonNullable<ParseArgsConfig['option
   }
 }
 
-/** A version, to compare it with others. (The rules of a language for it would take 8 ms to load.) */
+/** Converts a version to a number that can be compared. */
 function asNumber(version: string): number {
   return version.split('.').reduce((sum, part) => sum * 1000 + Number.parseInt(part, 10), 0);
 }

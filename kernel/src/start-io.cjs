@@ -1,2 +1,2 @@
-/** Starts the kernel's second thread. */
+/** The entry point of the I/O thread's bundle. */
 require('./protocol/io-thread.js');

@@ -1,13 +1,13 @@
-/** Starts the kernel in this process. */
+/** The entry point of the main thread's bundle. */
 const { enableCompileCache } = require('node:module');
 
 const snapshot = process.execArgv.indexOf('--snapshot-blob');
 if (snapshot >= 0) {
-  // What this process is started with its children are, and these are no kernels.
+  // Child processes inherit execArgv, and must not start from the snapshot.
   process.execArgv.splice(snapshot, 2);
-  // This file, which stands before that of the command (`snapshot/fit.ts`).
+  // Remove this file, which `restartFromSnapshot` put before the command's own path.
   process.argv.splice(1, 1);
 }
-// From the second start on, what is loaded need not be compiled again.
+// Speeds up later starts.
 enableCompileCache?.();
 require('./kernel.js');

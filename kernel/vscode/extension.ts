@@ -14,7 +14,7 @@ export function activate({ subscriptions }: vscode.ExtensionContext): void {
           .flatMap((notebook) => notebook.getCells())
           .find(({ document }) => document.uri.toString() === configuration.cell);
         if (!cell) throw new Error(NO_CELL);
-        return new vscode.DebugAdapterInlineImplementation(new Session(cell, await kernelOf(cell)));
+        return new vscode.DebugAdapterInlineImplementation(new Session(cell, await connectToKernel(cell)));
       },
     }),
   );
@@ -22,7 +22,7 @@ export function activate({ subscriptions }: vscode.ExtensionContext): void {
 
 const NO_CELL = 'Select a TypeScript cell with some code, and choose "Debug TypeScript Cell".';
 
-/** @param given the cell whose menu was used; from the command palette there is none */
+/** @param given the cell whose menu was used; undefined from the command palette */
 async function debugCell(given?: vscode.NotebookCell): Promise<void> {
   const editor = vscode.window.activeNotebookEditor;
   const cell = given?.document ? given : editor?.notebook.getCells(editor.selection)[0];
@@ -37,7 +37,7 @@ async function debugCell(given?: vscode.NotebookCell): Promise<void> {
   );
 }
 
-async function kernelOf({ document }: vscode.NotebookCell): Promise<Socket> {
+async function connectToKernel({ document }: vscode.NotebookCell): Promise<Socket> {
   const socket = connect(socketPath(document.uri.toString()));
   try {
     await once(socket, 'connect');

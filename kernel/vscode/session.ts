@@ -1,11 +1,14 @@
-/** Passes messages between VS Code, which knows a cell by its address, and the kernel, which knows it by a hash of its text. */
+/**
+ * Relays debug messages between VS Code, which identifies a cell by its URI, and the kernel, which uses a hash of its
+ * text.
+ */
 import { existsSync } from 'node:fs';
 import type { Socket } from 'node:net';
 import { createInterface } from 'node:readline';
 import * as vscode from 'vscode';
 import { send } from '../src/debugger/vscode-socket.js';
 
-/** What is read here of a message of the debug adapter protocol. */
+/** The fields of a Debug Adapter Protocol message that we read. */
 interface Message {
   readonly command?: string;
   readonly request_seq?: number;
@@ -18,7 +21,7 @@ export class Session implements vscode.DebugAdapter {
   readonly onDidSendMessage = this.#toEditor.event;
   readonly #cell: vscode.NotebookCell;
   readonly #kernel: Socket;
-  /** The one that is debugged comes first: of cells with the same text, it is shown. */
+  /** The cell being debugged comes first, so that it wins among cells with the same text. */
   readonly #cells: { readonly cell: vscode.NotebookCell; path?: string | undefined }[];
   #watching: vscode.Disposable | undefined;
 
@@ -31,7 +34,7 @@ export class Session implements vscode.DebugAdapter {
       .on('line', (line) => this.#receive(line))
       .on('error', () => {});
     kernel.on('error', () => {}).on('close', () => this.#end());
-    // These are answered before VS Code's first request. It sends cells with \n, whatever the file has.
+    // These are answered before VS Code's first request. VS Code always sends cells with \n line endings.
     for (const [seq, one] of this.#cells.entries()) {
       const text = one.cell.document.getText().replaceAll('\r\n', '\n');
       send(kernel, { type: 'request', seq, command: 'dumpCell', arguments: { code: text } });
@@ -55,7 +58,7 @@ export class Session implements vscode.DebugAdapter {
 
   #receive(line: string): void {
     const message: Message = JSON.parse(line, (key, value) =>
-      key === 'source' ? this.#shown(value) : value,
+      key === 'source' ? this.#toEditorSource(value) : value,
     );
     const dumped = message.command === 'dumpCell' && this.#cells[message.request_seq as number];
     if (dumped) dumped.path = message.body?.sourcePath;
@@ -64,10 +67,10 @@ export class Session implements vscode.DebugAdapter {
     if (message.command === 'configurationDone') this.#run();
   }
 
-  #shown(source: { readonly name?: string; readonly path: string }): object {
+  #toEditorSource(source: { readonly name?: string; readonly path: string }): object {
     const cell = this.#cells.find(({ path }) => path === source.path)?.cell;
     if (cell) return { name: `Cell ${cell.index + 1}`, path: cell.document.uri.toString() };
-    // A cell that was edited since it ran: with a reference, VS Code asks the kernel for the text.
+    // The cell was edited after it ran. A source reference makes VS Code ask the kernel for the old text.
     return source.name && !existsSync(source.path) ? { ...source, sourceReference: 1 } : source;
   }
 

@@ -1,7 +1,4 @@
-/**
- * tslab's converter, with what it leaves out: a cell's own syntax errors, structured diagnostics, source
- * maps, and the memory of what earlier cells declared.
- */
+/** Wraps tslab's converter, adding structured diagnostics, source maps and the declarations of earlier cells. */
 import { resolve } from 'node:path';
 import type { Diagnostic } from '@tslab/typescript-for-tslab';
 import { convertDiagnostics } from '../diagnostics/convert-diagnostics.js';
@@ -25,48 +22,52 @@ const votes = [1, 2].map((by) => ({ by, yes: by > 1 }));
 for (const { by } of votes) console.log(by.toFixed(1));
 export { votes };`;
 
-/** How many cells are remembered, to name them in errors. */
-const REMEMBERED = 1000;
+/** How many compiled cells are kept for stack traces. */
+const MAX_SCRIPTS = 1000;
 
 export class Compiler {
   readonly #tslab: Tslab;
-  /** Undefined after it failed: it is made anew then. */
+  /** Undefined after a crash, until the next request creates a new one. */
   #inner: Converter | undefined;
   readonly #scripts = new Map<string, Script>();
   readonly #cwd: string;
   readonly #loader: Loader;
-  /** The files that the compiler takes for modules that cells defined, by tslab's `@module` comment. */
+  /** Modules that cells defined with tslab's `@module` comment, by path. */
   readonly #modules = new Map<string, Parameters<Converter['addModule']>>();
-  readonly #declared: CellDeclarations;
+  readonly #declarations: CellDeclarations;
   readonly #history: (text: string) => readonly string[];
   #runs = 0;
   #cell: CellSource = { label: '', code: '' };
-  /** What the last conversion found wrong; empty when nothing. */
-  mistakes: readonly CellDiagnostic[] = [];
+  /** The errors of the last compilation. */
+  diagnostics: readonly CellDiagnostic[] = [];
 
-  /** `history` gives the cells with a text in them, also those before the kernel was started, the last first. */
+  /** `history` returns the cells that contain a text, newest first, including those of earlier sessions. */
   constructor(tslab: Tslab, cwd: string, history: (text: string) => readonly string[]) {
     this.#history = history;
     this.#tslab = tslab;
     this.#cwd = cwd;
-    this.#declared = new CellDeclarations(tslab);
+    this.#declarations = new CellDeclarations(tslab);
     this.#inner = tslab.createConverter();
     this.#loader = createLoader(tslab, cwd);
   }
 
-  /** `require` for cells: it runs what the compiler finds. */
+  /** The `require` function for cells. */
   get require(): NodeJS.Require {
     return this.#loader.require;
   }
 
-  /** The same converter, for tslab's executor. */
+  /** The converter for tslab's executor. */
   readonly converter: Converter = {
     convert: (_previous, code) => critical(() => this.#convert(code)),
-    // tslab forgets the declarations of a cell that threw, though its variables are there: we do not.
+    // We track declarations ourselves: tslab forgets those of a cell that threw, although its variables exist.
     inspect: (_previous, code, position) =>
-      critical(() => this.#ask((inner) => inner.inspect(this.#declared.for(code), code, position))),
+      critical(() =>
+        this.#withConverter((inner) => inner.inspect(this.#declarations.for(code), code, position)),
+      ),
     complete: (_previous, code, position) =>
-      critical(() => this.#ask((inner) => inner.complete(this.#declared.for(code), code, position))),
+      critical(() =>
+        this.#withConverter((inner) => inner.complete(this.#declarations.for(code), code, position)),
+      ),
     addModule: (name, code, meta) => critical(() => this.#addModule(name, code, meta)),
     close: () => this.#inner?.close(),
   };
@@ -75,35 +76,35 @@ export class Compiler {
   practise(turn: number): void {
     // A text that it knows would give it nothing to do.
     const code = `${PRACTICE} ${turn};`;
-    critical(() => this.#ask((inner) => inner.convert(this.#declared.for(code), code)));
+    critical(() => this.#withConverter((inner) => inner.convert(this.#declarations.for(code), code)));
   }
 
-  /** Names the cell that is converted next. */
+  /** Sets the label and source of the next cell. */
   begin(label: string, code: string): void {
     this.#cell = { label, code };
-    this.mistakes = [];
+    this.diagnostics = [];
   }
 
-  /** What the kernel ran under this name: a cell, or a module of the user's. */
+  /** Looks up a cell or user module by its script name. */
   script(name: string): Script | undefined {
     return this.#scripts.get(name) ?? this.#loader.script(name);
   }
 
-  /** Tells the compiler of a variable that no cell declares. */
+  /** Declares a variable that was created outside any cell. */
   declare(name: string): void {
     const code = `let ${name}: any;`;
-    this.#declared.add(code, `${this.#declared.for(code)}declare ${code}\n`);
+    this.#declarations.add(code, `${this.#declarations.for(code)}declare ${code}\n`);
   }
 
-  /** What was typed, and where in it a place in a script is; undefined for code that no one typed. */
-  typed(
+  /** Maps a position in a compiled script to the user's source. Returns undefined for generated code. */
+  locate(
     name: string,
     place: Position,
   ): { readonly source: CellSource; readonly place: Position } | undefined {
     const script = this.script(name);
     if (!script?.chain) return script && { source: script, place };
     const line = place.line - script.above;
-    // Behind the last line stands tslab's wrapper.
+    // tslab's wrapper follows the last line.
     if (line >= script.lines) return undefined;
     const original = originalPosition(script.chain, { line, column: place.column });
     if (!original || original.line < script.prefix) return undefined;
@@ -111,16 +112,16 @@ export class Compiler {
   }
 
   /**
-   * Asks tslab's converter. Where the compiler fails (at code that nests too deep, say), it is left with half
-   * a program, and would fail at every cell from then on: the next question goes to a new one.
+   * Calls tslab's converter. A crash (on deeply nested code, for example) corrupts its program for all later cells, so
+   * the converter is then discarded.
    */
-  #ask<T>(question: (inner: Converter) => T, isRun = false): T {
+  #withConverter<T>(use: (inner: Converter) => T, isRun = false): T {
     const { program } = this.#tslab;
     let answered = false;
     try {
-      this.#inner ??= this.#renewed();
+      this.#inner ??= this.#recreateConverter();
       program.refresh(isRun);
-      const answer = question(this.#inner);
+      const answer = use(this.#inner);
       answered = !program.failed;
       return answer;
     } finally {
@@ -131,7 +132,7 @@ export class Compiler {
     }
   }
 
-  #renewed(): Converter {
+  #recreateConverter(): Converter {
     const inner = this.#tslab.createConverter();
     for (const module of this.#modules.values()) inner.addModule(...module);
     return inner;
@@ -141,28 +142,28 @@ export class Compiler {
     const path = resolve(this.#cwd, `${name}.ts${meta?.jsx ? 'x' : ''}`);
     this.#modules.set(path.replaceAll('\\', '/'), [name, code, meta]);
     this.#loader.define(path, code);
-    const diagnostics = this.#ask((inner) => inner.addModule(name, code, meta));
-    this.mistakes = this.#mistakes(this.#tslab.program.diagnostics);
-    return diagnostics;
+    const result = this.#withConverter((inner) => inner.addModule(name, code, meta));
+    this.diagnostics = this.#convertDiagnostics(this.#tslab.program.diagnostics);
+    return result;
   };
 
   #convert(typed: string): ConvertResult {
     this.#loader.begin();
-    const { code: bare, mistakes } = stripExports(this.#tslab, typed);
-    this.mistakes = mistakes;
-    if (mistakes.length > 0) return { diagnostics: [STOP] };
+    const { code: bare, diagnostics } = stripExports(this.#tslab, typed);
+    this.diagnostics = diagnostics;
+    if (diagnostics.length > 0) return { diagnostics: [STOP] };
     let code = bare;
     let compiled = this.#compile(code);
-    if (this.mistakes.length > 0) {
+    if (this.diagnostics.length > 0) {
       code = declareInferredFields(this.#tslab, bare, this.#tslab.program.diagnostics);
       if (code !== bare) compiled = this.#compile(code);
     }
     const { result, awaits } = compiled;
-    // tslab does not tell of mistakes above the notebook's folder, and would have the cell run.
-    if (this.mistakes.length > 0) return { diagnostics: [STOP] };
+    // tslab ignores errors in files above the notebook's folder, and would run the cell.
+    if (this.diagnostics.length > 0) return { diagnostics: [STOP] };
     if (isInterrupted()) throw new InterruptedError();
     for (const path of this.#tslab.program.modules) this.#loader.prepare(path);
-    this.#declared.add(code, result.declOutput ?? '');
+    this.#declarations.add(code, result.declOutput ?? '');
     if (result.output === undefined) return result;
     this.#runs += 1;
     const name = `quorumlab-cell-${this.#runs}`;
@@ -175,26 +176,29 @@ export class Compiler {
       prefix: 1,
     });
     const { lastExpressionVar: _, ...rest } = result;
-    // The wrapper tslab puts before the output gets a line of its own, so that columns stay right.
+    // tslab's wrapper gets a line of its own, so that columns are preserved.
     const above = defineDirname(result.output);
     return {
       ...rest,
       hasToplevelAwait: awaits.size > 0,
-      // By its map, which it has here, a debugger tells a cell from other scripts.
+      // The debugger recognizes cells by their source map URL.
       output: `${above}\n${result.output}\n//# sourceMappingURL=${name}\n//# sourceURL=${name}`,
     };
   }
 
   #compile(code: string): { result: ConvertResult; awaits: ReadonlySet<number> } {
     const whole = exportAllDeclarations(this.#tslab, code);
-    const result = this.#ask((inner) => inner.convert(this.#declared.for(code), whole), true);
+    const result = this.#withConverter((inner) => inner.convert(this.#declarations.for(code), whole), true);
     const awaits = findTopLevelAwaits(this.#tslab.ts, parseCell(this.#tslab, code));
-    this.mistakes = this.#mistakes(this.#tslab.program.diagnostics, awaits);
+    this.diagnostics = this.#convertDiagnostics(this.#tslab.program.diagnostics, awaits);
     return { result, awaits };
   }
 
-  /** `awaits` are those of the cell itself, which are right. */
-  #mistakes(diagnostics: readonly Diagnostic[], awaits: ReadonlySet<number> = new Set()): CellDiagnostic[] {
+  /** `awaits` holds the offsets of the cell's top-level awaits, which are allowed. */
+  #convertDiagnostics(
+    diagnostics: readonly Diagnostic[],
+    awaits: ReadonlySet<number> = new Set(),
+  ): CellDiagnostic[] {
     const isTolerated = ({ code, file, start }: Diagnostic): boolean =>
       code === AWAIT_OUTSIDE_ASYNC &&
       file !== undefined &&
@@ -219,12 +223,12 @@ export class Compiler {
   }
 
   #remember(name: string, script: Script): void {
-    evictOldest(this.#scripts, REMEMBERED);
+    evictOldest(this.#scripts, MAX_SCRIPTS);
     this.#scripts.set(name, script);
   }
 }
 
-/** Tells tslab's executor not to run the cell. What is wrong with it is in `mistakes`. */
+/** Stops tslab's executor from running the cell. The real errors are in `diagnostics`. */
 const STOP: ConvertResult['diagnostics'][number] = {
   start: { offset: 0, line: 0, character: 0 },
   end: { offset: 0, line: 0, character: 0 },

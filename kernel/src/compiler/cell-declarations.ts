@@ -1,64 +1,64 @@
 /**
- * What earlier cells declared, as the compiler is given it. A value keeps the type that it was made with: where a cell
- * declares a name again, what others still refer to stays, under a name that no one types.
+ * The declarations of earlier cells, as given to the compiler. Values keep their original type: when a cell redeclares
+ * a name, the old declaration is kept under a marked name while anything refers to it.
  */
 import type * as Ts from '@tslab/typescript-for-tslab';
 import { isAugmentation, mayAugment, removeRedeclared } from './global-augmentations.js';
 import type { Tslab } from './load-tslab.js';
 import { bindFile } from './source-files.js';
 
-/** A letter that stands behind such a name, with a number. */
+/** Superseded names end in this letter and a number. */
 const MARK = 'ʹ';
 const MARKED = new RegExp(`${MARK}\\d+`, 'g');
 
-/** The members of a declared class that no one else sees: no other class has the same. */
-const HIDDEN = /^ +(?:#private|(?:private|protected) .*);$/gm;
+/** Matches the non-public members of a class, which make its type nominal. */
+const NON_PUBLIC = /^ +(?:#private|(?:private|protected) .*);$/gm;
 
-/** Whether `text` tells of what was declared again. */
 export const mentionsSuperseded = (text: string): boolean => text.includes(MARK);
 
-/** `text` with names as they were typed. */
+/** Removes the marks from superseded names. */
 export const restoreNames = (text: string): string => text.replace(MARKED, '');
 
 export class CellDeclarations {
   readonly #tslab: Tslab;
-  /** For the compiler, as it wrote it. */
+  /** The declaration file that the compiler emitted last. */
   #text = '';
-  /** How names were declared, but for what functions do: who runs a cell again means the same type. */
+  /** Each name's declaration without function bodies. Rerunning a cell with the same shape keeps the same type. */
   readonly #shapes = new Map<string, string>();
 
   constructor(tslab: Tslab) {
     this.#tslab = tslab;
   }
 
-  /** What a cell with this `code` finds. */
+  /** Returns the declarations to compile `code` against. */
   for(code: string): string {
-    const shapes = shapesIn(this.#tslab.ts, parseAndBind(this.#tslab, code));
+    const shapes = getShapes(this.#tslab.ts, parseAndBind(this.#tslab, code));
     const text = this.#before(code);
-    const again = [...shapes.keys()].filter((name) => text.split(name).length > 2);
-    if (again.length === 0) return text;
+    const redeclared = [...shapes.keys()].filter((name) => text.split(name).length > 2);
+    if (redeclared.length === 0) return text;
     const before = parseAndBind(this.#tslab, text);
     const statements = before.file.statements.map((node) => namesOf(this.#tslab.ts, before, node));
-    const changed = new Set(again.filter((name) => shapes.get(name) !== this.#shapes.get(name)));
-    // So has what is made of it.
+    const changed = new Set(redeclared.filter((name) => shapes.get(name) !== this.#shapes.get(name)));
+    // Redeclared names that depend on a changed one have changed too.
     for (const name of changed) {
       for (const { declares, refers } of statements) {
         if (!refers.some(({ text }) => text === name)) continue;
-        for (const { text } of declares) if (again.includes(text)) changed.add(text);
+        for (const { text } of declares) if (redeclared.includes(text)) changed.add(text);
       }
     }
-    return keepingOld(this.#tslab.ts, before.file, statements, changed);
+    return renameSuperseded(this.#tslab.ts, before.file, statements, changed);
   }
 
-  /** A cell with this `code` has been compiled, and this is what the compiler declares of all. */
+  /** Records that `code` compiled, with `text` as the resulting declarations of all cells. */
   add(code: string, text: string): void {
     const cell = parseAndBind(this.#tslab, code);
-    const shapes = shapesIn(this.#tslab.ts, cell);
+    const shapes = getShapes(this.#tslab.ts, cell);
     for (const [name, shape] of shapes) this.#shapes.set(name, shape);
-    this.#text = text + this.#namespacesBut(shapes, this.#before(code)) + hoistedIn(this.#tslab.ts, cell);
+    this.#text =
+      text + this.#namespacesExcept(shapes, this.#before(code)) + declareHoisted(this.#tslab.ts, cell);
   }
 
-  /** What is declared, but for what `code` adds again to what is global, or to a module. */
+  /** Returns the declarations without the augmentations that `code` repeats. */
   #before(code: string): string {
     if (!mayAugment(code)) return this.#text;
     return removeRedeclared(
@@ -68,39 +68,39 @@ export class CellDeclarations {
     );
   }
 
-  /** tslab forgets the namespaces and the augmentations of earlier cells. */
-  #namespacesBut(again: ReadonlyMap<string, unknown>, earlier: string): string {
+  /** Returns the namespaces and augmentations of earlier cells, which tslab drops. */
+  #namespacesExcept(redeclared: ReadonlyMap<string, unknown>, earlier: string): string {
     if (!earlier.includes('namespace ') && !mayAugment(earlier)) return '';
     return parseAndBind(this.#tslab, earlier)
       .file.statements.filter(
-        (node) => this.#tslab.ts.isModuleDeclaration(node) && !again.has(node.name.text),
+        (node) => this.#tslab.ts.isModuleDeclaration(node) && !redeclared.has(node.name.text),
       )
       .map((node) => node.getFullText())
       .join('');
   }
 }
 
-/** `file`, which has these `statements`, with another name for what `changed` and is still referred to. */
-function keepingOld(
+/** Returns the text of `file` with marked names for the declarations in `changed` that are still referenced. */
+function renameSuperseded(
   ts: typeof Ts,
   file: Ts.SourceFile,
   statements: readonly Statement[],
   changed: ReadonlySet<string>,
 ): string {
-  // By what stays, and by what that refers to.
+  // Find everything reachable from the declarations that remain.
   const stays = ({ text }: Ts.Identifier): boolean => !changed.has(text) && !mentionsSuperseded(text);
   const needed = new Set(statements.filter(({ declares }) => declares.some(stays)));
-  const old = new Set<string>();
+  const superseded = new Set<string>();
   for (const { refers } of needed) {
     for (const { text } of refers) {
-      if (changed.has(text)) old.add(text);
+      if (changed.has(text)) superseded.add(text);
       for (const one of statements) if (one.declares.some((name) => name.text === text)) needed.add(one);
     }
   }
   let number = 1;
   while (file.text.includes(`${MARK}${number}`)) number += 1;
   const renamed = (name: Ts.Identifier): string => {
-    if (!old.has(name.text)) return name.text;
+    if (!superseded.has(name.text)) return name.text;
     const isImported = ts.isImportSpecifier(name.parent) && !name.parent.propertyName;
     return `${isImported ? `${name.text} as ` : ''}${name.text}${MARK}${number}`;
   };
@@ -119,14 +119,14 @@ function keepingOld(
         at = name.end;
       }
       text += file.text.slice(at, node.end);
-      // A new value will do where an old one did, unless it lacks something that others can see.
-      const isOldClass = ts.isClassDeclaration(node) && declares.some((name) => old.has(name.text));
-      return isOldClass ? text.replace(HIDDEN, '') : text;
+      // Without its private members, the old class accepts instances of the new one.
+      const isOldClass = ts.isClassDeclaration(node) && declares.some((name) => superseded.has(name.text));
+      return isOldClass ? text.replace(NON_PUBLIC, '') : text;
     })
     .join('');
 }
 
-/** `code`, with all exported that it declares: that is how later cells get to know it. */
+/** Appends an export of everything that `code` declares, which makes it visible to later cells. */
 export function exportAllDeclarations(tslab: Tslab, code: string): string {
   const names = [...parseAndBind(tslab, code).locals.keys()].map((name) =>
     tslab.ts.unescapeLeadingUnderscores(name as Ts.__String),
@@ -134,7 +134,7 @@ export function exportAllDeclarations(tslab: Tslab, code: string): string {
   return names.length === 0 ? code : `${code}\nexport { ${names.join(', ')} };`;
 }
 
-/** The line of `code` that declares `name` for later cells. */
+/** Returns the line of `code` that declares `name` at the top level. */
 export function findDeclarationLine(tslab: Tslab, code: string, name: string): string | undefined {
   const { file, locals } = parseAndBind(tslab, code);
   const [declaration] = locals.get(name)?.declarations ?? [];
@@ -142,19 +142,18 @@ export function findDeclarationLine(tslab: Tslab, code: string, name: string): s
   return code.split('\n')[file.getLineAndCharacterOfPosition(declaration.getStart(file)).line]?.trim();
 }
 
-/** A file, and what it declares. */
+/** A source file and its top-level symbols. */
 interface Bound {
   readonly file: Ts.SourceFile;
   readonly locals: ReadonlyMap<string, { readonly declarations?: readonly Ts.Node[] }>;
 }
 
-/** The last one, for a cell is asked for three times. */
 let last: { readonly text: string; readonly bound: Bound } | undefined;
 
-/** What `text` declares. */
+/** Parses `text` and finds its top-level symbols with the compiler's binder. */
 export function parseAndBind({ ts }: Pick<Tslab, 'ts'>, text: string): Bound {
   if (last?.text === text) return last.bound;
-  // Only a module has its names to itself.
+  // The export makes it a module, so that its names are local.
   const file = ts.createSourceFile('declared.ts', `${text}\nexport {};`, ts.ScriptTarget.ESNext, true);
   bindFile(ts, file, {});
   const all = (file as unknown as Partial<Bound>).locals ?? [];
@@ -165,8 +164,8 @@ export function parseAndBind({ ts }: Pick<Tslab, 'ts'>, text: string): Bound {
   return last.bound;
 }
 
-/** The text of each declaration in a file, without the bodies of functions. */
-function shapesIn(ts: typeof Ts, { file, locals }: Bound): Map<string, string> {
+/** Returns the tokens of each top-level declaration, without function bodies. */
+function getShapes(ts: typeof Ts, { file, locals }: Bound): Map<string, string> {
   const shapes = new Map<string, string>();
   for (const [name, { declarations = [] }] of locals) {
     let shape = '';
@@ -182,8 +181,8 @@ function shapesIn(ts: typeof Ts, { file, locals }: Bound): Map<string, string> {
   return shapes;
 }
 
-/** Declares what a `var` within a loop or a block does: the compiler tells no one of it. */
-function hoistedIn(ts: typeof Ts, { file, locals }: Bound): string {
+/** Declares the `var`s hoisted out of blocks and loops, which the compiler omits from its declarations. */
+function declareHoisted(ts: typeof Ts, { file, locals }: Bound): string {
   const isHoisted = (node: Ts.Node): boolean => {
     const list = ts.findAncestor(node, ts.isVariableDeclarationList);
     return list !== undefined && (!ts.isVariableStatement(list.parent) || list.parent.parent !== file);
@@ -197,7 +196,7 @@ function hoistedIn(ts: typeof Ts, { file, locals }: Bound): string {
 interface Statement {
   readonly node: Ts.Statement;
   readonly declares: readonly Ts.Identifier[];
-  /** To what the file declares. */
+  /** References to the file's top-level names. */
   readonly refers: readonly Ts.Identifier[];
 }
 

@@ -20,13 +20,13 @@ import { findSyntaxErrors } from './cell-syntax.js';
 import type { Executor, Tslab } from './load-tslab.js';
 import { createScope, type Scope } from './shared-scope.js';
 
-/** What a cell came to. `value` is `undefined` when there is nothing to show. */
+/** `value` is `undefined` when there is nothing to show. */
 export type Outcome =
   | { readonly ok: true; readonly value: unknown }
   | { readonly ok: false; readonly error: CellError };
 
-/** What tslab gives cells, and is given. */
-interface Given {
+/** The global `__tslab__`, through which compiled cells talk to the kernel. */
+interface TslabGlobal {
   /** The value of a cell's last expression. */
   result?: unknown;
 }
@@ -37,7 +37,7 @@ export class CellRunner {
   readonly compiler: Compiler;
   readonly executor: Executor;
   readonly #scope: Scope = createScope();
-  readonly #given: Given;
+  readonly #tslabGlobal: TslabGlobal;
   #thrown: { readonly value: unknown } | undefined;
   readonly #interruption: Interruption;
 
@@ -46,30 +46,30 @@ export class CellRunner {
     this.#cwd = cwd;
     this.#interruption = interruption;
     this.compiler = new Compiler(tslab, cwd, (text) => history.with(text));
-    installStackFormatter((script, place) => this.compiler.typed(script, place));
+    installStackFormatter((script, place) => this.compiler.locate(script, place));
     const { converter } = this.compiler;
     const executor = tslab.createExecutor(
       cwd,
       { node: converter, browser: converter, close: () => converter.close() },
       {
         log: () => {},
-        // The executor tells its errors to a console; diagnostics come by way of the compiler.
+        // The executor reports runtime errors only to this console.
         error: (value) => {
           this.#thrown = { value };
         },
       },
     );
-    this.#given = (globalThis as unknown as { __tslab__: Given }).__tslab__;
-    // Its own `require` runs only what tslab emitted.
-    Object.assign(this.#given, { ...this.#scope, require: this.compiler.require });
+    this.#tslabGlobal = (globalThis as unknown as { __tslab__: TslabGlobal }).__tslab__;
+    // tslab's own `require` can only run modules that tslab emitted.
+    Object.assign(this.#tslabGlobal, { ...this.#scope, require: this.compiler.require });
     this.#offerDebugging();
     this.executor = { ...executor, locals: this.#scope.exports };
   }
 
-  /** A debugger finds its part in this thread at `__tslab__.debug`, which is made when it is first looked for. */
+  /** Exposes the debug agent at `__tslab__.debug`, created on first access. */
   #offerDebugging(): void {
     let inside: DebugAgent | undefined;
-    Object.defineProperty(this.#given, 'debug', {
+    Object.defineProperty(this.#tslabGlobal, 'debug', {
       get: () => {
         inside ??= createDebugAgent(this.#tslab, this.compiler, this.#scope);
         return inside;
@@ -77,11 +77,11 @@ export class CellRunner {
     });
   }
 
-  /** Runs `typed`; `label` is what its errors call it. */
+  /** Runs a cell, including its magics. `label` names it in errors. */
   async run(typed: string, label: string): Promise<Outcome> {
-    const { code: rest, asked: listed } = extractWhoMagics(typed);
-    const { code, asked } = extractNpmMagics(rest);
-    for (const one of asked) {
+    const { code: rest, requested: listed } = extractWhoMagics(typed);
+    const { code, requested } = extractNpmMagics(rest);
+    for (const one of requested) {
       try {
         await this.#interruption.task(() => runNpm(this.#cwd, one));
       } catch (error) {
@@ -94,25 +94,26 @@ export class CellRunner {
     const syntax = findSyntaxErrors(this.#tslab, code);
     if (syntax.length > 0) return { ok: false, error: compileError('SyntaxError', syntax, script) };
     this.compiler.begin(label, typed);
-    this.#given.result = undefined;
+    this.#tslabGlobal.result = undefined;
     let done: boolean;
     try {
       done = await this.#interruption.task(async () => {
         const executed = await this.executor.execute(code);
-        this.#expectResult();
+        this.#markResultHandled();
         return executed;
       });
     } catch (error) {
       this.#scope.failed();
       if (error instanceof InterruptedError) {
-        // tslab waits for the cell too.
+        // tslab is waiting for the cell too.
         this.executor.interrupt();
         return { ok: false, error: interrupted };
       }
       return { ok: false, error: plainError('CompilerError', `The compiler failed on this cell: ${error}`) };
     }
-    const { mistakes } = this.compiler;
-    if (mistakes.length > 0) return { ok: false, error: compileError('TypeScriptError', mistakes, script) };
+    const { diagnostics } = this.compiler;
+    if (diagnostics.length > 0)
+      return { ok: false, error: compileError('TypeScriptError', diagnostics, script) };
     if (!done) {
       this.#scope.failed();
       return {
@@ -121,7 +122,7 @@ export class CellRunner {
       };
     }
     try {
-      // What the cell itself declares is in the list.
+      // Listed after the cell has run, to include its own variables.
       for (const names of listed)
         currentOutput()?.write('stdout', formatVariables(this.#scope.exports, names));
     } catch (error) {
@@ -130,7 +131,7 @@ export class CellRunner {
     return this.#result();
   }
 
-  /** What was thrown, as an error to show. Its getters are code of the user's, and may be interrupted. */
+  /** Formats a thrown value in an interruptible task, because its getters are user code. */
   async errorOf(thrown: unknown): Promise<CellError> {
     if (isInterruption(thrown)) return interrupted;
     try {
@@ -140,23 +141,23 @@ export class CellRunner {
     }
   }
 
-  /** The same at once, where nothing of the kernel's waits. */
+  /** Formats a thrown value synchronously. */
   errorNow(thrown: unknown): CellError {
     return isInterruption(thrown) ? interrupted : runtimeError(thrown);
   }
 
-  /** What comes of a promise is told as the cell's: Node need not tell it too. */
-  #expectResult(): void {
-    const value = this.#given.result;
+  /** A rejected result is reported as the cell's error, so Node must not also report it as unhandled. */
+  #markResultHandled(): void {
+    const value = this.#tslabGlobal.result;
     if (types.isPromise(value)) Promise.prototype.then.call(value, undefined, () => {});
   }
 
   async #result(): Promise<Outcome> {
-    const value = this.#given.result;
-    this.#given.result = undefined;
+    const value = this.#tslabGlobal.result;
+    this.#tslabGlobal.result = undefined;
     if (Object(value) !== value) return { ok: true, value };
     try {
-      // Whether it is a promise, and what comes of it, may be code of the user's.
+      // Awaiting an object can run user code (a `then` getter or method).
       return { ok: true, value: await this.#interruption.task(() => value) };
     } catch (error) {
       return { ok: false, error: await this.errorOf(error) };
@@ -168,7 +169,7 @@ function isInterruption(thrown: unknown): boolean {
   try {
     return thrown instanceof InterruptedError;
   } catch {
-    // Proxies can throw at whoever looks.
+    // A proxy can throw on `instanceof`.
     return false;
   }
 }

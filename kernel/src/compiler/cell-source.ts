@@ -1,39 +1,38 @@
-/** What the user typed, what became of it, and what is wrong with it. */
+/** Types for a cell's source, its compiled script and its diagnostics. */
 import type { Position, SourceMapChain } from '../diagnostics/source-map.js';
 
-/** tslab puts this line before a cell, to make it a module; so do we where we parse one. */
+/** tslab prepends this line to make a cell a module, and so do we when parsing one. */
 export const PREFIX = 'export {};\n';
 
-/** Whether it is the file that has the running cell's text, as tslab calls it. */
+/** Checks for tslab's virtual file that holds the current cell. */
 export function isCellFile(fileName: string): boolean {
   return fileName.endsWith('/__tslab__.ts');
 }
 
-/** A mistake the compiler found. */
+/** A syntax or type error, positioned in the user's source. */
 export interface CellDiagnostic {
   readonly message: string;
-  /** More about it, from the compiler. */
+  /** Further explanations and hints. */
   readonly details: readonly string[];
   readonly start: Position;
   readonly end: Position;
-  /** The file it is in, when that is not the cell, and what is written there. */
+  /** The file's name and text, if the error is not in the cell. */
   readonly file?: string;
   readonly code?: string;
 }
 
-/** What was typed, as errors name it. */
 export interface CellSource {
-  /** For people: `Cell [3]`, or a file's name. */
+  /** The display name: `Cell [3]`, or a file name. */
   readonly label: string;
   readonly code: string;
 }
 
-/** A piece of code the kernel ran. */
+/** A compiled cell or module. */
 export interface Script extends CellSource {
   readonly chain: SourceMapChain | undefined;
-  /** How many lines stand before the output that `chain` maps, and how many it has. */
+  /** The number of lines before the output that `chain` maps, and the number of lines in it. */
   readonly above: number;
   readonly lines: number;
-  /** How many lines the compiler was given before what was typed. */
+  /** The number of generated lines before the source in the compiler's input. */
   readonly prefix: number;
 }

@@ -1,11 +1,10 @@
-/** What can be said of a cell by its form alone. The parser is loaded long before the compiler knows all types. */
+/** Queries that need only a cell's syntax tree, not its types. */
 import type { Diagnostic, Node, SourceFile } from '@tslab/typescript-for-tslab';
 import type { Position } from '../diagnostics/source-map.js';
 import { parseHelpQuery } from '../magics/help-query.js';
 import { type CellDiagnostic, PREFIX } from './cell-source.js';
 import type { Tslab } from './load-tslab.js';
 
-/** What is wrong with the form of `code`, before any types. */
 export function findSyntaxErrors(tslab: Tslab, code: string): CellDiagnostic[] {
   const { ts } = tslab;
   const source = parseCell(tslab, code);
@@ -18,10 +17,10 @@ export function findSyntaxErrors(tslab: Tslab, code: string): CellDiagnostic[] {
   }));
 }
 
-/** The last tree: on its way a cell is asked for again and again. */
+/** Caches the last tree, because each cell is queried several times. */
 let last: { readonly code: string; readonly tree: SourceFile } | undefined;
 
-/** The tree of `code`, with the line above it that makes it a module. */
+/** Parses `code` with PREFIX before it. */
 export function parseCell({ ts }: Tslab, code: string): SourceFile {
   if (last?.code !== code) {
     last = { code, tree: ts.createSourceFile('cell.ts', PREFIX + code, ts.ScriptTarget.ESNext, true) };
@@ -29,19 +28,19 @@ export function parseCell({ ts }: Tslab, code: string): SourceFile {
   return last.tree;
 }
 
-/** The place in the cell of an offset in its tree. */
+/** Converts an offset in the parsed text to a position in the cell. */
 export function positionInCell(source: SourceFile, offset: number): Position {
   const { line, character } = source.getLineAndCharacterOfPosition(Math.max(offset, PREFIX.length));
   return { line: line - 1, column: character };
 }
 
-/** The text in quotes that `at` is in, without them. */
+/** Returns the range, without quotes, of the string literal that contains `at`. */
 export function findStringAt(
   tslab: Tslab,
   code: string,
   at: number,
 ): { readonly start: number; readonly end: number } | undefined {
-  const text = around(tslab, code, at).find((node) => tslab.ts.isStringLiteralLike(node));
+  const text = findEnclosingNodes(tslab, code, at).find((node) => tslab.ts.isStringLiteralLike(node));
   if (!text) return undefined;
   const start = text.getStart() - PREFIX.length + 1;
   const isOpen = (text as { isUnterminated?: boolean }).isUnterminated === true;
@@ -49,20 +48,20 @@ export function findStringAt(
   return at <= end ? { start, end } : undefined;
 }
 
-/** Where the name of the function stands in whose call, behind the parenthesis, `at` is. */
+/** Returns an offset in the name of the function whose argument list contains `at`. */
 export function findCalleeAt(tslab: Tslab, code: string, at: number): number | undefined {
   const { ts } = tslab;
-  for (const node of around(tslab, code, at)) {
+  for (const node of findEnclosingNodes(tslab, code, at)) {
     if (!ts.isCallExpression(node) && !ts.isNewExpression(node)) continue;
     const [name, end] = [node.expression.end - PREFIX.length, node.end - PREFIX.length];
-    const isBehind = at >= end && code[end - 1] === ')';
-    if (code.slice(name, at).includes('(') && !isBehind) return name - 1;
+    const isAfterCall = at >= end && code[end - 1] === ')';
+    if (code.slice(name, at).includes('(') && !isAfterCall) return name - 1;
   }
   return undefined;
 }
 
-/** The nodes that `at` is in, the innermost first. What is not closed goes on to the end of the text. */
-function around(tslab: Tslab, code: string, at: number): Node[] {
+/** Lists the nodes that contain `at`, innermost first. An unclosed node extends to the end of the text. */
+function findEnclosingNodes(tslab: Tslab, code: string, at: number): Node[] {
   const position = at + PREFIX.length;
   const nodes: Node[] = [];
   const visit = (node: Node): void => {
@@ -77,7 +76,7 @@ function around(tslab: Tslab, code: string, at: number): Node[] {
   return nodes;
 }
 
-/** Whether `code` can be run as it is, goes on in the next line, or never can be. */
+/** Answers an `is_complete_request`. */
 export function checkCompleteness(
   tslab: Tslab,
   code: string,
@@ -85,10 +84,10 @@ export function checkCompleteness(
   if (parseHelpQuery(code) !== undefined) return { status: 'complete' };
   const { completed, indent } = tslab.isCompleteCode(code);
   if (!completed) return { status: 'incomplete', indent: indent ?? '' };
-  const mistakes = findSyntaxErrors(tslab, code);
-  if (mistakes.length === 0) return { status: 'complete' };
-  // A text that has begun and not ended goes on in the next line.
-  const open = mistakes.some(({ message }) =>
+  const diagnostics = findSyntaxErrors(tslab, code);
+  if (diagnostics.length === 0) return { status: 'complete' };
+  // An unterminated template, comment or block can continue on the next line.
+  const open = diagnostics.some(({ message }) =>
     /^Unterminated template|^'\*\/' expected|^'}' expected/.test(message),
   );
   return open ? { status: 'incomplete', indent: '' } : { status: 'invalid' };

@@ -1,4 +1,4 @@
-/** What the compiler is told. */
+/** The compiler options for cells. */
 
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
@@ -7,7 +7,7 @@ import type * as Ts from '@tslab/typescript-for-tslab';
 import { distUrl } from '../dist-url.js';
 import { readStrictness } from './strictness.js';
 
-/** tslab's options, with ours, for notebooks in `folder`: cells are mapped back to what was typed. */
+/** Extends tslab's options for notebooks in `folder`. */
 export function createCompilerOptions(
   ts: typeof Ts,
   options: Ts.CompilerOptions,
@@ -16,41 +16,40 @@ export function createCompilerOptions(
   return {
     ...options,
     ...readStrictness(ts, folder),
-    // The latest that this compiler knows, and what came later. (What a file adds to another's the compiler joins for each cell.)
+    // The latest library that this compiler has. `types/ecmascript` declares later additions.
     lib: [...(options.lib ?? []), 'lib.es2023.array.d.ts', `${cellTypes}/ecmascript/index.d.ts`],
-    // tslab runs cells as sloppy scripts, and the compiler refuses both options together.
+    // tslab runs cells in sloppy mode, and the compiler rejects `noImplicitUseStrict` together with this option.
     alwaysStrict: false,
-    // Decorators as JavaScript will have them: `(value, context)`.
+    // Use standard decorators: `(value, context)`.
     experimentalDecorators: false,
     inlineSourceMap: true,
-    // Node's and the kernel's own: every @types package that happens to be installed would be loaded
-    // otherwise (0.9 s).
+    // Without a list, every installed @types package would be loaded (0.9 s).
     types: ['node', 'cell'],
     typeRoots: [...typeRoots(options.typeRoots ?? []), cellTypes],
-    // As Node finds packages today (`exports`), and as people write the names of files.
+    // Supports `exports` in package.json, and relative imports without an extension.
     moduleResolution: ts.ModuleResolutionKind.Bundler,
     allowImportingTsExtensions: true,
-    // The types of a JavaScript file are made out; it is not scolded for having none.
+    // Infer types from JavaScript files, but report no errors in them.
     checkJs: false,
   };
 }
 
-/** The declarations of what the kernel adds to a cell's globals. */
+/** The kernel's own type packages. */
 const cellTypes = slashed(fileURLToPath(distUrl('types')));
 
 const require = createRequire(import.meta.url);
 const tslab = require.resolve('tslab/package.json');
 
-/** The folders of types above the notebook; and, where they know of no Node, ours. */
+/** Returns the type roots above the notebook, followed by a fallback for Node's types. */
 function typeRoots(given: readonly string[]): string[] {
-  // tslab brings types of its own, of an older Node.
-  const tslabs = slashed(join(dirname(tslab), 'node_modules/@types'));
-  const above = given.filter((root) => slashed(root) !== tslabs);
+  // Exclude tslab's own types, which describe an older Node.
+  const tslabRoot = slashed(join(dirname(tslab), 'node_modules/@types'));
+  const above = given.filter((root) => slashed(root) !== tslabRoot);
   for (const from of [require, createRequire(tslab)]) {
     try {
       return [...above, slashed(dirname(dirname(from.resolve('@types/node/package.json'))))];
     } catch {
-      // Not installed there.
+      // Try the next location.
     }
   }
   return above;

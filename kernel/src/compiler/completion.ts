@@ -1,4 +1,4 @@
-/** What can stand where the cursor is, and what of the text it replaces. */
+/** Code completion: the candidates at the cursor, and the range that they replace. */
 import type { CompletionInfo } from 'tslab/dist/converter.js';
 import { mentionsSuperseded } from './cell-declarations.js';
 import { findStringAt } from './cell-syntax.js';
@@ -6,12 +6,12 @@ import type { Tslab } from './load-tslab.js';
 
 type Completion = Pick<CompletionInfo, 'start' | 'end' | 'candidates'>;
 
-/** What the word at the cursor may be made of; private names begin with a #. */
+/** Matches the identifier around the cursor, including private names. */
 const WORD = { before: /#?[\p{ID_Continue}$]*$/u, after: /^[\p{ID_Continue}$]*/u };
 
 /**
- * Asks `complete`, the compiler. It knows what it replaces where that is a name; in quotes, and where a word is one of
- * the language's so far (`new` of `newest`), it would have what is typed stay and stand there twice.
+ * Calls `complete` and corrects its range. tslab returns an empty range inside strings and after a prefix that is a
+ * keyword (`new` of `newest`), which would duplicate the typed text.
  */
 export function completionAt(
   tslab: Tslab,

@@ -1,7 +1,7 @@
-/** Whether code that someone typed catches what is thrown in it. (To V8 all is caught: by the kernel, which shows it.) */
+/** Tells the debugger whether user code catches an exception. V8 cannot, because the kernel catches everything. */
 import type * as Ts from '@tslab/typescript-for-tslab';
 
-/** Whether the function that `offset` is in has a `catch` for it. */
+/** Checks whether `offset` is in a `try` block with a `catch`, within its own function. */
 export function isInsideTry(ts: typeof Ts, source: Ts.SourceFile, offset: number): boolean {
   let isTried = false;
   const contains = ({ pos, end }: Ts.Node): boolean => pos <= offset && offset < end;

@@ -1,7 +1,7 @@
-/** `declare global { … }` and `declare module '…' { … }`: they add to what others declare, and hold for later cells too. */
+/** Keeps `declare global { … }` and `declare module '…' { … }` in effect for later cells. */
 import type * as Ts from '@tslab/typescript-for-tslab';
 
-/** Whether `text` may have one. */
+/** A cheap check that may give false positives. */
 export const mayAugment = (text: string): boolean => /\bdeclare\s+(?:global|module)\b/.test(text);
 
 export function isAugmentation(ts: typeof Ts, node: Ts.Node): node is Ts.ModuleDeclaration {
@@ -9,24 +9,27 @@ export function isAugmentation(ts: typeof Ts, node: Ts.Node): node is Ts.ModuleD
   return ts.isStringLiteral(node.name) || (node.flags & ts.NodeFlags.GlobalAugmentation) !== 0;
 }
 
-/** The text of `earlier` without what the augmentations of `cell` declare again: a cell can be edited and run again. */
+/**
+ * Returns the text of `earlier` without the augmentations that `cell` redeclares, so that a cell can be edited and
+ * rerun.
+ */
 export function removeRedeclared(ts: typeof Ts, earlier: Ts.SourceFile, cell: Ts.SourceFile): string {
-  const again = new Set(addedBy(ts, cell).map(({ name }) => name));
-  return addedBy(ts, earlier)
-    .filter(({ name }) => again.has(name))
+  const redeclared = new Set(listAugmented(ts, cell).map(({ name }) => name));
+  return listAugmented(ts, earlier)
+    .filter(({ name }) => redeclared.has(name))
     .reduceRight((text, { node }) => text.slice(0, node.pos) + text.slice(node.end), earlier.text);
 }
 
 /**
- * While it emits, tslab takes each name that an earlier cell declares for a variable of that cell. What is global is none, so `checker`
- * does not know it meanwhile.
+ * Hides augmented names from `checker` during `emit`. Otherwise tslab would treat these globals as variables of an
+ * earlier cell.
  */
 export function withAugmentationsHidden<T>(ts: typeof Ts, checker: Ts.TypeChecker, emit: () => T): T {
   const { getSymbolAtLocation } = checker;
-  const isAdded = (node: Ts.Node) => ts.findAncestor(node, (outer) => isAugmentation(ts, outer));
+  const isAugmented = (node: Ts.Node) => ts.findAncestor(node, (outer) => isAugmentation(ts, outer));
   checker.getSymbolAtLocation = (node) => {
     const symbol = getSymbolAtLocation(node);
-    return symbol?.declarations?.some(isAdded) ? undefined : symbol;
+    return symbol?.declarations?.some(isAugmented) ? undefined : symbol;
   };
   try {
     return emit();
@@ -35,21 +38,21 @@ export function withAugmentationsHidden<T>(ts: typeof Ts, checker: Ts.TypeChecke
   }
 }
 
-interface Added {
-  /** With the names of all that it is in. */
+interface Augmented {
+  /** The fully qualified name. */
   readonly name: string;
   readonly node: Ts.Node;
 }
 
-function addedBy(ts: typeof Ts, file: Ts.SourceFile): Added[] {
-  const within = (node: Ts.Node, outer: string): Added[] => {
+function listAugmented(ts: typeof Ts, file: Ts.SourceFile): Augmented[] {
+  const collect = (node: Ts.Node, outer: string): Augmented[] => {
     const named = ts.isVariableStatement(node) ? node.declarationList.declarations[0] : node;
     const name = `${outer}.${(named as { readonly name?: Ts.Identifier }).name?.text}`;
-    // These are joined with others of their name, so only their parts can be repeated.
-    if (ts.isInterfaceDeclaration(node)) return node.members.flatMap((one) => within(one, name));
+    // Interfaces and namespaces merge, so only their members can be duplicates.
+    if (ts.isInterfaceDeclaration(node)) return node.members.flatMap((one) => collect(one, name));
     if (!ts.isModuleDeclaration(node) || !node.body) return [{ name, node }];
     const parts = ts.isModuleBlock(node.body) ? node.body.statements : [node.body];
-    return parts.flatMap((one) => within(one, name));
+    return parts.flatMap((one) => collect(one, name));
   };
-  return file.statements.filter((node) => isAugmentation(ts, node)).flatMap((node) => within(node, ''));
+  return file.statements.filter((node) => isAugmentation(ts, node)).flatMap((node) => collect(node, ''));
 }

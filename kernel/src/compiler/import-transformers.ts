@@ -1,9 +1,9 @@
 import type * as Ts from '@tslab/typescript-for-tslab';
 
 /**
- * Makes `import(x)` and `import.meta` what CommonJS can run: `require.import(x)` and `require.importMeta`,
- * both from our `require` (`loader.ts`). The compiler would leave the one to Node, which knows no
- * TypeScript and no edits, and the other as it is, which is a syntax error.
+ * Rewrites `import(x)` to `require.import(x)` and `import.meta` to `require.importMeta`, both provided by
+ * `module-loader.ts`. Node's own `import()` would not compile TypeScript or see edits, and `import.meta` is a syntax
+ * error in CommonJS.
  */
 export function rewriteDynamicImports(ts: typeof Ts): Ts.TransformerFactory<Ts.SourceFile> {
   const ofRequire = (name: string): Ts.Expression =>
@@ -23,8 +23,8 @@ export function rewriteDynamicImports(ts: typeof Ts): Ts.TransformerFactory<Ts.S
 }
 
 /**
- * Lets a module have a `require` of its own (`const require = createRequire(import.meta.url)`): it is
- * called otherwise there, for the compiled module needs the name.
+ * Renames a module's own `require` (`const require = createRequire(import.meta.url)`), because the compiled module
+ * needs that name.
  */
 export function renameLocalRequire(ts: typeof Ts): Ts.TransformerFactory<Ts.SourceFile> {
   return (context) => (file) => {

@@ -1,16 +1,16 @@
 /**
- * The fields that a class of plain JavaScript has because its constructor sets them. TypeScript wants them declared, and
- * then finds their types out.
+ * Declares the fields that a plain JavaScript class assigns in its constructor. TypeScript requires the declarations,
+ * and then infers their types.
  */
 import type * as Ts from '@tslab/typescript-for-tslab';
 import { isCellFile, PREFIX } from './cell-source.js';
 import type { Tslab } from './load-tslab.js';
 
-/** Property … does not exist on type …; and the same where another has nearly that name. */
+/** "Property … does not exist on type …", without and with a spelling suggestion. */
 const MISSING = 2339;
 const MISSPELT = 2551;
 
-/** `code`, with the fields declared that `diagnostics` miss. */
+/** Returns `code` with declarations for the fields that `diagnostics` report as missing. */
 export function declareInferredFields(
   { ts }: Tslab,
   code: string,
@@ -21,21 +21,21 @@ export function declareInferredFields(
     if (!file || !isCellFile(file.fileName) || (number !== MISSING && number !== MISSPELT)) continue;
     const name = file.text.slice(start, start + length);
     const owner = classAround(file, start);
-    // Who declares fields may have misspelt one.
+    // If the class declares fields, this is probably a typo.
     if (!owner || (number === MISSPELT && owner.members.some(ts.isPropertyDeclaration))) continue;
-    const made = owner.members.find(ts.isConstructorDeclaration)?.body;
-    if (made && sets(made, name)) fields.set(owner, (fields.get(owner) ?? new Set()).add(name));
+    const body = owner.members.find(ts.isConstructorDeclaration)?.body;
+    if (body && assigns(body, name)) fields.set(owner, (fields.get(owner) ?? new Set()).add(name));
   }
-  let whole = code;
-  // From the end, so that what is before stays where it is.
+  let result = code;
+  // Insert from the end, so that earlier offsets stay valid.
   for (const [owner, names] of [...fields].sort(([a], [b]) => b.end - a.end)) {
     const end = owner.end - PREFIX.length - 1;
     const declared = [...names].map((name) => `;declare ${name}`).join('');
-    whole = `${whole.slice(0, end)}${declared};${whole.slice(end)}`;
+    result = `${result.slice(0, end)}${declared};${result.slice(end)}`;
   }
-  return whole;
+  return result;
 
-  /** The innermost class that `position` is in. */
+  /** Finds the innermost class that contains `position`. */
   function classAround(node: Ts.Node, position: number): Ts.ClassLikeDeclaration | undefined {
     const inner = ts.forEachChild(node, (child) =>
       child.pos <= position && position < child.end ? classAround(child, position) : undefined,
@@ -43,8 +43,8 @@ export function declareInferredFields(
     return inner ?? (ts.isClassLike(node) ? node : undefined);
   }
 
-  /** Whether `this.name = …` stands in `node`. */
-  function sets(node: Ts.Node, name: string): boolean {
+  /** Checks whether `node` contains `this.name = …`. */
+  function assigns(node: Ts.Node, name: string): boolean {
     if (ts.isBinaryExpression(node) && node.operatorToken.kind === ts.SyntaxKind.EqualsToken) {
       const { left } = node;
       if (
@@ -54,6 +54,6 @@ export function declareInferredFields(
       )
         return true;
     }
-    return ts.forEachChild(node, (child) => sets(child, name)) ?? false;
+    return ts.forEachChild(node, (child) => assigns(child, name)) ?? false;
   }
 }

@@ -1,11 +1,10 @@
 /**
- * The one door to tslab.
+ * Loads tslab with a patched compiler.
  *
- * tslab's converter fixes its compiler options and throws source maps away. Both pass through the
- * compiler module, which the process shares, so we load that first and put a copy in its place in which
- * a few functions are ours: those that make and check the program (`program.ts`), the one that makes the
- * emitted module a CommonJS one, and one that tslab finds the variables of earlier cells with. tslab
- * itself stays as it is.
+ * tslab's converter hard-codes its compiler options and discards source maps. Both pass through the compiler module,
+ * so we put a copy in the `require` cache that overrides a few functions: program creation and checking
+ * (`watch-program.ts`), conversion to CommonJS, and the visitor that finds variables of earlier cells. tslab itself is
+ * unmodified.
  */
 import Module, { createRequire } from 'node:module';
 import vm from 'node:vm';
@@ -29,7 +28,7 @@ const require = createRequire(import.meta.url);
 const fromTslab = createRequire(require.resolve('tslab/package.json'));
 const compilerPath = fromTslab.resolve('@tslab/typescript-for-tslab');
 
-/** The version of TypeScript that cells are compiled with, known without loading it. */
+/** The TypeScript version for cells, read without loading the compiler. */
 export const typescriptVersion = (
   fromTslab('@tslab/typescript-for-tslab/package.json') as { version: string }
 ).version;
@@ -42,11 +41,11 @@ interface DisplayContent {
 
 export interface Tslab {
   readonly ts: typeof Ts;
-  /** The file that it is in. */
+  /** The path of the compiler's module. */
   readonly compiler: string;
   /** The program behind the converter. */
   readonly program: Program;
-  /** What `import … from 'tslab'` gives. */
+  /** Returns the module for `import … from 'tslab'`. */
   publicModule(): unknown;
   createConverter(): Converter;
   createExecutor(
@@ -55,17 +54,17 @@ export interface Tslab {
     console: { log(...args: unknown[]): void; error(...args: unknown[]): void },
   ): Executor;
   isCompleteCode(code: string): { completed: boolean; indent?: string };
-  /** Where `import { display } from 'tslab'` sends what it shows. */
+  /** Sets the receiver for tslab's own `display` API. */
   onDisplay(write: (content: DisplayContent, update: boolean | undefined) => void): void;
-  /** The source map of JavaScript that the converter gave, if it made it. */
+  /** Returns the source maps of the converter's output. */
   mapOf(output: string): SourceMapChain | undefined;
 }
 
 /**
- * tslab lets signals stop its scripts. We do that another way (`force.ts`), and Node would take the signal's
- * handlers down and put them up again for each cell.
+ * Disables tslab's `breakOnSigint`. We interrupt through `terminate-execution.ts`, and Node would swap its signal
+ * handlers for every cell.
  */
-function withoutSignals(): void {
+function disableBreakOnSigint(): void {
   const { runInThisContext } = vm;
   vm.runInThisContext = (code, options) =>
     typeof options === 'object' && options?.breakOnSigint
@@ -73,14 +72,14 @@ function withoutSignals(): void {
       : runInThisContext(code, options);
 }
 
-/** What `require` gives for the file `path` from now on. */
-function putInPlace(path: string, exports: object): void {
+/** Makes `require(path)` return `exports`. */
+function overrideModule(path: string, exports: object): void {
   require.cache[path] = Object.assign(new Module(path), { exports, loaded: true });
 }
 
 let loaded: Tslab | undefined;
 
-/** Loads tslab: a third of a second, once. */
+/** Loads tslab on first use. */
 export function loadTslab(): Tslab {
   loaded ??= load();
   return loaded;
@@ -88,18 +87,18 @@ export function loadTslab(): Tslab {
 
 function load(): Tslab {
   const ts = snapshot?.ts ?? (fromTslab(compilerPath) as typeof Ts);
-  // Maps of what the running conversion emitted: read by `mapOf` right after it, then forgotten.
+  // The source maps of recent output, which `mapOf` reads right after each conversion.
   const maps = new Map<string, SourceMapChain>();
   const { patches, program } = patchProgram(ts);
-  const ours = {
+  const overrides = {
     ...patches,
-    // tslab takes what is no ES module apart, name by name, and there are thousands.
+    // Otherwise tslab's `__importStar` would copy thousands of properties.
     __esModule: true,
     visitEachChild: createShorthandVisitor(ts),
     transpileModule: (input: string, options: Ts.TranspileOptions): Ts.TranspileOutput => {
       const first = readInlineMap(input);
       if (maps.size > 100) maps.clear();
-      // To go through the compiler again takes as long as its first way: only imports need it.
+      // Only imports need a second pass.
       if (!/\bimport\b/.test(input)) {
         const outputText = stripInlineMap(input);
         if (first) maps.set(outputText, [first]);
@@ -116,13 +115,13 @@ function load(): Tslab {
       return { ...out, outputText };
     },
   };
-  putInPlace(compilerPath, Object.create(ts, Object.getOwnPropertyDescriptors(ours)));
+  overrideModule(compilerPath, Object.create(ts, Object.getOwnPropertyDescriptors(overrides)));
   // tslab asks it for one number, and it is 45 files.
   const semver = fromTslab.resolve('semver');
-  putInPlace(semver, { major: (version: string) => Number.parseInt(version.slice(1), 10) });
+  overrideModule(semver, { major: (version: string) => Number.parseInt(version.slice(1), 10) });
   const converter = fromTslab('./dist/converter.js') as typeof import('tslab/dist/converter.js');
   delete require.cache[semver];
-  withoutSignals();
+  disableBreakOnSigint();
   const executor = fromTslab('./dist/executor.js') as typeof import('tslab/dist/executor.js');
   const jupyter = fromTslab('./dist/jupyter.js') as { lastWriteDisplayData: unknown };
   return {

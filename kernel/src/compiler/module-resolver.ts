@@ -1,9 +1,6 @@
 /**
- * Which file does an import mean, for the compiler?
- *
- * The compiler's own answer, kept for as long as it holds: a folder in which something appeared or went
- * away is looked through again, and what was not found is looked for again each time. And packages whose
- * `exports` forget their types are found to have some.
+ * Resolves imports for the compiler, and invalidates the results when a folder changes. Unresolved imports are retried
+ * before each cell. It also finds types that a package omits from its `exports`.
  */
 import { isBuiltin } from 'node:module';
 import { dirname } from 'node:path';
@@ -17,52 +14,51 @@ import { findOnDemandTypes, isImportNeeded } from './merge-lib-declarations.js';
 type Found = Ts.ResolvedModuleWithFailedLookupLocations;
 
 export interface Resolver {
-  /** For the compiler's host. */
   readonly resolveModuleNameLiterals: NonNullable<
     Ts.WatchCompilerHost<Ts.BuilderProgram>['resolveModuleNameLiterals']
   >;
-  /** The compiler's own way makes a type checker for it. */
+  /** Replaces the compiler's default, which creates a type checker. */
   readonly resolveTypeReferenceDirectiveReferences: NonNullable<
     Ts.WatchCompilerHost<Ts.BuilderProgram>['resolveTypeReferenceDirectiveReferences']
   >;
   readonly hasInvalidatedResolutions: (path: string) => boolean;
-  /** Looks again, before a program is made; says whether an import means another file now. */
+  /** Finds the files whose imports now resolve differently. Call it before updating the program. */
   refresh(): boolean;
-  /** The files that were looked for when `specifier` was not found. */
+  /** Returns the paths that were tried for an unresolved import. */
   lookedFor(specifier: string, containingFile: string): readonly string[];
 }
 
-/** The imports of one file, and what they were found to be. */
-type Answers = Map<string, Found>;
+/** The resolved imports of one file, by specifier. */
+type Resolutions = Map<string, Found>;
 
-/** `cell` is the file that holds the running cell's text. */
+/** `cell` is the path of the virtual file that holds the current cell. */
 export function createResolver(
   ts: typeof Ts,
   options: Ts.CompilerOptions,
   host: Ts.ModuleResolutionHost & { getCurrentDirectory(): string },
   cell: string,
 ): Resolver {
-  const answers = new Map<string, Answers>();
+  const resolutions = new Map<string, Resolutions>();
   const folders = new Map<string, { last: FileStamp; readonly files: Set<string> }>();
   const invalid = new Set<string>();
   const types = new Map<string, Ts.ResolvedTypeReferenceDirectiveWithFailedLookupLocations>();
   const newCache = (): Ts.ModuleResolutionCache =>
     ts.createModuleResolutionCache(host.getCurrentDirectory(), (name) => name, options);
   let cache = newCache();
-  // As before `exports` were known to the compiler.
+  // Node10 resolution ignores `exports`.
   const classic = { ...options, moduleResolution: ts.ModuleResolutionKind.Node10 };
 
   function find(written: string, file: string): Found {
     if (!isImportNeeded(written, file)) return { resolvedModule: undefined };
     const specifier = written.startsWith('file:') ? slashed(fileURLToPath(written)) : written;
-    // Node takes its own modules first, and their types are declared, not found.
+    // Built-in modules take precedence, and their types are ambient declarations.
     if (isBuiltin(specifier)) return { resolvedModule: declaring(specifier, file) };
     const found = ts.resolveModuleName(specifier, file, options, host, cache);
     if (isRelative(specifier) || isTyped(found)) return found;
     const older = ts.resolveModuleName(specifier, file, classic, host);
     if (isTyped(older)) return older;
     if (found.resolvedModule || findProvidedName(specifier) === undefined) return found;
-    // It is in the notebook's folder for everyone.
+    // Provided packages are mounted in the notebook's folder, so resolve them from there.
     return ts.resolveModuleName(specifier, cell, options, host, cache);
   }
 
@@ -75,10 +71,10 @@ export function createResolver(
   }
 
   function remember(specifier: string, file: string, found: Found): void {
-    // The cell is new each time. Packages do not change under a session.
+    // The cell is resolved again every time, and packages are assumed not to change during a session.
     if (file === cell || file.includes('/node_modules/')) return;
-    const known = answers.get(file) ?? new Map<string, Found>();
-    answers.set(file, known);
+    const known = resolutions.get(file) ?? new Map<string, Found>();
+    resolutions.set(file, known);
     known.set(specifier, found);
     if (!isRelative(specifier)) return;
     const places = found.resolvedModule ? [found.resolvedModule.resolvedFileName] : [];
@@ -110,7 +106,7 @@ export function createResolver(
           return known;
         }
         const found = ts.resolveTypeReferenceDirective(name, containingFile, options, host, redirected);
-        // Found where all look first.
+        // A primary resolution does not depend on the containing file.
         if (found.resolvedTypeReferenceDirective?.primary) types.set(name, found);
         return found;
       }),
@@ -127,18 +123,18 @@ export function createResolver(
         folder.last = now;
         for (const file of folder.files) doubtful.add(file);
       }
-      for (const [file, known] of answers) {
+      for (const [file, known] of resolutions) {
         if (file.endsWith('.d.ts')) continue;
         for (const found of known.values()) if (!isTyped(found)) doubtful.add(file);
       }
       for (const file of doubtful) {
-        for (const [specifier, before] of answers.get(file) ?? []) {
+        for (const [specifier, before] of resolutions.get(file) ?? []) {
           if (!isRelative(specifier) && isTyped(before)) continue;
           const found = find(specifier, file);
           if (found.resolvedModule?.resolvedFileName === before.resolvedModule?.resolvedFileName) continue;
           invalid.add(file);
-          // The compiler asks again, unless the file itself is gone.
-          answers.delete(file);
+          // The compiler resolves them again, unless the file was deleted.
+          resolutions.delete(file);
           break;
         }
       }
@@ -149,7 +145,7 @@ export function createResolver(
   };
 }
 
-/** Whether an import names a file, and not a package. */
+/** Checks whether `specifier` is a path rather than a package name. */
 export function isRelative(specifier: string): boolean {
   return /^(\.\.?(\/|$)|\/|[a-zA-Z]:[\\/])/.test(specifier);
 }
@@ -162,7 +158,7 @@ function lookups(found: Found): readonly string[] {
   return (found as unknown as { failedLookupLocations?: readonly string[] }).failedLookupLocations ?? [];
 }
 
-/** Whether the compiler has types of it: those of a package's JavaScript it does not make out. */
+/** The compiler infers types from local JavaScript files, but not from those of packages. */
 function isTyped({ resolvedModule }: Found): boolean {
   if (!resolvedModule) return false;
   return (

@@ -1,25 +1,25 @@
 /**
- * The variables of all cells: one scope, as in a file. A cell shares its own by getters and setters, so that its loops
- * run on plain variables, and what another cell assigns is seen by its functions. tslab writes `exports.a` for a
- * variable `a` of an earlier cell.
+ * The single scope that all cells share. Each cell publishes its variables as getters and setters, so its own loops
+ * use plain variables and its functions see assignments from other cells. tslab rewrites a variable `a` of an earlier
+ * cell to `exports.a`.
  */
 import type * as Ts from '@tslab/typescript-for-tslab';
 
 type Variables = Record<string, unknown>;
 
 export interface Scope {
-  /** What cells call `exports`. */
+  /** The object that compiled cells call `exports`. */
   readonly exports: Variables;
-  /** Takes over the variables of the cell that begins: an accessor each. */
+  /** Adds the accessors of the cell that is starting. */
   share(variables: Variables): void;
-  /** One that no cell declares. */
+  /** Adds a variable that no cell declares. */
   add(name: string, value: unknown): void;
-  /** The last cell has failed: some of its variables may never have got a value. */
+  /** Records that the last cell failed, so some of its variables may be uninitialized. */
   failed(): void;
 }
 
 export function createScope(): Scope {
-  // V8 is ten times as fast where accessors are those of a prototype.
+  // V8 calls accessors ten times faster when they are on a prototype.
   const shared: Variables = Object.create(null);
   let last: PropertyDescriptorMap = {};
   return {
@@ -41,14 +41,14 @@ export function createScope(): Scope {
     },
     failed() {
       for (const [name, descriptor] of Object.entries(last)) {
-        Object.defineProperty(shared, name, { ...descriptor, get: () => currentOf(name, descriptor) });
+        Object.defineProperty(shared, name, { ...descriptor, get: () => readOrExplain(name, descriptor) });
       }
       last = {};
     },
   };
 }
 
-function currentOf(name: string, { get }: PropertyDescriptor): unknown {
+function readOrExplain(name: string, { get }: PropertyDescriptor): unknown {
   try {
     return get?.();
   } catch {
@@ -58,7 +58,10 @@ function currentOf(name: string, { get }: PropertyDescriptor): unknown {
   }
 }
 
-/** tslab has a cell export its variables and its result. Without other modules' syntax it is a plain script, and shares them. */
+/**
+ * Replaces the exports of a cell's variables and result with calls to `__tslab__`, which makes the cell a plain
+ * script.
+ */
 export function shareVariables(ts: typeof Ts): Ts.TransformerFactory<Ts.SourceFile> {
   const { factory } = ts;
   const accessors = ({ name }: Ts.ExportSpecifier): Ts.AccessorDeclaration[] => {
@@ -83,7 +86,7 @@ export function shareVariables(ts: typeof Ts): Ts.TransformerFactory<Ts.SourceFi
   };
   const ofTslab = (name: string): Ts.Expression =>
     factory.createPropertyAccessExpression(factory.createIdentifier('__tslab__'), name);
-  /** The value of the last expression is no variable: a function that stands there has no name. */
+  /** Assigns the last expression to a property, so that an anonymous function does not get a variable's name. */
   const asResult = (statement: Ts.Statement): Ts.Statement => {
     if (!ts.isVariableStatement(statement)) return statement;
     const isExported = statement.modifiers?.some(({ kind }) => kind === ts.SyntaxKind.ExportKeyword);
@@ -92,7 +95,7 @@ export function shareVariables(ts: typeof Ts): Ts.TransformerFactory<Ts.SourceFi
     const result = factory.createExpressionStatement(
       factory.createAssignment(ofTslab('result'), initializer),
     );
-    // The statement was typed, but for its beginning: a debugger can stop there.
+    // Map the generated statement to the expression, so that the debugger can stop there.
     return ts.setSourceMapRange(result, initializer);
   };
   return () => (file) => {
@@ -107,7 +110,7 @@ export function shareVariables(ts: typeof Ts): Ts.TransformerFactory<Ts.SourceFi
     const call = factory.createExpressionStatement(
       factory.createCallExpression(ofTslab('share'), undefined, [variables]),
     );
-    // A 'use strict' stays first.
+    // Keep directives such as 'use strict' first.
     const start = rest.findIndex(
       (statement) => !ts.isExpressionStatement(statement) || !ts.isStringLiteral(statement.expression),
     );

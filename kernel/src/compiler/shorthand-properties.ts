@@ -1,13 +1,12 @@
 import type * as Ts from '@tslab/typescript-for-tslab';
 
 /*
- * tslab writes `exports.a` for a variable `a` of an earlier cell, but misses it in `{ a }`: there the
- * compiler takes the name for that of the property. Both halves of the mending are here: asked about
- * such a name, the type checker answers for the variable; and where the name is replaced, the property
- * gets a value of its own, `{ a: exports.a }`.
+ * tslab rewrites a variable `a` of an earlier cell to `exports.a`, but misses the shorthand `{ a }`, where the name
+ * resolves to the property. The fix has two parts: the checker resolves the name to the variable, and the visitor
+ * expands the shorthand to `{ a: exports.a }`.
  */
 
-/** `ts.visitEachChild`, for a visitor that may replace names. */
+/** Returns a `ts.visitEachChild` that expands a shorthand property when the visitor replaces its name. */
 export function createShorthandVisitor(ts: typeof Ts): typeof Ts.visitEachChild {
   return ((node: Ts.Node, visitor: Ts.Visitor, ...rest: [Ts.TransformationContext]) =>
     ts.visitEachChild(
@@ -21,17 +20,16 @@ export function createShorthandVisitor(ts: typeof Ts): typeof Ts.visitEachChild 
     )) as typeof Ts.visitEachChild;
 }
 
-const answering = new WeakSet<Ts.TypeChecker>();
+const patched = new WeakSet<Ts.TypeChecker>();
 
-/** Makes `checker` answer for the variable behind a shorthand. */
 export function resolveShorthandsToVariables(ts: typeof Ts, checker: Ts.TypeChecker): void {
-  if (answering.has(checker)) return;
-  answering.add(checker);
-  const asked = checker.getSymbolAtLocation;
+  if (patched.has(checker)) return;
+  patched.add(checker);
+  const original = checker.getSymbolAtLocation;
   checker.getSymbolAtLocation = (node) => {
     const parent = ts.getParseTreeNode(node)?.parent;
     return parent !== undefined && ts.isShorthandPropertyAssignment(parent)
       ? checker.getShorthandAssignmentValueSymbol(parent)
-      : asked(node);
+      : original(node);
   };
 }

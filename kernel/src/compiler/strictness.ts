@@ -1,17 +1,17 @@
 /**
- * How strictly cells are checked: code without types, as in plain JavaScript, is none the worse, while what cannot be
- * right is refused. The nearest tsconfig.json, beside the notebook or above it, may ask for more or less.
+ * How strictly cells are checked. By default, missing type annotations are allowed and real type errors are not. The
+ * nearest tsconfig.json can change this.
  */
 import { dirname } from 'node:path';
 import type * as Ts from '@tslab/typescript-for-tslab';
 
-const OURS: Ts.CompilerOptions = { strict: true, useUnknownInCatchVariables: false };
+const DEFAULTS: Ts.CompilerOptions = { strict: true, useUnknownInCatchVariables: false };
 
 /**
- * What a tsconfig.json may say of it: `strict`, and what it stands for. Most such files are about a project's programs, and what
- * else they ask of these would refuse cells that people have.
+ * The only options read from a tsconfig.json. Its other options are meant for the project's programs, and would reject
+ * ordinary cells.
  */
-const NAMES = [
+const STRICT_OPTIONS = [
   'strict',
   'noImplicitAny',
   'noImplicitThis',
@@ -22,18 +22,21 @@ const NAMES = [
   'useUnknownInCatchVariables',
 ] as const;
 
-/** The options for notebooks in `folder`. */
+/** Returns the strictness options for notebooks in `folder`. */
 export function readStrictness(ts: typeof Ts, folder: string): Ts.CompilerOptions {
   const file = ts.findConfigFile(folder, ts.sys.fileExists);
-  if (file === undefined) return OURS;
+  if (file === undefined) return DEFAULTS;
   const config = parsed(ts.sys.readFile(file)) ?? ts.readConfigFile(file, ts.sys.readFile).config;
-  // The rest of the file need not be understood, nor its files looked for.
-  const asked = { extends: config?.extends, compilerOptions: strict(config?.compilerOptions), files: [] };
-  if (!asked.extends && Object.values(asked.compilerOptions).every((value) => typeof value === 'boolean')) {
-    return { ...OURS, ...asked.compilerOptions };
+  // Ignore the other options, and do not search for the project's files.
+  const relevant = { extends: config?.extends, compilerOptions: strict(config?.compilerOptions), files: [] };
+  if (
+    !relevant.extends &&
+    Object.values(relevant.compilerOptions).every((value) => typeof value === 'boolean')
+  ) {
+    return { ...DEFAULTS, ...relevant.compilerOptions };
   }
-  const { options } = ts.parseJsonConfigFileContent(asked, ts.sys, dirname(file), undefined, file);
-  return { ...OURS, ...strict(options) };
+  const { options } = ts.parseJsonConfigFileContent(relevant, ts.sys, dirname(file), undefined, file);
+  return { ...DEFAULTS, ...strict(options) };
 }
 
 /** What is plain JSON need not wait for the compiler's way to read it. */
@@ -48,10 +51,12 @@ function parsed(
 }
 
 function strict(options: Ts.CompilerOptions = {}): Ts.CompilerOptions {
-  return Object.fromEntries(NAMES.filter((name) => name in options).map((name) => [name, options[name]]));
+  return Object.fromEntries(
+    STRICT_OPTIONS.filter((name) => name in options).map((name) => [name, options[name]]),
+  );
 }
 
-/** Missing types, by the compiler's numbers. */
+/** The compiler's codes for an implicit `any`. */
 const UNTYPED = new Set([
   7005, 7006, 7008, 7009, 7010, 7011, 7013, 7017, 7018, 7019, 7020, 7022, 7023, 7024, 7025, 7031, 7032, 7033,
   7034, 7055, 7057,
@@ -59,18 +64,19 @@ const UNTYPED = new Set([
 const UNTYPED_THIS = 2683;
 
 /**
- * Whether nothing is wrong but that types are missing. `strict` alone does not ask for them: it stands in nearly every
- * tsconfig.json. (The compiler is not told so, for it knows the types of what is unwritten only where it asks for them.)
+ * Checks whether a diagnostic only reports a missing type that the user has not asked for. `strict` alone does not
+ * count, because nearly every tsconfig.json has it. We filter these instead of turning `noImplicitAny` off, because
+ * that option also improves inference.
  */
 export function isImplicitAny({ code, messageText }: Ts.Diagnostic, options: Ts.CompilerOptions): boolean {
   if (code === UNTYPED_THIS) return options.noImplicitThis !== true;
   if (options.noImplicitAny === true) return false;
   const message = typeof messageText === 'string' ? messageText : messageText.messageText;
-  return UNTYPED.has(code) || GROWING.test(message) || BY_ANY_NAME.test(message);
+  return UNTYPED.has(code) || GROWING.test(message) || DYNAMIC_KEY.test(message);
 }
 
-/** An object that begins as `{}`, and gets its properties later. */
+/** An object that starts as `{}` and gets its properties later. */
 const GROWING = /^Property '.*' does not exist on type '\{\}'|can't be used to index type '\{\}'/;
-/** `object[name]`, where `name` may be any text: one that is written there may be misspelt. */
-const BY_ANY_NAME =
+/** `object[key]` with an arbitrary key. A literal key is still checked, since it may be misspelt. */
+const DYNAMIC_KEY =
   /^Element implicitly has an 'any' type because expression of type '(string|number|any)' can't/;

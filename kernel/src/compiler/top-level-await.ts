@@ -1,21 +1,20 @@
 /**
- * The `await`s that a file itself waits with, and not a function in it: a cell may, a module that is imported
- * may not. (tslab overlooks `for await`, and takes a method of an object for the cell; the compiler thinks that
- * modules may.)
+ * Finds top-level awaits, which cells may use but imported modules may not. tslab misses `for await` and miscounts
+ * awaits in object methods, and the compiler allows them in modules.
  */
 import type * as Ts from '@tslab/typescript-for-tslab';
 
-/** The compiler's number for an `await` outside an async function. */
+/** The compiler's error code. */
 export const AWAIT_OUTSIDE_ASYNC = 1308;
 
-/** Where the word stands: offsets in the text of `source`. */
+/** Returns the offsets of the `await` keywords. */
 export function findTopLevelAwaits(ts: typeof Ts, source: Ts.SourceFile): ReadonlySet<number> {
-  return new Set(found(ts, source).map((node) => node.getStart(source)));
+  return new Set(findAwaitNodes(ts, source).map((node) => node.getStart(source)));
 }
 
-/** The `for await` that `module` waits with, as mistakes. */
+/** Reports each top-level `for await` in `module` as an error. */
 export function checkTopLevelForAwait(ts: typeof Ts, module: Ts.SourceFile): Ts.Diagnostic[] {
-  return found(ts, module)
+  return findAwaitNodes(ts, module)
     .filter((node) => !ts.isAwaitExpression(node))
     .map((node) => ({
       file: module,
@@ -27,11 +26,11 @@ export function checkTopLevelForAwait(ts: typeof Ts, module: Ts.SourceFile): Ts.
     }));
 }
 
-/** Expressions that wait, and the word itself where a loop does. */
-function found(ts: typeof Ts, source: Ts.SourceFile): Ts.Node[] {
+/** Lists await expressions, and the `await` keywords of loops. */
+function findAwaitNodes(ts: typeof Ts, source: Ts.SourceFile): Ts.Node[] {
   const nodes: Ts.Node[] = [];
   const visit = (node: Ts.Node): void => {
-    if (isElsewhere(node)) return;
+    if (startsNewScope(node)) return;
     if (ts.isAwaitExpression(node)) nodes.push(node);
     if (ts.isForOfStatement(node) && node.awaitModifier) nodes.push(node.awaitModifier);
     ts.forEachChild(node, visit);
@@ -39,7 +38,7 @@ function found(ts: typeof Ts, source: Ts.SourceFile): Ts.Node[] {
   if (source.text.includes('await')) visit(source);
   return nodes;
 
-  function isElsewhere(node: Ts.Node): boolean {
+  function startsNewScope(node: Ts.Node): boolean {
     return (
       ts.isFunctionLike(node) ||
       ts.isClassDeclaration(node) ||

@@ -1,8 +1,6 @@
 /**
- * The compiler's program, which tslab makes and keeps: what it is given, and what is asked of it.
- *
- * Types come from here; running does not. So of all the files in the program only the cell is emitted,
- * and the modules it imports are left to our loader (`loader.ts`).
+ * Hooks into the TypeScript watch program that tslab creates. The program only provides types and emits the cell;
+ * imported modules are compiled by `module-loader.ts`.
  */
 import { pathToFileURL } from 'node:url';
 import type * as Ts from '@tslab/typescript-for-tslab';
@@ -25,37 +23,29 @@ import { checkTopLevelForAwait } from './top-level-await.js';
 
 type Builder = Ts.BuilderProgram;
 
-/** A file that knows the names it declares. */
 type Bound = Ts.SourceFile & { readonly locals?: Map<Ts.__String, unknown> };
 
-/** What the kernel knows of the program. */
 export interface Program {
-  /**
-   * Hears of every change to the files; before each question.
-   *
-   * @param isRun whether it is about a cell that is run. Only these share a checker; any other question gets a new one, and so
-   * does the cell after it. The order of a union in a message is that in which the checker has met its types.
-   */
+  /** Checks for changed files. Call it before each request to the converter. */
   refresh(isRun: boolean): void;
-  /** Whether the program could not be made since then. */
+  /** Whether updating the program has failed since the last refresh. */
   readonly failed: boolean;
-  /** The last one that was made. */
   readonly current: Ts.Program | undefined;
-  /** The files of the user's that the last cell imports, and those that these import. */
+  /** The paths of the user's modules that the last cell imports, directly or transitively. */
   readonly modules: readonly string[];
-  /** What the last check found wrong with the cell and the files it imports. */
+  /** The errors of the last check, in the cell and its modules. */
   readonly diagnostics: readonly Ts.Diagnostic[];
-  /** The files that were looked for when an import was not found. */
+  /** Returns the paths that were tried for an unresolved import. */
   lookedFor(specifier: string, containingFile: string): readonly string[];
 }
 
-/** True of a cell's place in this project and nowhere else, and no mistake: the file is above the cell. */
+/** "File is not under 'rootDir'": cells may import files above the notebook. */
 const NOT_UNDER_ROOT = 6059;
 
-/** The functions of the compiler that tslab gets from us, and what they know. */
+/** Returns replacements for the compiler functions that tslab calls, and a view of the resulting program. */
 export function patchProgram(ts: typeof Ts): { patches: Partial<typeof Ts>; program: Program } {
   const watch = createWatch();
-  // tslab, and through it the compiler, asks here to be told of changes.
+  // tslab and the compiler watch files through `ts.sys`.
   ts.sys.watchFile = (path, callback) =>
     isInNodeModules(path) ? { close() {} } : watch.watchFile(path, callback);
   ts.sys.watchDirectory = () => ({ close() {} });
@@ -88,8 +78,8 @@ export function patchProgram(ts: typeof Ts): { patches: Partial<typeof Ts>; prog
       mountProvided(sys, sys.getCurrentDirectory());
       const library = mergeDeclarations(sys, lib);
       parseNoComments(sys);
-      // The plainest kind of program: the others find out which files refer to which, for all files and
-      // each cell anew, which takes longer than all the rest.
+      // The other builders recompute the dependency graph of all files for each cell, which takes longer than
+      // everything else.
       const host = createHost(
         roots,
         options,
@@ -112,17 +102,17 @@ export function patchProgram(ts: typeof Ts): { patches: Partial<typeof Ts>; prog
         created?.call(host, builder);
       };
       same = new SameChecker(ts, host);
-      host.afterProgramCreate = (made) => {
-        current = made.getProgram();
-        checkLate(ts, current);
-        emitOnlyTheCell(ts, made);
+      host.afterProgramCreate = (updated) => {
+        current = updated.getProgram();
+        patchChecker(ts, current);
+        emitOnlyTheCell(ts, updated);
         nameFiles(current);
-        if (isShared) same?.keep(made);
-        handOver(made);
+        if (isShared) same?.keep(updated);
+        handOver(updated);
       };
       onUpdate(host, (makeProgram) => {
-        // tslab keeps its timer when an update fails, and then refuses every other: so it does not hear of the failure
-        // here, but when it asks what is wrong.
+        // If an update throws, tslab keeps its timer and rejects all later updates. So defer the error until it asks
+        // for diagnostics.
         try {
           const kept = same?.next();
           if (kept) handOver(kept);
@@ -133,21 +123,27 @@ export function patchProgram(ts: typeof Ts): { patches: Partial<typeof Ts>; prog
       });
       return createProgram(host);
     },
-    getPreEmitDiagnosticsOfFiles: (made: Ts.Program, [cell]: Ts.SourceFile[]) => {
+    getPreEmitDiagnosticsOfFiles: (updated: Ts.Program, [cell]: Ts.SourceFile[]) => {
       if (failure) throw failure.error;
       if (!cell) return [];
-      modules = findUserModules(made, cell);
-      const waiting = modules.flatMap((file) => checkTopLevelForAwait(ts, file));
-      diagnostics = real([...checkFile(made, cell), ...checkModules(made, modules), ...waiting]);
+      modules = findUserModules(updated, cell);
+      const forAwaitErrors = modules.flatMap((file) => checkTopLevelForAwait(ts, file));
+      diagnostics = filterDiagnostics([
+        ...checkFile(updated, cell),
+        ...checkModules(updated, modules),
+        ...forAwaitErrors,
+      ]);
       return diagnostics;
     },
-    getPreEmitDiagnostics: (made: Ts.Program, file?: Ts.SourceFile) => {
-      diagnostics = file ? real([...checkFile(made, file), ...checkTopLevelForAwait(ts, file)]) : [];
+    getPreEmitDiagnostics: (updated: Ts.Program, file?: Ts.SourceFile) => {
+      diagnostics = file
+        ? filterDiagnostics([...checkFile(updated, file), ...checkTopLevelForAwait(ts, file)])
+        : [];
       return diagnostics;
     },
   };
 
-  function real(diagnostics: readonly Ts.Diagnostic[]): readonly Ts.Diagnostic[] {
+  function filterDiagnostics(diagnostics: readonly Ts.Diagnostic[]): readonly Ts.Diagnostic[] {
     return diagnostics.filter((one) => one.code !== NOT_UNDER_ROOT && !isImplicitAny(one, options));
   }
 
@@ -177,7 +173,7 @@ export function patchProgram(ts: typeof Ts): { patches: Partial<typeof Ts>; prog
   };
 }
 
-/** The compiler sets a timer to update its program, which tslab runs at once. `update` is called in its place. */
+/** Intercepts the timer with which the compiler schedules a program update, and which tslab fires immediately. */
 function onUpdate(host: Ts.WatchCompilerHost<Builder>, update: (makeProgram: () => void) => void): void {
   const { setTimeout } = host;
   let timer: unknown;
@@ -188,11 +184,11 @@ function onUpdate(host: Ts.WatchCompilerHost<Builder>, update: (makeProgram: () 
     }, ms);
     return timer;
   };
-  // The compiler would clear a timer that has run without it, and tslab takes that for a mistake.
+  // The compiler would clear a timer that has already fired, which tslab treats as an error.
   host.clearTimeout = () => {};
 }
 
-/** tslab asks for names before it asks for types. */
+/** tslab reads the cell's symbols before the type checker has bound them. */
 function bindCell(ts: typeof Ts, builder: Builder): void {
   const cell = rootFile(builder, isCellFile);
   if (!cell) return;
@@ -200,8 +196,7 @@ function bindCell(ts: typeof Ts, builder: Builder): void {
   hideNames(cell);
 }
 
-/** The checker is made when it is first asked for. */
-function checkLate(ts: typeof Ts, program: Ts.Program): void {
+function patchChecker(ts: typeof Ts, program: Ts.Program): void {
   const { getTypeChecker } = program;
   program.getTypeChecker = () => {
     const checker = getTypeChecker();
@@ -211,15 +206,15 @@ function checkLate(ts: typeof Ts, program: Ts.Program): void {
 }
 
 /**
- * tslab asks which names a cell declares, and makes a second program in which it exports them. The cell does so already
- * (`compiler.ts`): to make a program takes a third of the time.
+ * Hides the cell's names from tslab, which would build a second program to export them. `exportAllDeclarations` has
+ * already done so.
  */
 function hideNames(cell: Ts.SourceFile): void {
   const { locals } = cell as Bound;
   if (locals) locals.forEach = () => {};
 }
 
-/** The emit of programs, with what the compiler keeps to itself. */
+/** `Program.emit`, with its internal last parameter. */
 type Emit = (
   ...args: [...Parameters<Ts.Program['emit']>, forceDtsEmit?: boolean]
 ) => ReturnType<Ts.Program['emit']>;
@@ -230,8 +225,8 @@ const ONLY_JS = 0 as unknown as boolean;
 const CELL_DECLARATIONS = 'outDir/__tslab__.d.ts';
 
 /**
- * tslab has the cell and all its modules emitted: so it is told of no modules. And the cell's declarations
- * are made whatever the compiler has against them: they are for later cells, and not for publishing.
+ * Hides the cell's dependencies, which tslab would emit too. Also forces the cell's declarations to be emitted despite
+ * declaration errors, since only later cells use them.
  */
 function emitOnlyTheCell(ts: typeof Ts, builder: Builder): void {
   const program = builder.getProgram();
@@ -248,9 +243,8 @@ function emitOnlyTheCell(ts: typeof Ts, builder: Builder): void {
 }
 
 /**
- * Types that are inferred are written down, for later cells, with the module they are from. A package may
- * not let us import that module, but its file has an address; the compiler takes any that does not show
- * it a `node_modules`.
+ * Names package files by URL, so that emitted declarations can refer to inferred types from modules that a package
+ * does not export. The compiler rejects names that contain `node_modules`, hence the escape.
  */
 function nameFiles(program: Ts.Program): void {
   for (const file of program.getSourceFiles()) {
@@ -260,7 +254,7 @@ function nameFiles(program: Ts.Program): void {
   }
 }
 
-/** `text` of the compiler's, with packages called by their names instead of the addresses of their files. */
+/** Replaces the URLs from `nameFiles` with package names in a compiler message. */
 export function shortenPackageUrls(text: string): string {
   return text.replace(/file:[^"']*\/%6eode_modules\/(?:@types\/)?((?:@[^/"']+\/)?[^/"']+)[^"']*/g, '$1');
 }

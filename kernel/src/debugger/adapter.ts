@@ -1,4 +1,4 @@
-/** The debug adapter: answers the requests of the protocol, and those that Jupyter adds to it. */
+/** The debug adapter: answers Debug Adapter Protocol requests, including Jupyter's extensions. */
 
 import { type Content, isRecord } from '../protocol/wire-format.js';
 import { evictOldest } from '../util/evict-oldest.js';
@@ -7,41 +7,40 @@ import { cellPath, HASH_SEED, PREFIX, SUFFIX } from './cell-path.js';
 import type { Connection } from './connection.js';
 import { type Emit, THREAD } from './protocol-types.js';
 
-/** JupyterLab's menu shows the words of `filter`. */
+/** JupyterLab's menu shows `filter`, not `label`. */
 const EXCEPTIONS = [
   { filter: 'uncaught', label: 'Uncaught exceptions', description: 'Stops at errors that end the cell' },
   { filter: 'all', label: 'All exceptions', description: 'Stops at every error that is thrown' },
 ];
 
-/** How many texts of cells are kept that may never run. */
-const DUMPED = 1000;
+const MAX_DUMPED_CELLS = 1000;
 
-type Answer = (given: Content) => unknown;
+type RequestHandler = (args: Content) => unknown;
 
 export class Adapter {
   readonly #emit: Emit;
   #connection: Connection | undefined;
-  /** The texts of cells that may not have run yet. */
+  /** The source of cells that may not have run yet, by path. */
   readonly #dumped = new Map<string, string>();
   #seq = 0;
 
   /** `publish` sends an event to all clients. */
   constructor(publish: (event: Content) => void) {
-    this.#emit = (event, body) => publish({ type: 'event', seq: this.#count(), event, body });
+    this.#emit = (event, body) => publish({ type: 'event', seq: this.#nextSeq(), event, body });
   }
 
-  #count(): number {
+  #nextSeq(): number {
     this.#seq += 1;
     return this.#seq;
   }
 
-  /** Never throws: what goes wrong is said in the answer. */
-  async answer({ command, seq, arguments: given }: Content): Promise<Content> {
-    const reply = { type: 'response', seq: this.#count(), request_seq: seq, command };
+  /** Never throws: errors are reported in the response. */
+  async answer({ command, seq, arguments: args }: Content): Promise<Content> {
+    const reply = { type: 'response', seq: this.#nextSeq(), request_seq: seq, command };
     try {
-      const answer = Object.hasOwn(this.#answers, String(command)) && this.#answers[String(command)];
+      const answer = Object.hasOwn(this.#handlers, String(command)) && this.#handlers[String(command)];
       if (!answer) throw new Error(`The debugger does not know the request ${JSON.stringify(command)}.`);
-      return { ...reply, success: true, body: (await answer(isRecord(given) ? given : {})) ?? {} };
+      return { ...reply, success: true, body: (await answer(isRecord(args) ? args : {})) ?? {} };
     } catch (error) {
       return { ...reply, success: false, message: (error as Error).message, body: {} };
     }
@@ -51,17 +50,17 @@ export class Adapter {
     return (this.#connection?.execution.frames.length ?? 0) > 0;
   }
 
-  /** The user interrupts: a cell that stands at a breakpoint ends there. */
+  /** Ends a cell that is paused at a breakpoint. */
   interrupt(): void {
-    if (this.#connection?.execution.isStarted) this.#connection.execution.letGo(true);
+    if (this.#connection?.execution.isStarted) this.#connection.execution.release(true);
   }
 
-  /** The interrupt has been heard: there are breakpoints again. */
-  watch(): void {
-    if (this.#connection?.execution.isStarted) this.#connection.execution.watch();
+  /** Re-enables breakpoints after an interrupt. */
+  enablePauses(): void {
+    if (this.#connection?.execution.isStarted) this.#connection.execution.enablePauses();
   }
 
-  /** JupyterLab asks for `debugInfo` wherever a notebook is opened. The rest is loaded for those who want more. */
+  /** Loads the debugger lazily, because JupyterLab sends `debugInfo` for every notebook that it opens. */
   async #connected(): Promise<Connection> {
     const { connect } = await import('./connection.js');
     this.#connection ??= connect(this.#emit);
@@ -73,7 +72,7 @@ export class Adapter {
     throw new Error('The debugger has not been started: send initialize first.');
   }
 
-  readonly #answers: Readonly<Record<string, Answer>> = {
+  readonly #handlers: Readonly<Record<string, RequestHandler>> = {
     debugInfo: () => ({
       isStarted: this.#connection?.execution.isStarted ?? false,
       hashMethod: 'Murmur2',
@@ -110,12 +109,12 @@ export class Adapter {
     dumpCell: ({ code }) => {
       if (typeof code !== 'string') throw new Error('dumpCell needs the text of a cell, as code.');
       const sourcePath = cellPath(code);
-      evictOldest(this.#dumped, DUMPED);
+      evictOldest(this.#dumped, MAX_DUMPED_CELLS);
       this.#dumped.set(sourcePath, code);
       return { sourcePath };
     },
-    source: async (given) => {
-      const path = pathIn(given);
+    source: async (args) => {
+      const path = getSourcePath(args);
       const content = this.#dumped.get(path) ?? (await (await this.#connected()).breakpoints.text(path));
       if (content === undefined) throw new Error(`There is no source ${path}: no cell has had this text.`);
       return { content };
@@ -124,9 +123,9 @@ export class Adapter {
       const modules = await (await this.#connected()).breakpoints.modules();
       return { modules: modules.map((one, id) => ({ id, ...one })), totalModules: modules.length };
     },
-    setBreakpoints: async (given) => {
-      const path = pathIn(given);
-      const asked = Array.isArray(given.breakpoints) ? given.breakpoints.filter(isAsked) : [];
+    setBreakpoints: async (args) => {
+      const path = getSourcePath(args);
+      const asked = Array.isArray(args.breakpoints) ? args.breakpoints.filter(isBreakpoint) : [];
       const set = await this.#started().breakpoints.set(path, asked);
       return { breakpoints: set.map((one) => ({ ...one, source: { path } })) };
     },
@@ -134,7 +133,7 @@ export class Adapter {
     setExceptionBreakpoints: ({ filters }) => {
       const asked = Array.isArray(filters) ? filters : [];
       const [chosen] = (['all', 'uncaught'] as const).filter((one) => asked.includes(one));
-      return this.#started().execution.stopAt(chosen ?? 'none');
+      return this.#started().execution.setExceptionFilter(chosen ?? 'none');
     },
 
     threads: () => ({ threads: [{ id: THREAD, name: 'cells' }] }),
@@ -160,11 +159,11 @@ export class Adapter {
       return { stackFrames: frames.slice(from, to), totalFrames: frames.length };
     },
     scopes: ({ frameId }) => this.#started().values.scopes(frameId),
-    variables: async ({ variablesReference, start, count: most }) => ({
+    variables: async ({ variablesReference, start, count: limit }) => ({
       variables: await (await this.#connected()).values.variables(
         count(variablesReference),
         count(start),
-        count(most),
+        count(limit),
       ),
     }),
     inspectVariables: async () => ({ variables: await (await this.#connected()).values.notebook() }),
@@ -179,15 +178,15 @@ export class Adapter {
   };
 }
 
-function count(given: unknown): number {
-  return typeof given === 'number' && given > 0 ? Math.floor(given) : 0;
+function count(args: unknown): number {
+  return typeof args === 'number' && args > 0 ? Math.floor(args) : 0;
 }
 
-function pathIn({ source }: Content): string {
+function getSourcePath({ source }: Content): string {
   if (isRecord(source) && typeof source.path === 'string') return source.path;
   throw new Error('This request needs the path of a source: { source: { path } }.');
 }
 
-function isAsked(given: unknown): given is RequestedBreakpoint {
-  return isRecord(given) && typeof given.line === 'number';
+function isBreakpoint(args: unknown): args is RequestedBreakpoint {
+  return isRecord(args) && typeof args.line === 'number';
 }

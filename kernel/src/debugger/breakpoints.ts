@@ -1,6 +1,6 @@
 /**
- * Breakpoints, and the scripts that they stand in. They are asked for by the text of a cell, before or after it has run, and
- * each time that it runs it is a new script: V8 gets them for every one.
+ * Tracks breakpoints and scripts. Clients set breakpoints on a cell's text, before or after it runs. Each run creates
+ * a new V8 script, so they are set again in each.
  */
 import { pathToFileURL } from 'node:url';
 import type { Position } from '../diagnostics/source-map.js';
@@ -10,45 +10,44 @@ import { type Inspector, wrapUserCode } from './inspector-session.js';
 import type { SourceText } from './main-thread-agent.js';
 import type { Breakpoint, Source } from './protocol-types.js';
 
-/** Code that no one steps through: Node's, the kernel's, and that of packages. */
-export const SKIPPED_SCRIPTS = ['^node:', `^${escaped(distUrl('.').href)}`, '/node_modules/'];
-const OTHER = new RegExp(SKIPPED_SCRIPTS.join('|'));
-/** Where the thread stops before a module runs: in `loader.ts`. */
+/** The debugger never steps through Node, the kernel or packages. */
+export const SKIPPED_SCRIPTS = ['^node:', `^${escapeRegExp(distUrl('.').href)}`, '/node_modules/'];
+const SKIPPED = new RegExp(SKIPPED_SCRIPTS.join('|'));
+/** The script in `module-loader.ts` that pauses before each module runs. */
 export const BEFORE_MODULE = 'quorumlab-before-module';
 
-/** What a client asks for. */
 export interface RequestedBreakpoint {
   readonly line: number;
   readonly condition?: string;
 }
 
-interface Kept extends RequestedBreakpoint {
+interface ActiveBreakpoint extends RequestedBreakpoint {
   readonly id: number;
-  /** V8's names for it, one for each script. */
+  /** V8's breakpoint IDs, one per script. */
   readonly set: string[];
-  /** The line where it stands: not every line has something to stop at. */
+  /** The actual line: not every line has a place to stop. */
   found: number | undefined;
 }
 
 export class Breakpoints {
   readonly #inspector: Inspector;
-  readonly #kept = new Map<string, Kept[]>();
-  /** The addresses of scripts, by V8's numbers. */
+  readonly #byPath = new Map<string, ActiveBreakpoint[]>();
+  /** Script URLs by script ID. */
   readonly #scripts = new Map<string, string>();
   readonly #sources = new Map<string, SourceText | null>();
-  /** V8's names for breakpoints that are for one stop. */
+  /** V8's IDs of one-shot breakpoints. */
   readonly #once: string[] = [];
-  /** The last script of a file that V8 has told of. */
+  /** The ID of the most recently parsed file. */
   #lastFile = '';
-  #last = 0;
+  #lastId = 0;
 
   constructor(inspector: Inspector) {
     this.#inspector = inspector;
   }
 
-  /** V8 knows a new script. */
+  /** Records a script that V8 has parsed. */
   parsed(scriptId: string, url: string): void {
-    if (url === '' || OTHER.test(url)) return;
+    if (url === '' || SKIPPED.test(url)) return;
     this.#scripts.set(scriptId, url);
     if (url.startsWith('file:')) this.#lastFile = scriptId;
   }
@@ -57,19 +56,19 @@ export class Breakpoints {
     return this.#scripts.get(scriptId) ?? '';
   }
 
-  /** What was typed, if anyone typed a script. */
+  /** Returns the user's source of a script, or null if it is not user code. */
   async source(scriptId: string): Promise<SourceText | null> {
     const url = this.urlOf(scriptId);
     const known = url === '' ? null : this.#sources.get(scriptId);
     if (known !== undefined) return known;
-    const source = await this.#inspector.ask('source', url);
-    // Without an answer, the kernel is not ready for cells, and has no source of the user's.
+    const source = await this.#inspector.call('source', url);
+    // No answer means that the compiler has not loaded yet, so do not cache it.
     if (source !== undefined) this.#sources.set(scriptId, source);
     return source ?? null;
   }
 
-  /** The scripts that have run of a source. */
-  async #of(path: string): Promise<string[]> {
+  /** Lists the IDs of the scripts compiled from `path`. */
+  async #findScripts(path: string): Promise<string[]> {
     const file = path.startsWith(PREFIX) ? undefined : pathToFileURL(path).href;
     const found: string[] = [];
     for (const [scriptId, url] of this.#scripts) {
@@ -79,13 +78,13 @@ export class Breakpoints {
     return found;
   }
 
-  /** The text of a source that has run. */
+  /** Returns the text of a source that has run. */
   async text(path: string): Promise<string | undefined> {
-    const last = (await this.#of(path)).at(-1);
+    const last = (await this.#findScripts(path)).at(-1);
     return last === undefined ? undefined : (await this.source(last))?.text;
   }
 
-  /** The modules of the user's that cells have imported. */
+  /** Lists the user's modules that cells have imported. */
   async modules(): Promise<Source[]> {
     const found = new Map<string, Source>();
     for (const [scriptId, url] of this.#scripts) {
@@ -95,50 +94,50 @@ export class Breakpoints {
     return [...found.values()];
   }
 
-  /** All that there are, by their sources. */
+  /** Lists all breakpoints by source. */
   list(): { source: string; breakpoints: RequestedBreakpoint[] }[] {
-    return [...this.#kept].map(([source, kept]) => ({
+    return [...this.#byPath].map(([source, active]) => ({
       source,
-      breakpoints: kept.map(({ line, condition, found }) => ({
+      breakpoints: active.map(({ line, condition, found }) => ({
         line: found ?? line,
         ...(condition !== undefined && { condition }),
       })),
     }));
   }
 
-  /** Has these breakpoints in the source `path`, and no others. */
-  async set(path: string, asked: readonly RequestedBreakpoint[]): Promise<Breakpoint[]> {
-    const before = this.#kept.get(path) ?? [];
+  /** Replaces the breakpoints of `path`. */
+  async set(path: string, requested: readonly RequestedBreakpoint[]): Promise<Breakpoint[]> {
+    const before = this.#byPath.get(path) ?? [];
     await this.#remove(before.flatMap(({ set }) => set));
-    const kept = asked.map((one): Kept => {
-      this.#last += 1;
-      return { ...one, id: this.#last, set: [], found: undefined };
+    const active = requested.map((one): ActiveBreakpoint => {
+      this.#lastId += 1;
+      return { ...one, id: this.#lastId, set: [], found: undefined };
     });
-    if (kept.length > 0) this.#kept.set(path, kept);
-    else this.#kept.delete(path);
-    const scripts = kept.length > 0 ? await this.#of(path) : [];
-    for (const scriptId of scripts) await this.#setIn(scriptId, kept);
-    return kept.map(({ id, line, found }) => {
+    if (active.length > 0) this.#byPath.set(path, active);
+    else this.#byPath.delete(path);
+    const scripts = active.length > 0 ? await this.#findScripts(path) : [];
+    for (const scriptId of scripts) await this.#setIn(scriptId, active);
+    return active.map(({ id, line, found }) => {
       if (found !== undefined || scripts.length === 0) return { id, verified: true, line: found ?? line };
       return { id, verified: false, line, message: 'There is nothing to stop at, here or below.' };
     });
   }
 
-  /** Sets those of a script that is about to run: by default the file that was read last. */
+  /** Sets the breakpoints of a script that is about to run. */
   async arm(scriptId = this.#lastFile): Promise<void> {
-    if (this.#kept.size === 0) return;
-    const kept = this.#kept.get((await this.source(scriptId))?.path ?? '');
-    if (kept) await this.#setIn(scriptId, kept);
+    if (this.#byPath.size === 0) return;
+    const active = this.#byPath.get((await this.source(scriptId))?.path ?? '');
+    if (active) await this.#setIn(scriptId, active);
   }
 
-  /** Has a script that is about to run stop once, at the first thing that was typed. */
+  /** Sets a one-shot breakpoint on the first statement of a script that is about to run. */
   async stopAtFirst(scriptId: string): Promise<void> {
-    const first: Kept = { id: 0, line: 1, set: [], found: undefined };
+    const first: ActiveBreakpoint = { id: 0, line: 1, set: [], found: undefined };
     await this.#setIn(scriptId, [first]);
     this.#once.push(...first.set);
   }
 
-  /** It has stopped. */
+  /** Removes the one-shot breakpoints. */
   async stopped(): Promise<void> {
     await this.#remove(this.#once.splice(0));
   }
@@ -148,7 +147,7 @@ export class Breakpoints {
       await this.#inspector.session.post('Debugger.removeBreakpoint', { breakpointId });
   }
 
-  async #setIn(scriptId: string, kept: readonly Kept[]): Promise<void> {
+  async #setIn(scriptId: string, active: readonly ActiveBreakpoint[]): Promise<void> {
     const { session } = this.#inspector;
     const start = { scriptId, lineNumber: 0, columnNumber: 0 };
     const { locations } = await session.post('Debugger.getPossibleBreakpoints', { start });
@@ -156,8 +155,8 @@ export class Breakpoints {
       line: lineNumber,
       column: columnNumber,
     }));
-    const typed = (await this.#inspector.ask('places', this.urlOf(scriptId), at)) ?? [];
-    for (const one of kept) {
+    const typed = (await this.#inspector.call('places', this.urlOf(scriptId), at)) ?? [];
+    for (const one of active) {
       const best = firstFrom(typed, one.line - 1);
       const location = locations[best];
       if (!location) continue;
@@ -166,13 +165,13 @@ export class Breakpoints {
       try {
         one.set.push((await session.post('Debugger.setBreakpoint', { location, ...condition })).breakpointId);
       } catch {
-        // Two lines of the client's have the same place to stop at: one breakpoint is enough.
+        // Two requested lines resolve to the same location, and V8 rejects the duplicate.
       }
     }
   }
 }
 
-/** Which of `places` is the first in `line`, or in the next line that has one; -1 where there is none. */
+/** Returns the index of the first position on `line`, or on the next line that has one, or -1. */
 function firstFrom(places: readonly (Position | null)[], line: number): number {
   let best = -1;
   places.forEach((place, at) => {
@@ -182,7 +181,6 @@ function firstFrom(places: readonly (Position | null)[], line: number): number {
   return best;
 }
 
-/** A text, for a regular expression. */
-function escaped(text: string): string {
+function escapeRegExp(text: string): string {
   return text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&');
 }

@@ -1,12 +1,12 @@
 /**
- * A cell has no file, so debuggers know it by a path with a hash of its text. The client works it out too: it is told the
- * method, the seed, and what stands before and behind the hash (`debugInfo`).
+ * Cells have no file, so debuggers identify them by a path containing a hash of their text. Clients compute the same
+ * path from the method, seed, prefix and suffix in `debugInfo`.
  */
 import { tmpdir } from 'node:os';
 import { join, sep } from 'node:path';
 
 export const HASH_SEED = 0xc70f6907;
-/** Another one for each kernel: by that, JupyterLab sees that it talks to a new one. */
+/** Differs per process, which is how JupyterLab detects a restarted kernel. */
 export const PREFIX = join(tmpdir(), `quorumlab_${process.pid}`) + sep;
 export const SUFFIX = '.ts';
 
@@ -16,7 +16,7 @@ export function cellPath(code: string): string {
 
 const M = 0x5bd1e995;
 
-/** MurmurHash2 by Austin Appleby, for 32 bits. */
+/** The 32-bit MurmurHash2, by Austin Appleby. */
 function murmur2(bytes: Buffer, seed: number): number {
   const mixed = (k: number): number => {
     const product = Math.imul(k, M);

@@ -1,4 +1,4 @@
-/** What is there while someone debugs, or looks at variables. */
+/** The debugger's connection to the main thread, which exists while a client debugs or inspects variables. */
 import { Breakpoints } from './breakpoints.js';
 import { Execution } from './execution-control.js';
 import { Inspector } from './inspector-session.js';
@@ -9,11 +9,11 @@ export interface Connection {
   readonly breakpoints: Breakpoints;
   readonly execution: Execution;
   readonly values: Values;
-  /** Lets the cell run on, and leaves nothing behind. */
+  /** Resumes the cell and releases all resources. */
   end(): Promise<void>;
 }
 
-/** Connects to the main thread, which runs as before until `execution` is started. */
+/** Connects to the main thread, which is unaffected until `execution` is started. */
 export function connect(emit: Emit): Connection {
   const inspector = new Inspector();
   const breakpoints = new Breakpoints(inspector);

@@ -1,4 +1,4 @@
-/** Where the main thread stands, as far as it is in code that someone typed; and what makes it go on. */
+/** Pauses, steps and resumes the main thread, stopping only in user code. */
 import type { Debugger, InspectorNotification, Runtime } from 'node:inspector';
 import { BEFORE_MODULE, type Breakpoints, SKIPPED_SCRIPTS } from './breakpoints.js';
 import type { Inspector } from './inspector-session.js';
@@ -7,24 +7,24 @@ import type { Call } from './main-thread-agent.js';
 import { type Emit, THREAD } from './protocol-types.js';
 import { type Frame, findUserFrames } from './stack-frames.js';
 
-/** Which exceptions are stopped at: all, or those that what was typed does not catch. */
+/** Which exceptions to pause on. `uncaught` means not caught by user code. */
 export type Exceptions = 'none' | 'uncaught' | 'all';
 
-/** How many functions back that wait for one another an exception is followed. */
-const WAITING = 16;
+/** How many awaiting callers are searched for a `catch`. */
+const ASYNC_STACK_DEPTH = 16;
 
 export class Execution {
   readonly #inspector: Inspector;
   readonly #breakpoints: Breakpoints;
   readonly #emit: Emit;
-  /** The last step that was asked for, while it has not come to its end. */
+  /** The step in progress. */
   #step: Stepping | undefined;
-  /** What V8 says of where the thread stands, be it for the kernel or for someone. */
+  /** V8's current pause, which may be internal and not shown to the client. */
   #pause: Debugger.PausedEventDataType | undefined;
   #exceptions: Exceptions = 'none';
-  /** Someone has asked to pause, and nothing has run since but the kernel: the next cell is meant. */
+  /** A pause was requested while no user code was running, so it applies to the next cell. */
   #isPausing = false;
-  /** The innermost first; empty while the thread runs. */
+  /** Innermost first. Empty while the thread is running. */
   frames: readonly Frame[] = [];
   isStarted = false;
 
@@ -45,13 +45,13 @@ export class Execution {
     );
     session.on('Debugger.paused', ({ params }: InspectorNotification<Debugger.PausedEventDataType>) => {
       this.#pause = params;
-      // An interrupt, or the end of the session, can come at any time.
-      this.#paused(params).catch(() => this.#go().catch(tooLate));
+      // An interrupt or a disconnect can make any call fail.
+      this.#paused(params).catch(() => this.#resume().catch(ignoreError));
     });
     session.on('Debugger.resumed', () => this.#resumed());
     await session.post('Debugger.enable');
     await session.post('Debugger.setBlackboxPatterns', { patterns: SKIPPED_SCRIPTS });
-    // A cell stops before it begins, so that it gets its breakpoints.
+    // Pause before each cell runs, to set its breakpoints.
     const instrumentation = 'beforeScriptWithSourceMapExecution';
     await session.post('Debugger.setInstrumentationBreakpoint', { instrumentation });
   }
@@ -62,11 +62,11 @@ export class Execution {
     if (reason === 'instrumentation') {
       await this.#breakpoints.arm(scriptId);
       if (this.#isPausing) await this.#breakpoints.stopAtFirst(scriptId);
-      return await this.#go();
+      return await this.#resume();
     }
     if (this.#breakpoints.urlOf(scriptId) === BEFORE_MODULE) {
       await this.#breakpoints.arm();
-      return await this.#go(this.#step?.kind);
+      return await this.#resume(this.#step?.kind);
     }
     const isThrown = reason === 'exception' || reason === 'promiseRejection';
     const hasReason = isThrown || hitBreakpoints.length > 0;
@@ -74,20 +74,20 @@ export class Execution {
     if (frames.length === 0) {
       // A step ends with its cell.
       this.#step = undefined;
-      return await this.#go();
+      return await this.#resume();
     }
     if (isThrown && this.#exceptions === 'uncaught' && (await this.#isCaught(event)))
-      return await this.#go(this.#step?.kind);
-    const isTyped = frames[0]?.callFrameId === callFrames[0]?.callFrameId;
-    const more = this.#step && !hasReason ? nextStep(this.#step, frames, isTyped) : undefined;
-    if (more) return await this.#go(more);
+      return await this.#resume(this.#step?.kind);
+    const isUserFrame = frames[0]?.callFrameId === callFrames[0]?.callFrameId;
+    const more = this.#step && !hasReason ? nextStep(this.#step, frames, isUserFrame) : undefined;
+    if (more) return await this.#resume(more);
     const asked = this.#step ? 'step' : 'pause';
     const isBreakpoint = hitBreakpoints.length > 0 && !this.#isPausing;
     this.#step = undefined;
     this.#isPausing = false;
     await this.#breakpoints.stopped();
-    await this.#inspector.ask('flush');
-    // An interrupt was faster.
+    await this.#inspector.call('flush');
+    // An interrupt has resumed the thread meanwhile.
     if (this.#pause !== event) return;
     this.frames = frames;
     this.#emit('stopped', {
@@ -98,11 +98,11 @@ export class Execution {
     });
   }
 
-  async #go(how: Step | 'resume' = 'resume'): Promise<void> {
+  async #resume(how: Step | 'resume' = 'resume'): Promise<void> {
     await this.#inspector.session.post(`Debugger.${how}`);
   }
 
-  /** Whether what was thrown is caught by what was typed: there, or where someone waits for it. */
+  /** Checks whether user code catches the exception, in the call stack or in an awaiting caller. */
   async #isCaught({ callFrames, asyncStackTrace }: Debugger.PausedEventDataType): Promise<boolean> {
     const calls: Call[] = callFrames.map(({ location: { scriptId, lineNumber, columnNumber = 0 } }) => ({
       url: this.#breakpoints.urlOf(scriptId),
@@ -112,14 +112,14 @@ export class Execution {
       for (const { url, lineNumber, columnNumber } of waiting.callFrames)
         calls.push({ url, place: { line: lineNumber, column: columnNumber } });
     }
-    return (await this.#inspector.ask('isCaught', calls)) ?? true;
+    return (await this.#inspector.call('isCaught', calls)) ?? true;
   }
 
-  async stopAt(exceptions: Exceptions): Promise<void> {
+  async setExceptionFilter(exceptions: Exceptions): Promise<void> {
     const { session } = this.#inspector;
     this.#exceptions = exceptions;
     const isOff = exceptions === 'none';
-    await session.post('Debugger.setAsyncCallStackDepth', { maxDepth: isOff ? 0 : WAITING });
+    await session.post('Debugger.setAsyncCallStackDepth', { maxDepth: isOff ? 0 : ASYNC_STACK_DEPTH });
     await session.post('Debugger.setPauseOnExceptions', { state: isOff ? 'none' : 'all' });
   }
 
@@ -130,11 +130,11 @@ export class Execution {
     this.#emit('continued', { threadId: THREAD, allThreadsContinued: true });
   }
 
-  /** The cell runs on, with nothing to stop at. */
+  /** Disables the debugger and resumes the cell. */
   async end(): Promise<void> {
     if (!this.isStarted) return;
-    this.letGo();
-    // V8 would not say it any more, and clients wait for it.
+    this.release();
+    // Clients wait for this event, and V8 no longer sends it.
     this.#resumed();
     await this.#inspector.session.post('Debugger.disable');
   }
@@ -142,11 +142,11 @@ export class Execution {
   async step(kind: Step): Promise<void> {
     if (this.frames.length === 0) return;
     this.#step = beginStep(kind, this.frames);
-    await this.#go(kind);
+    await this.#resume(kind);
   }
 
   async continue(): Promise<void> {
-    if (this.frames.length > 0) await this.#go();
+    if (this.frames.length > 0) await this.#resume();
   }
 
   async pause(): Promise<void> {
@@ -154,24 +154,27 @@ export class Execution {
     await this.#inspector.session.post('Debugger.pause');
   }
 
-  /** Lets the thread go, and stops it no more; `isEnding`: what it runs ends where it stands, but for the kernel's own. */
-  letGo(isEnding = false): void {
+  /**
+   * Resumes the thread and skips all pauses. `terminate` also ends the running code, unless it is in a critical
+   * section.
+   */
+  release(terminate = false): void {
     this.#skip(true);
     if (!this.#pause) return;
     const isCritical = this.#pause.callFrames.some(({ functionName }) => functionName === 'critical');
-    const terminateOnResume = isEnding && this.frames.length > 0 && !isCritical;
-    this.#inspector.session.post('Debugger.resume', { terminateOnResume }).catch(tooLate);
+    const terminateOnResume = terminate && this.frames.length > 0 && !isCritical;
+    this.#inspector.session.post('Debugger.resume', { terminateOnResume }).catch(ignoreError);
   }
 
-  /** From now on it stops again. */
-  watch(): void {
+  /** Re-enables pauses after `release`. */
+  enablePauses(): void {
     this.#skip(false);
   }
 
   #skip(skip: boolean): void {
-    this.#inspector.session.post('Debugger.setSkipAllPauses', { skip }).catch(tooLate);
+    this.#inspector.session.post('Debugger.setSkipAllPauses', { skip }).catch(ignoreError);
   }
 }
 
-/** The thread runs already, or the session has ended: that is what was wanted. */
-function tooLate(): void {}
+/** The thread is already running or the session has ended, and either is fine. */
+function ignoreError(): void {}

@@ -1,44 +1,47 @@
-/** Speaks V8's protocol with the main thread, from a thread beside it, so that it works while a cell runs or stands. No port is opened. */
+/**
+ * An in-process V8 inspector session from the I/O thread to the main thread. It works while a cell is running or
+ * paused, and opens no port.
+ */
 import type { Runtime } from 'node:inspector';
 import { Session } from 'node:inspector/promises';
 import type { DebugAgent } from './main-thread-agent.js';
 
-/** Where the main thread has its part. */
-const INSIDE = 'globalThis.__tslab__?.debug';
+/** The expression that yields the main thread's agent. */
+const AGENT = 'globalThis.__tslab__?.debug';
 
-/** What someone typed, as code that V8 evaluates in a place. */
+/** Wraps a TypeScript expression so that V8 can evaluate it in a frame. */
 export function wrapUserCode(text: string): string {
-  return `${INSIDE}.within(${JSON.stringify(text)}, (code) => eval(code))`;
+  return `${AGENT}.within(${JSON.stringify(text)}, (code) => eval(code))`;
 }
 
-/** Arguments: plain data, or what is in the main thread already. */
-type Given<Values> = { readonly [At in keyof Values]: Values[At] | RemoteValue };
+/** Arguments are plain data or references to values in the main thread. */
+type RemoteArguments<Values> = { readonly [At in keyof Values]: Values[At] | RemoteValue };
 
 export class Inspector {
   readonly session = new Session();
-  #inside: string | undefined;
+  #agentId: string | undefined;
 
   constructor() {
     this.session.connectToMainThread();
   }
 
   /**
-   * Calls a function of `inside.ts`.
+   * Calls a method of the agent in `main-thread-agent.ts`.
    *
-   * @returns undefined where no cell has run: the kernel has not loaded its compiler then
+   * @returns undefined if the kernel has not loaded its compiler yet
    */
-  async ask<Name extends keyof DebugAgent>(
+  async call<Name extends keyof DebugAgent>(
     name: Name,
-    ...given: Given<Parameters<DebugAgent[Name]>>
+    ...given: RemoteArguments<Parameters<DebugAgent[Name]>>
   ): Promise<Awaited<ReturnType<DebugAgent[Name]>> | undefined> {
-    const inside = await this.#find();
-    if (inside === undefined) return undefined;
+    const agentId = await this.#findAgent();
+    if (agentId === undefined) return undefined;
     const { result, exceptionDetails } = await this.session.post('Runtime.callFunctionOn', {
-      objectId: inside,
+      objectId: agentId,
       functionDeclaration: 'function (name, ...given) { return this[name](...given); }',
       arguments: [{ value: name }, ...given.map(argument)],
       returnByValue: true,
-      // At a breakpoint, no promise would ever be kept.
+      // Promises never settle at a breakpoint.
       awaitPromise: name === 'bundle',
       silent: true,
     });
@@ -46,9 +49,9 @@ export class Inspector {
     return result.value;
   }
 
-  async #find(): Promise<string | undefined> {
-    this.#inside ??= (await this.session.post('Runtime.evaluate', { expression: INSIDE })).result.objectId;
-    return this.#inside;
+  async #findAgent(): Promise<string | undefined> {
+    this.#agentId ??= (await this.session.post('Runtime.evaluate', { expression: AGENT })).result.objectId;
+    return this.#agentId;
   }
 
   close(): void {
@@ -56,7 +59,7 @@ export class Inspector {
   }
 }
 
-/** A value in the main thread, as an argument. */
+/** A reference to a value in the main thread. */
 export class RemoteValue {
   readonly argument: Runtime.CallArgument;
   constructor({ objectId, unserializableValue, value }: Runtime.RemoteObject) {
@@ -68,7 +71,7 @@ function argument(given: unknown): Runtime.CallArgument {
   return given instanceof RemoteValue ? given.argument : { value: given };
 }
 
-/** What was thrown, in a line. */
+/** Formats an exception as one line. */
 export function formatException({ exception, text }: Runtime.ExceptionDetails): string {
   const { description, value } = exception ?? {};
   return (description ?? (value === undefined ? text : String(value))).split('\n')[0] as string;

@@ -1,4 +1,4 @@
-/** Requests for the debugger, and what an interrupt means to it. */
+/** Connects the debug adapter to Jupyter's control channel and to interrupts. */
 import type { Content, Header, Message } from '../protocol/wire-format.js';
 import { Adapter } from './adapter.js';
 import { DebugSocket } from './vscode-socket.js';
@@ -10,9 +10,9 @@ export class DebugRequests {
     this.#publish('debug_event', JSON.stringify(event), this.#last);
     this.socket.publish(event);
   });
-  /** The other way by which requests come. */
+  /** VS Code sends its requests here instead. */
   readonly socket = new DebugSocket(this.#adapter);
-  /** The last request, which events are published under. */
+  /** The last request, which is the parent of published events. */
   #last: Header | null = null;
 
   constructor(
@@ -32,18 +32,18 @@ export class DebugRequests {
     this.#publish('status', JSON.stringify({ execution_state: 'idle' }), header);
   }
 
-  /** Whether the main thread stands at a breakpoint. */
+  /** Whether the main thread is paused at a breakpoint. */
   get isStopped(): boolean {
     return this.#adapter.isStopped;
   }
 
-  /** The user interrupts: what stands at a breakpoint ends there, and nothing stops until that has been heard. */
+  /** Ends a paused cell, and disables breakpoints until `enablePauses` is called. */
   interrupt(): void {
     this.#adapter.interrupt();
   }
 
-  /** The main thread has heard of the interrupt: there are breakpoints again. */
-  watch(): void {
-    this.#adapter.watch();
+  /** Called when the main thread has acknowledged the interrupt. */
+  enablePauses(): void {
+    this.#adapter.enablePauses();
   }
 }

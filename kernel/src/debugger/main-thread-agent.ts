@@ -1,7 +1,6 @@
 /**
- * The debugger's part in the main thread: what only that one knows of scripts and values. The other part (`inspector.ts`)
- * calls it by way of V8's inspector, also while a cell stands at a breakpoint: so nothing here waits for anything, but for
- * `bundle`.
+ * The debugger's agent in the main thread, which has access to scripts and values. The I/O thread calls it through
+ * V8's inspector, even while a cell is paused, so only `bundle` may be asynchronous.
  */
 import { fileURLToPath } from 'node:url';
 import type { Compiler } from '../compiler/cell-compiler.js';
@@ -24,16 +23,16 @@ export interface SourceText extends Source {
   readonly text: string;
 }
 
-/** A place in a script, where a function was called. */
+/** A call site in a compiled script. */
 export interface Call {
   readonly url: string;
   readonly place: Position;
 }
 
-/** How many conditions and watched expressions are kept as JavaScript. */
-const KEPT = 100;
+/** The cache size for compiled conditions and watch expressions. */
+const MAX_COMPILED = 100;
 const NAME = /[\p{ID_Start}$_][\p{ID_Continue}$]*/gu;
-/** As they are now: a notebook may have variables with the names of what is global. */
+/** Captured now, because `within` may shadow the global `Object` with a notebook variable. */
 const { defineProperty, getOwnPropertyDescriptor } = Object;
 
 export type DebugAgent = ReturnType<typeof createDebugAgent>;
@@ -41,58 +40,61 @@ export type DebugAgent = ReturnType<typeof createDebugAgent>;
 export function createDebugAgent(tslab: Tslab, compiler: Compiler, scope: Scope) {
   const { ts } = tslab;
   const variables = scope.exports;
-  const held = new ValueRegistry();
+  const registry = new ValueRegistry();
   const compiled = new Map<string, string>();
 
-  function codeOf(text: string): string {
+  function compile(text: string): string {
     const known = compiled.get(text);
     if (known !== undefined) return known;
-    // An object, and no block.
+    // Parse a leading brace as an object literal, not as a block.
     const typed = /^\s*\{/.test(text) ? `(${text})` : text;
     const code = ts.transpile(typed, { target: ts.ScriptTarget.ESNext });
-    evictOldest(compiled, KEPT);
+    evictOldest(compiled, MAX_COMPILED);
     compiled.set(text, code);
     return code;
   }
 
   return {
-    /** What was typed, by the address that V8 has of a script; null where no one typed it. */
+    /** Returns the user's source for a V8 script URL, or null if it is not user code. */
     source(url: string): SourceText | null {
-      const name = nameOf(url);
+      const name = toScriptName(url);
       const source = compiler.script(name);
       if (!source) return null;
       return { name: source.label, path: name === url ? cellPath(source.code) : name, text: source.code };
     },
 
-    /** Where in it places in the script are; null where the compiler made the code up. */
+    /** Maps script positions to source positions, with null for generated code. */
     places(url: string, places: readonly Position[]): (Position | null)[] {
-      const name = nameOf(url);
-      // Below the last line stands what shares the cell's variables.
+      const name = toScriptName(url);
+      // The exports that share the cell's variables follow the last line.
       const lines = compiler.script(name)?.code.split('\n').length ?? 0;
       return places.map((place) => {
-        const found = compiler.typed(name, place)?.place;
+        const found = compiler.locate(name, place)?.place;
         return found && found.line < lines ? found : null;
       });
     },
 
-    /** Whether what is thrown in the first of these calls is caught in one of them, by what was typed. */
+    /** Checks whether any of these call sites is in a `try` block of user code. */
     isCaught(calls: readonly Call[]): boolean {
       return calls.some(({ url, place }) => {
-        const name = nameOf(url);
-        const found = compiler.typed(name, place)?.place;
+        const name = toScriptName(url);
+        const found = compiler.locate(name, place)?.place;
         if (!found) return false;
         const file = parseCell(tslab, compiler.script(name)?.code ?? '');
-        // Above what was typed stands the line that makes it a module.
+        // Add one line for PREFIX.
         return isInsideTry(ts, file, file.getPositionOfLineAndCharacter(found.line + 1, found.column));
       });
     },
 
-    /** The variables of the notebook: first what has been worked out, then what works it out. */
+    /** Lists the notebook's variables, with functions last. */
     notebook(): Variable[] {
-      return held.variables(held.hold(notebookVariables(variables)), 0, Number.MAX_SAFE_INTEGER);
+      return registry.variables(registry.hold(notebookVariables(variables)), 0, Number.MAX_SAFE_INTEGER);
     },
 
-    /** Holds what is in scopes, the innermost first, as far as it was typed: a compiler has variables of its own. */
+    /**
+     * Merges `scopes` (innermost first) and returns a reference to them. Names missing from `text` are
+     * compiler-generated and omitted.
+     */
     scope(text: string, self: unknown, ...scopes: readonly Record<string, unknown>[]): number {
       const names = new Set(text.match(NAME));
       const all: Record<string, unknown> = Object.create(null);
@@ -103,31 +105,32 @@ export function createDebugAgent(tslab: Tslab, compiler: Compiler, scope: Scope)
           try {
             all[name] = scope[name];
           } catch {
-            // It is declared further down, and has no value yet.
+            // The variable is in its temporal dead zone.
           }
         }
       }
-      return held.hold(all);
+      return registry.hold(all);
     },
 
-    holdNotebook: (): number => held.hold(notebookVariables(variables)),
-    variables: (reference: number, start?: number, count?: number) => held.variables(reference, start, count),
-    variable: (value: unknown): Variable => held.variable('', value),
-    forget: (): void => held.forget(),
+    holdNotebook: (): number => registry.hold(notebookVariables(variables)),
+    variables: (reference: number, start?: number, count?: number) =>
+      registry.variables(reference, start, count),
+    variable: (value: unknown): Variable => registry.variable('', value),
+    forget: (): void => registry.forget(),
 
-    /** Puts `value` into what is held. */
+    /** Sets a property of a referenced object. */
     set(reference: number, name: string, value: unknown): void {
-      const owner = held.get(reference);
+      const owner = registry.get(reference);
       if (owner instanceof Map || owner instanceof Set || !Reflect.set(Object(owner), name, value))
         throw new TypeError(`${name} cannot be set here: evaluate an assignment instead.`);
     },
 
     /**
-     * Has `run` evaluate what someone typed, in its own place: names that are not known there are the notebook's. They are
-     * global for that moment, so that what the place has comes first.
+     * Compiles `text` and evaluates it with `run`. Notebook variables are made global meanwhile, so that local
+     * variables take precedence.
      */
     within(text: string, run: (code: string) => unknown): unknown {
-      const code = codeOf(text);
+      const code = compile(text);
       const names = [...new Set(code.match(NAME))].filter((name) => name in variables);
       const before = names.map((name) => [name, getOwnPropertyDescriptor(globalThis, name)] as const);
       for (const name of names) {
@@ -149,15 +152,15 @@ export function createDebugAgent(tslab: Tslab, compiler: Compiler, scope: Scope)
       }
     },
 
-    /** `value` as a cell shows it. */
+    /** Renders `value` as a cell would. */
     bundle: (value: unknown): Promise<MimeBundle> => toMimeBundle(value),
-    /** The same at a breakpoint, where no promise goes on: without what it makes itself. */
+    /** Renders `value` without calling its display method, because promises do not settle at a breakpoint. */
     bundleNow: (value: unknown): MimeBundle => ({
       ...inferRichBundle(value),
       'text/plain': inspectText(value),
     }),
 
-    /** Gives the notebook a variable that no cell declares; to one that is there, another value. */
+    /** Sets a notebook variable, creating it if necessary. */
     declare(name: string, value: unknown): void {
       if (name in variables) variables[name] = value;
       else {
@@ -166,12 +169,12 @@ export function createDebugAgent(tslab: Tslab, compiler: Compiler, scope: Scope)
       }
     },
 
-    /** What the cell has printed is seen before it stops. */
+    /** Sends pending output before the cell pauses. */
     flush: (): void => currentOutput()?.flush(),
   };
 }
 
 /** Files have an address in V8, and are known by their path. */
-function nameOf(url: string): string {
+function toScriptName(url: string): string {
   return url.startsWith('file:') ? fileURLToPath(url) : url;
 }

@@ -1,7 +1,7 @@
-/** What is used of the debug adapter protocol (microsoft.github.io/debug-adapter-protocol), and what Jupyter adds to it. */
+/** The types that we use from the Debug Adapter Protocol (microsoft.github.io/debug-adapter-protocol). */
 import type { Content } from '../protocol/wire-format.js';
 
-/** Where code stands: a cell's path is made from its text (`cell-path.ts`), and is no file. */
+/** A cell's path is derived from its text (`cell-path.ts`) and is not a real file. */
 export interface Source {
   readonly name: string;
   readonly path: string;
@@ -11,7 +11,7 @@ export interface Variable {
   readonly name: string;
   readonly value: string;
   readonly type?: string;
-  /** By this number, what is in it can be asked for; 0 where there is nothing. */
+  /** The handle for requesting the children, or 0 if there are none. */
   readonly variablesReference: number;
   readonly evaluateName?: string;
 }
@@ -33,5 +33,5 @@ export interface StackFrame {
 
 export type Emit = (event: string, body: Content) => void;
 
-/** There is one thread to debug: the one that runs cells. */
+/** Only the main thread is debugged. */
 export const THREAD = 1;

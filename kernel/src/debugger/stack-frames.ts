@@ -1,4 +1,4 @@
-/** The functions that are being called, as far as someone typed them. */
+/** Maps V8's call frames to the user's source. */
 import type { Debugger, Runtime } from 'node:inspector';
 import type { Position } from '../diagnostics/source-map.js';
 import type { Breakpoints } from './breakpoints.js';
@@ -14,10 +14,9 @@ export interface Frame {
   readonly self: Runtime.RemoteObject;
 }
 
-/** At most so many are told of. */
-const MOST = 200;
+const MAX_FRAMES = 200;
 
-/** The innermost first. */
+/** Returns the frames in user code, innermost first. */
 export async function findUserFrames(
   inspector: Inspector,
   breakpoints: Breakpoints,
@@ -29,9 +28,9 @@ export async function findUserFrames(
     const source = await breakpoints.source(scriptId);
     if (!source) continue;
     const at = { line: lineNumber, column: columnNumber };
-    const [place] = (await inspector.ask('places', breakpoints.urlOf(scriptId), [at])) ?? [];
+    const [place] = (await inspector.call('places', breakpoints.urlOf(scriptId), [at])) ?? [];
     if (place) frames.push({ callFrameId, name: functionName || source.name, source, place, scopes, self });
-    if (frames.length === MOST) break;
+    if (frames.length === MAX_FRAMES) break;
   }
   return frames;
 }

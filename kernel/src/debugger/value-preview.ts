@@ -1,39 +1,37 @@
-/** Values as a debugger shows them: a line each, and what is in them when someone looks. Nothing of the user's runs for it. */
+/** One-line previews of values, and their children on demand. Previewing never runs user code. */
 import { inspect, types } from 'node:util';
 import type { Variable } from './protocol-types.js';
 
-/** So many characters of a text are shown, and of any other value. */
-const TEXT = 1000;
-const LINE = 120;
-/** An object with more properties is told by their number. */
-const MANY = 100;
-/** What has more parts than this is shown in ranges, as in a browser's console. */
-const RANGE = 100;
+/** The maximum preview length of a string, and of any other value. */
+const MAX_STRING = 1000;
+const MAX_LINE = 120;
+/** Larger objects are summarized by their number of properties. */
+const MAX_PROPERTIES = 100;
+/** Longer lists of children are grouped into ranges, as in a browser's console. */
+const RANGE_SIZE = 100;
 
-/** What is in a value. */
+/** The elements, entries or properties of a value. */
 export interface Children {
   readonly length: number;
-  /** Whether they are the properties of an object, and no list. */
+  /** Whether these are properties rather than elements. */
   readonly isObject?: boolean;
-  /** Of each part its name, and its value. */
-  part(at: number): readonly [name: string, value: unknown];
+  child(at: number): readonly [name: string, value: unknown];
 }
 
-/** `value` in a line. */
-export function previewValue(value: unknown, parts = getChildren(value)): string {
-  if (parts?.isObject && parts.length > MANY)
-    return `${getTypeName(value)} with ${parts.length.toLocaleString('en')} properties`;
+export function previewValue(value: unknown, children = getChildren(value)): string {
+  if (children?.isObject && children.length > MAX_PROPERTIES)
+    return `${getTypeName(value)} with ${children.length.toLocaleString('en')} properties`;
   const text = inspect(value, {
     customInspect: false,
     showProxy: true,
     depth: 1,
     maxArrayLength: 20,
-    maxStringLength: TEXT,
+    maxStringLength: MAX_STRING,
     breakLength: Number.POSITIVE_INFINITY,
   });
   if (typeof value === 'string') return text;
   const line = text.replace(/\s*\n\s*/g, ' ');
-  return line.length > LINE ? `${line.slice(0, LINE - 1)}…` : line;
+  return line.length > MAX_LINE ? `${line.slice(0, MAX_LINE - 1)}…` : line;
 }
 
 export function getTypeName(value: unknown): string {
@@ -42,28 +40,28 @@ export function getTypeName(value: unknown): string {
     return /^class\b/.test(Function.prototype.toString.call(value)) ? 'class' : 'function';
   if (!isObject(value)) return typeof value;
   if (types.isProxy(value)) return 'Proxy';
-  const made = Object.getOwnPropertyDescriptor(Object.getPrototypeOf(value) ?? {}, 'constructor')?.value;
-  return typeof made === 'function' && made.name ? made.name : 'object';
+  const type = Object.getOwnPropertyDescriptor(Object.getPrototypeOf(value) ?? {}, 'constructor')?.value;
+  return typeof type === 'function' && type.name ? type.name : 'object';
 }
 
-/** What is in `value`; undefined where nothing is. */
+/** Returns undefined if `value` has no children. */
 export function getChildren(value: unknown): Children | undefined {
   if (!isObject(value) || types.isProxy(value)) return undefined;
-  if (value instanceof Range || value instanceof Computed) return value;
-  const parts = listed(value);
-  return parts.length > 0 ? parts : undefined;
+  if (value instanceof Range || value instanceof Getter) return value;
+  const children = listChildren(value);
+  return children.length > 0 ? children : undefined;
 }
 
-function listed(value: object): Children {
+function listChildren(value: object): Children {
   if (Array.isArray(value) || (ArrayBuffer.isView(value) && !(value instanceof DataView))) {
     const list = value as ArrayLike<unknown>;
-    return { length: list.length, part: (at) => [String(at), list[at]] };
+    return { length: list.length, child: (at) => [String(at), list[at]] };
   }
   if (types.isMap(value)) {
     const entries = [...Map.prototype.entries.call(value)];
     return {
       length: entries.length,
-      part: (at) => {
+      child: (at) => {
         const [key, inner] = entries[at] as [unknown, unknown];
         return isObject(key) ? [String(at), { key, value: inner }] : [previewValue(key), inner];
       },
@@ -71,7 +69,7 @@ function listed(value: object): Children {
   }
   if (types.isSet(value)) {
     const members = [...Set.prototype.values.call(value)];
-    return { length: members.length, part: (at) => [String(at), members[at]] };
+    return { length: members.length, child: (at) => [String(at), members[at]] };
   }
   const names = Reflect.ownKeys(value).filter(
     (name) => types.isNativeError(value) || Object.prototype.propertyIsEnumerable.call(value, name),
@@ -79,15 +77,15 @@ function listed(value: object): Children {
   return {
     length: names.length,
     isObject: true,
-    part: (at) => {
+    child: (at) => {
       const name = names[at] as string | symbol;
       const { get, value: inner } = Object.getOwnPropertyDescriptor(value, name) ?? {};
-      return [String(name), get ? new Computed(() => get.call(value)) : inner];
+      return [String(name), get ? new Getter(() => get.call(value)) : inner];
     },
   };
 }
 
-/** Some of many parts: `length` from one on. */
+/** A slice of a long list of children. */
 class Range implements Children {
   readonly length: number;
   readonly from: number;
@@ -98,25 +96,25 @@ class Range implements Children {
     this.length = length;
   }
 
-  part(at: number): readonly [string, unknown] {
-    return this.#whole.part(this.from + at);
+  child(at: number): readonly [string, unknown] {
+    return this.#whole.child(this.from + at);
   }
 }
 
-/** What a getter would give: code of the user's, which runs only when someone opens it. */
-class Computed implements Children {
+/** A getter, which runs only when the user expands it. */
+class Getter implements Children {
   readonly length = 1;
   readonly #get: () => unknown;
   constructor(get: () => unknown) {
     this.#get = get;
   }
 
-  part(): readonly [string, unknown] {
+  child(): readonly [string, unknown] {
     return ['value', this.#get()];
   }
 }
 
-/** The values that a client can look into, until it is told that they have changed. */
+/** Holds the values that a client can expand, by reference number. */
 export class ValueRegistry {
   readonly #held = new Map<number, unknown>();
   #last = 0;
@@ -136,29 +134,30 @@ export class ValueRegistry {
   }
 
   variable(name: string, value: unknown): Variable {
-    const parts = getChildren(value);
-    const variablesReference = parts ? this.hold(value) : 0;
-    if (parts instanceof Range) return { name, value: '', variablesReference };
-    if (parts && value instanceof Computed) return { name, value: '(…)', type: 'getter', variablesReference };
-    return { name, value: previewValue(value, parts), type: getTypeName(value), variablesReference };
+    const children = getChildren(value);
+    const variablesReference = children ? this.hold(value) : 0;
+    if (children instanceof Range) return { name, value: '', variablesReference };
+    if (children && value instanceof Getter)
+      return { name, value: '(…)', type: 'getter', variablesReference };
+    return { name, value: previewValue(value, children), type: getTypeName(value), variablesReference };
   }
 
-  /** What is in a value: `count` parts from `start` on, or all, in ranges where they are many. */
+  /** Returns `count` children from `start`. A count of 0 means all, grouped into ranges if there are many. */
   variables(reference: number, start = 0, count = 0): Variable[] {
-    const parts = getChildren(this.#held.get(reference));
-    if (!parts) return [];
-    if (count === 0 && parts.length > RANGE) return this.#ranges(parts);
-    const end = count > 0 ? Math.min(start + count, parts.length) : parts.length;
+    const children = getChildren(this.#held.get(reference));
+    if (!children) return [];
+    if (count === 0 && children.length > RANGE_SIZE) return this.#ranges(children);
+    const end = count > 0 ? Math.min(start + count, children.length) : children.length;
     return Array.from({ length: Math.max(0, end - start) }, (_, at) =>
-      this.variable(...parts.part(start + at)),
+      this.variable(...children.child(start + at)),
     );
   }
 
-  #ranges(parts: Children): Variable[] {
-    let size = RANGE;
-    while (parts.length / size > RANGE) size *= RANGE;
-    return Array.from({ length: Math.ceil(parts.length / size) }, (_, at) => {
-      const range = new Range(parts, at * size, Math.min(size, parts.length - at * size));
+  #ranges(children: Children): Variable[] {
+    let size = RANGE_SIZE;
+    while (children.length / size > RANGE_SIZE) size *= RANGE_SIZE;
+    return Array.from({ length: Math.ceil(children.length / size) }, (_, at) => {
+      const range = new Range(children, at * size, Math.min(size, children.length - at * size));
       return this.variable(`[${range.from} … ${range.from + range.length - 1}]`, range);
     });
   }

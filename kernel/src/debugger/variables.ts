@@ -1,4 +1,4 @@
-/** What a client is told of values: of a frame's scopes, of the notebook's variables, of what it has evaluated. */
+/** Answers requests about values: scopes, notebook variables and evaluated expressions. */
 import type { Content } from '../protocol/wire-format.js';
 import type { Execution } from './execution-control.js';
 import { formatException, type Inspector, RemoteValue, wrapUserCode } from './inspector-session.js';
@@ -7,18 +7,18 @@ import type { Frame } from './stack-frames.js';
 
 const NAME = /^[\p{ID_Start}$_][\p{ID_Continue}$]*$/u;
 
-/** V8's name for what it holds for us. */
+/** The V8 object group that holds evaluation results. */
 const GROUP = 'evaluated';
 
 export class Values {
   readonly #inspector: Inspector;
   readonly #execution: Execution;
-  /** The frames that scopes belong to, by the scopes' references; undefined for the notebook's. */
+  /** The frame of each scope reference; undefined for the notebook's scope. */
   readonly #scopes = new Map<number, Frame | undefined>();
-  /** The list of the notebook's variables that is being made, and the one after it. */
+  /** The listing in progress, and the one queued after it. */
   #listing: Promise<Variable[]> | undefined;
   #next: Promise<Variable[]> | undefined;
-  /** JupyterLab shows a variable's type in place of its value, unless it is one of Python's. */
+  /** JupyterLab shows the type instead of the value, except for Python's types. */
   withTypes = true;
 
   constructor(inspector: Inspector, execution: Execution) {
@@ -26,14 +26,13 @@ export class Values {
     this.#execution = execution;
   }
 
-  /** @throws Error where no function is being called that has this number */
   #frame(id: unknown): Frame {
     const frame = this.#execution.frames[Number(id)];
     if (frame) return frame;
     throw new Error(`There is no frame ${id}: the cell runs, or has ended.`);
   }
 
-  #told({ type, ...rest }: Variable): Variable {
+  #forClient({ type, ...rest }: Variable): Variable {
     return type !== undefined && this.withTypes ? { ...rest, type } : rest;
   }
 
@@ -49,23 +48,23 @@ export class Values {
     const ofType = (wanted: (type: string) => boolean): RemoteValue[] =>
       frame.scopes.filter(({ type }) => wanted(type)).map(({ object }) => new RemoteValue(object));
     const hold = (self: RemoteValue | null, values: readonly RemoteValue[]) =>
-      this.#inspector.ask('scope', frame.source.text, self, ...values);
+      this.#inspector.call('scope', frame.source.text, self, ...values);
     const inner = ofType((type) => !isClosure(type) && type !== 'global' && type !== 'script');
     add('Locals', await hold(new RemoteValue(frame.self), inner), frame);
     const outer = ofType(isClosure);
     if (outer.length > 0) add('Closure', await hold(null, outer), frame);
-    add('Globals', await this.#inspector.ask('holdNotebook'));
+    add('Globals', await this.#inspector.call('holdNotebook'));
     return { scopes };
   }
 
   async variables(reference: number, start: number, count: number): Promise<Variable[]> {
-    const variables = (await this.#inspector.ask('variables', reference, start, count)) ?? [];
-    return variables.map((one) => this.#told(one));
+    const variables = (await this.#inspector.call('variables', reference, start, count)) ?? [];
+    return variables.map((one) => this.#forClient(one));
   }
 
   /**
-   * The notebook's variables. JupyterLab asks for them at every message of a running cell: a request that comes while an
-   * answer is being made gets the next one, and so do all after it.
+   * Lists the notebook's variables. JupyterLab requests them after every message of a running cell, so requests that
+   * arrive during a listing share the next one.
    */
   notebook(): Promise<Variable[]> {
     const list = (): Promise<Variable[]> => {
@@ -81,17 +80,17 @@ export class Values {
   }
 
   async #list(): Promise<Variable[]> {
-    // Waited for: V8 may begin with the second of two calls.
+    // Await this, because V8 may run two pending calls out of order.
     if (this.#execution.frames.length === 0) await this.forget();
-    const variables = (await this.#inspector.ask('notebook')) ?? [];
-    return variables.map((one) => this.#told(one));
+    const variables = (await this.#inspector.call('notebook')) ?? [];
+    return variables.map((one) => this.#forClient(one));
   }
 
-  /** Lets go of all values that clients have been told of. */
+  /** Releases all values that clients hold references to. */
   async forget(): Promise<void> {
     this.#scopes.clear();
     await this.#inspector.session.post('Runtime.releaseObjectGroup', { objectGroup: GROUP });
-    await this.#inspector.ask('forget');
+    await this.#inspector.call('forget');
   }
 
   async evaluate(expression: string, frameId: unknown): Promise<Content> {
@@ -103,33 +102,33 @@ export class Values {
   async set(reference: number, name: string, value: string): Promise<Content> {
     const isScope = this.#scopes.has(reference);
     const frame = isScope ? this.#scopes.get(reference) : this.#execution.frames[0];
-    const made = await this.#evaluate(isScope ? `${name} = (${value})` : value, frame);
-    await this.#inspector.ask('set', reference, name, made);
-    return { ...(await this.#variable(made)) };
+    const result = await this.#evaluate(isScope ? `${name} = (${value})` : value, frame);
+    await this.#inspector.call('set', reference, name, result);
+    return { ...(await this.#variable(result)) };
   }
 
-  /** The variable `name` as a cell shows it. */
+  /** Renders the variable `name` as a cell would. */
   async bundle(name: string, frameId: unknown): Promise<Content> {
     if (!NAME.test(name)) return { data: {}, metadata: {} };
     const isStopped = this.#execution.frames.length > 0;
     const value = await this.#evaluate(name, isStopped ? this.#frame(frameId ?? 0) : undefined);
-    return { data: await this.#inspector.ask(isStopped ? 'bundleNow' : 'bundle', value), metadata: {} };
+    return { data: await this.#inspector.call(isStopped ? 'bundleNow' : 'bundle', value), metadata: {} };
   }
 
-  /** Makes a variable of a frame one of the notebook's. */
+  /** Copies a local variable to a notebook variable. */
   async copy(from: string, to: string, frameId: unknown): Promise<void> {
     const wrong = [from, to].find((name) => !NAME.test(name));
     if (wrong !== undefined)
       throw new Error(`copyToGlobals needs the names of two variables: ${wrong} is none.`);
-    await this.#inspector.ask('declare', to, await this.#evaluate(from, this.#frame(frameId)));
+    await this.#inspector.call('declare', to, await this.#evaluate(from, this.#frame(frameId)));
   }
 
   async #variable(value: RemoteValue): Promise<Variable> {
-    const variable = await this.#inspector.ask('variable', value);
-    return this.#told(variable ?? { name: '', value: '', variablesReference: 0 });
+    const variable = await this.#inspector.call('variable', value);
+    return this.#forClient(variable ?? { name: '', value: '', variablesReference: 0 });
   }
 
-  /** Evaluates what someone typed, in a frame or among the notebook's variables. */
+  /** Evaluates an expression in `frame`, or in the notebook's scope. */
   async #evaluate(text: string, frame: Frame | undefined): Promise<RemoteValue> {
     const { session } = this.#inspector;
     const expression = wrapUserCode(text);

@@ -1,10 +1,10 @@
-/** Where VS Code finds the debugger of a notebook's kernel. The kernel and the extension both work it out from a cell's address. */
+/** The path of a notebook's debug socket, which both the kernel and the VS Code extension derive from a cell's URI. */
 import { createHash } from 'node:crypto';
 import { lstatSync, mkdirSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
-/** @throws Error where other users could reach the socket: whoever debugs can run any code */
+/** @throws Error if other users could reach the socket, since a debugger can run any code */
 export function socketPath(cell: string): string {
   const user = process.getuid?.();
   if (user === undefined) throw new Error('Cells can be debugged in VS Code on Linux, macOS and WSL only.');
@@ -17,6 +17,6 @@ export function socketPath(cell: string): string {
     );
   }
   const [notebook = ''] = cell.split('#');
-  // The path of a socket may have about 100 characters.
+  // Socket paths are limited to about 100 characters.
   return join(folder, createHash('sha256').update(notebook).digest('hex').slice(0, 16));
 }

@@ -1,6 +1,6 @@
 /**
- * The debugger for VS Code, whose Jupyter extension passes on debug requests for Python only. Our own extension (`kernel/vscode/`)
- * sends them through a Unix socket, each as a line of JSON.
+ * Serves the debugger to VS Code, whose Jupyter extension forwards debug requests only for Python. Our extension
+ * (`kernel/vscode/`) sends them over a Unix socket as lines of JSON.
  */
 import { once } from 'node:events';
 import { existsSync, rmSync } from 'node:fs';
@@ -20,10 +20,10 @@ export class DebugSocket {
     this.#adapter = adapter;
   }
 
-  /** Listens for the notebook of a cell, in place of any earlier kernel of it. */
+  /** Listens on the socket of the cell's notebook, replacing any earlier kernel. */
   async open(cell: string): Promise<void> {
     const path = socketPath(cell);
-    // An earlier kernel that ends late removes the socket.
+    // An earlier kernel that exits late may have removed our socket.
     if (this.#servers.has(path) && existsSync(path)) return;
     this.#servers.get(path)?.close();
     rmSync(path, { force: true });
@@ -45,16 +45,16 @@ export class DebugSocket {
         if (isRecord(request)) void this.#adapter.answer(request).then((reply) => send(client, reply));
       }
     } catch {
-      // The client is gone, or speaks something else.
+      // The client has disconnected or sent invalid JSON.
     }
     client.destroy();
     this.#clients.delete(client);
-    // A cell would stand at its breakpoint for ever.
+    // Otherwise a paused cell would never resume.
     if (this.#clients.size === 0) await this.#adapter.answer({ command: 'disconnect' });
   }
 }
 
-/** `readline` also ends a line at two characters that JSON leaves as they are. */
+/** Escapes U+2028 and U+2029, which `readline` treats as line breaks. */
 export function send(socket: Socket, message: object): void {
   const line = JSON.stringify(message).replaceAll('\u2028', '\\u2028').replaceAll('\u2029', '\\u2029');
   socket.write(`${line}\n`);

@@ -1,50 +1,50 @@
-/** Errors as a reader of the notebook sees them: the message first, then the place they typed. */
+/** Formats errors for the notebook: the message first, then the location in the user's source. */
 import { inspect, types } from 'node:util';
 import type { CellDiagnostic, CellSource } from '../compiler/cell-source.js';
 import type { Content } from '../protocol/wire-format.js';
 import type { Position } from './source-map.js';
 import { formatFrame, getUserFrames } from './stack-traces.js';
 
-/** What an `error` message and a failed `execute_reply` carry. */
+/** The payload of an `error` message and of a failed `execute_reply`. */
 export interface CellError {
   readonly ename: string;
   readonly evalue: string;
   readonly traceback: readonly string[];
 }
 
-/** Error messages in Jupyter are coloured by ANSI's sequences. */
+/** Jupyter colours tracebacks with ANSI escape sequences. */
 const red = (text: string): string => `\u001b[1;31m${text}\u001b[0m`;
 const dim = (text: string): string => `\u001b[2m${text}\u001b[0m`;
 const bold = (text: string): string => `\u001b[1m${text}\u001b[0m`;
 
-/** At most this many mistakes of one cell are shown, and this many frames of one error. */
-const SHOWN = 10;
+/** The maximum number of diagnostics per cell, and of frames per error. */
+const MAX_SHOWN = 10;
 
 export const interrupted: CellError = plainError('Interrupted', 'The cell was interrupted.');
 
-/** Ends what a cell waits for when the user interrupts. */
+/** Rejects whatever a cell is awaiting when the user interrupts. */
 export class InterruptedError extends Error {
   override readonly name = interrupted.ename;
   override readonly message = interrupted.evalue;
 }
 
-/** An error of the compiler's: of the syntax or of the types. */
+/** Formats syntax or type errors. */
 export function compileError(
   ename: string,
-  mistakes: readonly CellDiagnostic[],
+  diagnostics: readonly CellDiagnostic[],
   script: CellSource,
 ): CellError {
-  const [first] = mistakes;
+  const [first] = diagnostics;
   if (!first) throw new Error('compileError needs a mistake');
-  const shown = mistakes.slice(0, SHOWN).map((mistake) => {
-    const label = mistake.file ?? script.label;
-    const head = `${red(ename)}: ${mistake.message}`;
-    const details = mistake.details.map((detail) => `  ${detail}`);
-    const where = dim(`${label}, line ${mistake.start.line + 1}, column ${mistake.start.column + 1}`);
-    const frame = codeFrame(mistake.code ?? script.code, mistake.start, mistake.end);
+  const shown = diagnostics.slice(0, MAX_SHOWN).map((diagnostic) => {
+    const label = diagnostic.file ?? script.label;
+    const head = `${red(ename)}: ${diagnostic.message}`;
+    const details = diagnostic.details.map((detail) => `  ${detail}`);
+    const where = dim(`${label}, line ${diagnostic.start.line + 1}, column ${diagnostic.start.column + 1}`);
+    const frame = codeFrame(diagnostic.code ?? script.code, diagnostic.start, diagnostic.end);
     return [head, ...details, where, frame].join('\n');
   });
-  const more = mistakes.length - shown.length;
+  const more = diagnostics.length - shown.length;
   return {
     ename,
     evalue: `${first.message} (${first.file === undefined ? '' : `${first.file}, `}line ${first.start.line + 1}, column ${first.start.column + 1})`,
@@ -52,12 +52,12 @@ export function compileError(
   };
 }
 
-/** An error that is told in one line. */
+/** Formats an error without a location. */
 export function plainError(ename: string, evalue: string): CellError {
   return { ename, evalue, traceback: [`${red(ename)}: ${evalue}`] };
 }
 
-/** Whatever a running cell threw. */
+/** Formats any value that a cell threw. */
 export function runtimeError(thrown: unknown): CellError {
   try {
     if (!isError(thrown)) return plainError('Thrown', shortInspect(thrown));
@@ -65,7 +65,7 @@ export function runtimeError(thrown: unknown): CellError {
     const evalue = String(thrown.message ?? '');
     return { ename, evalue, traceback: describe(thrown, new Set()) };
   } catch {
-    // Getters and proxies can throw at whoever looks.
+    // Getters and proxies can throw.
     return plainError('Thrown', 'an error that cannot be shown');
   }
 }
@@ -88,10 +88,10 @@ function describe(error: Error, seen: Set<unknown>): string[] {
   }
 }
 
-/** The user's own frames; the first with its line of code. */
+/** Formats the user's frames, the first with its source line. */
 function frames(error: Error): string[] {
   return getUserFrames(error)
-    .slice(0, SHOWN)
+    .slice(0, MAX_SHOWN)
     .map((frame, at) => {
       const where = dim(formatFrame(frame));
       const { code } = frame.source;
@@ -99,22 +99,21 @@ function frames(error: Error): string[] {
     });
 }
 
-/** The line of code at `start`, with a caret under it. */
+/** Returns the source line at `start`, underlined with carets. */
 function codeFrame(code: string, start: Position, end?: Position): string {
   const lines = code.split('\n');
   const line = lines[start.line];
-  // A mistake at the very end of a cell stands behind its last line.
+  // An error at the very end of a cell is reported past its last line.
   if (line === undefined)
     return codeFrame(code, { line: lines.length - 1, column: (lines.at(-1) ?? '').length });
   const gutter = String(start.line + 1).padStart(3);
   const until = end && end.line === start.line ? end.column : end ? line.length : start.column + 1;
-  // Tabs stay tabs, so that the caret stands where it should whatever their width.
+  // Keep tabs, so that the carets line up at any tab width.
   const before = line.slice(0, start.column).replace(/[^\t]/g, ' ');
   const marks = '^'.repeat(Math.max(1, until - start.column));
   return `${dim(`${gutter} |`)} ${line}\n${dim('    |')} ${before}${red(marks)}`;
 }
 
-/** The same fields in a message's form. */
 export function errorContent({ ename, evalue, traceback }: CellError): Content {
   return { ename, evalue, traceback: [...traceback] };
 }

@@ -1,4 +1,4 @@
-/** What to say of an import that finds nothing. */
+/** Explains imports that cannot be resolved. */
 import { existsSync, statSync } from 'node:fs';
 import { builtinModules, isBuiltin } from 'node:module';
 import { basename, dirname, relative, resolve } from 'node:path';
@@ -9,26 +9,24 @@ import { adviseInstallFromClone } from '../modules/unpublished-packages.js';
 
 export const NODE_TYPES_HINT = "Add Node's types: npm install --save-dev @types/node";
 
-/** How many of the files looked for are named. */
-const NAMED = 8;
+const MAX_LISTED_PATHS = 8;
 
-/** What went wrong, and what would be right. */
+/** An error message, and lines that explain how to fix it. */
 export interface Advice {
   readonly message: string;
   readonly details: readonly string[];
 }
 
-/** Who imports. */
 export interface Importer {
-  /** The folder that the importing file is in. */
+  /** The folder of the importing file. */
   readonly folder: string;
-  /** The files that were looked for, where that is known. */
+  /** The paths that were tried, if known. */
   readonly lookedFor: readonly string[];
-  /** The name that may be meant by another. */
+  /** Returns the closest spelling of `name` among `names`. */
   nearest(name: string, names: readonly string[]): string | undefined;
 }
 
-/** The package of `specifier`: `name`, or `@scope/name`, without the path within it. */
+/** Returns `name` or `@scope/name`, without any subpath. */
 export function getPackageName(specifier: string): string {
   return specifier
     .split('/')
@@ -36,12 +34,11 @@ export function getPackageName(specifier: string): string {
     .join('/');
 }
 
-/** Where an `npm install` is to be typed, for a notebook in `folder`. */
+/** Says where to run `npm install` for a notebook in `folder`. */
 export function terminalHint(folder: string): string {
   return `Type that in a terminal (JupyterLab: File > New > Terminal), in the folder ${findProjectRoot(folder)}`;
 }
 
-/** What to say where `specifier` is no file, and no package that is installed. */
 export function adviseOnMissingImport(specifier: string, importer: Importer): Advice {
   if (isRelative(specifier)) return missingFile(specifier, importer);
   const scheme = /^([a-z][a-z\d+.-]+):/i.exec(specifier)?.[1];
@@ -101,20 +98,20 @@ function missingFile(specifier: string, { folder, lookedFor, nearest }: Importer
   if (!existsSync(within)) return { message, details: [`There is no folder ${within}`] };
   if (statSync(path, { throwIfNoEntry: false })?.isDirectory()) {
     const [file] = listImportable(path);
-    const such = file && `: name a file in it, such as '${specifier.replace(/\/$/, '')}/${file}'`;
-    return { message, details: [`'${specifier}' is a folder, and has no index.ts${such ?? ''}`] };
+    const example = file && `: name a file in it, such as '${specifier.replace(/\/$/, '')}/${file}'`;
+    return { message, details: [`'${specifier}' is a folder, and has no index.ts${example ?? ''}`] };
   }
-  const there = new Map(listImportable(within).map((name) => [name.replace(/[./].*/, ''), name]));
+  const existing = new Map(listImportable(within).map((name) => [name.replace(/[./].*/, ''), name]));
   const wanted = basename(path).replace(/\..*/, '');
-  const near = there.get(wanted) ?? there.get(nearest(wanted, [...there.keys()]) ?? '');
-  // Nobody means a package by a relative path, or `x.ts.js` by `x.ts`.
+  const near = existing.get(wanted) ?? existing.get(nearest(wanted, [...existing.keys()]) ?? '');
+  // Omit unlikely candidates, such as package.json, or `x.ts.js` for `x.ts`.
   const looked = lookedFor
     .filter(
       (file) => !/package\.json$|\.d\.json\.ts$|\.([cm]?[jt]sx?|json)(\.[a-z.]+|\/index[a-z.]+)$/.test(file),
     )
     .map((file) => relative(within, file).replaceAll('\\', '/'));
-  const more = looked.length > NAMED ? ` and ${looked.length - NAMED} more` : '';
-  const names = looked.length > 0 ? ` for ${looked.slice(0, NAMED).join(', ')}${more}` : '';
+  const more = looked.length > MAX_LISTED_PATHS ? ` and ${looked.length - MAX_LISTED_PATHS} more` : '';
+  const names = looked.length > 0 ? ` for ${looked.slice(0, MAX_LISTED_PATHS).join(', ')}${more}` : '';
   const meant = `${specifier.slice(0, specifier.lastIndexOf('/') + 1)}${near}`;
   return {
     message,

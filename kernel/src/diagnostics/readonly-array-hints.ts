@@ -1,9 +1,9 @@
-/** What to write instead of changing a list that is only to be read. */
+/** Suggests alternatives to mutating a readonly array. */
 import type * as Ts from '@tslab/typescript-for-tslab';
 import type { Advice } from './missing-import-hints.js';
 
-/** For each method that would change `list`. */
-const INSTEAD: Readonly<Record<string, (list: string) => string>> = {
+/** The copying equivalent of each mutating method. */
+const ALTERNATIVES: Readonly<Record<string, (list: string) => string>> = {
   sort: (list) => `[...${list}].sort(…)`,
   reverse: (list) => `[...${list}].reverse()`,
   fill: (list) => `[...${list}].fill(…)`,
@@ -15,11 +15,11 @@ const INSTEAD: Readonly<Record<string, (list: string) => string>> = {
   splice: (list) => `${list}.toSpliced(…)`,
 };
 
-/** An argument, and why it will not do. */
+/** "Argument of type … is not assignable to parameter of type …" */
 const ARGUMENT = 2345;
-const PASSED = /^The type 'readonly .*' is 'readonly' and cannot be assigned to the mutable type/;
+const READONLY_ARGUMENT = /^The type 'readonly .*' is 'readonly' and cannot be assigned to the mutable type/;
 
-/** Undefined where `diagnostic`, which says `message` and gives `reasons`, is about something else. */
+/** Returns undefined if `diagnostic` is not about a readonly array. */
 export function adviseOnReadonly(
   ts: typeof Ts,
   diagnostic: Ts.Diagnostic,
@@ -27,7 +27,7 @@ export function adviseOnReadonly(
   reasons: readonly string[],
 ): Advice | undefined {
   const { file, start = 0, length = 0, code } = diagnostic;
-  if (file && code === ARGUMENT && reasons.some((reason) => PASSED.test(reason))) {
+  if (file && code === ARGUMENT && reasons.some((reason) => READONLY_ARGUMENT.test(reason))) {
     const copy = `[...${file.text.slice(start, start + length)}]`;
     return {
       message: `This list is readonly, and could be changed there. Pass a copy: ${copy}`,
@@ -35,13 +35,13 @@ export function adviseOnReadonly(
     };
   }
   const method = /^Property '(\w+)' does not exist on type 'readonly /.exec(message)?.[1] ?? '';
-  const instead = Object.hasOwn(INSTEAD, method) ? INSTEAD[method] : undefined;
+  const instead = Object.hasOwn(ALTERNATIVES, method) ? ALTERNATIVES[method] : undefined;
   const isElement = /^Index signature in type 'readonly .* only permits reading/.test(message);
   if (!file || (!instead && !isElement)) return undefined;
   const { getTokenAtPosition } = ts as unknown as {
     getTokenAtPosition(file: Ts.SourceFile, position: number): Ts.Node;
   };
-  // Of `list.sort` the name is wrong, and of `list[0]` all.
+  // The diagnostic covers only the name in `list.sort`, but all of `list[0]`.
   let node = getTokenAtPosition(file, start);
   while (node.end < start + length || !('expression' in node)) node = node.parent;
   const { expression, argumentExpression } = node as Ts.ElementAccessExpression;

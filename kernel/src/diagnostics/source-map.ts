@@ -1,6 +1,6 @@
 /**
- * Source maps, as far as the kernel needs them: a cell goes through two compilers (TypeScript to an ES
- * module to CommonJS), a module through one, and a position in the last must lead back to the first.
+ * Maps positions in compiled code back to the source. A cell is compiled in up to two passes (TypeScript to ES module
+ * to CommonJS), and a module in one.
  */
 import { SourceMap } from 'node:module';
 
@@ -14,7 +14,7 @@ export interface MapPayload {
   readonly sourceRoot?: string;
 }
 
-/** A place in a text, both counted from 0. */
+/** A zero-based position in a text. */
 export interface Position {
   readonly line: number;
   readonly column: number;
@@ -22,7 +22,6 @@ export interface Position {
 
 const COMMENT = /^\/\/# sourceMappingURL=(?:data:application\/json;base64,)?(\S*)\s*$/m;
 
-/** The map at the end of `code`, when it is written into it. */
 export function readInlineMap(code: string): MapPayload | undefined {
   const data = COMMENT.exec(code)?.[1];
   return data ? (JSON.parse(Buffer.from(data, 'base64').toString('utf8')) as MapPayload) : undefined;
@@ -32,21 +31,21 @@ export function stripInlineMap(code: string): string {
   return code.replace(COMMENT, '');
 }
 
-/** Maps in a row, the one of the last step first. Looked up, not merged, and read when an error is: few cells throw. */
+/** The source maps of successive passes, last pass first. They are decoded lazily, because few cells throw. */
 export type SourceMapChain = readonly MapPayload[];
 
-/** The place in the original of `place` in the output; null where the compiler made the code up. */
-export function originalPosition(chain: SourceMapChain, place: Position): Position | null {
-  let at: Position | null = place;
+/** Maps `position` back to the source, or returns null for generated code. */
+export function originalPosition(chain: SourceMapChain, position: Position): Position | null {
+  let at: Position | null = position;
   for (const map of chain) at = at && lookup(map, at);
   return at;
 }
 
-const read = new WeakMap<MapPayload, SourceMap>();
+const decoded = new WeakMap<MapPayload, SourceMap>();
 
-function lookup(payload: MapPayload, place: Position): Position | null {
-  const map = read.get(payload) ?? new SourceMap(payload as never);
-  read.set(payload, map);
-  const entry = map.findEntry(place.line, place.column);
+function lookup(payload: MapPayload, position: Position): Position | null {
+  const map = decoded.get(payload) ?? new SourceMap(payload as never);
+  decoded.set(payload, map);
+  const entry = map.findEntry(position.line, position.column);
   return 'originalLine' in entry ? { line: entry.originalLine, column: entry.originalColumn } : null;
 }

@@ -1,58 +1,54 @@
-/**
- * Stack traces in the words of whoever typed: `e.stack`, and so all that prints an error, has the user's own
- * frames alone, with the places in what they typed.
- */
+/** Rewrites `error.stack` to show only the user's frames, at their positions in the original source. */
 import type { CellSource } from '../compiler/cell-source.js';
 import type { Position } from './source-map.js';
 
-/** A frame of a stack trace, in what the user typed. */
+/** A stack frame in the user's source. */
 export interface Frame {
   readonly source: CellSource;
   readonly place: Position;
-  /** The function, if it has a name. */
+  /** The function's name, if it has one. */
   readonly name: string | undefined;
 }
 
-/** Where in what was typed a place in a script is; undefined where no one typed it. */
-type Typed = (script: string, place: Position) => Omit<Frame, 'name'> | undefined;
+/** Maps a script position to the user's source. Returns undefined for other code. */
+type Locate = (script: string, place: Position) => Omit<Frame, 'name'> | undefined;
 
-const known = new WeakMap<Error, readonly Frame[]>();
+const framesByError = new WeakMap<Error, readonly Frame[]>();
 
-/** The user's frames in the stack trace of `error`, as far as its stack is what it was when it was made. */
+/** Returns the user's frames from the time when `error` was created. */
 export function getUserFrames(error: Error): readonly Frame[] {
-  // It is made when it is first asked for.
+  // V8 formats the stack lazily.
   void error.stack;
-  return known.get(error) ?? [];
+  return framesByError.get(error) ?? [];
 }
 
-/** What a frame is told as. */
 export function formatFrame({ source, place, name }: Frame): string {
   return `${source.label}, line ${place.line + 1}, column ${place.column + 1}${name ? ` in ${name}` : ''}`;
 }
 
-/** From now on, stack traces have the user's frames. A cell may still set an `Error.prepareStackTrace` of its own. */
-export function installStackFormatter(typed: Typed): void {
-  const usual = Error.prepareStackTrace;
+/** Installs the formatter. A cell may still set its own `Error.prepareStackTrace`. */
+export function installStackFormatter(locate: Locate): void {
+  const original = Error.prepareStackTrace;
   Error.prepareStackTrace = (error, sites) => {
-    const frames = sites.flatMap((site) => frameOf(site, typed) ?? []);
-    // Nothing of the user's: Node's own, or ours, and then all of it is of use.
-    if (frames.length === 0) return usual(error, sites);
-    known.set(error, frames);
-    return [usual(error, []), ...frames.map((frame) => `    at ${formatFrame(frame)}`)].join('\n');
+    const frames = sites.flatMap((site) => toUserFrame(site, locate) ?? []);
+    // Without user frames, the error is in Node or the kernel, and the full stack is useful.
+    if (frames.length === 0) return original(error, sites);
+    framesByError.set(error, frames);
+    return [original(error, []), ...frames.map((frame) => `    at ${formatFrame(frame)}`)].join('\n');
   };
 }
 
-function frameOf(site: NodeJS.CallSite, typed: Typed): Frame | undefined {
+function toUserFrame(site: NodeJS.CallSite, locate: Locate): Frame | undefined {
   const script = site.getScriptNameOrSourceURL();
   if (!script) return undefined;
   // V8 counts from 1.
   const place = { line: (site.getLineNumber() ?? 0) - 1, column: (site.getColumnNumber() ?? 0) - 1 };
-  const found = typed(script, place);
-  return found && { ...found, name: nameIn(String(site)) };
+  const found = locate(script, place);
+  return found && { ...found, name: parseFunctionName(String(site)) };
 }
 
-/** The function in a frame as V8 writes it: `async Object.name (file:1:2)`. */
-function nameIn(frame: string): string | undefined {
+/** Extracts the function name from a V8 frame such as `async Object.name (file:1:2)`. */
+function parseFunctionName(frame: string): string | undefined {
   const name = /^(?:async )?(?:Object\.|Proxy\.|exports\.)?(.+?) \(.*\)$/.exec(frame)?.[1];
   return name && !/^(eval|<anonymous>|Timeout\..*|Immediate\..*)$/.test(name) ? name : undefined;
 }

@@ -1,24 +1,24 @@
-/** Where a name that no one has declared could be imported from: a package that is lent, or one of Node's modules. */
+/** Suggests imports for an unknown name, from provided packages and Node's modules. */
 import { readFileSync } from 'node:fs';
 import type * as Ts from '@tslab/typescript-for-tslab';
 import { providedTypes } from '../modules/provided-packages.js';
 
-/** The import statements that would bring `name`: one, or where two of Node's modules have it, two. */
+/** Returns up to two import statements that would provide `name`. */
 export function suggestImports(ts: typeof Ts, name: string): readonly string[] {
-  lent ??= new Map(providedTypes().map((types) => [types.name, exportedBy(ts, types.path)]));
-  const lender = [...lent].find(([, names]) => names.has(name))?.[0];
-  if (lender !== undefined) return [`import { ${name} } from '${lender}';`];
+  providedExports ??= new Map(providedTypes().map((types) => [types.name, listExports(ts, types.path)]));
+  const provider = [...providedExports].find(([, names]) => names.has(name))?.[0];
+  if (provider !== undefined) return [`import { ${name} } from '${provider}';`];
   if (NODE_MODULES.includes(name)) return [`import ${name} from 'node:${name}';`];
-  nodes ??= exportedByNode();
-  return (nodes.get(name) ?? []).slice(0, 2).map((module) => `import { ${name} } from '${module}';`);
+  nodeExports ??= indexNodeExports();
+  return (nodeExports.get(name) ?? []).slice(0, 2).map((module) => `import { ${name} } from '${module}';`);
 }
 
-/** The names that lent packages export, by package. */
-let lent: ReadonlyMap<string, ReadonlySet<string>> | undefined;
-let nodes: ReadonlyMap<string, readonly string[]> | undefined;
+/** The exported names of each provided package. */
+let providedExports: ReadonlyMap<string, ReadonlySet<string>> | undefined;
+let nodeExports: ReadonlyMap<string, readonly string[]> | undefined;
 
-/** The names, of values and types, that a file of declarations exports by name. */
-function exportedBy(ts: typeof Ts, path: string): Set<string> {
+/** Lists the values and types that a declaration file exports, following relative `export *` declarations. */
+function listExports(ts: typeof Ts, path: string): Set<string> {
   const file = ts.createSourceFile(path, readFileSync(path, 'utf8'), ts.ScriptTarget.Latest);
   return new Set(
     file.statements.flatMap((statement) =>
@@ -41,8 +41,8 @@ const NODE_MODULES = [
   ...['util/types', 'worker_threads', 'zlib', 'test'],
 ];
 
-/** Node's modules by the names they export, the likeliest first. */
-function exportedByNode(): Map<string, string[]> {
+/** Maps each name to the Node modules that export it, the likeliest first. */
+function indexNodeExports(): Map<string, string[]> {
   const found = new Map<string, string[]>();
   for (const module of NODE_MODULES.map((name) => `node:${name}`)) {
     for (const name of Object.keys(process.getBuiltinModule(module) ?? {})) {

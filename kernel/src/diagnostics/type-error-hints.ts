@@ -1,4 +1,4 @@
-/** What to do about an import that finds nothing, or a name that no one declares. */
+/** Rewords compiler errors about imports and unknown names, and suggests fixes. */
 import { providedNames } from '../modules/provided-packages.js';
 import {
   type Advice,
@@ -9,43 +9,41 @@ import {
   terminalHint,
 } from './missing-import-hints.js';
 
-/** The package with the types of another. */
-function typesOf(name: string): string {
+function typesPackage(name: string): string {
   return `@types/${name.startsWith('@') ? name.slice(1).replace('/', '__') : name}`;
 }
 
-interface Around {
-  /** Whether it is about a cell, and not a file that one imports. */
+interface HintContext {
+  /** Whether the error is in a cell rather than in an imported file. */
   readonly isCell: boolean;
-  /** Who imports `specifier`. */
   importer(specifier: string): Importer;
-  /** What a file is called. */
+  /** Returns the display name of a file. */
   label(path: string): string;
-  /** The import statements that would bring a name. */
+  /** Returns import statements that would provide `name`. */
   importsOf(name: string): readonly string[];
-  /** The line of an earlier cell, or of one before the kernel was restarted, that declares a name. */
+  /** Returns the line that declares `name` in the cell history, including earlier sessions. */
   declaring(name: string): string | undefined;
 }
 
-/** Better words for what the compiler says with `code`, where we have some. */
-export function adviseOnDiagnostic(code: number, message: string, around: Around): Advice | undefined {
+/** Returns a clearer message for the compiler error `code`, if we have one. */
+export function adviseOnDiagnostic(code: number, message: string, context: HintContext): Advice | undefined {
   const name = /'"?([^'"]+)"?'/.exec(message)?.[1];
   if (name === undefined) return undefined;
   switch (code) {
     case 2307: // Cannot find module … or its corresponding type declarations.
-      return adviseOnMissingImport(name, around.importer(name));
+      return adviseOnMissingImport(name, context.importer(name));
     case 2305: // Module … has no exported member ….
-      return withImports(message, undefined, around.importsOf(/member '(.+)'/.exec(message)?.[1] ?? ''));
+      return withImports(message, undefined, context.importsOf(/member '(.+)'/.exec(message)?.[1] ?? ''));
     case 2306: // File … is not a module.
-      return { message: `The file '${around.label(name)}' exports nothing.`, details: [EXPORT] };
+      return { message: `The file '${context.label(name)}' exports nothing.`, details: [EXPORT] };
     case 1192: // Module … has no default export.
     case 2613: // … Did you mean to use 'import { … } from …'?
     case 2614:
-      return { message: message.replaceAll(name, specifierOf(around.label(name))), details: [] };
+      return { message: message.replaceAll(name, toSpecifier(context.label(name))), details: [] };
     case 7016: // Could not find a declaration file for module …
-      return untyped(name, around.importer(name));
+      return adviseOnMissingTypes(name, context.importer(name));
     case 1308: // 'await' expressions are only allowed within async functions and at the top levels of modules.
-      return { message: around.isCell ? AWAIT_IN_CELL : AWAIT, details: [] };
+      return { message: context.isCell ? AWAIT_IN_CELL : AWAIT, details: [] };
     case 2304: // Cannot find name …
     case 2580: // … Do you need to install type definitions for node?
     case 2591:
@@ -53,9 +51,9 @@ export function adviseOnDiagnostic(code: number, message: string, around: Around
     case 2582: // … Do you need to install type definitions for a test runner?
     case 2593:
     case 18004: // No value exists in scope for the shorthand property …
-      return unknownName(name, around);
+      return adviseOnUnknownName(name, context);
     case 2552: // Cannot find name … Did you mean …?
-      return withImports(message, around.declaring(name), around.importsOf(name));
+      return withImports(message, context.declaring(name), context.importsOf(name));
     default:
       return undefined;
   }
@@ -69,31 +67,31 @@ const AWAIT_IN_CELL =
 
 const EXPORT = 'Write export before what other files may import.';
 
-function specifierOf(file: string): string {
+function toSpecifier(file: string): string {
   return file.startsWith('.') ? file : `./${file}`;
 }
 
-function untyped(specifier: string, { folder }: Importer): Advice {
+function adviseOnMissingTypes(specifier: string, { folder }: Importer): Advice {
   const name = getPackageName(specifier);
   return {
     message: `There are no types for '${name}'.`,
     details: [
-      `Add them: npm install --save-dev ${typesOf(name)}`,
+      `Add them: npm install --save-dev ${typesPackage(name)}`,
       terminalHint(folder),
       'If there are none, write // @ts-expect-error on the line above the import: it is untyped then.',
     ],
   };
 }
 
-/** Names that come with Node, as its types declare them. */
-const OF_NODE =
+/** Globals that Node's types declare. */
+const NODE_GLOBALS =
   /^(console|process|Buffer|global|require|module|__dirname|__filename|(set|clear)(Timeout|Interval|Immediate)|queueMicrotask|structuredClone|URL|URLSearchParams|TextEncoder|TextDecoder|AbortController|performance|fetch)$/;
-const OF_PAGES = /^(document|window|navigator|localStorage|alert)$/;
+const BROWSER_GLOBALS = /^(document|window|navigator|localStorage|alert)$/;
 
-function unknownName(name: string, { declaring, importsOf }: Around): Advice | undefined {
+function adviseOnUnknownName(name: string, { declaring, importsOf }: HintContext): Advice | undefined {
   const message = `Cannot find name '${name}'.`;
-  if (OF_NODE.test(name)) return { message, details: [NODE_TYPES_HINT] };
-  if (OF_PAGES.test(name)) {
+  if (NODE_GLOBALS.test(name)) return { message, details: [NODE_TYPES_HINT] };
+  if (BROWSER_GLOBALS.test(name)) {
     return { message, details: ['Cells run in Node: there is no page here.'] };
   }
   return withImports(message, declaring(name), importsOf(name)) ?? { message, details: [RUN_FIRST] };
@@ -103,7 +101,7 @@ const RUN_FIRST = 'If a cell declares it, run that cell first.';
 const RUN_OTHERS =
   'Run that cell first, or all above this one (in JupyterLab: Run > Run All Above Selected Cell).';
 
-/** A name that no one declares may be of a cell that has not run since the kernel started, or one to be imported. */
+/** Suggests running the cell that declares an unknown name, or importing it. */
 function withImports(
   message: string,
   declaration: string | undefined,
@@ -115,7 +113,7 @@ function withImports(
     return { message, details: imports.length === 0 ? ran : [...ran, `Or import it: ${statements}`] };
   }
   if (imports.length === 0) return undefined;
-  // Many of Node's names are everyday words, which a cell may have declared.
+  // Many of Node's exports are common words, which a cell may well declare.
   const details = providedNames().some((name) => statements.includes(`'${name}'`))
     ? [`Import it: ${statements}`]
     : [RUN_FIRST, `Or import it: ${statements}`];

@@ -1,31 +1,29 @@
 /**
- * Modules are loaded whole. Of one that is ended by force in the middle, half would stay for whoever imports it next: so an
- * interrupt is heard when it is there. Where that takes too long, what there is of it is forgotten.
+ * Defers an interrupt while a module is loading, because a half-loaded module would stay in the cache. If loading
+ * takes too long and is terminated, the module is evicted.
  */
 import Module, { createRequire } from 'node:module';
 import { inStep } from './shared-state.js';
 
 const { cache } = createRequire(import.meta.url);
-/** The modules that are being loaded. */
-const begun = new Set<string>();
+const loading = new Set<string>();
 
-/** From now on, what `require` loads is whole. */
 export function guardModuleLoading(): void {
   const modules = Module.prototype as unknown as { load(file: string): void };
   const { load } = modules;
   modules.load = function (file) {
-    begun.add(file);
+    loading.add(file);
     try {
       inStep(() => load.call(this, file));
     } finally {
-      // Which is not done where it is ended by force.
-      begun.delete(file);
+      // Termination skips this block, which leaves the file in the set.
+      loading.delete(file);
     }
   };
 }
 
-/** To be called when nothing is being loaded: what has begun was cut short. */
+/** Evicts the modules whose loading was terminated. Call it only when nothing is loading. */
 export function evictPartialModules(): void {
-  for (const file of begun) delete cache[file];
-  begun.clear();
+  for (const file of loading) delete cache[file];
+  loading.clear();
 }

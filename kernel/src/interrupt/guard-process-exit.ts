@@ -1,14 +1,10 @@
-/**
- * A cell that ends its process would end the kernel, and every variable with it: it is a library's way to end
- * a program, or a slip.
- */
+/** Stops `process.exit` in a cell or library from ending the kernel and losing all variables. */
 import { owningCell } from '../output/capture-streams.js';
 
 export class ExitError extends Error {
   override readonly name = 'ExitError';
 }
 
-/** From now on, `process.exit` in a cell is an error. */
 export function guardProcessExit(): void {
   const { exit } = process;
   process.exit = (code) => {

@@ -1,4 +1,4 @@
-/** What ends when the user interrupts: all that is waited for, and the task that is run. */
+/** Runs user code and awaits promises in a way that an interrupt can cancel. */
 import { InterruptedError } from '../diagnostics/format-errors.js';
 import { setImmediate } from '../util/native-timers.js';
 import { stoppable } from './shared-state.js';
@@ -7,7 +7,7 @@ export class Interruption {
   #reason: InterruptedError | undefined;
   #waiting = new Set<(reason: InterruptedError) => void>();
 
-  /** Something new begins, which no earlier interrupt concerns. */
+  /** Starts a new cell or handler, to which earlier interrupts do not apply. */
   begin(): void {
     this.#reason = undefined;
     this.#waiting = new Set();
@@ -19,10 +19,10 @@ export class Interruption {
   }
 
   /**
-   * Waits for `promise`. What comes of it is told in a callback of its own: when code of the user's is ended by
-   * force, V8 forgets every promise's job that is waiting, and the kernel's must not be among them.
+   * Waits for `promise`, and settles in a separate macrotask. Terminating user code makes V8 drop all pending
+   * microtasks, and the kernel's must not be among them.
    *
-   * @throws InterruptedError when the user interrupts first
+   * @throws InterruptedError if the user interrupts first
    */
   unless<T>(promise: Promise<T>): Promise<T> {
     return new Promise((resolve, reject) => {
@@ -42,10 +42,9 @@ export class Interruption {
   }
 
   /**
-   * Runs `work`, code of the user's, as the job of a promise that nothing else waits with: when its JavaScript
-   * must be ended by force, all that called it ends too, and so must be nothing of the kernel's.
+   * Runs user code in a microtask of its own. Termination unwinds the whole stack, so no kernel code may be on it.
    *
-   * @throws InterruptedError when the user interrupts it
+   * @throws InterruptedError if the user interrupts it
    */
   async task<T>(work: () => T | Promise<T>): Promise<T> {
     const { console } = globalThis;
@@ -55,13 +54,12 @@ export class Interruption {
     try {
       return await this.unless(
         alone.then(() => {
-          // Interrupted before it began, it never begins.
           if (this.#reason) throw this.#reason;
           return stoppable(work);
         }),
       );
     } catch (error) {
-      // Ended by force, it has not put back what it had exchanged for a moment: nothing would be printed any more.
+      // Terminated code cannot restore a `console` that it replaced temporarily, which would silence all output.
       if (error === this.#reason) globalThis.console = console;
       throw error;
     }

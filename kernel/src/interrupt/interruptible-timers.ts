@@ -1,7 +1,6 @@
 /**
- * Timers of cells, made stoppable. A promise's job can be ended by force and leave nothing of Node's undone; a
- * timer's callback cannot (`force.ts`). So a cell's timer only sets off such a job. What a cell set before it was
- * interrupted does not go on.
+ * Makes cells' timers interruptible. A microtask can be terminated safely, but a timer callback cannot, so each timer
+ * only schedules a microtask. Timers that a cell set before it was interrupted are cancelled.
  */
 
 import { owningCell } from '../output/capture-streams.js';
@@ -12,14 +11,14 @@ import { countInterrupts } from './terminate-workers.js';
 type Callback = (this: unknown, ...args: unknown[]) => unknown;
 type Timer = (callback: Callback, ...rest: unknown[]) => unknown;
 
-/** From now on, timers that cells set can be stopped; `onThrow` is told what their callbacks throw. */
+/** Wraps the global timer functions. `onThrow` receives the errors of their callbacks. */
 export function guardTimers(onThrow: (error: unknown) => void): void {
   const timers = globalThis as unknown as Record<string, Timer>;
   for (const name of ['setTimeout', 'setInterval', 'setImmediate']) {
     const original = timers[name] as Timer;
     const guarded: Timer = (callback, ...rest) =>
       original(typeof callback === 'function' && owningCell() ? asJob(callback, onThrow) : callback, ...rest);
-    // What `util.promisify` looks for comes along.
+    // Preserve the symbol that `util.promisify` uses.
     Object.defineProperties(guarded, Object.getOwnPropertyDescriptors(original));
     timers[name] = guarded;
   }
@@ -28,19 +27,19 @@ export function guardTimers(onThrow: (error: unknown) => void): void {
 function asJob(callback: Callback, onThrow: (error: unknown) => void): Callback {
   const cell = owningCell();
   const before = cell && countInterrupts(cell);
-  let inside = false;
+  let isRunning = false;
   return function job(...args) {
-    // The last call never came to its end: it was ended by force, and the next would be like it.
-    const stopped = inside || (cell && countInterrupts(cell) !== before);
+    // If the previous call never returned, it was terminated, and the next would probably hang too.
+    const stopped = isRunning || (cell && countInterrupts(cell) !== before);
     if (stopped) return clearInterval(this as NodeJS.Timeout);
     const call = (): void => {
-      inside = true;
+      isRunning = true;
       try {
         stoppable(() => callback.apply(this, args));
       } catch (error) {
         onThrow(error);
       }
-      inside = false;
+      isRunning = false;
     };
     void Promise.resolve().then(call);
   };

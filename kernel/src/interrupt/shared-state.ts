@@ -1,58 +1,57 @@
 /**
- * What the I/O thread must know of the main thread while that one cannot answer: which cell runs, and
- * whether it may be stopped by force.
+ * Shared memory that tells the I/O thread which cell the main thread is running, and whether it may be terminated. The
+ * constants are indices into `shared`.
  */
 import { uptime } from 'node:os';
 
 export type Shared = Int32Array<SharedArrayBuffer>;
 
-/** How deep the main thread is in work that must not be cut short. */
+/** The nesting depth of critical sections. */
 export const CRITICAL = 0;
-/** Counts the cells that have begun. */
+/** The number of cells that have started. */
 export const CELL = 1;
-/** What the main thread, waiting for a line of input, is woken by: one of the values below. */
+/** The state of the current input request: a value of `input`. */
 export const INPUT = 2;
-/** Whether the main thread is in a job of the user's, and whether that is being ended: one of the values below. */
+/** The state of the current job (a synchronous run of user code): a value of `job`. */
 export const JOB = 3;
 
-/** When the last cell began, in hundredths of a second since the machine was started. */
+/** When the last cell started, in hundredths of a second since boot. */
 export const CELL_START = 4;
 
-/** How deep the main thread is in steps of work that hear an interrupt when they are done. */
+/** The nesting depth of steps (`inStep`). */
 export const STEP = 5;
 
-/** The cell that was last asked to end. */
+/** The number of the last cell that was interrupted. */
 export const INTERRUPTED_CELL = 6;
 
-/** Values of `JOB`. */
 export const job = { none: 0, running: 1, ending: 2 } as const;
 
-/** Values of `INPUT`. */
 export const input = { waiting: 0, answered: 1, interrupted: 2 } as const;
 
 export const shared: Shared = new Int32Array(new SharedArrayBuffer(28));
 
 /**
- * Runs `work` to its end, whatever the user interrupts: the compiler keeps state from cell to cell, and
- * would be left with half of it, and what a cell has printed is to be shown.
+ * Runs `work` as a critical section, which an interrupt never terminates. This protects the compiler's state and
+ * pending output. The interrupt code and the debugger look for this function's name in stack frames.
  */
 export function critical<T>(work: () => T): T {
   return within(CRITICAL, work);
 }
 
 /**
- * Runs one step of work that hears an interrupt when the step is done, and can then go on: it is ended by force only
- * if that takes seconds. On a busy machine a step may take longer than one in a loop is left alone.
+ * Runs one step of resumable work that checks for interrupts between steps. A step is terminated only after several
+ * seconds, because it can be slow on a busy machine. The interrupt code looks for this function's name in stack
+ * frames.
  */
 export function inStep<T>(step: () => T): T {
   return within(STEP, step);
 }
 
-/** Runs `work` while `depth`, which counts how deep the thread is in such work, says so. */
+/** Runs `work` with the counter at index `depth` incremented. */
 function within<T>(depth: typeof CRITICAL | typeof STEP, work: () => T): T {
   Atomics.add(shared, depth, 1);
   while (Atomics.load(shared, JOB) === job.ending) {
-    // The end of this job was decided before that, and comes now.
+    // The job was claimed for termination first, so wait for that.
     Atomics.sub(shared, depth, 1);
     while (Atomics.load(shared, JOB) === job.ending);
     Atomics.add(shared, depth, 1);
@@ -65,35 +64,35 @@ function within<T>(depth: typeof CRITICAL | typeof STEP, work: () => T): T {
 }
 
 /**
- * Runs `work`, code of the user's, in such a way that the I/O thread can end it at once: it need not look first
- * whether what runs is the user's. To be called with nothing of the kernel's, or of Node's, around it.
+ * Runs user code as a job, which the I/O thread can terminate without examining the stack. The caller must have no
+ * kernel or Node frames that need to finish.
  */
 export function stoppable<T>(work: () => T): T {
-  // What an end has left raised: nothing that is critical is around us.
+  // Reset counters that a termination left behind.
   Atomics.store(shared, CRITICAL, 0);
   Atomics.store(shared, STEP, 0);
   Atomics.store(shared, JOB, job.running);
   try {
     return work();
   } finally {
-    // What is being ended must not go on to the kernel's code.
+    // A job that is claimed for termination must not return to kernel code.
     while (Atomics.compareExchange(shared, JOB, job.running, job.none) === job.ending);
   }
 }
 
-/** The kernel's own code runs: what job there was has ended, one way or the other. */
+/** Records that kernel code is running, however the last job ended. */
 export function resetJob(): void {
   Atomics.store(shared, JOB, job.none);
   Atomics.store(shared, CRITICAL, 0);
   Atomics.store(shared, STEP, 0);
 }
 
-/** Whether the user has interrupted the cell that runs: known while the main thread is too busy to hear of it. */
+/** Checks whether the current cell was interrupted, even if the main thread has not yet received the request. */
 export function isInterrupted(): boolean {
   return Atomics.load(shared, INTERRUPTED_CELL) === Atomics.load(shared, CELL);
 }
 
-/** A new cell begins: an interrupt that was meant for the one before does not concern it. */
+/** Starts a new cell, to which earlier interrupts do not apply. */
 export function nextCell(): void {
   Atomics.store(shared, CELL_START, Math.floor(uptime() * 100));
   Atomics.add(shared, CELL, 1);

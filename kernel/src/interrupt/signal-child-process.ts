@@ -1,40 +1,39 @@
 /**
- * A cell may wait for a child process in Node itself (`execSync`), where no JavaScript runs that could be ended:
- * the child is ended instead. Only Linux says which one it is.
+ * Interrupts a cell that is blocked on a child process (`execSync`). No JavaScript is running then, so the child is
+ * signalled instead. Only Linux reveals which child it is.
  */
 import { readFileSync } from 'node:fs';
 
 /**
- * Sends `signal` to the process that the main thread waits for, and to all that this one has started.
+ * Sends `signal` to the process that the main thread is waiting for, and to its descendants.
  *
- * @param began when the cell did, in hundredths of a second since the machine was started: what is older was left
- *   running by another
+ * @param cellStart in hundredths of a second since boot; older processes belong to earlier cells
  */
-export function signalAwaitedChild(signal: NodeJS.Signals, began: number): void {
-  // A thread that computes does not wait for anyone.
-  if (statOf(process.pid)[STATE] !== 'S') return;
-  // Since the last one was started, the thread has waited for it.
-  const awaited = childrenOf(process.pid).at(-1);
-  if (awaited !== undefined && Number(statOf(awaited)[STARTED]) >= began)
+export function signalAwaitedChild(signal: NodeJS.Signals, cellStart: number): void {
+  // A thread that is not sleeping is not waiting for a child.
+  if (readStat(process.pid)[STATE] !== 'S') return;
+  // A synchronous child is always the most recent one.
+  const awaited = listChildren(process.pid).at(-1);
+  if (awaited !== undefined && Number(readStat(awaited)[START_TIME]) >= cellStart)
     for (const pid of withDescendants(awaited)) send(pid, signal);
 }
 
 function withDescendants(pid: number): number[] {
-  return [pid, ...childrenOf(pid).flatMap(withDescendants)];
+  return [pid, ...listChildren(pid).flatMap(withDescendants)];
 }
 
-/** The processes that the main thread of `pid` has started and that have not ended, the oldest first. */
-function childrenOf(pid: number): number[] {
+/** Lists the running children of the main thread of `pid`, oldest first. */
+function listChildren(pid: number): number[] {
   const pids = read(`/proc/${pid}/task/${pid}/children`).trim();
   return pids === '' ? [] : pids.split(' ').map(Number);
 }
 
-/** What stands behind a process's name: R while its main thread runs and S while it waits, … */
+/** Fields of /proc/…/stat, counted from after the process name. The state is R (running) or S (sleeping). */
 const STATE = 0;
-/** … and when it was started, in hundredths of a second since the machine was. */
-const STARTED = 19;
+/** In hundredths of a second since boot. */
+const START_TIME = 19;
 
-function statOf(pid: number): string[] {
+function readStat(pid: number): string[] {
   return (/.*\) (.*)/s.exec(read(`/proc/${pid}/task/${pid}/stat`))?.[1] ?? '').split(' ');
 }
 
@@ -42,7 +41,7 @@ function read(path: string): string {
   try {
     return readFileSync(path, 'utf8');
   } catch {
-    // Another system, or the process has ended.
+    // Not Linux, or the process has exited.
     return '';
   }
 }
@@ -51,6 +50,6 @@ function send(pid: number, signal: NodeJS.Signals): void {
   try {
     process.kill(pid, signal);
   } catch {
-    // It has ended.
+    // The process has already exited.
   }
 }

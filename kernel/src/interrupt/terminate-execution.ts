@@ -1,93 +1,91 @@
 /**
- * The last way to stop a cell: its JavaScript is ended from outside, wherever it is. But only the user's: the
- * same thread runs the kernel, which must never lose half of what it was doing.
+ * The last resort for an interrupt: terminates the main thread's JavaScript through V8's inspector. The kernel runs on
+ * the same thread, so only user code may be terminated.
  *
- * No signal is sent: Node takes one for the end of the process while it goes from one way of handling it to
- * another, which it does around each script that `breakOnSigint` lets one stop.
+ * Signals are not used. Node swaps its SIGINT handlers around each `breakOnSigint` script, and a signal during the
+ * swap kills the process.
  */
 import { type Debugger, type InspectorNotification, Session } from 'node:inspector';
 import { distUrl } from '../dist-url.js';
 import { CELL, CRITICAL, JOB, job, type Shared, STEP } from './shared-state.js';
 
 const KERNEL = distUrl('.').href;
-/** Code that is not the user's: the kernel's own, that of tslab and its compiler, and Node's. */
-const OWN = [
-  'node:',
-  KERNEL,
-  // Wherever npm put them.
-  '/node_modules/tslab/',
-  '/node_modules/@tslab/',
-];
-/** How long the kernel's own code is left alone; longer each time, for to be looked at makes it slow. */
-const AGAIN_MS = 10;
-/** How long a job is kept from going on to what is critical, until it may be ended. */
+/** URL fragments of scripts that are not user code. */
+const INTERNAL = ['node:', KERNEL, '/node_modules/tslab/', '/node_modules/@tslab/'];
+/** The initial delay before pausing again. It doubles, because pausing slows down the kernel's own code. */
+const RETRY_MS = 10;
+/** How long to wait for a claimed job to leave its critical section. */
 const CLAIM_MS = 5;
 
 /**
- * Whether an end was asked for that has not come: on a busy machine that takes a while. Another that was asked for meanwhile
- * would end what runs next, such as what hears of the interrupt.
+ * Whether a requested termination has not happened yet, which can take a while on a busy machine. A second request
+ * would terminate whatever runs next, such as the interrupt handler.
  */
-let isAsked = false;
+let isTerminating = false;
 
-/** Node's code that loads modules. */
-const LOADING = 'node:internal/modules/';
+const MODULE_LOADER = 'node:internal/modules/';
 
 /**
- * Ends the JavaScript that the main thread runs, as soon as it is the user's and not in the compiler, and unless
- * a cell later than `cell` has begun.
+ * Terminates the main thread's JavaScript once it is in user code and outside critical sections, unless a cell after
+ * `cell` has started.
  *
- * @param steps whether a step (`inStep`) may be ended, and the loading of a module, half of which would stay
- * @returns a function that gives up on it
+ * @param includeSteps whether to also terminate a step (`inStep`) or a module that is loading
+ * @returns a function that cancels the attempt
  */
-export function terminateUserCode(shared: Shared, cell: number, steps: boolean): () => void {
-  if (isAsked) return () => {};
+export function terminateUserCode(shared: Shared, cell: number, includeSteps: boolean): () => void {
+  if (isTerminating) return () => {};
   const session = new Session();
   session.connectToMainThread();
-  if (!claimJob(shared, cell, steps)) return stopWhereUsers(session, shared, cell, steps);
+  if (!claimJob(shared, cell, includeSteps)) return terminateInUserFrame(session, shared, cell, includeSteps);
   terminate(session, shared);
-  // The job waits for its end now.
+  // The job now waits to be terminated, so there is nothing to cancel.
   return () => {};
 }
 
-/** Ends what runs, which `JOB` says is being ended. */
+/** `JOB` must already be `job.ending`. */
 function terminate(session: Session, shared: Shared): void {
-  isAsked = true;
+  isTerminating = true;
   session.post('Runtime.terminateExecution', () => {
-    isAsked = false;
-    // What runs now is something else, and must not wait for this.
+    isTerminating = false;
+    // Whatever runs next must not wait for this termination.
     Atomics.compareExchange(shared, JOB, job.ending, job.none);
     session.disconnect();
   });
 }
 
-/** Whether the main thread is in a job that was meant to be stopped, which from now on cannot end by itself. */
-function claimJob(shared: Shared, cell: number, steps: boolean): boolean {
+/** Claims the running job for termination, if there is one. A claimed job cannot return to kernel code. */
+function claimJob(shared: Shared, cell: number, includeSteps: boolean): boolean {
   if (Atomics.compareExchange(shared, JOB, job.running, job.ending) !== job.running) return false;
-  // What is critical now is let end; nothing critical begins.
+  // Let the current critical section finish. No new one can start.
   const until = performance.now() + CLAIM_MS;
   const isBusy = (): boolean =>
-    Atomics.load(shared, CRITICAL) > 0 || (!steps && Atomics.load(shared, STEP) > 0);
+    Atomics.load(shared, CRITICAL) > 0 || (!includeSteps && Atomics.load(shared, STEP) > 0);
   while (isBusy() && performance.now() < until);
   if (!isBusy() && Atomics.load(shared, CELL) === cell) return true;
   Atomics.store(shared, JOB, job.running);
   return false;
 }
 
-/** Whether a script is the user's; what has no address was made by other code, which stands below it. */
-function isUsers(url = ''): boolean {
-  return url !== '' && !OWN.some((own) => url.includes(own));
+/** Scripts without a URL are evaluated code, and are judged by the frames that called them. */
+function isUserScript(url = ''): boolean {
+  return url !== '' && !INTERNAL.some((own) => url.includes(own));
 }
 
-/** What runs may be anyone's: the thread is paused, as by a debugger, and looked at. */
-function stopWhereUsers(session: Session, shared: Shared, cell: number, steps: boolean): () => void {
-  let again: NodeJS.Timeout | undefined;
-  let pause = AGAIN_MS;
-  let over = false;
+/** Outside a job any code may be running, so this pauses the thread and examines its stack first. */
+function terminateInUserFrame(
+  session: Session,
+  shared: Shared,
+  cell: number,
+  includeSteps: boolean,
+): () => void {
+  let retry: NodeJS.Timeout | undefined;
+  let pause = RETRY_MS;
+  let done = false;
   const resume = (): void => {
     try {
       session.post('Debugger.resume');
     } catch {
-      // The session has ended, and its pauses with it.
+      // The session has ended, which also resumes the thread.
     }
   };
   const urls = new Map<string, string>();
@@ -98,23 +96,25 @@ function stopWhereUsers(session: Session, shared: Shared, cell: number, steps: b
     },
   );
   session.on('Debugger.paused', ({ params }: InspectorNotification<Debugger.PausedEventDataType>) => {
-    // An earlier attempt may have asked for a pause too: the thread would stay in it.
-    if (over) return resume();
+    // An earlier attempt may have requested a pause too, which would never be resumed.
+    if (done) return resume();
     const frames = params.callFrames.map((frame) => ({ ...frame, url: urls.get(frame.location.scriptId) }));
-    const users = frames.some(({ url }) => isUsers(url));
+    const hasUserFrame = frames.some(({ url }) => isUserScript(url));
     const critical = frames.some(
       ({ url, functionName }) =>
         (url?.startsWith(KERNEL) && functionName === 'critical') ||
-        (!steps && (url?.startsWith(LOADING) || (url?.startsWith(KERNEL) && functionName === 'inStep'))),
+        (!includeSteps &&
+          (url?.startsWith(MODULE_LOADER) || (url?.startsWith(KERNEL) && functionName === 'inStep'))),
     );
-    over = users && !critical && Atomics.load(shared, CELL) === cell;
-    if (over) {
-      // It goes on for a moment, and must not enter what may not be cut short. What an end has left raised falls.
+    done = hasUserFrame && !critical && Atomics.load(shared, CELL) === cell;
+    if (done) {
+      // The thread runs on briefly, and must not enter a critical section. Also reset a count left by an earlier
+      // termination.
       Atomics.store(shared, CRITICAL, 0);
       Atomics.store(shared, JOB, job.ending);
       terminate(session, shared);
     } else {
-      again = setTimeout(() => session.post('Debugger.pause'), pause);
+      retry = setTimeout(() => session.post('Debugger.pause'), pause);
       pause *= 2;
     }
     resume();
@@ -122,8 +122,8 @@ function stopWhereUsers(session: Session, shared: Shared, cell: number, steps: b
   session.post('Debugger.enable');
   session.post('Debugger.pause');
   return () => {
-    clearTimeout(again);
-    if (!over) session.disconnect();
-    over = true;
+    clearTimeout(retry);
+    if (!done) session.disconnect();
+    done = true;
   };
 }

@@ -1,7 +1,4 @@
-/**
- * Threads that a cell starts: an interrupt of the cell ends them too. They would compute on, for a result that
- * no one waits for.
- */
+/** Terminates the worker threads of an interrupted cell, which would otherwise keep computing. */
 import { syncBuiltinESMExports } from 'node:module';
 import threads, { type Worker, type WorkerOptions } from 'node:worker_threads';
 import { PERSISTENT_WORKER_NAME } from '../contract.js';
@@ -10,11 +7,11 @@ import { owningCell } from '../output/capture-streams.js';
 import type { CellOutput } from '../output/output-queue.js';
 
 const started = new WeakMap<CellOutput, Set<Worker>>();
-/** Cells that were interrupted: a pool, told that a thread has ended, would start another. */
+/** Interrupted cells may not start workers, because a pool would replace the terminated ones. */
 const interrupted = new WeakSet<CellOutput>();
 const interrupts = new WeakMap<CellOutput, number>();
 
-/** From now on, threads that cells start are known. */
+/** Patches `Worker` to track the workers that each cell starts. */
 export function guardWorkers(): void {
   threads.Worker = class extends threads.Worker {
     constructor(file: string | URL, options?: WorkerOptions) {
@@ -30,18 +27,18 @@ export function guardWorkers(): void {
   syncBuiltinESMExports();
 }
 
-/** How often a cell was interrupted: what it set before the last time does not go on. */
+/** Timers compare this count to detect an interrupt since they were set. */
 export function countInterrupts(cell: CellOutput): number {
   return interrupts.get(cell) ?? 0;
 }
 
-/** What a cell set to be called later is called by the reader: that is not what was interrupted. */
+/** Lets the current cell start workers again. Called when the user triggers one of its handlers. */
 export function clearInterrupted(): void {
   const cell = owningCell();
   if (cell) interrupted.delete(cell);
 }
 
-/** Ends the threads of a cell, and those it would start. */
+/** Terminates the cell's workers, and prevents it from starting more. */
 export function terminateWorkers(cell: CellOutput): void {
   interrupted.add(cell);
   interrupts.set(cell, countInterrupts(cell) + 1);

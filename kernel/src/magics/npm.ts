@@ -1,6 +1,4 @@
-/**
- * Packages from a cell: a line `%npm install d3` installs it into the notebook's folder, as `%pip` does in Python's kernel.
- */
+/** The `%npm` magic: `%npm install d3` installs a package into the notebook's folder, like `%pip` in IPython. */
 import childProcess from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { delimiter, dirname, join } from 'node:path';
@@ -11,7 +9,7 @@ const LINE = /^[ \t]*%npm(?:[ \t]+(.*))?$/gm;
 /** An argument; quotes allow spaces in a path. */
 const ARGUMENT = /"([^"]*)"|'([^']*)'|\S+/g;
 
-/** What follows %npm is one of npm's commands, or packages to install. */
+/** Any other first argument is taken as a package to install. */
 const COMMANDS = new Set([
   'install',
   'i',
@@ -25,32 +23,32 @@ const COMMANDS = new Set([
   'help',
 ]);
 
-/** A cell without its lines for npm, which leave their place, and what these ask for. */
+/** Returns `code` with its `%npm` lines blanked out, and the arguments of each. */
 export function extractNpmMagics(code: string): {
   readonly code: string;
-  readonly asked: readonly (readonly string[])[];
+  readonly requested: readonly (readonly string[])[];
 } {
-  const asked = [...code.matchAll(LINE)].map(([, words = '']) => {
+  const requested = [...code.matchAll(LINE)].map(([, words = '']) => {
     const given = [...words.matchAll(ARGUMENT)].map(([bare, double, single]) => double ?? single ?? bare);
     return COMMANDS.has(given[0] ?? 'help') ? given : ['install', ...given];
   });
-  return { code: code.replace(LINE, (line) => ' '.repeat(line.length)), asked };
+  return { code: code.replace(LINE, (line) => ' '.repeat(line.length)), requested };
 }
 
 /**
- * Runs npm in `folder`, and installs the types of packages that bring none.
+ * Runs npm in `folder`, and installs `@types` for packages that have no types.
  *
- * @throws Error where it fails; npm has printed why
+ * @throws Error if npm fails, after it has printed the reason
  */
-export function runNpm(folder: string, asked: readonly string[]): void {
-  const isInstall = ['install', 'i', 'add'].includes(asked[0] as string);
-  if (isInstall) asked.slice(1).forEach(refuseUnpublished);
+export function runNpm(folder: string, requested: readonly string[]): void {
+  const isInstall = ['install', 'i', 'add'].includes(requested[0] as string);
+  if (isInstall) requested.slice(1).forEach(refuseUnpublished);
   const { PATH = '' } = process.env;
   const program = findNpm(process.execPath, PATH);
   // Install scripts call `node`, and the kernel's may be the only one on the machine.
   const env = { ...process.env, PATH: [dirname(process.execPath), PATH].join(delimiter) };
   const run = (args: readonly string[], stdio: 'inherit' | 'ignore') =>
-    // Into this folder, not into that of a project around it.
+    // The prefix keeps npm from installing into an enclosing project.
     childProcess.execFileSync(
       process.execPath,
       [program, ...args, '--prefix', '.', '--no-audit', '--no-fund'],
@@ -61,16 +59,16 @@ export function runNpm(folder: string, asked: readonly string[]): void {
       },
     );
   try {
-    run(asked, 'inherit');
+    run(requested, 'inherit');
   } catch {
-    throw new Error(`npm ${asked.join(' ')} failed.`);
+    throw new Error(`npm ${requested.join(' ')} failed.`);
   }
   if (!isInstall) return;
-  for (const types of asked.slice(1).flatMap((name) => typesMissing(folder, name))) {
+  for (const types of requested.slice(1).flatMap((name) => findMissingTypes(folder, name))) {
     try {
       run(['install', types], 'ignore');
     } catch {
-      // Nobody has written them.
+      // No types have been published for this package.
     }
   }
 }
@@ -82,8 +80,8 @@ function refuseUnpublished(spec: string): void {
   if (advice) throw new Error(advice.join('\n'));
 }
 
-/** The package of a package's types, where it has none itself. `given` may name a version. */
-function typesMissing(folder: string, given: string): string[] {
+/** Returns the `@types` package to install if the package `spec` has no types. `spec` may include a version. */
+function findMissingTypes(folder: string, given: string): string[] {
   const [, name] = /^(@?[^@]+)/.exec(given) ?? [];
   const path = join(folder, 'node_modules', name ?? '', 'package.json');
   if (name === undefined || name.startsWith('-') || name.startsWith('@types/') || !existsSync(path))

@@ -1,35 +1,34 @@
-/** A line `%who` in a cell lists the variables of the notebook, with their types and values, as in Python's kernel. */
+/** The `%who` magic lists the notebook's variables with their types and values, as in IPython. */
 import { getTypeName, previewValue } from '../debugger/value-preview.js';
 
 const LINE = /^[ \t]*%whos?(?:[ \t]+(.*))?$/gm;
-/** How many characters of a value are shown. */
-const SHOWN = 80;
+const MAX_VALUE_CHARS = 80;
 
-/** A cell without its lines `%who`, which leave their place, and the names that each of them asks for: none for all. */
+/** Returns `code` with its `%who` lines blanked out, and the names on each. No names means all variables. */
 export function extractWhoMagics(code: string): {
   readonly code: string;
-  readonly asked: readonly (readonly string[])[];
+  readonly requested: readonly (readonly string[])[];
 } {
-  const asked = [...code.matchAll(LINE)].map(([, words = '']) => words.split(/[\s,]+/).filter(Boolean));
-  return { code: code.replace(LINE, (line) => ' '.repeat(line.length)), asked };
+  const requested = [...code.matchAll(LINE)].map(([, words = '']) => words.split(/[\s,]+/).filter(Boolean));
+  return { code: code.replace(LINE, (line) => ' '.repeat(line.length)), requested };
 }
 
 /**
- * The list, a line for each variable.
+ * Formats the variables in `requested`, or all of them, one per line.
  *
- * @throws Error where a name that is asked for is no variable
+ * @throws Error if a requested variable does not exist
  */
-export function formatVariables(variables: Record<string, unknown>, asked: readonly string[]): string {
+export function formatVariables(variables: Record<string, unknown>, requested: readonly string[]): string {
   const all = notebookVariables(variables);
-  const unknown = asked.find((name) => !(name in all));
+  const unknown = requested.find((name) => !(name in all));
   if (unknown !== undefined)
     throw new Error(`There is no variable ${unknown}: %who without a name lists those that there are.`);
-  const rows = (asked.length > 0 ? asked : Object.keys(all)).map((name) => {
+  const rows = (requested.length > 0 ? requested : Object.keys(all)).map((name) => {
     const value = previewValue(all[name]);
     return [
       name,
       getTypeName(all[name]),
-      value.length > SHOWN ? `${value.slice(0, SHOWN - 1)}…` : value,
+      value.length > MAX_VALUE_CHARS ? `${value.slice(0, MAX_VALUE_CHARS - 1)}…` : value,
     ] as const;
   });
   if (rows.length === 0) return 'No cell has declared a variable yet.\n';
@@ -40,14 +39,14 @@ export function formatVariables(variables: Record<string, unknown>, asked: reado
     .join('');
 }
 
-/** The variables that have a value, functions and classes last. */
+/** Returns the initialized variables, with functions and classes last. */
 export function notebookVariables(variables: Record<string, unknown>): Record<string, unknown> {
   const found: [name: string, value: unknown][] = [];
   for (const name in variables) {
     try {
       found.push([name, variables[name]]);
     } catch {
-      // Its cell has not come so far, or never did.
+      // The variable is not initialized.
     }
   }
   const isCode = (value: unknown): boolean => /^(function|class)$/.test(getTypeName(value));

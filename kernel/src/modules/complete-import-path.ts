@@ -1,4 +1,4 @@
-/** What may stand between the quotes of an import that is being typed. */
+/** Completes the module specifier of an import. */
 
 import { readFileSync } from 'node:fs';
 import { builtinModules } from 'node:module';
@@ -6,17 +6,17 @@ import { join, resolve } from 'node:path';
 import { providedNames } from './provided-packages.js';
 import { findProjectRoot, listImportable } from './resolve-local-file.js';
 
-/** The beginning of an import's string, up to where it is being typed. */
+/** Matches an import whose specifier is still being typed. */
 const TYPED = /(?<![.\w$])(?:from|import|require)\s*\(?\s*['"]([^'"\n]*)$/;
 
-/** Names, and where the text begins that they replace; undefined where `code` does not end in an import. */
+/** Returns the candidates and the offset they replace from, or undefined if `code` does not end in a specifier. */
 export function completeImport(
   code: string,
   folder: string,
 ): { readonly start: number; readonly candidates: readonly string[] } | undefined {
   const typed = TYPED.exec(code)?.[1];
   if (typed === undefined) return undefined;
-  // Of a path, only its last name is replaced.
+  // Only the last segment of a path is replaced.
   const path = /^\.\.?\/(?:.*\/)?/.exec(typed)?.[0];
   const last = typed.slice(path?.length ?? 0);
   const names = path === undefined ? packages(folder) : listImportable(resolve(folder, path));
@@ -33,13 +33,13 @@ function packages(folder: string): string[] {
   return [...new Set([...providedNames(), './', '../', ...dependencies(folder), ...node])];
 }
 
-/** The packages that the project of `folder` asks for. */
+/** Lists the dependencies of the project that contains `folder`. */
 function dependencies(folder: string): string[] {
   try {
     const manifest = JSON.parse(readFileSync(join(findProjectRoot(folder), 'package.json'), 'utf8'));
     return Object.keys({ ...manifest.dependencies, ...manifest.devDependencies });
   } catch {
-    // No project, or a manifest that is being written.
+    // The package.json is missing or half written.
     return [];
   }
 }

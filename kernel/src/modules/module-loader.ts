@@ -1,10 +1,9 @@
 /**
- * Runs the modules of the user's that cells import: files of TypeScript, JavaScript and JSON anywhere, and
- * the modules that cells themselves define.
+ * Loads the user's modules: TypeScript, JavaScript and JSON files, and modules that cells define.
  *
- * Each is compiled to CommonJS and evaluated once. When a cell imports something, all files are looked at:
- * a module that has changed is forgotten, and so is every module that imported it, or the file it meant is
- * another now. What no one changed keeps its state.
+ * Each is compiled to CommonJS and evaluated once. Whenever a cell imports one, modules that have changed are evicted
+ * from the cache, along with their importers and those whose imports now resolve differently. All others keep their
+ * state.
  */
 import Module, { createRequire } from 'node:module';
 import { dirname, resolve } from 'node:path';
@@ -19,41 +18,41 @@ import { requirePackage, resolvePackageUrl } from './require-package.js';
 import { isCompiled, relativeLabel, resolveLocalFile } from './resolve-local-file.js';
 import { createSources, type Sources } from './source-cache.js';
 
-/** A module that was evaluated, or is being evaluated. */
+/** A module that has been or is being evaluated. */
 interface Loaded {
   readonly module: Module;
   readonly version: string;
-  /** What it imported, and what that was. */
+  /** The module's imports, by specifier. */
   readonly imports: Map<string, { readonly path: string; readonly loaded: Loaded }>;
   ready: boolean;
 }
 
-/** Does nothing; but a debugger stops there before a module runs, and sets its breakpoints. */
+/** Gives the debugger a place to pause and set breakpoints before a module runs. */
 const beforeModule = compileFunction('debugger;', [], { filename: 'quorumlab-before-module' });
 
 export interface Loader {
-  /** `require` for cells. */
+  /** The `require` function for cells. */
   readonly require: NodeJS.Require;
-  /** A cell begins: nothing is being evaluated, whatever an interrupt may have cut short. */
+  /** Resets any loading state that an interrupt left behind. Called before each cell. */
   begin(): void;
-  /** Compiles the module `path`, so that it need not be done while the cell runs. */
+  /** Compiles a module ahead of the cell that imports it. */
   prepare(path: string): void;
-  /** Sets the text of the module `path`, which is in no file. */
+  /** Defines a module that has no file. */
   define(path: string, code: string): void;
-  /** The script that a stack frame names by its path. */
+  /** Looks up a compiled module by its path. */
   script(path: string): Script | undefined;
 }
 
 export function createLoader(tslab: Tslab, cwd: string): Loader {
   const sources: Sources = createSources(tslab, cwd);
   const cache = new Map<string, Loaded>();
-  /** How deep in modules the running code is: 0 in a cell. */
+  /** The nesting depth of imports: 0 in a cell. */
   let depth = 0;
 
   function requireFor(path: string, importer?: Loaded): NodeJS.Require {
     const node = createRequire(path);
     const folder = dirname(path);
-    const fileOf = (specifier: string): string | undefined => {
+    const resolveUserFile = (specifier: string): string | undefined => {
       const file = isRelative(specifier) ? resolveLocalFile(specifier, folder, sources.has) : undefined;
       return file && !/[\\/]node_modules[\\/]/.test(file) ? file : undefined;
     };
@@ -62,10 +61,10 @@ export function createLoader(tslab: Tslab, cwd: string): Loader {
         ? fileURLToPath(String(written))
         : String(written);
       if (specifier === 'tslab') return tslab.publicModule();
-      const file = fileOf(specifier);
-      // Not ours: what Node makes of it, or its error.
+      const file = resolveUserFile(specifier);
+      // Leave packages and unresolved paths to Node.
       if (file === undefined) return requirePackage(specifier, path, node);
-      if (depth === 0) forgetChanged();
+      if (depth === 0) evictChanged();
       const loaded = cache.get(file) ?? evaluate(file);
       importer?.imports.set(specifier, { path: file, loaded });
       return loaded.module.exports;
@@ -74,17 +73,17 @@ export function createLoader(tslab: Tslab, cwd: string): Loader {
       try {
         return load(specifier);
       } catch (error) {
-        throw isAsync(error) ? new Error(waits(specifier)) : error;
+        throw isAsyncModuleError(error) ? new Error(topLevelAwaitMessage(specifier)) : error;
       }
     };
     const dynamic = async (specifier: unknown): Promise<unknown> => {
-      // As with Node's own: nothing happens before the code behind the call.
+      // Like a native `import()`, load nothing synchronously.
       await undefined;
       const name = String(specifier);
       try {
-        return namespace(load(name));
+        return toNamespace(load(name));
       } catch (error) {
-        if (!isAsync(error)) throw error;
+        if (!isAsyncModuleError(error)) throw error;
         return await import(resolvePackageUrl(name, path, node));
       }
     };
@@ -94,13 +93,13 @@ export function createLoader(tslab: Tslab, cwd: string): Loader {
       dirname: folder,
       resolve: (specifier: string) =>
         isRelative(specifier)
-          ? pathToFileURL(fileOf(specifier) ?? resolve(folder, specifier)).href
+          ? pathToFileURL(resolveUserFile(specifier) ?? resolve(folder, specifier)).href
           : resolvePackageUrl(specifier, path, node),
     };
     return Object.assign(own, {
       resolve: Object.assign(
         (specifier: string, options?: NodeJS.RequireResolveOptions) =>
-          fileOf(specifier) ?? node.resolve(specifier, options),
+          resolveUserFile(specifier) ?? node.resolve(specifier, options),
         { paths: node.resolve.paths },
       ),
       cache: node.cache,
@@ -141,7 +140,7 @@ export function createLoader(tslab: Tslab, cwd: string): Loader {
     body.call(module.exports, module.exports, require, module, path, dirname(path));
   }
 
-  function forgetChanged(): void {
+  function evictChanged(): void {
     for (const [path, { version, ready }] of cache) {
       if (!ready || sources.version(path) !== version) cache.delete(path);
     }
@@ -182,8 +181,8 @@ function parseJson(text: string, label: string): unknown {
   }
 }
 
-/** A module as `import()` gives it, in the compiler's way (`__importStar`). */
-function namespace(exported: unknown): unknown {
+/** Wraps CommonJS exports as a module namespace, like TypeScript's `__importStar`. */
+function toNamespace(exported: unknown): unknown {
   if (isModuleNamespaceObject(exported)) return exported;
   if ((exported as { __esModule?: unknown } | null)?.__esModule) return exported;
   const names =
@@ -199,11 +198,11 @@ function namespace(exported: unknown): unknown {
   return all;
 }
 
-function isAsync(error: unknown): boolean {
+function isAsyncModuleError(error: unknown): boolean {
   return (error as { code?: unknown } | null)?.code === 'ERR_REQUIRE_ASYNC_MODULE';
 }
 
-function waits(specifier: string): string {
+function topLevelAwaitMessage(specifier: string): string {
   return (
     `'${specifier}' waits at its top level (top-level await), which an import statement cannot do here. ` +
     `Write: const { … } = await import('${specifier}');`

@@ -1,25 +1,25 @@
 /**
- * Packages that the kernel's command lends to notebooks: each is found in every notebook's folder as if it stood in
- * `node_modules` there. One that is installed there, or above, wins.
+ * Packages provided with `--package`. Every notebook can import them as if they were in its `node_modules`. An
+ * installed copy takes precedence.
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import type * as Ts from '@tslab/typescript-for-tslab';
 
-interface LentPackage {
+interface ProvidedPackage {
   readonly name: string;
-  /** With slashes, as the compiler writes paths. */
+  /** With forward slashes, as the compiler writes paths. */
   readonly folder: string;
-  /** Its declarations, if its package.json names them. */
+  /** The declaration file named in its package.json. */
   readonly types: string | undefined;
 }
 
-let lent: readonly LentPackage[] = [];
+let provided: readonly ProvidedPackage[] = [];
 
-/** From now on the packages in these folders are lent. Throws where a folder holds no package. */
+/** Registers the packages in `folders`. Throws if a folder has no package.json. */
 export function providePackages(folders: readonly string[]): void {
-  lent = folders.map((folder) => {
+  provided = folders.map((folder) => {
     const { name, types } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')) as {
       readonly name: string;
       readonly types?: string;
@@ -32,53 +32,53 @@ export function providePackages(folders: readonly string[]): void {
   });
 }
 
-/** The folders that were lent, as the command has them. */
+/** Returns the command-line arguments that provide the same packages. */
 export const providedPackageArgs = (): readonly string[] =>
-  lent.flatMap(({ folder }) => ['--package', folder]);
+  provided.flatMap(({ folder }) => ['--package', folder]);
 
-/** The names under which they are imported. */
-export const providedNames = (): readonly string[] => lent.map(({ name }) => name);
+export const providedNames = (): readonly string[] => provided.map(({ name }) => name);
 
-/** Their files of declarations, by name. */
+/** Lists the main declaration file of each package that has one. */
 export const providedTypes = (): readonly { readonly name: string; readonly path: string }[] =>
-  lent.flatMap(({ name, types }) => (types && existsSync(types) ? { name, path: types } : []));
+  provided.flatMap(({ name, types }) => (types && existsSync(types) ? { name, path: types } : []));
 
-/** Whether a file is one of their declarations, as far as these stand beside the file that their package.json names. */
+/** Checks whether `path` is a declaration file in or below the folder of a package's main one. */
 export const isProvidedType = (path: string): boolean =>
-  path.endsWith('.d.ts') && lent.some(({ types }) => types && path.startsWith(`${slashed(dirname(types))}/`));
+  path.endsWith('.d.ts') &&
+  provided.some(({ types }) => types && path.startsWith(`${slashed(dirname(types))}/`));
 
-/** The name of the lent package that an import means, if it means one. */
+/** Returns the name of the provided package that `specifier` refers to, if any. */
 export function findProvidedName(specifier: string): string | undefined {
   return providedNames().find((name) => specifier === name || specifier.startsWith(`${name}/`));
 }
 
-/** Loads what `specifier`, of a lent package, names: a package finds itself by its own name. */
+/** Loads `specifier` from a provided package, using Node's package self-reference. */
 export function requireProvided(specifier: string): unknown {
   const name = findProvidedName(specifier);
-  const { folder } = lent.find((one) => one.name === name) as LentPackage;
+  const { folder } = provided.find((one) => one.name === name) as ProvidedPackage;
   return createRequire(`${folder}/package.json`)(specifier);
 }
 
-/** Loads them, so that the first cell that imports them need not wait. */
+/** Loads the packages ahead of the first cell that imports them. */
 export function preloadProvided(): void {
   for (const name of providedNames()) {
     try {
       requireProvided(name);
     } catch {
-      // The cell will say why.
+      // The importing cell will report the error.
     }
   }
 }
 
-/** Makes the compiler, which reads files through `sys`, see the packages in `folder`. */
+/** Patches `sys` so that the compiler finds the packages in `folder`/node_modules. */
 export function mountProvided(sys: Ts.System, folder: string): void {
-  const beside = `${slashed(folder)}/node_modules`;
-  const moved = lent
+  const nodeModules = `${slashed(folder)}/node_modules`;
+  const mounts = provided
     .filter(({ name }) => !isInstalled(name, folder))
-    .map((one) => ({ from: `${beside}/${one.name}`, to: one.folder }));
-  if (moved.length === 0) return;
+    .map((one) => ({ from: `${nodeModules}/${one.name}`, to: one.folder }));
+  if (mounts.length === 0) return;
   const real = (path: string): string => {
-    const found = moved.find(({ from }) => path === from || path.startsWith(`${from}/`));
+    const found = mounts.find(({ from }) => path === from || path.startsWith(`${from}/`));
     return found ? found.to + path.slice(found.from.length) : path;
   };
   const { fileExists, directoryExists, readFile } = sys;
@@ -87,7 +87,7 @@ export function mountProvided(sys: Ts.System, folder: string): void {
   sys.readFile = (path, encoding) => readFile.call(sys, real(path), encoding);
 }
 
-/** Whether a package is in the `node_modules` of `folder` or of a folder above it. */
+/** Checks the `node_modules` of `folder` and of its ancestors. */
 export function isInstalled(name: string, folder: string): boolean {
   if (existsSync(join(folder, 'node_modules', name))) return true;
   const above = dirname(folder);

@@ -1,6 +1,6 @@
 /**
- * Packages, as a cell or a module beside it imports them: Node's `require`, which loads ES modules too,
- * made to find what an `import` would find, and to say what to do where it finds nothing.
+ * Loads packages with Node's `require`, which also loads ES modules. Adds support for import-only packages, and advice
+ * for missing ones.
  */
 import { isBuiltin, registerHooks } from 'node:module';
 import { dirname } from 'node:path';
@@ -10,13 +10,13 @@ import { findProvidedName, requireProvided } from './provided-packages.js';
 
 type Code = { readonly code?: unknown } | null | undefined;
 
-/** Loads `specifier` for the module at `path`, whose own `require` is `node`. */
+/** Loads `specifier` for the module at `path`, whose native `require` is `node`. */
 export function requirePackage(specifier: string, path: string, node: NodeJS.Require): unknown {
   try {
     return node(specifier);
   } catch (error) {
     const { code } = (error ?? {}) as NonNullable<Code>;
-    // Packages that are for `import` alone may say so, though Node could load them here.
+    // The package may export only an `import` condition, although `require` can load it.
     if (code === 'ERR_PACKAGE_PATH_NOT_EXPORTED') return asImport(specifier, path, () => node(specifier));
     if (code === 'MODULE_NOT_FOUND' && isMissing(specifier, node)) {
       if (findProvidedName(specifier) !== undefined) return requireProvided(specifier);
@@ -28,7 +28,7 @@ export function requirePackage(specifier: string, path: string, node: NodeJS.Req
   }
 }
 
-/** The address of the package that waits at its top level: only Node's own `import` can load it. */
+/** Resolves a package to a URL for a native `import()`, which is needed if it uses top-level await. */
 export function resolvePackageUrl(specifier: string, path: string, node: NodeJS.Require): string {
   try {
     return pathToFileURL(node.resolve(specifier)).href;
@@ -37,7 +37,7 @@ export function resolvePackageUrl(specifier: string, path: string, node: NodeJS.
   }
 }
 
-/** Whether it is `specifier` itself that is missing, and not something it needs. */
+/** Checks whether `specifier` itself is missing, rather than one of its dependencies. */
 function isMissing(specifier: string, node: NodeJS.Require): boolean {
   if (isBuiltin(specifier)) return false;
   try {
@@ -51,7 +51,7 @@ function isMissing(specifier: string, node: NodeJS.Require): boolean {
 let importing: { readonly specifier: string; readonly parent: string } | undefined;
 let hooked = false;
 
-/** Does `work` with one `require` in it resolved as if it were an `import`. */
+/** Runs `work`, resolving its `require` of `specifier` with the `import` condition. */
 function asImport<T>(specifier: string, path: string, work: () => T): T {
   if (!hooked) {
     hooked = true;

@@ -1,29 +1,28 @@
 /**
- * Which file does a relative import mean, when it runs?
- *
- * The same as for the compiler (`./x` and `./x.js` mean `x.ts`), but for declarations, which do not run.
+ * Resolves relative imports at run time. It follows the compiler's rules (`./x` and `./x.js` can mean `x.ts`), but
+ * ignores declaration files.
  */
 import { existsSync, readdirSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 
-/** What is written in an import, and what may be on disk instead. */
-const WRITTEN: readonly (readonly [written: string, meant: readonly string[]])[] = [
+/** The file extensions that each extension in an import can refer to. */
+const EXTENSION_ALIASES: readonly (readonly [written: string, meant: readonly string[]])[] = [
   ['.js', ['.ts', '.tsx', '.js', '.jsx']],
   ['.jsx', ['.tsx', '.jsx']],
   ['.mjs', ['.mts', '.mjs']],
   ['.cjs', ['.cts', '.cjs']],
 ];
 
-const ADDED = ['.ts', '.tsx', '.js', '.jsx'];
+const DEFAULT_EXTENSIONS = ['.ts', '.tsx', '.js', '.jsx'];
 
-/** What our loader compiles. The rest is Node's. */
+/** The files that our loader compiles. */
 const COMPILED = /\.([cm]?[jt]s|[jt]sx)$/;
 
 export function isCompiled(path: string): boolean {
   return COMPILED.test(path);
 }
 
-/** The file that `specifier` means in a module in `folder`; undefined when there is none. */
+/** Resolves `specifier` from `folder`, or returns undefined. */
 export function resolveLocalFile(
   specifier: string,
   folder: string,
@@ -33,21 +32,21 @@ export function resolveLocalFile(
 }
 
 function candidates(path: string, isFolder: boolean): string[] {
-  const inFolder = ADDED.map((extension) => join(path, `index${extension}`));
+  const inFolder = DEFAULT_EXTENSIONS.map((extension) => join(path, `index${extension}`));
   if (isFolder) return inFolder;
-  const meant = WRITTEN.flatMap(([written, files]) =>
+  const meant = EXTENSION_ALIASES.flatMap(([written, files]) =>
     path.endsWith(written) ? files.map((extension) => path.slice(0, -written.length) + extension) : [],
   );
   const exact = isCompiled(path) || path.endsWith('.json') ? [path] : [];
-  return [...meant, ...exact, ...ADDED.map((extension) => path + extension), ...inFolder];
+  return [...meant, ...exact, ...DEFAULT_EXTENSIONS.map((extension) => path + extension), ...inFolder];
 }
 
-/** What a file is called: by its way from the notebook's folder. */
+/** Returns the display name of a file: its path from the notebook's folder. */
 export function relativeLabel(path: string, cwd: string): string {
   return relative(cwd, path).replaceAll('\\', '/');
 }
 
-/** What in `folder` may be imported, as an import names it: folders with a slash, scripts without their ending. */
+/** Lists the importable entries of `folder`: subfolders with a slash, and scripts without their extension. */
 export function listImportable(folder: string): string[] {
   try {
     const names = readdirSync(folder, { withFileTypes: true })
@@ -56,12 +55,12 @@ export function listImportable(folder: string): string[] {
       .map((entry) => (entry.isDirectory() ? `${entry.name}/` : entry.name.replace(/(\.d)?\.[jt]sx?$/, '')));
     return [...new Set(names)];
   } catch {
-    // No folder, or one that may not be read.
+    // The folder is missing or unreadable.
     return [];
   }
 }
 
-/** The folder of the project that `folder` belongs to: what npm installs there is found here. */
+/** Returns the nearest folder with a package.json, or `folder` itself. */
 export function findProjectRoot(folder: string): string {
   for (let at = folder; ; at = dirname(at)) {
     if (existsSync(join(at, 'package.json'))) return at;

@@ -1,4 +1,4 @@
-/** The texts of local modules: read, compiled, and kept for as long as their files stay as they are. */
+/** Reads and compiles the user's modules, and caches them until their files change. */
 import { readFileSync } from 'node:fs';
 import type * as Ts from '@tslab/typescript-for-tslab';
 import type { Script } from '../compiler/cell-source.js';
@@ -12,17 +12,17 @@ import { isCompiled, relativeLabel } from './resolve-local-file.js';
 interface Source {
   readonly code: string;
   last: FileStamp;
-  /** JavaScript, or JSON as it is; made when first asked for. */
+  /** The compiled JavaScript, or the JSON text. Computed on first use. */
   text: string | undefined;
   script: Script | undefined;
 }
 
 export interface Sources {
-  /** Whether there is such a file, or a cell defined such a module. */
+  /** Checks whether the file exists, or a cell has defined the module. */
   has(path: string): boolean;
-  /** Sets the text of a module that is in no file. */
+  /** Defines a module that has no file. */
   define(path: string, code: string): void;
-  /** Differs when the text differs; undefined when there is none. */
+  /** Changes whenever the text does. Undefined if the module does not exist. */
   version(path: string): string | undefined;
   read(path: string): { readonly version: string; readonly text: string };
   script(path: string): Script | undefined;
@@ -30,13 +30,13 @@ export interface Sources {
 
 export function createSources(tslab: Tslab, cwd: string): Sources {
   const defined = new Map<string, string>();
-  const kept = new Map<string, Source>();
+  const cache = new Map<string, Source>();
 
-  /** The text as it is now. */
+  /** Returns the cache entry, rereading the file if it may have changed. */
   function current(path: string): Source | undefined {
     const code = defined.get(path);
     const now = code === undefined ? stampFile(path) : { stamp: 'defined', settled: false };
-    const before = kept.get(path);
+    const before = cache.get(path);
     if (now.stamp === '') return undefined;
     if (before && isUnchanged(before.last, now)) return before;
     const text = code ?? readFileSync(path, 'utf8').replace(/^\uFEFF/, '');
@@ -45,7 +45,7 @@ export function createSources(tslab: Tslab, cwd: string): Sources {
       return before;
     }
     const source: Source = { code: text, last: now, text: undefined, script: undefined };
-    kept.set(path, source);
+    cache.set(path, source);
     return source;
   }
 
@@ -75,12 +75,12 @@ export function createSources(tslab: Tslab, cwd: string): Sources {
       source.text ??= compile(path, source);
       return { version: source.code, text: source.text };
     },
-    script: (path) => kept.get(path)?.script,
+    script: (path) => cache.get(path)?.script,
   };
 }
 
 function transpile(ts: typeof Ts, fileName: string, code: string): Ts.TranspileOutput {
-  // A script of the old kind may be what it is: `module.exports` is not for modules.
+  // JavaScript files may be CommonJS, so they are not forced to be ES modules.
   const isScript = /\.c?jsx?$/.test(fileName);
   return ts.transpileModule(code, {
     fileName,

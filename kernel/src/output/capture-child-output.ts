@@ -1,6 +1,6 @@
 /**
- * Child processes that write where this one writes (`stdio: 'inherit'`): to the log of Jupyter's server, where no one
- * looks. What a cell's children write so is printed by the cell.
+ * Shows the output of child processes with `stdio: 'inherit'` in their cell. It would otherwise go to the Jupyter
+ * server's log.
  */
 import children from 'node:child_process';
 import fs from 'node:fs';
@@ -16,7 +16,7 @@ interface Output {
   readonly stderr?: unknown;
 }
 
-/** From now on, what children of cells inherit is theirs to print, and so are the descriptors 1 and 2. */
+/** Redirects inherited child output, and writes to file descriptors 1 and 2, to the cell. */
 export function captureChildOutput(): void {
   const functions = children as unknown as Record<string, Call>;
   for (const name of ['spawn', 'fork', 'spawnSync', 'execSync', 'execFileSync']) {
@@ -26,10 +26,10 @@ export function captureChildOutput(): void {
       const given = at < 0 ? undefined : (args[at] as { readonly stdio?: unknown });
       const inherited = NAMES.filter((_, i) => owningCell() && isInherited(given?.stdio, i + 1));
       if (inherited.length === 0) return original(...args);
-      args[at] = { ...given, stdio: piped(given?.stdio, inherited) };
+      args[at] = { ...given, stdio: withPipes(given?.stdio, inherited) };
       return name.endsWith('Sync')
-        ? waited(() => original(...args), inherited)
-        : printing(original(...args), inherited);
+        ? runAndPrint(() => original(...args), inherited)
+        : forwardOutput(original(...args), inherited);
     };
   }
   const { writeSync } = fs;
@@ -51,25 +51,24 @@ function isInherited(stdio: unknown, at: number): boolean {
   return own === 'inherit' || own === at || own === process[NAMES[at - 1] as Name];
 }
 
-function piped(stdio: unknown, inherited: readonly Name[]): unknown[] {
+function withPipes(stdio: unknown, inherited: readonly Name[]): unknown[] {
   const each = Array.isArray(stdio) ? [...(stdio as unknown[])] : [stdio, stdio, stdio];
   for (const name of inherited) each[NAMES.indexOf(name) + 1] = 'pipe';
   return each;
 }
 
-/** Of a child that is not waited for. */
-function printing(child: unknown, inherited: readonly Name[]): unknown {
+function forwardOutput(child: unknown, inherited: readonly Name[]): unknown {
   for (const name of inherited) {
     const stream = (child as Record<Name, NodeJS.ReadableStream | null>)[name];
     stream?.on('data', (text: Buffer) => process[name].write(text));
-    // As if there were none: it was inherited.
+    // The caller asked for 'inherit', so it expects no stream.
     Object.defineProperty(child, name, { value: null });
   }
   return child;
 }
 
-/** Of a child that is waited for: what it wrote comes with its result, or with the error. */
-function waited(run: () => unknown, inherited: readonly Name[]): unknown {
+/** Runs a synchronous child and prints the output found in its result or error. */
+function runAndPrint(run: () => unknown, inherited: readonly Name[]): unknown {
   const print = (output: Output): void => {
     for (const name of inherited) {
       const text = output[name];
@@ -78,7 +77,7 @@ function waited(run: () => unknown, inherited: readonly Name[]): unknown {
   };
   try {
     const result = run();
-    // `execSync` gives what it wrote; `spawnSync` gives all there is to say.
+    // `execSync` returns stdout, while `spawnSync` returns an object.
     const isText = typeof result === 'string' || result instanceof Uint8Array;
     const output = isText ? { stdout: result } : ((result ?? {}) as Output);
     print(output);

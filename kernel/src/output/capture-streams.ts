@@ -1,7 +1,6 @@
 /**
- * Who is writing? `console.log` and `process.stdout.write` of a cell go to that cell's output, and so do
- * those of the timers and promises it left behind when other cells run: Node's async context says whose
- * they are.
+ * Routes stdout and stderr to the cell that wrote them. Node's async context identifies the cell, even for timers and
+ * promises that outlive it.
  */
 import { AsyncLocalStorage } from 'node:async_hooks';
 import type { CellOutput, StreamName } from './output-queue.js';
@@ -9,34 +8,33 @@ import type { CellOutput, StreamName } from './output-queue.js';
 const running = new AsyncLocalStorage<CellOutput>();
 let last: CellOutput | undefined;
 
-/** Runs `work` with `output` as the place for all it writes and shows, then or later. */
+/** Runs `work`, sending its output to `output`, including that of its asynchronous callbacks. */
 export function withOutput<T>(output: CellOutput, work: () => T): T {
   last = output;
   return running.run(output, work);
 }
 
-/** The output of the cell that the running code belongs to; the last cell's where that is unknown. */
+/** Returns the output of the calling code's cell, falling back to the most recent cell. */
 export function currentOutput(): CellOutput | undefined {
   return running.getStore() ?? last;
 }
 
-/** The output of the cell that the running code is of, or was left behind by; undefined for the kernel's own. */
+/** Returns the output of the calling code's cell, or undefined in kernel code. */
 export function owningCell(): CellOutput | undefined {
   return running.getStore();
 }
 
-/** Writes to the kernel's own stderr, which Jupyter's server logs. */
+/** Writes to the real stderr, which the Jupyter server logs. */
 export let log: (text: string) => void = (text) => {
   process.stderr.write(`${text}\n`);
 };
 
-/** From now on, what this process writes lands in cells. */
 export function captureStreams(): void {
   const stderr = process.stderr.write.bind(process.stderr);
   log = (text) => {
     stderr(`[quorumlab] ${text}\n`);
   };
-  // A terminal that Jupyter happens to run in is not where cells print: their output is the same everywhere.
+  // Cell output must not depend on the terminal that started Jupyter.
   delete process.env.FORCE_COLOR;
   capture('stdout');
   capture('stderr');
@@ -46,11 +44,13 @@ function capture(name: StreamName): void {
   const stream = process[name];
   stream.isTTY = false;
   const original = stream.write.bind(stream) as (...args: unknown[]) => boolean;
-  // Bytes of one character may come in two writes of one cell.
+  // A multi-byte character may be split across writes.
   const decoders = new WeakMap<CellOutput, InstanceType<typeof TextDecoder>>();
   const text = (output: CellOutput, chunk: string | Uint8Array, encoding: unknown): string => {
     const bytes =
-      typeof chunk === 'string' && isOther(encoding) ? Buffer.from(chunk, encoding as BufferEncoding) : chunk;
+      typeof chunk === 'string' && isNonUtf8(encoding)
+        ? Buffer.from(chunk, encoding as BufferEncoding)
+        : chunk;
     if (typeof bytes === 'string') return bytes;
     const decoder = decoders.get(output) ?? new TextDecoder();
     decoders.set(output, decoder);
@@ -66,7 +66,7 @@ function capture(name: StreamName): void {
   }) as typeof stream.write;
 }
 
-/** Whether a text written in `encoding` says bytes, and not itself. */
-function isOther(encoding: unknown): boolean {
+/** Checks for an encoding, such as hex, whose strings must be converted to bytes first. */
+function isNonUtf8(encoding: unknown): boolean {
   return typeof encoding === 'string' && Buffer.isEncoding(encoding) && !/^utf-?8$/i.test(encoding);
 }

@@ -1,4 +1,4 @@
-/** The kernel's side of `show`: what a cell's code finds at `globalThis[Symbol.for('quorumlab.kernel')]`. */
+/** The API behind `show`, which cell code finds at `globalThis[Symbol.for('quorumlab.kernel')]`. */
 
 import { randomUUID } from 'node:crypto';
 import type { CommBridge, DisplayOptions, KernelBridge, MimeBundle } from '../contract.js';
@@ -8,11 +8,11 @@ import { currentOutput, log } from './capture-streams.js';
 import { installJupyter } from './jupyter-global.js';
 import { cloneAsJson, inspectText, requireObject as recordOf, serializeBundle } from './mime-bundle.js';
 
-/** Told when something a cell shows could not be made. */
+/** Called when an asynchronous display fails to render. */
 export type OnFailure = (error: unknown) => void;
 
-/** Puts the bridge up, and gives it. `failureOf` gives, for the running cell, who is told of failures. */
-export function installBridge(failureOf: () => OnFailure, comms: CommBridge): KernelBridge {
+/** Installs the bridge. `getFailureHandler` returns the handler for the running cell. */
+export function installBridge(getFailureHandler: () => OnFailure, comms: CommBridge): KernelBridge {
   const bridge: KernelBridge = {
     display(bundle, { atOnce, ...options } = {}) {
       const output = currentOutput();
@@ -27,14 +27,14 @@ export function installBridge(failureOf: () => OnFailure, comms: CommBridge): Ke
         output.message(type, content(bundle, options));
         return;
       }
-      const failed = failureOf();
-      const made = bundle
+      const failed = getFailureHandler();
+      const rendered = bundle
         .then((value) => content(value, options))
         .catch((error: unknown) => {
           failed(error);
           return null;
         });
-      output.hold(type, made);
+      output.hold(type, rendered);
     },
     clearOutput(wait = false) {
       currentOutput()?.message('clear_output', { wait });

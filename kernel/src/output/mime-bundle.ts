@@ -1,29 +1,28 @@
-/** Values as MIME bundles. */
+/** Converts values to MIME bundles. */
 import { inspect } from 'node:util';
 import { getDisplayMethod, type MimeBundle } from '../contract.js';
 import { type Content, isRecord } from '../protocol/wire-format.js';
 import { inferRichBundle } from './rich-display.js';
 
-/** How many characters of a value's text are shown: `globalThis` has half a million. */
-const SHOWN = 100_000;
+/** Limits the text of a value: that of `globalThis` has half a million characters. */
+const MAX_CHARS = 100_000;
 
-/** The first half of a character that is two of JavaScript's. */
-const HALF_AT_END = /[\uD800-\uDBFF]$/;
+const TRAILING_HIGH_SURROGATE = /[\uD800-\uDBFF]$/;
 
-/** MIME types whose value is JSON, as notebooks are saved. All others have text. */
+/** These MIME types hold JSON in the notebook format. All others hold text. */
 const IS_JSON = /^application\/(.*\+)?json$/;
 
-/** The text of a value that has no display of its own. */
+/** Formats a value that has no display method. */
 export function inspectText(value: unknown): string {
   const text = inspect(value, { colors: false, depth: 4, maxArrayLength: 100, breakLength: 100 });
-  if (text.length <= SHOWN) return text;
-  const end = text.lastIndexOf('\n', SHOWN);
-  const shown = text.slice(0, end > 0 ? end : SHOWN).replace(HALF_AT_END, '');
+  if (text.length <= MAX_CHARS) return text;
+  const end = text.lastIndexOf('\n', MAX_CHARS);
+  const shown = text.slice(0, end > 0 ? end : MAX_CHARS).replace(TRAILING_HIGH_SURROGATE, '');
   const more = (text.length - shown.length).toLocaleString('en');
   return `${shown}\n… and ${more} characters more, which console.dir(…, { depth: 4 }) prints`;
 }
 
-/** How `value` is shown, in a form that can be sent. */
+/** Renders `value` as a bundle that is ready to send. */
 export async function toMimeBundle(value: unknown): Promise<MimeBundle> {
   const own = getDisplayMethod(value);
   return own
@@ -31,7 +30,7 @@ export async function toMimeBundle(value: unknown): Promise<MimeBundle> {
     : serializeBundle({ ...inferRichBundle(value), 'text/plain': inspectText(value) });
 }
 
-/** `bundle` with bytes as base64; refuses what is no bundle or cannot be sent. */
+/** Validates `bundle` and encodes its bytes as base64. */
 export function serializeBundle(bundle: unknown): MimeBundle {
   const entries: [string, unknown][] = [];
   for (const [type, value] of Object.entries(
@@ -43,25 +42,23 @@ export function serializeBundle(bundle: unknown): MimeBundle {
   return Object.fromEntries(entries);
 }
 
-/** Text, or bytes as base64. */
 function text(type: string, value: unknown): string {
   if (typeof value === 'string') return value;
   if (value instanceof Uint8Array) return Buffer.from(value).toString('base64');
-  // As notebooks are saved: in lines.
+  // The notebook format stores text as an array of lines.
   if (Array.isArray(value) && value.every((line) => typeof line === 'string')) return value.join('');
   throw new TypeError(`What is shown as ${type} must be a string, not ${inspectShort(value)}.`);
 }
 
-/** `value`, if it is an object like `example`: Jupyter's programs fail at anything else. */
+/** Returns `value` if it is an object like `example`. Jupyter clients crash on anything else. */
 export function requireObject(what: string, value: unknown, example: string): Content {
   if (isRecord(value)) return value;
   throw new TypeError(`${what} must be an object like ${example}, not ${inspectShort(value)}.`);
 }
 
-/** Checked here, where the cell that made it can be told, and not when it is sent. */
+/** Serializes now rather than when sending, so that an error reaches the cell that caused it. */
 export function cloneAsJson(what: string, value: unknown): unknown {
   try {
-    // What JSON would leave out or change is changed now, and once.
     return JSON.parse(JSON.stringify(value) ?? 'null');
   } catch (error) {
     throw new TypeError(`This ${what} cannot be written as JSON: ${(error as Error).message}`);

@@ -1,9 +1,8 @@
 /**
- * What one cell puts out, in order.
+ * The ordered output queue of one cell.
  *
- * Everything a cell shows passes through one queue. Consecutive writes to the same stream become one
- * message; an output that is still being made (a figure that renders) holds its place, and what comes
- * after it waits. Nothing is dropped, and what a cell does here is not cut short by an interrupt.
+ * Consecutive writes to a stream are merged into one message. An output that is still rendering reserves its place,
+ * and later outputs wait for it. Nothing is dropped, and an interrupt cannot corrupt the queue.
  */
 
 import { critical } from '../interrupt/shared-state.js';
@@ -11,7 +10,7 @@ import type { Content, Extra } from '../protocol/wire-format.js';
 import { clearTimeout, setTimeout } from '../util/native-timers.js';
 import type { Overflow } from './overflow-file.js';
 
-/** Publishes one message under the cell. */
+/** Publishes a message with the cell as its parent. */
 export type Publish = (type: string, content: Content, extra?: Extra) => void;
 
 export type StreamName = 'stdout' | 'stderr';
@@ -27,19 +26,19 @@ interface Ready {
   content: Content;
   readonly extra?: Extra | undefined;
 }
-/** A place in the queue whose output is not there yet. */
-interface Held {
+/** A placeholder for an output that is still rendering. */
+interface Placeholder {
   readonly kind: 'held';
 }
-type Entry = Chunk | Ready | Held;
+type Entry = Chunk | Ready | Placeholder;
 
-/** Long enough to make few messages, short enough to look live. */
+/** Long enough to batch messages, and short enough to look live. */
 const WINDOW_MS = 50;
 /**
- * In each window the first outputs are handed on at once: a cell that says what it begins, and then keeps
- * the thread for a minute, lets no timer do it later. (The thread that sends them gathers them again.)
+ * The first outputs of each window are sent immediately, because no timer can fire if the cell then blocks the thread.
+ * The I/O thread batches them again.
  */
-const AT_ONCE = 10;
+const IMMEDIATE_PER_WINDOW = 10;
 /** A message of this many characters is sent without waiting for more. */
 const FLUSH_CHARS = 1 << 18;
 
@@ -53,37 +52,36 @@ export class CellOutput {
   readonly #pending = new Set<Promise<void>>();
   readonly #overflow: Overflow | undefined;
 
-  /** Without an `overflow`, all text is shown, however much. */
+  /** Without `overflow`, the amount of text is unlimited. */
   constructor(publish: Publish, overflow?: Overflow) {
     this.#publish = publish;
     this.#overflow = overflow;
   }
 
-  /** Text for `stdout` or `stderr`. */
   write(name: StreamName, text: string): void {
     critical(() => {
       const shown = this.#overflow?.take(text) ?? text;
-      this.#text(name, shown);
-      this.#notice();
-      // What the page does not take is in its file as soon as it would be on the page.
-      if (shown === '') this.#soon();
+      this.#queueText(name, shown);
+      this.#queueNotice();
+      // Flush the overflow file on the same schedule as visible output.
+      if (shown === '') this.#scheduleFlush();
     });
   }
 
-  #notice(): void {
-    this.#text('stderr', this.#overflow?.notice() ?? '');
+  #queueNotice(): void {
+    this.#queueText('stderr', this.#overflow?.notice() ?? '');
   }
 
-  #text(name: StreamName, text: string): void {
+  #queueText(name: StreamName, text: string): void {
     if (text === '') return;
     const last = this.#queue.at(-1);
     if (last?.kind === 'stream' && last.name === name) last.parts.push(text);
     else this.#queue.push({ kind: 'stream', name, parts: [text] });
     this.#chars += text.length;
-    this.#soon();
+    this.#scheduleFlush();
   }
 
-  /** A message of any other kind. */
+  /** Queues a message other than stream output. */
   message(type: string, content: Content, extra?: Extra): void {
     critical(() => this.#message(type, content, extra));
   }
@@ -91,7 +89,7 @@ export class CellOutput {
   #message(type: string, content: Content, extra?: Extra): void {
     if (type === 'clear_output') this.#overflow?.cleared();
     const last = this.#queue.at(-1);
-    // Of several updates of one display that no one has seen yet, the last is enough.
+    // A newer update replaces an unsent update of the same display.
     if (type === 'update_display_data' && last?.kind === 'message' && last.type === type) {
       const id = displayId(last.content);
       if (id !== undefined && id === displayId(content)) {
@@ -100,18 +98,18 @@ export class CellOutput {
       }
     }
     this.#queue.push({ kind: 'message', type, content, extra });
-    this.#soon();
+    this.#scheduleFlush();
   }
 
   /**
-   * A message that is still being made. It takes its place now; `null` gives the place up. `made` must
-   * not reject: what to do about a failure is the caller's business.
+   * Reserves a place for a message that is still rendering. `rendered` must not reject; it resolves to null to give up
+   * the place.
    */
-  hold(type: string, made: Promise<Content | null>): void {
-    const held: Held = { kind: 'held' };
-    this.#queue.push(held);
-    const settled = made.then((content) => {
-      const at = this.#queue.indexOf(held);
+  hold(type: string, rendered: Promise<Content | null>): void {
+    const placeholder: Placeholder = { kind: 'held' };
+    this.#queue.push(placeholder);
+    const settled = rendered.then((content) => {
+      const at = this.#queue.indexOf(placeholder);
       if (at < 0) return;
       this.#queue.splice(at, 1, ...(content ? [{ kind: 'message' as const, type, content }] : []));
       this.flush();
@@ -120,22 +118,22 @@ export class CellOutput {
     void settled.then(() => this.#pending.delete(settled));
   }
 
-  /** Waits until no output is still being made, and sends everything. */
+  /** Waits for all outputs to render, and sends everything. */
   async settle(): Promise<void> {
     while (this.#pending.size > 0) await Promise.all(this.#pending);
     this.flush();
   }
 
-  /** Gives up on outputs that are still being made, and sends everything else: the cell has ended. */
+  /** Drops the outputs that are still rendering and sends the rest. Called when the cell ends. */
   abandon(): void {
     this.#overflow?.end();
-    this.#notice();
+    this.#queueNotice();
     this.#queue = this.#queue.filter((entry) => entry.kind !== 'held');
     this.#pending.clear();
     this.flush();
   }
 
-  /** Sends what is ready, up to the first output that is still being made. */
+  /** Sends everything up to the first output that is still rendering. */
   flush(): void {
     critical(() => this.#flush());
   }
@@ -153,13 +151,13 @@ export class CellOutput {
     }
   }
 
-  #soon(): void {
+  #scheduleFlush(): void {
     const now = Date.now();
     if (now - this.#window >= WINDOW_MS) {
       this.#window = now;
       this.#sentInWindow = 0;
     }
-    if (this.#sentInWindow < AT_ONCE || this.#chars >= FLUSH_CHARS) {
+    if (this.#sentInWindow < IMMEDIATE_PER_WINDOW || this.#chars >= FLUSH_CHARS) {
       this.#sentInWindow += 1;
       this.flush();
     } else {

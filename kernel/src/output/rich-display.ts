@@ -1,27 +1,27 @@
-/** Values that are seen better than read: pictures, elements of a page, Vega's charts, tables. */
+/** Infers rich displays for images, DOM elements, Vega charts and tables. */
 import { inspect } from 'node:util';
 import type { MimeBundle } from '../contract.js';
 
-/** How files of pictures begin. */
-const PICTURES: readonly (readonly [type: string, begins: RegExp])[] = [
+/** The magic bytes of each image format. */
+const IMAGE_FORMATS: readonly (readonly [type: string, magic: RegExp])[] = [
   ['image/png', /^\x89PNG\r\n/],
   ['image/jpeg', /^\xFF\xD8\xFF/],
   ['image/gif', /^GIF8/],
   ['image/webp', /^RIFF.{4}WEBP/s],
 ];
 
-/** How many rows of a table are shown, if they are no longer than this, in characters. */
-const ROWS = 100;
-const LONGEST = 100_000;
+/** The maximum number of table rows, and the maximum length of the table's HTML. */
+const MAX_ROWS = 100;
+const MAX_HTML = 100_000;
 
-/** What such a value is shown as, beside its text; undefined for all others. */
+/** Returns the rich representation of `value`, if it has one. */
 export function inferRichBundle(value: unknown): MimeBundle | undefined {
   if (typeof value !== 'object' || value === null) return undefined;
   try {
     if (value instanceof Uint8Array) return detectImage(value);
     if (Array.isArray(value)) return table(value);
     const { outerHTML, toDataURL, toSpec, $schema } = value as Record<string, unknown>;
-    // Of a page, as jsdom and Observable Plot make them.
+    // A DOM element, such as one from jsdom or Observable Plot.
     if (typeof outerHTML === 'string')
       return { [outerHTML.startsWith('<svg') ? 'image/svg+xml' : 'text/html']: outerHTML };
     if (typeof toDataURL === 'function') {
@@ -31,20 +31,20 @@ export function inferRichBundle(value: unknown): MimeBundle | undefined {
     const [, name = '', version] = /\/schema\/(vega|vega-lite)\/v(\d+)/.exec(String($schema)) ?? [];
     return version ? { [`application/vnd.${name.replace('-', '')}.v${version}+json`]: value } : undefined;
   } catch {
-    // Getters and proxies can throw at whoever looks; the text looks at neither.
+    // Getters and proxies can throw. The plain text is still shown.
     return undefined;
   }
 }
 
-/** The bytes of a file as a picture, if they are one. */
+/** Returns a bundle for `bytes` if they are in a supported image format. */
 export function detectImage(bytes: Uint8Array): MimeBundle | undefined {
   const start = Buffer.from(bytes.subarray(0, 12)).toString('latin1');
-  const type = PICTURES.find(([, begins]) => begins.test(start))?.[0];
+  const type = IMAGE_FORMATS.find(([, magic]) => magic.test(start))?.[0];
   return type === undefined ? undefined : { [type]: bytes };
 }
 
 function table(rows: readonly unknown[]): MimeBundle | undefined {
-  const shown = rows.slice(0, ROWS);
+  const shown = rows.slice(0, MAX_ROWS);
   const columns = new Set<string>();
   for (const row of shown) {
     if (!isPlain(row)) return undefined;
@@ -52,7 +52,7 @@ function table(rows: readonly unknown[]): MimeBundle | undefined {
   }
   if (columns.size === 0) return undefined;
   const line = (tag: string, cells: readonly unknown[]): string =>
-    `<tr>${cells.map((cell) => `<${tag}>${escaped(cell)}</${tag}>`).join('')}</tr>`;
+    `<tr>${cells.map((cell) => `<${tag}>${escapeHtml(cell)}</${tag}>`).join('')}</tr>`;
   const body = (shown as Record<string, unknown>[]).map((row) =>
     line(
       'td',
@@ -62,7 +62,7 @@ function table(rows: readonly unknown[]): MimeBundle | undefined {
   const more = rows.length - shown.length;
   const rest = more > 0 ? `<p>and ${more.toLocaleString('en')} more</p>` : '';
   const html = `<table><thead>${line('th', [...columns])}</thead><tbody>${body.join('')}</tbody></table>${rest}`;
-  return html.length > LONGEST ? undefined : { 'text/html': html };
+  return html.length > MAX_HTML ? undefined : { 'text/html': html };
 }
 
 function isPlain(value: unknown): value is Record<string, unknown> {
@@ -71,7 +71,7 @@ function isPlain(value: unknown): value is Record<string, unknown> {
   return prototype === Object.prototype || prototype === null;
 }
 
-function escaped(value: unknown): string {
+function escapeHtml(value: unknown): string {
   const text = value === undefined ? '' : typeof value === 'string' ? value : inspect(value, { depth: 1 });
-  return text.replace(/[&<>]/g, (sign) => `&#${sign.charCodeAt(0)};`);
+  return text.replace(/[&<>]/g, (character) => `&#${character.charCodeAt(0)};`);
 }

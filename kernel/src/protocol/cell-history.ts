@@ -1,7 +1,6 @@
 /**
- * What was typed, in this session and the ones before it: for jupyter console's arrow keys and whoever else
- * asks. Kept in one SQLite database, as IPython does it, so that several kernels can write to it at once and
- * one that is killed leaves it whole.
+ * The history of cells across sessions, as used by the arrow keys in `jupyter console`. As in IPython, it is stored in
+ * SQLite, which allows concurrent kernels and survives a crash.
  */
 import { chmodSync, closeSync, existsSync, mkdirSync, openSync, renameSync } from 'node:fs';
 import { dirname } from 'node:path';
@@ -9,7 +8,7 @@ import { DatabaseSync, type StatementSync } from 'node:sqlite';
 import { log } from '../output/capture-streams.js';
 import type { Content } from './wire-format.js';
 
-/** Session, line and source, as the protocol has them; with `output` the source is a pair. */
+/** An entry of a `history_reply`. If `output` was requested, the source is an input-output pair. */
 type Row = [session: number, line: number, source: string | [string, null]];
 interface Cell {
   readonly session: number;
@@ -23,11 +22,9 @@ interface Opened {
   readonly insert: StatementSync;
 }
 
-/** How many cells are kept. */
-const KEPT = 100_000;
-/** In how many of them a text is looked for. */
-const SEARCHED = 50;
-/** How long another kernel's write is waited for: on a busy machine several that start at once take their time. */
+const MAX_CELLS = 100_000;
+const MAX_MATCHES = 50;
+/** How long to wait for another kernel's write. Kernels that start together on a busy machine are slow. */
 const BUSY_MS = 5000;
 
 /** SQLITE_CORRUPT and SQLITE_NOTADB. */
@@ -43,19 +40,19 @@ const SCHEMA = `
     line INTEGER NOT NULL,
     source TEXT NOT NULL
   );
-  DELETE FROM cells WHERE id <= (SELECT max(id) FROM cells) - ${KEPT};
+  DELETE FROM cells WHERE id <= (SELECT max(id) FROM cells) - ${MAX_CELLS};
 `;
 
 export class History {
   readonly #file: string | undefined;
   #opened: Opened | undefined;
 
-  /** `file` is made where there is none; without one, history ends with the kernel. */
+  /** `file` is created if necessary. Without one, history is kept in memory. */
   constructor(file: string | undefined) {
     this.#file = file;
   }
 
-  /** Remembers a cell. What cannot be written is logged: no cell fails for it. */
+  /** Records a cell. Failures are only logged, so that the cell still runs. */
   add(line: number, source: string): void {
     try {
       const { insert, session } = this.#open();
@@ -65,10 +62,10 @@ export class History {
     }
   }
 
-  /** The cells with `text` in them, the last first. */
+  /** Returns the most recent cells that contain `text`, newest first. */
   with(text: string): string[] {
     try {
-      return this.#last('instr(source, ?) > 0', SEARCHED, text)
+      return this.#last('instr(source, ?) > 0', MAX_MATCHES, text)
         .map(({ source }) => source)
         .reverse();
     } catch (error) {
@@ -80,20 +77,20 @@ export class History {
   /** The content of a `history_reply`. */
   reply(request: Content): Content {
     const output = request.output === true;
-    const history = this.#chosen(request).map(
+    const history = this.#select(request).map(
       ({ session, line, source }): Row => [session, line, output ? [source, null] : source],
     );
     return { status: 'ok', history };
   }
 
-  #chosen(request: Content): Cell[] {
-    // -1 is SQLite's "without a limit".
+  #select(request: Content): Cell[] {
+    // To SQLite, -1 means no limit.
     const n = Number.isSafeInteger(request.n) && Number(request.n) >= 0 ? Number(request.n) : -1;
     switch (request.hist_access_type) {
       case 'range':
         return this.#range(request);
       case 'search': {
-        // SQLite's GLOB is the pattern the protocol means: `*`, `?`, and sets in brackets.
+        // SQLite's GLOB matches the protocol's patterns: `*`, `?` and bracketed sets.
         const pattern = String(request.pattern ?? '*');
         return request.unique === true
           ? this.#last('id IN (SELECT max(id) FROM cells WHERE source GLOB ? GROUP BY source)', n, pattern)
@@ -107,14 +104,14 @@ export class History {
   #range({ session, start, stop }: Content): Cell[] {
     const { database, session: current } = this.#open();
     // 0 is this session, -1 the one before.
-    const asked = Number.isSafeInteger(session) ? Number(session) : 0;
+    const requested = Number.isSafeInteger(session) ? Number(session) : 0;
     const from = Number.isSafeInteger(start) ? Number(start) : 0;
     const to = Number.isSafeInteger(stop) ? Number(stop) : Number.MAX_SAFE_INTEGER;
     return database
       .prepare(
         'SELECT session, line, source FROM cells WHERE session = ? AND line >= ? AND line < ? ORDER BY id',
       )
-      .all(asked > 0 ? asked : current + asked, from, to) as unknown as Cell[];
+      .all(requested > 0 ? requested : current + requested, from, to) as unknown as Cell[];
   }
 
   /** The last `n` cells that meet `condition`, oldest first. */
@@ -126,13 +123,13 @@ export class History {
   }
 
   #open(): Opened {
-    this.#opened ??= openOrForget(this.#file);
+    this.#opened ??= openWithFallback(this.#file);
     return this.#opened;
   }
 }
 
-/** A new session in `file`; where that cannot be used, one that ends with the kernel. */
-function openOrForget(file: string | undefined): Opened {
+/** Starts a session in `file`, falling back to memory. */
+function openWithFallback(file: string | undefined): Opened {
   if (file === undefined) return open(':memory:');
   try {
     mkdirSync(dirname(file), { recursive: true, mode: 0o700 });
@@ -143,7 +140,7 @@ function openOrForget(file: string | undefined): Opened {
   }
 }
 
-/** A damaged database is kept under another name, and a new one begun. */
+/** Renames a corrupt database and starts a new one. */
 function openOrMoveAside(file: string): Opened {
   try {
     return open(file);
@@ -170,14 +167,14 @@ function open(file: string): Opened {
   const database = new DatabaseSync(file, { timeout: BUSY_MS });
   try {
     database.exec(SCHEMA);
-    return begin(database);
+    return startSession(database);
   } catch (error) {
     database.close();
     throw error;
   }
 }
 
-function begin(database: DatabaseSync): Opened {
+function startSession(database: DatabaseSync): Opened {
   const { session } = database.prepare('INSERT INTO sessions DEFAULT VALUES RETURNING session').get() as {
     session: number;
   };
@@ -185,7 +182,7 @@ function begin(database: DatabaseSync): Opened {
   return { database, session, insert };
 }
 
-/** What one types may be secret. SQLite gives the files beside it the same permissions. */
+/** Cells may contain secrets. SQLite gives its companion files the same permissions. */
 function keepPrivate(file: string): void {
   closeSync(openSync(file, 'a', 0o600));
   chmodSync(file, 0o600);

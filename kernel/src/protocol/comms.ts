@@ -1,7 +1,7 @@
 /**
- * Comms, both ways. The page's messages come between cells, on the shell socket, in their order; what
- * their handlers send is an answer to the message they handle, and what they print or show appears under the
- * cell that set them.
+ * Jupyter comms: two-way channels between cells and the front end. Incoming messages are handled in order, between
+ * cells. A handler's comm messages are replies to the incoming message, while its output appears under the cell that
+ * registered it.
  */
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { randomUUID } from 'node:crypto';
@@ -15,20 +15,20 @@ import type { Content, Extra, Message } from './wire-format.js';
 type MessageHandler = (message: CommMessage) => void;
 type OpenHandler = (comm: Comm, message: CommMessage) => void;
 
-/** JupyterLab asks for it at every start, widgets or none, and does without. */
+/** JupyterLab opens this target at every start, and works without it. */
 const WIDGET_CONTROL = 'jupyter.widget.control';
 
-/** Told of what a handler threw, in the context of the cell that set it. */
+/** Receives a handler's error, in the async context of the cell that registered the handler. */
 export type OnThrow = (error: unknown) => void;
 
 export class Comms {
   readonly #targets = new Map<string, OpenHandler>();
   readonly #open = new Map<string, Channel>();
-  /** Where the answers to the message that is being handled go. */
-  readonly #answering = new AsyncLocalStorage<Publish>();
+  /** Publishes replies to the message being handled. */
+  readonly #replyTo = new AsyncLocalStorage<Publish>();
   readonly #failed: OnThrow;
-  /** Runs something where the handler that is running was set. */
-  #inside: ((work: () => void) => void) | undefined;
+  /** Enters the async context of the running handler. */
+  #handlerContext: ((work: () => void) => void) | undefined;
 
   constructor(failed: OnThrow) {
     this.#failed = failed;
@@ -52,18 +52,18 @@ export class Comms {
     return { status: 'ok', comms: Object.fromEntries(comms) };
   }
 
-  /** A `comm_open`, `comm_msg` or `comm_close` of the page's. `publish` sends what answers it. */
+  /** Handles a `comm_open`, `comm_msg` or `comm_close` from the front end. `publish` sends the replies. */
   receive({ header, content, metadata, buffers }: Message, publish: Publish): void {
     const id = String(content.comm_id);
     const message: CommMessage = { data: content.data ?? {}, metadata, buffers };
-    this.#inside = undefined;
-    this.#answering.run(publish, () => {
+    this.#handlerContext = undefined;
+    this.#replyTo.run(publish, () => {
       if (header.msg_type === 'comm_open') return this.#opened(id, String(content.target_name), message);
       const channel = this.#open.get(id);
       if (!channel) return log(`got a ${header.msg_type} for a comm that is not open`);
-      if (header.msg_type === 'comm_msg') return channel.hear(message);
+      if (header.msg_type === 'comm_msg') return channel.receiveMessage(message);
       this.#open.delete(id);
-      channel.ended(message);
+      channel.receiveClose(message);
     });
   }
 
@@ -98,25 +98,25 @@ export class Comms {
       requireObject(`The ${what} of a comm`, cloneAsJson(type, value ?? {}), '{ loss: 0.2 }');
     const whole = { ...content, data: checked('data', data) };
     const extra: Extra = { metadata: checked('metadata', metadata), ...(buffers && { buffers }) };
-    const publish = this.#answering.getStore();
-    // From a cell: in its place among the cell's outputs, for what is shown next may need it.
+    const publish = this.#replyTo.getStore();
+    // Queue it with the cell's outputs, because the next display may depend on it.
     const output = currentOutput();
     if (publish) publish(type, whole, extra);
     else if (output) output.message(type, whole, extra);
     else log(`a ${type} was sent before any cell ran`);
   }
 
-  /** `error` ended the handler that was running, from outside. */
+  /** Reports an error that ended the running handler from outside, such as an interrupt. */
   fail(error: unknown): void {
-    const inside = this.#inside ?? ((work: () => void) => work());
-    inside(() => this.#failed(error));
+    const inContext = this.#handlerContext ?? ((work: () => void) => work());
+    inContext(() => this.#failed(error));
   }
 
-  /** `handler`, run where it was set, and never throwing at the kernel. */
+  /** Wraps `handler` to run in the current async context and to report its errors instead of throwing. */
   guarded<Args extends unknown[]>(handler: (...args: Args) => unknown): (...args: Args) => void {
-    const where = AsyncLocalStorage.snapshot();
+    const context = AsyncLocalStorage.snapshot();
     return (...args) => {
-      const publish = this.#answering.getStore();
+      const publish = this.#replyTo.getStore();
       const work = async (): Promise<void> => {
         clearInterrupted();
         try {
@@ -125,15 +125,14 @@ export class Comms {
           this.#failed(error);
         }
       };
-      const around = this.#inside;
-      this.#inside = where;
-      where(() => void (publish ? this.#answering.run(publish, work) : work()));
-      this.#inside = around;
+      const outer = this.#handlerContext;
+      this.#handlerContext = context;
+      context(() => void (publish ? this.#replyTo.run(publish, work) : work()));
+      this.#handlerContext = outer;
     };
   }
 }
 
-/** What a channel needs of its owner. */
 interface Owner {
   send(message: CommMessage): void;
   close(message: CommMessage): void;
@@ -145,8 +144,8 @@ class Channel implements Comm {
   readonly target: string;
   isOpen = true;
   readonly #owner: Owner;
-  readonly #heard: MessageHandler[] = [];
-  readonly #closed: MessageHandler[] = [];
+  readonly #messageHandlers: MessageHandler[] = [];
+  readonly #closeHandlers: MessageHandler[] = [];
 
   constructor(id: string, target: string, owner: Owner) {
     this.id = id;
@@ -161,11 +160,11 @@ class Channel implements Comm {
   }
 
   onMessage(handler: MessageHandler): void {
-    this.#heard.push(this.#owner.guarded(handler));
+    this.#messageHandlers.push(this.#owner.guarded(handler));
   }
 
   onClose(handler: MessageHandler): void {
-    this.#closed.push(this.#owner.guarded(handler));
+    this.#closeHandlers.push(this.#owner.guarded(handler));
   }
 
   close(data: unknown = {}): void {
@@ -174,14 +173,13 @@ class Channel implements Comm {
     this.#owner.close({ data });
   }
 
-  /** A message came from the page. */
-  hear(message: CommMessage): void {
-    for (const handler of this.#heard) handler(message);
+  receiveMessage(message: CommMessage): void {
+    for (const handler of this.#messageHandlers) handler(message);
   }
 
-  /** The page closed it. */
-  ended(message: CommMessage): void {
+  /** Called when the front end closes the comm. */
+  receiveClose(message: CommMessage): void {
     this.isOpen = false;
-    for (const handler of this.#closed) handler(message);
+    for (const handler of this.#closeHandlers) handler(message);
   }
 }

@@ -1,11 +1,10 @@
-/** `prompt()`, as browsers and Deno have it: asks the reader for a line and waits for it. */
+/** The global `prompt()`, as in browsers and Deno: asks the user for a line of input. */
 import { InterruptedError } from '../diagnostics/format-errors.js';
 
-/** Where a running cell may ask. */
 export interface InputChannel {
-  /** Whether the client that sent the cell takes questions. */
+  /** Whether the client that sent the cell accepts input requests. */
   readonly allowed: boolean;
-  /** Asks, and keeps the thread until there is an answer; null when the user interrupts instead. */
+  /** Blocks until the user answers. Returns null if the user interrupts. */
   ask(question: string): string | null;
 }
 
@@ -13,10 +12,10 @@ export class NoInputError extends Error {
   override readonly name = 'NoInputError';
 }
 
-/** Puts `prompt` up. `asking` gives, for the running code, where its cell may ask, while it runs. */
-export function installPrompt(asking: () => InputChannel | undefined, interrupt: () => void): void {
+/** `getChannel` returns the channel of the calling code's cell, if that cell is still running. */
+export function installPrompt(getChannel: () => InputChannel | undefined, interrupt: () => void): void {
   const prompt = (question: unknown = 'Prompt', fallback?: unknown): string => {
-    const cell = asking();
+    const cell = getChannel();
     if (!cell) throw new NoInputError('prompt() asks only while its cell runs; this one has ended.');
     if (!cell.allowed) {
       throw new NoInputError(

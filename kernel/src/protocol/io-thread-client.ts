@@ -1,7 +1,4 @@
-/**
- * The kernel's second thread, seen from the first. It holds every socket that must work while a cell keeps
- * the main thread: control, heartbeat, stdin, and iopub, so that what a cell says is seen while it computes.
- */
+/** The main thread's handle to the I/O thread, which owns the control, heartbeat, stdin and iopub sockets. */
 
 import { once } from 'node:events';
 import { MessageChannel, type MessagePort, receiveMessageOnPort, Worker } from 'node:worker_threads';
@@ -10,16 +7,15 @@ import { CELL, INPUT, input, type Shared, shared } from '../interrupt/shared-sta
 import { log } from '../output/capture-streams.js';
 import type { Content, Extra, Header, Message } from './wire-format.js';
 
-/** What the thread is started with. */
+/** The I/O thread's `workerData`. */
 export interface IoData {
   readonly connectionFile: string;
   readonly shared: Shared;
   readonly session: string;
-  /** Where lines of input go. */
+  /** Carries input replies to the main thread. */
   readonly answers: MessagePort;
 }
 
-/** What the thread tells the kernel. */
 export type FromIo =
   | { readonly kind: 'ready' }
   | { readonly kind: 'failed'; readonly message: string }
@@ -27,11 +23,10 @@ export type FromIo =
   | {
       readonly kind: 'message';
       readonly frames: Uint8Array[];
-      /** The cell that ran when the message came. */
+      /** The cell that was running when the message arrived. */
       readonly cell: number;
     };
 
-/** What the kernel tells the thread. */
 export type ToIo =
   | { readonly kind: 'send'; readonly frames: (Uint8Array | string)[] }
   | {
@@ -58,13 +53,13 @@ export class IoThread {
   /** Resolves when the sockets are bound. */
   readonly ready: Promise<void>;
 
-  /** Is told of messages, and whether the cell that ran when one came is still the last that began. */
+  /** Receives control messages. `current` is false if another cell has started since the message arrived. */
   onMessage: (frames: Buffer[], current: boolean) => void = () => {};
 
   constructor(connectionFile: string, session: string) {
     const { port1, port2 } = new MessageChannel();
     this.#answers = port1;
-    // It is only ever read from on request, and must not keep the process.
+    // The port is only read synchronously, and must not keep the process alive.
     port1.unref();
     this.#worker = new Worker(distUrl('start-io.cjs'), {
       workerData: { connectionFile, shared, session, answers: port2 } satisfies IoData,
@@ -74,7 +69,7 @@ export class IoThread {
     this.ready = new Promise((resolve, reject) => {
       this.#worker.on('error', (error) => {
         reject(error);
-        // A kernel that no one can hear or stop is of no use: Jupyter starts another one.
+        // The kernel is useless without its sockets. Exit, so that Jupyter restarts it.
         log(`the I/O thread ended, and the kernel with it: ${error?.stack ?? error}`);
         process.exit(1);
       });
@@ -98,7 +93,7 @@ export class IoThread {
     this.#worker.postMessage({ kind: 'send', frames } satisfies ToIo);
   }
 
-  /** Sends a message on iopub; consecutive pieces of one stream are joined on the way. */
+  /** Publishes a message on iopub. The I/O thread batches stream output. */
   publish(type: string, content: Content, parent: Header | null, extra?: Extra): void {
     const { name, text } = content;
     const message: ToIo =
@@ -108,12 +103,9 @@ export class IoThread {
     this.#worker.postMessage(message);
   }
 
-  /**
-   * Asks whoever sent `request` for a line, and keeps the main thread until it comes; `null` when the user
-   * interrupts instead.
-   */
+  /** Sends an `input_request` and blocks until the reply arrives. Returns null if the user interrupts. */
   input(content: Content, { identities, header }: Message): string | null {
-    // An earlier wait may have been ended, and its answer have come after that: it is no answer to this.
+    // Discard late replies to an earlier request that was interrupted.
     while (receiveMessageOnPort(this.#answers));
     Atomics.store(shared, INPUT, input.waiting);
     this.#worker.postMessage({
@@ -127,17 +119,16 @@ export class IoThread {
     return Atomics.load(shared, INPUT) === input.answered ? (answer?.message ?? '') : null;
   }
 
-  /** Lets VS Code debug the notebook of the cell with this address. */
+  /** Opens the VS Code debug socket for the notebook of this cell URI. */
   offerDebugger(cell: string): void {
     this.#worker.postMessage({ kind: 'debuggable', cell } satisfies ToIo);
   }
 
-  /** Says that the main thread has heard of an interrupt. */
   acknowledgeInterrupt(): void {
     this.#worker.postMessage({ kind: 'interrupted' } satisfies ToIo);
   }
 
-  /** Closes the sockets, and ends the thread. */
+  /** Closes the sockets and waits for the thread to exit. */
   async close(): Promise<void> {
     const ended = once(this.#worker, 'exit');
     this.#worker.postMessage({ kind: 'close' } satisfies ToIo);

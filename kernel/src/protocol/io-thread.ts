@@ -1,6 +1,6 @@
 /**
- * What must work while a cell keeps the main thread: the heartbeat, interrupting and shutting down, showing
- * what the cell has said so far, a line of input it waits for, and ending with the process that started us.
+ * The I/O thread handles everything that must work while a cell blocks the main thread: the heartbeat, interrupts,
+ * shutdown, output, input, and exiting with the parent process.
  */
 import { readFileSync } from 'node:fs';
 import { parentPort, workerData } from 'node:worker_threads';
@@ -24,41 +24,43 @@ import { type Connection, type Extra, type Header, type Message, Wire } from './
 import { bind, zmq } from './zeromq-sockets.js';
 
 /**
- * How long the main thread has to end by itself after a shutdown request. Jupyter, which asked for it, waits less: this
- * is for a kernel that no one ends.
+ * How long the main thread has to exit after a shutdown request. Jupyter kills the kernel sooner, so this matters only
+ * for other clients.
  */
 const SHUTDOWN_MS = 30_000;
-/** How long pieces of a stream are gathered, and how many characters make a message. */
+/** Stream output is batched for this long, or up to this many characters. */
 const STREAM_MS = 150;
 const STREAM_CHARS = 1 << 18;
-/** How long the main thread has to answer an interrupt before force. */
+/** How long the main thread has to acknowledge an interrupt before it is terminated. */
 const FORCE_MS = 30;
-/** How often it is left alone in a step that hears the interrupt when it is done; and after how many attempts it no longer is. */
-const PATIENCE = 170;
-const ATTEMPTS = 5;
 /**
- * How long it has to say that it was stopped, before it is stopped again: twice as long each time. On a busy machine it
- * takes longer than this to look at what runs, and beginning anew would then never end.
+ * A step or critical section is spared for this many checks, FORCE_MS apart, and for this many termination attempts.
  */
-const AGAIN_MS = 200;
-/** After how many of these attempts the child process that it may wait for is asked to end, and is made to. */
-const CHILD = { asked: 2, made: 3 };
-/** How often we look whether the parent lives. */
+const GRACE_CHECKS = 170;
+const GRACE_ATTEMPTS = 5;
+/**
+ * The initial delay between termination attempts. It doubles, because on a busy machine an attempt can take longer
+ * than this and would be restarted forever.
+ */
+const RETRY_MS = 200;
+/** The attempts at which an awaited child process gets SIGINT and SIGKILL. */
+const CHILD = { interrupt: 2, kill: 3 };
+/** How often to check that the parent process is alive. */
 const PARENT_MS = 1000;
 
 const { connectionFile, shared, session, answers } = workerData as IoData;
 const connection = JSON.parse(readFileSync(connectionFile, 'utf8')) as Connection;
 const wire = new Wire(connection, session);
 const control = new zmq.Router();
-// Not a `Reply`, which whoever sends it something malformed, or hangs up, can bring to a failure.
+// A `Reply` socket would fail on a malformed message or a disconnect.
 const heartbeat = new zmq.Router();
 const stdin = new zmq.Router();
-// Of the publishers, the kind that is told who subscribes.
+// Unlike a plain publisher, an XPublisher reports subscriptions.
 const iopub = new zmq.XPublisher();
 iopub.verbosity = 'allSubs';
 
-const tell = (message: FromIo): void => parentPort?.postMessage(message);
-/** The debugger: most kernels are never asked for it. */
+const notifyMain = (message: FromIo): void => parentPort?.postMessage(message);
+/** Loaded on first use. */
 let debugging: DebugRequests | undefined;
 
 parentPort?.on('message', (message: ToIo) => {
@@ -66,7 +68,7 @@ parentPort?.on('message', (message: ToIo) => {
     case 'stream':
       return stream(message);
     case 'publish':
-      release();
+      flushStream();
       return publish(message.type, message.content, message.parent, message.extra);
     case 'send':
       void control.send(
@@ -74,8 +76,8 @@ parentPort?.on('message', (message: ToIo) => {
       );
       return;
     case 'input':
-      release();
-      asking = true;
+      flushStream();
+      isAwaitingInput = true;
       void stdin.send(
         wire.frames(message.identities.map(Buffer.from), 'input_request', message.content, message.parent),
       );
@@ -83,30 +85,30 @@ parentPort?.on('message', (message: ToIo) => {
     case 'debuggable':
       return void debugRequests()
         .then(({ socket }) => socket.open(message.cell))
-        .catch((error: Error) => tell({ kind: 'log', text: `VS Code cannot debug: ${error.message}` }));
+        .catch((error: Error) => notifyMain({ kind: 'log', text: `VS Code cannot debug: ${error.message}` }));
     case 'interrupted':
-      clearTimeout(nextStep);
-      debugging?.watch();
-      return giveUp();
+      clearTimeout(forceTimer);
+      debugging?.enablePauses();
+      return cancelAttempt();
     case 'close':
-      release();
+      flushStream();
       for (const socket of [control, heartbeat, stdin, iopub]) socket.close();
-      // In a worker, this ends the thread.
+      // In a worker, this ends only the thread.
       process.exit();
   }
 });
 
-/** The beginning of a stream message that may still grow. */
-let held: { name: string; text: string; parent: Header | null } | undefined;
-let releaseTimer: NodeJS.Timeout | undefined;
+/** Stream output that has not been sent yet. */
+let pendingStream: { name: string; text: string; parent: Header | null } | undefined;
+let flushTimer: NodeJS.Timeout | undefined;
 
-/** Whether the main thread waits for a line of input. */
-let asking = false;
-let nextStep: NodeJS.Timeout | undefined;
-/** Ends an attempt to stop the main thread by force. */
-let giveUp: () => void = () => {};
+/** Whether the main thread is waiting for input. */
+let isAwaitingInput = false;
+let forceTimer: NodeJS.Timeout | undefined;
+/** Cancels the current termination attempt. */
+let cancelAttempt: () => void = () => {};
 watchParent();
-start().catch((error: Error) => tell({ kind: 'failed', message: error.message }));
+start().catch((error: Error) => notifyMain({ kind: 'failed', message: error.message }));
 
 async function start(): Promise<void> {
   await Promise.all([
@@ -116,21 +118,21 @@ async function start(): Promise<void> {
     bind(iopub, connection, connection.iopub_port),
   ]);
   publish('status', JSON.stringify({ execution_state: 'starting' }), null);
-  tell({ kind: 'ready' });
-  void beat();
-  void listen();
-  void hear();
-  void welcome();
+  notifyMain({ kind: 'ready' });
+  void echoHeartbeats();
+  void readControl();
+  void readInput();
+  void welcomeSubscribers();
 }
 
 function publish(type: string, content: string, parent: Header | null, extra?: Extra): void {
   void iopub.send(wire.frames([type], type, content, parent, extra));
 }
 
-/** Who subscribes is told so, and knows that from then on nothing is missed (Jupyter's proposal 65). */
-async function welcome(): Promise<void> {
+/** Confirms each subscription, so that the client knows that it will miss no output (JEP 65). */
+async function welcomeSubscribers(): Promise<void> {
   for await (const [frame] of iopub) {
-    // 1 and the topic; 0 is for whoever leaves, and anything else no subscription.
+    // A subscription is the byte 1 followed by the topic.
     if (frame?.[0] !== 1) continue;
     const topic = frame.subarray(1);
     const content = JSON.stringify({ subscription: topic.toString() });
@@ -138,71 +140,71 @@ async function welcome(): Promise<void> {
   }
 }
 
-/** Lines of input; what comes when no one has asked is dropped. */
-async function hear(): Promise<void> {
+/** Reads input replies, and drops unsolicited ones. */
+async function readInput(): Promise<void> {
   for await (const frames of stdin) {
-    if (!asking) continue;
+    if (!isAwaitingInput) continue;
     try {
       const { header, content } = wire.parse(frames);
       if (header.msg_type !== 'input_reply') continue;
       answers.postMessage(String(content.value ?? ''));
       wake(inputState.answered);
     } catch (error) {
-      tell({ kind: 'log', text: `dropped ${(error as Error).message}` });
+      notifyMain({ kind: 'log', text: `dropped ${(error as Error).message}` });
     }
   }
 }
 
-/** Lets the main thread go on that waits for a line of input. */
+/** Wakes the main thread if it is waiting for input. */
 function wake(state: number): void {
-  if (!asking) return;
-  asking = false;
+  if (!isAwaitingInput) return;
+  isAwaitingInput = false;
   Atomics.store(shared, INPUT, state);
   Atomics.notify(shared, INPUT);
 }
 
-/** Joins the pieces of one stream: few messages, and of a quick cell the same ones every time. */
+/** Batches stream output, so that a short cell sends the same few messages every time. */
 function stream({ name, text, parent }: { name: string; text: string; parent: Header | null }): void {
-  if (held?.name === name && held.parent?.msg_id === parent?.msg_id) held.text += text;
+  if (pendingStream?.name === name && pendingStream.parent?.msg_id === parent?.msg_id)
+    pendingStream.text += text;
   else {
-    release();
-    held = { name, text, parent };
-    releaseTimer = setTimeout(release, STREAM_MS);
+    flushStream();
+    pendingStream = { name, text, parent };
+    flushTimer = setTimeout(flushStream, STREAM_MS);
   }
-  if (held && held.text.length >= STREAM_CHARS) release();
+  if (pendingStream && pendingStream.text.length >= STREAM_CHARS) flushStream();
 }
 
-/** Sends what is held. */
-function release(): void {
-  clearTimeout(releaseTimer);
-  if (!held) return;
-  const { name, text, parent } = held;
-  held = undefined;
+function flushStream(): void {
+  clearTimeout(flushTimer);
+  if (!pendingStream) return;
+  const { name, text, parent } = pendingStream;
+  pendingStream = undefined;
   publish('stream', JSON.stringify({ name, text }), parent);
 }
 
-async function beat(): Promise<void> {
+async function echoHeartbeats(): Promise<void> {
   for await (const frames of heartbeat) void heartbeat.send(frames);
 }
 
-async function listen(): Promise<void> {
+async function readControl(): Promise<void> {
   for await (const frames of control) {
     const cell = Atomics.load(shared, CELL);
-    const message = parsed(frames);
-    // The main thread may stand at a breakpoint, and is not asked.
+    const message = tryParse(frames);
+    // Handled here, because the main thread may be paused at a breakpoint.
     if (message?.header.msg_type === 'debug_request') void debugRequests().then((all) => all.answer(message));
     else {
-      act(message?.header.msg_type, cell);
-      tell({ kind: 'message', frames, cell });
+      handleUrgent(message?.header.msg_type, cell);
+      notifyMain({ kind: 'message', frames, cell });
     }
   }
 }
 
-function parsed(frames: Buffer[]): Message | undefined {
+function tryParse(frames: Buffer[]): Message | undefined {
   try {
     return wire.parse(frames);
   } catch {
-    // The main thread looks at it again, and logs it.
+    // The main thread parses it again and logs the error.
     return undefined;
   }
 }
@@ -215,63 +217,63 @@ async function debugRequests(): Promise<DebugRequests> {
   return debugging;
 }
 
-/** What cannot wait for the main thread; all else, the answer included, is the main thread's. */
-function act(type: string | undefined, cell: number): void {
+/** Acts on the requests that cannot wait for the main thread, which still sends the reply. */
+function handleUrgent(type: string | undefined, cell: number): void {
   if (type !== 'interrupt_request' && type !== 'shutdown_request') return;
-  if (type === 'shutdown_request') setTimeout(end, SHUTDOWN_MS);
-  // A shutdown too: the main thread answers it, and may be in a loop.
+  if (type === 'shutdown_request') setTimeout(killProcess, SHUTDOWN_MS);
+  // A shutdown interrupts too, because the main thread may be stuck in a loop.
   interrupt(cell);
   wake(inputState.interrupted);
 }
 
 /**
- * Two ways to stop a cell. The main thread is told, and ends what its cell awaits. If it does not answer, it is
- * in a loop, and its JavaScript is ended from here.
+ * Starts an interrupt. Normally the main thread cancels what its cell is awaiting. If it does not acknowledge in time,
+ * it is busy, and is terminated from here.
  */
 function interrupt(cell: number): void {
   Atomics.store(shared, INTERRUPTED_CELL, cell);
-  clearTimeout(nextStep);
-  // At a breakpoint its JavaScript ends where it stands, and the job that it was in is over.
+  clearTimeout(forceTimer);
+  // A paused cell is terminated by the debugger, which ends its job.
   if (debugging?.isStopped) Atomics.store(shared, JOB, job.none);
   debugging?.interrupt();
-  nextStep = setTimeout(() => force(cell), FORCE_MS);
+  forceTimer = setTimeout(() => force(cell), FORCE_MS);
 }
 
-function force(cell: number, patience = PATIENCE, attempts = 0): void {
-  // It may have ended after all.
+function force(cell: number, checksLeft = GRACE_CHECKS, attempts = 0): void {
+  // The cell may have finished meanwhile.
   if (Atomics.load(shared, CELL) !== cell) return;
-  // The compiler comes to its end, and the cell with it; a step does, too, or has a loop. After that time the thread is looked
-  // at: what is critical still is not ended, but a flag that was left raised does not count.
-  if ((Atomics.load(shared, CRITICAL) > 0 || Atomics.load(shared, STEP) > 0) && patience > 0) {
-    nextStep = setTimeout(() => force(cell, patience - 1, attempts), FORCE_MS);
+  // Wait for critical sections and steps, which notice the interrupt when they finish. After that, the stack decides,
+  // so that a stale counter cannot block the interrupt.
+  if ((Atomics.load(shared, CRITICAL) > 0 || Atomics.load(shared, STEP) > 0) && checksLeft > 0) {
+    forceTimer = setTimeout(() => force(cell, checksLeft - 1, attempts), FORCE_MS);
     return;
   }
-  giveUp();
-  giveUp = terminateUserCode(shared, cell, patience === 0 || attempts >= ATTEMPTS);
-  const began = Atomics.load(shared, CELL_START);
-  if (attempts === CHILD.asked) signalAwaitedChild('SIGINT', began);
-  if (attempts >= CHILD.made) signalAwaitedChild('SIGKILL', began);
-  // Ended, the main thread may come to the next callback of the cell's before it hears of the interrupt.
-  nextStep = setTimeout(() => force(cell, patience, attempts + 1), AGAIN_MS * 2 ** Math.min(attempts, 6));
+  cancelAttempt();
+  cancelAttempt = terminateUserCode(shared, cell, checksLeft === 0 || attempts >= GRACE_ATTEMPTS);
+  const cellStart = Atomics.load(shared, CELL_START);
+  if (attempts === CHILD.interrupt) signalAwaitedChild('SIGINT', cellStart);
+  if (attempts >= CHILD.kill) signalAwaitedChild('SIGKILL', cellStart);
+  // After a termination, the main thread may enter another callback of the cell before it sees the interrupt.
+  forceTimer = setTimeout(() => force(cell, checksLeft, attempts + 1), RETRY_MS * 2 ** Math.min(attempts, 6));
 }
 
 /**
- * A kernel whose server died would compute, and hold its memory, for ever. Jupyter says who it is, unless the kernel is
- * to live on without it.
+ * Exits when the Jupyter server dies, so that an orphaned kernel does not run forever. Jupyter omits JPY_PARENT_PID
+ * for kernels that should outlive it.
  */
 function watchParent(): void {
   const jupyter = Number(process.env.JPY_PARENT_PID);
   if (!jupyter) return;
   const parent = process.ppid;
-  // There may be a script between it and us. On Windows Jupyter's number is a handle, and no process's.
+  // A wrapper script may sit between Jupyter and us. On Windows, JPY_PARENT_PID is a handle, not a process ID.
   const watched = process.platform === 'win32' ? [parent] : [parent, jupyter];
   const alive = watched.filter((pid) => pid > 1 && isAlive(pid));
   setInterval(() => {
-    if ((parent > 1 && process.ppid !== parent) || !alive.every(isAlive)) end();
+    if ((parent > 1 && process.ppid !== parent) || !alive.every(isAlive)) killProcess();
   }, PARENT_MS);
 }
 
-/** Ends the process from this thread, where `process.exit` would end the thread alone. */
-function end(): void {
+/** `process.exit` would end only this thread. */
+function killProcess(): void {
   process.kill(process.pid, 'SIGKILL');
 }

@@ -1,4 +1,4 @@
-/** Answers to Jupyter's requests, apart from how they travel. */
+/** Answers Jupyter's requests, independently of the transport. */
 import { join } from 'node:path';
 import { CellRunner } from '../compiler/cell-runner.js';
 import { checkCompleteness } from '../compiler/cell-syntax.js';
@@ -24,7 +24,7 @@ import { Comms } from './comms.js';
 import { type InputChannel, installPrompt } from './input-prompt.js';
 import { type Content, isRecord, type Message, PROTOCOL_VERSION } from './wire-format.js';
 
-/** What `execute_request` asks for; every field is optional in practice. */
+/** The fields of an `execute_request`. Clients may omit any of them. */
 interface ExecuteRequest {
   readonly code: string;
   readonly silent: boolean;
@@ -33,33 +33,32 @@ interface ExecuteRequest {
   readonly userExpressions: Content;
 }
 
-/** The cell that runs, or still draws. */
+/** The cell that is running or still rendering its outputs. */
 interface Running {
   readonly output: CellOutput;
-  /** What went wrong in its displays. */
+  /** Errors from rendering its displays. */
   readonly failures: unknown[];
-  readonly asking: InputChannel;
+  readonly inputChannel: InputChannel;
 }
 
-/** Where the kernel runs. */
 export interface KernelEnvironment {
-  /** The folder that cells import from: the notebook's. */
+  /** The notebook's folder, from which cells import. */
   readonly cwd: string;
   readonly version: string;
-  /** The file of the history; without one it ends with the kernel. */
+  /** The history database. Without one, history is kept in memory. */
   readonly history: string | undefined;
 }
 
-/** Who sent a cell. */
+/** The client that sent a cell. */
 export interface Client {
-  /** Publishes a message under the cell. */
+  /** Publishes a message with the cell as its parent. */
   readonly publish: Publish;
-  /** Sends an `input_request`, and waits; null when the user interrupts instead of answering. */
+  /** Sends an `input_request` and blocks. Returns null if the user interrupts. */
   readonly input: (content: Content) => string | null;
 }
 
 export class Handler {
-  readonly #surroundings: KernelEnvironment;
+  readonly #environment: KernelEnvironment;
   readonly #interruption = new Interruption();
   #cells: CellRunner | undefined;
   #count = 0;
@@ -68,37 +67,37 @@ export class Handler {
   readonly #bridge: KernelBridge;
   #running: Running | undefined;
 
-  constructor(surroundings: KernelEnvironment) {
-    this.#surroundings = surroundings;
-    this.#history = new History(surroundings.history);
-    this.comms = new Comms((error) => this.#tell(currentOutput(), error));
+  constructor(environment: KernelEnvironment) {
+    this.#environment = environment;
+    this.#history = new History(environment.history);
+    this.comms = new Comms((error) => this.#printError(currentOutput(), error));
     this.#bridge = installBridge(() => {
       const output = currentOutput();
       const running = this.#runningIn(output);
       return (error) => {
         if (running) running.failures.push(error);
-        // The cell has ended: its reply is gone, the text can still be shown under it.
-        else this.#tell(output, error);
+        // The reply has already been sent, but the error can still appear under the cell.
+        else this.#printError(output, error);
       };
     }, this.comms);
     installPrompt(
-      () => this.#runningIn(currentOutput())?.asking,
+      () => this.#runningIn(currentOutput())?.inputChannel,
       () => this.interrupt(),
     );
   }
 
-  /** The cell with that output, if it is the one that runs. */
+  /** Returns the running cell if `output` belongs to it. */
   #runningIn(output: CellOutput | undefined): Running | undefined {
     return this.#running?.output === output ? this.#running : undefined;
   }
 
-  /** Shows an error under a cell whose reply does not tell it. */
-  #tell(output: CellOutput | undefined, error: unknown, title = ''): void {
+  /** Prints an error that is not part of a cell's reply. */
+  #printError(output: CellOutput | undefined, error: unknown, title = ''): void {
     const { traceback } = this.#load().errorNow(error);
     output?.write('stderr', `${title}${traceback.join('\n')}\n`);
   }
 
-  /** Loads the compiler, so that the first cell need not wait for it. */
+  /** Loads the compiler ahead of the first cell. */
   warmUp(): void {
     this.#load();
   }
@@ -115,7 +114,7 @@ export class Handler {
 
   #loadNow(): CellRunner {
     const tslab = loadTslab();
-    // tslab's own `display` goes the same way as everything else.
+    // Route tslab's own `display` through the output queue.
     tslab.onDisplay((content, update) => {
       const transient = content.transient?.display_id === undefined ? {} : content.transient;
       currentOutput()?.message(update ? 'update_display_data' : 'display_data', {
@@ -124,11 +123,11 @@ export class Handler {
         transient,
       });
     });
-    return new CellRunner(tslab, this.#surroundings.cwd, this.#interruption, this.#history);
+    return new CellRunner(tslab, this.#environment.cwd, this.#interruption, this.#history);
   }
 
   kernelInfo(): Content {
-    const { version } = this.#surroundings;
+    const { version } = this.#environment;
     return {
       status: 'ok',
       protocol_version: PROTOCOL_VERSION,
@@ -150,7 +149,7 @@ export class Handler {
     };
   }
 
-  /** Runs a cell for `client`. The reply's content comes back when all it shows is published. */
+  /** Runs a cell, and returns the reply's content once all its outputs are published. */
   async execute(content: Content, { publish, input }: Client): Promise<Content> {
     const { code, silent, storeHistory, allowStdin, userExpressions } = executeRequest(content);
     const blank = code.trim() === '';
@@ -159,23 +158,23 @@ export class Handler {
       this.#history.add(this.#count, code);
     }
     const count = this.#count;
-    // Before anyone hears of the cell: an interrupt from now on is meant for it.
+    // Before announcing the cell, so that any later interrupt applies to it.
     this.#begin();
-    const tell: Publish = silent ? onlyComms(publish) : publish;
-    tell('execute_input', { code, execution_count: count });
-    const output = new CellOutput(tell, new Overflow(join(this.#surroundings.cwd, 'out'), `cell-${count}`));
+    const send: Publish = silent ? onlyComms(publish) : publish;
+    send('execute_input', { code, execution_count: count });
+    const output = new CellOutput(send, new Overflow(join(this.#environment.cwd, 'out'), `cell-${count}`));
     const name = parseHelpQuery(code);
     if (name !== undefined) {
       const payload = this.#page(name, output);
       return { status: 'ok', execution_count: count, payload, user_expressions: {} };
     }
     const question = (prompt: string): string | null => {
-      // What was printed before the question is seen before it.
+      // Earlier output must appear before the prompt.
       output.flush();
       return input({ prompt, password: false });
     };
-    const asking = { allowed: allowStdin, ask: question };
-    const error = blank ? undefined : await this.#run(code, count, output, asking);
+    const inputChannel = { allowed: allowStdin, ask: question };
+    const error = blank ? undefined : await this.#run(code, count, output, inputChannel);
     if (!error) {
       const user_expressions = await this.#evaluate(userExpressions, publish);
       return { status: 'ok', execution_count: count, payload: [], user_expressions };
@@ -195,22 +194,22 @@ export class Handler {
     code: string,
     count: number,
     output: CellOutput,
-    asking: InputChannel,
+    inputChannel: InputChannel,
   ): Promise<CellError | undefined> {
     const failures: unknown[] = [];
-    this.#running = { output, failures, asking };
+    this.#running = { output, failures, inputChannel };
     try {
       const cells = this.#load();
       const outcome = await withOutput(output, () => cells.run(code, `Cell [${count}]`));
       if (!outcome.ok) {
-        // What was being drawn when the cell failed is still worth waiting for, unless the user is not.
+        // Still wait for pending displays, unless the user interrupts.
         await this.#interruption.unless(output.settle());
         return outcome.error;
       }
       const shown = withOutput(output, () => this.#show(outcome.value, count, output));
-      // Rejections no one handles are told by Node after the microtasks: let them come in before idle.
-      const told = shown.then(() => new Promise((resolve) => setImmediate(resolve)));
-      await this.#interruption.unless(told.then(() => output.settle()));
+      // Node reports unhandled rejections after the microtasks, and they must appear before idle.
+      const drained = shown.then(() => new Promise((resolve) => setImmediate(resolve)));
+      await this.#interruption.unless(drained.then(() => output.settle()));
       return failures.length > 0 ? await cells.errorOf(failures[0]) : undefined;
     } catch (error) {
       return await this.#load().errorOf(error);
@@ -224,7 +223,7 @@ export class Handler {
     if (value === undefined) return;
     const atOnce = await this.#interruption.task(() => getImmediateBundle(value));
     if (atOnce) {
-      // JupyterLab puts nothing in the place of a result, but does so with what is displayed.
+      // JupyterLab can update a display, but not an `execute_result`.
       await this.#interruption.task(() => this.#bridge.display(toMimeBundle(value), { atOnce }));
       return;
     }
@@ -232,11 +231,11 @@ export class Handler {
     output.message('execute_result', { execution_count: count, data, metadata: {} });
   }
 
-  /** What is known about `name`, as a payload that clients put into their pager. */
+  /** Returns help for `name` as a pager payload. */
   #page(name: string, output: CellOutput): Content[] {
     const { found, data } = this.inspect({ code: name, cursor_pos: name.length });
     if (found) return [{ source: 'page', data, start: 0 }];
-    // Not imported yet: asked about as if it were.
+    // The name may be importable: inspect it as if it were imported.
     const [statement] = suggestImports(loadTslab().ts, name);
     output.write('stdout', statement ? `To use it: ${statement}\n` : `Nothing is known about ${name}.\n`);
     output.flush();
@@ -246,11 +245,11 @@ export class Handler {
     return imported.found ? [{ source: 'page', data: imported.data, start: 0 }] : [];
   }
 
-  /** Expressions that a client wants evaluated after the cell, each by itself. */
+  /** Evaluates the request's `user_expressions`, each separately. */
   async #evaluate(expressions: Content, publish: Publish): Promise<Content> {
     const evaluated: [string, Content][] = [];
     for (const [name, expression] of Object.entries(expressions)) {
-      // Nothing they print belongs to the cell.
+      // Discard anything they print.
       const value = withOutput(new CellOutput(onlyComms(publish)), () => this.#evaluateOne(name, expression));
       evaluated.push([name, await value]);
     }
@@ -278,7 +277,7 @@ export class Handler {
     const at = utf16Offset(code, content.cursor_pos);
     const nothing = { status: 'ok', matches: [], cursor_start: at, cursor_end: at, metadata: {} };
     try {
-      const path = completeImport(code.slice(0, at), this.#surroundings.cwd);
+      const path = completeImport(code.slice(0, at), this.#environment.cwd);
       const { start, end, candidates } = path
         ? { ...path, end: at }
         : completionAt(loadTslab(), this.#load().executor.complete, code, at);
@@ -289,7 +288,7 @@ export class Handler {
         cursor_end: codePointOffset(code, end),
       };
     } catch {
-      // The compiler may stumble over half a line; a missing hint is no error.
+      // The compiler can crash on incomplete code, which only means no completions.
       return nothing;
     }
   }
@@ -329,9 +328,9 @@ export class Handler {
     nextCell();
   }
 
-  /** A message of a comm's; `publish` sends what answers it. */
+  /** Handles a comm message. `publish` sends the replies. */
   async comm(message: Message, publish: Publish): Promise<void> {
-    // An interrupt from now on is meant for its handler.
+    // Any later interrupt applies to the comm's handler.
     this.#begin();
     try {
       await this.#interruption.task(() => this.comms.receive(message, publish));
@@ -340,9 +339,9 @@ export class Handler {
     }
   }
 
-  /** An error that no cell waits for: shown under the cell it came from, as far as Node knows that. */
+  /** Shows an uncaught error under the cell whose async context it came from. */
   stray(title: string, error: unknown): void {
-    this.#tell(currentOutput(), error, `${title}: `);
+    this.#printError(currentOutput(), error, `${title}: `);
   }
 }
 
@@ -357,14 +356,14 @@ function executeRequest(content: Content): ExecuteRequest {
   };
 }
 
-/** What of a cell that shows nothing is published: what the page and the kernel must agree on. */
+/** Filters the messages of a silent cell. Comm messages still go out, to keep the front end in sync. */
 function onlyComms(publish: Publish): Publish {
   return (type, ...rest) => {
     if (type.startsWith('comm_')) publish(type, ...rest);
   };
 }
 
-/** Jupyter counts characters, JavaScript UTF-16 units. */
+/** Jupyter counts code points, while JavaScript counts UTF-16 units. */
 function utf16Offset(code: string, position: unknown): number {
   const wanted = typeof position === 'number' && position >= 0 ? position : Number.POSITIVE_INFINITY;
   let units = 0;

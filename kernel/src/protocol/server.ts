@@ -1,9 +1,8 @@
 /**
- * The kernel's sockets, and the order in which requests are answered.
+ * Receives requests and schedules their answers.
  *
- * tslab's own ZmqServer is not used: it answers everything at once, on the thread the cells block. Here
- * cells run one after the other, and what must work while one is running (interrupt, shutdown,
- * heartbeat, output) is on a thread of its own (`io.ts`).
+ * tslab's ZmqServer is not used, because it handles everything concurrently on the thread that cells block. Here cells
+ * run in order, and `io-thread.ts` handles what must work meanwhile.
  */
 import type { Router } from 'zeromq';
 import { resetJob } from '../interrupt/shared-state.js';
@@ -22,13 +21,13 @@ import {
 } from './wire-format.js';
 import { bind, zmq } from './zeromq-sockets.js';
 
-/** How long a client that has heard of the kernel is given to begin. */
+/** The delay between a `kernel_info_reply` and loading the compiler. */
 const WARM_UP_MS = 700;
 
 /** How many cells the compiler practises on, until the first is run: after so many it hardly gets faster. */
 const PRACTICES = 50;
 
-/** How much of an unknown message type is told. */
+/** Unknown message types are truncated to this length in errors. */
 const TYPE_CHARS = 100;
 
 type Reply = (type: string, content: Content) => void;
@@ -36,7 +35,7 @@ type Reply = (type: string, content: Content) => void;
 interface Queued {
   readonly message: Message;
   readonly reply: Reply;
-  /** Set when an earlier cell failed while this one waited. */
+  /** Set if an earlier cell failed while this one was queued. */
   aborted: boolean;
 }
 
@@ -60,7 +59,7 @@ export class Server {
     io.onMessage = (frames, current) => this.#onControl(frames, current);
   }
 
-  /** Binds every socket; resolves when requests can come. */
+  /** Binds all sockets, and resolves when the kernel accepts requests. */
   async start(): Promise<void> {
     const { shell_port } = this.#connection;
     await Promise.all([bind(this.#shell, this.#connection, shell_port), this.#io.ready]);
@@ -83,13 +82,13 @@ export class Server {
     if (!message) return;
     if (message.header.msg_type === 'interrupt_request') {
       this.#io.acknowledgeInterrupt();
-      // What was meant for one cell must not hit the next.
+      // An interrupt that was meant for one cell must not hit the next.
       if (current) this.#handler.interrupt();
     }
     const reply: Reply = (type, content) => {
       this.#io.send(this.#wire.frames(message.identities, type, content, message.header));
     };
-    // Cells run one after the other, whichever way they come.
+    // Cells run in order, whichever channel they arrive on.
     if (/^(execute_request|comm_(open|msg|close))$/.test(message.header.msg_type))
       this.#enqueue(message, reply);
     else void this.#answer(message, false, reply);
@@ -119,16 +118,16 @@ export class Server {
     this.#working = false;
   }
 
-  /** Answers one request between its `busy` and its `idle`. Never throws: the kernel lives on. */
+  /** Answers one request, between `busy` and `idle` status messages. Never throws. */
   async #answer(message: Message, aborted: boolean, reply: Reply): Promise<void> {
     try {
-      await this.#answerBetween(message, aborted, reply);
+      await this.#answerWithStatus(message, aborted, reply);
     } catch (error) {
       log(`a message could not be answered: ${(error as Error)?.stack ?? error}`);
     }
   }
 
-  async #answerBetween(message: Message, aborted: boolean, reply: Reply): Promise<void> {
+  async #answerWithStatus(message: Message, aborted: boolean, reply: Reply): Promise<void> {
     resetJob();
     this.#publish(message, 'status', { execution_state: 'busy' });
     try {
@@ -162,8 +161,8 @@ export class Server {
     switch (header.msg_type) {
       case 'kernel_info_request':
         reply('kernel_info_reply', handler.kernelInfo());
-        // Once the client knows the kernel lives, there is time to load what cells need. But a client that
-        // subscribed a moment too late asks again, and should not have to wait for that.
+        // Preload what cells need, but after a delay: a client that subscribed too late asks again, and should not
+        // have to wait.
         clearTimeout(this.#warmUp);
         this.#warmUp = setTimeout(() => {
           handler.warmUp();
@@ -220,8 +219,8 @@ export class Server {
   }
 
   /**
-   * Marks the cells that were waiting when a cell failed. Some of them may still be in the socket, if the
-   * cell kept the thread: they are read first. A cell sent after the failure was told is never marked.
+   * Aborts the cells that were queued when a cell failed. Some may still be in the socket if the cell blocked the
+   * thread, so it is drained first. Cells sent after the error reply are never aborted.
    */
   async #abortQueue(): Promise<void> {
     let before: number;
@@ -240,15 +239,14 @@ export class Server {
   }
 
   async #exit(): Promise<void> {
-    // The other thread's sockets first: ZeroMQ does not end while one is open.
+    // Close the I/O thread's sockets first, because ZeroMQ does not exit while any is open.
     await this.#io.close();
-    // What is still to be sent is sent on closing (see `linger` in sockets.ts).
+    // Closing flushes pending messages (see `linger` in zeromq-sockets.ts).
     this.#shell.close();
     process.exit(0);
   }
 }
 
-/** A type that anyone may have made up, as it is told. */
 function shortType({ header }: Message): string {
   return header.msg_type.slice(0, TYPE_CHARS);
 }

@@ -6,7 +6,7 @@
 import { createHmac, randomUUID, timingSafeEqual } from 'node:crypto';
 import { evictOldest } from '../util/evict-oldest.js';
 
-/** What a connection file holds. */
+/** The contents of a connection file. */
 export interface Connection {
   readonly transport: string;
   readonly ip: string;
@@ -30,15 +30,15 @@ export interface Header {
 
 export type Content = Record<string, unknown>;
 
-/** What some messages carry beside their content. */
+/** The optional parts of a message. */
 export interface Extra {
   readonly metadata?: Content;
-  /** Bytes as they are: behind the signed parts, as the protocol has it. */
+  /** Raw bytes, sent after the signed parts. */
   readonly buffers?: readonly Uint8Array[];
 }
 
 export interface Message {
-  /** ZeroMQ's routing prefix: who asked, and so whom to answer. */
+  /** ZeroMQ's routing prefix, which identifies the sender. */
   readonly identities: readonly Buffer[];
   readonly header: Header;
   readonly parent: Content;
@@ -47,13 +47,13 @@ export interface Message {
   readonly buffers: readonly Buffer[];
 }
 
-/** A message that is not one of ours: it is dropped, and the kernel lives on. */
+/** An invalid message, which the kernel logs and drops. */
 export class WireError extends Error {}
 
-/** How deep a header may nest: it comes back in every answer, and what nests too deep cannot be written. */
-const HEADER_DEPTH = 8;
-/** How many signatures are remembered, as many as Jupyter's own kernels do. */
-const REMEMBERED = 65_536;
+/** Every reply echoes the header, and a very deep one could not be serialized. */
+const MAX_HEADER_DEPTH = 8;
+/** The same limit as in Jupyter's own kernels. */
+const MAX_SIGNATURES = 65_536;
 
 const DELIMITER = Buffer.from('<IDS|MSG>');
 export const PROTOCOL_VERSION = '5.3';
@@ -63,7 +63,7 @@ export class Wire {
   readonly #key: string;
   readonly #algorithm: string;
   readonly session: string;
-  /** Of the messages that came: one that comes again is a replay. */
+  /** The signatures of received messages, to detect replays. */
   readonly #seen = new Set<string>();
 
   constructor(connection: Pick<Connection, 'key' | 'signature_scheme'>, session: string = randomUUID()) {
@@ -73,26 +73,26 @@ export class Wire {
   }
 
   #signature(parts: readonly (Buffer | string)[]): string {
-    // An empty key means that the connection is unsigned: the protocol's own rule.
+    // In the protocol, an empty key disables signing.
     if (!this.#key) return '';
     const hmac = createHmac(this.#algorithm, this.#key);
     for (const part of parts) hmac.update(part);
     return hmac.digest('hex');
   }
 
-  /** The message in `frames`; throws a `WireError` when the signature or the form is wrong. */
+  /** Parses `frames`. Throws a `WireError` if the signature or format is invalid. */
   parse(frames: readonly Buffer[]): Message {
     const at = frames.findIndex((frame) => frame.equals(DELIMITER));
     if (at < 0) throw new WireError('a message without the delimiter <IDS|MSG>');
     const [signature, ...parts] = frames.slice(at + 1);
     if (!signature || parts.length < 4) throw new WireError('a message with too few parts');
-    // The signature comes first: nothing of an unsigned message is looked at. It covers all but the buffers.
-    const want = Buffer.from(this.#signature(parts.slice(0, 4)));
-    if (signature.length !== want.length || !timingSafeEqual(signature, want)) {
+    // Verify the signature before parsing anything. It covers all parts except the buffers.
+    const expected = Buffer.from(this.#signature(parts.slice(0, 4)));
+    if (signature.length !== expected.length || !timingSafeEqual(signature, expected)) {
       throw new WireError('a message with a wrong signature');
     }
     this.#refuseReplay(signature.toString('latin1'));
-    const [header, parent, metadata, content] = parts.slice(0, 4).map(record) as [
+    const [header, parent, metadata, content] = parts.slice(0, 4).map(parseRecord) as [
       Content,
       Content,
       Content,
@@ -101,8 +101,8 @@ export class Wire {
     if (typeof header.msg_type !== 'string' || typeof header.msg_id !== 'string') {
       throw new WireError('a message whose header has no msg_type or no msg_id');
     }
-    if (!isShallow(header, HEADER_DEPTH)) throw new WireError('a message whose header nests too deep');
-    // Whoever hears what the kernel publishes could send it back, signed as it is.
+    if (!isShallow(header, MAX_HEADER_DEPTH)) throw new WireError('a message whose header nests too deep');
+    // A subscriber could send our own signed messages back to us.
     if (header.session === this.session) throw new WireError("a message of the kernel's own");
     return {
       identities: frames.slice(0, at),
@@ -117,11 +117,11 @@ export class Wire {
   #refuseReplay(signature: string): void {
     if (signature === '') return;
     if (this.#seen.has(signature)) throw new WireError('a message that came before');
-    evictOldest(this.#seen, REMEMBERED);
+    evictOldest(this.#seen, MAX_SIGNATURES);
     this.#seen.add(signature);
   }
 
-  /** The frames of a new message of type `type`, in answer to `parent`. A text `content` is JSON already. */
+  /** Serializes a message in reply to `parent`. A string `content` must already be JSON. */
   frames(
     identities: readonly (Buffer | string)[],
     type: string,
@@ -144,14 +144,11 @@ export class Wire {
   }
 }
 
-/**
- * `json` with U+FFFD for each half of a surrogate pair, as `'😀'.slice(0, 1)` is one: JavaScript's texts can have them,
- * and Python fails where it writes them to a file.
- */
+/** Replaces lone surrogates, such as `'😀'.slice(0, 1)`, with U+FFFD. Python fails when it writes them to a file. */
 function wellFormed(json: string): string {
-  // JSON.stringify gives them as escapes. A backslash of the text's own is two.
+  // JSON.stringify escapes lone surrogates. Match every escape, so that an escaped backslash is skipped.
   if (!json.includes('\\ud')) return json;
-  return json.replace(/\\(?:ud[89a-f]..|.)/g, (sign) => (sign.length > 2 ? '\ufffd' : sign));
+  return json.replace(/\\(?:ud[89a-f]..|.)/g, (sequence) => (sequence.length > 2 ? '\ufffd' : sequence));
 }
 
 function isShallow(value: unknown, depth: number): boolean {
@@ -159,7 +156,7 @@ function isShallow(value: unknown, depth: number): boolean {
   return depth > 0 && Object.values(value).every((inner) => isShallow(inner, depth - 1));
 }
 
-function record(part: Buffer): Content {
+function parseRecord(part: Buffer): Content {
   let value: unknown;
   try {
     value = JSON.parse(part.toString('utf8'));
@@ -170,7 +167,6 @@ function record(part: Buffer): Content {
   return value;
 }
 
-/** Whether a JSON value is an object, and no array. */
 export function isRecord(value: unknown): value is Content {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }

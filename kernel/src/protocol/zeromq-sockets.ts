@@ -1,9 +1,9 @@
-/** ZeroMQ as tslab brings it, with sockets that lose nothing. */
+/** ZeroMQ sockets that never drop messages. */
 import { createRequire } from 'node:module';
 import type * as Zmq from 'zeromq';
 import type { Connection } from './wire-format.js';
 
-// zeromq is tslab's dependency, not ours: it is looked up from where tslab stands.
+// zeromq is tslab's dependency, so it is resolved from there.
 const fromTslab = createRequire(createRequire(import.meta.url).resolve('tslab/package.json'));
 
 export const zmq = fromTslab('zeromq') as typeof Zmq;
@@ -12,8 +12,8 @@ type Bindable = Zmq.XPublisher | Zmq.Router;
 
 /** Binds `socket` to one of the connection's ports. */
 export async function bind(socket: Bindable, connection: Connection, port: number): Promise<void> {
-  // Without a high-water mark nothing is dropped, and with no send timeout every send is done at once:
-  // otherwise zeromq.js turns away the second of two sends in one tick once 512 have gone by.
+  // Without a high-water mark nothing is dropped. A zero timeout makes sends synchronous; otherwise, after 512 sends,
+  // zeromq.js rejects a second send in the same tick.
   socket.sendHighWaterMark = 0;
   socket.sendTimeout = 0;
   socket.linger = 1000;

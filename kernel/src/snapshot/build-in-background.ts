@@ -1,4 +1,4 @@
-/** Who installed the kernel with pip has no snapshot: the first kernel that lives for a while has one made, for the next. */
+/** Builds the snapshot in the background for installations that have none, such as those from pip. */
 import { spawn } from 'node:child_process';
 import { mkdirSync } from 'node:fs';
 import { constants, setPriority } from 'node:os';
@@ -8,26 +8,26 @@ import { providedPackageArgs } from '../modules/provided-packages.js';
 import { setTimeout } from '../util/native-timers.js';
 import { buildLockFolder, canUseSnapshot } from './restart-from-snapshot.js';
 
-/** Whoever runs a notebook from end to end is done by then. */
-const SETTLED_MS = 60_000;
+/** Short batch runs finish before this. */
+const DELAY_MS = 60_000;
 
-/** Has the snapshot made by a process of its own, which does not end with this one. */
+/** Schedules a build in a detached process, which outlives the kernel. */
 export function scheduleSnapshotBuild(): void {
   if (!canUseSnapshot) return;
   setTimeout(() => {
     try {
-      // Where it was begun and came to nothing, it is not tried again; nor where no one may write.
+      // Throws if the folder is read-only, or if an earlier build is running or has failed.
       mkdirSync(buildLockFolder);
       const main = fileURLToPath(distUrl('main.js'));
-      const maker = spawn(process.execPath, [main, 'snapshot', ...providedPackageArgs()], {
+      const builder = spawn(process.execPath, [main, 'snapshot', ...providedPackageArgs()], {
         detached: true,
         stdio: 'ignore',
       });
-      maker.on('error', () => {});
-      maker.unref();
-      if (maker.pid) setPriority(maker.pid, constants.priority.PRIORITY_LOW);
+      builder.on('error', () => {});
+      builder.unref();
+      if (builder.pid) setPriority(builder.pid, constants.priority.PRIORITY_LOW);
     } catch {
-      // Kernels go on to start as they do.
+      // The kernel works without a snapshot.
     }
-  }, SETTLED_MS).unref();
+  }, DELAY_MS).unref();
 }

@@ -1,4 +1,4 @@
-/** Makes the snapshot (`fit.ts`), for this Node, beside the kernel's code. */
+/** Builds the start-up snapshot for this version of Node, in the kernel's dist folder. */
 import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
@@ -17,9 +17,9 @@ import { tempPathFor } from '../util/temp-files.js';
 import { buildLockFolder, canUseSnapshot, snapshotFile, stampsFile } from './restart-from-snapshot.js';
 import type { SnapshotInput } from './snapshot-contents.js';
 
-/** The compiler, as `kernel/bundle.mjs` shortens it. */
-const SHORT = fileURLToPath(distUrl('snapshot/compiler.cjs'));
-/** It has something of everything: V8 keeps the code of the compiler that has run. */
+/** Written by `kernel/bundle.mjs`. */
+const MINIFIED_COMPILER = fileURLToPath(distUrl('snapshot/compiler.cjs'));
+/** Exercises many parts of the compiler, because V8 keeps the bytecode of functions that have run. */
 const CELL = `
 import { readFileSync } from 'node:fs';
 interface Vote { readonly by: number }
@@ -33,13 +33,15 @@ export { Box, votes, total, read };
 `;
 
 /**
- * @param packages folders of packages that notebooks may import: their declarations are in it, too
- * @throws Error where there can be none
+ * Builds the snapshot.
+ *
+ * @param packages the folders of provided packages, whose declarations are included
+ * @throws Error if the platform does not support it, or the build fails
  */
 export function buildSnapshot(packages: readonly string[]): void {
   if (!canUseSnapshot) throw new Error('on this system Node cannot begin anew in a running process.');
   providePackages(packages.map((folder) => resolve(folder)));
-  // The types that notebooks get which have none of their own.
+  // Use the types that notebooks get when they have installed none.
   process.chdir(dirname(dirname(snapshotFile)));
   const { ts, compiler, program, createConverter } = loadTslab();
   const { sys } = ts;
@@ -58,32 +60,32 @@ export function buildSnapshot(packages: readonly string[]): void {
   const { current } = program;
   if (!current) throw new Error('The compiler has made no program.');
   const files = current.getSourceFiles().filter(({ fileName }) => read.has(fileName));
-  const stampsOf = (lent: boolean): Record<string, string> =>
+  const collectStamps = (lent: boolean): Record<string, string> =>
     Object.fromEntries(
       [...read].filter((path) => isProvidedType(path) === lent).map((path) => [path, stampFile(path).stamp]),
     );
-  const ingredients: SnapshotInput = {
+  const input: SnapshotInput = {
     compiler,
-    code: existsSync(SHORT) ? SHORT : compiler,
+    code: existsSync(MINIFIED_COMPILER) ? MINIFIED_COMPILER : compiler,
     options: current.getCompilerOptions(),
     library: files.find((file) => current.isSourceFileDefaultLibrary(file))?.fileName ?? '',
     declarations: Object.fromEntries(files.map(({ fileName, text }) => [fileName, text])),
     imports: Object.fromEntries(files.map((file) => [file.fileName, importsOf(file)])),
     types: typesFor(ts, current.getCompilerOptions()),
-    lent: stampsOf(true),
+    lent: collectStamps(true),
     cell: { name: `${current.getCurrentDirectory()}/cell.ts`, text: CELL },
   };
-  // There is a whole one, or none.
+  // Build in a temporary folder, so that a partial snapshot is never used.
   const scratch = tempPathFor(join(dirname(snapshotFile), '.snapshot'));
   mkdirSync(scratch);
   try {
-    const [given, blob, stamps] = ['given.json', 'blob', 'stamps.json'].map((name) =>
+    const [inputFile, blob, stamps] = ['given.json', 'blob', 'stamps.json'].map((name) =>
       join(scratch, name),
     ) as [string, string, string];
-    writeFileSync(given, JSON.stringify(ingredients));
-    const inside = fileURLToPath(new URL('snapshot-entry.cjs', import.meta.url));
-    execFileSync(process.execPath, ['--snapshot-blob', blob, '--build-snapshot', inside, given]);
-    writeFileSync(stamps, JSON.stringify(stampsOf(false)));
+    writeFileSync(inputFile, JSON.stringify(input));
+    const entry = fileURLToPath(new URL('snapshot-entry.cjs', import.meta.url));
+    execFileSync(process.execPath, ['--snapshot-blob', blob, '--build-snapshot', entry, inputFile]);
+    writeFileSync(stamps, JSON.stringify(collectStamps(false)));
     renameSync(blob, snapshotFile);
     renameSync(stamps, stampsFile);
     rmSync(buildLockFolder, { recursive: true, force: true });

@@ -1,9 +1,9 @@
 /**
- * What Node runs to make the snapshot (`make.ts`). A snapshot can load no module but Node's own: so this is one file, and the
- * compiler comes as text.
+ * The script that Node runs to build the snapshot. It can load only built-in modules, so it is a single file and reads
+ * the compiler as text.
  *
- * `node:v8` must not be among them: it loads Node's streams of the operating system, and where these are in the snapshot, a
- * thread of a cell's that loads them too, as `node:net` does, ends the process (Node 24.19).
+ * Do not load `node:v8` here. It pulls Node's native streams into the snapshot, and a worker that then loads them too
+ * (through `node:net`, for example) crashes the process (Node 24.19).
  */
 const { readFileSync } = require('node:fs');
 const { dirname } = require('node:path');
@@ -32,27 +32,27 @@ const host = {
   },
   writeFile() {},
 };
-// The code of the compiler that runs here need not be compiled again.
+// Compile a sample cell, so that the snapshot includes the compiler's bytecode.
 const program = ts.createProgram([cell.name, ...Object.keys(lent)], options, host);
 const file = program.getSourceFile(cell.name);
-const mistakes = [...program.getSyntacticDiagnostics(), ...program.getSemanticDiagnostics(file)];
-if (mistakes.length > 0) throw new Error(ts.formatDiagnostics(mistakes, host));
+const diagnostics = [...program.getSyntacticDiagnostics(), ...program.getSemanticDiagnostics(file)];
+if (diagnostics.length > 0) throw new Error(ts.formatDiagnostics(diagnostics, host));
 program.emit(file);
 files.delete(cell.name);
-// So is what reads the nearest tsconfig.json.
+// Do the same for reading a tsconfig.json.
 const { config } = ts.parseConfigFileTextToJson('tsconfig.json', '{ "compilerOptions": { "strict": true } }');
 ts.parseJsonConfigFileContent(config, { ...ts.sys, readDirectory: () => [] }, dirname(cell.name));
 
 Object.assign(globalThis, { quorumlabSnapshot: { ts, declarations: files, imports, types, lent } });
 
 /**
- * The compiler, whose code is one file.
- * @param {string} path its own
- * @param {string} code
+ * Evaluates the compiler.
+ * @param {string} path its real path
+ * @param {string} code the path of its minified code
  * @returns {Compiler}
  */
 function load(path, code) {
-  // Without a letter beyond Latin-1, V8 keeps it in half the space.
+  // V8 stores pure Latin-1 source in half the space.
   const text = readFileSync(code, 'utf8').replace(
     /[^\0-\xff]/g,
     (letter) => `\\u${letter.charCodeAt(0).toString(16).padStart(4, '0')}`,
@@ -62,7 +62,7 @@ function load(path, code) {
     ...['exports', 'require', 'module', '__filename', '__dirname'],
     Buffer.from(`${text}\n//# sourceURL=${path}`, 'latin1').toString('latin1'),
   );
-  // Node's `crypto` cannot be in a snapshot: it is loaded when it is first used.
+  // `node:crypto` cannot be in a snapshot, so load it on first use.
   const crypto = {
     /** @param {string} kind */
     createHash: (kind) => process.getBuiltinModule('node:crypto').createHash(kind),

@@ -1,8 +1,8 @@
-/** Before something is added to `kept`, which holds at most `most`: the oldest goes. */
-export function evictOldest<Key>(kept: Map<Key, unknown> | Set<Key>, most: number): void {
-  if (kept.size < most) return;
-  for (const oldest of kept.keys()) {
-    kept.delete(oldest);
+/** Makes room for one more entry in `cache` by removing the oldest, if it has reached `capacity`. */
+export function evictOldest<Key>(cache: Map<Key, unknown> | Set<Key>, capacity: number): void {
+  if (cache.size < capacity) return;
+  for (const oldest of cache.keys()) {
+    cache.delete(oldest);
     return;
   }
 }

@@ -1,21 +1,17 @@
 /**
- * Has a file changed since we last looked? Asked before each cell, instead of being told by the operating
- * system: an answer that comes late would run the old code, and no one could say why.
+ * Detects file changes by polling before each cell. Notifications from the operating system can arrive late, which
+ * would silently run stale code.
  */
 import { type Stats, statSync } from 'node:fs';
 
-/** What a file looked like at some moment. */
 export interface FileStamp {
-  /** Differs when the file differs; empty when there is no file. */
+  /** Changes when the file does. Empty if the file does not exist. */
   readonly stamp: string;
-  /** Whether an equal stamp later means an equal file. */
+  /** Whether the file is old enough for any further change to alter the stamp. */
   readonly settled: boolean;
 }
 
-/**
- * Clocks of file systems tick as slowly as every two seconds: a file changed this recently may change
- * again and look the same.
- */
+/** File timestamps can be as coarse as two seconds, so a recently changed file may change again unnoticed. */
 const TICK_MS = 2000;
 
 export function stampFile(path: string): FileStamp {
@@ -23,12 +19,12 @@ export function stampFile(path: string): FileStamp {
   try {
     stats = statSync(path, { throwIfNoEntry: false });
   } catch {
-    // A folder that may not be read, a file where a folder should be: nothing that can be imported.
+    // An unreadable or invalid path counts as a missing file.
   }
   if (!stats) return { stamp: '', settled: true };
   const { mtimeMs, ctimeMs, size, ino } = stats;
   return {
-    // Editors may keep the time of modification; that of the last change no one can set.
+    // Editors can preserve mtime, but not ctime.
     stamp: `${mtimeMs} ${ctimeMs} ${size} ${ino}`,
     settled: Date.now() - ctimeMs > TICK_MS,
   };
@@ -38,34 +34,34 @@ export function isFile(path: string): boolean {
   return statSync(path, { throwIfNoEntry: false })?.isFile() === true;
 }
 
-/** Whether what was seen as `before` is surely the same as `now`. */
+/** Returns true only if the file is certainly unchanged. */
 export function isUnchanged(before: FileStamp, now: FileStamp): boolean {
   return before.settled && before.stamp === now.stamp;
 }
 
-/** The compiler's kinds of news about a file. */
+/** TypeScript's `FileWatcherEventKind`. */
 const KINDS = { created: 0, changed: 1, deleted: 2 } as const;
 
 export type OnFileChange = (path: string, kind: 0 | 1 | 2) => void;
 
-/** Files that are looked at when asked, and those who want to hear of them. */
+/** A file watcher that checks only when polled. */
 export interface Watch {
-  watchFile(path: string, onNews: OnFileChange): { close(): void };
-  /** Tells of every file that has changed since the last look, or may have. */
+  watchFile(path: string, onChange: OnFileChange): { close(): void };
+  /** Reports every file that may have changed since the last poll. */
   poll(): void;
 }
 
 interface Watcher {
   readonly path: string;
-  readonly onNews: OnFileChange;
+  readonly onChange: OnFileChange;
   last: FileStamp;
 }
 
 export function createWatch(): Watch {
   const watchers = new Set<Watcher>();
   return {
-    watchFile(path, onNews) {
-      const watcher: Watcher = { path, onNews, last: stampFile(path) };
+    watchFile(path, onChange) {
+      const watcher: Watcher = { path, onChange, last: stampFile(path) };
       watchers.add(watcher);
       return {
         close: () => {
@@ -74,14 +70,14 @@ export function createWatch(): Watch {
       };
     },
     poll() {
-      // A callback may close watchers, or open some.
+      // Iterate over a copy, because callbacks may add or close watchers.
       for (const watcher of [...watchers]) {
         const now = stampFile(watcher.path);
         const before = watcher.last;
         if (isUnchanged(before, now)) continue;
         watcher.last = now;
         const kind = now.stamp === '' ? 'deleted' : before.stamp === '' ? 'created' : 'changed';
-        watcher.onNews(watcher.path, KINDS[kind]);
+        watcher.onChange(watcher.path, KINDS[kind]);
       }
     },
   };

@@ -1,6 +1,6 @@
 /**
- * Node's timers as they were when the kernel began: what a cell puts in their place (for a test, say) is not for
- * the kernel. An import of the names themselves would follow it: `mock.timers` of `node:test` changes these too.
+ * Node's original timers, captured so that cells cannot replace them for the kernel. Named imports would not be safe:
+ * `mock.timers` in `node:test` patches those too.
  */
 import timers from 'node:timers';
 

@@ -1,10 +1,10 @@
-/** Whether a process of this machine runs. */
+/** Checks whether a process is running on this machine. */
 export function isAlive(pid: number): boolean {
   try {
     process.kill(pid, 0);
     return true;
   } catch (error) {
-    // Another user's may not be asked, and runs.
+    // EPERM means that it is running, but belongs to another user.
     return (error as NodeJS.ErrnoException).code !== 'ESRCH';
   }
 }

@@ -1,16 +1,13 @@
-/**
- * What takes a while to write is written beside its place, and renamed when it is whole. A process that is killed meanwhile
- * leaves it there: the next one removes it.
- */
+/** Temporary paths for atomic writes: write next to the target, then rename. */
 import { readdirSync, rmSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import { isAlive } from './process-alive.js';
 
-/** Who runs on another machine cannot be asked: a name ends with the process that writes, and its machine. */
+/** Names include the host, because we cannot check whether a process on another machine is alive. */
 const MACHINE = `@${hostname()}`;
 
-/** Where this process may write what is to be at `path`, whose folder exists. What others left there that are gone is removed. */
+/** Returns a temporary path next to `path`, whose folder must exist, and removes those left by dead processes. */
 export function tempPathFor(path: string): string {
   const folder = dirname(path);
   const start = `${basename(path)}.`;

@@ -1,36 +1,34 @@
-/**
- * What the kernel adds to the globals of a cell.
- */
+/** The globals that the kernel adds to cells. */
 
 /**
- * Asks the reader for a line and waits for it, as browsers and Deno do. Where no one can answer (papermill,
- * nbconvert, a grader), it throws.
+ * Asks the user for a line of input and waits for it, as in browsers and Deno. Throws if the client cannot answer
+ * (papermill, nbconvert or a grader).
  *
- * @param question what to ask
- * @param fallback what an empty answer stands for
- * @returns the line, without its end
+ * @param question the text to show
+ * @param fallback the value to return if the answer is empty
+ * @returns the answer, without its line break
  */
 declare function prompt(question?: string, fallback?: string): string;
 
-/** A value that the notebook shows as what was written. */
+/** A value that the notebook displays as rich output. */
 interface ShownByJupyter {
   [name: symbol]: () => Record<string, unknown>;
 }
 
-/** Shows what a cell writes itself. The names are those of Deno's kernel, in `Deno.jupyter`. */
+/** Displays rich output. Mirrors `Deno.jupyter` in Deno's kernel. */
 declare const jupyter: {
-  /** The name of the method by which a value gives its MIME types, such as `{ 'text/html': '…' }`. */
+  /** The key of the method with which a value returns its MIME bundle, such as `{ 'text/html': '…' }`. */
   readonly $display: unique symbol;
-  /** Shows `value` here, as the last line of a cell is shown. */
+  /** Displays `value` now, as if it were the result of a cell. */
   display(value: unknown): void;
-  /** HTML: ``jupyter.html`<b>${votes}</b> votes` ``. */
+  /** Creates HTML output: ``jupyter.html`<b>${votes}</b> votes` ``. */
   html(parts: TemplateStringsArray, ...values: unknown[]): ShownByJupyter;
-  /** Markdown. */
+  /** Creates Markdown output. */
   md(parts: TemplateStringsArray, ...values: unknown[]): ShownByJupyter;
-  /** An SVG picture. */
+  /** Creates an SVG image. */
   svg(parts: TemplateStringsArray, ...values: unknown[]): ShownByJupyter;
-  /** LaTeX, with its dollars: ``jupyter.latex`$\\frac{1}{2}$` ``. */
+  /** Creates LaTeX output. Include the dollar signs: ``jupyter.latex`$\\frac{1}{2}$` ``. */
   latex(parts: TemplateStringsArray, ...values: unknown[]): ShownByJupyter;
-  /** A PNG, JPEG, GIF or WebP: its bytes, or where its file is. */
+  /** Creates a PNG, JPEG, GIF or WebP image from its bytes, path or file URL. */
   image(from: string | URL | Uint8Array): ShownByJupyter;
 };

@@ -1,21 +1,21 @@
 /**
- * What Node's JavaScript has and the cells' compiler, TypeScript 5.0, does not know: ECMAScript 2023 to 2025, and
- * `Array.fromAsync`. Only what every Node that the kernel runs on has. Names and signatures are those of the
- * standard, https://tc39.es/ecma262/, and of the declarations in later versions of TypeScript.
+ * Declares the features of ECMAScript 2023 to 2025, and `Array.fromAsync`, that TypeScript 5.0 lacks and every
+ * supported Node has. Names and signatures follow the standard (https://tc39.es/ecma262/) and later versions of
+ * TypeScript.
  */
 
-/** Copies of a whole in which something is changed. */
+/** Methods that return a modified copy. */
 interface TypedArrayCopies<Element, Whole> {
-  /** A copy in the opposite order. */
+  /** Returns a reversed copy. */
   toReversed(): Whole;
-  /** A sorted copy: by size, or by `compareFn`, which is negative where `a` comes first. */
+  /** Returns a sorted copy. `compareFn` returns a negative number if `a` comes first. */
   toSorted(compareFn?: (a: Element, b: Element) => number): Whole;
-  /** A copy with `value` at `index`; a negative index counts from the end. */
+  /** Returns a copy with `value` at `index`. A negative index counts from the end. */
   with(index: number, value: Element): Whole;
 }
 
 interface ArrayCopies<T> extends TypedArrayCopies<T, T[]> {
-  /** A copy without `deleteCount` elements from `start` on, and with `items` in their place. */
+  /** Returns a copy in which `items` replace `deleteCount` elements, beginning at `start`. */
   toSpliced(start: number, deleteCount?: number, ...items: T[]): T[];
 }
 
@@ -44,7 +44,7 @@ interface BigInt64Array extends TypedArrayCopies<bigint, BigInt64Array> {}
 interface BigUint64Array extends TypedArrayCopies<bigint, BigUint64Array> {}
 
 interface ArrayConstructor {
-  /** Waits for all that `items` gives, one after the other, and makes an array of it. */
+  /** Awaits each element of `items` in turn, and collects the results in an array. */
   fromAsync<T>(
     items: AsyncIterable<T> | Iterable<T | PromiseLike<T>> | ArrayLike<T | PromiseLike<T>>,
   ): Promise<T[]>;
@@ -56,7 +56,7 @@ interface ArrayConstructor {
 }
 
 interface ObjectConstructor {
-  /** An object with an array for each key that `keySelector` gives, of the items that it gives it for. */
+  /** Groups `items` into an object of arrays, by the key that `keySelector` returns. */
   groupBy<K extends PropertyKey, T>(
     items: Iterable<T>,
     keySelector: (item: T, index: number) => K,
@@ -64,7 +64,7 @@ interface ObjectConstructor {
 }
 
 interface MapConstructor {
-  /** A map with an array for each key that `keySelector` gives, of the items that it gives it for. */
+  /** Groups `items` into a map of arrays, by the key that `keySelector` returns. */
   groupBy<K, T>(items: Iterable<T>, keySelector: (item: T, index: number) => K): Map<K, T[]>;
 }
 
@@ -75,20 +75,20 @@ interface PromiseWithResolvers<T> {
 }
 
 interface PromiseConstructor {
-  /** A new promise, and the functions that settle it. */
+  /** Returns a new promise and the functions that settle it. */
   withResolvers<T>(): PromiseWithResolvers<T>;
 }
 
 interface String {
-  /** Whether it has no half of a surrogate pair. */
+  /** Checks that the string has no lone surrogates. */
   isWellFormed(): boolean;
-  /** A copy with each half of a surrogate pair replaced by U+FFFD. */
+  /** Returns a copy with each lone surrogate replaced by U+FFFD. */
   toWellFormed(): string;
   [Symbol.iterator](): StringIterator<string>;
   matchAll(regexp: RegExp): RegExpStringIterator<RegExpMatchArray>;
 }
 
-/** What the methods of a set take: a set, or anything like one. */
+/** A set, or any object with `keys`, `has` and `size`. */
 interface ReadonlySetLike<T> {
   keys(): Iterator<T>;
   has(value: T): boolean;
@@ -96,19 +96,19 @@ interface ReadonlySetLike<T> {
 }
 
 interface SetAlgebra<T> {
-  /** What is in either. */
+  /** Returns the elements that are in either set. */
   union<U>(other: ReadonlySetLike<U>): Set<T | U>;
-  /** What is in both. */
+  /** Returns the elements that are in both sets. */
   intersection<U>(other: ReadonlySetLike<U>): Set<T & U>;
-  /** What is in this one and not in `other`. */
+  /** Returns the elements that are in this set but not in `other`. */
   difference<U>(other: ReadonlySetLike<U>): Set<T>;
-  /** What is in exactly one of them. */
+  /** Returns the elements that are in exactly one of the sets. */
   symmetricDifference<U>(other: ReadonlySetLike<U>): Set<T | U>;
-  /** Whether all of this one is in `other`. */
+  /** Checks whether every element of this set is in `other`. */
   isSubsetOf(other: ReadonlySetLike<unknown>): boolean;
-  /** Whether all of `other` is in this one. */
+  /** Checks whether every element of `other` is in this set. */
   isSupersetOf(other: ReadonlySetLike<unknown>): boolean;
-  /** Whether they have nothing in common. */
+  /** Checks whether the sets have no element in common. */
   isDisjointFrom(other: ReadonlySetLike<unknown>): boolean;
 }
 
@@ -154,42 +154,42 @@ interface RegExpStringIterator<T> extends IteratorObject<T, undefined, unknown> 
 }
 interface Generator<T, TReturn, TNext> extends IteratorObject<T, TReturn, TNext> {}
 
-/** An iterator of JavaScript's own, which has these methods; each takes elements only when it is asked for some. */
+/** A built-in iterator. Its helper methods consume elements only as needed. */
 interface IteratorObject<T, TReturn, TNext> extends Iterator<T, TReturn, TNext> {
   [Symbol.iterator](): IteratorObject<T, TReturn, TNext>;
-  /** What `callbackfn` makes of each element. */
+  /** Yields the result of `callbackfn` for each element. */
   map<U>(callbackfn: (value: T, index: number) => U): IteratorObject<U, undefined, unknown>;
-  /** The elements for which `predicate` is true. */
+  /** Yields the elements that satisfy `predicate`. */
   filter<S extends T>(
     predicate: (value: T, index: number) => value is S,
   ): IteratorObject<S, undefined, unknown>;
   filter(predicate: (value: T, index: number) => unknown): IteratorObject<T, undefined, unknown>;
-  /** The first `limit` elements. */
+  /** Yields the first `limit` elements. */
   take(limit: number): IteratorObject<T, undefined, unknown>;
-  /** All but the first `count` elements. */
+  /** Skips the first `count` elements. */
   drop(count: number): IteratorObject<T, undefined, unknown>;
-  /** The elements of all that `callback` makes of each element. */
+  /** Yields the elements of each iterable that `callback` returns. */
   flatMap<U>(
     callback: (value: T, index: number) => Iterator<U, unknown, undefined> | Iterable<U>,
   ): IteratorObject<U, undefined, unknown>;
-  /** One value of all elements: `callbackfn` takes the value so far and the next element. */
+  /** Combines all elements into one value. `callbackfn` receives the result so far and the next element. */
   reduce(callbackfn: (previous: T, current: T, index: number) => T): T;
   reduce<U>(callbackfn: (previous: U, current: T, index: number) => U, initial: U): U;
-  /** An array of all elements. */
+  /** Collects the elements in an array. */
   toArray(): T[];
   /** Calls `callbackfn` with each element. */
   forEach(callbackfn: (value: T, index: number) => void): void;
-  /** Whether `predicate` is true of some element. */
+  /** Checks whether any element satisfies `predicate`. */
   some(predicate: (value: T, index: number) => unknown): boolean;
-  /** Whether `predicate` is true of every element. */
+  /** Checks whether every element satisfies `predicate`. */
   every(predicate: (value: T, index: number) => unknown): boolean;
-  /** The first element of which `predicate` is true. */
+  /** Returns the first element that satisfies `predicate`. */
   find<S extends T>(predicate: (value: T, index: number) => value is S): S | undefined;
   find(predicate: (value: T, index: number) => unknown): T | undefined;
 }
 
 declare var Iterator: {
   readonly prototype: IteratorObject<unknown, undefined, unknown>;
-  /** An iterator with these methods that gives what `value` gives. */
+  /** Wraps an iterator or iterable in an iterator that has the helper methods. */
   from<T>(value: Iterator<T, unknown, undefined> | Iterable<T>): IteratorObject<T, undefined, unknown>;
 };
