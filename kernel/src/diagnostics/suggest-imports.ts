@@ -17,16 +17,36 @@ export function suggestImports(ts: typeof Ts, name: string): readonly string[] {
 let providedExports: ReadonlyMap<string, ReadonlySet<string>> | undefined;
 let nodeExports: ReadonlyMap<string, readonly string[]> | undefined;
 
-/** Lists the values and types that a declaration file exports, following relative `export *` declarations. */
-function listExports(ts: typeof Ts, path: string): Set<string> {
-  const file = ts.createSourceFile(path, readFileSync(path, 'utf8'), ts.ScriptTarget.Latest);
-  return new Set(
-    file.statements.flatMap((statement) =>
-      ts.isExportDeclaration(statement) && statement.exportClause && ts.isNamedExports(statement.exportClause)
-        ? statement.exportClause.elements.map((element) => element.name.text)
-        : [],
-    ),
-  );
+/** Lists the values and types that a declaration file exports, following `export *`. */
+function listExports(ts: typeof Ts, entry: string): Set<string> {
+  const options = { moduleResolution: ts.ModuleResolutionKind.Bundler };
+  const names = new Set<string>();
+  const paths = new Set([entry]);
+  for (const path of paths) {
+    const file = ts.createSourceFile(path, readFileSync(path, 'utf8'), ts.ScriptTarget.Latest, true);
+    for (const statement of file.statements) {
+      if (ts.isExportDeclaration(statement)) {
+        const { exportClause, moduleSpecifier } = statement;
+        if (exportClause) {
+          const exported = ts.isNamedExports(exportClause) ? exportClause.elements : [exportClause];
+          for (const { name } of exported) names.add(name.text);
+        } else if (moduleSpecifier && ts.isStringLiteral(moduleSpecifier)) {
+          const target = ts.resolveModuleName(moduleSpecifier.text, path, options, ts.sys).resolvedModule;
+          if (target) paths.add(target.resolvedFileName);
+        }
+        continue;
+      }
+      const declarations = ts.isVariableStatement(statement)
+        ? statement.declarationList.declarations
+        : [statement];
+      for (const declaration of declarations as readonly Ts.Declaration[]) {
+        const flags = ts.getCombinedModifierFlags(declaration) & ts.ModifierFlags.ExportDefault;
+        const name = ts.getNameOfDeclaration(declaration);
+        if (flags === ts.ModifierFlags.Export && name && ts.isIdentifier(name)) names.add(name.text);
+      }
+    }
+  }
+  return names;
 }
 
 /**

@@ -1,6 +1,11 @@
-/** Looking for a module that exports an unknown name must not print Node's warnings into the cell. */
-import { spawnSync } from 'node:child_process';
+/** Import suggestions for unknown names. */
+
+import { spawn, spawnSync } from 'node:child_process';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { Client } from '../support/kernel-client.js';
 
 test('a built-in module that a later Node adds, as Node 26 added node:ffi, is not loaded', () => {
   const script = `
@@ -15,4 +20,30 @@ test('a built-in module that a later Node adds, as Node 26 added node:ffi, is no
     stdout: "import { gzipSync } from 'node:zlib';\n",
     stderr: '',
   });
+});
+
+test('a provided package is searched through `export *`, even in a cycle', async ({ onTestFinished }) => {
+  const folder = mkdtempSync(join(tmpdir(), 'quorumlab-suggest-'));
+  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+  mkdirSync(join(folder, 'roles'));
+  const files = {
+    'package.json': JSON.stringify({ name: 'ballots', types: 'index.d.ts' }),
+    'index.d.ts':
+      "export * from './roles/index.js';\nexport * as counting from './tally.js';\nexport * from './gone.js';",
+    'roles/index.d.ts':
+      "export * from '../index.js';\nexport * from './voter.js';\nexport { tally as recount } from '../tally.js';",
+    'roles/voter.d.ts':
+      'export declare const quorum: 2, term: 1;\nexport interface Elector {}\ndeclare const hidden: 0;\nexport default function elect(): void;',
+    'tally.d.ts': 'export declare function tally(): number;',
+  };
+  for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
+  const kernel = await Client.start({
+    start: (command, args, options) => spawn(command, [...args, '--package', folder], options),
+  });
+  onTestFinished(() => kernel.close());
+  const hint = async (name: string) => (await kernel.run(name)).reply.traceback.join('\n');
+  for (const name of ['counting', 'recount', 'quorum', 'term', 'Elector']) {
+    expect(await hint(name)).toContain(`import { ${name} } from 'ballots';`);
+  }
+  for (const name of ['hidden', 'elect', 'tally']) expect(await hint(name)).not.toContain('ballots');
 });
