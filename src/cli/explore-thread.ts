@@ -3,27 +3,27 @@ import type { ExploreProgress } from '../engines/explore/explore.js';
 import { type SerializedError, serializeError } from '../parallel/serialize-error.js';
 import { type ExploreOutput, type ExploreRequest, runExploration } from './run-exploration.js';
 
-// The thread that searches what is in a file; explore.ts starts it, and hears what it has to say.
+// The worker thread that explores a protocol file. It is started by commands/explore.ts.
 
 export interface ExploreTask extends ExploreRequest {
-  /** Its only word is 1 when the search is to stop. */
-  readonly stopping: Int32Array;
+  /** Element 0 is set to 1 to stop the search. */
+  readonly stopFlag: Int32Array;
 }
 
 export type ExploreMessage =
   | { readonly progress: ExploreProgress }
-  | { readonly explored: ExploreOutput }
+  | { readonly output: ExploreOutput }
   | { readonly failure: SerializedError };
 
-const say = (said: ExploreMessage): void => parentPort?.postMessage(said);
-const { stopping, ...toExplore } = workerData as ExploreTask;
+const post = (message: ExploreMessage): void => parentPort?.postMessage(message);
+const { stopFlag, ...request } = workerData as ExploreTask;
 
 try {
-  const found = await runExploration(toExplore, (progress) => {
-    say({ progress });
-    return Atomics.load(stopping, 0) === 1;
+  const output = await runExploration(request, (progress) => {
+    post({ progress });
+    return Atomics.load(stopFlag, 0) === 1;
   });
-  say({ explored: found });
+  post({ output: output });
 } catch (error) {
-  say({ failure: serializeError(error) });
+  post({ failure: serializeError(error) });
 }

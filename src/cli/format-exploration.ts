@@ -5,9 +5,9 @@ import type { Move } from '../engines/state-space/moves.js';
 import { formatQuantity } from '../figures/core/format-text.js';
 import { describeMessage, describeValue } from '../figures/narration/describe-value.js';
 import type { Value } from '../model/value.js';
-import { whole } from './table.js';
+import { formatCount, formatHeading } from './format-output.js';
 
-/** An exploration as it is read on a terminal. */
+/** Formats the result of an exploration for a terminal. */
 export function formatExploration(
   exploration: Exploration,
   faults: ExploreFaults,
@@ -15,57 +15,54 @@ export function formatExploration(
   reduce: ReduceOptions = {},
 ): string {
   const { system, parameters, states, transitions, depth, properties } = exploration;
-  const given = Object.entries(parameters).map(([name, value]) => `${name} ${value}`);
   const lines = [
-    [system, [...given, ...faultsText(faults)].join(', ')].filter((text) => text !== '').join(': '),
+    formatHeading({ name: system, parameters }, formatFaults(faults)),
     '',
     `${formatQuantity(states, 'state')}, ${formatQuantity(transitions, 'transition')}, ` +
-      `at most ${formatQuantity(depth, 'move')} from the first, in ${seconds.toFixed(2)} s`,
+      `depth ${formatCount(depth)}, in ${seconds.toFixed(2)} s`,
     `${formatStopReason(exploration)}.`,
     ...formatGrowth(exploration),
-    ...reductionLines(exploration),
-    ...properties.flatMap((verdict) => ['', ...verdictLines(verdict, exploration, reduce)]),
+    ...formatReductions(exploration),
+    ...properties.flatMap((verdict) => ['', ...formatVerdict(verdict, exploration, reduce)]),
     ...(exploration.warning === undefined ? [] : ['', `Warning: ${exploration.warning}`]),
   ];
   return `${lines.join('\n')}\n`;
 }
 
-/** Which handlers ran, to be printed after {@link formatExploration}. */
+/** Lists the handlers that ran and those that never did. */
 export function formatCoverage({ coverage: { ran, neverRan } }: Exploration): string {
   return `\nHandlers that ran: ${ran.join('; ') || 'none'}\nHandlers that never ran: ${neverRan.join('; ') || 'none'}\n`;
 }
 
-/** What ended the search. */
 export function formatStopReason({ stopped, states, depth }: Exploration): string {
   switch (stopped) {
     case null:
       return 'Every state was visited';
     case 'decided':
-      return 'The search ended early: every property had its verdict';
+      return 'The search ended early because every property had a verdict';
     case 'states':
-      return `The search was cut off by its limit, at ${whole(states)} states: not every one was visited`;
+      return `The search reached its limit of ${formatCount(states)} states before visiting every state`;
     case 'depth':
-      return `The search was cut off by its limit, ${formatQuantity(depth, 'move')} from the first state: not every one was visited`;
+      return `The search reached its depth limit of ${formatQuantity(depth, 'move')} before visiting every state`;
     case 'outside':
-      return 'Every state was visited that can be reached within the constraint: what lies beyond it was not';
+      return 'Every state reachable within the constraint was visited; states outside it were not';
     case 'interrupted':
-      return 'The search was stopped: not every state was visited';
+      return 'The search was interrupted before visiting every state';
   }
 }
 
-/** Why there may be no end, and what helps. */
+/** Explains why the state space may be infinite. */
 export const formatGrowth = ({ growth }: { readonly growth: string | null }): string[] =>
-  growth === null ? [] : [`There may be no end: ${growth}`, 'Give it a bound in the protocol.'];
+  growth === null ? [] : [`The state space may be infinite: ${growth}`, 'Add a bound to the protocol.'];
 
-/** What was left out, a line each. */
-function reductionLines({ reductions }: Exploration): string[] {
+function formatReductions({ reductions }: Exploration): string[] {
   if (reductions.length === 0) return [];
-  return ['Left out, as it can change no verdict:', ...reductions.map((what) => `  ${what}`)];
+  return ['Skipped by reductions, which cannot change a verdict:', ...reductions.map((what) => `  ${what}`)];
 }
 
-function faultsText({ lose = 0, duplicate = 0, crash = 0, recover = 0 }: ExploreFaults): string[] {
-  const [most, who] =
-    typeof crash === 'number' ? [crash, ''] : [crash.atMost, ` of ${nodesText(crash.nodes)}`];
+function formatFaults({ lose = 0, duplicate = 0, crash = 0, recover = 0 }: ExploreFaults): string[] {
+  const [maxCrashes, candidates] =
+    typeof crash === 'number' ? [crash, ''] : [crash.atMost, ` of ${formatNodes(crash.nodes)}`];
   return [
     lose === 'any'
       ? 'any message may be lost'
@@ -73,95 +70,101 @@ function faultsText({ lose = 0, duplicate = 0, crash = 0, recover = 0 }: Explore
         ? `${formatQuantity(lose, 'message')} may be lost`
         : '',
     duplicate > 0 ? `${formatQuantity(duplicate, 'message')} may be duplicated` : '',
-    most > 0 ? `${most === 1 ? '1 crash' : `${whole(most)} crashes`}${who}` : '',
-    recover > 0 ? `${formatQuantity(recover, 'node')} may come back` : '',
+    maxCrashes > 0
+      ? `${maxCrashes === 1 ? '1 crash' : `${formatCount(maxCrashes)} crashes`}${candidates}`
+      : '',
+    recover > 0 ? `${formatQuantity(recover, 'node')} may recover` : '',
   ].filter((text) => text !== '');
 }
 
-const nodesText = (nodes: readonly number[]): string =>
+const formatNodes = (nodes: readonly number[]): string =>
   `node ${nodes.join(', ').replace(/, (?=\d+$)/, ' or ')}`;
 
-function verdictLines(verdict: Verdict, { stopped }: Exploration, { partialOrder }: ReduceOptions): string[] {
+function formatVerdict(
+  verdict: Verdict,
+  { stopped }: Exploration,
+  { partialOrder }: ReduceOptions,
+): string[] {
   const { name, kind, moves } = verdict;
-  // Where orders are left out, a shortest way may be among them.
-  const way = wayText(moves ?? [], partialOrder ? 'a way' : 'a shortest way');
-  if (kind === 'eventually') return verdictOnRunsLines(verdict);
+  // Partial-order reduction may skip the shortest path.
+  const path = formatPathLength(moves ?? [], partialOrder ? 'one path' : 'a shortest path');
+  if (kind === 'eventually') return formatLivenessVerdict(verdict);
   switch (verdict.verdict) {
     case 'holds':
       return [`${name} holds in every state.`];
     case 'holds within':
       return [`${name} holds in every state that was visited, within the constraint.`];
     case 'never within':
-      return [`${name} does not come about within the constraint.`];
+      return [`${name} is not reachable within the constraint.`];
     case 'never':
-      return [`${name} never comes about.`];
+      return [`${name} is not reachable.`];
     case 'violated':
-      return [`${name} is violated${way}`, ...movesText(verdict)];
+      return [`${name} is violated${path}`, ...formatMoves(verdict)];
     case 'found':
-      return [`${name} can come about${way}`, ...movesText(verdict)];
+      return [`${name} is reachable${path}`, ...formatMoves(verdict)];
     case 'open':
       if (stopped === 'interrupted') return [`${name} is open.`];
       return [
         kind === 'always'
           ? `${name} is open: it holds in every state that was visited.`
-          : `${name} is open: it did not come about in the states that were visited.`,
+          : `${name} is open: it holds in none of the states that were visited.`,
       ];
   }
 }
 
-const wayText = ({ length }: readonly Move[], way: string): string =>
-  length === 0 ? ', in the first state.' : `; ${way} there takes ${formatQuantity(length, 'move')}:`;
+const formatPathLength = ({ length }: readonly Move[], path: string): string =>
+  length === 0 ? ', in the initial state.' : `; ${path} has ${formatQuantity(length, 'move')}:`;
 
-/** Of what is claimed of every run: a run without it ends, or leads into a circle. */
-function verdictOnRunsLines(verdict: Verdict): string[] {
+/** Formats a liveness verdict. A counterexample either ends or leads into a cycle. */
+function formatLivenessVerdict(verdict: Verdict): string[] {
   const { name, steps, cycle } = verdict;
-  if (verdict.verdict === 'holds') return [`${name} comes about in every run, sooner or later.`];
+  if (verdict.verdict === 'holds') return [`${name} eventually holds in every run.`];
   if (verdict.verdict === 'holds within') {
-    return [`${name} comes about in every run that stays within the constraint.`];
+    return [`${name} eventually holds in every run that stays within the constraint.`];
   }
   if (verdict.verdict === 'open') {
-    return [`${name} is open: the search for a run without it was cut off.`];
+    return [`${name} is open: the search for a counterexample reached its limit.`];
   }
-  const moves = movesText(verdict);
+  const moves = formatMoves(verdict);
   if (cycle === null || cycle === 0) {
     return [
-      `${name} is violated: after ${steps === 0 ? 'no move at all' : 'these moves'} it has not come about, and nothing has to happen any more${steps === 0 ? '.' : ':'}`,
+      `${name} is violated: it never holds in a run that ends ${steps === 0 ? 'in the initial state.' : 'after these moves:'}`,
       ...moves,
     ];
   }
   return [
-    `${name} is violated: there is a run that goes on for ever, and it never comes about:`,
+    `${name} is violated: it never holds in this infinite run:`,
     ...moves.slice(0, steps ?? 0),
-    `  and then, over and over again:`,
+    '  and then, repeating forever:',
     ...moves.slice(steps ?? 0),
   ];
 }
 
-/** The moves, numbered, each with what was decided in it. */
-function movesText({ moves, run }: Verdict): string[] {
+/** Numbers the moves, and adds the decisions made in each. */
+function formatMoves({ moves, run }: Verdict): string[] {
   const width = String(moves?.length).length;
   return (moves ?? []).map((move, at) => {
-    // A run that explore shows has a time for each move.
+    // In a run from `explore`, an event's time is the index of its move.
     const decided = run?.events.filter(({ time, decided }) => time === at && decided !== undefined) ?? [];
     const decisions = decided.map((event) => `, and decides ${describeValue(event.decided as Value)}`);
-    return `  ${String(at + 1).padStart(width)}. ${moveText(move)}${decisions.join('')}`;
+    return `  ${String(at + 1).padStart(width)}. ${formatMove(move)}${decisions.join('')}`;
   });
 }
 
-function moveText(move: Move): string {
+function formatMove(move: Move): string {
   switch (move.move) {
     case 'start':
-      return `node ${move.node} starts${facesText(move.faces)}`;
+      return `node ${move.node} starts${formatTosses(move.faces)}`;
     case 'crash':
-      return `node ${move.node} crashes${facesText(move.faces)}`;
+      return `node ${move.node} crashes${formatTosses(move.faces)}`;
     case 'recover':
-      return `node ${move.node} comes back${facesText(move.faces)}`;
+      return `node ${move.node} recovers${formatTosses(move.faces)}`;
     case 'timer':
-      return `node ${move.node} sees its timer ${move.name} run out${facesText(move.faces)}`;
+      return `node ${move.node} handles its timer ${move.name}${formatTosses(move.faces)}`;
     case 'deliver':
-      return `node ${move.to} gets ${describeMessage(move.message)} from node ${move.from}${facesText(move.faces)}`;
+      return `node ${move.to} receives ${describeMessage(move.message)} from node ${move.from}${formatTosses(move.faces)}`;
     case 'lie':
-      return `node ${move.from} makes up ${describeMessage(move.message)} for node ${move.to}`;
+      return `node ${move.from} forges ${describeMessage(move.message)} for node ${move.to}`;
     case 'lose':
     case 'duplicate': {
       const what = move.move === 'lose' ? 'loses' : 'duplicates';
@@ -170,5 +173,5 @@ function moveText(move: Move): string {
   }
 }
 
-const facesText = (faces: readonly number[] = []): string =>
+const formatTosses = (faces: readonly number[] = []): string =>
   faces.length === 0 ? '' : `, and tosses ${faces.join(', then ')}`;

@@ -1,15 +1,15 @@
 import { type Debugger, type Runtime, Session } from 'node:inspector';
 
-/** The file and the line in which a function was written. JavaScript itself does not tell, but its debugger does. */
-export function locateFunction(sought: unknown): readonly [url: string, line: string] | undefined {
+/** Finds the file and line where a function is defined. Only the inspector exposes this. */
+export function locateFunction(fn: unknown): readonly [url: string, line: string] | undefined {
   const session = new Session();
   session.connect();
   const urls = new Map<string, string>();
   session.on('Debugger.scriptParsed', ({ params }) => urls.set(params.scriptId, params.url));
-  const held = globalThis as { soughtFunction?: unknown };
-  held.soughtFunction = sought;
-  let place: readonly [string, string] | undefined;
-  // In its own thread a session answers before `post` returns.
+  const globals = globalThis as { soughtFunction?: unknown };
+  globals.soughtFunction = fn;
+  let result: readonly [string, string] | undefined;
+  // A session in the same thread answers synchronously.
   session.post('Debugger.enable');
   session.post('Runtime.evaluate', { expression: 'soughtFunction' }, (_, answer) => {
     const { objectId } = (answer as Runtime.EvaluateReturnType).result;
@@ -19,10 +19,10 @@ export function locateFunction(sought: unknown): readonly [url: string, line: st
         | Debugger.Location
         | undefined;
       const url = urls.get(location?.scriptId ?? '');
-      if (location !== undefined && url) place = [url, String(location.lineNumber + 1)];
+      if (location !== undefined && url) result = [url, String(location.lineNumber + 1)];
     });
   });
-  delete held.soughtFunction;
+  delete globals.soughtFunction;
   session.disconnect();
-  return place?.[0].startsWith('file:') ? place : undefined;
+  return result?.[0].startsWith('file:') ? result : undefined;
 }

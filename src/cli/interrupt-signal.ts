@@ -1,9 +1,9 @@
 import { constants } from 'node:os';
 
-/** The exit code of what Ctrl-C has ended. */
+/** The exit code after Ctrl-C. */
 export const INTERRUPTED = 128 + constants.signals.SIGINT;
 
-/** Ctrl-C, and what `timeout`, a service manager or a cluster sends to end a program. */
+/** SIGTERM is what `timeout`, service managers and cluster schedulers send. */
 const SIGNALS = ['SIGINT', 'SIGTERM'] as const;
 
 /** `timeout` and npm deliver one interrupt twice: directly, and through the process group. */
@@ -23,6 +23,6 @@ export function listenForInterrupt(): { readonly signal: AbortSignal; release():
   return { signal: controller.signal, release };
 }
 
-/** The exit code of what such a signal has ended. */
+/** Returns the shell's exit code for the signal that caused the abort. */
 export const getExitCode = ({ reason }: AbortSignal): number =>
   128 + constants.signals[reason as (typeof SIGNALS)[number]];

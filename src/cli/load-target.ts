@@ -18,23 +18,19 @@ import type { System } from '../model/system.js';
 import { ArgumentError } from '../util/errors.js';
 import { toFlag } from './parameter-flags.js';
 
-/** What a command line says is to be run. */
+/** The experiment or protocol file named on the command line. */
 export interface Target {
   /** The name of an experiment, or the URL of a file. */
   readonly source: string;
   readonly protocol: Protocol;
-  /** As it was typed. */
-  readonly written: string;
+  /** The argument as the user typed it. */
+  readonly argument: string;
   readonly isFile: boolean;
-  /** The system that was built last: an error may be about its handlers. */
+  /** Returns the most recently built system, in whose handlers an error can be located. */
   readonly latest: () => System | undefined;
 }
 
-/**
- * Where in the arguments of a command the experiment or file stands: flags may come first.
- *
- * @returns -1 where there is none
- */
+/** Returns the index of the experiment or file, which may follow flags, or -1 if there is none. */
 export function findTargetIndex(args: readonly string[], command: Command): number {
   const withoutValue = command.options.filter((option) => !option.required).map(({ long }) => long as string);
   for (let i = 0; i < args.length; i++) {
@@ -42,61 +38,64 @@ export function findTargetIndex(args: readonly string[], command: Command): numb
     if (!arg.startsWith('-')) return i;
     if (!arg.includes('=') && !['--help', ...withoutValue].includes(arg)) i++;
   }
-  // A flag without a value, such as `--bug`, was taken for one with the file as its value.
+  // A boolean parameter, such as `--bug`, may have been mistaken for a flag whose value is the file.
   return args.findIndex((arg) => isPath(arg) || experiments.some((one) => one.experiment === arg));
 }
 
-/** @throws ArgumentError for an unknown name, a missing file or a wrong export; and whatever the file throws */
-export async function loadTarget(written: string): Promise<Target> {
-  const source = resolveSource(written);
+/** Keeps a user's file from printing into the results, and from reading our arguments if it is also a script. */
+export function isolateUserFile(url: string): void {
+  globalThis.console = new Console(process.stderr);
+  process.argv.splice(1, Infinity, fileURLToPath(url));
+}
+
+/** Loads an experiment or file. Throws an ArgumentError for an unknown name, a missing file or an invalid export. */
+export async function loadTarget(argument: string): Promise<Target> {
+  const source = resolveSource(argument);
   const isFile = isFileSource(source);
-  // What the file prints must not get into what is printed of the result.
-  if (isFile) globalThis.console = new Console(process.stderr);
-  // It may read arguments, where it is a program as well: those here are not for it.
-  if (isFile) process.argv.splice(1, Infinity, fileURLToPath(source));
-  const { protocol } = await loaded(source).catch((error: unknown) => {
-    const beside = isFile ? undefined : resolveFile(pathToFileURL(resolve(written)).href);
-    if (beside === undefined || !(error instanceof ArgumentError)) throw error;
+  if (isFile) isolateUserFile(source);
+  const { protocol } = await loadOrExplainExit(source).catch((error: unknown) => {
+    const similarFile = isFile ? undefined : resolveFile(pathToFileURL(resolve(argument)).href);
+    if (similarFile === undefined || !(error instanceof ArgumentError)) throw error;
     throw new ArgumentError(
-      `${error.message} For the file ${formatFileLocation(beside)} write ./${formatFileLocation(beside)}.`,
+      `${error.message} To run the file ${formatFileLocation(similarFile)}, write ./${formatFileLocation(similarFile)}.`,
     );
   });
   let latest: System | undefined;
-  const remembering = (given?: object): System => {
+  const buildAndRemember = (given?: object): System => {
     latest = protocol(given);
     return latest;
   };
   return {
     source,
-    protocol: Object.assign(remembering, protocol),
-    written,
+    protocol: Object.assign(buildAndRemember, protocol),
+    argument,
     isFile,
     latest: () => latest,
   };
 }
 
-/** What a source names; where Node ends while a file is still being loaded, that is said. */
-async function loaded(source: string): Promise<LoadedProtocol> {
-  let why = 'ends the program while it is loaded, by process.exit';
-  // Nothing is left to wait for, and the file still waits.
-  const drained = () => {
-    why = 'never finishes loading: what it awaits does not come';
+/** Loads a protocol, and explains what happened if the process exits during the import. */
+async function loadOrExplainExit(source: string): Promise<LoadedProtocol> {
+  let why = 'calls process.exit while it is being imported. Remove the call';
+  // The event loop is empty, but the import is still pending.
+  const onDrained = () => {
+    why = 'never finishes loading, because it awaits a promise that never settles. Remove the await';
   };
-  const ending = () => {
+  const onExit = () => {
     stderr.write(
       `quorumlab: ${locateLine(source, /^(\w.*)?\b(await|process\.exit)\b/)}: This file ${why}.\n`,
     );
     process.exitCode = 1;
   };
-  process.once('beforeExit', drained).once('exit', ending);
+  process.once('beforeExit', onDrained).once('exit', onExit);
   try {
     return await loadProtocol(source);
   } finally {
-    process.off('beforeExit', drained).off('exit', ending);
+    process.off('beforeExit', onDrained).off('exit', onExit);
   }
 }
 
-/** The arguments with each parameter's flag as it is declared: `--maxTerm 3` is `--max-term 3`. */
+/** Rewrites camel-case parameter flags to their declared form: `--maxTerm` becomes `--max-term`. */
 export const normalizeFlags = (args: readonly string[], { protocol: { parameters } }: Target): string[] =>
   args.map((arg) => {
     const [, name = '', rest = ''] = /^--(\w+)(=.*)?$/s.exec(arg) ?? [];

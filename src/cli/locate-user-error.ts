@@ -7,86 +7,86 @@ import { ProtocolError } from '../util/errors.js';
 import { locateFunction } from './function-location.js';
 
 /**
- * What to tell of an error that comes from a user's file, with the line that was typed: `lease.ts:12: …`.
+ * Formats an error from a user's file with its location, as in `lease.ts:12: …`.
  *
- * @param system whose handlers it may be about
- * @returns undefined where it does not come from there
+ * @param system the system whose handlers the error may refer to
+ * @returns undefined if the error did not come from user code
  */
 export function formatUserError(error: unknown, system?: System): string | undefined {
   if (!(error instanceof Error)) return undefined;
   const { message } = error;
-  const ownPlace = /^(file:\S+?):(\d+): /.exec(message);
-  if (ownPlace !== null) return at(ownPlace[1], ownPlace[2], message.slice(ownPlace[0].length));
-  const missing = missingImport(message);
+  const prefix = /^(file:\S+?):(\d+): /.exec(message);
+  if (prefix !== null) return withLocation(prefix[1], prefix[2], message.slice(prefix[0].length));
+  const missing = formatMissingImport(message);
   if (missing !== undefined) return missing;
-  const place =
-    placeOf(error) ?? (error instanceof ProtocolError ? placeOfHandler(error, system) : undefined);
-  if (place === undefined) return error instanceof ProtocolError ? message : undefined;
+  const location =
+    locateInStack(error) ?? (error instanceof ProtocolError ? locateHandler(error, system) : undefined);
+  if (location === undefined) return error instanceof ProtocolError ? message : undefined;
   if (/^Cannot find module 'quorumlab'\n/.test(message)) {
-    return at(
-      ...place,
-      "require does not find 'quorumlab' here: write `import { … } from 'quorumlab'` in an .mjs file.",
+    return withLocation(
+      ...location,
+      "require() cannot find 'quorumlab' here. Write `import { … } from 'quorumlab'` in an .mjs file.",
     );
   }
-  const kind = KNOWN.includes(error.name) ? '' : `${error.name}: `;
-  return at(...place, `${kind}${message}`);
+  const kind = PLAIN_ERRORS.includes(error.name) ? '' : `${error.name}: `;
+  return withLocation(...location, `${kind}${message}`);
 }
 
-/** Errors whose message says all there is to say. */
-const KNOWN = ['ArgumentError', 'ProtocolError', 'SyntaxError', 'Error'];
+/** Error names that add nothing to the message. */
+const PLAIN_ERRORS = ['ArgumentError', 'ProtocolError', 'SyntaxError', 'Error'];
 
-type Place = readonly [url: string, line: string];
+type Location = readonly [url: string, line: string];
 
-const at = (url = '', line = '', text = ''): string => `${formatFileLocation(url, Number(line))}: ${text}`;
+const withLocation = (url = '', line = '', text = ''): string =>
+  `${formatFileLocation(url, Number(line))}: ${text}`;
 
-/** The library, as it was built. */
-const OURS = new URL('../', import.meta.url).href;
+const LIBRARY_URL = new URL('../', import.meta.url).href;
 
-/** The line of the user's that was running, or that could not be read, at the first beginning of it all. */
-function placeOf(error: Error): Place | undefined {
-  const cause = error.cause instanceof Error ? placeOf(error.cause) : undefined;
+/** Finds the innermost user frame in the stack of the error's root cause. */
+function locateInStack(error: Error): Location | undefined {
+  const cause = error.cause instanceof Error ? locateInStack(error.cause) : undefined;
   if (cause !== undefined) return cause;
   for (const line of error.stack?.split('\n') ?? []) {
-    // A syntax error has its place alone on the first line.
+    // A syntax error has its location alone on the first line.
     const found =
       /^(file:\S+):(\d+)$/.exec(line) ??
       /(?:^\s+at |\()(?:async )?((?:file:|\/|[A-Z]:\\).+?):(\d+):\d+\)?$/.exec(line);
     if (found === null) continue;
     const [, where = '', number = ''] = found;
     const url = where.startsWith('file:') ? where : pathToFileURL(where).href;
-    // What lies below the command line has called it.
-    if (url.startsWith(`${OURS}cli/`)) return undefined;
-    if (!url.startsWith(OURS) && !url.includes('/node_modules/')) return [url, number];
+    // Frames below the command line belong to its caller.
+    if (url.startsWith(`${LIBRARY_URL}cli/`)) return undefined;
+    if (!url.startsWith(LIBRARY_URL) && !url.includes('/node_modules/')) return [url, number];
   }
   return undefined;
 }
 
-/** Where the handler stands that answered what it may not: by then it runs no more. */
-function placeOfHandler({ node, handler }: ProtocolError, system: System | undefined): Place | undefined {
+/** Locates a handler that returned an invalid result, and so is no longer on the stack. */
+function locateHandler({ node, handler }: ProtocolError, system: System | undefined): Location | undefined {
   const [part = '', ...name] = handler.split(' ');
   const role = system?.roles[node] as (AnyRole & { readonly [part: string]: unknown }) | undefined;
   const found = role?.[part] as { readonly [name: string]: unknown } | undefined;
   const handling = name.length === 0 ? found : found?.[name.join(' ')];
-  const place = typeof handling === 'function' ? locateFunction(handling) : undefined;
-  return place === undefined || place[0].startsWith(OURS) ? undefined : place;
+  const location = typeof handling === 'function' ? locateFunction(handling) : undefined;
+  return location === undefined || location[0].startsWith(LIBRARY_URL) ? undefined : location;
 }
 
-/** Node says who imports what there is not, but not in which line. */
-function missingImport(message: string): string | undefined {
+/** Adds the line number that Node omits from a missing-import error. */
+function formatMissingImport(message: string): string | undefined {
   const found = /^Cannot find (?:module|package) '(.+?)' imported from (.+?)(?:\n|$)/.exec(message);
   if (found === null) return undefined;
-  const [, what = '', from = ''] = found;
+  const [, specifier = '', from = ''] = found;
   const url = from.startsWith('file:') ? from : pathToFileURL(from).href;
-  const name = what.split(/[\\/]/).at(-1) as string;
+  const name = specifier.split(/[\\/]/).at(-1) as string;
   const lines = readFileSync(fileURLToPath(url), 'utf8').split('\n');
   const line = lines.findIndex((text) =>
     new RegExp(`['"/]${name.replace(/[.*+?^${}()|[\]\\]/g, '\\$&')}['"]`).test(text),
   );
   const isPackage = message.startsWith('Cannot find package');
-  const said = isPackage
-    ? `there is no package '${what}' here: ${adviseInstall(what)}.`
-    : `there is no file '${formatFileLocation(pathToFileURL(what).href)}' to import.`;
-  return at(url, String(line + 1), said);
+  const problem = isPackage
+    ? `cannot find the package '${specifier}': ${adviseInstall(specifier)}.`
+    : `cannot find the imported file '${formatFileLocation(pathToFileURL(specifier).href)}'. Check its path.`;
+  return withLocation(url, String(line + 1), problem);
 }
 
 /** Our own packages are on no registry: installing one by name would fetch somebody else's code. */

@@ -2,18 +2,18 @@
 import module from 'node:module';
 import { stderr, stdout } from 'node:process';
 
-// Whoever reads what we print may have seen enough (`| head`): no reason to complain, nor to leave a file half done.
+// The reader may close the pipe early (`| head`). That is not an error, and output files must still be completed.
 stdout.on('error', (error: NodeJS.ErrnoException) => {
   if (error.code !== 'EPIPE') throw error;
 });
 
-// What is compiled once need not be the next time. (Node 20 has no such cache.)
+// Not available in Node 20.
 module.enableCompileCache?.();
 
-// Not awaited here: of a file that never finishes loading, Node would say that this one does not.
+// No top-level await: if a user's file never finishes loading, Node would blame this one.
 import('./program.js')
   .then(({ quorumlab }) => quorumlab(process.argv.slice(2)))
   .then((code) => {
-    // A file may have left a timer or a server behind, which would keep the process.
+    // Exit explicitly, because a user's file may have left a timer or a server running.
     stdout.write('', () => stderr.write('', () => process.exit(code)));
   });

@@ -8,8 +8,9 @@ import { decodeTextFile } from '../jupyter/parse-ipynb.js';
 import { ArgumentError } from '../util/errors.js';
 import { CommandError } from './command-error.js';
 import { findPython } from './package-info.js';
+import { createProgressLine } from './progress-line.js';
 
-/** What is read of a notebook here; the rest is Jupyter's. */
+/** The parts of a notebook that the command line reads. */
 export interface Notebook {
   readonly cells: readonly { readonly cell_type: string; readonly outputs?: readonly Output[] }[];
 }
@@ -26,19 +27,20 @@ type Result =
     }
   | { readonly noKernel: string };
 
-/** A notebook after it was run, and what stopped it before its end; null where nothing did. */
+/** An executed notebook, with the error of the cell that failed, if any. */
 export interface ExecutedNotebook {
   readonly notebook: Notebook;
   readonly failed: CommandError | null;
 }
 
-/** @throws ArgumentError where there is no such file, or it is no notebook */
+/** Reads a notebook file. Throws an ArgumentError if it is missing or invalid. */
 export function readNotebook(path: string): Notebook {
   let text: string;
   try {
     text = decodeTextFile(readFileSync(path));
   } catch (error) {
-    if (error instanceof TypeError) throw new ArgumentError(`'${path}' is not a notebook: it is not a text.`);
+    if (error instanceof TypeError)
+      throw new ArgumentError(`'${path}' is not a notebook: it is not a text file. Name an .ipynb file.`);
     const { code, message } = error as NodeJS.ErrnoException;
     const why = code === 'ENOENT' ? 'there is no such file' : code === 'EISDIR' ? 'it is a folder' : message;
     throw new ArgumentError(`'${path}' cannot be read: ${why}.`);
@@ -47,38 +49,39 @@ export function readNotebook(path: string): Notebook {
   try {
     notebook = JSON.parse(text) as typeof notebook;
   } catch {
-    throw new ArgumentError(`'${path}' is not a notebook: it is not JSON.`);
+    throw new ArgumentError(`'${path}' is not a notebook: it is not JSON. Name an .ipynb file.`);
   }
   if (!Array.isArray(notebook?.cells) || notebook.nbformat !== 4) {
-    throw new ArgumentError(`'${path}' is not a notebook of format 4: it has no cells, or another format.`);
+    throw new ArgumentError(
+      `'${path}' is not a notebook in format 4. If it is an older notebook, open and save it in JupyterLab.`,
+    );
   }
   return notebook as Notebook;
 }
 
 /**
- * Executes a notebook on the workbook's kernel, in the notebook's folder. Its file stays as it is.
+ * Executes a notebook on the Quorumlab kernel, in the notebook's folder, and shows progress. The file is not changed.
  *
- * @param onCell told which cell of how many is running
- * @returns the notebook with its outputs; where a cell failed, with those up to it
- * @throws Failure where it could not be run, such as before the set-up
+ * @returns the notebook with its outputs, up to the failing cell if there is one
+ * @throws CommandError if it cannot be run, for example before setup
  */
-export async function executeNotebook(
-  path: string,
-  onCell: (cell: number, of: number) => void,
-): Promise<ExecutedNotebook> {
+export async function executeNotebook(path: string): Promise<ExecutedNotebook> {
   const program = findPython();
   if (program === undefined) throw notSetUp('the folder .venv is missing');
   const folder = mkdtempSync(join(tmpdir(), 'quorumlab-'));
   const target = join(folder, 'result.json');
+  const line = createProgressLine();
   try {
-    const said = await run(program, [script, path, target], onCell);
+    const lastError = await runPython(program, [script, path, target], (cell, of) =>
+      line.draw(`${path}: cell ${cell} of ${of}`),
+    );
     let result: Result;
     try {
       result = JSON.parse(readFileSync(target, 'utf8')) as Result;
     } catch {
-      throw new CommandError(`'${path}' could not be executed: ${said}`);
+      throw new CommandError(`'${path}' could not be executed: ${lastError}`);
     }
-    if ('noKernel' in result) throw notSetUp(`Jupyter does not find the kernel '${result.noKernel}'`);
+    if ('noKernel' in result) throw notSetUp(`Jupyter cannot find the kernel '${result.noKernel}'`);
     const { notebook, failure } = result;
     if (failure === undefined) return { notebook, failed: null };
     const { cell, count, ename, evalue } = failure;
@@ -88,6 +91,7 @@ export async function executeNotebook(
       failed: new CommandError(`${path}: cell ${cell}${prompt} failed: ${ename}: ${evalue}`),
     };
   } finally {
+    line.clear();
     rmSync(folder, { recursive: true, force: true });
   }
 }
@@ -96,36 +100,40 @@ const script = fileURLToPath(new URL('./execute-notebook.py', import.meta.url));
 
 const notSetUp = (what: string): CommandError => new CommandError(`${what}; run \`npm run setup\` first.`);
 
-/** Runs the script to its end, and gives the last line it wrote to stderr. */
-function run(program: string, args: string[], onCell: (cell: number, of: number) => void): Promise<string> {
+/** Runs the script, and returns the last line that it wrote to stderr. */
+function runPython(
+  program: string,
+  args: string[],
+  onCell: (cell: number, of: number) => void,
+): Promise<string> {
   return new Promise((done, fail) => {
     const env: NodeJS.ProcessEnv = { ...process.env, PYTHONUTF8: '1' };
-    // A user's own would mix other packages into the set-up's.
+    // These would mix the user's packages into the virtual environment.
     delete env.PYTHONHOME;
     delete env.PYTHONPATH;
     const child = spawn(program, args, { stdio: ['ignore', 'pipe', 'pipe'], env, windowsHide: true });
     let stopped: NodeJS.Signals | null = null;
-    // nbclient, told to stop, stops the kernel first. (A Ctrl-C reaches it from the terminal by itself.)
+    // nbclient shuts the kernel down when signalled. In a terminal, it receives Ctrl-C directly.
     const stop = (signal: NodeJS.Signals): void => {
       stopped = signal;
       if (signal !== 'SIGINT' || !process.stdin.isTTY) child.kill(signal);
     };
     for (const signal of SIGNALS) process.on(signal, stop);
-    let last = 'it ended without a word.';
-    // The kernel's own prints arrive here too: what is not ours is passed over.
+    let lastLine = 'Python exited without an error message.';
+    // The kernel's output arrives here too, and is ignored.
     createInterface(child.stdout).on('line', (line) => {
       const match = /^\{"cell": (\d+), "of": (\d+)\}$/.exec(line);
       if (match !== null) onCell(Number(match[1]), Number(match[2]));
     });
     createInterface(child.stderr).on('line', (line) => {
-      if (line.trim() !== '') last = line.trim();
+      if (line.trim() !== '') lastLine = line.trim();
     });
     child.on('error', (error) => fail(new CommandError(`${program} could not be started: ${error.message}`)));
     child.on('close', (_, signal) => {
       for (const each of SIGNALS) process.off(each, stop);
       const by = stopped ?? signal;
       if (by !== null) fail(new CommandError(`stopped by ${by}.`, 128 + constants.signals[by]));
-      else done(last);
+      else done(lastLine);
     });
   });
 }

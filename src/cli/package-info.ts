@@ -2,15 +2,14 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-/** The folder of the package: `dist/cli` and `src/cli` both lie two below it. */
+/** The package root, two levels above both `dist/cli` and `src/cli`. */
 const root = fileURLToPath(new URL('../../', import.meta.url));
 
-/** Of this package. */
 export function readVersion(): string {
   return (JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as { version: string }).version;
 }
 
-/** The Python that the set-up made; undefined before the set-up has run. */
+/** Returns the Python of the virtual environment, or undefined before setup. */
 export function findPython(): string | undefined {
   const path =
     process.platform === 'win32'

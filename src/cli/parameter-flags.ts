@@ -1,23 +1,23 @@
-import type { Command } from 'commander';
+import { type Command, Option } from 'commander';
 import { range } from '../engines/simulate/sweep.js';
 import type { ParameterSpec } from '../experiments/define-experiment.js';
 import type { InferredParameter, Protocol } from '../loader/protocol-from-export.js';
 import { ArgumentError } from '../util/errors.js';
 
-/** What commander read: the text after each flag. */
+/** The options that commander parsed, by camel-case name. */
 export type Flags = { readonly [name: string]: string | boolean | undefined };
 
 type Spec = ParameterSpec | InferredParameter;
 
-/** Whether its values are taken as the texts that they are. */
-const isOfWords = (spec: Spec): boolean =>
+/** Whether the parameter's values are strings, even if they look like numbers. */
+const takesWords = (spec: Spec): boolean =>
   spec.kind === 'word' ||
   spec.kind === 'delay' ||
   (spec.kind === 'undeclared' && typeof spec.default === 'string');
 
 const isSwitch = (spec: Spec): boolean => spec.kind === 'undeclared' && typeof spec.default === 'boolean';
 
-/** What a parameter may be: `1 to 1000, default 5`; nothing where nothing is known. */
+/** Describes a parameter's allowed values, such as `1 to 1000, default 5`. Empty if they are unknown. */
 export function describeRange(spec: Spec): string {
   switch (spec.kind) {
     case 'whole':
@@ -35,25 +35,25 @@ export function describeRange(spec: Spec): string {
   }
 }
 
-/** The flag of a parameter: `--max-term` of maxTerm. (To commander `--no-…` would mean something else.) */
+/** Converts `maxTerm` to `--max-term`. `noFoo` is kept, because commander treats `--no-foo` as a negation. */
 export const toFlag = (parameter: string): string =>
   `--${/^no[A-Z]/.test(parameter) ? parameter : parameter.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
 
 /**
- * Gives a command a flag for each parameter of a protocol.
+ * Adds a flag for each parameter of a protocol.
  *
- * @param placeholder what stands for the value in the help
- * @param leftOut parameters that mean nothing to the command, or whose flag is its own
+ * @param placeholder the name of the value in the help
+ * @param excluded parameters that the command ignores, or whose flag it uses itself
  */
 export function addParameterFlags(
   command: Command,
   { parameters }: Pick<Protocol, 'parameters'>,
   placeholder: string,
-  leftOut: readonly string[],
+  excluded: readonly string[],
 ): void {
   for (const [name, spec] of Object.entries(parameters)) {
-    if (leftOut.includes(name)) continue;
-    const value = isOfWords(spec) ? placeholder.replace('number', 'word') : placeholder;
+    if (excluded.includes(name)) continue;
+    const value = takesWords(spec) ? placeholder.replace('number', 'word') : placeholder;
     const limits = describeRange(spec);
     command.option(
       `${toFlag(name)} ${isSwitch(spec) ? '[true or false]' : `<${value}>`}`,
@@ -62,48 +62,76 @@ export function addParameterFlags(
   }
 }
 
-/** The texts given for a protocol's parameters, in the order of its parameters. */
+/** Returns the unparsed values of the parameters that were given, in declaration order. */
 export function getParameterTexts(
   { parameters }: Pick<Protocol, 'parameters'>,
   flags: Flags,
-  leftOut: readonly string[],
+  excluded: readonly string[],
 ): Map<string, string> {
   const texts = new Map<string, string>();
   for (const name of Object.keys(parameters)) {
     const text = flags[name];
-    if (text !== undefined && !leftOut.includes(name)) texts.set(name, String(text));
+    if (text !== undefined && !excluded.includes(name)) texts.set(name, String(text));
   }
   return texts;
 }
 
-/** The values given for a protocol's parameters, one each, where it is run as it is and not swept. */
+/** Parses one value for each parameter that was given. */
 export function parseParameters(
   protocol: Pick<Protocol, 'parameters'>,
   flags: Flags,
-  leftOut: readonly string[],
+  excluded: readonly string[],
 ): { readonly [name: string]: number | string } {
-  const texts = [...getParameterTexts(protocol, flags, leftOut)];
+  const texts = [...getParameterTexts(protocol, flags, excluded)];
   return Object.fromEntries(
-    texts.map(([name, text]) => [name, oneValue(name, text, protocol.parameters[name] as Spec)]),
+    texts.map(([name, text]) => [name, parseSingleValue(name, text, protocol.parameters[name] as Spec)]),
   );
 }
 
 const DECIMAL = /^[+-]?(\d+\.?\d*|\.\d+)(e[+-]?\d+)?$/i;
 
-/** The number a text is. @throws ArgumentError where it is none; the range is checked by whoever takes it */
+/** Parses a decimal number. The caller checks its range. */
 export function parseNumber(flag: string, text: string): number {
   if (DECIMAL.test(text.trim())) return Number(text);
   throw new ArgumentError(`--${flag} must be a number, but is '${text}'.`);
 }
 
-/** One value, where a sweep would take several. A word is taken as it stands: the experiment knows its own. */
-function oneValue(name: string, text: string, spec: Spec): number | string {
-  if (isOfWords(spec)) return text;
-  const flag = toFlag(name).slice(2);
-  return isWord(flag, text, spec) ? text : oneNumber(flag, text);
+/** Parses those of the numeric options `names` that were given. */
+export function parseNumberFlags<Name extends string>(
+  flags: Flags,
+  ...names: Name[]
+): { [key in Name]?: number } {
+  const numbers: { [key in Name]?: number } = {};
+  for (const name of names) {
+    const text = flags[name];
+    if (typeof text === 'string') numbers[name] = parseNumber(toFlag(name).slice(2), text);
+  }
+  return numbers;
 }
 
-/** The values of a list: words, `none,half-quorum`, or what {@link parseNumberList} takes. */
+/**
+ * Adds a numeric option that also has a deprecated spelling. Both store their value under the old name. If a protocol's parameter
+ * already has the new spelling, the parameter keeps it, so that command lines from before the rename keep their meaning.
+ */
+export function addRenamedOption(command: Command, flag: string, oldName: string, description: string): void {
+  const isTaken = command.options.some(({ long }) => long === `--${flag}`);
+  for (const name of isTaken ? [oldName] : [flag, oldName]) {
+    const option = new Option(`--${name} <number>`, description)
+      .argParser((text) => String(parseNumber(name, text)))
+      .hideHelp(name === oldName && !isTaken);
+    option.attributeName = () => oldName;
+    command.addOption(option);
+  }
+}
+
+/** Parses a single value. Words are passed on unchecked, because the experiment validates them. */
+function parseSingleValue(name: string, text: string, spec: Spec): number | string {
+  if (takesWords(spec)) return text;
+  const flag = toFlag(name).slice(2);
+  return isWord(flag, text, spec) ? text : parseSingleNumber(flag, text);
+}
+
+/** Parses a list of words, such as `none,half-quorum`, or anything that {@link parseNumberList} accepts. */
 export function parseValueList(
   name: string,
   text: string,
@@ -111,12 +139,12 @@ export function parseValueList(
 ): string | number | (number | string)[] {
   const flag = toFlag(name).slice(2);
   const words = text.split(',').map((word) => word.trim());
-  if (!isOfWords(spec) && !words.every((word) => isWord(flag, word, spec)))
+  if (!takesWords(spec) && !words.every((word) => isWord(flag, word, spec)))
     return parseNumberList(flag, text);
-  return words.length === 1 ? text : noneTwice(flag, words);
+  return words.length === 1 ? text : rejectDuplicates(flag, words);
 }
 
-/** Whether a text stands for itself where a number could stand, too. */
+/** Whether `text` is a word, for an undeclared parameter that could also take a number. */
 function isWord(flag: string, text: string, spec: Spec): boolean {
   if (spec.kind !== 'undeclared') return false;
   if (typeof spec.default === 'number') return text === 'Infinity';
@@ -127,24 +155,23 @@ function isWord(flag: string, text: string, spec: Spec): boolean {
   return !/^[+-]?[.\d]/.test(text);
 }
 
-function noneTwice<Item extends number | string>(flag: string, items: Item[]): Item[] {
-  const twice = items.find((item, i) => items.indexOf(item) !== i);
-  if (twice !== undefined) throw new ArgumentError(`--${flag} names ${twice} twice.`);
+function rejectDuplicates<Item extends number | string>(flag: string, items: Item[]): Item[] {
+  const duplicate = items.find((item, i) => items.indexOf(item) !== i);
+  if (duplicate !== undefined)
+    throw new ArgumentError(`--${flag} lists ${duplicate} twice. Remove the duplicate.`);
   return items;
 }
 
-/** One number, where a sweep would take several. */
-function oneNumber(flag: string, text: string): number {
+function parseSingleNumber(flag: string, text: string): number {
   if (DECIMAL.test(text.trim()) || !/[,:]/.test(text)) return parseNumber(flag, text);
   throw new ArgumentError(
-    `--${flag} takes one number here, but is '${text}'; for several there is quorumlab sweep.`,
+    `--${flag} takes one number here, but is '${text}'. For several values, use quorumlab sweep.`,
   );
 }
 
 /**
- * The numbers of a list: `3,5,7`, or a range `first:last:step`, or both: `0,0.1:0.9:0.2,1`.
- *
- * @returns a single number where the text is one
+ * Parses a list (`3,5,7`), a range (`first:last:step`) or both (`0,0.1:0.9:0.2,1`). A single number is not wrapped in
+ * an array.
  */
 export function parseNumberList(flag: string, text: string): number | number[] {
   if (DECIMAL.test(text.trim())) return Number(text);
@@ -159,10 +186,12 @@ export function parseNumberList(flag: string, text: string): number | number[] {
     }
     const [first, last, step] = parts.map(Number) as [number, number, number];
     if (first > last)
-      throw new ArgumentError(`--${flag} is a range from ${first} down to ${last}; begin with the lesser.`);
+      throw new ArgumentError(
+        `--${flag} is a range from ${first} down to ${last}. Put the smaller number first.`,
+      );
     if (!(step > 0))
-      throw new ArgumentError(`--${flag} is a range with the step ${step}; it must be above 0.`);
+      throw new ArgumentError(`--${flag} is a range with step ${step}, but the step must be greater than 0.`);
     return range(first, last, step);
   });
-  return noneTwice(flag, numbers);
+  return rejectDuplicates(flag, numbers);
 }

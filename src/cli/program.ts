@@ -22,34 +22,34 @@ import { addProtocolCommand, type ProtocolCommand } from './protocol-command.js'
 import { watch } from './watch-mode.js';
 
 /**
- * The command line.
+ * Runs the command line.
  *
- * @param args without node and the program's own path
- * @returns the exit code: 0, or 1 where something failed, or 2 where the arguments were wrong, or 3 where an
- *   exploration or a solution was cut off, or 128 and the number of the signal that ended it
+ * @param args the arguments after the program's path
+ * @returns the exit code: 0 for success, 1 for a failure, 2 for invalid arguments, 3 if a limit was reached, or 128
+ * plus the number of the signal that ended it
  */
 export async function quorumlab(args: readonly string[]): Promise<number> {
   // `help sweep` is `sweep --help`.
   const line = args[0] === 'help' && args.length > 1 ? [...args.slice(1), '--help'] : args;
   let target: Target | undefined;
   try {
-    if (line.length === 0 || line[0] === 'help') build().outputHelp();
+    if (line.length === 0 || line[0] === 'help') createProgram().outputHelp();
     else {
-      const { command, written, others } = partsOf(line);
-      if (written !== undefined && others.includes('--watch')) return await watch(command, written, others);
-      target = written === undefined ? undefined : await loadTarget(written);
+      const { command, argument, others } = splitArguments(line);
+      if (argument !== undefined && others.includes('--watch')) return await watch(command, argument, others);
+      target = argument === undefined ? undefined : await loadTarget(argument);
       const parsed =
-        target === undefined ? line : [command, target.written, ...normalizeFlags(others, target)];
-      await build(target).parseAsync(parsed, { from: 'user' });
+        target === undefined ? line : [command, target.argument, ...normalizeFlags(others, target)];
+      await createProgram(target).parseAsync(parsed, { from: 'user' });
     }
     return 0;
   } catch (error) {
-    return complain(error, target);
+    return reportError(error, target);
   }
 }
 
-/** The commands that run a protocol; what it is, they have to know before its flags can be read. */
-const lenses: readonly ProtocolCommand[] = [
+/** These commands must load their target before their flags can be parsed. */
+const protocolCommands: readonly ProtocolCommand[] = [
   sampleCommandSpec,
   sweepCommandSpec,
   rareCommandSpec,
@@ -57,28 +57,28 @@ const lenses: readonly ProtocolCommand[] = [
   exploreCommandSpec,
 ];
 
-function partsOf(line: readonly string[]): {
+function splitArguments(line: readonly string[]): {
   command: string;
-  written: string | undefined;
+  argument: string | undefined;
   others: string[];
 } {
   const [command = '', ...others] = line;
-  const lens = build().commands.find((one) => one.name() === command);
-  const isLens = lenses.some((one) => one.command === command);
-  const at = isLens && lens !== undefined ? findTargetIndex(others, lens) : -1;
-  const [written] = at === -1 ? [] : others.splice(at, 1);
-  return { command, written, others };
+  const subcommand = createProgram().commands.find((one) => one.name() === command);
+  const takesTarget = protocolCommands.some((one) => one.command === command);
+  const at = takesTarget && subcommand !== undefined ? findTargetIndex(others, subcommand) : -1;
+  const [argument] = at === -1 ? [] : others.splice(at, 1);
+  return { command, argument, others };
 }
 
-function build(target?: Target): Command {
+function createProgram(target?: Target): Command {
   const program = new Command('quorumlab')
     .description(
-      'The classic results of distributed agreement, run: experiments sampled, swept, solved, explored and exported.',
+      'Simulate, solve and model-check distributed agreement protocols, and export or grade notebooks.',
     )
     .version(readVersion(), '--version', 'print the version')
     .helpOption('--help', 'print this help')
     .helpCommand(false)
-    // Errors are thrown, not printed: complain() prints them all alike.
+    // Throw errors instead of printing them, so that reportError formats them all alike.
     .exitOverride()
     .configureOutput({ outputError: () => {} })
     .addHelpText(
@@ -97,7 +97,7 @@ Examples:
   quorumlab report notebooks/04-two-generals.ipynb --out report.pdf`,
     );
   addList(program);
-  for (const lens of lenses) addProtocolCommand(program, lens, target);
+  for (const subcommand of protocolCommands) addProtocolCommand(program, subcommand, target);
   addDefeat(program);
   addExport(program);
   addReport(program);
@@ -107,33 +107,33 @@ Examples:
   return program;
 }
 
-function complain(error: unknown, target: Target | undefined): number {
+function reportError(error: unknown, target: Target | undefined): number {
   if (error instanceof CommanderError) {
-    // Help and the version come here too, with 0.
-    if (error.exitCode !== 0) say(error.message.replace(/^error: /, ''));
+    // --help and --version also throw, with exit code 0.
+    if (error.exitCode !== 0) printError(error.message.replace(/^error: /, ''));
     return error.exitCode === 0 ? 0 : 2;
   }
   if (error instanceof CommandError) {
-    say(error.message);
+    printError(error.message);
     return error.exitCode;
   }
-  const mistake = formatUserError(error, target?.latest());
+  const userError = formatUserError(error, target?.latest());
   if (error instanceof ArgumentError) {
-    say(mistake ?? error.message);
+    printError(userError ?? error.message);
     return 2;
   }
-  if (mistake !== undefined) {
-    say(mistake);
+  if (userError !== undefined) {
+    printError(userError);
     return 1;
   }
-  say(
-    `a mistake in quorumlab itself: ${error instanceof Error ? (error.stack ?? error.message) : String(error)}`,
+  printError(
+    `internal error. This is a bug in quorumlab; please report it with this stack trace: ${error instanceof Error ? (error.stack ?? error.message) : String(error)}`,
   );
   return 1;
 }
 
-/** One line for a complaint, whatever it is made of; a mistake of ours keeps its lines. */
-function say(message: string): void {
+/** Prints an error on one line, unless it contains a stack trace. */
+function printError(message: string): void {
   const text = message.includes('\n    at ') ? message : message.trim().replace(/\s*\n\s*/g, ' ');
   stderr.write(`${styleText('red', 'quorumlab:', { stream: stderr })} ${text}\n`);
 }

@@ -4,59 +4,59 @@ import type { Target } from './load-target.js';
 import { addParameterFlags, type Flags, toFlag } from './parameter-flags.js';
 import { explainUsageErrors } from './usage-errors.js';
 
-/** A command that looks at a protocol in one way: it samples, sweeps, solves or explores it. */
+/** A subcommand that runs an experiment or a protocol file, and takes its parameters as flags. */
 export interface ProtocolCommand {
   readonly command: string;
   readonly about: string;
-  /** What stands for a parameter's value in the help: `number`, or `numbers`. */
+  /** The placeholder for a parameter's value in the help: `number` or `numbers`. */
   readonly value: string;
-  /** Parameters that mean nothing here. */
-  readonly leftOut: readonly string[];
+  /** Parameters that do not apply to this command. */
+  readonly excluded: readonly string[];
   readonly addOptions: (command: Command) => void;
-  /** For the help: how values are written, and examples, a line each. */
+  /** Help text on the syntax of values. */
   readonly notes?: string;
   readonly examples: readonly string[];
-  /** For the help with an experiment: what is printed, and all else there is to know. */
+  /** Help text on the output, shown when an experiment or file is named. */
   readonly details: string;
-  readonly run: (target: Target, flags: Flags, leftOut: readonly string[]) => Promise<void> | void;
+  readonly run: (target: Target, flags: Flags, excluded: readonly string[]) => Promise<void> | void;
 }
 
-/** Adds the command, with the parameters of what it is to run as flags, where that is known. */
-export function addProtocolCommand(program: Command, lens: ProtocolCommand, target?: Target): void {
-  const { command: name, about, examples, notes = '', details, run } = lens;
+/** Adds the subcommand. If the target is known, its parameters become flags. */
+export function addProtocolCommand(program: Command, spec: ProtocolCommand, target?: Target): void {
+  const { command: name, about, examples, notes = '', details, run } = spec;
   const command = program
     .command(name)
-    .description(target === undefined ? about : `${about}\n\n${titleOf(target)}`)
+    .description(target === undefined ? about : `${about}\n\n${formatTitle(target)}`)
     .argument('<experiment or file>')
-    .usage(`${target?.written ?? '<experiment or file>'} [options]`);
-  const own = ownFlags(lens);
+    .usage(`${target?.argument ?? '<experiment or file>'} [options]`);
+  const optionNames = listOptionNames(spec);
   if (target !== undefined) {
     command.optionsGroup(`Parameters of ${target.protocol.experiment}:`);
-    addParameterFlags(command, target.protocol, lens.value, [...lens.leftOut, ...own]);
+    addParameterFlags(command, target.protocol, spec.value, [...spec.excluded, ...optionNames]);
     command.optionsGroup('Options:');
   }
-  lens.addOptions(command);
-  command.option('--watch', 'run again whenever the file, or one that it imports, is saved');
-  const shown = examples.map((example) => `  quorumlab ${name} ${example}`).join('\n');
+  spec.addOptions(command);
+  command.option('--watch', 'run again whenever the file or one of its imports is saved');
+  const exampleLines = examples.map((example) => `  quorumlab ${name} ${example}`).join('\n');
   command.addHelpText(
     'after',
     target === undefined
       ? `
-${notes}Parameters are flags, too. Which ones there are, an experiment or a file of yours says itself:
+${notes}Each parameter of an experiment or file is also a flag. To list them:
   quorumlab ${name} paxos-round --help
   quorumlab ${name} ./raft.ts --help
 
-Experiments: ${namesOfExperiments()}
+Experiments: ${formatExperimentNames()}
 
-Examples:\n${shown}`
-      : `${hidden(target, lens, own)}\n${notes}${details}`,
+Examples:\n${exampleLines}`
+      : `${formatShadowed(target, spec, optionNames)}\n${notes}${details}`,
   );
-  command.action((_, flags: Flags) => run(target as Target, flags, [...lens.leftOut, ...own]));
-  explainUsageErrors(command, target, [...lens.leftOut, ...own]);
+  command.action((_, flags: Flags) => run(target as Target, flags, [...spec.excluded, ...optionNames]));
+  explainUsageErrors(command, target, [...spec.excluded, ...optionNames]);
 }
 
-/** The names of all experiments, in lines that a terminal can hold. */
-function namesOfExperiments(): string {
+/** Lists the experiments, wrapped for a terminal. */
+function formatExperimentNames(): string {
   const lines = [''];
   for (const { experiment } of experiments) {
     const line = lines.at(-1) as string;
@@ -69,14 +69,14 @@ function namesOfExperiments(): string {
     .replace(/,$/, '');
 }
 
-function titleOf({ protocol, written }: Target): string {
+function formatTitle({ protocol, argument }: Target): string {
   const { experiment, about, slide } = protocol;
-  const what = about === '' ? `the default export of ${written}` : about;
-  return `${experiment}: ${what}${slide === '' ? '' : ` (slide "${slide}")`}\noutcomes: ${outcomesOf(protocol)}`;
+  const what = about === '' ? `the default export of ${argument}` : about;
+  return `${experiment}: ${what}${slide === '' ? '' : ` (slide "${slide}")`}\noutcomes: ${formatOutcomes(protocol)}`;
 }
 
-/** A function may need a parameter to answer with a system. */
-function outcomesOf(protocol: Target['protocol']): string {
+/** Building the system can fail if a parameter has no default. */
+function formatOutcomes(protocol: Target['protocol']): string {
   try {
     return Object.keys(protocol().outcomes).join(', ') || 'none';
   } catch {
@@ -84,21 +84,25 @@ function outcomesOf(protocol: Target['protocol']): string {
   }
 }
 
-/** The names of a command's own flags, which no parameter can have. */
-function ownFlags({ addOptions }: ProtocolCommand): string[] {
+/** Returns the names of the command's own options, which take precedence over parameters. */
+function listOptionNames({ addOptions }: ProtocolCommand): string[] {
   const blank = new Command();
   addOptions(blank);
   return [...blank.options.map((option) => option.attributeName()), 'watch', 'help'];
 }
 
-/** Says of a file's parameter that it cannot be set, where its flag is the command's. */
-function hidden({ protocol, isFile }: Target, { command }: ProtocolCommand, own: readonly string[]): string {
+/** Lists the file's parameters that an option of the command shadows. */
+function formatShadowed(
+  { protocol, isFile }: Target,
+  { command }: ProtocolCommand,
+  optionNames: readonly string[],
+): string {
   if (!isFile) return '';
-  const taken = Object.keys(protocol.parameters).filter((name) => own.includes(name));
+  const taken = Object.keys(protocol.parameters).filter((name) => optionNames.includes(name));
   return taken
     .map(
       (name) =>
-        `\nThe parameter ${name} cannot be set here: ${toFlag(name)} is a flag of ${command} itself.\n`,
+        `\nThe parameter ${name} cannot be set here, because ${toFlag(name)} is an option of ${command}. Rename the parameter.\n`,
     )
     .join('');
 }

@@ -14,17 +14,17 @@ import { loadProtocol } from '../loader/load-protocol.node.js';
 import type { System } from '../model/system.js';
 import { ArgumentError } from '../util/errors.js';
 import { formatCoverage, formatExploration, formatStopReason } from './format-exploration.js';
-import { type Flags, parseNumber } from './parameter-flags.js';
+import { type Flags, parseNumberFlags } from './parameter-flags.js';
 
 export interface ExploreRequest {
   readonly source: string;
   readonly given: { readonly [name: string]: number | string };
   readonly flags: Flags;
-  /** Parameters that mean nothing here. */
-  readonly leftOut: readonly string[];
+  /** Parameters that do not apply to exploration. */
+  readonly excluded: readonly string[];
 }
 
-/** What to print, and why it was stopped, or what is open. */
+/** The report, and the messages for an interrupted search and for open verdicts (empty if they do not apply). */
 export interface ExploreOutput {
   readonly text: string;
   readonly stopped: string;
@@ -32,58 +32,64 @@ export interface ExploreOutput {
 }
 
 /**
- * Searches as the flags say, and puts into words what it found.
+ * Runs the search that the flags describe, and formats its result.
  *
- * @param tell given now and then how far it is; answers whether it is to stop
- * @throws ArgumentError for a flag that cannot be, and ProtocolError for a handler that breaks a rule
+ * @param onProgress called periodically; returns true to stop the search
+ * @throws ArgumentError for an invalid flag, and ProtocolError for a handler that breaks a rule of the model
  */
 export async function runExploration(
-  { source, given, flags, leftOut }: ExploreRequest,
-  tell: (progress: ExploreProgress) => boolean | Promise<boolean>,
+  { source, given, flags, excluded }: ExploreRequest,
+  onProgress: (progress: ExploreProgress) => boolean | Promise<boolean>,
 ): Promise<ExploreOutput> {
-  const { protocol, properties: own } = await loadProtocol(source);
+  const { protocol, properties: fileProperties } = await loadProtocol(source);
   const system = protocol(given);
-  const properties = propertiesOf(flags.property as string | undefined, system, ownProperties(own, source));
-  const faults = faultsOf(flags, system);
-  const reduce = reduceOf(flags, system, properties);
-  const threads = parseNumber('threads', flags.threads as string);
-  const began = performance.now();
-  const exploration = await searched(
-    exploreSteps(system, { properties, faults, reduce, threads, limits: limitsOf(flags) }),
-    tell,
+  const properties = resolveProperties(
+    flags.property as string | undefined,
+    system,
+    checkFileProperties(fileProperties, source),
   );
-  const seconds = (performance.now() - began) / 1000;
+  const faults = parseFaults(flags, system);
+  const reduce = parseReductions(flags, system, properties);
+  const { threads: workers = 1, ...limits } = parseNumberFlags(flags, 'threads', 'states', 'depth');
+  const startTime = performance.now();
+  const exploration = await runSteps(
+    exploreSteps(system, { properties, faults, reduce, threads: workers, limits }),
+    onProgress,
+  );
+  const seconds = (performance.now() - startTime) / 1000;
   const parameters = Object.fromEntries(
-    Object.entries(system.parameters).filter(([name]) => !leftOut.includes(name)),
+    Object.entries(system.parameters).filter(([name]) => !excluded.includes(name)),
   );
-  const shown = { ...exploration, parameters };
+  const result = { ...exploration, parameters };
   const isOpen = exploration.properties.some(({ verdict }) => verdict === 'open');
   const cutOff =
     exploration.stopped === null
-      ? 'The search for a run against it was cut off'
+      ? 'The search for a counterexample reached its limit'
       : formatStopReason(exploration);
+  const limitFlag = exploration.stopped === 'depth' ? '--max-depth' : '--max-states';
+  const advice = exploration.stopped === 'outside' ? '' : `: raise ${limitFlag}, or explore a smaller system`;
   const showsCoverage = flags.coverage === true || exploration.warning !== undefined;
   return {
     text: flags.json
-      ? `${JSON.stringify(asJson(shown, seconds, showsCoverage))}\n`
-      : formatExploration(shown, faults, seconds, reduce) + (showsCoverage ? formatCoverage(shown) : ''),
+      ? `${JSON.stringify(toJson(result, seconds, showsCoverage))}\n`
+      : formatExploration(result, faults, seconds, reduce) + (showsCoverage ? formatCoverage(result) : ''),
     stopped: exploration.stopped === 'interrupted' ? formatStopReason(exploration) : '',
-    open: isOpen ? `${cutOff}; what lies beyond it is open.` : '',
+    open: isOpen ? `${cutOff}. Some verdicts are open${advice}.` : '',
   };
 }
 
-async function searched(
+async function runSteps(
   steps: Generator<ExploreProgress, Exploration, 'stop' | undefined>,
-  tell: (progress: ExploreProgress) => boolean | Promise<boolean>,
+  onProgress: (progress: ExploreProgress) => boolean | Promise<boolean>,
 ): Promise<Exploration> {
-  for (let isToStop = false; ; ) {
-    const { done, value } = steps.next(isToStop ? 'stop' : undefined);
+  for (let shouldStop = false; ; ) {
+    const { done, value } = steps.next(shouldStop ? 'stop' : undefined);
     if (done) return value;
-    isToStop = await tell(value);
+    shouldStop = await onProgress(value);
   }
 }
 
-function asJson(
+function toJson(
   { system, parameters, states, transitions, depth, complete, properties, warning, coverage }: Exploration,
   seconds: number,
   showsCoverage: boolean,
@@ -104,72 +110,69 @@ function asJson(
   };
 }
 
-/** What a file exports as its properties. */
-function ownProperties(exported: unknown, source: string): readonly Property[] {
+/** Validates a file's `properties` export. */
+function checkFileProperties(exported: unknown, source: string): readonly Property[] {
   if (exported === undefined) return [];
   if (Array.isArray(exported) && exported.every((one) => typeof one?.holds === 'function')) return exported;
   throw new ArgumentError(
-    `${locateLine(source, /^\s*export\b.*\bproperties\b/)}: The export properties must be an array of claims, such as [always('one leader', ({ nodes }) => …)].`,
+    `${locateLine(source, /^\s*export\b.*\bproperties\b/)}: The export \`properties\` must be an array of properties, such as [always('one leader', ({ nodes }) => …)].`,
   );
 }
 
-/** The properties of a list: ready-made ones, those of the file, or outcomes of the system. */
-function propertiesOf(
+/** Resolves `--property` against the built-in properties, those of the file, and the system's outcomes. */
+function resolveProperties(
   given: string | undefined,
   { name, outcomes }: System,
-  own: readonly Property[],
+  fileProperties: readonly Property[],
 ): Property[] {
-  if (given === undefined) return own.length > 0 ? [...own] : [consistency];
+  if (given === undefined) return fileProperties.length > 0 ? [...fileProperties] : [consistency];
   const known = new Map<string, Property>(
     Object.entries(outcomes).map(([outcome, holds]) => [outcome, sometimes(outcome, holds)]),
   );
-  for (const property of [consistency, validity, termination, ...own]) known.set(property.name, property);
+  for (const property of [consistency, validity, termination, ...fileProperties])
+    known.set(property.name, property);
   return given.split(',').map((word) => {
     const property = known.get(word.trim());
     if (property !== undefined) return property;
     throw new ArgumentError(
-      `There is no property '${word.trim()}' of ${name}; there are ${[...known.keys()].sort().join(', ')}.`,
+      `${name} has no property '${word.trim()}'. Choose from ${[...known.keys()].sort().join(', ')}.`,
     );
   });
 }
 
-/** What may go wrong: what the flags say, and for a mutant that needs a fault to show, that fault. */
-function faultsOf({ lose, duplicate, crash, recover }: Flags, system: System): ExploreFaults {
+/** Parses the fault flags. A mutant that needs a particular fault gets it by default. */
+function parseFaults(flags: Flags, system: System): ExploreFaults {
   const mutants = system.name === referencePaxos.experiment ? referencePaxosFaults(system) : {};
   return {
-    lose: losesOf(lose as string),
-    duplicate: parseNumber('duplicate', duplicate as string),
+    lose: parseLose(flags.lose as string),
+    ...parseNumberFlags(flags, 'duplicate'),
     ...mutants,
-    ...(typeof crash === 'string' ? { crash: parseNumber('crash', crash) } : {}),
-    ...(typeof recover === 'string' ? { recover: parseNumber('recover', recover) } : {}),
+    ...parseNumberFlags(flags, 'crash', 'recover'),
   };
 }
 
-function losesOf(text: string): number | 'any' {
+function parseLose(text: string): number | 'any' {
   if (text === 'any') return 'any';
   if (text === 'none') return 0;
   if (/^\d+$/.test(text)) return Number(text);
   throw new ArgumentError(`--lose must be none, any or a whole number, but is '${text}'.`);
 }
 
-/** What may be left out. Where symmetry does not go, it is said here, in flags: `explore` would speak of its options. */
-function reduceOf(flags: Flags, { name, symmetry: groups }: System, properties: Property[]): ReduceOptions {
+/** Parses the reduction flags. `explore` makes the same checks, but its errors name options instead of flags. */
+function parseReductions(
+  flags: Flags,
+  { name, symmetry: groups }: System,
+  properties: Property[],
+): ReduceOptions {
   const symmetry = flags.symmetry === true;
   if (symmetry && groups.length === 0) {
-    throw new ArgumentError(`${name} names no interchangeable nodes: leave out --symmetry.`);
+    throw new ArgumentError(`${name} declares no interchangeable nodes. Remove --symmetry.`);
   }
-  const onRuns = properties.find(({ kind }) => kind === 'eventually');
-  if (symmetry && onRuns) {
+  const liveness = properties.find(({ kind }) => kind === 'eventually');
+  if (symmetry && liveness) {
     throw new ArgumentError(
-      `${onRuns.name} is about whole runs, in which each node matters by itself: leave out --symmetry.`,
+      `${liveness.name} is a liveness property, which cannot be checked with symmetry reduction. Remove --symmetry.`,
     );
   }
   return { symmetry, partialOrder: flags.partialOrder === true, dropDead: flags.dropDead === true };
-}
-
-function limitsOf({ states, depth }: Flags): { readonly states?: number; readonly depth?: number } {
-  return {
-    ...(typeof states === 'string' ? { states: parseNumber('states', states) } : {}),
-    ...(typeof depth === 'string' ? { depth: parseNumber('depth', depth) } : {}),
-  };
 }

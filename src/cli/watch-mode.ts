@@ -13,59 +13,59 @@ const PROGRAM = fileURLToPath(new URL('./main.js', import.meta.url));
 
 const SIGNALS: readonly NodeJS.Signals[] = ['SIGINT', 'SIGTERM', 'SIGHUP'];
 
-/** How often files are looked at, in ms. Looking finds every way of saving, on every file system; events do not. */
-const OFTEN = 200;
+/** Polling detects every way of saving on every file system, which change events do not. */
+const POLL_INTERVAL_MS = 200;
 
-/** When a file was last written, and its length: one that is looked at half written has another length later. */
-type Saved = { readonly at: number; readonly bytes: number } | undefined;
+/** A file's modification time and size. The size reveals a file that was first seen half written. */
+type FileStamp = { readonly at: number; readonly bytes: number } | undefined;
 
-function savedAs(url: string): Saved {
+function readStamp(url: string): FileStamp {
   try {
     const { mtimeMs, size } = statSync(fileURLToPath(url));
     return { at: mtimeMs, bytes: size };
   } catch {
-    // It is gone, as for a moment while an editor puts another in its place.
+    // Editors remove a file briefly while replacing it.
     return undefined;
   }
 }
 
 /**
- * Runs a command again whenever the file, or one that it imports, is saved; a run that still goes on is ended.
- * Each run is a process of its own: it knows no older version of a file, and can be ended wherever it is.
+ * Reruns a command whenever the file or one of its imports is saved, cancelling a run in progress. Each run is a new
+ * process, so it has no cached modules and can be killed at any point.
  *
- * @returns when a signal ends it, 128 and its number
+ * @returns 128 plus the number of the signal that ended it
  */
-export function watch(command: string, written: string, others: readonly string[]): Promise<number> {
-  const source = resolveSource(written);
+export function watch(command: string, argument: string, others: readonly string[]): Promise<number> {
+  const source = resolveSource(argument);
   if (!isFileSource(source)) {
     throw new ArgumentError(
-      `--watch is for a file of yours; '${written}' is an experiment, which does not change.`,
+      `--watch needs a file, but '${argument}' is a built-in experiment. Remove --watch.`,
     );
   }
-  const args = [command, written, ...others.filter((arg) => arg !== '--watch')];
-  const watched = new Map<string, Saved>();
+  const args = [command, argument, ...others.filter((arg) => arg !== '--watch')];
+  const watched = new Map<string, FileStamp>();
   let running: ChildProcess | undefined;
   let started = 0;
 
-  /** A run tells of each file right before it reads it; by the time that is heard here, the file may be another. */
-  const look = (url: string): void => {
+  /** A run reports each file just before reading it. The file may have changed again by the time the report arrives. */
+  const track = (url: string): void => {
     if (watched.has(url)) return;
-    const saved = savedAs(url);
+    const saved = readStamp(url);
     watched.set(url, saved);
-    if (saved !== undefined && saved.at > started) again(url);
+    if (saved !== undefined && saved.at > started) restart(url);
   };
 
-  const lookAtAll = (): void => {
+  const poll = (): void => {
     for (const [url, before] of watched) {
-      const saved = savedAs(url);
+      const saved = readStamp(url);
       if (saved === undefined || (saved.at === before?.at && saved.bytes === before.bytes)) continue;
       watched.set(url, saved);
-      again(url);
+      restart(url);
       return;
     }
   };
 
-  const again = (saved: string): void => {
+  const restart = (saved: string): void => {
     running?.kill('SIGKILL');
     if (stdout.isTTY) stdout.write('\u001b[2J\u001b[3J\u001b[H');
     stderr.write(`${stdout.isTTY ? '' : '\n'}--- ${formatFileLocation(saved)} was saved ---\n\n`);
@@ -79,20 +79,20 @@ export function watch(command: string, written: string, others: readonly string[
       env: { ...process.env, QUORUMLAB_WATCHER: '3' },
     });
     running = child;
-    createInterface(child.stdio[3] as Readable).on('line', look);
+    createInterface(child.stdio[3] as Readable).on('line', track);
     child.on('close', () => {
       if (running !== child) return;
       running = undefined;
-      stderr.write(`\n--- waiting for ${formatFileLocation(source)} to be saved; Ctrl-C ends ---\n`);
+      stderr.write(`\n--- waiting for ${formatFileLocation(source)} to be saved; press Ctrl-C to exit ---\n`);
     });
   };
 
   start();
-  look(source);
-  const looking = setInterval(lookAtAll, OFTEN);
+  track(source);
+  const timer = setInterval(poll, POLL_INTERVAL_MS);
   return new Promise((done) => {
     const end = (signal: NodeJS.Signals): void => {
-      clearInterval(looking);
+      clearInterval(timer);
       const child = running;
       running = undefined;
       const code = 128 + constants.signals[signal];
@@ -101,7 +101,7 @@ export function watch(command: string, written: string, others: readonly string[
         return;
       }
       child.on('close', () => done(code));
-      // From a terminal Ctrl-C reaches it by itself: it may have something to say still. Again, it is ended.
+      // In a terminal, the child receives Ctrl-C directly and may still print results. A second signal kills it.
       if (signal !== 'SIGINT' || !stdin.isTTY) child.kill(signal);
       for (const each of SIGNALS) process.on(each, () => child.kill('SIGKILL'));
     };

@@ -4,20 +4,20 @@ import { namesIn } from '../engines/batches/serializer/parse-function.js';
 import type { SyntaxNode } from '../syntax/free-variables.js';
 
 /**
- * A statement at the top of a cell, for a script in sloppy mode. Its declarations have become assignments to global variables: cells
- * share what they declare, and may declare it again.
+ * A top-level statement of a cell, rewritten for a sloppy-mode script. Declarations become assignments to globals,
+ * because cells share their variables and may redeclare them.
  */
 export interface Statement {
   readonly code: string;
-  /** What it declares, or sets. */
+  /** The names that it declares or assigns. */
   readonly names: readonly string[];
   /** All names that occur in it. */
   readonly uses: ReadonlySet<string>;
-  /** A module that it imports, and the box does not have. */
+  /** The module that it imports, if the sandbox does not provide it. */
   readonly foreign?: string;
 }
 
-/** @throws SyntaxError where it is no TypeScript */
+/** Splits a cell into statements. Throws a SyntaxError if it is not valid TypeScript. */
 export function parseStatements(cell: string): Statement[] {
   const { code } = transform(cell, {
     transforms: ['typescript'],
@@ -64,7 +64,7 @@ export function parseStatements(cell: string): Statement[] {
   });
 }
 
-/** In the box all names of the library are there without an import. */
+/** The library's names are globals in the sandbox, so only renamed imports need code. */
 function imported({ source, specifiers }: SyntaxNode): Statement {
   const module = (source as SyntaxNode).value as string;
   const pairs = (specifiers as SyntaxNode[]).map(({ imported, local }) => ({
@@ -75,7 +75,7 @@ function imported({ source, specifiers }: SyntaxNode): Statement {
   if (!/^quorumlab(\/|$)/.test(module)) return { code: '', names, uses: new Set(), foreign: module };
   const renamed = pairs.filter(({ name, as }) => name !== as);
   return {
-    // A default import, or `* as library`, is all of it.
+    // A default or namespace import refers to the whole library.
     code: renamed.map(({ name = 'globalThis', as }) => `${as} = ${name};`).join(' '),
     names: renamed.map(({ as }) => as),
     uses: new Set(renamed.flatMap(({ name }) => name ?? [])),
@@ -83,8 +83,7 @@ function imported({ source, specifiers }: SyntaxNode): Statement {
 }
 
 /**
- * Of the cells above an assignment, the statements that its own need, directly or through others: the last one that declares a name
- * is the one that counts.
+ * Selects the earlier statements that `own` depends on, directly or indirectly. The last declaration of a name wins.
  */
 export function findDependencies(above: readonly Statement[], own: readonly Statement[]): Statement[] {
   const wanted = new Set(own.flatMap(({ uses }) => [...uses]));

@@ -1,31 +1,32 @@
 import { formatValue } from '../util/argument-checks.js';
 import { ArgumentError } from '../util/errors.js';
 
-/** What stands in the file `course.json` of a course. */
+/** The contents of a course's `course.json`. */
 export interface CourseSettings {
-  /** Null where no notebook has one. */
+  /** Null if no notebook has a deadline. */
   readonly deadlines: Deadlines | null;
-  /** Whether an assignment that asks for a value asks each student for that of their own case. */
+  /** Whether assignments that ask for a value give each student an individual case. */
   readonly ownCases: boolean;
 }
 
-/** When the notebooks of a course are due, and what a late one loses. */
+/** The deadlines and late penalty of a course. */
 export interface Deadlines {
-  /** By the names of notebooks, without `.ipynb`. */
+  /** The deadline of each notebook, by its name without `.ipynb`. */
   readonly due: ReadonlyMap<string, Date>;
-  /** So many days cost nothing. */
+  /** The number of late days without a penalty. */
   readonly freeDays: number;
-  /** The share of the points that each day more costs. */
+  /** The fraction of the points lost for each further day. */
   readonly lostPerDay: number;
 }
 
-const DAY = 24 * 60 * 60 * 1000;
+const DAY_MS = 24 * 60 * 60 * 1000;
 
 /**
- * Reads `{ "due": { "04-two-generals": "2027-02-01 23:59 +01:00" }, "late": { "freeDays": 1, "lostPerDay": 0.1 }, "ownCases": true }`.
+ * Parses `{ "due": { "04-two-generals": "2027-02-01 23:59 +01:00" }, "late": { "freeDays": 1, "lostPerDay": 0.1 },
+ * "ownCases": true }`.
  *
- * @param name of the file, for errors
- * @throws ArgumentError that says what is wrong
+ * @param name the file's name, for errors
+ * @throws ArgumentError for an invalid setting
  */
 export function parseCourseSettings(text: string, name: string): CourseSettings {
   let file: { readonly due?: unknown; readonly late?: unknown; readonly ownCases?: unknown } | null;
@@ -41,7 +42,7 @@ export function parseCourseSettings(text: string, name: string): CourseSettings 
     );
   if (typeof lostPerDay !== 'number' || lostPerDay < 0 || lostPerDay > 1)
     throw new ArgumentError(
-      `late.lostPerDay in ${name} must be a share of the points, such as 0.1, but is ${formatValue(lostPerDay)}.`,
+      `late.lostPerDay in ${name} must be a fraction from 0 to 1, such as 0.1, but is ${formatValue(lostPerDay)}.`,
     );
   const ownCases = file?.ownCases ?? false;
   if (typeof ownCases !== 'boolean')
@@ -54,11 +55,7 @@ export function parseCourseSettings(text: string, name: string): CourseSettings 
 
 const TIME = /^(\d{4}-\d\d-\d\d)[ T](\d\d:\d\d(?::\d\d)?)(?:\.\d+)? ?(Z|UTC|[+-]\d\d:\d\d)?$/;
 
-/**
- * A time such as `2027-02-01 23:59 +01:00`; without a zone it is UTC, as nbgrader has it.
- *
- * @throws ArgumentError where it is none
- */
+/** Parses a time such as `2027-02-01 23:59 +01:00`. As in nbgrader, the default zone is UTC. */
 export function parseTime(text: unknown, what: string): Date {
   const [, day, clock, zone = 'Z'] = TIME.exec(String(text)) ?? [];
   const time = new Date(`${day}T${clock}${zone === 'UTC' ? 'Z' : zone}`);
@@ -68,14 +65,14 @@ export function parseTime(text: unknown, what: string): Date {
   );
 }
 
-/** How many days too late a notebook came: 1 from the first second on. Whose time is not known was in time. */
-export function countDaysLate({ due }: Deadlines, notebook: string, handedIn: Date | null): number {
+/** Counts the days late, rounding up. A submission without a timestamp is on time. */
+export function countDaysLate({ due }: Deadlines, notebook: string, submitted: Date | null): number {
   const until = due.get(notebook);
-  if (until === undefined || handedIn === null) return 0;
-  return Math.max(0, Math.ceil((handedIn.getTime() - until.getTime()) / DAY));
+  if (until === undefined || submitted === null) return 0;
+  return Math.max(0, Math.ceil((submitted.getTime() - until.getTime()) / DAY_MS));
 }
 
-/** What is left of the points, to the hundredth. */
+/** Returns the points left after the penalty, rounded to two decimals. */
 export function applyLatePenalty({ freeDays, lostPerDay }: Deadlines, late: number, points: number): number {
   const share = Math.max(0, 1 - lostPerDay * Math.max(0, late - freeDays));
   return Math.round(100 * share * points) / 100;

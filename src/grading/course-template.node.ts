@@ -5,15 +5,15 @@ import { findAssignments } from './find-assignments.js';
 import { serializeNotebook } from './serialize-notebook.js';
 import type { Cell, Notebook } from './student-copy.js';
 
-/** Where the module is that nbgrader loads. */
+/** The folder of the nbgrader plugin. */
 const PLUGIN = fileURLToPath(new URL('./nbgrader', import.meta.url));
 const PACKAGE = fileURLToPath(new URL('../../', import.meta.url));
 
 /**
- * The files of a new course, in nbgrader's folders: the notebooks as students get them, settings, and a README for the teacher.
+ * Creates the files of a new course in nbgrader's layout: student notebooks, settings, and a README for the teacher.
  *
- * @param notebooks by their names, without `.ipynb`
- * @returns texts, by their paths in the folder
+ * @param notebooks the notebooks, by name without `.ipynb`
+ * @returns the contents of each file, by its path in the folder
  */
 export function createCourseFiles(
   folder: string,
@@ -26,8 +26,8 @@ export function createCourseFiles(
     ['README.md', readme(resolve(folder), names[0] ?? '')],
     ['course.json', json({ due: {}, late: { freeDays: 0, lostPerDay: 0.1 }, ownCases })],
     ['nbgrader_config.py', configuration(folder)],
-    ['submitted/README.md', 'What comes back goes here, into a folder for each student.\n'],
-    ['.gitignore', IGNORED],
+    ['submitted/README.md', 'Put submissions here, in one folder per student.\n'],
+    ['.gitignore', GITIGNORE],
     ...[...notebooks].map(
       ([name, notebook]) =>
         [`source/${name}/${name}.ipynb`, serializeNotebook(withPoints(notebook, name))] as const,
@@ -35,7 +35,7 @@ export function createCourseFiles(
   ]);
 }
 
-/** Notes at each cell with a check how many points nbgrader can give for it. */
+/** Adds nbgrader's metadata, including the points, to each cell with a check. */
 function withPoints(notebook: Notebook, name: string): Notebook {
   const cells = notebook.cells.map((cell): Cell => {
     if (cell.cell_type !== 'code') return cell;
@@ -43,7 +43,7 @@ function withPoints(notebook: Notebook, name: string): Notebook {
     if (one === undefined) return cell;
     if (another !== undefined) {
       throw new ArgumentError(
-        `A cell of ${name} hands in the assignments ${one.assignment} and ${another.assignment}: each needs a cell of its own.`,
+        `A cell of ${name} contains the assignments ${one.assignment} and ${another.assignment}. Put each in its own cell.`,
       );
     }
     const nbgrader = {
@@ -60,8 +60,8 @@ function withPoints(notebook: Notebook, name: string): Notebook {
   return { ...notebook, cells };
 }
 
-/** JSON's texts are Python's, too. */
-const configuration = (folder: string): string => `# nbgrader's settings. Those of your own can go below.
+/** A JSON string is also a valid Python string literal. */
+const configuration = (folder: string): string => `# nbgrader's settings. Add your own at the end.
 import os
 import sys
 
@@ -73,16 +73,16 @@ c.CourseDirectory.course_id = ${JSON.stringify(basename(resolve(folder)).replace
 quorumlab_nbgrader.configure(c, node=${JSON.stringify(process.execPath)}, folder=os.path.dirname(os.path.abspath(__file__)))
 `;
 
-const readme = (course: string, notebook: string): string => `# A course
+const readme = (course: string, notebook: string): string => `# Course
 
-Run all commands in the folder of Quorumlab, \`${PACKAGE}\`.
+Run all commands in Quorumlab's folder, \`${PACKAGE}\`.
 
-| here | is |
+| Path | Contents |
 | --- | --- |
-| \`source\` | the notebooks as students get them. Delete those that you do not need |
-| \`submitted\` | what comes back: \`submitted/ada/${notebook}/${notebook}.ipynb\` |
-| \`course.json\` | deadlines, what a late notebook loses, and whether values are graded by each student's own case |
-| \`nbgrader_config.py\` | the settings of nbgrader |
+| \`source\` | the notebooks for students; delete any that you do not need |
+| \`submitted\` | the submissions, such as \`submitted/ada/${notebook}/${notebook}.ipynb\` |
+| \`course.json\` | deadlines, the late penalty, and whether students get individual cases |
+| \`nbgrader_config.py\` | nbgrader's settings |
 
 ## Grade
 
@@ -90,8 +90,8 @@ Run all commands in the folder of Quorumlab, \`${PACKAGE}\`.
 npx --no-install quorumlab grade ${course}
 \`\`\`
 
-writes into \`results\`: \`class.html\` shows what went wrong and how often, \`grades.csv\` has a row for each student and assignment,
-\`totals.csv\` one for each student, and \`students\` a page for each student.
+This writes to \`results\`. \`class.html\` shows how often each mistake was made, \`grades.csv\` has one row per student and
+assignment, \`totals.csv\` has one row per student, and \`students\` has a feedback page for each student.
 
 ## Deadlines
 
@@ -102,9 +102,9 @@ writes into \`results\`: \`class.html\` shows what went wrong and how often, \`g
 }
 \`\`\`
 
-in \`course.json\` means: one day late costs nothing, and each day more costs a tenth of the points. When a notebook was handed in
-stands in \`timestamp.txt\` beside it, such as \`2027-02-02 09:30 UTC\`; nbgrader writes it when it collects. A notebook without one
-counts as in time.
+With this in \`course.json\`, the first late day is free, and each further day costs a tenth of the points. The submission time is
+read from \`timestamp.txt\` next to the notebook, for example \`2027-02-02 09:30 UTC\`. nbgrader writes this file when it collects
+submissions. A notebook without one counts as on time.
 
 ## With nbgrader
 
@@ -117,19 +117,19 @@ npm run nbgrader -- ${course} generate_feedback ${notebook}
 npm run nbgrader -- ${course} export
 \`\`\`
 
-| command | writes |
+| Command | Effect |
 | --- | --- |
-| \`generate_assignment\` | \`release\`: what students get |
-| \`autograde\` | the points of what is in \`submitted\`, into the gradebook. \`--force\` grades again |
-| \`generate_feedback\` | \`feedback\`: a page for each student |
-| \`export\` | \`grades.csv\` |
-| \`lab\` | nothing; it opens JupyterLab, where Nbgrader > Formgrader shows what is to be graded by hand |
+| \`generate_assignment\` | writes the student copies to \`release\` |
+| \`autograde\` | grades \`submitted\` and records the points in the gradebook; \`--force\` grades again |
+| \`generate_feedback\` | writes a page for each student to \`feedback\` |
+| \`export\` | writes \`grades.csv\` |
+| \`lab\` | opens JupyterLab, where Nbgrader > Formgrader lists the answers that need manual grading |
 
-Each notebook is an assignment of nbgrader, and the points are those of the checks. No code of a student runs outside the grader's box.
+Each notebook is one nbgrader assignment, and its points come from the checks. Student code runs only in the grader's sandbox.
 `;
 
-/** What students have written, and what they got for it, belongs into no repository. */
-const IGNORED = `submitted/
+/** Keeps submissions and grades out of version control. */
+const GITIGNORE = `submitted/
 autograded/
 feedback/
 results/

@@ -2,12 +2,13 @@ import { csvParseRows } from 'd3-dsv';
 import { ArgumentError } from '../util/errors.js';
 
 /**
- * The students' e-mail addresses, from a list of the class as Moodle writes it: `First name,Last name,Email address`, in any language, and
- * with whatever other columns.
+ * Parses a class list as Moodle exports it: `First name,Last name,Email address`, in any language and with any other
+ * columns.
  *
- * @param name of the file, for errors
- * @returns by what a student may be called: any cell of the row, or two that stand side by side. A name that two have is nobody's.
- * @throws ArgumentError where no column has addresses
+ * @param name the file's name, for errors
+ * @returns a lookup by any cell of a student's row, or by two adjacent cells. It returns null for an unknown or
+ * ambiguous name.
+ * @throws ArgumentError if no column contains addresses
  */
 export function parseEmailAddresses(text: string, name: string): (student: string) => string | null {
   const [header = [], ...rows] = csvParseRows(text.replace(/^\ufeff/, ''));
@@ -16,17 +17,18 @@ export function parseEmailAddresses(text: string, name: string): (student: strin
   );
   if (column === -1) {
     throw new ArgumentError(
-      `${name} must be a .csv file with a row for each student, and their e-mail addresses in a column.`,
+      `${name} must be a .csv file with one row per student and a column of email addresses.`,
     );
   }
-  const found = new Map<string, string | null>();
+  const addresses = new Map<string, string | null>();
   for (const row of rows) {
     const address = (row[column] as string).trim();
     const pairs = row.slice(1).flatMap((cell, i) => [`${row[i]} ${cell}`, `${cell} ${row[i]}`]);
-    for (const called of new Set([...row, ...pairs].map(plain)))
-      found.set(called, found.has(called) ? null : address);
+    for (const key of new Set([...row, ...pairs].map(normalizeName)))
+      addresses.set(key, addresses.has(key) ? null : address);
   }
-  return (student) => found.get(plain(student)) ?? null;
+  return (student) => addresses.get(normalizeName(student)) ?? null;
 }
 
-const plain = (name: string): string => name.normalize('NFC').trim().toLowerCase().replace(/\s+/g, ' ');
+const normalizeName = (name: string): string =>
+  name.normalize('NFC').trim().toLowerCase().replace(/\s+/g, ' ');

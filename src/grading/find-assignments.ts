@@ -7,20 +7,19 @@ const checks = check as unknown as { readonly [name: string]: Check | undefined 
 export const findCheck = (name: string): Check | undefined =>
   Object.hasOwn(checks, name) ? checks[name] : undefined;
 
-/** An assignment that a cell hands in. */
 export interface Assignment {
-  /** Such as `4.1`. */
+  /** The assignment's number, such as `4.1`. */
   readonly assignment: string;
-  /** How many points there are. */
+  /** The maximum number of points. */
   readonly of: number;
 }
 
-/** What a cell hands in, as it stands there: `check.bothAttack(mine)`, `check.survives('covering', mine)`. */
+/** Finds calls such as `check.bothAttack(mine)` or `check.survives('covering', mine)` in a cell's source. */
 export function findAssignments(cell: string): Assignment[] {
   return [...cell.matchAll(/\bcheck\s*\.\s*(\w+)\s*\(\s*(?:'([^']*)'|"([^"]*)")?/g)].flatMap(
-    ([, name = '', ...words]) => {
-      // The check says which one it is, even of nothing.
-      const feedback = findCheck(name)?.(...words.filter((word) => word !== undefined));
+    ([, name = '', ...literals]) => {
+      // A check reports its assignment even when it is called without an answer.
+      const feedback = findCheck(name)?.(...literals.filter((word) => word !== undefined));
       return feedback === undefined ? [] : [{ assignment: feedback.assignment, of: feedback.of }];
     },
   );

@@ -3,83 +3,88 @@ import { basename, join, relative, sep } from 'node:path';
 import { ArgumentError } from '../util/errors.js';
 import { groupBy } from '../util/group-by.js';
 
-/** A notebook that a student has handed in. */
+/** A submitted notebook. */
 export interface Submission {
   readonly student: string;
   readonly notebook: string;
   readonly path: string;
-  /** The student's number in Canvas, where the notebook comes from there. */
+  /** The student's Canvas id, if the notebook came from Canvas. */
   readonly canvas?: string;
 }
 
 /**
- * All notebooks of `folder/STUDENT/…/NOTEBOOK.ipynb`, and what teachers download from Moodle and Canvas, as it is there.
+ * Finds the notebooks at `folder/STUDENT/…/NOTEBOOK.ipynb`, and those in unpacked Moodle and Canvas downloads.
  *
- * @throws ArgumentError where the folder cannot be read, or has no notebook in it
+ * @throws ArgumentError if the folder cannot be read or has no notebooks
  */
 export function findSubmissions(folder: string): Submission[] {
-  const submissions = notebooksIn(folder).flatMap((path): InFolder[] => {
+  const submissions = listNotebooks(folder).flatMap((path): LocatedSubmission[] => {
     const parts = relative(folder, path).split(sep);
-    const [place = ''] = parts;
-    if (parts.length === 1) return fromCanvas(place, path);
-    return [{ student: MOODLE.exec(place)?.[1] ?? place, notebook: basename(path, '.ipynb'), path, place }];
+    const [origin = ''] = parts;
+    if (parts.length === 1) return fromCanvas(origin, path);
+    return [
+      { student: MOODLE.exec(origin)?.[1] ?? origin, notebook: basename(path, '.ipynb'), path, origin },
+    ];
   });
-  if (submissions.length > 0) return distinct(submissions);
+  if (submissions.length > 0) return disambiguate(submissions);
   throw new ArgumentError(
-    `There is no notebook to grade in '${folder}': it should hold a folder for each student, with the notebooks in it.`,
+    `There is no notebook to grade in '${folder}'. Put each student's notebooks in a subfolder named after the student.`,
   );
 }
 
 /**
- * Folders that stand where a student's would, and hold nothing but what a platform packs: many programs unpack into a folder of their own.
- * They count as a student's all the same, since students choose what is in theirs.
+ * Finds subfolders that contain only a Moodle or Canvas download, since many tools unpack into a new folder. They are
+ * still graded as one student, because students control the contents of their own folders.
  */
 export function findNestedDownloads(folder: string): string[] {
-  const paths = notebooksIn(folder).map((path) => relative(folder, path).split(sep));
-  const isPacked = ([, inside = '', ...deeper]: readonly string[]): boolean =>
+  const paths = listNotebooks(folder).map((path) => relative(folder, path).split(sep));
+  const isDownload = ([, inside = '', ...deeper]: readonly string[]): boolean =>
     deeper.length === 0 ? CANVAS.test(inside) : MOODLE.test(inside);
-  const places = groupBy(
+  const byFolder = groupBy(
     paths.filter(({ length }) => length > 1),
-    ([place = '']) => place,
+    ([origin = '']) => origin,
   );
-  return [...places].flatMap(([place, all]) => (all.every(isPacked) ? [place] : []));
+  return [...byFolder].flatMap(([origin, all]) => (all.every(isDownload) ? [origin] : []));
 }
 
-interface InFolder extends Submission {
-  /** The folder of the student, or what stands for it. */
-  readonly place: string;
+interface LocatedSubmission extends Submission {
+  /** The student's folder, or the name and id from a Canvas file name. */
+  readonly origin: string;
 }
 
-/** `Ada Lovelace_5176_assignsubmission_file`. The number is another one in each assignment of Moodle's. */
+/** Matches `Ada Lovelace_5176_assignsubmission_file`. The number differs between Moodle assignments. */
 const MOODLE = /^(.+)_\d+_assignsubmission_file_?$/;
 
-/** `lovelaceada_LATE_5176_90210_04-two-generals.ipynb`: the numbers of the student and of the file. */
+/** Matches `lovelaceada_LATE_5176_90210_04-two-generals.ipynb`, with the ids of the student and the file. */
 const CANVAS = /^(.+?)(?:_LATE)?_(\d+)_\d+_(.+)\.ipynb$/;
 
-function fromCanvas(file: string, path: string): InFolder[] {
+function fromCanvas(file: string, path: string): LocatedSubmission[] {
   const [, name, canvas, notebook] = CANVAS.exec(file) ?? [];
   if (name === undefined || canvas === undefined || notebook === undefined) return [];
-  return [{ student: name, notebook, path, canvas, place: `${name}_${canvas}` }];
+  return [{ student: name, notebook, path, canvas, origin: `${name}_${canvas}` }];
 }
 
 /**
- * Two students may have the same name. It shows by their numbers in Canvas, or by a notebook that is there twice: then they are called as
- * their folders are.
+ * Separates students who share a name, as shown by different Canvas ids or a duplicate notebook. They are then named by
+ * their folders.
  */
-function distinct(submissions: readonly InFolder[]): Submission[] {
-  const isShared = (own: readonly InFolder[]): boolean =>
+function disambiguate(submissions: readonly LocatedSubmission[]): Submission[] {
+  const isShared = (own: readonly LocatedSubmission[]): boolean =>
     new Set(own.map(({ canvas }) => canvas)).size > 1 ||
     [...groupBy(own, ({ notebook }) => notebook).values()].some(
-      (same) => new Set(same.map(({ place }) => place)).size > 1,
+      (same) => new Set(same.map(({ origin }) => origin)).size > 1,
     );
   return [...groupBy(submissions, ({ student }) => student).values()].flatMap((own) => {
     const shared = isShared(own);
-    return own.map(({ place, ...one }) => (shared ? { ...one, student: place } : one));
+    return own.map(({ origin, ...one }) => (shared ? { ...one, student: origin } : one));
   });
 }
 
-/** In the order of their names. Links are not followed: they could lead to what another student has written. */
-function notebooksIn(folder: string): string[] {
+/**
+ * Lists notebooks recursively, sorted by name. Symbolic links are skipped, since they could point to another student's
+ * work.
+ */
+function listNotebooks(folder: string): string[] {
   let entries: import('node:fs').Dirent[];
   try {
     entries = readdirSync(folder, { withFileTypes: true });
@@ -91,7 +96,7 @@ function notebooksIn(folder: string): string[] {
     .sort((a, b) => (a.name < b.name ? -1 : 1))
     .flatMap((entry) => {
       const path = join(folder, entry.name);
-      if (entry.isDirectory()) return notebooksIn(path);
+      if (entry.isDirectory()) return listNotebooks(path);
       return entry.isFile() && entry.name.endsWith('.ipynb') ? [path] : [];
     });
 }

@@ -9,105 +9,106 @@ import { ArgumentError } from '../util/errors.js';
 import { findDependencies, parseStatements, type Statement } from './cell-statements.js';
 import { findAssignments, findCheck } from './find-assignments.js';
 
-/** How an answer was graded. */
+/** The grade of one answer. */
 export interface Grade {
-  /** Such as `4.1`. */
+  /** The assignment's number, such as `4.1`. */
   readonly assignment: string;
-  /**
-   * - `stopped`: a limit ended it.
-   * - `by hand`: the grader cannot tell, and says why. Somebody should look at it.
-   */
+  /** The check's verdict, `stopped` if the answer exceeded a limit, or `by hand` if it needs manual grading. */
   readonly verdict: Verdict | 'stopped' | 'by hand';
   readonly points: number;
+  /** The maximum number of points. */
   readonly of: number;
-  /** For the student. */
+  /** Feedback for the student. */
   readonly message: string;
-  /** The same as HTML, with the run that shows it; where pictures were asked for. */
+  /** The feedback as HTML, with a figure of the failing run. Present if `pictures` is set. */
   readonly html?: string;
 }
 
 export interface GradingOptions {
-  /** Who has written it: some questions are for each student others. */
+  /** The student's name, which seeds some of the test inputs. */
   readonly student?: string;
-  /** Whether a value is to be right in the student's own case, and no longer in that of a notebook without a name. */
+  /** Whether an answer that is a value must solve the student's individual case instead of the common one. */
   readonly ownCases?: boolean;
-  /** Whether a grade has the picture of the run that shows a mistake. */
+  /** Whether to add `html` to each grade, with a figure of the failing run. */
   readonly pictures?: boolean;
 }
 
-/** Of the questions that an answer was asked, so many are asked again. */
-const ASKED_AGAIN = 300;
+/** The approximate number of calls replayed to check that an answer is deterministic. */
+const REPLAYED_CALLS = 300;
 
-/** Whether a cell hands something in. */
 export const isAssignment = (cell: string): boolean => findAssignments(cell).length > 0;
 
 /**
- * Grades what a cell hands in: the checks and engines run out here, and ask the functions of the cell in a box.
+ * Grades the answers in a cell. The checks and engines run on the host, and call the cell's functions in a sandbox.
  *
- * @param above the cells above it, of which it gets what it needs
+ * @param above the earlier code cells, whose declarations the answer may use
  */
 export async function gradeCell(
   above: readonly string[],
   cell: string,
   { student = '', ownCases = false, pictures = false }: GradingOptions = {},
 ): Promise<Grade[]> {
-  const all = (verdict: Grade['verdict'], message: string) => zeroGrades(cell, verdict, message);
+  const gradeAll = (verdict: Grade['verdict'], message: string) => zeroGrades(cell, verdict, message);
 
   let own: Statement[];
   try {
     own = parseStatements(cell);
   } catch (error) {
-    return all('wrong shape', `The cell is no TypeScript: ${(error as Error).message}`);
+    return gradeAll('wrong shape', `The cell is not valid TypeScript: ${(error as Error).message}`);
   }
-  const needed = findDependencies(above.flatMap(readable), own);
-  const open = () => opened(needed, own);
-  const { box, threw, lacked } = await open();
-  const handedIn = box.limit() === null ? handedInTo(box) : [];
-  if (handedIn.length === 0) {
-    const limit = box.limit();
-    if (limit !== null) return all('stopped', limit);
-    if (lacked !== null) return all('by hand', lacks(lacked));
-    if (threw?.name === 'NotStarted') return all('not started', threw.message);
-    // It could be read out here: the box knows less of the language.
-    if (threw?.name === 'SyntaxError' || threw?.name === 'InternalError')
-      return all('by hand', `The grader cannot read this answer: ${threw.message}`);
-    return all(
+  const needed = findDependencies(above.flatMap(parseCached), own);
+  const open = () => runInSandbox(needed, own);
+  const { sandbox, error, unavailable } = await open();
+  const checkCalls = sandbox.limit() === null ? readCheckCalls(sandbox) : [];
+  if (checkCalls.length === 0) {
+    const limit = sandbox.limit();
+    if (limit !== null) return gradeAll('stopped', limit);
+    if (unavailable !== null) return gradeAll('by hand', formatUnavailable(unavailable));
+    if (error?.name === 'NotStarted') return gradeAll('not started', error.message);
+    // The host parsed it, so QuickJS must lack a language feature.
+    if (error?.name === 'SyntaxError' || error?.name === 'InternalError')
+      return gradeAll(
+        'by hand',
+        `The grader cannot parse this answer, so it will be graded by hand: ${error.message}`,
+      );
+    return gradeAll(
       'wrong shape',
-      threw ? `Your code threw ${threw.name}: ${threw.message}` : 'Nothing was handed in.',
+      error
+        ? `Your code threw ${error.name}: ${error.message}`
+        : 'The cell never calls its check. Call check.NAME(…) at the top level of the cell.',
     );
   }
   const grades: Grade[] = [];
-  for (const one of handedIn) {
-    const called = findCheck(one.name);
-    if (called === undefined) continue;
-    box.asked.length = 0;
-    const feedback = withStudentQuestions({ student, ownCases }, () => called(...one.given));
+  for (const item of checkCalls) {
+    const runCheck = findCheck(item.name);
+    if (runCheck === undefined) continue;
+    sandbox.calls.length = 0;
+    const feedback = withStudentQuestions({ student, ownCases }, () => runCheck(...item.given));
     const { assignment, verdict, points, of, message } = feedback;
     const grade: Grade = { assignment, verdict, points, of, message };
-    const [limit, missing] = [box.limit(), box.lacked()];
+    const [limit, missing] = [sandbox.limit(), sandbox.takeUnavailable()];
     if (limit !== null) grades.push({ ...grade, verdict: 'stopped', points: 0, message: limit });
     else if (verdict !== 'right' && verdict !== 'not started' && missing !== null) {
-      grades.push({ ...grade, verdict: 'by hand', points: 0, message: lacks(missing) });
-    } else if (points > 0 && !(await isSteady(box, open))) {
-      grades.push({ ...grade, verdict: 'by hand', points: 0, message: UNSTEADY });
-    } else grades.push(pictures ? { ...grade, html: await htmlOf(feedback) } : grade);
+      grades.push({ ...grade, verdict: 'by hand', points: 0, message: formatUnavailable(missing) });
+    } else if (points > 0 && !(await isDeterministic(sandbox, open))) {
+      grades.push({ ...grade, verdict: 'by hand', points: 0, message: STATEFUL_MESSAGE });
+    } else grades.push(pictures ? { ...grade, html: await renderFeedback(feedback) } : grade);
   }
   return grades;
 }
 
-/** The same grade for all that a cell should hand in. */
+/** Gives zero points, with one verdict and message, to every assignment in a cell. */
 export const zeroGrades = (cell: string, verdict: Grade['verdict'], message: string): Grade[] =>
-  findAssignments(cell).map((one) => ({ ...one, verdict, points: 0, message }));
+  findAssignments(cell).map((item) => ({ ...item, verdict, points: 0, message }));
 
-const lacks = (name: string): string =>
-  `Your answer needs ${name}, which the grader does not have. Somebody will look at it.`;
+const formatUnavailable = (name: string): string =>
+  `Your answer needs ${name}, which is not available in the grader. It will be graded by hand.`;
 
-const UNSTEADY =
-  'Asked the same again in another order, your code answers otherwise: it counts the calls, or keeps something between them. ' +
-  'Somebody will look at it.';
+const STATEFUL_MESSAGE =
+  'Your code gives different results when the same calls are made in another order, so it keeps state between calls. It will be graded by hand.';
 
-/** As the notebook shows it; without the picture where the package that draws it is not installed. */
-async function htmlOf(feedback: DisplayableFeedback): Promise<string> {
+/** Renders feedback as the notebook does, or as plain text if the export package is not installed. */
+async function renderFeedback(feedback: DisplayableFeedback): Promise<string> {
   try {
     return String((await feedback[displaySymbol]())['text/html']);
   } catch (error) {
@@ -116,74 +117,77 @@ async function htmlOf(feedback: DisplayableFeedback): Promise<string> {
   }
 }
 
-/** Most cells above an assignment are the same in all notebooks of a class. */
-const read = new Map<string, Statement[]>();
-const MOST_READ = 2_000;
+/** Most earlier cells are identical across a class. */
+const statementCache = new Map<string, Statement[]>();
+const MAX_CACHED_CELLS = 2_000;
 
-/** A cell above that cannot be read declares nothing that could be needed. */
-function readable(cell: string): Statement[] {
-  const known = read.get(cell);
+/** Parses an earlier cell. One with a syntax error declares nothing. */
+function parseCached(cell: string): Statement[] {
+  const known = statementCache.get(cell);
   if (known !== undefined) return known;
   let statements: Statement[] = [];
   try {
     statements = parseStatements(cell);
   } catch {}
-  if (read.size >= MOST_READ) read.clear();
-  read.set(cell, statements);
+  if (statementCache.size >= MAX_CACHED_CELLS) statementCache.clear();
+  statementCache.set(cell, statements);
   return statements;
 }
 
-/** A new box in which these statements have run, up to the first of the cell's own that threw. */
-async function opened(
+/** Runs the statements in a new sandbox, stopping at the first of the cell's own that throws. */
+async function runInSandbox(
   needed: readonly Statement[],
   own: readonly Statement[],
-): Promise<{ readonly box: Sandbox; readonly threw: Error | null; readonly lacked: string | null }> {
-  const box = await createSandbox(NAMES);
-  let lacked: string | null = null;
-  /** What needs an engine is not here, nor what is made from that. */
+): Promise<{ readonly sandbox: Sandbox; readonly error: Error | null; readonly unavailable: string | null }> {
+  const sandbox = await createSandbox(NAMES);
+  let unavailable: string | null = null;
+  /** Marks a statement's names as unavailable if it fails or depends on something unavailable. */
   const run = ({ code, names, foreign }: Statement): Error | null => {
-    let threw: Error | null = null;
+    let error: Error | null = null;
     try {
-      if (foreign === undefined) box.run(code);
-    } catch (error) {
-      threw = error as Error;
+      if (foreign === undefined) sandbox.run(code);
+    } catch (thrown) {
+      error = thrown as Error;
     }
-    if (box.limit() !== null) return threw;
-    const missing = box.lacked() ?? foreign ?? null;
-    if (threw !== null || missing !== null) box.lack(names);
-    lacked ??= missing;
-    return threw;
+    if (sandbox.limit() !== null) return error;
+    const missing = sandbox.takeUnavailable() ?? foreign ?? null;
+    if (error !== null || missing !== null) sandbox.markUnavailable(names);
+    unavailable ??= missing;
+    return error;
   };
   for (const statement of needed) run(statement);
-  lacked = null;
+  unavailable = null;
   for (const statement of own) {
-    const threw = run(statement);
-    if (threw !== null) return { box, threw, lacked };
+    const error = run(statement);
+    if (error !== null) return { sandbox, error, unavailable };
   }
-  return { box, threw: null, lacked };
+  return { sandbox, error: null, unavailable };
 }
 
-/** Names that mean something in a notebook: those of the library, and Node's. */
+/** The names that exist in a notebook: the library's exports and Node's globals. */
 const NAMES = [...Object.keys(library), ...Object.getOwnPropertyNames(globalThis)];
 
-function handedInTo(box: Sandbox): CheckCall[] {
+function readCheckCalls(sandbox: Sandbox): CheckCall[] {
   try {
-    return box.handedIn();
+    return sandbox.checkCalls();
   } catch {
     return [];
   }
 }
 
-/** Whether an answer says the same in a box of its own, asked backwards: one that counts the calls does not. */
-async function isSteady({ asked }: Sandbox, open: () => ReturnType<typeof opened>): Promise<boolean> {
-  const { box } = await open();
-  handedInTo(box);
-  const every = Math.max(1, Math.floor(asked.length / ASKED_AGAIN));
+/** Replays calls in reverse order in a new sandbox, to detect an answer that keeps state between them. */
+async function isDeterministic(
+  { calls }: Sandbox,
+  open: () => ReturnType<typeof runInSandbox>,
+): Promise<boolean> {
+  const { sandbox } = await open();
+  readCheckCalls(sandbox);
+  const stride = Math.max(1, Math.floor(calls.length / REPLAYED_CALLS));
   try {
-    return asked
-      .filter((_, i) => i % every === 0)
+    return calls
+      .filter((_, i) => i % stride === 0)
       .reverse()
-      .every((question) => box.again(question) === question.said);
+      .every((call) => sandbox.replay(call) === call.reply);
   } catch {
     return false;
   }

@@ -12,40 +12,44 @@ import type { Grade, GradingOptions } from './grade-cell.node.js';
 import { gradeNotebook, pickBestGrade } from './grade-notebook.node.js';
 import { type Grader, GraderPool } from './grader-pool.node.js';
 
-/** What one student has got for one assignment. `missing`: most have handed it in, and this student has not. */
+/** One student's grade for one assignment. */
 export interface CourseGrade extends Omit<Grade, 'verdict'> {
   readonly student: string;
   readonly notebook: string;
+  /**
+   * The check's verdict, or `stopped` (a limit was exceeded), `by hand` (needs manual grading), `missing` (most students
+   * submitted the assignment, but this one did not) or `unreadable` (the file is not a valid notebook).
+   */
   readonly verdict: Grade['verdict'] | 'missing' | 'unreadable';
-  /** The cell that hands it in. */
+  /** The source of the cell with the answer. */
   readonly answer?: string;
-  /** So many days after its deadline; points are lost by it. Where the course has deadlines. */
+  /** The number of days late, if the course has deadlines. `points` already includes the penalty. */
   readonly late?: number;
 }
 
+/** Options for {@link gradeCourse}. */
 export interface CourseOptions extends Omit<GradingOptions, 'student'> {
-  /** How many processes. Default: one for each processor. */
+  /** The number of grading processes. Default: one per core. */
   readonly workers?: number;
-  /** Grades instead of processes of this machine; then `workers` is how many notebooks it has at once. */
+  /** Replaces the local processes. `workers` is then the number of notebooks graded concurrently. */
   readonly grader?: Grader;
-  /** A file to which finished notebooks are written, so that an interrupted run can go on. */
+  /** A file that records finished notebooks, so that an interrupted run can resume. */
   readonly journal?: string;
   readonly deadlines?: Deadlines | null;
   readonly onProgress?: (done: number, of: number) => void;
 }
 
-/** Larger files are no notebooks that somebody has written. */
-const MOST_BYTES = 200_000_000;
+const MAX_NOTEBOOK_BYTES = 200_000_000;
 
 /**
- * Grades all notebooks that students have handed in. A submission that cannot be read, or breaks its process, costs the others
- * nothing. The same submission gets the same points, whatever else is there.
+ * Grades all the notebooks that a class has submitted. A submission that is unreadable or crashes its process does not
+ * affect the others, and its points do not depend on them.
  *
- * @param folder with a folder for each student, or as Moodle and Canvas pack it
- * @throws ArgumentError where the folder cannot be read, or has no notebook in it; and for an unknown option
+ * @param folder a folder with one subfolder per student, or an unpacked Moodle or Canvas download
+ * @throws ArgumentError if the folder cannot be read or has no notebooks, or for an unknown option
  * @example
  * const grades = await gradeCourse('agreement/submitted', { workers: 2 });
- * grades.filter(({ verdict }) => verdict === 'by hand').length   // to be looked at
+ * grades.filter(({ verdict }) => verdict === 'by hand').length   // to be graded manually
  */
 export async function gradeCourse(folder: string, options: CourseOptions = {}): Promise<CourseGrade[]> {
   checkOptionNames('gradeCourse', options, [
@@ -62,24 +66,24 @@ export async function gradeCourse(folder: string, options: CourseOptions = {}): 
     grader,
   } = options;
   const submissions = findSubmissions(folder);
-  const known = journal === undefined ? new Map<string, CourseGrade[]>() : journalled(journal);
-  const found: CourseGrade[][] = [];
+  const known = journal === undefined ? new Map<string, CourseGrade[]>() : readJournal(journal);
+  const results: CourseGrade[][] = [];
   const graders = new GraderPool();
   const waiting = submissions.entries();
   let done = 0;
   const work = async (): Promise<void> => {
     for (const [i, submission] of waiting) {
-      const read = contentOf(submission.path);
+      const read = readContent(submission.path);
       const key = createHash('sha256')
         .update(JSON.stringify([submission.student, submission.notebook, pictures, ownCases, read.problem]))
         .update(read.bytes)
         .digest('hex');
       let grades = known.get(key);
       if (grades === undefined) {
-        grades = await gradesOf(submission, read, grader ?? graders, { pictures, ownCases });
+        grades = await gradeSubmission(submission, read, grader ?? graders, { pictures, ownCases });
         if (journal !== undefined) appendFileSync(journal, `${JSON.stringify({ key, grades })}\n`);
       }
-      found[i] = grades;
+      results[i] = grades;
       onProgress?.(++done, submissions.length);
     }
   };
@@ -88,15 +92,15 @@ export async function gradeCourse(folder: string, options: CourseOptions = {}): 
   } finally {
     graders.end();
   }
-  const all = found.flatMap((grades, i) => {
+  const all = results.flatMap((grades, i) => {
     const { path } = submissions[i] as Submission;
-    const handedIn = deadlines === null ? null : readSubmissionTime(path);
-    return grades.map((grade) => ({ ...grade, handedIn }));
+    const submitted = deadlines === null ? null : readSubmissionTime(path);
+    return grades.map((grade) => ({ ...grade, submitted }));
   });
-  return classOf(submissions, all, deadlines);
+  return mergeGrades(submissions, all, deadlines);
 }
 
-/** nbgrader writes the time beside the notebook; that of the file would be another one on each machine. */
+/** Reads the submission time that nbgrader records. The file's own modification time would differ between machines. */
 export function readSubmissionTime(notebook: string): Date | null {
   const path = join(dirname(notebook), 'timestamp.txt');
   let text: string;
@@ -113,17 +117,18 @@ interface Content {
   readonly problem: string | null;
 }
 
-function contentOf(path: string): Content {
-  const nothing = (problem: string): Content => ({ bytes: new Uint8Array(), problem });
+function readContent(path: string): Content {
+  const failure = (problem: string): Content => ({ bytes: new Uint8Array(), problem });
   try {
-    if (statSync(path).size > MOST_BYTES) return nothing('The file is larger than 200 MB.');
+    if (statSync(path).size > MAX_NOTEBOOK_BYTES)
+      return failure('The file is larger than 200 MB. Clear its outputs and submit it again.');
     return { bytes: readFileSync(path), problem: null };
   } catch (error) {
-    return nothing(`The file cannot be read: ${(error as Error).message}.`);
+    return failure(`The file cannot be read: ${(error as Error).message}.`);
   }
 }
 
-async function gradesOf(
+async function gradeSubmission(
   { student, notebook }: Submission,
   { bytes, problem }: Content,
   grader: Grader,
@@ -148,17 +153,17 @@ async function gradesOf(
   });
 }
 
-interface HandedInGrade extends CourseGrade {
-  readonly handedIn: Date | null;
+interface TimedGrade extends CourseGrade {
+  readonly submitted: Date | null;
 }
 
 /**
- * A grade for each student and assignment: the best one, in whichever notebook. What most students have handed in is missing where a
- * student has not; what only some have is a matter of theirs.
+ * Keeps each student's best grade for each assignment, from any notebook. An assignment counts as missing only if most
+ * of the class submitted it.
  */
-function classOf(
+function mergeGrades(
   submissions: readonly Submission[],
-  grades: readonly HandedInGrade[],
+  grades: readonly TimedGrade[],
   deadlines: Deadlines | null,
 ): CourseGrade[] {
   const students = new Set(submissions.map(({ student }) => student));
@@ -166,48 +171,50 @@ function classOf(
     grades.filter(({ verdict }) => verdict !== 'unreadable'),
     ({ assignment }) => assignment,
   );
-  /** Whoever renames a file has not written another notebook. */
-  const homes = new Map([...assignments].map(([name, all]) => [name, mostCommon(all)]));
+  /** Students rename files, so each assignment is listed under its most common notebook name. */
+  const notebookNames = new Map([...assignments].map(([name, all]) => [name, findMostCommonNotebook(all)]));
   const ofStudent = groupBy(grades, ({ student }) => student);
   return [...students].flatMap((student) => {
     const own = ofStudent.get(student) ?? [];
     const unreadable = own.filter(({ verdict }) => verdict === 'unreadable');
     const rows = [...assignments].flatMap(([assignment, all]): CourseGrade[] => {
-      const notebook = homes.get(assignment) as string;
-      const handedIn = own.filter((grade) => grade.assignment === assignment);
-      if (handedIn.length > 0) {
-        return [pickBestGrade(handedIn.map((grade) => inTime({ ...grade, notebook }, deadlines)))];
+      const notebook = notebookNames.get(assignment) as string;
+      const submitted = own.filter((grade) => grade.assignment === assignment);
+      if (submitted.length > 0) {
+        return [pickBestGrade(submitted.map((grade) => applyDeadline({ ...grade, notebook }, deadlines)))];
       }
       if (2 * new Set(all.map((grade) => grade.student)).size <= students.size) return [];
       const { verdict, message } = unreadable.find((one) => one.notebook === notebook) ?? MISSING;
       return [{ student, notebook, assignment, verdict, points: 0, of: (all[0] as CourseGrade).of, message }];
     });
-    const told = new Set(rows.map(({ message }) => message));
-    const others = unreadable.filter(({ message }) => !told.has(message));
-    return [...rows.sort(byAssignment), ...others.map((one) => inTime(one, null))];
+    const reported = new Set(rows.map(({ message }) => message));
+    const others = unreadable.filter(({ message }) => !reported.has(message));
+    return [...rows.sort(byAssignment), ...others.map((one) => applyDeadline(one, null))];
   });
 }
 
-/** A grade with what is left of its points after the deadline of its notebook. */
-function inTime({ handedIn, ...grade }: HandedInGrade, deadlines: Deadlines | null): CourseGrade {
+/** Applies the late penalty of the grade's notebook. */
+function applyDeadline({ submitted, ...grade }: TimedGrade, deadlines: Deadlines | null): CourseGrade {
   if (deadlines === null) return grade;
-  const late = countDaysLate(deadlines, grade.notebook, handedIn);
+  const late = countDaysLate(deadlines, grade.notebook, submitted);
   return { ...grade, late, points: applyLatePenalty(deadlines, late, grade.points) };
 }
 
-/** The notebook that most have it in. */
-function mostCommon(grades: readonly CourseGrade[]): string {
+function findMostCommonNotebook(grades: readonly CourseGrade[]): string {
   const notebooks = [...groupBy(grades, ({ notebook }) => notebook)];
   return notebooks.reduce((a, b) => (b[1].length > a[1].length ? b : a))[0];
 }
 
-const MISSING = { verdict: 'missing', message: 'No notebook has a cell that hands it in.' } as const;
+const MISSING = {
+  verdict: 'missing',
+  message: 'None of the submitted notebooks has a cell for this assignment.',
+} as const;
 
 const byAssignment = (a: CourseGrade, b: CourseGrade): number =>
   a.assignment.localeCompare(b.assignment, 'en', { numeric: true });
 
-/** What an interrupted run has finished. Its last line may be half written. */
-function journalled(path: string): Map<string, CourseGrade[]> {
+/** Reads the results of an interrupted run. The last line may be incomplete. */
+function readJournal(path: string): Map<string, CourseGrade[]> {
   let text: string;
   try {
     text = readFileSync(path, 'utf8');
@@ -226,5 +233,5 @@ function journalled(path: string): Map<string, CourseGrade[]> {
   );
 }
 
-/** To be called once the results are written. */
+/** Deletes the journal. Call it after the results have been written. */
 export const removeJournal = (path: string): void => rmSync(path, { force: true });

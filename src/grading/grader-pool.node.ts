@@ -8,19 +8,20 @@ export interface GradingJob extends Required<GradingOptions> {
   readonly cell: string;
 }
 
-/** Whoever grades a cell: a process of this machine, or another machine. */
+/** Grades cells, in a local process or on another machine. */
 export interface Grader {
   readonly grade: (job: GradingJob) => Promise<readonly Grade[]>;
 }
 
 const CHILD = fileURLToPath(new URL('./grader-process.node.js', import.meta.url));
 
-/** By the clock, and long: only for the few built-in functions that the box cannot interrupt. */
-const PATIENCE = 300_000;
+/** A generous wall-clock limit, for the few built-in functions that the sandbox cannot interrupt. */
+const TIMEOUT_MS = 300_000;
 
 /**
- * Grades in processes of their own, so that no submission can end the one that keeps the points. They have no environment, and may
- * write no file and start no program, where Node can forbid it. One that is late or dead is replaced.
+ * Grades in child processes, so that no submission can crash the process that holds the results. The children have an
+ * empty environment and, if Node supports permissions, cannot write files or start programs. One that hangs or dies is
+ * replaced.
  */
 export class GraderPool implements Grader {
   private readonly children = new Set<ChildProcess>();
@@ -42,9 +43,14 @@ export class GraderPool implements Grader {
     // Ctrl-C and service managers signal the whole process group. That must not cost a student the points.
     if (wasInterrupted(child)) return this.grade(job);
     child.kill('SIGKILL');
-    if (!isReady) throw new Error('The grading process did not start.');
+    if (!isReady)
+      throw new Error(
+        'The grading process did not start. See its error output above, or run `npm run setup` again.',
+      );
     const message =
-      reply === 'timeout' ? 'Your code did not come to an end.' : 'Your code used more memory than there is.';
+      reply === 'timeout'
+        ? 'Your code did not finish in time. Check it for an infinite loop.'
+        : 'Your code ran out of memory. Check it for data that keeps growing.';
     return zeroGrades(job.cell, 'stopped', message);
   }
 
@@ -82,7 +88,7 @@ function receive(child: ChildProcess): Promise<Reply> {
       resolve(reply);
     };
     const onExit = (): void => finish('exited');
-    const timer = setTimeout(() => finish('timeout'), PATIENCE);
+    const timer = setTimeout(() => finish('timeout'), TIMEOUT_MS);
     child.on('message', finish).on('exit', onExit).on('error', onExit);
   });
 }

@@ -1,14 +1,14 @@
-/** Grades cells, one after the other, in a process of its own: see graders.node.ts. */
+/** The child process of grader-pool.node.ts. It grades one cell at a time. */
 import { type Grade, gradeCell, zeroGrades } from './grade-cell.node.js';
 import type { GradingJob } from './grader-pool.node.js';
 
 process.on('message', async (job: GradingJob) => {
-  process.send?.(await graded(job));
+  process.send?.(await gradeJob(job));
 });
 process.send?.('ready');
 
-/** What breaks the grader is no mistake of the student's. */
-async function graded({ above, cell, ...options }: GradingJob): Promise<Grade[]> {
+/** A failure of the grader is not the student's fault, so the answer is left for manual grading. */
+async function gradeJob({ above, cell, ...options }: GradingJob): Promise<Grade[]> {
   try {
     return await gradeCell(above, cell, options);
   } catch (error) {

@@ -1,15 +1,16 @@
 /**
- * Grades notebooks for another program, which is nbgrader (`nbgrader/`): for each line that it reads, a notebook as JSON, it writes one.
+ * The grading server that the nbgrader plugin (`nbgrader/`) starts. It speaks JSON Lines: one notebook per line on
+ * stdin, and one result per line on stdout.
  */
 import { createInterface } from 'node:readline';
 import { groupBy } from '../util/group-by.js';
+import { renderGrade } from './feedback-pages.js';
 import { gradeNotebook, pickBestGrade } from './grade-notebook.node.js';
-import { renderGrade } from './gradebook-csv.js';
 import { GraderPool } from './grader-pool.node.js';
 
-interface Asked {
+interface GradingRequest {
   readonly student: string;
-  /** As course.json has it. */
+  /** The setting from course.json. */
   readonly ownCases: boolean;
   /** The sources of its code cells. */
   readonly cells: readonly string[];
@@ -17,7 +18,7 @@ interface Asked {
 
 const graders = new GraderPool();
 for await (const line of createInterface({ input: process.stdin })) {
-  const { student, ownCases, cells } = JSON.parse(line) as Asked;
+  const { student, ownCases, cells } = JSON.parse(line) as GradingRequest;
   const code = cells.map((source) => ({ isCode: true, source, printed: '' }));
   const grades = await gradeNotebook(code, graders, { student, ownCases, pictures: true });
   const answer = {

@@ -1,6 +1,6 @@
 import { NAME_PLACEHOLDER, PER_STUDENT_CHECKS } from '../assignments/shared/student-name.js';
 
-/** What is changed of a notebook's file; all else stays. */
+/** The parts of a notebook that a student copy changes. Other fields are preserved. */
 export interface Notebook {
   readonly cells: readonly Cell[];
 }
@@ -14,19 +14,18 @@ export interface Cell {
 const GUESS = '**Guess.**';
 
 /**
- * A notebook as students get it: without outputs and solutions, and what is said of a result that is to be guessed is folded, until
- * they have run the cell.
+ * Creates the student copy of a format 4 notebook: removes outputs and solutions, and collapses text that would give
+ * away a guess.
  *
- * @param notebook of format 4
- * @param options.ownCases whether answers that are values are asked for with the student's name, which makes the case
+ * @param options.ownCases whether checks of values take the student's name, which selects an individual case
  */
 export function createStudentCopy<Given extends Notebook>(notebook: Given, { ownCases = false } = {}): Given {
-  /** Whether a guess is asked for, and whether a cell after it has shown the result. */
+  /** Whether a guess has been requested, and whether a later cell has shown the result. */
   let [isAsked, isShown] = [false, false];
   const cells = notebook.cells.map((cell) => {
     const text = [cell.source].flat().join('');
     if (cell.cell_type === 'code') {
-      // The guess itself, in a cell of its own, shows nothing yet.
+      // The cell that holds the guess does not show the result yet.
       if (isAsked && !text.includes('// yours')) isShown = true;
       const imported = importsCheck(text) ? cell.source : `${IMPORT}\n${text}`;
       const source = ownCases ? withName([imported].flat().join('')) : imported;
@@ -36,18 +35,18 @@ export function createStudentCopy<Given extends Notebook>(notebook: Given, { own
     const source = withoutSolutions(text);
     if (/^#+ /.test(source)) [isAsked, isShown] = [false, false];
     const at = source.indexOf(GUESS);
-    const said = at === -1 ? source : source.slice(0, at);
+    const explanation = at === -1 ? source : source.slice(0, at);
     const next = at === -1 ? '' : source.slice(at);
-    const isTold = isShown && said.trim() !== '';
+    const revealsResult = isShown && explanation.trim() !== '';
     if (at !== -1) [isAsked, isShown] = [true, false];
-    return { ...cell, source: isTold ? `${folded(said)}${next}` : source };
+    return { ...cell, source: revealsResult ? `${collapse(explanation)}${next}` : source };
   });
   return { ...notebook, cells };
 }
 
 const IMPORT = "import { check, todo } from 'quorumlab';";
 
-/** Whatever the cells above have made of `check`, an assignment begins with the library's. */
+/** An assignment imports `check` itself, in case an earlier cell redefined it. */
 const importsCheck = (cell: string): boolean =>
   !/\bcheck\s*\.\s*\w+\s*\(/.test(cell) || /import [^;]*\bcheck\b/.test(cell);
 
@@ -61,5 +60,5 @@ const withName = (cell: string): string =>
 const withoutSolutions = (text: string): string =>
   text.replace(/<details>\s*<summary>Solution<\/summary>[\s\S]*?<\/details>\s*/g, '');
 
-const folded = (text: string): string =>
+const collapse = (text: string): string =>
   `<details><summary>Run the cell above, then open this</summary>\n\n${text.trim()}\n\n</details>\n\n`;

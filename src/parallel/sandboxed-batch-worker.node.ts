@@ -17,7 +17,7 @@ export default async function countBoxed({ source, given, options }: Part): Prom
     try {
       return simulateBatch(protocolIn(box, (source as { program: string }).program)(given), options);
     } catch (error) {
-      const [limit, lacked] = [box.limit(), box.lacked()];
+      const [limit, lacked] = [box.limit(), box.takeUnavailable()];
       if (limit !== null) throw new ArgumentError(`In the sandbox of a worker: ${limit}`);
       if (lacked !== null) throw new ArgumentError(`The sandbox of a worker has no ${lacked}.`);
       throw error;
@@ -61,7 +61,7 @@ interface Told {
 function protocolIn(box: Sandbox, program: string): Protocol {
   box.run(BEFORE + toCommonJs(program, 'protocol.js') + AFTER);
   // It may hand in whatever it likes, but as data: these are the parts that are read here.
-  const { make, read, text, parameters } = (box.handedIn()[0]?.given[0] ?? {}) as Partial<Told>;
+  const { make, read, text, parameters } = (box.checkCalls()[0]?.given[0] ?? {}) as Partial<Told>;
   const names = [read].flat().filter((name) => typeof name === 'string' && /^[\w$]{1,100}$/.test(name));
   const made =
     typeof make === 'function' ? (given: object): unknown => systemOf(make(given)) : systemOf(make);

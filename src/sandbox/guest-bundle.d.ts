@@ -1,2 +1,2 @@
-/** What runs in the box before a student's cells (`inside/`), bundled: made when the library is built. */
+/** The code of `guest/`, bundled by the build. It runs in the sandbox before any untrusted code. */
 export const code: string;

@@ -1,74 +1,74 @@
 /*
- * Values that cross the boundary of a box, on the trusted side: `inside/told.ts` has the other one. What a box says is data, and
- * what is not data becomes something that the engines refuse in the words that they use for it in a notebook.
+ * The host's half of the serialization format; the guest's half is guest/serialize.ts. Everything from the guest is
+ * treated as data. A value that is not plain data becomes a placeholder that the engines reject with the same error as
+ * in a notebook.
  */
 
 type Call = (...given: unknown[]) => unknown;
-type Told = null | boolean | number | string | readonly Told[] | { readonly [key: string]: Told };
+type Encoded = null | boolean | number | string | readonly Encoded[] | { readonly [key: string]: Encoded };
 
 export class HostSerializer {
-  /** So many functions of the box are known here. */
+  /** The number of guest functions seen so far. */
   functions = 0;
-  /** Functions of the outside that the box may call. */
-  private readonly lent: Call[] = [];
-  /** For the functions of the box, their numbers there. */
-  private readonly numbers = new WeakMap<Call, number>();
-  private readonly kept = new WeakMap<object, number>();
-  private keeps = 0;
-  private readonly ask: (id: number, given: readonly unknown[]) => unknown;
+  /** Host functions that the guest may call. */
+  private readonly hostFunctions: Call[] = [];
+  /** The guest's id for each proxy of a guest function. */
+  private readonly guestIds = new WeakMap<Call, number>();
+  private readonly cacheIds = new WeakMap<object, number>();
+  private cacheSize = 0;
+  private readonly callGuest: (id: number, given: readonly unknown[]) => unknown;
 
-  /** @param ask calls a function of the box */
-  constructor(ask: (id: number, given: readonly unknown[]) => unknown) {
-    this.ask = ask;
+  constructor(callGuest: (id: number, given: readonly unknown[]) => unknown) {
+    this.callGuest = callGuest;
   }
 
-  toText(given: readonly unknown[]): string {
-    return JSON.stringify(given.map((one) => this.keeping(one)));
+  serialize(given: readonly unknown[]): string {
+    return JSON.stringify(given.map((one) => this.encodeCached(one)));
   }
 
-  fromText(text: string): unknown {
-    return this.valueOf(JSON.parse(text) as Told);
+  deserialize(text: string): unknown {
+    return this.decode(JSON.parse(text) as Encoded);
   }
 
-  /** Lets the box call a function that it was lent; resolves to a text for it. */
-  callOutside(id: number, given: string): string {
+  /** Calls a host function for the guest, and returns the serialized result. */
+  callHost(id: number, given: string): string {
     try {
-      const called = this.lent[id] as Call;
-      return JSON.stringify({ value: this.toldOf(called(...(this.fromText(given) as unknown[]))) });
+      const fn = this.hostFunctions[id] as Call;
+      return JSON.stringify({ value: this.encode(fn(...(this.deserialize(given) as unknown[]))) });
     } catch (error) {
       return JSON.stringify({ error: String((error as Error)?.message).slice(0, 500) });
     }
   }
 
-  /** What is frozen and comes again, as a system does, is sent once. */
-  private keeping(value: unknown): Told {
-    if (typeof value !== 'object' || value === null || !Object.isFrozen(value)) return this.toldOf(value);
-    const known = this.kept.get(value);
+  /** Sends a frozen value, such as a system, only once, and refers to it by id afterwards. */
+  private encodeCached(value: unknown): Encoded {
+    if (typeof value !== 'object' || value === null || !Object.isFrozen(value)) return this.encode(value);
+    const known = this.cacheIds.get(value);
     if (known !== undefined) return { $: 'kept', id: known };
-    this.kept.set(value, this.keeps);
-    return { $: 'kept', id: this.keeps++, of: this.toldOf(value) };
+    this.cacheIds.set(value, this.cacheSize);
+    return { $: 'kept', id: this.cacheSize++, of: this.encode(value) };
   }
 
-  private toldOf(value: unknown): Told {
+  private encode(value: unknown): Encoded {
     if (typeof value === 'function') {
-      const own = this.numbers.get(value as Call);
+      const own = this.guestIds.get(value as Call);
       if (own !== undefined) return { $: 'function', id: own };
-      const known = this.lent.indexOf(value as Call);
-      return { $: 'outside', id: known < 0 ? this.lent.push(value as Call) - 1 : known };
+      const known = this.hostFunctions.indexOf(value as Call);
+      return { $: 'outside', id: known < 0 ? this.hostFunctions.push(value as Call) - 1 : known };
     }
     if (value === undefined) return { $: 'undefined' };
     if (typeof value === 'number' && !Number.isFinite(value)) return { $: String(value) };
     if (Object.is(value, -0)) return { $: '-0' };
-    if (typeof value !== 'object' || value === null) return value as Told;
-    if (Array.isArray(value)) return value.map((part) => this.toldOf(part));
-    return Object.fromEntries(Object.entries(value).map(([key, part]) => [key, this.toldOf(part)]));
+    if (typeof value !== 'object' || value === null) return value as Encoded;
+    if (Array.isArray(value)) return value.map((part) => this.encode(part));
+    return Object.fromEntries(Object.entries(value).map(([key, part]) => [key, this.encode(part)]));
   }
 
-  private valueOf(told: Told): unknown {
-    if (typeof told !== 'object' || told === null) return told;
-    if (Array.isArray(told)) return told.map((part) => this.valueOf(part));
-    const record = told as { readonly [key: string]: Told };
-    if (!Object.hasOwn(record, '$')) return this.recordOf(record);
+  private decode(encoded: Encoded): unknown {
+    if (typeof encoded !== 'object' || encoded === null) return encoded;
+    if (Array.isArray(encoded)) return encoded.map((part) => this.decode(part));
+    const record = encoded as { readonly [key: string]: Encoded };
+    if (!Object.hasOwn(record, '$')) return this.decodeRecord(record);
     switch (record.$) {
       case 'undefined':
         return undefined;
@@ -77,50 +77,51 @@ export class HostSerializer {
       case 'bigint':
         return BigInt(String(record.text));
       case 'promise':
-        // For ever pending: nobody runs what it waits for.
+        // Never settles, because the guest's job queue is not run.
         return new Promise(() => {});
       case 'deep':
-        return endless();
+        return createCycle();
       case 'hidden':
         return { [Symbol('hidden')]: 0 };
       case 'class':
-        return instanceOf(String(record.name));
+        return createInstance(String(record.name));
       case 'object':
-        return this.recordOf(record.of as { readonly [key: string]: Told });
+        return this.decodeRecord(record.of as { readonly [key: string]: Encoded });
       case 'function':
-        return this.functionWith(Number(record.id));
+        return this.createProxy(Number(record.id));
       case 'outside':
-        return this.lent[Number(record.id)];
+        return this.hostFunctions[Number(record.id)];
       default:
         // NaN, the infinities and −0.
         return Number(record.$);
     }
   }
 
-  /** (Object.fromEntries makes an own property of `__proto__`, too.) */
-  private recordOf(record: { readonly [key: string]: Told }): unknown {
-    return Object.fromEntries(Object.entries(record).map(([key, part]) => [key, this.valueOf(part)]));
+  /** Object.fromEntries makes `__proto__` an own property, which prevents prototype pollution. */
+  private decodeRecord(record: { readonly [key: string]: Encoded }): unknown {
+    return Object.fromEntries(Object.entries(record).map(([key, part]) => [key, this.decode(part)]));
   }
 
-  private functionWith(id: number): Call {
-    const called = (...given: unknown[]): unknown => this.ask(id, given);
-    this.numbers.set(called, id);
+  private createProxy(id: number): Call {
+    const fn = (...given: unknown[]): unknown => this.callGuest(id, given);
+    this.guestIds.set(fn, id);
     this.functions = Math.max(this.functions, id + 1);
-    return called;
+    return fn;
   }
 }
 
-const instanceOf = (name: string): object => new (({ [name]: class {} })[name] as new () => object)();
+const createInstance = (name: string): object => new (({ [name]: class {} })[name] as new () => object)();
 
-/** Something as deep as a value that contains itself. */
-function endless(): unknown {
-  const circle: { self?: unknown } = {};
-  circle.self = circle;
-  return circle;
+/** A cyclic value stands in for one that is nested too deeply. */
+function createCycle(): unknown {
+  const cycle: { self?: unknown } = {};
+  cycle.self = cycle;
+  return cycle;
 }
 
 /**
- * Does to the arguments of a call what the box did to its copies of them: a handler that changes its state is to be found out as ever.
+ * Applies the guest's mutations to the original arguments, so that the engines still detect a handler that mutates its
+ * state.
  */
 export function writeBack(given: readonly unknown[], now: readonly unknown[]): void {
   for (const [i, one] of given.entries()) {

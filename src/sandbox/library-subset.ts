@@ -1,4 +1,4 @@
-/** What of the library an answer may use, since it is in the box: constructors, and no engine. */
+/** The part of the library that is available in the sandbox: constructors, but no engines. */
 export { todo } from '../assignments/shared/feedback.js';
 export { always, eventually, sometimes } from '../engines/state-space/properties.js';
 export * from '../model/actions.js';

@@ -4,24 +4,26 @@ import variant from '@jitl/quickjs-wasmfile-release-sync';
 import { newQuickJSWASMModuleFromVariant, newVariant, type QuickJSHandle } from 'quickjs-emscripten-core';
 import { todo } from '../assignments/shared/feedback.js';
 import { ArgumentError } from '../util/errors.js';
-import { code as INSIDE } from './guest-bundle.js';
+import { code as GUEST_CODE } from './guest-bundle.js';
 import { HostSerializer, writeBack } from './host-serializer.js';
 
-/** What ends an answer, and what the student is told. */
+/** The message for each resource limit. */
 const LIMITS = {
-  steps: 'Your code ran too long: is there a loop without end?',
-  memory: 'Your code used more than 64 MB of memory.',
-  stack: 'Your code calls itself too deeply: is there a recursion without end?',
-  output: 'Your code answered with more data than any right answer has.',
+  steps: 'Your code ran too long. Check it for an infinite loop.',
+  memory: 'Your code used more than 64 MB of memory. Check it for data that keeps growing.',
+  stack: 'Your code overflowed the stack. Check it for infinite recursion.',
+  output: 'Your code returned too much data. Check it for a value that keeps growing.',
 } as const;
 type Limit = keyof typeof LIMITS;
 
-/** Counted in the interrupts of QuickJS, and not in seconds: the same on any machine. The most expensive right answer takes 1,200. */
-const MOST_STEPS = 20_000;
-const MOST_MEMORY = 64 * 2 ** 20;
-const MOST_STACK = 128 * 1024;
-/** In characters. */
-const LONGEST = 1_000_000;
+/**
+ * Counted in QuickJS interrupts, which unlike seconds are the same on every machine. The most expensive correct answer
+ * takes 1,200.
+ */
+const MAX_STEPS = 20_000;
+const MAX_MEMORY_BYTES = 64 * 2 ** 20;
+const MAX_STACK_BYTES = 128 * 1024;
+const MAX_OUTPUT_CHARS = 1_000_000;
 
 /** A call of `check.NAME(…)` in a cell. */
 export interface CheckCall {
@@ -29,41 +31,40 @@ export interface CheckCall {
   readonly given: readonly unknown[];
 }
 
-/** A question that an answer was asked, and what it said. */
+/** A call into the sandbox, with its serialized arguments and result. */
 export interface RecordedCall {
   readonly id: number;
   readonly given: string;
-  readonly said: string;
+  readonly reply: string;
 }
 
 /**
- * A box for the code of one submission: QuickJS in WebAssembly. It has no files, no network, no clock, and limits; nothing in it can
- * reach what is outside, but for functions that it was lent.
+ * A sandbox for untrusted code: QuickJS in WebAssembly, with resource limits and no files, network or clock. The code
+ * can reach the host only through functions that were passed to it.
  */
 export interface Sandbox {
-  /** @throws Error by whatever the code throws, or a limit */
-  run(code: string): void;
-  handedIn(): CheckCall[];
-  /** These names mean nothing from now on, since what they stand for is not to be had in here. */
-  lack(names: readonly string[]): void;
-  /** Such a name that was read since this was last asked, if one was. */
-  lacked(): string | null;
-  /** What ended it, in words for the student. A check may have caught what the box threw: this stays. */
+  /** Runs a script. Throws if the script throws or exceeds a limit. */
+  run(code: string): void /** Returns the calls of `check.NAME(…)` made so far. */;
+  checkCalls(): CheckCall[];
+  /** Marks global names as unavailable in the sandbox. */
+  markUnavailable(names: readonly string[]): void;
+  /** Returns the first unavailable name read since the last call, if any. */
+  takeUnavailable(): string | null;
+  /** Describes the limit that was exceeded, if any. This persists even if a check caught the error. */
   limit(): string | null;
-  /** The questions from now on, in order. */
-  readonly asked: RecordedCall[];
-  /** Asks what another box was asked; the text that it says. */
-  again(question: RecordedCall): string;
+  /** The calls made into the sandbox, in order. */
+  readonly calls: RecordedCall[];
+  /** Repeats a call that was recorded in another sandbox, and returns the serialized result. */
+  replay(question: RecordedCall): string;
 }
 
-/** So many questions are kept, to be asked again. */
-const MOST_KEPT = 20_000;
+const MAX_RECORDED_CALLS = 20_000;
 
-/** As much of the standard `WebAssembly` as is needed here: its types come with those of browsers only. */
+/** TypeScript declares `WebAssembly` only in its DOM library. */
 const { Module } = (globalThis as unknown as { WebAssembly: { Module: new (code: Uint8Array) => object } })
   .WebAssembly;
 
-/** QuickJS, compiled when the first box is opened: boxes share its code, and nothing else. */
+/** Compiled on first use. Sandboxes share this code and nothing else. */
 let compiled: object | undefined;
 const quickJS = newVariant(variant as never, {
   wasmModule: () => {
@@ -75,53 +76,63 @@ const quickJS = newVariant(variant as never, {
 });
 
 /**
- * @param names all that a notebook has: of the library, and of Node
- * @param isLasting whether each question has the whole limit of steps, and not all of them together: for code that is asked without end
+ * Creates a sandbox.
+ *
+ * @param names the globals that exist outside the sandbox; reading one that is missing inside is recorded
+ * @param limitPerCall whether the step limit applies to each call instead of all together, for long simulations
  */
-export async function createSandbox(names: readonly string[], isLasting = false): Promise<Sandbox> {
-  // A module of its own: who breaks the memory of one breaks nobody else's.
+export async function createSandbox(names: readonly string[], limitPerCall = false): Promise<Sandbox> {
+  // A separate instance, so that memory corruption in one sandbox cannot affect another.
   const module = await newQuickJSWASMModuleFromVariant(quickJS);
   const runtime = module.newRuntime();
-  runtime.setMemoryLimit(MOST_MEMORY);
-  runtime.setMaxStackSize(MOST_STACK);
+  runtime.setMemoryLimit(MAX_MEMORY_BYTES);
+  runtime.setMaxStackSize(MAX_STACK_BYTES);
   let limit: Limit | null = null;
   let steps = 0;
   runtime.setInterruptHandler(() => {
-    if (++steps <= MOST_STEPS) return false;
+    if (++steps <= MAX_STEPS) return false;
     limit ??= 'steps';
     return true;
   });
   const context = runtime.newContext();
-  const values = new HostSerializer(ask);
-  const asked: RecordedCall[] = [];
-  /** Those functions that were handed in; others are made while they answer. */
-  let handed = 0;
+  const serializer = new HostSerializer(callGuest);
+  const calls: RecordedCall[] = [];
+  /** The number of functions passed to checks. Those with higher ids were created during later calls. */
+  let submittedFunctions = 0;
 
   const outside = context.newFunction('outside', (id, given) =>
-    context.newString(values.callOutside(context.getNumber(id), context.getString(given))),
+    context.newString(serializer.callHost(context.getNumber(id), context.getString(given))),
   );
   context.setProp(context.global, 'outside', outside);
   context.setProp(context.global, 'names', context.newString(JSON.stringify(names)));
-  evaluate(INSIDE, 'quorumlab');
-  const inside = context.getProp(context.global, 'inside');
+  evaluate(GUEST_CODE, 'quorumlab');
+  const guest = context.getProp(context.global, 'inside');
   evaluate('delete globalThis.inside', 'quorumlab');
-  const [answers, call, lack, lacked] = ['answers', 'call', 'lack', 'lacked'].map((name) =>
-    context.getProp(inside, name),
-  ) as [QuickJSHandle, QuickJSHandle, QuickJSHandle, QuickJSHandle];
+  const [checkCalls, call, markUnavailable, takeUnavailable] = [
+    'checkCalls',
+    'call',
+    'markUnavailable',
+    'takeUnavailable',
+  ].map((name) => context.getProp(guest, name)) as [
+    QuickJSHandle,
+    QuickJSHandle,
+    QuickJSHandle,
+    QuickJSHandle,
+  ];
 
   return {
-    asked,
+    calls,
     run: (code) => evaluate(code, 'your code'),
-    handedIn: () => {
-      const told = values.fromText(textFrom(answers));
-      asked.length = 0;
-      handed = values.functions;
-      return Array.isArray(told) ? told.filter(isHandedIn) : [];
+    checkCalls: () => {
+      const value = serializer.deserialize(callForString(checkCalls));
+      calls.length = 0;
+      submittedFunctions = serializer.functions;
+      return Array.isArray(value) ? value.filter(isCheckCall) : [];
     },
-    lack: (names) => void textFrom(lack, context.newString(JSON.stringify(names))),
-    lacked: () => (limit === null ? textFrom(lacked) || null : null),
+    markUnavailable: (names) => void callForString(markUnavailable, context.newString(JSON.stringify(names))),
+    takeUnavailable: () => (limit === null ? callForString(takeUnavailable) || null : null),
     limit: () => limit && LIMITS[limit],
-    again: ({ id, given }) => textFrom(call, context.newNumber(id), context.newString(given)),
+    replay: ({ id, given }) => callForString(call, context.newNumber(id), context.newString(given)),
   };
 
   function stop(by: Limit): never {
@@ -139,11 +150,11 @@ export async function createSandbox(names: readonly string[], isLasting = false)
   function fail(handle: QuickJSHandle): never {
     const error = context.dump(handle) as { name?: unknown; message?: unknown } | undefined;
     handle.dispose();
-    throw errorOf(String(error?.name ?? ''), String(error?.message ?? error).slice(0, 500));
+    throw toHostError(String(error?.name ?? ''), String(error?.message ?? error).slice(0, 500));
   }
 
-  /** As it would be in the notebook. */
-  function errorOf(name: string, message: string): Error {
+  /** Rebuilds the error that the code would have thrown in a notebook, or records the limit that caused it. */
+  function toHostError(name: string, message: string): Error {
     if (limit !== null || message === 'interrupted') stop('steps');
     if (name === 'InternalError' && message.includes('out of memory')) stop('memory');
     if (/stack overflow|call stack/.test(message)) stop('stack');
@@ -153,14 +164,14 @@ export async function createSandbox(names: readonly string[], isLasting = false)
     return Object.assign(new Error(message), { name: name || 'Error' });
   }
 
-  /** Calls a function that answers with a text, and takes no longer one than a right answer is. */
-  function textFrom(called: QuickJSHandle, ...given: readonly QuickJSHandle[]): string {
+  /** Calls a guest function that returns a string, and enforces the output limit. */
+  function callForString(fn: QuickJSHandle, ...given: readonly QuickJSHandle[]): string {
     if (limit !== null) stop(limit);
     let result: ReturnType<typeof context.callFunction>;
     try {
-      result = context.callFunction(called, context.undefined, ...given);
+      result = context.callFunction(fn, context.undefined, ...given);
     } catch (error) {
-      // Our own stack ended first, and the module was left in the middle of something.
+      // The host's stack overflowed first, which leaves the instance unusable.
       limit ??= 'stack';
       throw error;
     }
@@ -168,41 +179,41 @@ export async function createSandbox(names: readonly string[], isLasting = false)
     if (result.error) fail(result.error);
     const text = result.value;
     const length = context.getProp(text, 'length').consume(context.getNumber);
-    if (length > LONGEST) stop('output');
+    if (length > MAX_OUTPUT_CHARS) stop('output');
     return text.consume(context.getString);
   }
 
-  function ask(id: number, given: readonly unknown[]): unknown {
-    if (isLasting) steps = 0;
-    const text = values.toText(given);
-    const said = textFrom(call, context.newNumber(id), context.newString(text));
-    // Functions, and what is kept inside, have other numbers in another box.
+  function callGuest(id: number, given: readonly unknown[]): unknown {
+    if (limitPerCall) steps = 0;
+    const text = serializer.serialize(given);
+    const reply = callForString(call, context.newNumber(id), context.newString(text));
+    // Functions and cached values have different ids in another sandbox, so calls with them cannot be replayed.
     if (
-      !isLasting &&
-      asked.length < MOST_KEPT &&
-      id < handed &&
+      !limitPerCall &&
+      calls.length < MAX_RECORDED_CALLS &&
+      id < submittedFunctions &&
       !text.includes('"$"') &&
-      !said.includes('"$":"function"')
+      !reply.includes('"$":"function"')
     ) {
-      asked.push({ id, given: text, said });
+      calls.push({ id, given: text, reply });
     }
-    const answer = values.fromText(said) as {
+    const answer = serializer.deserialize(reply) as {
       readonly value?: unknown;
       readonly given?: readonly unknown[];
       readonly error?: { readonly name: string; readonly message: string };
     };
     if (answer.error) {
       const { name, message } = answer.error;
-      // What is thrown need not be an error.
-      throw name === '' ? message : errorOf(name, message);
+      // The code may have thrown something other than an Error.
+      throw name === '' ? message : toHostError(name, message);
     }
     if (answer.given) writeBack(given, answer.given);
     return answer.value;
   }
 }
 
-const isHandedIn = (told: unknown): told is CheckCall => {
-  const { name, given } = (told ?? {}) as { readonly name?: unknown; readonly given?: unknown };
+const isCheckCall = (value: unknown): value is CheckCall => {
+  const { name, given } = (value ?? {}) as { readonly name?: unknown; readonly given?: unknown };
   return typeof name === 'string' && Array.isArray(given);
 };
 

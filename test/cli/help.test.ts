@@ -43,13 +43,13 @@ describe('help', () => {
 
   it('of sample with an experiment says what messages are', async () => {
     const { stdout } = await called(['sample', 'paxos', '--help']);
-    expect(stdout).toMatch(/messages \(how many were delivered/);
+    expect(stdout).toMatch(/messages +messages delivered in all trials/);
   });
 
   it('of explore leaves out how likely losses and crashes are, and how slow messages: it looks at each', async () => {
     const { stdout } = await called(['explore', 'paxos-crash', '--help']);
     expect(stdout).toMatch(/^ {2}--nodes <number>/m);
-    expect(stdout).toMatch(/^ {2}--crash <number> +how many crashes/m);
+    expect(stdout).toMatch(/^ {2}--crash <number> +maximum number of crashes/m);
     expect(stdout).not.toMatch(/^ {2}--loss /m);
   });
 

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { curve } from '../../dist/figures/charts/curve.js';
-import type { File } from '../../web/src/site/render-figure.js';
 import { saveFigure } from '../../web/src/stand-ins/library/save-figure.node.js';
 import { setPage } from '../../web/src/worker/page-proxy.js';
+import type { File } from '../../web/src/worker-messages.js';
 
 test('a figure that is saved in a page has no guess in it either, unless it is asked for', async () => {
   const saved: string[] = [];

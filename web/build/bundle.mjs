@@ -1,4 +1,4 @@
-/** The extension for JupyterLite, as esbuild makes it of the kernel's sources and the built library. */
+/** Bundles the JupyterLite extension from the kernel's sources and the built library. */
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join, relative, sep } from 'node:path';
@@ -7,7 +7,7 @@ import { build } from 'esbuild';
 import MagicString from 'magic-string';
 import subsetFont from 'subset-font';
 import { COUNTER, instrumentLoops } from '../src/worker/interruptible-loops.ts';
-import { lite, root } from './paths.mjs';
+import { root, web } from './paths.mjs';
 import { COMPILER_STAND_INS, KERNEL_STAND_INS, NODE_STAND_INS } from './stand-ins.mjs';
 import { declarations, typescript } from './type-declarations.mjs';
 
@@ -16,7 +16,7 @@ const NAME = 'quorumlab-lite';
 const font = createRequire(import.meta.url).resolve(
   '@expo-google-fonts/source-sans-3/400Regular/SourceSans3_400Regular.ttf',
 );
-/** What figures are written with: Latin, Greek, and signs. The whole font is six times as large. */
+/** The characters that figures use: Latin, Greek and symbols. The whole font is six times as large. */
 const LETTERS = [
   [0x20, 0x17f],
   [0x370, 0x3ff],
@@ -30,7 +30,7 @@ const LETTERS = [
   )
   .join('');
 
-/** The library for bundlers; its types, and what Node loads, stand above it. */
+/** `dist/modules` is the unbundled library. The rest of `dist` holds its types and the build for Node. */
 const dist = join(root, 'dist');
 const modules = join(dist, 'modules');
 
@@ -67,7 +67,7 @@ const createBrowserPlugin = (standIns, unused, versions = {}) => ({
     });
     onResolve({ filter: /^site:/ }, ({ path }) => ({ path, namespace: 'site' }));
     onLoad({ filter: /^site:data$/, namespace: 'site' }, () => ({
-      contents: JSON.stringify(textsIn(join(root, 'data'), /\.csv/)),
+      contents: JSON.stringify(readTextFiles(join(root, 'data'), /\.csv/)),
       loader: 'json',
     }));
     onLoad({ filter: /^site:font$/, namespace: 'site' }, async () => ({
@@ -105,15 +105,15 @@ const createBrowserPlugin = (standIns, unused, versions = {}) => ({
  * @param {string} folder
  * @param {RegExp} wanted
  */
-function textsIn(folder, wanted) {
+function readTextFiles(folder, wanted) {
   const files = readdirSync(folder).filter((file) => wanted.test(file));
   return Object.fromEntries(files.map((file) => [file, readFileSync(join(folder, file), 'utf8')]));
 }
 
 /**
- * Makes the extension in `folder`, where JupyterLite's build looks for it.
+ * Writes the extension to `folder`, where JupyterLite's build looks for it.
  * @param {string} folder
- * @param {Record<string, string>} versions of the site's notebooks
+ * @param {Record<string, string>} versions the content hashes of the site's notebooks
  */
 export async function bundle(folder, versions) {
   const out = join(folder, NAME);
@@ -123,7 +123,7 @@ export async function bundle(folder, versions) {
   const options = {
     ...{ bundle: true, minify: true, target: 'es2022', charset: 'utf8', logLevel: 'warning' },
     ...{
-      absWorkingDir: lite,
+      absWorkingDir: web,
       plugins: [createBrowserPlugin(KERNEL_STAND_INS, unusedInKernel, versions)],
       outdir: join(out, 'static'),
     },
@@ -149,7 +149,7 @@ export async function bundle(folder, versions) {
         pdf: 'src/site/svg-to-pdf.ts',
       },
       loader: { '.ttf': 'file' },
-      // What jsPDF would draw pages of HTML with.
+      // Optional dependencies that jsPDF needs only for HTML.
       external: ['canvg', 'dompurify', 'html2canvas'],
     }),
   ]);

@@ -1,4 +1,4 @@
-/** The files that readers find on the site: the notebooks, what they link to, and what that links to. */
+/** Copies the site's contents: the notebooks, and every file that they link to, directly or indirectly. */
 import { createHash } from 'node:crypto';
 import {
   copyFileSync,
@@ -15,44 +15,44 @@ import { root } from './paths.mjs';
 /** @typedef {{ cell_type: string, source: string | string[], outputs?: unknown[], execution_count?: number | null }} Cell */
 
 /**
- * Puts them into `folder`, each where it is in this repository.
+ * Copies the files to `folder`, with the same paths as in the repository.
  * @param {string} folder
- * @returns {Record<string, string>} the notebooks, each with a hash of what is in it
+ * @returns {Record<string, string>} a content hash for each notebook
  */
 export function putContents(folder) {
   const notebooks = readdirSync(join(root, 'notebooks')).filter((file) => file.endsWith('.ipynb'));
   const files = new Set(notebooks.map((file) => join('notebooks', file)));
   /** @type {Record<string, string>} */
   const versions = {};
-  // What is added meanwhile is gone through, too.
+  // The loop also visits the files that it adds.
   for (const file of files) {
     const source = join(root, file);
     const target = join(folder, file);
     mkdirSync(dirname(target), { recursive: true });
     /** @type {string[]} */
-    let words = [];
+    let markdown = [];
     if (file.endsWith('.ipynb')) {
-      const notebook = notRun(JSON.parse(readFileSync(source, 'utf8')));
+      const notebook = clearOutputs(JSON.parse(readFileSync(source, 'utf8')));
       const text = JSON.stringify(notebook);
       writeFileSync(target, text);
       versions[file.replaceAll('\\', '/')] = createHash('sha256').update(text).digest('hex').slice(0, 12);
-      words = notebook.cells
+      markdown = notebook.cells
         .filter(({ cell_type }) => cell_type === 'markdown')
         .map(({ source }) => [source].flat().join(''));
     } else {
       copyFileSync(source, target);
-      if (file.endsWith('.md')) words = [readFileSync(source, 'utf8')];
+      if (file.endsWith('.md')) markdown = [readFileSync(source, 'utf8')];
     }
-    for (const text of words) for (const link of linksIn(text, file)) files.add(link);
+    for (const text of markdown) for (const link of findLinks(text, file)) files.add(link);
   }
   return versions;
 }
 
 /**
- * Without its outputs, a notebook is a tenth in size, and the first figure that a reader sees is one he made.
+ * Clearing the outputs makes a notebook a tenth of the size, and lets readers produce the first figure themselves.
  * @param {{ cells: Cell[] }} notebook
  */
-function notRun(notebook) {
+function clearOutputs(notebook) {
   for (const cell of notebook.cells) {
     if (cell.cell_type === 'code') Object.assign(cell, { outputs: [], execution_count: null });
   }
@@ -64,7 +64,7 @@ function notRun(notebook) {
  * @param {string} text
  * @param {string} place
  */
-function linksIn(text, place) {
+function findLinks(text, place) {
   const links = Array.from(text.matchAll(/\]\(([^)\s#]+)/g), ([, link = '']) => link);
   return links
     .filter((link) => !/^\w+:/.test(link))

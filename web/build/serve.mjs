@@ -1,4 +1,4 @@
-/** A plain server for this machine alone: what a host of static files does. */
+/** A static file server that listens only on localhost. */
 import { once } from 'node:events';
 import { createReadStream, existsSync, statSync } from 'node:fs';
 import { createServer } from 'node:http';
@@ -14,7 +14,7 @@ const types = {
 /**
  * @param {string} folder
  * @param {{ port?: number, at?: string, headers?: Record<string, string>, served?: (file: string) => void }} [options]
- *   `at` is where on the server the folder is; `served` is told of each file that is sent
+ *   `at` is the URL path of the folder; `served` is called for each file sent
  */
 export async function serve(folder, { port = 0, at = '', headers = {}, served = () => {} } = {}) {
   const server = createServer(({ url = '/' }, response) => {
@@ -22,7 +22,7 @@ export async function serve(folder, { port = 0, at = '', headers = {}, served = 
     const path = pathname.startsWith(`${at}/`) ? pathname.slice(at.length) : '/not here';
     let file = join(folder, normalize(decodeURIComponent(path)));
     if (existsSync(file) && statSync(file).isDirectory()) {
-      // Or the page would look for its files in the folder above.
+      // Without the trailing slash, relative URLs would resolve against the parent folder.
       if (!pathname.endsWith('/'))
         return response.writeHead(301, { location: `${pathname}/${search}` }).end();
       file = join(file, 'index.html');

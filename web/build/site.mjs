@@ -1,4 +1,4 @@
-/** `npm run site`: builds the workbook as a static site and, with `--serve`, shows it. */
+/** `npm run site`: builds the workbook as a static site and, with `--serve`, serves it. */
 import { spawnSync } from 'node:child_process';
 import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -13,29 +13,31 @@ const settings = {
   'jupyter-lite-schema-version': 0,
   'jupyter-config-data': {
     appName: 'Quorumlab',
-    // Where the site's own address leads. JupyterLite puts /index.html behind it.
+    // The start page. JupyterLite appends /index.html, which the trailing & absorbs.
     appUrl: './notebooks/index.html?path=notebooks/00-start-here.ipynb&',
     defaultKernelName: 'quorumlab',
     exposeAppInBrowser: true,
-    // JupyterLab's own weighs 50 kB.
+    // JupyterLab's own icon is 50 kB.
     faviconUrl: './notebooks/favicon.ico',
-    // It looks for icons that a Jupyter server would have.
+    // This extension requests icons that only a Jupyter server has.
     disabledExtensions: ['@jupyter-notebook/notebook-extension:tab-icon'],
   },
 };
-const { serve: isServed, check, port } = commandLine();
+const { serve: isServed, check, port } = parseCommandLine();
 if (check) process.exit(checkAll());
 await build();
-console.log('The site is in site/: any web server can serve it, in any folder.');
+console.log('Built the site in site/. Any web server can serve it, under any path.');
 if (isServed) {
   const { url } = await serve(site, { port }).catch((error) => {
-    console.error(`Port ${port} cannot be had (${error.code}): npm run site -- --serve --port 8001`);
+    console.error(
+      `Cannot listen on port ${port} (${error.code}). Choose another one: npm run site -- --serve --port 8001`,
+    );
     process.exit(1);
   });
   console.log(`${url}/ (Ctrl-C stops it)`);
 }
 
-function commandLine() {
+function parseCommandLine() {
   try {
     const { values } = parseArgs({
       options: {
@@ -46,12 +48,12 @@ function commandLine() {
     });
     return { ...values, port: Number(values.port) };
   } catch (error) {
-    console.error(`${/** @type {Error} */ (error).message}\nnpm run site -- --help`);
+    console.error(`${/** @type {Error} */ (error).message}\nFor the options, run: npm run site -- --help`);
     process.exit(2);
   }
 }
 
-/** The tests of the site, with every notebook. They build it themselves. */
+/** Runs the site's tests on every notebook. They build the site themselves. */
 function checkAll() {
   const vitest = join(places.nodeModules, 'vitest', 'vitest.mjs');
   const env = { ...process.env, QUORUMLAB_SITE: 'all' };
@@ -62,22 +64,22 @@ function checkAll() {
 }
 
 async function build() {
-  // What a build before left behind would make JupyterLite's skip steps.
+  // Leftovers from an earlier build would make JupyterLite skip steps.
   for (const old of [made, site]) rmSync(old, { recursive: true, force: true });
   const extensions = join(made, 'extensions');
   await bundle(extensions, putContents(join(made, 'files')));
-  // The page's side of `widget`.
+  // The front end for `widget`.
   for (const name of ['@jupyter-widgets', 'anywidget']) {
     const installed = join(places.venv, 'share', 'jupyter', 'labextensions', name);
     cpSync(installed, join(extensions, name), { recursive: true });
   }
   writeFileSync(join(made, 'jupyter-lite.json'), JSON.stringify(settings));
-  layOut(extensions);
-  putOffWidgets();
+  runJupyterLite(extensions);
+  deferWidgets();
 }
 
-/** The page loads what draws them when there is one. */
-function putOffWidgets() {
+/** Takes the widget extensions out of the startup list, so that they load with the first widget. */
+function deferWidgets() {
   const file = join(site, 'jupyter-lite.json');
   const config = JSON.parse(readFileSync(file, 'utf8'));
   const data = config['jupyter-config-data'];
@@ -90,14 +92,14 @@ function putOffWidgets() {
 }
 
 /** @param {string} extensions */
-function layOut(extensions) {
+function runJupyterLite(extensions) {
   const args = [
     ...['-W', 'ignore', '-m', 'jupyterlite_core', 'build', '--lite-dir', made, '--output-dir', site],
     ...[`--FederatedExtensionAddon.extra_labextensions_path=${extensions}`, '--ignore-sys-prefix'],
     ...['--no-sourcemaps', '--no-unused-shared-packages'],
     ...['lab', 'notebooks', 'tree', 'edit'].flatMap((app) => ['--apps', app]),
   ];
-  // Jupyter's server, which lists the files, is in the other environment.
+  // JupyterLite lists files with jupyter_server, which is installed in the main environment.
   const env = { ...process.env, PYTHONPATH: sitePackagesOf(places.venv) };
   const { status, stdout, stderr } = spawnSync(pythonOf(places.siteVenv), args, {
     cwd: made,
@@ -105,6 +107,6 @@ function layOut(extensions) {
     encoding: 'utf8',
   });
   if (status === 0) return;
-  console.error(`${stdout}${stderr}\nJupyterLite did not build the site.`);
+  console.error(`${stdout}${stderr}\nJupyterLite failed to build the site. See its output above.`);
   process.exit(1);
 }

@@ -1,10 +1,10 @@
-/** What the compiler in the page knows: the language, the cells' globals, and the library. */
+/** Collects the declaration files for the site's type checker: the language, the cells' globals and the library. */
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, join, posix } from 'node:path';
-import { lite, root } from './paths.mjs';
+import { root, web } from './paths.mjs';
 
-const require = createRequire(join(lite, 'package.json'));
+const require = createRequire(join(web, 'package.json'));
 const compiler = createRequire(require.resolve('tslab/package.json'));
 const language = dirname(compiler.resolve('@tslab/typescript-for-tslab'));
 /** The compiler's version. */
@@ -14,7 +14,7 @@ export const typescript = compiler('@tslab/typescript-for-tslab/package.json').v
 export function declarations() {
   /** @type {Record<string, string>} */
   const found = {
-    '/globals/page.d.ts': read(join(lite, 'src', 'compiler', 'cell-globals.d.ts')),
+    '/globals/page.d.ts': read(join(web, 'src', 'compiler', 'cell-globals.d.ts')),
     '/globals/cell.d.ts': read(join(root, 'kernel', 'src', 'types', 'cell', 'index.d.ts')),
     '/globals/ecmascript.d.ts': read(join(root, 'kernel', 'src', 'types', 'ecmascript', 'index.d.ts')),
   };

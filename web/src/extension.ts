@@ -1,4 +1,4 @@
-/** The extension's plugin: it tells JupyterLite of the kernel. */
+/** The JupyterLite extension: registers the kernel and the site's plugins. */
 
 import dark from '../../scripts/dark.css';
 import type {
@@ -18,7 +18,8 @@ import { renameOutdatedCopies, trackVersions } from './site/notebook-versions.js
 import { cacheSiteFiles } from './site/offline-cache.js';
 import { createPlotRenderer, loadPlotly } from './site/plot-renderer.js';
 import { createPrintPlugin } from './site/print-plugin.js';
-import { draw, readNotebooks, save } from './site/render-figure.js';
+import { readNotebooks, save } from './site/reader-files.js';
+import { draw } from './site/render-figure.js';
 
 const NAME = 'quorumlab-lite';
 
@@ -47,10 +48,12 @@ async function plugin(): Promise<object> {
       document.head.append(Object.assign(document.createElement('style'), { textContent: dark }));
       cacheSiteFiles();
       const { contents } = application.serviceManager;
-      const kept = await renameOutdatedCopies(contents);
+      const renamed = await renameOutdatedCopies(contents);
       trackVersions(contents);
-      for (const [path, name] of kept) {
-        Notification.info(`There is a new version of ${path}. Yours is now ${name}.`, { autoClose: false });
+      for (const [path, name] of renamed) {
+        Notification.info(`There is a new version of ${path}. Your copy was renamed to ${name}.`, {
+          autoClose: false,
+        });
       }
       let widgets: Promise<void> | undefined;
       const helpers: Helpers = {
@@ -59,7 +62,7 @@ async function plugin(): Promise<object> {
         notebooks: () => readNotebooks(contents, 'notebooks'),
         loadWidgets() {
           widgets ??= loadWidgets(application).catch((error) => {
-            // The network may come back.
+            // Allow a retry when the network is back.
             widgets = undefined;
             throw error;
           });
@@ -82,14 +85,14 @@ async function plugin(): Promise<object> {
         create: async (options: KernelOptions) => {
           const kernel = new Kernel(options, (of) => new signals.Signal(of), helpers);
           kernels.set(options.id, kernel);
-          // Where it does not come, JupyterLite says so.
+          // JupyterLite reports a failure to start.
           await kernel.ready;
-          // The first figure needs it.
+          // Preload for the first figure.
           void loadPlotly();
           return kernel;
         },
       });
-      // JupyterLite drops the cells that wait, and tells no kernel.
+      // JupyterLite drops the queued cells, but does not notify the kernel.
       const { interrupt } = client;
       client.interrupt = (id) => {
         kernels.get(id)?.interrupt();

@@ -10,7 +10,7 @@ declare module 'site:typescript' {
   export default version;
 }
 
-/** The notebooks of this site, each with a name for what is in it. */
+/** A content hash for each of the site's notebooks. */
 declare module 'site:versions' {
   const versions: Readonly<Record<string, string>>;
   export default versions;
@@ -37,12 +37,12 @@ declare module '*.css' {
 }
 
 declare module '*.ttf' {
-  /** Its address, seen from the module that imports it. */
+  /** The file's URL, relative to the importing module. */
   const file: string;
   export default file;
 }
 
-/** The letters of the figures' font that they are written with. */
+/** The subset of the font that figures use. */
 declare module 'site:font' {
   const file: string;
   export default file;

@@ -1,7 +1,7 @@
-/** What the page and the kernel's worker ask of each other. */
+/** The interfaces between the page and the kernel's worker. */
 import type { ProxyMarked, Remote } from 'comlink';
 import type { SavedNotebook } from '../../dist/notebook/notebooks.node.js';
-import type { File, Picture, Rendered } from './site/render-figure.js';
+import type { Output } from '../../export/src/figure-types.js';
 import type { Line } from './stand-ins/kernel/interrupt-polling.js';
 
 type Content = Record<string, unknown>;
@@ -12,7 +12,7 @@ export interface Header {
   readonly session: string;
 }
 
-/** A message of Jupyter's, from the page. */
+/** A Jupyter message from the page. */
 export interface Request {
   readonly header: Header;
   readonly content: Content;
@@ -20,7 +20,7 @@ export interface Request {
   readonly buffers: readonly Uint8Array[];
 }
 
-/** A message of Jupyter's, to the page; `last` where nothing else answers the request. */
+/** A Jupyter message to the page. */
 export interface OutgoingMessage {
   readonly parent: Header;
   readonly channel: 'iopub' | 'shell';
@@ -30,18 +30,35 @@ export interface OutgoingMessage {
   readonly buffers?: readonly Uint8Array[] | undefined;
 }
 
+export interface Picture extends Output {
+  readonly format: 'svg' | 'png' | 'pdf';
+  readonly plot: { readonly data: unknown; readonly layout: unknown };
+}
+
+export interface Rendered {
+  /** SVG, or a PNG or PDF in base64. */
+  readonly content: string;
+  readonly warnings: readonly string[];
+}
+
+export interface File {
+  readonly path: string;
+  readonly format: 'text' | 'base64';
+  readonly content: string;
+}
+
 export interface Page {
   answer(answer: OutgoingMessage): void;
   draw(picture: Picture): Promise<Rendered>;
   save(file: File): Promise<void>;
-  /** As they were last saved. */
+  /** Returns the reader's notebooks as last saved. */
   notebooks(): Promise<readonly SavedNotebook[]>;
 }
 
 export interface KernelWorker {
   begin(line: Line, page: Remote<Page & ProxyMarked>): void;
   useCompiler(port: MessagePort): void;
-  /** Until all is answered. */
+  /** Resolves when the page has received every reply. */
   serve(request: Request): Promise<void>;
   interrupt(): void;
 }

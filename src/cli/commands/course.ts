@@ -9,10 +9,10 @@ import { createStudentCopy, type Notebook } from '../../grading/student-copy.js'
 import { writeFileAtomically } from '../../util/atomic-write.node.js';
 import { ArgumentError } from '../../util/errors.js';
 import { CommandError } from '../command-error.js';
+import { formatCount } from '../format-output.js';
 import { readNotebook } from '../notebook-runner.js';
-import { whole } from '../table.js';
 
-/** Those of the workbook, in a clone. */
+/** The workbook's notebooks. They exist only in a clone. */
 const WORKBOOK = fileURLToPath(new URL('../../../notebooks', import.meta.url));
 
 interface CopyFlags {
@@ -25,34 +25,35 @@ interface ReleaseFlags extends CopyFlags {
   readonly git?: boolean;
 }
 
-const OWN_CASES = "ask for each student's name where an answer is a value, and set a case by it";
+const SHEETS = 'keep only the graded assignments and the code that they need';
+const OWN_CASES = 'give each student an individual case, by name, in assignments that ask for a value';
 
 export function addCourse(program: Command): void {
   const course = program
     .command('course')
-    .description("prepare notebooks for a class; 'grade' grades them")
+    .description('create a course, or release notebooks to students')
     .helpCommand(false);
   course
     .command('new')
-    .description('make a course: notebooks for students, deadlines, the settings of nbgrader, and a README')
-    .argument('<folder>', 'a new folder')
-    .option('--from <notebooks>', 'a notebook, or a folder with notebooks in it', WORKBOOK)
-    .option('--sheets', 'only the graded assignments, with what they use of the notebook')
+    .description('create a course: student notebooks, deadlines, an nbgrader configuration and a README')
+    .argument('<folder>', 'a new or empty folder')
+    .option('--from <notebooks>', 'a notebook, or a folder of notebooks', WORKBOOK)
+    .option('--sheets', SHEETS)
     .option('--own-cases', OWN_CASES)
     .addHelpText('after', '\nExample:\n  quorumlab course new ../agreement --sheets')
     .action(newCourse);
   course
     .command('release')
-    .description('write the copies of notebooks that students get')
-    .argument('<notebooks>', 'a notebook, or a folder with notebooks in it')
-    .requiredOption('--to <folder>', 'where to; a name that ends in .zip makes one file of them')
-    .option('--sheets', 'only the graded assignments, with what they use of the notebook')
-    .option('--own-cases', `${OWN_CASES}; 'grade' wants "ownCases": true in course.json`)
-    .option('--git', 'make a git repository of the folder, or a commit in it')
+    .description('write student copies of notebooks')
+    .argument('<notebooks>', 'a notebook, or a folder of notebooks')
+    .requiredOption('--to <folder>', 'the output folder, or a .zip file')
+    .option('--sheets', SHEETS)
+    .option('--own-cases', `${OWN_CASES}; also set "ownCases": true in course.json`)
+    .option('--git', 'commit the copies to a git repository in the folder, creating it if needed')
     .addHelpText(
       'after',
       `
-A copy has no outputs and no solutions. What is said of a result that is to be guessed is folded until the cell has run.
+A student copy has no outputs and no solutions. Text that would give away a prediction is collapsed.
 
 Examples:
   quorumlab course release notebooks --to students
@@ -63,22 +64,25 @@ Examples:
 
 async function newCourse(folder: string, flags: CopyFlags & { readonly from: string }) {
   if (existsSync(folder) && (!statSync(folder).isDirectory() || readdirSync(folder).length > 0)) {
-    throw new ArgumentError(
-      `'${folder}' is there already: a course begins in a new folder, or an empty one.`,
-    );
+    throw new ArgumentError(`'${folder}' already exists. Create the course in a new or empty folder.`);
   }
-  // Only here are the checks needed, which know how many points there are.
-  const { createCourseFiles: courseFiles } = await import('../../grading/course-template.node.js');
-  const { createAssignmentSheet: sheetOf } = await import('../../grading/assignment-sheet.js');
-  const graded = notebooksAt(flags.from).flatMap((file): [string, Notebook][] => {
-    const notebook = copyOf(file, flags);
-    const sheet = sheetOf(notebook);
+  // Loaded on demand, because these modules import all the checks.
+  const { createCourseFiles } = await import('../../grading/course-template.node.js');
+  const { createAssignmentSheet } = await import('../../grading/assignment-sheet.js');
+  const graded = listNotebooks(flags.from).flatMap((file): [string, Notebook][] => {
+    const notebook = readStudentCopy(file, flags);
+    const sheet = createAssignmentSheet(notebook);
     return sheet === null ? [] : [[basename(file, '.ipynb'), flags.sheets ? sheet : notebook]];
   });
-  if (graded.length === 0) throw new ArgumentError(`No notebook in '${flags.from}' has a graded assignment.`);
-  for (const [path, text] of courseFiles(folder, new Map(graded), flags))
+  if (graded.length === 0)
+    throw new ArgumentError(
+      `No notebook in '${flags.from}' has a graded assignment. Choose notebooks with a cell that calls check.NAME(…).`,
+    );
+  for (const [path, text] of createCourseFiles(folder, new Map(graded), flags))
     await writeFileAtomically(join(folder, path), text);
-  stdout.write(`${folder}: ${counted(graded)}; ${join(folder, 'README.md')} says how to go on\n`);
+  stdout.write(
+    `${folder}: ${formatNotebookCount(graded)}. See ${join(folder, 'README.md')} for the next steps.\n`,
+  );
 }
 
 async function release(
@@ -86,21 +90,25 @@ async function release(
   { to, sheets = false, git = false, ownCases = false }: ReleaseFlags,
 ): Promise<void> {
   const isZip = to.toLowerCase().endsWith('.zip');
-  if (isZip && git) throw new ArgumentError(`--git needs a folder, but --to is '${to}'.`);
-  const { createAssignmentSheet: sheetOf } = await import('../../grading/assignment-sheet.js');
-  const copies = notebooksAt(from).flatMap((file): [string, string][] => {
-    if (!isZip && sameFolder(dirname(file), to)) {
-      throw new ArgumentError(
-        `--to must be another folder than that of ${file}, which would be overwritten.`,
-      );
+  if (isZip && git)
+    throw new ArgumentError(`--git needs a folder, but --to is '${to}'. Name a folder, or remove --git.`);
+  const { createAssignmentSheet } = await import('../../grading/assignment-sheet.js');
+  const copies = listNotebooks(from).flatMap((file): [string, string][] => {
+    if (!isZip && isSameFolder(dirname(file), to)) {
+      throw new ArgumentError(`${file} would be overwritten. Choose a different folder with --to.`);
     }
-    const copy = sheets ? sheetOf(copyOf(file, { ownCases })) : copyOf(file, { ownCases });
+    const copy = sheets
+      ? createAssignmentSheet(readStudentCopy(file, { ownCases }))
+      : readStudentCopy(file, { ownCases });
     return copy === null ? [] : [[basename(file), serializeNotebook(copy)]];
   });
-  if (copies.length === 0) throw new ArgumentError(`No notebook in '${from}' has a graded assignment.`);
+  if (copies.length === 0)
+    throw new ArgumentError(
+      `No notebook in '${from}' has a graded assignment. Choose notebooks with a cell that calls check.NAME(…).`,
+    );
   if (isZip) {
-    await writeFileAtomically(to, await zipped(copies));
-    stdout.write(`${to}: ${counted(copies)}\n`);
+    await writeFileAtomically(to, await zip(copies));
+    stdout.write(`${to}: ${formatNotebookCount(copies)}\n`);
     return;
   }
   for (const [name, text] of copies) {
@@ -114,20 +122,20 @@ async function release(
     );
 }
 
-const copyOf = (file: string, { ownCases = false }: CopyFlags): Notebook =>
+const readStudentCopy = (file: string, { ownCases = false }: CopyFlags): Notebook =>
   createStudentCopy(readNotebook(file) as Notebook, { ownCases });
 
-const counted = ({ length }: readonly unknown[]): string =>
-  `${whole(length)} ${length === 1 ? 'notebook' : 'notebooks'}`;
+const formatNotebookCount = ({ length }: readonly unknown[]): string =>
+  `${formatCount(length)} ${length === 1 ? 'notebook' : 'notebooks'}`;
 
-/** With the same time in each: the same notebooks give the same bytes. */
-async function zipped(files: readonly (readonly [string, string])[]): Promise<Uint8Array> {
+/** Uses a fixed timestamp, so that the archive is reproducible. */
+async function zip(files: readonly (readonly [string, string])[]): Promise<Uint8Array> {
   const { zipSync } = await import('fflate');
   const texts = files.map(([name, text]) => [name, new TextEncoder().encode(text)]);
   return zipSync(Object.fromEntries(texts), { mtime: new Date(1980, 0, 1) });
 }
 
-/** Commits these files, so that students get the next ones by `git pull`. */
+/** Commits the files, so that students can get later releases with `git pull`. */
 function commit(folder: string, files: readonly string[]): void {
   const git = (...args: readonly string[]): string => {
     const { status, stdout, stderr, error } = spawnSync('git', ['-C', folder, ...args], { encoding: 'utf8' });
@@ -141,16 +149,19 @@ function commit(folder: string, files: readonly string[]): void {
   else git('commit', '--quiet', '--message', 'Release notebooks');
 }
 
-function notebooksAt(path: string): string[] {
+function listNotebooks(path: string): string[] {
   if (!statSync(path, { throwIfNoEntry: false })?.isDirectory()) return [path];
   const files = readdirSync(path)
     .filter((name) => name.endsWith('.ipynb'))
     .sort();
-  if (files.length === 0) throw new ArgumentError(`There is no notebook in '${path}'.`);
+  if (files.length === 0)
+    throw new ArgumentError(
+      `There is no notebook in '${path}'. Name an .ipynb file, or a folder that contains one.`,
+    );
   return files.map((name) => join(path, name));
 }
 
-function sameFolder(one: string, other: string): boolean {
+function isSameFolder(one: string, other: string): boolean {
   const [a, b] = [one, other].map((path) => statSync(path, { throwIfNoEntry: false }));
   return a !== undefined && b !== undefined && a.dev === b.dev && a.ino === b.ino;
 }

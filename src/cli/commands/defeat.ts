@@ -1,6 +1,4 @@
-import { Console } from 'node:console';
 import { stderr, stdout } from 'node:process';
-import { fileURLToPath } from 'node:url';
 import { type Command, CommanderError } from 'commander';
 import { bivalence } from '../../adversaries/bivalence.js';
 import { covering } from '../../adversaries/covering.js';
@@ -14,7 +12,8 @@ import { isSystem, system } from '../../model/system.js';
 import { explain } from '../../notebook/explain-run.js';
 import { formatValue } from '../../util/argument-checks.js';
 import { ArgumentError, ProtocolError } from '../../util/errors.js';
-import { CommandError } from '../command-error.js';
+import { CommandError, EXIT_INCOMPLETE } from '../command-error.js';
+import { isolateUserFile } from '../load-target.js';
 import { formatUserError } from '../locate-user-error.js';
 import { parseNumber } from '../parameter-flags.js';
 
@@ -26,68 +25,71 @@ interface DefeatFlags {
   readonly json?: boolean;
 }
 
-/** A theorem that says what cannot be done, and its proof, which shows it. */
+/** An impossibility theorem with an executable proof. */
 interface Theorem {
   readonly about: string;
-  /** The flags that mean something to it, beside --json. */
+  /** The flags that apply to it, apart from --json. */
   readonly flags: readonly (keyof DefeatFlags)[];
   readonly refute: (protocol: Roles, flags: DefeatFlags) => Refutation;
 }
 
-const number = (flags: DefeatFlags, name: 'nodes' | 'traitors' | 'steps', otherwise: number): number =>
-  flags[name] === undefined ? otherwise : parseNumber(name, flags[name]);
+const numberFlag = (flags: DefeatFlags, name: 'nodes' | 'traitors' | 'steps', fallback: number): number =>
+  flags[name] === undefined ? fallback : parseNumber(name, flags[name]);
 
 const theorems: { readonly [name: string]: Theorem } = {
   'last-message': {
-    about: 'two generals, whose messengers may be caught',
+    about: 'two generals with unreliable messengers',
     flags: [],
     refute: (plan) => lastMessage(plan),
   },
   bivalence: {
-    about: 'consensus without a clock, where one node may crash',
+    about: 'asynchronous consensus with one crash',
     flags: ['nodes', 'steps'],
     refute: (protocol, flags) =>
-      bivalence(protocol, { nodes: number(flags, 'nodes', 3), steps: number(flags, 'steps', 1_000) }),
+      bivalence(protocol, { nodes: numberFlag(flags, 'nodes', 3), steps: numberFlag(flags, 'steps', 1_000) }),
   },
   covering: {
-    about: 'agreement of n ≤ 3k nodes, of which k are traitors',
+    about: 'agreement among n ≤ 3k nodes with k traitors',
     flags: ['nodes', 'traitors', 'form'],
     refute: (protocol, flags) =>
       covering(protocol, {
-        nodes: number(flags, 'nodes', 3),
-        traitors: number(flags, 'traitors', 1),
+        nodes: numberFlag(flags, 'nodes', 3),
+        traitors: numberFlag(flags, 'traitors', 1),
         form: (flags.form ?? 'consensus') as 'consensus',
       }),
   },
 };
-
-const OPEN = 3;
 
 export function addDefeat(program: Command): void {
   const names = Object.keys(theorems).join(', ');
   const list = Object.entries(theorems).map(([name, { about }]) => `  ${name.padEnd(14)}${about}`);
   const command = program
     .command('defeat')
-    .description('run the proof that something cannot be done against a protocol of yours')
+    .description('run an impossibility proof against your protocol')
     .argument('<theorem>', names)
-    .argument('<file>', 'its default export is a role, or a function from the number of a node to its role')
-    .option('--nodes <number>', 'how many there are (default: 3; two generals are two)')
-    .option('--traitors <number>', 'covering: how many of them may be traitors (default: 1)')
+    .argument('<file>', 'a file whose default export is a role, or a function from a node number to a role')
+    .option('--nodes <number>', 'bivalence and covering: number of nodes (default: 3)')
+    .option('--traitors <number>', 'covering: number of traitors (default: 1)')
     .option('--form <word>', 'covering: consensus, commander or weak (default: consensus)')
-    .option('--steps <number>', 'bivalence: how long to keep it undecided, if need be (default: 1,000)')
-    .option('--json', 'as one JSON object')
+    .option('--steps <number>', 'bivalence: number of steps to keep the protocol undecided (default: 1,000)')
+    .option('--json', 'print the result as JSON')
     .addHelpText(
       'after',
       `
 Theorems:
 ${list.join('\n')}
 
-Inputs are 1 and 0; a general with a 1 wants to attack, and decides 'attack' if he does. The commander is node 0.
+Inputs are 0 or 1. A general with input 1 wants to attack, and does so by deciding 'attack'. The commander is node 0.
 
-The JSON object: verdict (defeated, undecided, outside or open), condition (what the run breaks: agreement, validity,
-termination, IC1 or IC2), assumption (what the theorem needs and the protocol does not meet), steps (of the argument), run
-(with its inputs, and how to make it again) and why (the same as a sentence). What does not apply is null. Where a limit
-leaves it open, the exit code is ${OPEN}.
+JSON fields (null where they do not apply):
+  verdict     defeated, undecided, outside or open
+  condition   what the run violates: agreement, validity, termination, IC1 or IC2
+  assumption  an assumption of the theorem that the protocol does not meet
+  steps       the steps of the argument
+  run         the run, with its inputs and the options that replay it
+  why         the explanation as text
+
+If a limit leaves the verdict open, the exit code is ${EXIT_INCOMPLETE}.
 
 Examples:
   quorumlab defeat last-message ./plan.ts
@@ -97,70 +99,75 @@ Examples:
     .action(defeatCommand);
   command.exitOverride((error) => {
     const { code, exitCode, message } = error;
-    const said = (text: string) => new CommanderError(exitCode, code, text);
+    const withMessage = (text: string) => new CommanderError(exitCode, code, text);
     if (code === 'commander.missingArgument') {
-      throw said(`say which theorem (${names}), and then which file of yours, such as ./plan.ts.`);
+      throw withMessage(`defeat needs a theorem (${names}) followed by a file, such as ./plan.ts.`);
     }
     if (code !== 'commander.unknownOption') throw error;
     const flags = command.options.map(({ long }) => long).join(', ');
-    throw said(`${message.replace(/\n/g, ' ')}; defeat takes ${flags}.`);
+    throw withMessage(`${message.replace(/\n/g, ' ')}; defeat takes ${flags}.`);
   });
 }
 
 async function defeatCommand(name: string, file: string, flags: DefeatFlags): Promise<void> {
   const theorem = Object.hasOwn(theorems, name) ? theorems[name] : undefined;
   if (theorem === undefined) {
-    throw new ArgumentError(`There is no theorem '${name}'; there are ${Object.keys(theorems).join(', ')}.`);
+    throw new ArgumentError(
+      `There is no theorem '${name}'. Choose one of ${Object.keys(theorems).join(', ')}.`,
+    );
   }
   for (const flag of Object.keys(flags) as (keyof DefeatFlags)[]) {
     if (flag === 'json' || theorem.flags.includes(flag)) continue;
-    stderr.write(`quorumlab: --${flag} means nothing to ${name}, which is about ${theorem.about}.\n`);
+    stderr.write(`quorumlab: --${flag} does not apply to ${name} and is ignored.\n`);
   }
-  const protocol = await protocolIn(file);
-  const nodes = theorem.flags.includes('nodes') ? number(flags, 'nodes', 3) : 2;
-  const found = withPlaces(protocol, nodes, () => theorem.refute(protocol, flags));
-  stdout.write(flags.json ? `${JSON.stringify(asJson(found))}\n` : asText(found));
-  if (found.verdict === 'open') throw new CommandError('A limit was reached: it is open.', OPEN);
+  const protocol = await importRoles(file);
+  const nodes = theorem.flags.includes('nodes') ? numberFlag(flags, 'nodes', 3) : 2;
+  const refutation = withErrorLocation(protocol, nodes, () => theorem.refute(protocol, flags));
+  stdout.write(flags.json ? `${JSON.stringify(toJson(refutation))}\n` : formatRefutation(refutation));
+  if (refutation.verdict === 'open')
+    throw new CommandError(
+      'The proof reached a limit, so the verdict is open. Try a smaller protocol.',
+      EXIT_INCOMPLETE,
+    );
 }
 
-/** @throws ArgumentError where there is no such file, or it exports something else, with its line */
-async function protocolIn(written: string): Promise<Roles> {
-  const url = resolveSource(written);
+/** Imports the role that a file exports. Throws an ArgumentError if the file is missing or exports something else. */
+async function importRoles(path: string): Promise<Roles> {
+  const url = resolveSource(path);
   if (!isFileSource(url)) {
-    throw new ArgumentError(`defeat takes a file of yours, such as ./plan.ts, but was given '${written}'.`);
+    throw new ArgumentError(`defeat needs the path of a file, such as ./plan.ts, but was given '${path}'.`);
   }
-  // What the file prints must not get into what is printed of the result; and what it reads as arguments is not for it.
-  globalThis.console = new Console(process.stderr);
-  process.argv.splice(1, Infinity, fileURLToPath(url));
+  isolateUserFile(url);
   const module = await importFile(url);
-  const write =
-    'write `export default role({ start, on })`, or a function from the number of a node to its role';
+  const advice = 'write `export default role({ start, on })`, or a function from a node number to a role';
   if (!('default' in module))
-    throw new ArgumentError(`${formatFileLocation(url)} has no default export: ${write}.`);
+    throw new ArgumentError(`${formatFileLocation(url)} has no default export: ${advice}.`);
   const exported = await module.default;
-  const place = locateLine(url, /^\s*export\s+default\b|\bas\s+default\b|\bmodule\.exports\b/);
-  const refuseSystem = (given: unknown, what: string): void => {
+  const location = locateLine(url, /^\s*export\s+default\b|\bas\s+default\b|\bmodule\.exports\b/);
+  const rejectSystem = (given: unknown, what: string): void => {
     if (!isSystem(given)) return;
     throw new ArgumentError(
-      `${place}: ${what} a system, but defeat makes the system itself: export the role alone.`,
+      `${location}: ${what} a system, but defeat builds the system itself. Export only the role.`,
     );
   };
-  refuseSystem(exported, 'The default export is');
+  rejectSystem(exported, 'The default export is');
   if (typeof exported === 'function') {
     return (node) => {
       const role: unknown = (exported as (node: number) => unknown)(node);
-      refuseSystem(role, 'The default export is a function that returns');
-      return checkRole(`${place}: What the default export returns for node ${node}`, role);
+      rejectSystem(role, 'The default export is a function that returns');
+      return checkRole(`${location}: The default export's result for node ${node}`, role);
     };
   }
   if (typeof exported === 'object' && exported !== null && 'start' in exported) {
-    return checkRole(`${place}: The default export`, exported);
+    return checkRole(`${location}: The default export`, exported);
   }
-  throw new ArgumentError(`${place}: The default export is ${formatValue(exported)}, not a role: ${write}.`);
+  throw new ArgumentError(
+    `${location}: The default export is ${formatValue(exported)}, not a role: ${advice}.`,
+  );
 }
 
-/** Says of a mistake in a handler in which line it is. */
-function withPlaces<Answer>(protocol: Roles, nodes: number, work: () => Answer): Answer {
+/** Runs `work`, and adds the source location to an error in a handler. */
+function withErrorLocation<Answer>(protocol: Roles, nodes: number, work: () => Answer): Answer {
   try {
     return work();
   } catch (error) {
@@ -169,20 +176,20 @@ function withPlaces<Answer>(protocol: Roles, nodes: number, work: () => Answer):
   }
 }
 
-function asJson({ verdict, condition, assumption, steps, run, witness, why }: Refutation) {
-  const { system: of, ...again } = witness ?? { system: null };
+function toJson({ verdict, condition, assumption, steps, run, witness, why }: Refutation) {
+  const { system: of, ...replayOptions } = witness ?? { system: null };
   return {
     verdict,
     condition,
     assumption,
     steps,
-    run: run && { inputs: of?.inputs, ...again, ...run },
+    run: run && { inputs: of?.inputs, ...replayOptions, ...run },
     why,
   };
 }
 
-function asText({ verdict, condition, assumption, run, witness, why }: Refutation): string {
-  const about = condition === null ? assumption : `${condition} is broken`;
+function formatRefutation({ verdict, condition, assumption, run, witness, why }: Refutation): string {
+  const about = condition === null ? assumption : `${condition} is violated`;
   const head = `${verdict}${condition === null && about ? ' the theorem, which needs' : ''}${about ? `: ${about}` : ''}`;
   if (run === null || witness === null) return `${head}\n${why}\n`;
   const traitors = run.byzantine.map((node) => `, node ${node} is a traitor`).join('');

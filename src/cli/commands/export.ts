@@ -8,27 +8,24 @@ import { parseSaveOptions, type SaveOptions, takesSize } from '../../figures/sav
 import { ArgumentError } from '../../util/errors.js';
 import { executeNotebook, type Notebook, readNotebook } from '../notebook-runner.js';
 import { plotSweepFile } from '../plot-sweep-file.js';
-import { createProgressLine } from '../progress-line.js';
 
 const PLOTLY = 'application/vnd.plotly.v1+json';
 
 export function addExport(program: Command): void {
   program
     .command('export')
-    .description(
-      'execute a notebook and save every figure it shows, or plot a saved sweep; the file itself stays as it is',
-    )
+    .description('run a notebook and save its figures, or plot a saved sweep; the input is not changed')
     .argument('<notebook or sweep>', 'an .ipynb file, or a .csv, .json or .parquet file written by sweep')
-    .option('--to <folder>', 'where to', 'out')
+    .option('--to <folder>', 'the output folder', 'out')
     .option(
       '--formats <list>',
-      'svg, png, pdf, html, json (the plotly specification), csv (the numbers)',
+      'svg, png, pdf, html, json (the plotly specification), csv (the plotted data)',
       'svg',
     )
-    .option('--width <length>', 'of each picture: 12cm, 85mm, 3.5in, or a number of pixels')
-    .option('--height <length>', 'of each picture, like --width')
+    .option('--width <length>', 'the width of each figure: 12cm, 85mm, 3.5in, or a number of pixels')
+    .option('--height <length>', 'the height of each figure, in the same units')
     .option('--dpi <number>', 'the resolution of png files (default: 574)')
-    .option('--no-execute', 'take the outputs that the notebook holds')
+    .option('--no-execute', 'use the outputs stored in the notebook instead of running it')
     .option(
       '--x <parameter>',
       "a sweep's x axis (default: loss, crash, or the last numeric parameter that varies)",
@@ -36,8 +33,8 @@ export function addExport(program: Command): void {
     .addHelpText(
       'after',
       `
-Each file is named after its figure: two-generals-loss.svg. A second figure of that name is two-generals-loss-2.
-A sweep gives a figure for each outcome and each measure.
+Each file is named after its figure: two-generals-loss.svg. A second figure with the same name becomes two-generals-loss-2.svg.
+A sweep produces one figure for each outcome and each measure.
 
 Examples:
   quorumlab export paxos-round.csv --formats png --width 12cm --dpi 300
@@ -58,7 +55,7 @@ interface ExportFlags {
 
 async function exportCommand(path: string, flags: ExportFlags): Promise<void> {
   const { to, formats, execute, x, width, height } = flags;
-  // Loaded here, since no other command needs the libraries it brings.
+  // Loaded on demand: no other command needs its dependencies.
   const { endings } = await import('../../figures/saving/save.node.js');
   const known = endings.map((ending) => ending.slice(1));
   const wanted = [...new Set(formats.split(',').map((format) => format.trim().toLowerCase()))];
@@ -73,19 +70,14 @@ async function exportCommand(path: string, flags: ExportFlags): Promise<void> {
   if (isSweepFile(path)) return saveFigures(plotSweepFile(path, x), to, options);
   if (x !== undefined)
     throw new ArgumentError(`--x applies to a sweep file, but '${path}' is not one. Remove the flag.`);
-  const committed = readNotebook(path);
+  const stored = readNotebook(path);
   // The kernel inherits this, and lays each chart out for the size.
   process.env.QUORUMLAB_EXPORT_SIZE = (width ?? height) ? JSON.stringify({ width, height }) : '';
-  const line = createProgressLine();
-  const { notebook, failed } = execute
-    ? await executeNotebook(path, (cell, of) => line.draw(`${path}: cell ${cell} of ${of}`)).finally(
-        line.clear,
-      )
-    : { notebook: committed, failed: null };
-  const plots = plotsOf(notebook, basename(path, extname(path)));
+  const { notebook, failed } = execute ? await executeNotebook(path) : { notebook: stored, failed: null };
+  const plots = extractPlots(notebook, basename(path, extname(path)));
   if (plots.length === 0 && failed === null) {
     stderr.write(
-      `${path} shows no figure${execute ? '' : ' in the outputs it holds'}: nothing was written.\n`,
+      `${path} has no figures${execute ? '' : ' in its stored outputs'}, so nothing was written.\n`,
     );
     return;
   }
@@ -94,7 +86,7 @@ async function exportCommand(path: string, flags: ExportFlags): Promise<void> {
     to,
     options,
   );
-  // What was shown before a cell failed is written all the same.
+  // Figures from before the failing cell have been saved.
   if (failed !== null) throw failed;
 }
 
@@ -146,11 +138,11 @@ async function saveFigures(
   const { saveFigure } = await import('../../figures/saving/save.node.js');
   const taken = new Set<string>();
   for (const figure of figures) {
-    const name = freeName(figure.name, taken);
+    const name = claimUniqueName(figure.name, taken);
     for (const [format, options] of formats) {
       const file = join(to, `${name}.${format}`);
       if (format === 'csv' && figure.rows.length === 0) {
-        stderr.write(`${name} has no numbers, so there is no ${file}.\n`);
+        stderr.write(`${name} has no tabular data, so ${file} was not written.\n`);
       } else {
         stdout.write(`${await saveFigure(figure, file, options)}\n`);
       }
@@ -163,8 +155,8 @@ interface Plot {
   readonly layout: { readonly meta?: object };
 }
 
-/** The plots a notebook shows, in order. One that was not made from a figure is named after the notebook. */
-function plotsOf(notebook: Notebook, stem: string): Plot[] {
+/** Extracts a notebook's plots in order. A plain plotly output is named after the notebook. */
+function extractPlots(notebook: Notebook, stem: string): Plot[] {
   const plots = notebook.cells
     .flatMap((cell) => cell.outputs ?? [])
     .flatMap((output) => (output.data?.[PLOTLY] as Plot | undefined) ?? []);
@@ -173,15 +165,15 @@ function plotsOf(notebook: Notebook, stem: string): Plot[] {
       .toLowerCase()
       .replace(/[^a-z0-9]+/g, '-')
       .replace(/^-|-$/g, '') || 'notebook';
-  const words = { name: `${name}-figure`, alt: '', caption: '', rows: [] };
+  const defaults = { name: `${name}-figure`, alt: '', caption: '', rows: [] };
   return plots.map((plot) => ({
     data: plot.data,
-    layout: { ...plot.layout, meta: { ...words, ...plot.layout?.meta } },
+    layout: { ...plot.layout, meta: { ...defaults, ...plot.layout?.meta } },
   }));
 }
 
-/** A name no file has had yet: the name itself, or with -2, -3 and so on after it. */
-function freeName(name: string, taken: Set<string>): string {
+/** Returns `name`, with -2, -3 and so on appended if it is taken. */
+function claimUniqueName(name: string, taken: Set<string>): string {
   let free = name;
   for (let i = 2; taken.has(free); i++) free = `${name}-${i}`;
   taken.add(free);

@@ -11,14 +11,14 @@ import { ensureWritable, writeFileAtomically } from '../../util/atomic-write.nod
 import { ArgumentError } from '../../util/errors.js';
 import { groupBy } from '../../util/group-by.js';
 import { CommandError } from '../command-error.js';
+import { formatCount } from '../format-output.js';
 import { getExitCode, listenForInterrupt } from '../interrupt-signal.js';
 import { parseNumber } from '../parameter-flags.js';
 import { createProgressLine } from '../progress-line.js';
 import { QUEUE_FLAG } from '../sampling-flags.js';
-import { whole } from '../table.js';
 
-/** So many notebooks are handed out at once, as nobody knows how many workers there are. */
-const MOST_REMOTE = 64;
+/** The number of notebooks queued at once, since the number of remote workers is unknown. */
+const REMOTE_CONCURRENCY = 64;
 
 interface GradeFlags {
   readonly out?: string;
@@ -34,33 +34,42 @@ interface GradeFlags {
 export function addGrade(program: Command): void {
   program
     .command('grade')
-    .description('grade the notebooks that a class has handed in')
+    .description('grade the notebooks that a class has submitted')
     .argument(
       '<folder>',
-      'a course; or a folder that holds one for each student, or what Moodle or Canvas packs',
+      'a course, a folder with one subfolder per student, or an unpacked Moodle or Canvas download',
     )
-    .option('--out <file>', 'a row for each student and assignment, as .csv or .json (default: grades.csv)')
-    .option('--totals <file>', 'a .csv file with a row for each student, for Moodle and others')
+    .option(
+      '--out <file>',
+      'write one row per student and assignment, as .csv or .json (default: grades.csv)',
+    )
+    .option('--totals <file>', 'write a .csv file with one row per student, for Moodle and other platforms')
     .option(
       '--students <file>',
-      'a .csv file with names and e-mail addresses, for Moodle: --totals gets the addresses',
+      'read names and email addresses from a .csv file, and add the addresses to --totals for Moodle',
     )
-    .option('--canvas <file>', 'the same as --totals for Canvas')
-    .option('--report <file>', 'a page for the teacher: what went wrong, and how often')
-    .option('--feedback <folder>', 'a page for each student, with the run that shows a mistake')
-    .option('--workers <number>', 'how many processes (default: one for each processor)')
-    .option(QUEUE_FLAG[0], `let the workers there grade: ${QUEUE_FLAG[1]}`)
+    .option('--canvas <file>', 'write the totals as a .csv file for Canvas')
+    .option('--report <file>', 'write an HTML summary of the most common mistakes')
+    .option(
+      '--feedback <folder>',
+      'write an HTML page for each student, with the run that demonstrates each mistake',
+    )
+    .option('--workers <number>', 'number of grading processes (default: one per core)')
+    .option(QUEUE_FLAG[0], `grade on remote workers: ${QUEUE_FLAG[1]}`)
     .addHelpText(
       'after',
       `
-Every cell that calls check.NAME(…) is graded; what else is in a notebook does not matter. Answers run in a box without
-files, network and clock, and with limits. Stopped half-way, the same command goes on from there.
+Every cell that calls check.NAME(…) is graded. Answers run in a sandbox with resource limits and no files, network or
+clock. If grading is interrupted, the same command resumes it.
 
-Verdicts: those of the notebook (right, wrong, known mistake, wrong shape, not started); stopped (a limit ended the answer);
-missing (most have handed it in, and this student has not); unreadable (the file is no notebook); by hand (the grader cannot tell: look at it).
+Verdicts are those shown in the notebook (right, wrong, known mistake, wrong shape, not started), and:
+  stopped     the answer exceeded a limit
+  missing     most students submitted this assignment, but this student did not
+  unreadable  the file is not a valid notebook
+  by hand     the answer needs manual grading
 
-Of a course, which 'course new' has made, it grades what is in submitted/, and writes all files to results/. Deadlines stand in
-course.json, there or beside the folder.
+For a course made with 'course new', submissions are read from submitted/ and all files are written to results/.
+Deadlines are read from course.json, next to the folder of submissions.
 
 Examples:
   quorumlab grade ../agreement
@@ -70,8 +79,8 @@ Examples:
     .action(gradeCommand);
 }
 
-/** Where a course has what is to be graded, and gets what comes of it. */
-function filesOf(folder: string, flags: GradeFlags) {
+/** Chooses the input and output paths. A course has its own defaults. */
+function resolvePaths(folder: string, flags: GradeFlags) {
   const submitted = join(folder, 'submitted');
   const isCourse = existsSync(join(folder, 'course.json')) && existsSync(submitted);
   const results = join(folder, 'results');
@@ -86,17 +95,17 @@ function filesOf(folder: string, flags: GradeFlags) {
     : { from: folder, out: 'grades.csv', ...flags };
 }
 
-/** Those of the course that a folder of submissions belongs to, if it does. */
-function settingsOf(submitted: string, read: typeof parseCourseSettings): CourseSettings {
+/** Reads the `course.json` next to a folder of submissions, if there is one. */
+function readSettings(submitted: string, read: typeof parseCourseSettings): CourseSettings {
   const file = join(dirname(resolve(submitted)), 'course.json');
   return read(existsSync(file) ? readFileSync(file, 'utf8') : '{}', `'${file}'`);
 }
 
 async function gradeCommand(folder: string, flags: GradeFlags): Promise<void> {
-  const { from, out, totals, canvas, report, feedback } = filesOf(folder, flags);
+  const { from, out, totals, canvas, report, feedback } = resolvePaths(folder, flags);
   if (flags.queue !== undefined && flags.workers !== undefined) {
     throw new ArgumentError(
-      '--workers is for this machine, and with --queue others grade: give one of the two.',
+      '--workers applies to local grading and cannot be combined with --queue. Remove one of them.',
     );
   }
   const workers =
@@ -106,75 +115,75 @@ async function gradeCommand(folder: string, flags: GradeFlags): Promise<void> {
   if (!/\.(csv|json)$/i.test(out))
     throw new ArgumentError(`--out must end in .csv or .json, but is '${out}'.`);
   if (flags.students !== undefined && totals === undefined)
-    throw new ArgumentError('--students is for the table of --totals: say where that is to go.');
-  // Better now than after all is graded.
+    throw new ArgumentError('--students applies only to the totals file. Add --totals <file>.');
+  // Fail on an unwritable path before grading starts.
   for (const file of [out, totals, canvas, report, feedback && join(feedback, 'a')])
     if (file) await ensureWritable(file);
 
-  // Loaded here, since no other command needs the libraries that it brings.
+  // Loaded on demand: no other command needs their dependencies.
   const { gradeCourse, removeJournal } = await import('../../grading/grade-course.node.js');
-  const {
-    formatCanvasCsv: canvasCsv,
-    renderClassPage: classPage,
-    formatGradesCsv: gradesCsv,
-    renderStudentPage: studentPage,
-    formatTotalsCsv: totalsCsv,
-  } = await import('../../grading/gradebook-csv.js');
-  const settings = settingsOf(from, (await import('../../grading/course-settings.js')).parseCourseSettings);
-  const { parseEmailAddresses: addressesFrom } = await import('../../grading/email-addresses.js');
-  const addressOf =
-    flags.students === undefined ? undefined : addressesFrom(readText(flags.students), `'${flags.students}'`);
-  const { findNestedDownloads: packsIn, findSubmissions: submissionsIn } = await import(
-    '../../grading/find-submissions.node.js'
+  const { formatCanvasCsv, formatGradesCsv, formatTotalsCsv } = await import(
+    '../../grading/gradebook-csv.js'
   );
-  for (const pack of packsIn(from))
+  const { renderClassPage, renderStudentPage } = await import('../../grading/feedback-pages.js');
+  const settings = readSettings(from, (await import('../../grading/course-settings.js')).parseCourseSettings);
+  const { parseEmailAddresses } = await import('../../grading/email-addresses.js');
+  const addressOf =
+    flags.students === undefined
+      ? undefined
+      : parseEmailAddresses(readText(flags.students), `'${flags.students}'`);
+  const { findNestedDownloads, findSubmissions } = await import('../../grading/find-submissions.node.js');
+  for (const download of findNestedDownloads(from))
     stderr.write(
-      `${join(from, pack)} counts as one student. What Moodle or Canvas packs belongs into ${from} itself.\n`,
+      `${join(from, download)} looks like a Moodle or Canvas download, but is graded as one student. Move its contents directly into ${from}.\n`,
     );
   const journal = `${out}.unfinished`;
   const line = createProgressLine();
-  const warn = (text: string): void => {
-    line.clear();
-    stderr.write(`${text}\n`);
-  };
   const options: CourseOptions = {
     ...workers,
     journal,
     ...settings,
     pictures: feedback !== undefined,
-    onProgress: (done, of) => line.draw(`${whole(done)} of ${whole(of)} notebooks`),
+    onProgress: (done, of) => line.draw(`${formatCount(done)} of ${formatCount(of)} notebooks`),
   };
   const grading =
     flags.queue === undefined
       ? gradeCourse(from, options)
-      : withRemoteGrader(flags.queue, warn, (grader) =>
-          gradeCourse(from, { ...options, workers: MOST_REMOTE, grader }),
+      : withRemoteGrader(flags.queue, line.warn, (grader) =>
+          gradeCourse(from, { ...options, workers: REMOTE_CONCURRENCY, grader }),
         );
   const grades = await grading.finally(line.clear);
 
-  const files = [[out, out.toLowerCase().endsWith('.json') ? json(grades) : gradesCsv(grades)]];
-  if (totals !== undefined) files.push([totals, totalsCsv(grades, addressOf)]);
+  const files = [
+    [out, out.toLowerCase().endsWith('.json') ? formatGradesJson(grades) : formatGradesCsv(grades)],
+  ];
+  if (totals !== undefined) files.push([totals, formatTotalsCsv(grades, addressOf)]);
   if (canvas !== undefined) {
-    const numbers = submissionsIn(from).map(({ student, canvas }) => [student, canvas] as const);
-    files.push([canvas, canvasCsv(grades, new Map(numbers))]);
+    const numbers = findSubmissions(from).map(({ student, canvas }) => [student, canvas] as const);
+    files.push([canvas, formatCanvasCsv(grades, new Map(numbers))]);
   }
-  if (report !== undefined) files.push([report, classPage(grades)]);
+  if (report !== undefined) files.push([report, renderClassPage(grades)]);
   const students = groupBy(grades, ({ student }) => student);
   if (feedback !== undefined) {
     for (const [student, own] of students) {
-      files.push([join(feedback, `${student}.html`), studentPage(student, own)]);
+      files.push([join(feedback, `${student}.html`), renderStudentPage(student, own)]);
     }
   }
   for (const [path, text] of files as [string, string][]) await writeFileAtomically(path, text);
   removeJournal(journal);
   const byHand = grades.filter(({ verdict }) => verdict === 'by hand').length;
   stdout.write(
-    `${out}: ${whole(grades.length)} grades of ${whole(students.size)} ${students.size === 1 ? 'student' : 'students'}\n`,
+    `${out}: ${formatCount(grades.length)} grades for ${formatCount(students.size)} ${students.size === 1 ? 'student' : 'students'}\n`,
   );
   const unknown = addressOf ? [...students.keys()].filter((student) => addressOf(student) === null) : [];
   if (unknown.length > 0)
-    stderr.write(`Not in ${flags.students}, and so not in ${totals}: ${unknown.join(', ')}.\n`);
-  if (byHand > 0) stderr.write(`${whole(byHand)} are to be graded by hand: see the column verdict.\n`);
+    stderr.write(
+      `These students are not in ${flags.students} and were left out of ${totals}: ${unknown.join(', ')}.\n`,
+    );
+  if (byHand > 0)
+    stderr.write(
+      `Answers that need manual grading: ${formatCount(byHand)}. Look for the verdict 'by hand' in ${out}.\n`,
+    );
 }
 
 /** Grades through a queue, and deletes the students' data from it afterwards, also on Ctrl-C. */
@@ -206,7 +215,7 @@ function readText(file: string): string {
   }
 }
 
-const json = (grades: readonly object[]): string =>
+const formatGradesJson = (grades: readonly object[]): string =>
   `${JSON.stringify(
     grades.map((grade) => ({ ...grade, html: undefined, answer: undefined })),
     null,

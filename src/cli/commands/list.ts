@@ -9,15 +9,15 @@ import { describeRange } from '../parameter-flags.js';
 export function addList(program: Command): void {
   program
     .command('list')
-    .description('the experiments there are, with their parameters and outcomes')
-    .option('--json', 'as one JSON array')
+    .description('list the built-in experiments with their parameters and outcomes')
+    .option('--json', 'print the list as JSON')
     .action(({ json }: { json?: boolean }) => {
-      stdout.write(json ? `${JSON.stringify(experiments.map(described), null, 2)}\n` : listed());
+      stdout.write(json ? `${JSON.stringify(experiments.map(describeExperiment), null, 2)}\n` : formatList());
       if (!json && stdout.isTTY) stderr.write('Try one: quorumlab sample paxos-round --nodes 5 --loss 0.2\n');
     });
 }
 
-function described(experiment: Experiment) {
+function describeExperiment(experiment: Experiment) {
   const { about, slide, parameters } = experiment;
   return {
     experiment: experiment.experiment,
@@ -28,9 +28,9 @@ function described(experiment: Experiment) {
   };
 }
 
-function listed(): string {
+function formatList(): string {
   const blocks = experiments.map((experiment) => {
-    const { about, slide, parameters, outcomes } = described(experiment);
+    const { about, slide, parameters, outcomes } = describeExperiment(experiment);
     const flags = Object.entries(parameters).map(([name, spec]) => [
       `--${name}`,
       describeRange(spec),

@@ -2,79 +2,83 @@ import { stdout } from 'node:process';
 import { type Rare, rare } from '../../engines/simulate/rare.js';
 import type { System } from '../../model/system.js';
 import { alignColumns } from '../../util/align-columns.js';
+import { formatCount, formatHeading } from '../format-output.js';
 import type { Target } from '../load-target.js';
-import { type Flags, parseNumber, parseParameters } from '../parameter-flags.js';
+import { type Flags, parseNumberFlags, parseParameters } from '../parameter-flags.js';
 import type { ProtocolCommand } from '../protocol-command.js';
 import { addRunFlags, parseRunFlags } from '../sampling-flags.js';
-import { whole } from '../table.js';
 
 export const rareCommandSpec: ProtocolCommand = {
   command: 'rare',
   about: 'estimate a probability that is too small to sample, such as 1e-9, by importance splitting',
   value: 'number',
-  leftOut: [],
+  excluded: [],
   addOptions: (command) => {
     command
-      .option('--outcome <name>', 'which outcome is rare (default: the only one)')
-      .option('--population <number>', 'runs that go on side by side (default: 2,500)')
-      .option('--repetitions <number>', 'how often all of that is done (default: 20)');
+      .option('--outcome <name>', 'the outcome to estimate (required if there are several)')
+      .option('--population <number>', 'number of runs in each repetition (default: 2,500)')
+      .option('--repetitions <number>', 'number of independent repetitions (default: 20)');
     addRunFlags(command);
-    command.option('--json', 'as one JSON object');
+    command.option('--json', 'print the result as JSON');
   },
   examples: ['paxos-round --loss 0.97', 'two-generals --outcome both --messages 9 --loss 0.9 --json'],
   details: `
-Runs that got farther than others are copied: those in which more messages met the less likely fate, lost or not. In a
-program, rare({ level }) can say it better. Where a single toss decides, it does not help.
+Splitting copies the runs that have made the most progress: those in which the most messages had the less likely fate
+(lost or delivered). In a program, rare({ level }) accepts a better measure of progress. Splitting does not help if the
+outcome depends on a single toss.
 
-The JSON object: experiment, parameters (defaults included), outcome, rate, the ends low and high of its 95 % confidence
-interval, exact (the closed form, or null), runs (how many it took), population, repetitions, seed, seconds, and warning,
-where the estimate is doubtful.`,
+JSON fields:
+  experiment, parameters         the system and its parameters, including defaults
+  outcome, rate, low, high       the estimate and its 95% confidence interval
+  exact                          the closed-form probability, or null
+  runs                           the number of runs simulated
+  population, repetitions, seed  the settings
+  warning                        present if the estimate is unreliable
+  seconds                        elapsed time`,
   run: rareCommand,
 };
 
-function rareCommand({ protocol }: Target, flags: Flags, leftOut: readonly string[]): void {
-  const system = protocol(parseParameters(protocol, flags, leftOut));
-  const { outcome, population, repetitions } = flags;
-  const began = performance.now();
-  const found = rare(system, {
+function rareCommand({ protocol }: Target, flags: Flags, excluded: readonly string[]): void {
+  const system = protocol(parseParameters(protocol, flags, excluded));
+  const { outcome } = flags;
+  const startTime = performance.now();
+  const estimate = rare(system, {
     ...(typeof outcome === 'string' ? { outcome } : {}),
-    ...(typeof population === 'string' ? { population: parseNumber('population', population) } : {}),
-    ...(typeof repetitions === 'string' ? { repetitions: parseNumber('repetitions', repetitions) } : {}),
+    ...parseNumberFlags(flags, 'population', 'repetitions'),
     ...parseRunFlags(flags),
   });
-  const seconds = Number(((performance.now() - began) / 1000).toFixed(3));
-  // The closed form is about whole runs.
-  const isWhole = flags.until === undefined && system.until === undefined;
-  const exact = isWhole ? (system.exact[found.outcome] ?? null) : null;
+  const seconds = Number(((performance.now() - startTime) / 1000).toFixed(3));
+  // The closed form applies only to complete runs.
+  const runsToEnd = flags.until === undefined && system.until === undefined;
+  const exact = runsToEnd ? (system.exact[estimate.outcome] ?? null) : null;
   const { name: experiment, parameters } = system;
   stdout.write(
     flags.json
-      ? `${JSON.stringify({ experiment, parameters, ...found, exact, seconds })}\n`
-      : asTable(system, found, exact, seconds),
+      ? `${JSON.stringify({ experiment, parameters, ...estimate, exact, seconds })}\n`
+      : formatTable(system, estimate, exact, seconds),
   );
 }
 
-function asTable(
+function formatTable(
   system: System,
   { outcome, rate, low, high, runs, seed, warning }: Rare,
   exact: number | null,
   seconds: number,
 ): string {
-  const parameters = Object.entries(system.parameters).map(([name, value]) => `${name} ${value}`);
-  const number = (value: number) => value.toExponential(2);
+  const format = (value: number) => value.toExponential(2);
   const row = [
     outcome,
-    number(rate),
-    `${number(low)} to ${number(high)}`,
-    exact === null ? '' : number(exact),
+    format(rate),
+    `${format(low)} to ${format(high)}`,
+    exact === null ? '' : format(exact),
   ];
   const lines = [
-    `${[system.name, parameters.join(', ')].filter((text) => text !== '').join(': ')}; seed ${seed}`,
+    `${formatHeading(system)}; seed ${seed}`,
     ...(warning === undefined ? [] : [warning]),
     '',
     ...alignColumns([['outcome', 'probability', '95 % interval', 'exact'], row], [1, 3]),
     '',
-    `${whole(runs)} runs in ${seconds.toFixed(2)} s`,
+    `${formatCount(runs)} runs in ${seconds.toFixed(2)} s`,
   ];
   return `${lines.join('\n')}\n`;
 }

@@ -10,7 +10,6 @@ import { loadOptional } from '../../util/optional-dependency.node.js';
 import { CommandError } from '../command-error.js';
 import { executeNotebook, type Notebook, readNotebook } from '../notebook-runner.js';
 import { readVersion } from '../package-info.js';
-import { createProgressLine } from '../progress-line.js';
 
 export function addReport(program: Command): void {
   program
@@ -85,7 +84,7 @@ async function reportCommand(path: string, flags: ReportFlags): Promise<void> {
   const reporter = await loadOptional<Reporter>('quorumlab-export/report');
   if (!reporter) {
     throw new ArgumentError(
-      `'${out}' was not written: reports need the package quorumlab-export, installed with npm install /path/to/clone/export.`,
+      `'${out}' was not written: reports need the package quorumlab-export. Install it with npm install /path/to/clone/export.`,
     );
   }
   await ensureWritable(out);
@@ -106,10 +105,7 @@ async function reportCommand(path: string, flags: ReportFlags): Promise<void> {
 }
 
 async function runNotebook(path: string): Promise<Notebook> {
-  const line = createProgressLine();
-  const { notebook, failed } = await executeNotebook(path, (cell, of) =>
-    line.draw(`${path}: cell ${cell} of ${of}`),
-  ).finally(line.clear);
+  const { notebook, failed } = await executeNotebook(path);
   if (failed)
     throw new CommandError(
       `${failed.message} (No report was written. Fix the cell, or leave out --execute.)`,

@@ -9,25 +9,24 @@ import type { Estimate } from '../../stats/confidence-interval.js';
 import { formatPrecisionWarning } from '../../stats/sample-size.js';
 import { alignColumns } from '../../util/align-columns.js';
 import { CommandError } from '../command-error.js';
+import { formatCount, formatHeading } from '../format-output.js';
 import { getExitCode, listenForInterrupt } from '../interrupt-signal.js';
 import type { Target } from '../load-target.js';
 import { type Flags, parseParameters } from '../parameter-flags.js';
 import { createTrialProgress } from '../progress-line.js';
 import type { ProtocolCommand } from '../protocol-command.js';
 import { addSamplingFlags, parseSamplingFlags } from '../sampling-flags.js';
-import { whole } from '../table.js';
 
-/** Unless a flag says otherwise. */
-const TRIALS = 100_000;
+const DEFAULT_TRIALS = 100_000;
 
 export const sampleCommandSpec: ProtocolCommand = {
   command: 'sample',
-  about: 'run a protocol many times, and say how often each outcome came about',
+  about: 'estimate the probability of each outcome from random trials',
   value: 'number',
-  leftOut: [],
+  excluded: [],
   addOptions: (command) => {
-    addSamplingFlags(command, 'how many trials', TRIALS);
-    command.option('--json', 'as one JSON object');
+    addSamplingFlags(command, 'number of trials', DEFAULT_TRIALS);
+    command.option('--json', 'print the result as JSON');
   },
   examples: [
     'paxos-round --nodes 5 --loss 0.2 --trials 100000 --seed 7',
@@ -35,65 +34,75 @@ export const sampleCommandSpec: ProtocolCommand = {
     './raft.ts --nodes 5 --loss 0.2',
   ],
   details: `
-The JSON object: experiment, parameters (defaults included), seed, trials, precision and until (where they are given),
-unfinished (where trials were cut off, which count with what they had reached), warning (where that is so, or the
-trials were too few for the precision), outcomes (for each its count, rate,
-the ends low and high of its 95 % confidence interval, and the exact probability), seconds (how long it took),
-messages (how many were delivered, in all trials together; lost ones and a node's own to itself do not count), and
-the mean of each measure, by its name. For snapshot these are markers (how many were sent in a trial), for ben-or rounds
-(until a node decides), and for duel rounds (how many were begun). For experiments with traitors messages is how many were
-sent in a trial, on average; for oral-messages, how many orders.`,
+JSON fields:
+  experiment, parameters  the system and its parameters, including defaults
+  seed, trials            the settings; also precision and until, if given
+  outcomes                for each: count, rate, low and high (the 95% confidence interval), and exact
+  unfinished              the number of trials that were cut off, if any; they count with the state they had reached
+  warning                 present if trials were cut off, or too few for the precision
+  seconds                 elapsed time
+  messages                messages delivered in all trials, excluding lost ones and those a node sent to itself
+
+The mean of each measure follows under its own name: markers (sent per trial) for snapshot, rounds (until a node decides)
+for ben-or, and rounds (started) for duel. In experiments with traitors, messages is instead the mean number sent per
+trial; for oral-messages, the mean number of orders.`,
   run: sampleCommand,
 };
 
-async function sampleCommand(target: Target, flags: Flags, leftOut: readonly string[]): Promise<void> {
+async function sampleCommand(target: Target, flags: Flags, excluded: readonly string[]): Promise<void> {
   const { protocol } = target;
-  const given = parseParameters(protocol, flags, leftOut);
+  const given = parseParameters(protocol, flags, excluded);
   const system = protocol(given);
-  const counting = parseSamplingFlags(flags, TRIALS);
+  const options = parseSamplingFlags(flags, DEFAULT_TRIALS);
 
   const progress = createTrialProgress();
-  const began = performance.now();
+  const startTime = performance.now();
   const { signal, release } = listenForInterrupt();
   const sample = await sampleInParallel(target.source, given, {
-    ...counting,
+    ...options,
     onProgress: progress.onProgress,
     onWarning: (text) => stderr.write(`${text}\n`),
     signal,
   })
     .catch((error) => {
       throw signal.aborted
-        ? new CommandError('Stopped before a trial was counted.', getExitCode(signal))
+        ? new CommandError('Interrupted before any trial finished.', getExitCode(signal))
         : error;
     })
     .finally(() => {
       progress.clear();
       release();
     });
-  const seconds = (performance.now() - began) / 1000;
+  const seconds = (performance.now() - startTime) / 1000;
   const means = protocol.means(system.parameters, sample);
   stdout.write(
     flags.json
-      ? `${JSON.stringify(asJson(system, sample, seconds, means, counting))}\n`
-      : asTable(system, sample, seconds, means, counting),
+      ? `${JSON.stringify(toJson(system, sample, seconds, means, options))}\n`
+      : formatTable(system, sample, seconds, means, options),
   );
-  const { trials, precision } = counting;
+  const { trials, precision } = options;
   if (precision === undefined ? sample.trials < (trials as number) : signal.aborted) {
-    const all = precision === undefined ? ` of ${whole(trials as number)}` : '';
+    const all = precision === undefined ? ` of ${formatCount(trials as number)}` : '';
     throw new CommandError(
-      `Stopped: these are the first ${whole(sample.trials)}${all} trials.`,
+      `Interrupted. The result covers the first ${formatCount(sample.trials)}${all} trials.`,
       getExitCode(signal),
     );
   }
 }
 
 type Means = { readonly [name: string]: number };
-type Counting = ReturnType<typeof parseSamplingFlags>;
+type SamplingOptions = ReturnType<typeof parseSamplingFlags>;
 
-function asJson(system: System, sample: Sample, seconds: number, means: Means, { precision }: Counting) {
+function toJson(
+  system: System,
+  sample: Sample,
+  seconds: number,
+  means: Means,
+  { precision }: SamplingOptions,
+) {
   const outcomes = Object.keys(system.outcomes).map((outcome) => {
     const { count, rate, low, high } = sample[outcome] as Estimate;
-    return [outcome, { count, rate, low, high, exact: exactOf(system, sample, outcome) ?? null }];
+    return [outcome, { count, rate, low, high, exact: getExact(system, sample, outcome) ?? null }];
   });
   return {
     experiment: system.name,
@@ -111,45 +120,44 @@ function asJson(system: System, sample: Sample, seconds: number, means: Means, {
   };
 }
 
-/** The closed form, which is about whole runs. */
-const exactOf = (system: System, { until }: Sample, outcome: string): number | undefined =>
+/** The closed form applies only to complete runs. */
+const getExact = (system: System, { until }: Sample, outcome: string): number | undefined =>
   until === undefined ? system.exact[outcome] : undefined;
 
-function asTable(
+function formatTable(
   system: System,
   sample: Sample,
   seconds: number,
   means: Means,
-  { maxEvents = MAX_EVENTS, precision }: Counting,
+  { maxEvents = MAX_EVENTS, precision }: SamplingOptions,
 ): string {
-  const parameters = Object.entries(system.parameters).map(([name, value]) => `${name} ${value}`);
-  // As many digits as the interval can tell apart, and one more.
+  // One more digit than the confidence interval resolves.
   const digits = Math.max(3, Math.ceil(Math.log10(sample.trials) / 2) + 2);
   const rows = Object.keys(system.outcomes).map((outcome) => {
     const { count, rate, low, high } = sample[outcome] as Estimate;
-    const exact = exactOf(system, sample, outcome);
+    const exact = getExact(system, sample, outcome);
     return [
       outcome,
-      whole(count),
+      formatCount(count),
       rate.toFixed(digits),
       `${low.toFixed(digits)} to ${high.toFixed(digits)}`,
       exact === undefined ? '' : exact.toFixed(digits),
     ];
   });
-  const judged = sample.until === undefined ? '' : `, judged at ${whole(sample.until)} ms`;
+  const untilText = sample.until === undefined ? '' : `, evaluated at ${formatCount(sample.until)} ms`;
   const cutOff = formatCutOffWarning(sample, maxEvents, '--until 1000');
   const imprecise =
     precision === undefined ? null : formatPrecisionWarning(Object.values(sample.outcomes), precision);
   const lines = [
-    `${[system.name, parameters.join(', ')].filter((text) => text !== '').join(': ')}; ${whole(sample.trials)} trials, seed ${sample.seed}${judged}`,
+    `${formatHeading(system)}; ${formatCount(sample.trials)} trials, seed ${sample.seed}${untilText}`,
     ...[extractKeyOrderWarning(sample.warning), cutOff, imprecise].filter((text) => text !== null),
     '',
     ...alignColumns([['outcome', 'count', 'rate', '95 % interval', 'exact'], ...rows], [1, 2, 4]),
     '',
-    `${whole(sample.traffic.delivered)} messages delivered in ${seconds.toFixed(2)} s`,
-    ...Object.entries(means).map(([name, mean]) => `${mean.toFixed(digits)} ${name} a trial, on average`),
+    `${formatCount(sample.traffic.delivered)} messages delivered in ${seconds.toFixed(2)} s`,
+    ...Object.entries(means).map(([name, mean]) => `${mean.toFixed(digits)} ${name} per trial, on average`),
     ...(sample.violations > 0
-      ? [`${whole(sample.violations)} trials in which a node decided twice, differently`]
+      ? [`${formatCount(sample.violations)} trials in which a node decided two different values`]
       : []),
   ];
   return `${lines.join('\n')}\n`;

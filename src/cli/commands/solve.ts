@@ -6,58 +6,57 @@ import type { System } from '../../model/system.js';
 import { alignColumns } from '../../util/align-columns.js';
 import { checkInteger } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';
-import { CommandError } from '../command-error.js';
+import { CommandError, EXIT_INCOMPLETE } from '../command-error.js';
 import { formatGrowth } from '../format-exploration.js';
+import { formatCount, formatHeading } from '../format-output.js';
 import type { Target } from '../load-target.js';
-import { type Flags, parseNumber, parseParameters } from '../parameter-flags.js';
+import { addRenamedOption, type Flags, parseNumber, parseParameters } from '../parameter-flags.js';
 import type { ProtocolCommand } from '../protocol-command.js';
-import { whole } from '../table.js';
-
-const CUT_OFF = 3;
 
 export const solveCommandSpec: ProtocolCommand = {
   command: 'solve',
-  about:
-    'work out the exact probability of each outcome, as a polynomial in the loss rate, or in the chance of a crash',
+  about: 'compute the exact probability of each outcome, as a function of the loss or crash probability',
   value: 'number',
-  leftOut: [],
+  excluded: [],
   addOptions: (command) => {
+    addRenamedOption(command, 'max-states', 'states', 'maximum number of states (default: 500,000)');
     command
-      .option('--states <number>', 'stop at so many states (default: 500 thousand)')
-      .option(
-        '--max-work <number>',
-        `refuse a system that needs more units of work (default: ${DEFAULT_WORK_LIMIT / 1e6} million)`,
-      )
-      .option('--json', 'as one JSON object');
+      .option('--max-work <number>', `maximum units of work (default: ${DEFAULT_WORK_LIMIT / 1e6} million)`)
+      .option('--json', 'print the result as JSON');
   },
   examples: ['paxos-round --nodes 5 --loss 0.2', 'two-generals --messages 5 --json', './raft.ts --nodes 3'],
   details: `
-The JSON object: experiment, parameters (defaults included), outcomes (for each its coefficients, of 1, p, p², … where p
-is the loss rate, as decimal strings, and its value at --loss), states (how many were visited), seconds. Where nothing is
-lost, as in commit, p is the chance of a crash, and the value that at --crash.
+JSON fields:
+  experiment, parameters  the system and its parameters, including defaults
+  outcomes                for each: coefficients (of 1, p, p², …, as decimal strings) and value (the probability at --loss)
+  states                  the number of states visited
+  seconds                 elapsed time
 
-Where runs may go on for any time, an outcome is one polynomial over another: it has the coefficients of its numerator and
-of its denominator. Its value is null at a loss rate at which runs may never end.
+p is the loss rate. In an experiment without message loss, such as commit, p is the crash probability, and value is taken
+at --crash. If the loss rate applies only to some messages, as in snapshot, an outcome has only a value.
 
-Where the loss rate is not that of all messages, as in snapshot, it is no unknown: an outcome has its value at --loss alone.
+If runs can be arbitrarily long, an outcome is a ratio of polynomials, with numerator and denominator instead of
+coefficients. Its value is null at a loss rate where runs may never end.
 
-Where --states stops it, an outcome has the bounds low and high of its value in place of coefficients, and the exit code
-is ${CUT_OFF}. A system that exceeds --max-work is refused, with exit code 2.`,
+If --max-states is reached, each outcome has the bounds low and high instead, and the exit code is ${EXIT_INCOMPLETE}. A system that
+exceeds --max-work is rejected with exit code 2.`,
   run: solveCommand,
 };
 
-function solveCommand({ protocol }: Target, flags: Flags, leftOut: readonly string[]): void {
-  const system = protocol(parseParameters(protocol, flags, leftOut));
-  const began = performance.now();
+function solveCommand({ protocol }: Target, flags: Flags, excluded: readonly string[]): void {
+  const system = protocol(parseParameters(protocol, flags, excluded));
+  const startTime = performance.now();
   const solved = solveWithinLimits(system, flags);
-  const seconds = (performance.now() - began) / 1000;
+  const seconds = (performance.now() - startTime) / 1000;
   stdout.write(
-    flags.json ? `${JSON.stringify(asJson(system, solved, seconds))}\n` : asTable(system, solved, seconds),
+    flags.json
+      ? `${JSON.stringify(toJson(system, solved, seconds))}\n`
+      : formatTable(system, solved, seconds),
   );
   if (!solved.complete) {
     throw new CommandError(
-      `It was cut off at ${whole(solved.states)} states: what is shown are bounds of the probabilities.`,
-      CUT_OFF,
+      `The solver reached its limit of ${formatCount(solved.states)} states, so the results are bounds. Raise --max-states to narrow them.`,
+      EXIT_INCOMPLETE,
     );
   }
 }
@@ -70,7 +69,7 @@ function solveWithinLimits(system: System, { states, maxWork }: Flags): Solved {
     }),
   };
   try {
-    return solve(system, { limits, ...unknownsOf(system) });
+    return solve(system, { limits, ...getUnknownsOption(system) });
   } catch (error) {
     if (!(error instanceof WorkLimitError)) throw error;
     throw new ArgumentError(
@@ -80,20 +79,21 @@ function solveWithinLimits(system: System, { states, maxWork }: Flags): Solved {
   }
 }
 
-/** The parameter that a system is solved for, by its name; undefined where it has neither. */
-const solvedFor = ({ parameters }: System) => ['loss', 'crash'].find((name) => name in parameters);
+/** Returns the parameter to treat as the unknown, if the system has one. */
+const findUnknown = ({ parameters }: System) => ['loss', 'crash'].find((name) => name in parameters);
 
-/** The loss rate is what `solve` takes by itself, where it is the network's. */
-const unknownsOf = (system: System) => {
-  const name = solvedFor(system);
+/** `solve` uses the network's loss rate as the unknown by default. */
+const getUnknownsOption = (system: System) => {
+  const name = findUnknown(system);
   return name === 'loss' ? {} : { unknowns: name === undefined ? [] : [name] };
 };
 
-/** The value at which the probabilities are shown. */
-const shownAt = (system: System): number => Number(system.parameters[solvedFor(system) ?? ''] ?? 0);
+/** Returns the value of the unknown at which probabilities are printed. */
+const getEvaluationPoint = (system: System): number =>
+  Number(system.parameters[findUnknown(system) ?? ''] ?? 0);
 
-function asJson(system: System, { outcomes, states, complete }: Solved, seconds: number) {
-  const point = shownAt(system);
+function toJson(system: System, { outcomes, states, complete }: Solved, seconds: number) {
+  const point = getEvaluationPoint(system);
   return {
     experiment: system.name,
     parameters: system.parameters,
@@ -108,7 +108,7 @@ function asJson(system: System, { outcomes, states, complete }: Solved, seconds:
   };
 }
 
-/** An outcome as `--json` prints it: a polynomial, one over another, or bounds. */
+/** Converts an outcome to its JSON form: a polynomial, a ratio of polynomials, or bounds. */
 export function solutionToJson(solution: Solution, complete: boolean, point: number): object {
   if (!complete) return { low: valueAt(solution.lower, point), high: valueAt(solution.upper, point) };
   const value = valueAt(solution, point);
@@ -124,7 +124,7 @@ export function solutionToJson(solution: Solution, complete: boolean, point: num
 
 const isPolynomial = ({ denominator }: Solution): boolean => denominator.degree === 0;
 
-/** Null where it has none: runs may never end there. */
+/** Returns null at a point where runs may never end. */
 function valueAt(curve: Pick<Solution, 'at'>, point: number): number | null {
   try {
     return curve.at(point).value;
@@ -134,33 +134,31 @@ function valueAt(curve: Pick<Solution, 'at'>, point: number): number | null {
   }
 }
 
-function asTable(
+function formatTable(
   system: System,
   { outcomes, states, complete, unknowns, growth }: Solved,
   seconds: number,
 ): string {
-  const parameters = Object.entries(system.parameters).map(([name, value]) => `${name} ${value}`);
-  const point = shownAt(system);
+  const point = getEvaluationPoint(system);
   const digits = (curve: Pick<Solution, 'at'>) => valueAt(curve, point)?.toFixed(6) ?? 'none';
   const rows = Object.entries<Solution>(outcomes).map(([outcome, solution]) =>
     complete
-      ? [outcome, digits(solution), degreesOf(solution)]
+      ? [outcome, digits(solution), formatDegree(solution)]
       : [outcome, `${digits(solution.lower)} to ${digits(solution.upper)}`, ''],
   );
-  const degree = `degree in the ${solvedFor(system) === 'crash' ? 'chance of a crash' : 'loss rate'}`;
+  const degree = `degree in the ${findUnknown(system) === 'crash' ? 'chance of a crash' : 'loss rate'}`;
   const lines = [
-    [system.name, parameters.join(', ')].filter((text) => text !== '').join(': '),
+    formatHeading(system),
     '',
     ...alignColumns([['outcome', 'probability', degree], ...rows], [1, 2]),
     '',
-    `${whole(states)} states in ${seconds.toFixed(2)} s${complete && unknowns.length > 0 ? '; --json has the coefficients' : ''}`,
+    `${formatCount(states)} states in ${seconds.toFixed(2)} s${complete && unknowns.length > 0 ? '; use --json for the coefficients' : ''}`,
     ...formatGrowth({ growth }),
   ];
   return `${lines.join('\n')}\n`;
 }
 
-/** Nothing where the loss rate is not the network's, and so not what was solved for. */
-const degreesOf = (solution: Solution): string =>
+const formatDegree = (solution: Solution): string =>
   solution.unknowns.length === 0
     ? ''
     : isPolynomial(solution)

@@ -11,6 +11,7 @@ import { formatParameter, type Provenance } from '../../sweep-files/tabulate-swe
 import { ensureWritable, writeFileAtomically } from '../../util/atomic-write.node.js';
 import { ArgumentError } from '../../util/errors.js';
 import { CommandError } from '../command-error.js';
+import { formatCount } from '../format-output.js';
 import { getExitCode, listenForInterrupt } from '../interrupt-signal.js';
 import type { Target } from '../load-target.js';
 import { readVersion } from '../package-info.js';
@@ -18,26 +19,27 @@ import { type Flags, getParameterTexts, parseValueList, toFlag } from '../parame
 import { createTrialProgress } from '../progress-line.js';
 import type { ProtocolCommand } from '../protocol-command.js';
 import { addSamplingFlags, parseSamplingFlags } from '../sampling-flags.js';
-import { whole } from '../table.js';
 
-const MOST_POINTS = 100_000;
+const MAX_POINTS = 100_000;
 
-/** At each point, unless a flag says otherwise. */
-const TRIALS = 10_000;
+const DEFAULT_TRIALS = 10_000;
 
 export const sweepCommandSpec: ProtocolCommand = {
   command: 'sweep',
-  about: 'sample a protocol at every point of a grid of its parameters',
+  about: 'sample a protocol at every point of a parameter grid',
   value: 'numbers',
-  leftOut: [],
+  excluded: [],
   addOptions: (command) => {
-    addSamplingFlags(command, 'how many trials at each point', TRIALS);
+    addSamplingFlags(command, 'number of trials at each point', DEFAULT_TRIALS);
     command
       .option(
         '--out <file>',
-        'write to this .csv, .json or .parquet file, replacing it in one step; missing folders are made (default: print)',
+        'write to this .csv, .json or .parquet file, replacing it atomically and creating missing folders (default: stdout)',
       )
-      .option('--format <format>', "csv, json or parquet (default: by the file's ending, else csv)");
+      .option(
+        '--format <format>',
+        "csv, json or parquet (default: from the file's extension, otherwise csv)",
+      );
   },
   notes: `A parameter takes a number (0.2) or a word, a list (3,5,7) or a range first:last:step (0:1:0.05).
 `,
@@ -47,21 +49,21 @@ export const sweepCommandSpec: ProtocolCommand = {
     './raft.ts --nodes 3,5 --loss 0:0.5:0.1',
   ],
   details: `
-A row for each outcome at each point; columns: the parameters, outcome, count, trials, rate, low and high (the
-95 % confidence interval), exact (the closed form; none with --until), and unfinished, where trials were cut off. JSON
-and Parquet hold the provenance as well (Parquet in its metadata, as 'quorumlab'); beside a CSV file it is written as
-<file>-metadata.json.
-
+The output has one row per outcome and point. Its columns are the parameters, outcome, count, trials, rate, low and high
+(the 95% confidence interval), exact (the closed form; empty with --until), and unfinished if any trials were cut off.
 Each measure adds the columns '<name> mean', low, high, p95 and trials. A parameter named like another column is written
-as 'rate (parameter)'. quorumlab export <file> plots a saved sweep.
+as 'rate (parameter)'.
 
-With --out, what is counted is kept in <file>.part until the end: where it is interrupted, the same command goes on.`,
+JSON and Parquet files include their provenance (Parquet under the metadata key 'quorumlab'). For CSV, it is written to
+<file>-metadata.json. To plot a saved sweep, run quorumlab export <file>.
+
+With --out, progress is saved in <file>.part. If the sweep is interrupted, the same command resumes it.`,
   run: sweepCommand,
 };
 
-async function sweepCommand(target: Target, flags: Flags, leftOut: readonly string[]): Promise<void> {
+async function sweepCommand(target: Target, flags: Flags, excluded: readonly string[]): Promise<void> {
   const { protocol } = target;
-  const texts = getParameterTexts(protocol, flags, leftOut);
+  const texts = getParameterTexts(protocol, flags, excluded);
   const grid = Object.fromEntries(
     Object.entries(protocol.parameters).flatMap(([name, spec]) => {
       const text = texts.get(name);
@@ -71,12 +73,12 @@ async function sweepCommand(target: Target, flags: Flags, leftOut: readonly stri
     }),
   );
   checkSize(grid);
-  // Every point is built once, so that one that cannot be is refused before anything runs.
+  // Build every point first, to reject invalid parameters before any trial runs.
   for (const point of gridPoints(grid)) protocol(point);
-  const counting = parseSamplingFlags(flags, TRIALS);
+  const options = parseSamplingFlags(flags, DEFAULT_TRIALS);
   const out = flags.out as string | undefined;
-  const format = formatOf(flags.format as string | undefined, out);
-  // Better now than after an hour of counting.
+  const format = chooseFormat(flags.format as string | undefined, out);
+  // Fail on an unwritable path before the sweep starts.
   if (out !== undefined) await ensureWritable(out);
 
   const checkpoint = out === undefined ? undefined : `${out}.part`;
@@ -84,7 +86,7 @@ async function sweepCommand(target: Target, flags: Flags, leftOut: readonly stri
   const progress = createTrialProgress();
   const { signal, release } = listenForInterrupt();
   const sweep = await sweepInParallel(target.source, grid, {
-    ...counting,
+    ...options,
     checkpoint,
     onProgress: progress.onProgress,
     onWarning: (text) => stderr.write(`${text}\n`),
@@ -101,7 +103,7 @@ async function sweepCommand(target: Target, flags: Flags, leftOut: readonly stri
       release();
     });
 
-  const { seed, trials = sweep.trials, workers: _, queue: __, ...limits } = counting;
+  const { seed, trials = sweep.trials, workers: _, queue: __, ...limits } = options;
   const provenance: Provenance = {
     experiment: protocol.experiment,
     // JSON cannot hold a default of Infinity.
@@ -115,11 +117,11 @@ async function sweepCommand(target: Target, flags: Flags, leftOut: readonly stri
     trials,
     ...limits,
     version: readVersion(),
-    // A default of today may not be that of tomorrow.
-    command: commandOf(target, texts, counting.precision ? flags : { trials: String(trials), ...flags }),
+    // Record the number of trials explicitly, in case the default changes.
+    command: formatCommand(target, texts, options.precision ? flags : { trials: String(trials), ...flags }),
   };
   const files = await serializeSweep(sweep, out ?? '', format, provenance, protocol);
-  warn(sweep, counting.precision);
+  warn(sweep, options.precision);
   if (out === undefined) {
     const [[, content]] = files;
     stdout.write(content);
@@ -127,7 +129,7 @@ async function sweepCommand(target: Target, flags: Flags, leftOut: readonly stri
   }
   for (const [path, content] of files) await writeFileAtomically(path, content);
   await rm(`${out}.part`, { force: true });
-  stderr.write(`${files.map(([path]) => path).join(' and ')}: ${whole(sweep.points.length)} points\n`);
+  stderr.write(`${files.map(([path]) => path).join(' and ')}: ${formatCount(sweep.points.length)} points\n`);
 }
 
 /** Warns on stderr of handlers that depend on key order, of imprecise rates, and of trials that were cut off. */
@@ -141,53 +143,57 @@ function warn({ points }: Sweep, precision: number | undefined): void {
   ).length;
   if (imprecise > 0) {
     stderr.write(
-      `At ${whole(imprecise)} of ${whole(points.length)} points the trials were too few for ± ${precision}: see the columns low ` +
-        'and high.\n',
+      `At ${formatCount(imprecise)} of ${formatCount(points.length)} points, there were too few trials for a precision of ± ${precision}. ` +
+        'See the columns low and high, or raise --trials.\n',
     );
   }
   const cutOff = points.filter(({ sample }) => sample.unfinished > 0).length;
   if (cutOff === 0) return;
   stderr.write(
-    `At ${whole(cutOff)} of ${whole(points.length)} points trials were cut off before their end, and count with what they ` +
-      'had reached: see the column unfinished. --until 1000 judges each at 1,000 ms.\n',
+    `At ${formatCount(cutOff)} of ${formatCount(points.length)} points, some trials were cut off and count with the state they had reached (see the column unfinished). ` +
+      'Raise --max-events, or evaluate every trial at a fixed time, such as --until 1000.\n',
   );
 }
 
 function checkSize(grid: Grid): void {
   let points = 1;
   for (const values of Object.values(grid)) points *= [values].flat().length;
-  if (points > MOST_POINTS) {
-    throw new ArgumentError(`That is ${whole(points)} points; a sweep may have ${whole(MOST_POINTS)}.`);
+  if (points > MAX_POINTS) {
+    throw new ArgumentError(
+      `The grid has ${formatCount(points)} points, but a sweep can have at most ${formatCount(MAX_POINTS)}. Use fewer values or a larger step.`,
+    );
   }
 }
 
-function formatOf(given: string | undefined, out: string | undefined): string {
+function chooseFormat(given: string | undefined, out: string | undefined): string {
   if (given !== undefined && !SWEEP_FORMATS.includes(given)) {
     throw new ArgumentError(`--format must be csv, json or parquet, but is '${given}'.`);
   }
-  const ending = out === undefined ? '' : extname(out).slice(1).toLowerCase();
-  if (SWEEP_FORMATS.includes(ending)) {
-    if (given === undefined || given === ending) return ending;
-    throw new ArgumentError(`--format is ${given}, but the file '${out}' ends in .${ending}.`);
+  const extension = out === undefined ? '' : extname(out).slice(1).toLowerCase();
+  if (SWEEP_FORMATS.includes(extension)) {
+    if (given === undefined || given === extension) return extension;
+    throw new ArgumentError(
+      `--format is ${given}, but the file '${out}' ends in .${extension}. Remove --format, or change the extension.`,
+    );
   }
   if (out !== undefined && given === undefined) {
     throw new ArgumentError(
-      `--out must end in .csv, .json or .parquet, or --format must say which it is; it is '${out}'.`,
+      `--out must end in .csv, .json or .parquet, but is '${out}'. Change the extension, or add --format.`,
     );
   }
   return given ?? 'csv';
 }
 
-/** The command again, with what the result hangs on and no more: not the number of workers. */
-function commandOf({ written }: Target, texts: ReadonlyMap<string, string>, flags: Flags): string {
-  const parts = ['npx --no-install quorumlab sweep', quoted(written)];
-  // A list may hold spaces, which mean nothing in it, but to a shell they do.
+/** Reconstructs the command for the provenance, without options that cannot affect the result, such as --workers. */
+function formatCommand({ argument }: Target, texts: ReadonlyMap<string, string>, flags: Flags): string {
+  const parts = ['npx --no-install quorumlab sweep', shellQuote(argument)];
+  // Spaces in a list are insignificant, but a shell would split on them.
   for (const [name, text] of texts) parts.push(`${toFlag(name)} ${text.replace(/\s/g, '')}`);
   for (const name of ['trials', 'precision', 'seed', 'until', 'maxEvents', 'out', 'format']) {
-    if (flags[name] !== undefined) parts.push(`${toFlag(name)} ${quoted(flags[name] as string)}`);
+    if (flags[name] !== undefined) parts.push(`${toFlag(name)} ${shellQuote(flags[name] as string)}`);
   }
   return parts.join(' ');
 }
 
-const quoted = (text: string): string =>
+const shellQuote = (text: string): string =>
   /^[\w./:,=@%+-]+$/.test(text) ? text : `'${text.replaceAll("'", `'\\''`)}'`;

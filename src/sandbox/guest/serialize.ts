@@ -1,41 +1,41 @@
 /*
- * Values as texts that cross the boundary: JSON, in which whatever JSON has no word for is an object with the key `$`
- * (../host-serializer.ts has the other side).
+ * The guest's half of the serialization format: JSON, in which values that JSON cannot represent are objects tagged
+ * with the key `$`. The host's half is ../host-serializer.ts.
  */
 
-/** A right answer tells far less at once. */
-const MOST_PARTS = 200_000;
-const MOST_FUNCTIONS = 10_000;
-const DEEPEST = 200;
+/** Far more than any correct answer needs. */
+const MAX_VALUES = 200_000;
+const MAX_FUNCTIONS = 10_000;
+const MAX_DEPTH = 200;
 
-/** The functions that the outside may call, by number; and those of the outside that are called here. */
+/** Guest functions by id, their ids, and the ids of proxies for host functions. */
 const functions: unknown[] = [];
-const numbers = new Map<unknown, number>();
-const outside = new Map<unknown, number>();
-/** What the outside sends once, since it comes again. */
-const kept: unknown[] = [];
+const functionIds = new Map<unknown, number>();
+const hostFunctionIds = new Map<unknown, number>();
+/** Frozen values that the host sends only once. */
+const cache: unknown[] = [];
 
 export const getFunction = (number: number): unknown => functions[number];
 
-let parts = 0;
+let valueCount = 0;
 
-/** @throws RangeError where it is more than any right answer has to say */
+/** Serializes a value. Throws a RangeError if it is too large. */
 export function serialize(value: unknown): string {
-  parts = 0;
+  valueCount = 0;
   if (isPlain(value, 0)) return JSON.stringify(value);
-  parts = 0;
-  return JSON.stringify(toldOf(value, 0));
+  valueCount = 0;
+  return JSON.stringify(encode(value, 0));
 }
 
 /**
- * Whether JSON says all of it. Nearly everything is plain, and then JSON alone is much faster. (Here and below loops, since each
- * call of a function takes some of the box's small stack.)
+ * Whether plain JSON represents the value exactly, which is usual and much faster. This file uses loops instead of
+ * callbacks to save the sandbox's small stack.
  */
 function isPlain(value: unknown, depth: number): boolean {
   count();
   if (typeof value === 'string' || typeof value === 'boolean' || value === null) return true;
   if (typeof value === 'number') return Number.isFinite(value) && !Object.is(value, -0);
-  if (typeof value !== 'object' || depth > DEEPEST || !(Array.isArray(value) || isRecord(value)))
+  if (typeof value !== 'object' || depth > MAX_DEPTH || !(Array.isArray(value) || isRecord(value)))
     return false;
   const record = value as { readonly [key: string]: unknown };
   const keys = Reflect.ownKeys(value);
@@ -47,7 +47,7 @@ function isPlain(value: unknown, depth: number): boolean {
   return true;
 }
 
-function toldOf(value: unknown, depth: number): unknown {
+function encode(value: unknown, depth: number): unknown {
   count();
   switch (typeof value) {
     case 'string':
@@ -62,29 +62,29 @@ function toldOf(value: unknown, depth: number): unknown {
     case 'bigint':
       return { $: 'bigint', text: String(value).slice(0, 60) };
     case 'function':
-      return outside.has(value)
-        ? { $: 'outside', id: outside.get(value) }
-        : { $: 'function', id: idOf(value) };
+      return hostFunctionIds.has(value)
+        ? { $: 'outside', id: hostFunctionIds.get(value) }
+        : { $: 'function', id: registerFunction(value) };
   }
   if (typeof value !== 'object' || value === null) return null;
-  if (depth > DEEPEST) return { $: 'deep' };
+  if (depth > MAX_DEPTH) return { $: 'deep' };
   if (Array.isArray(value)) {
-    const told: unknown[] = [];
-    for (const part of value) told.push(toldOf(part, depth + 1));
-    return told;
+    const encoded: unknown[] = [];
+    for (const part of value) encoded.push(encode(part, depth + 1));
+    return encoded;
   }
   if (typeof (value as { then?: unknown }).then === 'function') return { $: 'promise' };
   if (!isRecord(value)) return { $: 'class', name: String(value.constructor?.name).slice(0, 60) };
   const keys = Object.keys(value);
   if (Reflect.ownKeys(value).length !== keys.length) return { $: 'hidden' };
   const record = value as { readonly [key: string]: unknown };
-  const told: { [key: string]: unknown } = {};
-  for (const key of keys) told[key] = toldOf(record[key], depth + 1);
-  return Object.hasOwn(told, '$') ? { $: 'object', of: told } : told;
+  const encoded: { [key: string]: unknown } = {};
+  for (const key of keys) encoded[key] = encode(record[key], depth + 1);
+  return Object.hasOwn(encoded, '$') ? { $: 'object', of: encoded } : encoded;
 }
 
 function count(): void {
-  if (++parts > MOST_PARTS) throw new RangeError('too much');
+  if (++valueCount > MAX_VALUES) throw new RangeError('too much');
 }
 
 function isRecord(value: object): boolean {
@@ -92,46 +92,46 @@ function isRecord(value: object): boolean {
   return prototype === Object.prototype || prototype === null;
 }
 
-function idOf(value: unknown): number {
-  const known = numbers.get(value);
+function registerFunction(value: unknown): number {
+  const known = functionIds.get(value);
   if (known !== undefined) return known;
-  if (functions.length >= MOST_FUNCTIONS) throw new RangeError('too much');
-  numbers.set(value, functions.length);
+  if (functions.length >= MAX_FUNCTIONS) throw new RangeError('too much');
+  functionIds.set(value, functions.length);
   return functions.push(value) - 1;
 }
 
-/** @param ask calls a function of the outside */
-export function deserialize(text: string, ask: (id: number, given: string) => string): unknown {
-  const read = (told: unknown): unknown => {
-    if (typeof told !== 'object' || told === null) return told;
-    if (Array.isArray(told)) return told.map(read);
-    const { $, id, of } = told as { readonly $?: string; readonly id: number; readonly of?: unknown };
+/** Deserializes a value. `callHost` calls a host function by id. */
+export function deserialize(text: string, callHost: (id: number, given: string) => string): unknown {
+  const decode = (encoded: unknown): unknown => {
+    if (typeof encoded !== 'object' || encoded === null) return encoded;
+    if (Array.isArray(encoded)) return encoded.map(decode);
+    const { $, id, of } = encoded as { readonly $?: string; readonly id: number; readonly of?: unknown };
     switch ($) {
       case undefined:
-        return Object.fromEntries(Object.entries(told).map(([key, part]) => [key, read(part)]));
+        return Object.fromEntries(Object.entries(encoded).map(([key, part]) => [key, decode(part)]));
       case 'undefined':
         return undefined;
       case 'function':
         return functions[id];
       case 'kept':
-        if (of !== undefined) kept[id] = read(of);
-        return kept[id];
+        if (of !== undefined) cache[id] = decode(of);
+        return cache[id];
       case 'outside': {
-        const asking = (...given: unknown[]): unknown => {
-          const { value, error } = deserialize(ask(id, serialize(given)), ask) as {
+        const proxy = (...given: unknown[]): unknown => {
+          const { value, error } = deserialize(callHost(id, serialize(given)), callHost) as {
             value: unknown;
             error?: string;
           };
           if (error !== undefined) throw new Error(error);
           return value;
         };
-        outside.set(asking, id);
-        return asking;
+        hostFunctionIds.set(proxy, id);
+        return proxy;
       }
       default:
         return Number($);
     }
   };
-  const told: unknown = JSON.parse(text);
-  return text.includes('"$"') ? read(told) : told;
+  const encoded: unknown = JSON.parse(text);
+  return text.includes('"$"') ? decode(encoded) : encoded;
 }

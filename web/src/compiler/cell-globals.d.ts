@@ -1,4 +1,4 @@
-/** What cells find in a page's worker, beside the language itself. */
+/** The web APIs that cells can use on the site. */
 interface Console {
   log(...values: unknown[]): void;
   info(...values: unknown[]): void;

@@ -6,7 +6,7 @@ import ts from '@tslab/typescript-for-tslab';
 const files = new Map(Object.entries(declarations).map(([path, text]) => [path, { text, version: 1 }]));
 const roots = Object.keys(declarations).filter((path) => path.startsWith('/globals/'));
 
-/** As the Node kernel checks cells. */
+/** The options with which the Node kernel checks cells. */
 export const options: ts.CompilerOptions = {
   ...{ strict: true, useUnknownInCatchVariables: false, skipLibCheck: true },
   ...{ allowUnreachableCode: true, allowUnusedLabels: true },

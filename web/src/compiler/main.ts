@@ -1,4 +1,4 @@
-/** The compiler, in a worker of its own: the kernel asks it about cells, and the page about what is being typed. */
+/** The compiler's worker. It type-checks cells for the kernel, and answers the page's completion and help requests. */
 import { expose } from 'comlink';
 import { check, complete, inspect } from './type-check-cells.js';
 
@@ -8,7 +8,7 @@ type Content = Record<string, unknown>;
 const unitsIn = (code: string, characters: number): number => [...code].slice(0, characters).join('').length;
 const charactersIn = (code: string, units: number): number => [...code.slice(0, units)].length;
 
-const answers: Readonly<Record<string, (code: string, cursor: number) => Content>> = {
+const handlers: Readonly<Record<string, (code: string, cursor: number) => Content>> = {
   check: (code) => ({ ...check(code, false) }),
   check_late: (code) => ({ ...check(code, true) }),
   complete_request(code, cursor) {
@@ -25,18 +25,18 @@ const answers: Readonly<Record<string, (code: string, cursor: number) => Content
 const compiler = {
   ask(type: string, { code, cursor_pos }: Content): Content | undefined {
     try {
-      return answers[type]?.(String(code), Number(cursor_pos));
+      return handlers[type]?.(String(code), Number(cursor_pos));
     } catch (error) {
-      // The compiler may stumble over half a line.
+      // The compiler can throw on incomplete code.
       console.error(error);
       return undefined;
     }
   },
-  /** Hears the kernel, too. */
+  /** Also serves requests from the kernel's worker. */
   listen: (port: MessagePort): void => expose(compiler, port),
 };
 export type Compiler = typeof compiler;
 
-// The first question takes a second, for all types are read: before anyone waits for it.
+// Warm up: the first request takes a second, because it loads all declarations.
 complete("import { run } from 'quorumlab'; run", 36);
 expose(compiler);

@@ -1,4 +1,7 @@
-/** What the compiler says of cells. Each is a module that imports what it uses of earlier ones. */
+/**
+ * Type checking, completion and help for cells. Each cell is a module that imports the names it uses from earlier
+ * cells.
+ */
 import ts from '@tslab/typescript-for-tslab';
 import { parseAndBind } from '../../../kernel/src/compiler/cell-declarations.js';
 import type { CellDiagnostic } from '../../../kernel/src/compiler/cell-source.js';
@@ -15,7 +18,7 @@ export interface Verdict {
 }
 
 const tslab = { ts } as unknown as Tslab;
-/** The module that declared a name last. */
+/** The module with the latest declaration of each name. */
 const modules = new Map<string, string>();
 let count = 0;
 
@@ -24,14 +27,14 @@ const fileOf = (cell: string): string => `/${cell}/__tslab__.ts`;
 
 const WORDS = /[\p{ID_Start}$_][\p{ID_Continue}$]*/gu;
 
-/** Cells may set what other cells declared: to the compiler those are imports, or read-only. */
+/** Cells may assign to other cells' variables, which the compiler sees as imports or read-only. */
 const ALLOWED = new Set([2539, 2540, 2632]);
 
-/** What is wrong with `code`. If nothing is, or if it has run nevertheless, later cells know what it declares. */
+/** Type-checks a cell. Its declarations become visible to later cells if it has no errors or has already run. */
 export function check(code: string, hasRun: boolean): Verdict {
   const cell = `cell-${count + 1}`;
   const file = fileOf(cell);
-  const names = namesIn(code);
+  const names = listDeclaredNames(code);
   const words = new Set(code.match(WORDS));
   setFile(
     file,
@@ -39,8 +42,8 @@ export function check(code: string, hasRun: boolean): Verdict {
   );
   const syntax = service.getSyntacticDiagnostics(file);
   const found = syntax.length > 0 ? syntax : service.getSemanticDiagnostics(file);
-  const wrong = found.filter((one) => !ALLOWED.has(one.code) && !isImplicitAny(one, options));
-  const mistakes = convertDiagnostics(wrong, {
+  const errors = found.filter((one) => !ALLOWED.has(one.code) && !isImplicitAny(one, options));
+  const mistakes = convertDiagnostics(errors, {
     ...{ ts: tslab.ts, cwd: '/', prefixOf: () => 1, lookedFor: () => [], declaring: () => undefined },
   });
   if (mistakes.length === 0 || hasRun) {
@@ -50,7 +53,7 @@ export function check(code: string, hasRun: boolean): Verdict {
   return { ename: syntax.length > 0 ? 'SyntaxError' : 'TypeScriptError', mistakes };
 }
 
-/** `code`, with the names of earlier cells that `isWanted`. */
+/** Wraps `code` as a module that imports the earlier names selected by `isWanted`. */
 function asModule(code: string, names: readonly string[], isWanted: (name: string) => boolean): string {
   const imports = [...modules]
     .filter(([name]) => !names.includes(name) && isWanted(name))
@@ -58,8 +61,8 @@ function asModule(code: string, names: readonly string[], isWanted: (name: strin
   return `${imports.join(' ')}\n${code}\nexport { ${names.join(', ')} };`;
 }
 
-/** What `code` declares for later cells. */
-function namesIn(code: string): string[] {
+/** Returns the names that `code` declares for later cells. */
+function listDeclaredNames(code: string): string[] {
   return [...parseAndBind(tslab, code).locals]
     .filter(
       ([, { declarations }]) => !declarations?.some((one) => ts.canHaveModifiers(one) && isExported(one)),
@@ -72,10 +75,10 @@ const isExported = (node: ts.HasModifiers): boolean =>
 
 const DRAFT = fileOf('draft');
 
-/** Takes in `code`, which is being typed, and gives how far it is moved. */
+/** Registers the cell that is being edited, and returns the offset of its code in the module. */
 function draft(code: string): number {
-  // Any name may be what is being typed.
-  const text = asModule(code, namesIn(code), () => true);
+  // Import every name, since any of them may be a completion.
+  const text = asModule(code, listDeclaredNames(code), () => true);
   setFile(DRAFT, text);
   return text.indexOf('\n') + 1;
 }

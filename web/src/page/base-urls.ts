@@ -1,4 +1,4 @@
-/** Where this extension was loaded from, and the site that it is of. */
+/** The URL that this extension was loaded from. */
 export const base = new URL('.', (document.currentScript as HTMLScriptElement).src);
-/** `extensions/quorumlab-lite/static/` is three folders below it. */
+/** The site's root, three levels above `extensions/quorumlab-lite/static/`. */
 export const site = new URL('../../../', base);

@@ -1,13 +1,13 @@
-/** The compiler's worker, as the page sees it. Completion and help come from there. */
+/** The page's client for the compiler's worker, which provides completion and help. */
 import { type Remote, transfer, wrap } from 'comlink';
 import type { Compiler as Api } from '../compiler/main.js';
 import { base } from './base-urls.js';
 
-/** First comes what the first cell and its figure need. */
-const LATER_MS = 2000;
+/** Delays the download, so that the first cell and its figure load first. */
+const START_DELAY_MS = 2000;
 
-/** What is answered until the compiler is there. */
-const NOTHING: Readonly<Record<string, (cursor: unknown) => object>> = {
+/** The replies to use until the compiler has loaded. */
+const EMPTY_REPLIES: Readonly<Record<string, (cursor: unknown) => object>> = {
   complete_request: (at) => ({ status: 'ok', matches: [], cursor_start: at, cursor_end: at, metadata: {} }),
   inspect_request: () => ({ status: 'ok', found: false, data: {}, metadata: {} }),
 };
@@ -17,7 +17,7 @@ export class Compiler {
   #remote: Remote<Api> | undefined;
   readonly #timer: ReturnType<typeof setTimeout>;
 
-  /** `ready` gets a line to it, for the kernel, when it is there. */
+  /** Once the compiler has loaded, `ready` receives a port for the kernel. */
   constructor(ready: (port: MessagePort) => void) {
     this.#timer = setTimeout(async () => {
       this.#worker = new Worker(new URL('compiler.js', base), { name: 'compiler' });
@@ -26,13 +26,13 @@ export class Compiler {
       await remote.listen(transfer(port1, [port1]));
       this.#remote = remote;
       ready(port2);
-    }, LATER_MS);
+    }, START_DELAY_MS);
   }
 
-  /** The reply to a request about what is being typed; undefined for all others. */
+  /** Answers a completion or help request. Returns undefined for other types. */
   async reply(type: string, content: Readonly<Record<string, unknown>>): Promise<object | undefined> {
-    const nothing = NOTHING[type]?.(content.cursor_pos);
-    return nothing && ((await this.#remote?.ask(type, content)) ?? nothing);
+    const empty = EMPTY_REPLIES[type]?.(content.cursor_pos);
+    return empty && ((await this.#remote?.ask(type, content)) ?? empty);
   }
 
   end(): void {

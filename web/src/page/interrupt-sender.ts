@@ -1,10 +1,10 @@
-/** The page's end of the line by which a busy worker hears that it is to stop (`kernel/shared.ts`). */
+/** Signals interrupts to a busy worker, which polls for them in `interrupt-polling.ts`. */
 import type { Line } from '../stand-ins/kernel/interrupt-polling.js';
 
-/** The channel of JupyterLite's service worker: it hands requests to the pages, and their answers back. */
+/** The channel on which JupyterLite's service worker forwards requests to pages. */
 const CHANNEL = '/sw-api.v1';
 
-interface Asked {
+interface PollRequest {
   readonly browsingContextId?: string;
   readonly requestId?: string;
   readonly pathname?: string;
@@ -18,7 +18,7 @@ export class InterruptSender {
 
   constructor(id: string) {
     this.#id = id;
-    this.#channel.onmessage = ({ data }: MessageEvent<Asked>) => {
+    this.#channel.onmessage = ({ data }: MessageEvent<PollRequest>) => {
       if (data.browsingContextId !== id || data.pathname === undefined) return;
       const response = { stop: this.#stop };
       this.#channel.postMessage({ browsingContextId: id, requestId: data.requestId, response });
@@ -35,7 +35,7 @@ export class InterruptSender {
     this.#set(true);
   }
 
-  /** What was meant for one cell does not concern the next. */
+  /** Clears an interrupt that was meant for the previous cell. */
   begin(): void {
     this.#set(false);
   }

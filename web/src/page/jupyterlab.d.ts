@@ -1,7 +1,7 @@
-/** What this extension uses of JupyterLab and JupyterLite. */
+/** Types for the parts of JupyterLab and JupyterLite that this extension uses. */
 import type { Header } from '../worker-messages.js';
 
-/** A module by its name, with the versions that there are. */
+/** Shared modules, by name and version. */
 export type Modules = Record<string, Record<string, { get(): Promise<() => unknown> }>>;
 
 export interface Message {
@@ -97,7 +97,7 @@ export interface Signal {
   emit(value?: unknown): void;
 }
 
-/** The form in which JupyterLab loads extensions: a container of webpack's module federation. */
+/** A webpack module federation container, the form in which JupyterLab loads extensions. */
 export interface Container {
   init(modules: Modules): unknown;
   get(module: string): Promise<() => { readonly default: object }>;

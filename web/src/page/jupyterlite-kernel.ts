@@ -1,4 +1,4 @@
-/** The kernel as JupyterLite sees it: it starts the workers and carries messages. */
+/** JupyterLite's kernel interface. It starts the workers and relays messages. */
 
 import typescript from 'site:typescript';
 import { proxy, type Remote, transfer, wrap } from 'comlink';
@@ -8,10 +8,10 @@ import { Compiler } from './compiler-client.js';
 import { InterruptSender } from './interrupt-sender.js';
 import type { KernelOptions, Message, Signal } from './jupyterlab.js';
 
-/** What the page does for a kernel. */
+/** The services that the page provides to a kernel. */
 export interface Helpers extends Pick<Page, 'draw' | 'save' | 'notebooks'> {
   loadWidgets(): Promise<void>;
-  /** What a reader may need later, perhaps without a network. */
+  /** Preloads everything else, so that it is available offline. */
   loadRest(): void;
 }
 
@@ -47,7 +47,7 @@ export class Kernel {
   readonly #remote: Remote<KernelWorker>;
   readonly #interrupts: InterruptSender;
   #compiler: Compiler | undefined;
-  /** Rejected where the worker could not be loaded. */
+  /** Rejects if the worker cannot be loaded. */
   readonly ready: Promise<void>;
   #end = (): void => {};
   readonly #ended = new Promise<void>((resolve) => {
@@ -67,7 +67,8 @@ export class Kernel {
     this.#remote = wrap<KernelWorker>(this.#worker);
     this.#interrupts = new InterruptSender(id);
     this.ready = new Promise((resolve, reject) => {
-      this.#worker.onerror = ({ message }) => reject(new Error(`The kernel did not start: ${message}`));
+      this.#worker.onerror = ({ message }) =>
+        reject(new Error(`The kernel did not start: ${message}. Check your connection and reload the page.`));
       this.#begin().then(resolve, reject);
     });
   }
@@ -83,7 +84,7 @@ export class Kernel {
   }
 
   async handleMessage({ header, content, metadata, buffers = [] }: Message): Promise<void> {
-    const tell = (type: string, content: object): void =>
+    const publish = (type: string, content: object): void =>
       this.#answer({
         parent: header,
         channel: 'iopub',
@@ -91,7 +92,7 @@ export class Kernel {
         content: content as OutgoingMessage['content'],
       });
     const type = header.msg_type;
-    tell('status', { execution_state: 'busy' });
+    publish('status', { execution_state: 'busy' });
     const reply = REPLIES[type] ?? (await this.#compiler?.reply(type, content));
     if (reply) {
       this.#answer({
@@ -102,11 +103,11 @@ export class Kernel {
       });
     } else {
       this.#interrupts.begin();
-      const request = { header, content, metadata, buffers: buffers.map(bytesOf) };
-      // Who waits for a cell waits no longer when the kernel ends.
+      const request = { header, content, metadata, buffers: buffers.map(toBytes) };
+      // Stop waiting for the cell if the kernel is disposed.
       await Promise.race([this.#remote.serve(request), this.#ended]);
     }
-    tell('status', { execution_state: 'idle' });
+    publish('status', { execution_state: 'idle' });
   }
 
   #answer({ parent, channel, type, content, metadata = {}, buffers = [] }: OutgoingMessage): void {
@@ -120,9 +121,9 @@ export class Kernel {
       parent_header: parent,
       metadata,
       content,
-      buffers: buffers.map(viewOf),
+      buffers: buffers.map(toDataView),
     };
-    // Whoever is told of a widget must know what to do with it.
+    // The widget extensions must be loaded before the page receives a widget.
     if (content.target_name === 'jupyter.widget')
       this.#sent = this.#sent.then(this.#helpers.loadWidgets).catch(console.error);
     this.#sent = this.#sent.then(() => this.#send(message));
@@ -144,13 +145,13 @@ export class Kernel {
   }
 }
 
-function bytesOf(buffer: ArrayBuffer | ArrayBufferView<ArrayBuffer>): Uint8Array {
+function toBytes(buffer: ArrayBuffer | ArrayBufferView<ArrayBuffer>): Uint8Array {
   return ArrayBuffer.isView(buffer)
     ? new Uint8Array(buffer.buffer, buffer.byteOffset, buffer.byteLength)
     : new Uint8Array(buffer);
 }
 
-/** As JupyterLab gives bytes to widgets. */
-function viewOf({ buffer, byteOffset, byteLength }: Uint8Array): DataView {
+/** JupyterLab passes buffers to widgets as DataViews. */
+function toDataView({ buffer, byteOffset, byteLength }: Uint8Array): DataView {
   return new DataView(buffer, byteOffset, byteLength);
 }

@@ -1,9 +1,9 @@
-/** JupyterLab gives extensions its modules when it loads them. */
+/** Access to the modules that JupyterLab shares with an extension when it loads it. */
 import type { Container, Modules } from './jupyterlab.js';
 
 const page = globalThis as { _JUPYTERLAB?: Record<string, Container> };
 page._JUPYTERLAB ??= {};
-/** Where extensions put themselves, by name. */
+/** The registry of extensions, by name. */
 export const containers = page._JUPYTERLAB;
 
 export let shared: Modules = {};
@@ -12,9 +12,11 @@ export function setSharedModules(given: Modules): void {
   shared = given;
 }
 
-/** A module that JupyterLab shares with its extensions. */
 export async function getSharedModule<Module>(name: string): Promise<Module> {
   const [version] = Object.values(shared[name] ?? {});
-  if (!version) throw new Error(`This JupyterLab does not share ${name}.`);
+  if (!version)
+    throw new Error(
+      `This JupyterLab does not provide the module ${name}. Rebuild the site with npm run site.`,
+    );
   return (await version.get())() as Module;
 }

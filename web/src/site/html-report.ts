@@ -3,7 +3,7 @@ import { figureFromPlotly } from '../../../dist/figures/core/from-plotly.js';
 import { sizeOf } from '../../../dist/figures/saving/save-plan.js';
 import { htmlReport, type Report } from '../../../export/src/report/html.js';
 import manifest from '../../../package.json' with { type: 'json' };
-import type { Picture, Rendered } from './render-figure.js';
+import type { Picture, Rendered } from '../worker-messages.js';
 
 export interface Notebook {
   readonly cells: readonly { readonly outputs?: readonly { readonly data?: Record<string, unknown> }[] }[];

@@ -1,12 +1,12 @@
 /**
- * JupyterLab would load MathJax with the first words of a notebook, and it is larger than the kernel. Here it comes with the first formula
- * that a reader is about to see.
+ * JupyterLab loads MathJax with the first Markdown cell, although it is larger than the kernel. This defers it until a
+ * formula is about to scroll into view.
  */
 import type { RenderMime } from '../page/jupyterlab.js';
 
 const FORMULA = /\$|\\[([]|\\begin/;
 
-/** Gives what loads MathJax before that. */
+/** Returns a function that loads MathJax immediately. */
 export function typesetLazily({ latexTypesetter }: RenderMime): () => void {
   const typeset = latexTypesetter.typeset.bind(latexTypesetter);
   const seen = new IntersectionObserver(

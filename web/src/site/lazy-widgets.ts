@@ -1,4 +1,6 @@
-/** What draws widgets is as large as all notebooks together, and few have any: it is loaded with the first widget. */
+/**
+ * Loads the widget extensions on demand. They are as large as all the notebooks together, and few notebooks use them.
+ */
 import { site } from '../page/base-urls.js';
 import type { Application, Plugin } from '../page/jupyterlab.js';
 import { containers, getSharedModule, shared } from '../page/shared-modules.js';
@@ -9,7 +11,7 @@ interface Extension {
   readonly extension: string;
 }
 
-/** Loads the extensions that the site's build has put off; JupyterLab loads the others by the same steps. */
+/** Loads the extensions that the build deferred, by the same steps that JupyterLab uses. */
 export async function loadWidgets(application: Application): Promise<void> {
   const { PageConfig } = await getSharedModule<{ PageConfig: { getOption(name: string): string } }>(
     '@jupyterlab/coreutils',
@@ -32,7 +34,8 @@ function runScript({ href }: URL): Promise<void> {
   return new Promise((resolve, reject) => {
     const script = Object.assign(document.createElement('script'), { src: href });
     script.onload = () => resolve();
-    script.onerror = () => reject(new Error(`${href} could not be loaded.`));
+    script.onerror = () =>
+      reject(new Error(`${href} could not be loaded. Check your connection and run the cell again.`));
     document.head.append(script);
   });
 }

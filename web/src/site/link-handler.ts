@@ -1,6 +1,6 @@
 /**
- * Where the links of a notebook lead. JupyterLab opens a file beside the notebook. The page with a single document asks a server
- * for the page that shows the other one; here is none.
+ * Opens a notebook's links in the single-notebook view, whose default handler needs a server. JupyterLab's works as it
+ * is.
  */
 import { site } from '../page/base-urls.js';
 import type { RenderMime } from '../page/jupyterlab.js';
@@ -11,12 +11,12 @@ export function installLinkHandler({ linkHandler }: RenderMime): void {
     if (node.hasAttribute('download')) return;
     node.addEventListener('click', (event) => {
       event.preventDefault();
-      open(addressOf(path, fragment), '_blank');
+      open(toUrl(path, fragment), '_blank');
     });
   };
 }
 
-function addressOf(path: string, fragment: string): URL {
+function toUrl(path: string, fragment: string): URL {
   const address = new URL(`${path.endsWith('.ipynb') ? 'notebooks' : 'lab'}/index.html${fragment}`, site);
   address.searchParams.set('path', path);
   return address;

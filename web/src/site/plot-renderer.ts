@@ -1,15 +1,14 @@
-/** Figures, drawn with the part of plotly that they need: scatter traces. */
+/** Displays figures with plotly's basic bundle, since they need only scatter traces. */
 import type Plotly from 'plotly.js-basic-dist-min';
 import { base } from '../page/base-urls.js';
 import { getSharedModule } from '../page/shared-modules.js';
 
 const PLOT = 'application/vnd.plotly.v1+json';
 
-/** Loaded when it is first needed. */
 export const loadPlotly = async (): Promise<typeof Plotly> =>
   ((await import(new URL('plotly.js', base).href)) as { default: typeof Plotly }).default;
 
-/** What JupyterLab draws figures with. */
+/** Creates JupyterLab's MIME renderer for plots. */
 export async function createPlotRenderer(): Promise<object> {
   // The bundler would drop a static import, since the package declares that it has no side effects.
   await import('../../../scripts/fit-figures.js');

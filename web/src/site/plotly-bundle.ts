@@ -7,7 +7,7 @@ export const fontUrl = new URL(regular, import.meta.url);
 
 const font = new FontFace('Source Sans 3', `url(${fontUrl})`);
 document.fonts.add(font);
-// Texts are measured when they are drawn.
+// Plotly measures text while drawing, so the font must be loaded first.
 await font.load().catch(() => {});
 
 export default Plotly;

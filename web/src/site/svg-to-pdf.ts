@@ -1,12 +1,12 @@
-/** A figure as a vector PDF, with the figures' font in it. Loaded when the first one is saved. */
+/** Converts a figure to a vector PDF with an embedded font. Loaded on demand. */
 
 import regular from '@expo-google-fonts/source-sans-3/400Regular/SourceSans3_400Regular.ttf';
 import bold from '@expo-google-fonts/source-sans-3/700Bold/SourceSans3_700Bold.ttf';
 import { jsPDF } from 'jspdf';
 import 'svg2pdf.js';
 import { measureInMillimetres } from '../../../export/src/print-size.js';
+import type { Picture, Rendered } from '../worker-messages.js';
 import { encodeBase64, fetchBase64 } from './base64.js';
-import type { Picture, Rendered } from './render-figure.js';
 
 const FAMILY = 'Source Sans 3';
 
@@ -22,15 +22,15 @@ export async function svgToPdf(svg: string, picture: Picture): Promise<Rendered>
   }
   const { documentElement } = new DOMParser().parseFromString(svg, 'image/svg+xml');
   const warnings = useBundledFont(documentElement, pdf);
-  // Only what is in the page has measures.
-  const place = document.createElement('div');
-  place.style.cssText = 'position:absolute;visibility:hidden';
-  place.append(documentElement);
-  document.body.append(place);
+  // Only elements attached to the document can be measured.
+  const container = document.createElement('div');
+  container.style.cssText = 'position:absolute;visibility:hidden';
+  container.append(documentElement);
+  document.body.append(container);
   try {
     await pdf.svg(documentElement, { width, height });
   } finally {
-    place.remove();
+    container.remove();
   }
   return { content: await encodeBase64(pdf.output('blob')), warnings };
 }

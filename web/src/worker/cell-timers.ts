@@ -1,10 +1,10 @@
-/** Timers that a cell sets: what it set before it was interrupted does not go on. */
+/** Tracks the timers that a cell sets, so that an interrupt can cancel them. */
 import { clearTimeout } from '../../../kernel/src/util/native-timers.js';
 
 type Timer = (...given: unknown[]) => number;
 
-/** Of the cell that runs, and of handlers since. */
-let set: number[] = [];
+/** The timers set since the current cell started. */
+let timerIds: number[] = [];
 
 export function trackTimers(): void {
   const timers = globalThis as unknown as Record<string, Timer>;
@@ -12,18 +12,18 @@ export function trackTimers(): void {
     const original = timers[name] as Timer;
     timers[name] = (...given) => {
       const id = original(...given);
-      set.push(id);
+      timerIds.push(id);
       return id;
     };
   }
 }
 
 export function forgetTimers(): void {
-  set = [];
+  timerIds = [];
 }
 
 export function cancelTimers(): void {
-  // A browser ends intervals by the same name.
-  for (const id of set) clearTimeout(id as never);
-  set = [];
+  // In browsers, clearTimeout also cancels intervals.
+  for (const id of timerIds) clearTimeout(id as never);
+  timerIds = [];
 }

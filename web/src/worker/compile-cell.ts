@@ -1,4 +1,6 @@
-/** A cell of TypeScript as the body of an async function. Its types are taken out; who checks them is another worker. */
+/**
+ * Compiles a TypeScript cell to the body of an async function. Types are stripped here, and checked in another worker.
+ */
 import { type ImportDeclaration, type Node, type Pattern, type Program, parse } from 'acorn';
 import MagicString from 'magic-string';
 import { type Options, transform } from 'sucrase';
@@ -8,9 +10,9 @@ import { COUNTER, instrumentLoops, isFunction, walkTree } from './interruptible-
 export interface Compiled {
   /** Calls `__share` with an accessor for each of its variables, `__load` for modules, `require` for other cells' variables. */
   readonly body: string;
-  /** From places in the body to those that were typed. */
+  /** The source maps from the body back to the cell. */
   readonly chain: SourceMapChain;
-  /** What it declares. */
+  /** The names that the cell declares. */
   readonly names: readonly string[];
 }
 
@@ -19,33 +21,33 @@ const IDENTIFIERS = /[\p{ID_Start}$_][\p{ID_Continue}$\u200c\u200d]*/gu;
 
 /**
  * @param known the names that earlier cells declared
- * @throws SyntaxError with its place in `loc`
+ * @throws SyntaxError with its position in `loc`
  */
 export function compile(code: string, known: Iterable<string>): Compiled {
-  const plain = through(code, ['typescript']);
+  const plain = runSucrase(code, ['typescript']);
   const tree = parse(plain.code, { ecmaVersion: 'latest', sourceType: 'module' });
   const text = new MagicString(plain.code);
   const names = new Set(declaredIn(tree));
-  const imports = asStatements(tree, text);
+  const imports = removeModuleSyntax(tree, text);
   instrumentLoops(tree, text);
   const last = tree.body.at(-1);
   if (last?.type === 'ExpressionStatement') {
     text.appendLeft(last.start, 'return (').appendRight(last.expression.end, ')');
   }
   const accessors = [...names].map((name) => `get ${name}(){return ${name}},set ${name}(__to){${name}=__to}`);
-  // Sucrase finds what stands for an import wherever it is used: so it finds the variables of other cells.
+  // Declare other cells' variables as imports, so that Sucrase rewrites every reference to them.
   const used = new Set(plain.code.match(IDENTIFIERS));
   const others = [...known].filter((name) => used.has(name) && !names.has(name));
   text.prepend(
     `import { ${others.join(', ')} } from 'cells';${COUNTER}__share({${accessors.join()}});${imports}`,
   );
-  const body = through(text.toString(), ['imports']);
+  const body = runSucrase(text.toString(), ['imports']);
   const edited = text.generateMap({ source: FILE, hires: true }) as unknown as MapPayload;
   return { body: body.code, chain: [body.map, edited, plain.map], names: [...names] };
 }
 
-function through(code: string, transforms: Options['transforms']): { code: string; map: MapPayload } {
-  const made = transform(code, {
+function runSucrase(code: string, transforms: Options['transforms']): { code: string; map: MapPayload } {
+  const result = transform(code, {
     transforms,
     disableESTransforms: true,
     keepUnusedImports: true,
@@ -53,15 +55,15 @@ function through(code: string, transforms: Options['transforms']): { code: strin
     filePath: FILE,
     sourceMapOptions: { compiledFilename: FILE },
   });
-  return { code: made.code, map: made.sourceMap as MapPayload };
+  return { code: result.code, map: result.sourceMap as MapPayload };
 }
 
-/** Takes out of `text` what only a module may have, and gives the statements that do what its imports did. */
-function asStatements(tree: Program, text: MagicString): string {
+/** Removes module syntax from `text`, and returns statements that replace its imports. */
+function removeModuleSyntax(tree: Program, text: MagicString): string {
   let imports = '';
   for (const node of tree.body) {
     if (node.type === 'ImportDeclaration') {
-      imports += asStatement(node);
+      imports += rewriteImport(node);
       blank(text, node.start, node.end);
     } else if (node.type === 'ExportNamedDeclaration' || node.type === 'ExportDefaultDeclaration') {
       blank(text, node.start, node.declaration?.start ?? node.end);
@@ -73,7 +75,7 @@ function asStatements(tree: Program, text: MagicString): string {
   return imports;
 }
 
-function asStatement({ source, specifiers }: ImportDeclaration): string {
+function rewriteImport({ source, specifiers }: ImportDeclaration): string {
   const module = `await __load(${source.raw})`;
   const wanted = specifiers.map((one) => {
     if (one.type === 'ImportNamespaceSpecifier') return `${one.local.name}=${module}`;
@@ -88,12 +90,12 @@ function asStatement({ source, specifiers }: ImportDeclaration): string {
   return wanted.length === 0 ? `${module};` : `const ${wanted.join()};`;
 }
 
-/** Lines stay where they are. */
+/** Erases a range, preserving line numbers. */
 function blank(text: MagicString, start: number, end: number): void {
   if (start < end) text.overwrite(start, end, text.original.slice(start, end).replace(/[^\n]/g, '') || ' ');
 }
 
-/** The names that are the whole cell's. */
+/** Yields the names declared in the cell's top-level scope. */
 function* declaredIn(tree: Program): Generator<string> {
   for (const statement of tree.body) {
     const node = (statement as { readonly declaration?: Node }).declaration ?? statement;

@@ -1,4 +1,3 @@
-/** What cells can import. */
 const modules: Readonly<Record<string, () => Promise<unknown>>> = {
   quorumlab: () => import('../../../dist/index.js'),
 };
@@ -6,5 +5,7 @@ const modules: Readonly<Record<string, () => Promise<unknown>>> = {
 export async function load(name: string): Promise<unknown> {
   const module = Object.hasOwn(modules, name) ? modules[name] : undefined;
   if (module) return module();
-  throw new Error(`In a page, cells can import ${Object.keys(modules).join(', ')} only, and not '${name}'.`);
+  throw new Error(
+    `Cannot import '${name}'. On this site, cells can import only ${Object.keys(modules).join(', ')}.`,
+  );
 }

@@ -1,44 +1,44 @@
 /**
- * Nothing can end a busy worker and keep its variables, but its own code. So every loop, of cells and of the library,
- * looks now and then whether it is to stop.
+ * A busy worker cannot be stopped from outside without losing its variables. So every loop, in cells and in the
+ * library, is instrumented to poll for an interrupt.
  */
 import type { Node } from 'acorn';
 import type MagicString from 'magic-string';
 
-/** What a file or a cell with such loops begins with. */
+/** The declaration that instrumented code must start with. */
 export const COUNTER = 'let __round=0;';
 /**
- * The count is at hand where the loop is: a call each time round would cost three times as much. Where the look throws, the
- * count stays, and the next loop looks at once: so a loop around a `try` ends too.
+ * An inline counter, because a call in every iteration would cost three times as much. If the poll throws, the counter
+ * is not reset, so an enclosing loop polls at once and ends even if it catches the error.
  */
-const LOOK = 'if(++__round>1023)__round=__look();';
-/** Who waits in each round has time, and may do so for ever. */
-const LOOK_EACH_TIME = '__look();';
+const POLL = 'if(++__round>1023)__round=__look();';
+/** A loop that awaits is slow, so it polls in every iteration. */
+const POLL_ALWAYS = '__look();';
 
-/** Puts a look into each loop of `tree`, which was made of `text`. */
+/** Inserts a poll into each loop of `tree`, which was parsed from `text`. */
 export function instrumentLoops(tree: Node, text: MagicString): void {
   for (const node of walkTree(tree)) {
     if (!/^(While|DoWhile|For|ForIn|ForOf)Statement$/.test(node.type)) continue;
     const { body } = node as Node & { readonly body: Node };
-    const look = waits(node) ? LOOK_EACH_TIME : LOOK;
-    if (body.type === 'BlockStatement') text.appendRight(body.start + 1, look);
-    else text.appendRight(body.start, `{${look}`).appendLeft(body.end, '}');
+    const poll = hasAwait(node) ? POLL_ALWAYS : POLL;
+    if (body.type === 'BlockStatement') text.appendRight(body.start + 1, poll);
+    else text.appendRight(body.start, `{${poll}`).appendLeft(body.end, '}');
   }
 }
 
-function waits(loop: Node): boolean {
+function hasAwait(loop: Node): boolean {
   for (const { type } of walkTree(loop, isFunction)) if (type === 'AwaitExpression') return true;
   return false;
 }
 
 export const isFunction = ({ type }: Node): boolean => /Function/.test(type);
 
-/** `node` and all within it, but for what is inside those that are `closed`. */
-export function* walkTree(node: Node, closed: (node: Node) => boolean = () => false): Generator<Node> {
+/** Yields `node` and its descendants, except for subtrees that match `skip`. */
+export function* walkTree(node: Node, skip: (node: Node) => boolean = () => false): Generator<Node> {
   yield node;
   for (const value of Object.values(node)) {
     for (const inner of Array.isArray(value) ? value : [value]) {
-      if (typeof inner?.type === 'string' && !closed(inner)) yield* walkTree(inner, closed);
+      if (typeof inner?.type === 'string' && !skip(inner)) yield* walkTree(inner, skip);
     }
   }
 }

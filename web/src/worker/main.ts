@@ -1,4 +1,4 @@
-/** The kernel in its worker: the Node kernel's own handler, which answers the page. */
+/** The kernel's worker. It answers the page with the same request handler as the Node kernel. */
 import { expose } from 'comlink';
 import { log } from '../../../kernel/src/output/capture-streams.js';
 import type { Publish } from '../../../kernel/src/output/output-queue.js';
@@ -12,16 +12,16 @@ import { load } from './importable-modules.js';
 import { page, setPage } from './page-proxy.js';
 import { useCompiler } from './type-check-client.js';
 
-/** Settled when the page has all answers so far. */
-let told = Promise.resolve();
+/** Resolves when the page has received all messages so far. */
+let delivered = Promise.resolve();
 const answer = (answer: OutgoingMessage): void => {
-  told = page.answer(answer);
+  delivered = page.answer(answer);
 };
 
 captureConsole();
 trackTimers();
 Object.assign(globalThis, { __look: look });
-// A search keeps its states in memory that threads could share; here there is one thread, and any memory does.
+// The explorer allocates shared memory, but with one thread an ordinary buffer works.
 globalThis.SharedArrayBuffer ??= ArrayBuffer as never;
 
 const handler = new Handler({ cwd: '', version: '', history: undefined });
@@ -56,7 +56,7 @@ async function serve({ header, content, metadata, buffers }: Request): Promise<v
   try {
     if (header.msg_type === 'execute_request') {
       forgetTimers();
-      // A busy worker hears no answer: `prompt()` says that it cannot ask.
+      // A busy worker cannot receive input, so `prompt()` reports that it is unavailable.
       const given = { ...content, allow_stdin: false };
       const client = { publish, input: () => null };
       reply(
@@ -76,9 +76,9 @@ async function serve({ header, content, metadata, buffers }: Request): Promise<v
     };
     if (header.msg_type.endsWith('_request')) reply(header.msg_type.replace('request', 'reply'), failed);
   }
-  await told;
+  await delivered;
 }
 
 expose(worker);
-// The first cell needs the one, and its figure the other; then no cell waits for the network.
+// Preload what the first cell and its figure need.
 void load('quorumlab').then(() => import('../stand-ins/library/save-figure.node.js'));

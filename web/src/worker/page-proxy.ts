@@ -1,4 +1,4 @@
-/** The page, which shows what cells print, and draws and keeps files for them. */
+/** The worker's proxy for the page, which displays output, renders figures and stores files. */
 import type { Remote } from 'comlink';
 import type { Page } from '../worker-messages.js';
 

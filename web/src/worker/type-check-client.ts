@@ -1,4 +1,4 @@
-/** What is wrong with cells, as the compiler's worker says. It comes some seconds after the kernel. */
+/** The kernel's client for the compiler's worker, which loads a few seconds after the kernel. */
 import { type Remote, wrap } from 'comlink';
 import type { CellSource } from '../../../kernel/src/compiler/cell-source.js';
 import { compileError } from '../../../kernel/src/diagnostics/format-errors.js';
@@ -7,21 +7,21 @@ import type { Compiler } from '../compiler/main.js';
 import type { Verdict } from '../compiler/type-check-cells.js';
 
 let compiler: Remote<Compiler> | undefined;
-/** Cells that ran before it came. */
-let early: (() => void)[] = [];
+/** Deferred checks of the cells that ran before the compiler loaded. */
+let deferred: (() => void)[] = [];
 
 export function useCompiler(port: MessagePort): void {
   compiler = wrap<Compiler>(port);
-  for (const check of early) check();
-  early = [];
+  for (const check of deferred) check();
+  deferred = [];
 }
 
-/** Undefined where there is nothing wrong. A cell that runs before the compiler is there is told of its mistakes afterwards. */
+/** Returns a cell's errors, if any. Before the compiler has loaded, they are printed under the cell later instead. */
 export async function typeCheck(source: CellSource): Promise<Verdict | undefined> {
-  if (compiler) return wrong('check', source);
+  if (compiler) return requestCheck('check', source);
   const output = currentOutput();
-  early.push(async () => {
-    const found = await wrong('check_late', source);
+  deferred.push(async () => {
+    const found = await requestCheck('check_late', source);
     if (!found) return;
     const { traceback } = compileError(found.ename, found.mistakes, source);
     output?.write('stderr', `${traceback.join('\n')}\n`);
@@ -29,16 +29,16 @@ export async function typeCheck(source: CellSource): Promise<Verdict | undefined
   return undefined;
 }
 
-async function wrong(type: string, { code }: CellSource): Promise<Verdict | undefined> {
+async function requestCheck(type: string, { code }: CellSource): Promise<Verdict | undefined> {
   const verdict = (await compiler?.ask(type, { code })) as Verdict | undefined;
   return verdict && verdict.mistakes.length > 0 ? verdict : undefined;
 }
 
-/** What there is to say of a name; imported, if it is not yet. */
+/** Returns the help for a name, importing it from the library if necessary. */
 export async function inspectName(name: string): Promise<Record<string, unknown> | undefined> {
   for (const code of [name, `import { ${name} } from 'quorumlab'; ${name}`]) {
-    const told = await compiler?.ask('inspect_request', { code, cursor_pos: code.length });
-    if (told?.found) return told.data as Record<string, unknown>;
+    const reply = await compiler?.ask('inspect_request', { code, cursor_pos: code.length });
+    if (reply?.found) return reply.data as Record<string, unknown>;
   }
   return undefined;
 }

@@ -1,6 +1,6 @@
 import files from 'site:declarations';
 
-/** The import statement that would bring `name`. */
+/** Suggests an import for `name`, if the library exports it. */
 export function suggestImports(_ts: unknown, name: string): readonly string[] {
   const lists = files['/quorumlab/index.d.ts']?.matchAll(/export (?:type )?\{([^}]*)\}/g) ?? [];
   const names = [...lists].flatMap(([, list = '']) =>

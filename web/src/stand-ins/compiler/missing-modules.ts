@@ -1,12 +1,13 @@
-/** What to say of an import that finds nothing, or of a name that only Node has. */
+/** Advice for an unresolved import, or for a name that exists only in Node. */
 import type { Advice } from '../../../../kernel/src/diagnostics/missing-import-hints.js';
 
-export const NODE_TYPES_HINT = 'Node has it. Here cells run in your browser.';
+export const NODE_TYPES_HINT =
+  'This name exists only in Node, but cells on this site run in your browser. Use a local installation.';
 
 export const getPackageName = (specifier: string): string => specifier;
 export const terminalHint = (): string => NODE_TYPES_HINT;
 
 export const adviseOnMissingImport = (specifier: string): Advice => ({
-  message: `There is no '${specifier}' here.`,
-  details: ["In a page, cells import from 'quorumlab'."],
+  message: `Cannot find module '${specifier}'.`,
+  details: ["On this site, cells can import only from 'quorumlab'."],
 });

@@ -1,3 +1,3 @@
-/** `text` of the compiler's, with the library called by its name instead of its files. */
+/** Replaces the library's file paths in a compiler message with its package name. */
 export const shortenPackageUrls = (text: string): string =>
   text.replace(/(["'])\/quorumlab\/[^"']*\1/g, "'quorumlab'");

@@ -18,38 +18,39 @@ import { typeCheck } from '../../worker/type-check-client.js';
 
 type Run = (require: () => unknown, load: unknown, share: unknown) => Promise<unknown>;
 const AsyncFunction = (async () => {}).constructor as new (...text: string[]) => Run;
-/** The lines that a function made of a text has above it. */
-const ABOVE = 2;
+/** The number of lines that the Function constructor adds before the body. */
+const HEADER_LINES = 2;
 
 export class CellRunner {
   readonly #interruption: Interruption;
   readonly #scope = createScope();
   readonly #names = new Set<string>();
-  /** What ran, by the names that stack traces have for it. */
+  /** The cells that have run, by their script names in stack traces. */
   readonly #ran = new Map<string, { readonly source: CellSource; readonly chain: SourceMapChain }>();
 
   constructor(_tslab: unknown, _cwd: string, interruption: Interruption) {
     this.#interruption = interruption;
-    // Where the engine lets no one describe stacks, errors come without their places.
+    // In engines without this hook, errors have no cell locations.
     Error.prepareStackTrace ??= (error, sites) =>
       [error, ...sites.map((site) => `    at ${site}`)].join('\n');
     installStackFormatter((script, { line, column }) => {
       const ran = this.#ran.get(script);
-      const place = ran && originalPosition(ran.chain, { line: line - ABOVE, column });
+      const place = ran && originalPosition(ran.chain, { line: line - HEADER_LINES, column });
       return ran && place ? { source: ran.source, place } : undefined;
     });
   }
 
-  /** Runs `code`; `label` is what its errors call it. */
+  /** Runs `code`. Errors refer to the cell as `label`. */
   async run(code: string, label: string): Promise<Outcome> {
     const source = { label, code };
     try {
-      const wrong = await this.#interruption.unless(typeCheck(source));
-      if (wrong) return { ok: false, error: compileError(wrong.ename, wrong.mistakes, source) };
+      const typeErrors = await this.#interruption.unless(typeCheck(source));
+      if (typeErrors)
+        return { ok: false, error: compileError(typeErrors.ename, typeErrors.mistakes, source) };
       return { ok: true, value: await this.#interruption.task(() => this.#run(source)) };
     } catch (error) {
       this.#scope.failed();
-      if (error instanceof Unreadable) {
+      if (error instanceof CellSyntaxError) {
         return { ok: false, error: compileError('SyntaxError', [error.mistake], source) };
       }
       return { ok: false, error: this.errorNow(error) };
@@ -58,7 +59,7 @@ export class CellRunner {
 
   #run(source: CellSource): Promise<unknown> {
     const script = `cell-${this.#ran.size + 1}.js`;
-    const { body, chain, names } = read(source.code, this.#names);
+    const { body, chain, names } = compileOrThrow(source.code, this.#names);
     const run = new AsyncFunction('require', '__load', '__share', `${body}\n//# sourceURL=${script}`);
     this.#ran.set(script, { source, chain });
     for (const name of names) this.#names.add(name);
@@ -74,23 +75,22 @@ export class CellRunner {
   }
 }
 
-/** A cell that is no TypeScript. */
-class Unreadable extends Error {
+class CellSyntaxError extends Error {
   readonly mistake: CellDiagnostic;
 
   constructor({ message, loc }: Error & { loc?: { readonly line: number; readonly column: number } }) {
     super(message);
     const place = { line: (loc?.line ?? 1) - 1, column: loc?.column ?? 0 };
-    // Whoever reads it is shown the place.
+    // The location is displayed separately.
     const text = message.replace(/^.*Error transforming \S+: |\s*\(\d+:\d+\)$/g, '');
     this.mistake = { message: text, details: [], start: place, end: place };
   }
 }
 
-function read(code: string, names: Iterable<string>): ReturnType<typeof compile> {
+function compileOrThrow(code: string, names: Iterable<string>): ReturnType<typeof compile> {
   try {
     return compile(code, names);
   } catch (error) {
-    throw new Unreadable(error as Error);
+    throw new CellSyntaxError(error as Error);
   }
 }

@@ -1,9 +1,9 @@
-/** What the handler asks the compiler: here the page asks it itself, in its other worker. */
-const elsewhere = (): never => {
-  throw new Error('The compiler is in another worker.');
+/** Never called on the site, where the page sends these requests directly to the compiler's worker. */
+const unavailable = (): never => {
+  throw new Error('Internal error: this request must be sent to the compiler worker.');
 };
-export const checkCompleteness = elsewhere;
-export const completionAt = elsewhere;
-export const completeImport = elsewhere;
-export const hoverAt = elsewhere;
-export const suggestImports = elsewhere;
+export const checkCompleteness = unavailable;
+export const completionAt = unavailable;
+export const completeImport = unavailable;
+export const hoverAt = unavailable;
+export const suggestImports = unavailable;

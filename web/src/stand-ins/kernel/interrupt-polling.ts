@@ -1,10 +1,11 @@
 /**
- * How a worker that is busy hears that it is to stop. Its loops look (`loops.ts`): into memory that it shares with the
- * page, where the page may share any; else by a request that JupyterLite's service worker hands to the page.
+ * Lets a busy worker notice an interrupt. Instrumented loops (`interruptible-loops.ts`) poll shared memory if the page
+ * is cross-origin isolated, and otherwise make a synchronous request that JupyterLite's service worker forwards to the
+ * page.
  */
 import { InterruptedError } from '../../../../kernel/src/diagnostics/format-errors.js';
 
-/** What the page gives a worker to listen with. */
+/** The two ways in which a worker can poll the page. */
 export interface Line {
   readonly shared?: SharedArrayBuffer | undefined;
   readonly request: { readonly address: string; readonly body: unknown };
@@ -12,74 +13,77 @@ export interface Line {
 
 /** A request takes some milliseconds. */
 const REQUEST_EVERY_MS = 250;
-/** Where no service worker answers, one may come later. */
+/** A service worker that does not answer may still be starting. */
 const TRY_AGAIN_MS = 3000;
-/** Work that can go on after an interrupt is cut in the middle of a step if that takes longer. */
+/** Resumable work is interrupted between steps, unless a step takes longer than this. */
 const LONGEST_STEP_MS = 3000;
 
-let line: Line | undefined;
+let channel: Line | undefined;
 let flag: Int32Array | undefined;
-let next = 0;
-/** Whether the running cell is to end: each of its loops does, however often it catches the error. */
-let isAsked = false;
-let stepBegan: number | undefined;
+let nextRequestTime = 0;
+/** Stays set until the next cell, so that catching the error cannot keep a loop running. */
+let isRequested = false;
+let stepStartTime: number | undefined;
 
 export function listenThrough(given: Line): void {
-  line = given;
+  channel = given;
   flag = given.shared && new Int32Array(given.shared);
 }
 
-/** Called by every loop; gives the count of rounds to begin with again. */
+/** Throws if the cell was interrupted. Otherwise returns 0, which resets the calling loop's counter. */
 export function look(): number {
-  if (isInterrupted() && (stepBegan === undefined || performance.now() - stepBegan > LONGEST_STEP_MS)) {
+  if (
+    isInterrupted() &&
+    (stepStartTime === undefined || performance.now() - stepStartTime > LONGEST_STEP_MS)
+  ) {
     throw new InterruptedError();
   }
   return 0;
 }
 
 export function isInterrupted(): boolean {
-  isAsked ||= flag ? Atomics.exchange(flag, 0, 0) === 1 : request();
-  return isAsked;
+  isRequested ||= flag ? Atomics.exchange(flag, 0, 0) === 1 : request();
+  return isRequested;
 }
 
 function request(): boolean {
   const now = performance.now();
-  if (!line || now < next) return false;
-  const asking = new XMLHttpRequest();
-  asking.open('POST', line.request.address, false);
+  if (!channel || now < nextRequestTime) return false;
+  const xhr = new XMLHttpRequest();
+  xhr.open('POST', channel.request.address, false);
   let answer: { readonly stop?: boolean } | undefined;
   try {
-    asking.send(JSON.stringify(line.request.body));
-    if (asking.status === 200) answer = JSON.parse(asking.responseText);
+    xhr.send(JSON.stringify(channel.request.body));
+    if (xhr.status === 200) answer = JSON.parse(xhr.responseText);
   } catch {
-    // No one answers.
+    // There is no service worker yet.
   }
-  next = performance.now() + (answer ? REQUEST_EVERY_MS : TRY_AGAIN_MS);
+  nextRequestTime = performance.now() + (answer ? REQUEST_EVERY_MS : TRY_AGAIN_MS);
   return answer?.stop === true;
 }
 
-/** The cell is asked to end while it waits. */
+/** Records an interrupt that arrived while the cell was awaiting. */
 export function ask(): void {
-  isAsked = true;
+  isRequested = true;
 }
 
 export function nextCell(): void {
-  isAsked = false;
-  next = performance.now() + REQUEST_EVERY_MS;
+  isRequested = false;
+  nextRequestTime = performance.now() + REQUEST_EVERY_MS;
 }
 
 export function inStep<Result>(step: () => Result): Result {
-  stepBegan = performance.now();
+  stepStartTime = performance.now();
   let done: Result;
   try {
     done = step();
   } finally {
-    stepBegan = undefined;
+    stepStartTime = undefined;
   }
   if ((done as { readonly done?: boolean } | undefined)?.done !== true) look();
   return done;
 }
 
-/** Only loops of the user's and of the library's can be ended here. */
+/** Only instrumented loops can be interrupted here, so the kernel's own code needs no protection. */
 export const critical = <Result>(work: () => Result): Result => work();
 export const stoppable = critical;

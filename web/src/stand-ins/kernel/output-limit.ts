@@ -1,12 +1,12 @@
-/** What a cell prints beyond what a page can bear is not kept: there is no file that could take it. */
-const SHOWN = { lines: 20_000, chars: 1_000_000 };
+/** Output beyond these limits is discarded, because the site has no file to redirect it to. */
+const LIMITS = { lines: 20_000, chars: 1_000_000 };
 
 export class Overflow {
   #lines = 0;
   #chars = 0;
-  #isTold = false;
+  #hasWarned = false;
 
-  /** The part of `text` that is shown. */
+  /** Returns the part of `text` to display. */
   take(text: string): string {
     if (this.#isFull()) return '';
     this.#chars += text.length;
@@ -15,21 +15,21 @@ export class Overflow {
   }
 
   notice(): string {
-    if (this.#isTold || !this.#isFull()) return '';
-    this.#isTold = true;
-    return 'This is too much for a page: the rest of the output is not kept.\n';
+    if (this.#hasWarned || !this.#isFull()) return '';
+    this.#hasWarned = true;
+    return 'The output limit was reached, and the rest is discarded. Print less to see all of it.\n';
   }
 
   cleared(): void {
     this.#lines = 0;
     this.#chars = 0;
-    this.#isTold = false;
+    this.#hasWarned = false;
   }
 
   end(): void {}
   flush(): void {}
 
   #isFull(): boolean {
-    return this.#lines >= SHOWN.lines || this.#chars >= SHOWN.chars;
+    return this.#lines >= LIMITS.lines || this.#chars >= LIMITS.chars;
   }
 }

@@ -1,12 +1,12 @@
-/** Figures where there is no Node: the page draws them, live and into files. */
+/** Saves figures on the site, where the page renders them and stores the files. */
 
 import type { FigureParts } from '../../../../dist/figures/core/figure-types.js';
 import { plotlySpecification } from '../../../../dist/figures/core/to-plotly.js';
 import { formatFigureCsv } from '../../../../dist/figures/saving/figure-csv.js';
 import { parseEnding, type SaveOptions } from '../../../../dist/figures/saving/save-options.js';
 import { type Output, planSave, printWarnings, sizeOf } from '../../../../dist/figures/saving/save-plan.js';
-import type { Picture } from '../../site/render-figure.js';
 import { page } from '../../worker/page-proxy.js';
+import type { Picture } from '../../worker-messages.js';
 
 export { displayBundle } from '../../../../dist/figures/saving/save.page.js';
 

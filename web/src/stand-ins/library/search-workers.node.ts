@@ -1,6 +1,6 @@
 import type { Threads } from '../../../../dist/engines/explore/workers/threads.node.js';
 
-/** A search asks for threads, and begins without them; in a page they never come. It finds the same. */
+/** Returns workers that never become ready. The search then runs on one thread, with the same result. */
 export function startThreads(count: number): Threads {
   return {
     count,

@@ -1,6 +1,6 @@
 /**
- * Whose code runs, as far as a page can know: one cell runs at a time, and what a handler does at once is its own. After an
- * `await` no one knows, and the kernel takes the last cell.
+ * A synchronous-only AsyncLocalStorage. The context is lost after an `await`, and the kernel then assumes the latest
+ * cell.
  */
 const all = new Set<AsyncLocalStorage<unknown>>();
 

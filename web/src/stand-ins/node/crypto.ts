@@ -1,4 +1,4 @@
-/** A browser has `randomUUID` for pages that came by https alone. */
+/** Browsers provide `crypto.randomUUID` only in secure contexts. */
 export function randomUUID(): string {
   const digits = Array.from(crypto.getRandomValues(new Uint8Array(16)), (byte) =>
     byte.toString(16).padStart(2, '0'),

@@ -1,4 +1,4 @@
-/** The one folder that the library reads: `data/`, which the site's build puts in here. */
+/** A read-only file system with the one folder that the library reads: `data/`, embedded by the build. */
 import files from 'site:data';
 
 const nameIn = (path: string | URL): string => String(path).replace(/^.*\//, '');
@@ -6,7 +6,9 @@ const nameIn = (path: string | URL): string => String(path).replace(/^.*\//, '')
 export function readFileSync(path: string | URL): string {
   const text = files[nameIn(path)];
   if (text !== undefined) return text;
-  throw new Error(`'${path}' cannot be read: a page has no files.`);
+  throw new Error(
+    `'${path}' cannot be read: the site has no file system. Use a local installation to read files.`,
+  );
 }
 
 export function readdirSync(): string[] {

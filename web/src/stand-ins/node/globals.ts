@@ -1,4 +1,4 @@
-/** What the sources take for granted in Node. They find it under these names; cells do not. */
+/** Node globals that the bundler injects into the sources. Cells do not see them. */
 import * as fs from './fs.js';
 
 const { warn } = globalThis.console;
@@ -10,7 +10,7 @@ export const process = {
   version: '',
 };
 
-/** As far as pictures are shown. */
+/** Only what is needed to display images. */
 export const Buffer = {
   from: (bytes: Uint8Array) => ({
     toString(encoding: 'base64' | 'latin1'): string {

@@ -1,6 +1,6 @@
 import { originalPositionFor, TraceMap } from '@jridgewell/trace-mapping';
 
-/** Node's own, as far as the kernel asks it: places are counted from 0. */
+/** The part of Node's SourceMap that the kernel uses. Lines and columns start at 0. */
 export class SourceMap {
   readonly #map: TraceMap;
 

@@ -1,4 +1,4 @@
-/** The page's timers as they were when the kernel began. */
+/** The original timers, captured before they are wrapped for cells. */
 const { clearInterval, clearTimeout, setTimeout } = globalThis;
 
 export default {
@@ -8,7 +8,7 @@ export default {
   setImmediate,
 };
 
-/** `setTimeout` waits 4 ms where it follows itself; a message does not. */
+/** Nested `setTimeout` calls are clamped to 4 ms, but messages are not. */
 const { port1, port2 } = new MessageChannel();
 const waiting: (() => void)[] = [];
 port1.onmessage = () => waiting.shift()?.();
