@@ -1,30 +1,56 @@
 import { ArgumentError } from './errors.js';
 
+type Entries = { readonly [key: string]: unknown };
+
+const isEntries = (value: unknown): value is Entries =>
+  typeof value === 'object' && value !== null && !Array.isArray(value);
+
+const getPath = (object: unknown, path: readonly string[]): unknown =>
+  path.reduce((value, key) => (isEntries(value) ? value[key] : undefined), object);
+
+/** Returns a copy with `value` at `path`; undefined deletes the key. A non-object on the path is left for the caller to reject. */
+function withPath(object: unknown, [key, ...rest]: readonly string[], value: unknown): unknown {
+  if (key === undefined) return value;
+  if (object === undefined && value !== undefined) return { [key]: withPath(undefined, rest, value) };
+  if (!isEntries(object)) return object;
+  const { [key]: previous, ...others } = object;
+  const next = withPath(previous, rest, value);
+  return next === undefined ? others : { ...object, [key]: next };
+}
+
 /**
- * Options under their present names: an option that is given by its old name still works.
+ * Replaces deprecated option names with their current ones, without mutating `options`.
  *
- * @param what the function that takes them
- * @param names the new name of each old one
- * @throws ArgumentError where one is given by both names
+ * @param what the calling function, for errors
+ * @param aliases the current name for each old one. Either may be a dotted path, as in `{ states: 'limits.states' }`, and
+ *   several old names may share a current one.
+ * @throws ArgumentError if two spellings of an option have different values
  */
 export function resolveAliases<Options>(
   what: string,
-  given: Options,
-  names: { readonly [old: string]: string },
+  options: Options,
+  aliases: { readonly [old: string]: string },
 ): Options {
-  if (typeof given !== 'object' || given === null) return given;
-  const olds = Object.keys(names).filter((name) => Object.hasOwn(given, name));
-  if (olds.length === 0) return given;
-  const now = { ...given } as Record<string, unknown>;
-  for (const old of olds) {
-    const name = names[old] as string;
-    const value = now[old];
-    delete now[old];
+  let resolved: unknown = options;
+  const usedAliases = new Map<string, string>();
+  for (const [old, name] of Object.entries(aliases)) {
+    const [oldPath, path] = [old.split('.'), name.split('.')];
+    const parent = getPath(resolved, oldPath.slice(0, -1));
+    if (!isEntries(parent) || !Object.hasOwn(parent, oldPath.at(-1) as string)) continue;
+    const value = getPath(resolved, oldPath);
+    resolved = withPath(resolved, oldPath, undefined);
     if (value === undefined) continue;
-    if (now[name] !== undefined) {
-      throw new ArgumentError(`${what} was given both ${name} and ${old}, its old name; give ${name} alone.`);
+    const current = getPath(resolved, path);
+    if (current !== undefined && !Object.is(current, value)) {
+      const other = usedAliases.get(name);
+      const both =
+        other === undefined
+          ? `${name} and ${old}, its old name`
+          : `${other} and ${old}, two old names of ${name}`;
+      throw new ArgumentError(`${what} was given both ${both}; give ${name} alone.`);
     }
-    now[name] = value;
+    usedAliases.set(name, old);
+    resolved = withPath(resolved, path, value);
   }
-  return now as Options;
+  return resolved as Options;
 }

@@ -33,8 +33,8 @@ describe.each<[string, (waiting: Waiting) => AnyRole | ((id: number) => AnyRole)
     expect(runOf({ patience: 6 })).not.toEqual(runOf({ timeout: 7 }));
   });
 
-  test('refuses both at once', () => {
-    const both = () => system({ nodes: 3, role: roles({ timeout: 6, patience: 6 }) });
+  test('refuses both with different values', () => {
+    const both = () => system({ nodes: 3, role: roles({ timeout: 6, patience: 7 }) });
     expect(both).toThrow(`${name} was given both timeout and patience, its old name; give timeout alone.`);
   });
 });
