@@ -1,5 +1,6 @@
 import { system } from '../model/system.js';
 import { checkInteger, checkOptionNames } from '../util/argument-checks.js';
+import { resolveAliases } from '../util/option-aliases.js';
 import { findBivalentSchedule } from './bivalence/bivalent-schedule.js';
 import { buildConfigurationGraph, type ConfigurationGraph } from './bivalence/configuration-graph.js';
 import { CoinTossed, Configurations } from './bivalence/configurations.js';
@@ -21,7 +22,11 @@ export interface BivalenceOptions {
   readonly nodes: number;
   /** Where there is no end of configurations: for how many steps to keep the protocol undecided. Default 1,000. */
   readonly steps?: number;
-  /** With more configurations than this, for the same inputs, there is said to be no end of them. Default 5,000. */
+  /**
+   * `states`: the state space counts as infinite if one assignment of inputs has more configurations than this. Default: 5,000.
+   */
+  readonly limits?: { readonly states?: number };
+  /** @deprecated Use `limits.states`. */
   readonly maxConfigurations?: number;
 }
 
@@ -50,10 +55,12 @@ export interface BivalenceOptions {
  * bivalence(careful, { nodes: 3, steps: 50 }).verdict     // 'undecided'
  */
 export function bivalence(protocol: Roles, options: BivalenceOptions): Bivalence {
-  checkOptionNames('bivalence', options, ['nodes', 'steps', 'maxConfigurations']);
+  const given = resolveAliases('bivalence', options, { maxConfigurations: 'limits.states' });
+  checkOptionNames('bivalence', given, ['nodes', 'steps', 'limits']);
+  checkOptionNames('limits of bivalence', given.limits ?? {}, ['states']);
   const nodes = checkInteger('nodes of bivalence', options.nodes, 1, 12);
   const steps = checkInteger('steps of bivalence', options.steps ?? 1_000, 1);
-  const most = checkInteger('maxConfigurations of bivalence', options.maxConfigurations ?? 5_000, 1);
+  const most = checkInteger('limits.states', given.limits?.states ?? 5_000, 1);
   if (nodes === 1) return outsideResult('n ≥ 2', 'There is nobody to agree with.');
   const systems = inputsOf(nodes).map((inputs) =>
     system({ name: 'protocol', nodes, role: protocol, inputs }),

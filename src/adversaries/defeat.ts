@@ -12,9 +12,11 @@ export interface DefeatOptions {
   readonly maxRuns?: number | undefined;
   /** A run with more events than this is cut off, and judged by the state that it had reached. Default 100,000. */
   readonly maxEvents?: number | undefined;
-  /** @deprecated the old name of `maxRuns` */
+  /** `states`: the same limit as `maxRuns`, since each state of this search is one set of lost messages, and takes one run. */
+  readonly limits?: { readonly states?: number | undefined } | undefined;
+  /** @deprecated Use `maxRuns`. */
   readonly mostRuns?: number | undefined;
-  /** @deprecated the old name of `maxEvents` */
+  /** @deprecated Use `maxEvents`. */
   readonly mostEvents?: number | undefined;
 }
 
@@ -61,8 +63,19 @@ export function defeat<Outcome extends string>(
 ): Defeat<Outcome> {
   checkSystem('defeat', system);
   const given = resolveAliases('defeat', options, OLD_NAMES);
-  checkOptionNames('defeat', given, ['maxRuns', 'maxEvents']);
-  const maxRuns = checkInteger('maxRuns', given.maxRuns ?? 100_000, 1);
+  checkOptionNames('defeat', given, ['maxRuns', 'maxEvents', 'limits']);
+  checkOptionNames('limits of defeat', given.limits ?? {}, ['states']);
+  const states = given.limits?.states;
+  const maxRuns = checkInteger(
+    'maxRuns',
+    given.maxRuns ?? checkInteger('limits.states', states ?? 100_000, 1),
+    1,
+  );
+  if (states !== undefined && states !== maxRuns) {
+    throw new ArgumentError(
+      'defeat was given different values for maxRuns and limits.states, which set the same limit. Give only one of them.',
+    );
+  }
   const { maxEvents } = resolveRunLimits(system, given);
   const reached = reachedBy(system, goal);
   if (system.network.delay.law !== 'constant' || system.network.duplication > 0) {

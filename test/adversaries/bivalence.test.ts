@@ -106,7 +106,7 @@ describe(`of ${CASES} random protocols at most one in a hundred is left open`, (
   test.each([2, 3])('with %i nodes', (nodes) => {
     const found = Array.from({ length: CASES }, (_, seed) => {
       const protocol = randomTable(seed, { nodes, values: [0, 1], states: 3, coins: seed % 10 === 0 });
-      const one = bivalence(protocol, { nodes, steps: 50, maxConfigurations: 2_000 });
+      const one = bivalence(protocol, { nodes, steps: 50, limits: { states: 2_000 } });
       if (one.verdict === 'defeated') checkBroken(one);
       return one.verdict;
     });
@@ -120,4 +120,16 @@ test.each([
   [{ nodes: 3, traitors: 1 }, "bivalence has no option 'traitors'"],
 ])('refused: %j', (options, message) => {
   expect(() => bivalence(ownBit, options)).toThrow(message);
+});
+
+test('limits.states bounds the graph, and maxConfigurations is its alias', () => {
+  const search = (options: object) => bivalence(waitForAll, { nodes: 3, ...options });
+  expect(search({}).valences).not.toBeNull();
+  expect(search({ limits: { states: 2 } }).valences).toBeNull();
+  expect(search({ maxConfigurations: 2 }).valences).toBeNull();
+  expect(() => search({ maxConfigurations: 2, limits: { states: 3 } })).toThrow(
+    /both limits.states and maxConfigurations/,
+  );
+  expect(() => search({ limits: { states: 0 } })).toThrow(/^limits.states must be/);
+  expect(() => search({ limits: { depth: 1 } })).toThrow(/no option 'depth'/);
 });

@@ -196,6 +196,17 @@ describe('refused, with what is allowed:', () => {
     );
   });
 
+  test('limits.states is the same limit as maxRuns', () => {
+    const search = (options: object) => defeat(twoGenerals({ messages: 3 }), () => false, options);
+    expect(search({ limits: { states: 2 } })).toMatchObject({ tried: 2, complete: false });
+    expect(search({ limits: { states: 2 }, maxRuns: 2 }).tried).toBe(2);
+    expect(() => search({ limits: { states: 2 }, mostRuns: 3 })).toThrow(
+      /different values for maxRuns and limits.states/,
+    );
+    expect(() => search({ limits: { states: 0 } })).toThrow(/^limits.states must be/);
+    expect(() => search({ limits: { depth: 1 } })).toThrow(/no option 'depth'/);
+  });
+
   test('an option by its old name and its new one', () => {
     expect(() => defeat(twoGenerals(), 'alone', { mostRuns: 1, maxRuns: 2 })).toThrow(
       'defeat was given both maxRuns and mostRuns, its old name; give maxRuns alone.',

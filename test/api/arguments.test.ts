@@ -402,7 +402,7 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     [() => call.explore(paxosRound), /^explore takes a system.*a function \(call it: paxosRound\(\)/],
     [
       () => call.explore(paxosRound(), { fault: {} }),
-      /^explore has no option 'fault': it takes properties, faults, from, within, reduce, limits, threads\.$/,
+      /^explore has no option 'fault': it takes properties, faults, from, within, reduce, limits, workers\.$/,
     ],
     [() => call.explore(paxosRound(), 3), /^explore takes its options as an object, but was given 3\.$/],
     [
@@ -467,10 +467,10 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     ],
     [() => explored({ limits: { states: 0 } }), /^states of limits .* of at least 1, but is 0\.$/],
     [() => explored({ limits: { depth: -1 } }), /^depth of limits .* of at least 0, but is -1\.$/],
-    [() => explored({ threads: 0 }), /^threads must be a whole number from 1 to 64, but is 0\.$/],
-    [() => explored({ threads: 65 }), /^threads must be a whole number .*, but is 65\.$/],
-    [() => explored({ threads: 1.5 }), /^threads must be a whole number .*, but is 1\.5\.$/],
-    [() => explored({ threads: '2' }), /^threads must be a whole number .*, but is '2'\.$/],
+    [() => explored({ workers: 0 }), /^workers must be a whole number from 1 to 64, but is 0\.$/],
+    [() => explored({ workers: 65 }), /^workers must be a whole number .*, but is 65\.$/],
+    [() => explored({ threads: 1.5 }), /^workers must be a whole number .*, but is 1\.5\.$/],
+    [() => explored({ threads: '2' }), /^workers must be a whole number .*, but is '2'\.$/],
     [
       () => explored({ reduce: { symmetrical: true } }),
       /^reduce of explore has no option 'symmetrical': it takes dropDead, partialOrder, symmetry\.$/,
@@ -1922,7 +1922,12 @@ test.each<[Name, readonly unknown[], object, readonly string[]]>([
     ['x', 'outcomes', 'exact', 'recorded', 'guess', 'asked', 'name', 'xTitle', 'yTitle'],
   ],
   ['curve', [rows], { x: 'nodes', y: 'rate' }, ['x', 'y', 'guess', 'name', 'xTitle', 'yTitle', 'percent']],
-  ['explore', [paxosRound({ nodes: 3 })], {}, ['properties', 'faults', 'reduce', 'limits', 'threads']],
+  [
+    'explore',
+    [paxosRound({ nodes: 3 })],
+    {},
+    ['properties', 'faults', 'reduce', 'limits', 'workers', 'threads'],
+  ],
   ['replay', [paxosRound(), []], {}, ['faults']],
   ['spaceTime', [one], {}, ['names', 'label', 'from', 'to', 'cuts', 'name']],
   ['stateGraph', [graphed], {}, ['colour', 'names', 'label', 'name']],

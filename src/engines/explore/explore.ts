@@ -4,6 +4,7 @@ import { checkSystem, type End, type Parameters, type System } from '../../model
 import { checkInteger, checkOptionNames } from '../../util/argument-checks.js';
 import { drain } from '../../util/drain.js';
 import { ArgumentError, ProtocolError } from '../../util/errors.js';
+import { resolveAliases } from '../../util/option-aliases.js';
 import { checkMoves } from '../state-space/check-moves.js';
 import { type ExploreFaults, resolveFaults, silenceByzantineNodes } from '../state-space/fault-rules.js';
 import { Activity } from '../state-space/handler-activity.js';
@@ -44,7 +45,7 @@ export interface ExploreOptions {
    * visited. So a protocol without an end can be explored up to a term, a length or a count. Where states lie outside,
    * `complete` is false, and a verdict is 'holds within' and not 'holds'. Default: none.
    *
-   * With `symmetry` of `reduce` it must not tell interchangeable nodes apart. One thread searches, whatever `threads` says.
+   * With `symmetry` of `reduce` it must not tell interchangeable nodes apart. One thread searches, whatever `workers` says.
    *
    * @throws ArgumentError where it throws or does not answer true or false; the error lists the moves that lead there
    * @example
@@ -75,6 +76,8 @@ export interface ExploreOptions {
    * `reduce`, one thread searches, whatever this says. A search that the limit on states cuts off is repeated by one
    * thread, so that it does not depend on chance which states were visited.
    */
+  readonly workers?: number;
+  /** @deprecated Use `workers`. */
   readonly threads?: number;
 }
 
@@ -177,10 +180,11 @@ export function* exploreSteps<Outcome extends string>(
 
 function* searching<Outcome extends string>(
   given: System<Outcome>,
-  options: ExploreOptions,
+  userOptions: ExploreOptions,
   chunk: number,
 ): Generator<ExploreProgress, Exploration<Outcome>, 'stop' | undefined> {
   checkSystem('explore', given);
+  const options = resolveAliases('explore', userOptions, { threads: 'workers' });
   checkOptionNames('explore', options, [
     'properties',
     'faults',
@@ -188,7 +192,7 @@ function* searching<Outcome extends string>(
     'within',
     'reduce',
     'limits',
-    'threads',
+    'workers',
   ]);
   checkOptionNames('limits of explore', options.limits ?? {}, ['states', 'depth', 'copies']);
   const givenProperties = checkProperties(options.properties ?? []).map(resolveSees);
@@ -212,7 +216,7 @@ function* searching<Outcome extends string>(
     states: checkInteger('states of limits', options.limits?.states ?? MOST_STATES, 1),
     depth: checkInteger('depth of limits', options.limits?.depth ?? Number.MAX_SAFE_INTEGER, 0),
   };
-  const threads = checkInteger('threads', options.threads ?? 1, 1, MOST_THREADS);
+  const workers = checkInteger('workers', options.workers ?? 1, 1, MOST_THREADS);
   const {
     rules: kept,
     reductions,
@@ -230,7 +234,7 @@ function* searching<Outcome extends string>(
   let search: Search | ParallelSearch = alone;
   let stopped = reasonToStop(search, limits);
   // The threads start only now: where the search cannot begin, nothing would end them.
-  const pool = new SearchWorkers(byOne || before.length > 0 ? 1 : threads);
+  const pool = new SearchWorkers(byOne || before.length > 0 ? 1 : workers);
   let isOneNeeded = false;
   try {
     while (stopped === null && !search.complete) {
@@ -252,7 +256,7 @@ function* searching<Outcome extends string>(
   // The order in which threads reach states is random. But which run or error is shown, and which states of the last level
   // were visited, should always be the same; so one thread repeats the search.
   if (search instanceof ParallelSearch && (isOneNeeded || stopped === 'states' || search.found.size > 0)) {
-    return yield* searching(given, { ...options, threads: 1 }, chunk);
+    return yield* searching(given, { ...options, workers: 1 }, chunk);
   }
   const verdicts = buildStateVerdicts(system, ofStates, search, before);
   const known = new Map(verdicts.map((verdict) => [verdict.name, verdict]));

@@ -125,7 +125,7 @@ test('of runs, those that stay within are judged', () => {
 });
 
 test('pieces, threads and graphs know of it', () => {
-  const steps = exploreSteps(counters(2), { within: upTo(100), threads: 2 });
+  const steps = exploreSteps(counters(2), { within: upTo(100), workers: 2 });
   let next = steps.next();
   while (!next.done) next = steps.next();
   expect(next.value).toMatchObject({ states: 102 ** 2 + 2 * 102, outside: 2 * 102, stopped: 'outside' });

@@ -536,3 +536,10 @@ test('where channels keep their order, a copy comes right behind its message, as
   );
   expect([...new Set(ends.map(({ got }) => got))].sort()).toEqual(['aab', 'aabb', 'ab', 'abb']);
 });
+
+test('threads is an alias of workers', () => {
+  const model = twoGenerals({ messages: 2 });
+  expect(explore(model, { workers: 1, threads: 1 }).complete).toBe(true);
+  expect(() => explore(model, { threads: 0 })).toThrow(/^workers must be/);
+  expect(() => explore(model, { workers: 1, threads: 2 })).toThrow(/both workers and threads/);
+});

@@ -9,7 +9,8 @@ export class ParallelSearch {}
 export class SearchWorkers {
   /** @throws ArgumentError for more than one thread */
   constructor(count: number) {
-    if (count > 1) throw new ArgumentError('More than one thread needs Node; here, set threads to 1.');
+    if (count > 1)
+      throw new ArgumentError('explore can use several workers only in Node.js. Set workers to 1.');
   }
 
   join(search: Search): Search {

@@ -32,7 +32,8 @@ export interface Threads {
  */
 export function startThreads(count: number): Threads {
   const node = globalThis.process?.getBuiltinModule?.('node:worker_threads');
-  if (node === undefined) throw new ArgumentError('More than one thread needs Node; here, set threads to 1.');
+  if (node === undefined)
+    throw new ArgumentError('explore can use several workers only in Node.js. Set workers to 1.');
   const { MessageChannel, receiveMessageOnPort, Worker } = node;
   const control = new Int32Array(new SharedArrayBuffer(64));
   let gone = 0;
