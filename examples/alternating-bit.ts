@@ -5,7 +5,7 @@
  * npx --no-install quorumlab explore alternating-bit.ts --lose any --duplicate 1
  *   in order, once each holds in every state.
  * npx --no-install quorumlab explore alternating-bit.ts --unordered
- *   in order, once each is violated; a shortest way there takes 6 moves:
+ *   in order, once each is violated; a shortest path has 6 moves:
  */
 import { always, cancelTimer, type End, role, send, setTimer, system } from 'quorumlab';
 

@@ -5,7 +5,7 @@
  * npx --no-install quorumlab explore mutual-exclusion.ts
  *   one at a time holds in every state.
  * npx --no-install quorumlab explore mutual-exclusion.ts --unordered
- *   one at a time is violated; a shortest way there takes 8 moves:
+ *   one at a time is violated; a shortest path has 8 moves:
  */
 import { always, broadcast, role, type Self, send, setTimer, system } from 'quorumlab';
 

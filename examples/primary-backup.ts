@@ -9,7 +9,7 @@
  * npx --no-install quorumlab sample primary-backup.ts --trials 300 --timeout 4
  *   linearizable    235  0.7833
  * npx --no-install quorumlab explore primary-backup.ts --clients 2 --operations 2
- *   linearizable is violated; a shortest way there takes 10 moves:
+ *   linearizable is violated; a shortest path has 10 moves:
  */
 
 import type { Call, SequentialObject } from 'quorumlab';

@@ -4,7 +4,7 @@
  * npx --no-install quorumlab explore raft.ts --max-term 1 --heartbeats false
  *   one leader a term holds in every state.
  * npx --no-install quorumlab explore raft.ts --max-term 1 --heartbeats false --votes-twice
- *   one leader a term is violated; a shortest way there takes 8 moves:
+ *   one leader a term is violated; a shortest path has 8 moves:
  * npx --no-install quorumlab explore raft.ts --max-term 1 --heartbeats false --nodes 5 --drop-dead --symmetry
  *   one leader a term holds in every state.
  *

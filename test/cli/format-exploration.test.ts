@@ -41,7 +41,7 @@ const dice = system({
 
 test('what never comes about', () => {
   expect(text(paxosRound({ nodes: 3 }), { properties: [decides('v1')] })).toMatch(
-    /\nEvery state was visited\.\n\ndecides 'v1' never comes about\.\n$/,
+    /\nEvery state was visited\.\n\ndecides 'v1' is not reachable\.\n$/,
   );
 });
 
@@ -52,12 +52,12 @@ test('timers, tosses, and a message that is duplicated', () => {
         '^dice: 1 message may be duplicated',
         '',
         '[^]*',
-        'decides 6 can come about; a shortest way there takes 5 moves:',
+        'decides 6 is reachable; a shortest path has 5 moves:',
         '  1\\. node 0 starts',
-        '  2\\. node 0 sees its timer wake run out, and tosses 1, then 2',
+        '  2\\. node 0 handles its timer wake, and tosses 1, then 2',
         '  3\\. the network duplicates Pips\\(pips 3\\) from node 0 to node 1',
-        '  4\\. node 1 gets Pips\\(pips 3\\) from node 0',
-        '  5\\. node 1 gets Pips\\(pips 3\\) from node 0, and decides 6',
+        '  4\\. node 1 receives Pips\\(pips 3\\) from node 0',
+        '  5\\. node 1 receives Pips\\(pips 3\\) from node 0, and decides 6',
         '$',
       ].join('\n'),
     ),
@@ -68,8 +68,8 @@ test('crashes, and losses', () => {
   const faults = { lose: 1, crash: { nodes: [0, 1], atMost: 2 }, recover: 1 } as const;
   const dark = sometimes('all is dark', ({ nodes }) => nodes.every(({ crashed }) => crashed));
   const said = text(dice, { properties: [dark] }, faults);
-  expect(said).toMatch(/^dice: 1 message may be lost, 2 crashes of node 0 or 1, 1 node may come back\n/);
-  expect(said).toMatch(/takes 2 moves:\n {2}1\. node (0|1) crashes\n {2}2\. node (?!\1)\d crashes\n$/);
+  expect(said).toMatch(/^dice: 1 message may be lost, 2 crashes of node 0 or 1, 1 node may recover\n/);
+  expect(said).toMatch(/has 2 moves:\n {2}1\. node (0|1) crashes\n {2}2\. node (?!\1)\d crashes\n$/);
 });
 
 test('a node that comes back, a message that is lost, one that is made up', () => {
@@ -83,9 +83,9 @@ test('a node that comes back, a message that is lost, one that is made up', () =
   ] as const;
   const shown = { ...result, properties: [{ ...open, verdict: 'found', moves } as const] };
   expect(formatExploration(shown, {}, 0).split('\n').slice(-4, -1)).toEqual([
-    '  1. node 1 comes back',
+    '  1. node 1 recovers',
     '  2. the network loses Pips(pips 3) from node 0 to node 1',
-    '  3. node 0 makes up Pips(pips 3) for node 1',
+    '  3. node 0 forges Pips(pips 3) for node 1',
   ]);
 });
 
@@ -103,12 +103,12 @@ test('a run that goes on for ever: the way into the circle, and the circle', () 
   expect(text(clock, { properties: [termination] })).toMatch(
     new RegExp(
       [
-        '\n\ntermination is violated: there is a run that goes on for ever, and it never comes about:',
+        '\n\ntermination is violated: it never holds in this infinite run:',
         '  1\\. node 0 starts',
-        '  2\\. node 0 sees its timer tick run out',
-        '  and then, over and over again:',
-        '  3\\. node 0 sees its timer tick run out',
-        '  4\\. node 0 sees its timer tick run out',
+        '  2\\. node 0 handles its timer tick',
+        '  and then, repeating forever:',
+        '  3\\. node 0 handles its timer tick',
+        '  4\\. node 0 handles its timer tick',
         '$',
       ].join('\n'),
     ),
@@ -118,18 +118,16 @@ test('a run that goes on for ever: the way into the circle, and the circle', () 
 test('a run that ends before it comes about; one that begins with its end; and what comes about in every run', () => {
   const round = paxosRound({ nodes: 3, loss: 0 });
   const decided = eventually('a decision', ({ nodes: [leader] }) => leader?.decided !== undefined);
-  expect(text(round, { properties: [decided] })).toMatch(
-    /\na decision comes about in every run, sooner or later\.\n$/,
-  );
+  expect(text(round, { properties: [decided] })).toMatch(/\na decision eventually holds in every run\.\n$/);
   expect(text(round, { properties: [decided] }, { lose: 2 })).toMatch(
-    /\na decision is violated: after these moves it has not come about, and nothing has to happen any more:\n {2}1\. node 0 starts\n/,
+    /\na decision is violated: it never holds in a run that ends after these moves:\n {2}1\. node 0 starts\n/,
   );
   const still = system({ nodes: 1, name: 'still', role: role({ start: () => ({}) }) });
   expect(text(still, { properties: [decided] })).toMatch(
-    /\na decision is violated: after no move at all it has not come about, and nothing has to happen any more\.\n$/,
+    /\na decision is violated: it never holds in a run that ends in the initial state\.\n$/,
   );
   expect(text(round, { properties: [decided], limits: { states: 5 } })).toMatch(
-    /\na decision is open: the search for a run without it was cut off\.\n$/,
+    /\na decision is open: the search for a counterexample reached its limit\.\n$/,
   );
 });
 
@@ -142,11 +140,11 @@ test('what was left out, or why nothing was; and a way that may not be a shortes
   });
   const reduce = { dropDead: true, partialOrder: true };
   expect(formatExploration(explore(inOrder, { reduce }), {}, 0, reduce)).toMatch(
-    /\nLeft out, as it can change no verdict:\n {2}nothing: channels keep the order of their messages\n$/,
+    /\nSkipped by reductions, which cannot change a verdict:\n {2}nothing: channels keep the order of their messages\n$/,
   );
   const found = explore(paxosRound({ nodes: 3 }), { properties: [decides('v0')], reduce });
   expect(formatExploration(found, {}, 0, reduce)).toMatch(
-    /\ndecides 'v0' can come about; a way there takes \d moves:\n/,
+    /\ndecides 'v0' is reachable; one path has \d moves:\n/,
   );
-  expect(formatExploration(found, {}, 0)).toMatch(/; a shortest way there takes \d moves:\n/);
+  expect(formatExploration(found, {}, 0)).toMatch(/; a shortest path has \d moves:\n/);
 });

@@ -71,7 +71,7 @@ it.each([
   const { trials, outcomes } = JSON.parse(stdout);
   expect(code).toBe(exitCode);
   expect(stderr).toContain(
-    `Stopped: these are the first ${trials.toLocaleString('en-US')} of 1,000,000,000 trials.`,
+    `Interrupted. The result covers the first ${trials.toLocaleString('en-US')} of 1,000,000,000 trials.`,
   );
   const again = sample(paxosRound(), { trials });
   expect(outcomes.success.count).toBe(again.success.count);

@@ -69,7 +69,7 @@ const refused: readonly [string, readonly (string | RegExp)[]][] = [
   // How likely a loss is means nothing here.
   ['explore reference-paxos --loss 0.2', ['--loss', '--leaders, --acceptors, --mutant, --lose']],
   ['explore two-generals --leaders 2', ['two-generals has no --leaders; it takes --messages.']],
-  ['explore reference-paxos --workers 2', ["unknown option '--workers'", '--lose', '--drop-dead']],
+  ['explore reference-paxos --trials 2', ["unknown option '--trials'", '--lose', '--drop-dead']],
   ['export', ['notebook']],
   ['export nowhere.ipynb', ["'nowhere.ipynb'", 'no such file']],
   ['export .', ['folder']],

@@ -91,5 +91,5 @@ test('full, late, half, crashing, endless and cheating submissions', async () =>
     cheating: 0,
   });
   const page = readFileSync(path('feedback', 'broken', NAME, `${NAME}.html`), 'utf8');
-  expect(page).toContain('is there a loop without end?');
+  expect(page).toContain('Check it for an infinite loop.');
 });

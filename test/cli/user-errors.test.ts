@@ -14,19 +14,19 @@ const mistakes: readonly [what: string, text: string, code: number, said: string
     'an import of no file',
     "\nimport { a } from './no.js';\nexport default a;",
     1,
-    ":2: there is no file 'no.js' to import.",
+    ":2: cannot find the imported file 'no.js'. Check its path.",
   ],
   [
     'an import of no package',
     "import a from 'no-such';\nexport default a;",
     1,
-    ":1: there is no package 'no-such' here: install it with `npm install no-such`.",
+    ":1: cannot find the package 'no-such': install it with `npm install no-such`.",
   ],
   [
     'an import of a package of ours that is not installed',
     "import { svg } from 'quorumlab-export';\nexport default svg;",
     1,
-    ":1: there is no package 'quorumlab-export' here: install 'quorumlab-export' from a clone that is set up, with `npm install /path/to/clone/export`.",
+    ":1: cannot find the package 'quorumlab-export': install 'quorumlab-export' from a clone that is set up, with `npm install /path/to/clone/export`.",
   ],
   [
     'an import of no export',
@@ -106,13 +106,13 @@ const ends: typeof mistakes = [
     'an end of the process',
     'process.exit(0);',
     1,
-    ':1: This file ends the program while it is loaded, by process.exit.',
+    ':1: This file calls process.exit while it is being imported. Remove the call.',
   ],
   [
     'an await that never ends',
     greetingAnd('\nawait new Promise(() => {});\nexport default 5;'),
     1,
-    ':8: This file never finishes loading: what it awaits does not come.',
+    ':8: This file never finishes loading, because it awaits a promise that never settles. Remove the await.',
   ],
 ];
 
@@ -166,7 +166,7 @@ describe('what cannot be run is refused, with what would be right:', () => {
     ['sample .\\raft', "There is no file '.\\raft'"],
     [
       'sample fixed',
-      "There is no experiment 'fixed'; there are snapshot, .* For the file fixed.ts write ./fixed.ts.",
+      "There is no experiment 'fixed'; there are snapshot, .* To run the file fixed.ts, write ./fixed.ts.",
     ],
     [
       'sample ./greet.ts --nodse 4',
@@ -178,17 +178,14 @@ describe('what cannot be run is refused, with what would be right:', () => {
     ['sample ./greet.ts --loss 2', 'loss must be a number from 0 to 1, but is 2.'],
     [
       'sample ./fixed.ts --nodes 5',
-      'For --nodes, export a function that takes it: export default ({ nodes = 3 } = {}) => system({ … }).',
+      'To use --nodes, export a function with that parameter: export default ({ nodes = 3 } = {}) => system({ … }).',
     ],
     ['explore ./greet.ts --loss 0.2', "unknown option '--loss' (Did you mean --lose?)"],
     [
       'explore ./greet.ts --property agreement',
-      "There is no property 'agreement' of greet; there are consistency, met, termination, validity.",
+      "greet has no property 'agreement'. Choose from consistency, met, termination, validity.",
     ],
-    [
-      'sample paxos --watch',
-      "--watch is for a file of yours; 'paxos' is an experiment, which does not change.",
-    ],
+    ['sample paxos --watch', "--watch needs a file, but 'paxos' is a built-in experiment. Remove --watch."],
   ])('%s', async (line, said) => {
     const folder = folderWith({ 'fixed.ts': fixed, 'greet.ts': asFunction, 'folder/greet.ts': asFunction });
     const { code, stdout, stderr } = await called(line.split(' '), folder);
@@ -200,6 +197,6 @@ describe('what cannot be run is refused, with what would be right:', () => {
   it('its help says which parameter has the name of a flag of the command', async () => {
     const folder = folderWith({ 'greet.ts': asFunction });
     const { stdout } = await called(['sample', './greet.ts', '--help'], folder);
-    expect(stdout).toContain('The parameter seed cannot be set here: --seed is a flag of sample itself.');
+    expect(stdout).toContain('The parameter seed cannot be set here, because --seed is an option of sample.');
   });
 });

@@ -16,7 +16,7 @@ test('a folder for each student, with notebooks anywhere in it', () => {
     'ada | b',
     'bob_12 | a',
   ]);
-  expect(() => found('notes.ipynb')).toThrow(/a folder for each student/);
+  expect(() => found('notes.ipynb')).toThrow(/a subfolder named after the student/);
 });
 
 test('what Moodle packs: a student has another number in each of its assignments', () => {

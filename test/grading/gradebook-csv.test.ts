@@ -74,6 +74,6 @@ Bob,Smith,20,other-bob@example.org
   const all = [grade('Ada Lovelace', 'a', 4), grade('Bob Smith', 'a', 5)];
   expect(formatTotalsCsv(all, addressOf)).toBe('student,email,a,total\nAda Lovelace,ada@example.org,4,4\n');
   expect(() => parseEmailAddresses('name\nada\n', "'class.csv'")).toThrow(
-    /'class.csv' must be a .csv file with a row/,
+    /'class.csv' must be a .csv file with one row/,
   );
 });

@@ -52,7 +52,7 @@ describe('--precision', () => {
     const { stderr } = await call(
       `sweep paxos-round --loss 0,0.2 --precision 0.02 --trials 1000 --out ${out}`,
     );
-    expect(stderr).toContain('At 1 of 2 points the trials were too few for ± 0.02');
+    expect(stderr).toContain('At 1 of 2 points, there were too few trials for a precision of ± 0.02');
     const { points, provenance } = parseRecorded(
       out,
       readFileSync(out, 'utf8'),

@@ -69,7 +69,7 @@ describe('the sandbox', () => {
     [
       'an endless loop',
       `${role} { for (;;); } }) })`,
-      'Your code ran too long: is there a loop without end?',
+      'Your code ran too long. Check it for an infinite loop.',
     ],
     ['the process', 'export default process.exit(3)', 'The sandbox of a worker has no process.'],
     ['files', "import fs from 'node:fs'; export default fs.readdirSync('.')", 'has no node:fs.'],

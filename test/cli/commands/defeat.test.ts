@@ -44,7 +44,7 @@ test('defeat tells the run in sentences, and what the file prints goes to stderr
   const { code, stdout } = await called(['defeat', 'last-message', './plan.ts'], folderWith(files));
   expect(code).toBe(0);
   expect(stdout).toMatch(
-    /^defeated: agreement is broken\nGeneral 0 attacks alone: general 1 does not attack\.\n\nInputs 1, 1:\n1\. Node 0 starts/,
+    /^defeated: agreement is violated\nGeneral 0 attacks alone: general 1 does not attack\.\n\nInputs 1, 1:\n1\. Node 0 starts/,
   );
   expect(stdout).not.toContain('loaded');
 });
@@ -53,16 +53,16 @@ test('a flag that means nothing to a theorem is no obstacle, and is named', asyn
   const args = ['defeat', 'last-message', './plan.ts', '--traitors', '1', '--json'];
   const { code, stderr } = await called(args, folderWith(files));
   expect(code).toBe(0);
-  expect(stderr).toContain('--traitors means nothing to last-message, which is about two generals');
+  expect(stderr).toContain('--traitors does not apply to last-message and is ignored.');
 });
 
 describe('defeat refuses, and says what would be right:', () => {
   test.each([
-    [[], 2, 'say which theorem (last-message, bivalence, covering), and then which file'],
-    [['byzantine', './plan.ts'], 2, "There is no theorem 'byzantine'; there are last-message, bivalence"],
-    [['covering', 'paxos'], 2, "defeat takes a file of yours, such as ./plan.ts, but was given 'paxos'."],
+    [[], 2, 'defeat needs a theorem (last-message, bivalence, covering) followed by a file'],
+    [['byzantine', './plan.ts'], 2, "There is no theorem 'byzantine'. Choose one of last-message, bivalence"],
+    [['covering', 'paxos'], 2, "defeat needs the path of a file, such as ./plan.ts, but was given 'paxos'."],
     [['covering', './gone.ts'], 2, "There is no file './gone.ts'"],
-    [['covering', './system.ts'], 2, 'system.ts:2: The default export is a system, but defeat makes'],
+    [['covering', './system.ts'], 2, 'system.ts:2: The default export is a system, but defeat builds'],
     [['covering', './making.ts'], 2, 'making.ts:2: The default export is a function that returns a system'],
     [['covering', './three.ts'], 2, 'three.ts:1: The default export is 3, not a role: write `export default'],
     [['covering', './none.ts'], 2, 'none.ts has no default export: write `export default role('],

@@ -188,27 +188,25 @@ describe('quorumlab explore', () => {
     expect(lines[0]).toBe(
       'reference-paxos: leaders 2, acceptors 2, mutant half-quorum, any message may be lost',
     );
-    expect(lines[2]).toMatch(
-      /^[\d,]+ states, [\d,]+ transitions, at most 10 moves from the first, in [\d.]+ s$/,
-    );
-    expect(lines[3]).toBe('The search ended early: every property had its verdict.');
-    expect(lines[5]).toBe('consistency is violated; a shortest way there takes 10 moves:');
+    expect(lines[2]).toMatch(/^[\d,]+ states, [\d,]+ transitions, depth 10, in [\d.]+ s$/);
+    expect(lines[3]).toBe('The search ended early because every property had a verdict.');
+    expect(lines[5]).toBe('consistency is violated; a shortest path has 10 moves:');
     const moves = lines.slice(6);
     expect(moves.map((line) => line.slice(0, 6))).toEqual(
       Array.from({ length: 10 }, (_, i) => `  ${String(i + 1).padStart(2)}. `),
     );
     const text = moves.join('\n');
     expect(text).toMatch(/\. node 0 starts\n/);
-    expect(text).toMatch(/\. node \d gets Collect\(round 1\) from node 0\n/);
-    expect(text).toMatch(/\. node 0 gets Accept\(round 1, value 1\) from node \d, and decides 1/);
-    expect(text).toMatch(/\. node 1 gets Accept\(round 2, value 2\) from node \d, and decides 2/);
+    expect(text).toMatch(/\. node \d receives Collect\(round 1\) from node 0\n/);
+    expect(text).toMatch(/\. node 0 receives Accept\(round 1, value 1\) from node \d, and decides 1/);
+    expect(text).toMatch(/\. node 1 receives Accept\(round 2, value 2\) from node \d, and decides 2/);
   });
 
   it('says so where every state was visited', async () => {
     const { stdout } = await ended('reference-paxos --leaders 1 --property validity,success,consistency', 0);
     expect(stdout).toMatch(/\n210 states, [\d,]+ transitions, .*\nEvery state was visited\.\n/);
     expect(stdout).toMatch(/\nvalidity holds in every state\.\n/);
-    expect(stdout).toMatch(/\nsuccess can come about; a shortest way there takes 9 moves:\n/);
+    expect(stdout).toMatch(/\nsuccess is reachable; a shortest path has 9 moves:\n/);
     expect(stdout).toMatch(/\nconsistency holds in every state\.\n$/);
   });
 
@@ -218,7 +216,7 @@ describe('quorumlab explore', () => {
       new RegExp(
         [
           '\nEvery state was visited\\.',
-          'Left out, as it can change no verdict:',
+          'Skipped by reductions, which cannot change a verdict:',
           '  losses: a message that is lost is as good as one that never arrives',
           '  what a node will ignore for ever: [\\d,]+ of [\\d,]+ pairs of .*',
           '  symmetry: nodes 1, 2, 3 are interchangeable, whichever is which',
@@ -226,23 +224,23 @@ describe('quorumlab explore', () => {
         ].join('\n'),
       ),
     );
-    expect((await ended('reference-paxos --leaders 1', 0)).stdout).not.toContain('Left out');
+    expect((await ended('reference-paxos --leaders 1', 0)).stdout).not.toContain('Skipped by');
   });
 
   it('with --partial-order it does not call the way that it shows a shortest one', async () => {
     const { stdout } = await ended('reference-paxos --mutant half-quorum --acceptors 2 --partial-order', 0);
-    expect(stdout).toMatch(/\nconsistency is violated; a way there takes \d+ moves:\n/);
+    expect(stdout).toMatch(/\nconsistency is violated; one path has \d+ moves:\n/);
   });
 
   it.each([
-    ['two-generals --symmetry', 'two-generals names no interchangeable nodes: leave out --symmetry.'],
+    ['two-generals --symmetry', 'two-generals declares no interchangeable nodes. Remove --symmetry.'],
     [
       'reference-paxos --acceptors 1 --symmetry',
-      'reference-paxos names no interchangeable nodes: leave out --symmetry.',
+      'reference-paxos declares no interchangeable nodes. Remove --symmetry.',
     ],
     [
       'reference-paxos --symmetry --property consistency,termination',
-      'termination is about whole runs, in which each node matters by itself: leave out --symmetry.',
+      'termination is a liveness property, which cannot be checked with symmetry reduction. Remove --symmetry.',
     ],
     ['reference-paxos --threads 0', 'threads must be a whole number from 1 to 64, but is 0.'],
     ['reference-paxos --threads 1.5', 'threads must be a whole number from 1 to 64, but is 1.5.'],
@@ -254,18 +252,18 @@ describe('quorumlab explore', () => {
   it('names the faults, and which nodes they are about', async () => {
     const line = 'reference-paxos --mutant forget-promise --acceptors 1 --lose 2 --duplicate 1';
     expect((await ended(line, 0)).stdout).toMatch(
-      /^.*, 2 messages may be lost, 1 message may be duplicated, 1 crash of node 2, 1 node may come back\n/,
+      /^.*, 2 messages may be lost, 1 message may be duplicated, 1 crash of node 2, 1 node may recover\n/,
     );
   });
 
   it.each([
-    ['--states 1000', /by its limit, at 1,\d\d\d states: not every one was visited/],
-    ['--depth 3', /by its limit, 3 moves from the first state: not every one was visited/],
+    ['--max-states 1000', /reached its limit of 1,\d\d\d states before visiting every state/],
+    ['--max-depth 3', /reached its depth limit of 3 moves before visiting every state/],
   ])('cut off by %s it says so, and no more than it knows', async (limit, says) => {
     const { stdout, stderr } = await ended(`reference-paxos ${limit} --property consistency,success`, 3);
     expect(stdout).toMatch(says);
     expect(stdout).toContain('consistency is open: it holds in every state that was visited.\n');
-    expect(stdout).toContain('success is open: it did not come about in the states that were visited.\n');
+    expect(stdout).toContain('success is open: it holds in none of the states that were visited.\n');
     expect(stderr).toMatch(says);
     const { complete, properties } = await printed(`reference-paxos ${limit}`, 3);
     expect(complete).toBe(false);
@@ -278,8 +276,8 @@ describe('quorumlab explore', () => {
       3,
     );
     expect(stdout).toMatch(/\nEvery state was visited\.\n/);
-    expect(stdout).toMatch(/\ntermination is open: .* cut off\.\n$/);
-    expect(stderr).toMatch(/The search for a run against it was cut off/);
+    expect(stdout).toMatch(/\ntermination is open: .* reached its limit\.\n$/);
+    expect(stderr).toMatch(/The search for a counterexample reached its limit/);
   });
 
   it('a limit that comes after the last verdict is none to speak of', async () => {
@@ -304,10 +302,10 @@ describe('quorumlab explore', () => {
         },
       );
       expect(code).toBe(130);
-      expect(stderr).toMatch(/quorumlab: The search was stopped: not every state was visited\n$/);
+      expect(stderr).toMatch(/quorumlab: The search was interrupted before visiting every state\n$/);
       if (flags !== ' --json') {
         expect(stdout).toMatch(
-          /\n[\d,]+ states?, .*\nThe search was stopped: .*\n\nconsistency is open\.\n$/,
+          /\n[\d,]+ states?, .*\nThe search was interrupted .*\n\nconsistency is open\.\n$/,
         );
       } else {
         const { states, complete, properties } = JSON.parse(stdout) as Printed;

@@ -100,7 +100,9 @@ describe('quorumlab export', () => {
       'svg, JSON,csv',
     ]);
     expect(code).toBe(0);
-    expect(stderr).toBe(`two-figure has no numbers, so there is no ${join(to, 'two-figure.csv')}.\n`);
+    expect(stderr).toBe(
+      `two-figure has no tabular data, so ${join(to, 'two-figure.csv')} was not written.\n`,
+    );
     const names = ['line', 'line-2', 'two-figure'];
     const files = names
       .flatMap((name) => ['svg', 'json', 'csv'].map((format) => `${name}.${format}`))
@@ -183,7 +185,7 @@ new Figure({ ...${JSON.stringify(words('sized'))}, ...relayout({ width: 640, hei
     const path = notebook('utf-16.ipynb', { source: '', outputs: [] });
     writeFileSync(path, `\ufeff${readFileSync(path, 'utf8')}`, 'utf16le');
     const { code, stderr } = await called(['export', path, '--no-execute']);
-    expect({ code, stderr }).toEqual({ code: 0, stderr: expect.stringContaining('shows no figure') });
+    expect({ code, stderr }).toEqual({ code: 0, stderr: expect.stringContaining('has no figures') });
   });
 
   it('takes the outputs that are there with --no-execute', async () => {
@@ -199,7 +201,7 @@ new Figure({ ...${JSON.stringify(words('sized'))}, ...relayout({ width: 640, hei
     const path = notebook('plain.ipynb', '1 + 1');
     const { code, stdout, stderr } = await called(['export', path, '--no-execute']);
     expect({ code, stdout }).toEqual({ code: 0, stdout: '' });
-    expect(stderr).toMatch(/^[^\n]*plain\.ipynb shows no figure[^\n]*\n$/);
+    expect(stderr).toMatch(/^[^\n]*plain\.ipynb has no figures[^\n]*\n$/);
   });
 
   it('refuses a folder that cannot be made', async () => {

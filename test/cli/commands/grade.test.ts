@@ -28,7 +28,9 @@ test('copies for students are made in another folder or in one file', async () =
     called(['course', 'release', 'mine', '--to', ...flags], folder);
   expect(await release('theirs')).toEqual({ code: 0, stdout: `${join('theirs', 'a.ipynb')}\n`, stderr: '' });
   expect(JSON.parse(readFileSync(join(folder, 'theirs', 'a.ipynb'), 'utf8')).cells).toHaveLength(2);
-  expect((await release('mine')).stderr).toContain('--to must be another folder');
+  expect((await release('mine')).stderr).toContain(
+    'would be overwritten. Choose a different folder with --to',
+  );
   expect((await release('mine.zip', '--git')).stderr).toContain(
     "--git needs a folder, but --to is 'mine.zip'",
   );
@@ -80,7 +82,7 @@ test('a course has deadlines, and shows answers that are the same but for names 
 ada,paxos,6.2,5,5,right,,0
 bob,paxos,6.2,2.5,5,right,,3
 eve,paxos,6.2,5,5,right,,0
-zoe,paxos,6.2,0,5,by hand,"The notebook says that this is right, and the grader does not: Collect: The check needs a function, to be called as Collect(me, message, from); it got undefined.",0
+zoe,paxos,6.2,0,5,by hand,"The saved notebook shows this answer as right, but the grader disagrees: Collect: The check needs a function, to be called as Collect(me, message, from); it got undefined.",0
 `);
   expect(read('canvas.csv')).toBe(`Student,ID,SIS User ID,SIS Login ID,Section,paxos
 Points Possible,,,,,5
@@ -89,7 +91,7 @@ bob,,,bob,,2.5
 eve,,,eve,,5
 zoe,,,zoe,,0
 `);
-  expect(read('course/results/students/bob.html')).toContain('3 days late: 2.5 points count.');
+  expect(read('course/results/students/bob.html')).toContain('3 days late: 2.5 points after the penalty.');
   const report = read('course/results/class.html');
   expect(report).toContain('Assignment 6.2, 2 students');
   expect(report.match(/<figcaption><strong>(\w+)/g)?.join()).toMatch(/ada.*bob/);
@@ -126,7 +128,9 @@ test('in a course with own cases, a value must be right for the name of the fold
   const grade = ['grade', 'course', '--workers', '1', '--students', 'class.csv'];
   expect(await called(grade, folder)).toMatchObject({
     code: 0,
-    stderr: expect.stringMatching(/^Not in class\.csv, and so not in .*totals\.csv: bob, eve, zoe\.\n/),
+    stderr: expect.stringMatching(
+      /^These students are not in class\.csv and were left out of .*totals\.csv: bob, eve, zoe\.\n/,
+    ),
   });
   expect(readFileSync(join(folder, 'course/results/totals.csv'), 'utf8')).toBe(
     'student,email,generals,total\nAda Lovelace,ada@example.org,1,1\n',
@@ -182,7 +186,7 @@ test('a class is graded: right and wrong, half and empty, broken and hostile', a
   ];
   const { code, stdout, stderr } = await called(['grade', 'all', ...files], folder);
   expect({ code, stderr }).toEqual({ code: 0, stderr: '' });
-  expect(stdout).toMatch(/^grades\.csv: \d+ grades of 12 students\n$/);
+  expect(stdout).toMatch(/^grades\.csv: \d+ grades for 12 students\n$/);
 
   const read = (name: string) => readFileSync(join(folder, name), 'utf8');
   const rows = read('grades.csv')
@@ -243,7 +247,7 @@ test('stopped half-way, it goes on, and ends with the same bytes', async () => {
 
 test.each([
   [['nowhere'], "'nowhere' cannot be read"],
-  [['empty'], "There is no notebook to grade in 'empty': it should hold a folder for each student"],
+  [['empty'], "There is no notebook to grade in 'empty'. Put each student's notebooks in a subfolder"],
   [['empty', '--out', 'grades.xlsx'], "--out must end in .csv or .json, but is 'grades.xlsx'."],
   [['empty', '--workers', '0'], '--workers must be a whole number of at least 1, but is 0.'],
 ])('refused: %j', async (args, message) => {

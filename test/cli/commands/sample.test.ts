@@ -113,7 +113,7 @@ describe('quorumlab sample', () => {
     expect(table[0]).toMatch(/count +rate +95 % interval +exact$/);
     expect(stdout).toMatch(/[\d,]+ messages delivered in [\d.]+ s\n$/);
     const other = await called(['sample', 'snapshot', '--loss', '0', '--trials', '100']);
-    expect(other.stdout).toMatch(/ s\n6\.000 markers a trial, on average\n$/);
+    expect(other.stdout).toMatch(/ s\n6\.000 markers per trial, on average\n$/);
   });
 });
 
@@ -129,7 +129,7 @@ export default system({ nodes: 1, role: heart, outcomes: { thrice: ({ nodes }) =
 
   it('is judged at a time', async () => {
     const { stdout } = await ask('sample ./heart.ts --trials 1000 --until 35');
-    expect(stdout).toMatch(/1,000 trials, seed 1, judged at 35 ms\n\noutcome .*\nthrice +1,000 +1\.0000/);
+    expect(stdout).toMatch(/1,000 trials, seed 1, evaluated at 35 ms\n\noutcome .*\nthrice +1,000 +1\.0000/);
     const { until, outcomes, ...rest } = await printedBy(
       ask('sample ./heart.ts --trials 9 --until 45 --json'),
     );
@@ -150,7 +150,7 @@ export default system({ nodes: 1, role: heart, outcomes: { thrice: ({ nodes }) =
 
   it('says so of a sweep, too: beside the table, and in a column', async () => {
     const cut = await ask('sweep ./heart.ts --trials 10 --max-events 50');
-    expect(cut.stderr).toMatch(/^At 1 of 1 points trials were cut off .* --until 1000 .*\n$/);
+    expect(cut.stderr).toMatch(/^At 1 of 1 points, some trials were cut off .* --until 1000\.\n$/);
     expect(cut.stdout).toMatch(/,exact,unfinished\n.*,10\n$/s);
     const judged = await ask('sweep ./heart.ts --trials 10 --until 35 --format json');
     expect(judged.stderr).toBe('');

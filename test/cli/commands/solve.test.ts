@@ -99,7 +99,7 @@ describe('quorumlab solve', () => {
     expect(code).toBe(0);
     expect(stdout).toMatch(/^two-generals: messages 1, loss 0\.5\n/);
     expect(stdout).toMatch(/^both +0\.500000 +1$/m);
-    expect(stdout).toMatch(/states in \d+\.\d\d s; --json has the coefficients\n$/);
+    expect(stdout).toMatch(/states in \d+\.\d\d s; use --json for the coefficients\n$/);
   });
 
   it('cut off by --states it gives bounds, says so, and exits with 3', async () => {
@@ -113,7 +113,9 @@ describe('quorumlab solve', () => {
       '--json',
     ]);
     expect(code).toBe(3);
-    expect(stderr).toMatch(/^quorumlab: It was cut off at [\d,]+ states: what is shown are bounds/);
+    expect(stderr).toMatch(
+      /^quorumlab: The solver reached its limit of [\d,]+ states, so the results are bounds/,
+    );
     const { success } = (JSON.parse(stdout) as { outcomes: Record<string, { low: number; high: number }> })
       .outcomes;
     expect(success?.low).toBeLessThan(success?.high ?? 0);
