@@ -1,80 +1,106 @@
+/*
+ * Argument validation. Each check returns the value with a narrower type, or throws an ArgumentError. `what` names the
+ * argument in the message: an identifier ('trials'), an identifier and its owner ('every of gossip'), or a capitalized phrase.
+ */
 import { ArgumentError } from './errors.js';
 
-/** A value as an error message shows it: short, and never throwing itself. */
+/** Describes any value briefly for an error message. Never throws. */
 export function formatValue(value: unknown): string {
   if (typeof value === 'string') return `'${value.length > 60 ? `${value.slice(0, 57)}...` : value}'`;
   if (typeof value === 'function') return 'a function';
   if (typeof value === 'object' && value !== null) {
-    if (Array.isArray(value)) return `an array of ${value.length}`;
+    if (Array.isArray(value)) return `an array of length ${value.length}`;
     const name = (value as { constructor?: { name?: unknown } }).constructor?.name;
-    return typeof name === 'string' && name !== 'Object' ? `a ${name}` : 'an object';
+    if (typeof name !== 'string' || name === 'Object') return 'an object';
+    return `${/^[AEIO]/.test(name) ? 'an' : 'a'} ${name}`;
   }
   return Object.is(value, -0) ? '-0' : String(value);
 }
 
-/** `value` as a whole number from `least` to `most`, or an ArgumentError that says so. */
+/** Puts a leading identifier in backticks, because names such as `at` and `from` would otherwise read as prose. */
+const quoteName = (what: string): string => what.replace(/^[a-z][\w.[\]]*(?= of |$)/, '`$&`');
+
+/** Creates the error "`what` must be `expected`, but is `value`.", followed by an optional hint. */
+export const invalidArgument = (what: string, expected: string, value: unknown, hint = ''): ArgumentError =>
+  new ArgumentError(
+    `${quoteName(what)} must be ${expected}, but is ${formatValue(value)}. ${hint}`.trimEnd(),
+  );
+
+/** Checks for an integer from `min` to `max`, inclusive. */
 export function checkInteger(
   what: string,
   value: unknown,
-  least: number,
-  most = Number.MAX_SAFE_INTEGER,
+  min: number,
+  max = Number.MAX_SAFE_INTEGER,
 ): number {
-  if (typeof value === 'number' && Number.isInteger(value) && value >= least && value <= most) return value;
-  const range = most === Number.MAX_SAFE_INTEGER ? `of at least ${least}` : `from ${least} to ${most}`;
-  throw new ArgumentError(`${what} must be a whole number ${range}, but is ${formatValue(value)}.`);
+  if (typeof value === 'number' && Number.isInteger(value) && value >= min && value <= max) return value;
+  const range = max === Number.MAX_SAFE_INTEGER ? `of at least ${min}` : `from ${min} to ${max}`;
+  throw invalidArgument(what, `a whole number ${range}`, value);
 }
 
-/** `value` as a finite number from `least` to `most`, or an ArgumentError that says so. */
-export function checkNumber(what: string, value: unknown, least: number, most = Infinity): number {
-  if (typeof value === 'number' && Number.isFinite(value) && value >= least && value <= most) return value;
-  const range = most === Infinity ? `of at least ${least}` : `from ${least} to ${most}`;
-  throw new ArgumentError(`${what} must be a number ${range}, but is ${formatValue(value)}.`);
+/** Checks for a finite number from `min` to `max`, inclusive. */
+export function checkNumber(what: string, value: unknown, min: number, max = Infinity): number {
+  if (typeof value === 'number' && Number.isFinite(value) && value >= min && value <= max) return value;
+  const range = max === Infinity ? `of at least ${min}` : `from ${min} to ${max}`;
+  throw invalidArgument(what, `a number ${range}`, value);
 }
 
-/** `value` as a number from 0 to 1. */
+/** Checks for a number from 0 to 1, and suggests the fraction if the value looks like a percentage. */
 export function checkProbability(what: string, value: unknown): number {
-  return checkNumber(what, value, 0, 1);
+  if (typeof value === 'number' && value >= 0 && value <= 1) return value;
+  const isPercentage = typeof value === 'number' && Number.isInteger(value) && value >= 5 && value <= 100;
+  throw invalidArgument(
+    what,
+    'a number from 0 to 1',
+    value,
+    isPercentage ? `For ${value}%, write ${value / 100}.` : '',
+  );
 }
 
-/** `value` as a finite number above `bound`. */
 export function checkNumberAbove(what: string, value: unknown, bound: number): number {
   if (typeof value === 'number' && Number.isFinite(value) && value > bound) return value;
-  throw new ArgumentError(`${what} must be a number above ${bound}, but is ${formatValue(value)}.`);
+  throw invalidArgument(what, `a number above ${bound}`, value);
 }
 
-/** `value` as a text that is not empty. */
 export function checkString(what: string, value: unknown): string {
   if (typeof value === 'string' && value !== '') return value;
-  throw new ArgumentError(`${what} must be a text, but is ${value === '' ? 'empty' : formatValue(value)}.`);
+  throw invalidArgument(what, 'a non-empty string', value);
 }
 
-/** `value` as one of some words. */
+export function checkBoolean(what: string, value: unknown): boolean {
+  if (typeof value === 'boolean') return value;
+  throw invalidArgument(what, 'true or false', value);
+}
+
 export function checkChoice(what: string, value: unknown, choices: readonly string[]): string {
   if (typeof value === 'string' && choices.includes(value)) return value;
-  throw new ArgumentError(`${what} must be one of ${choices.join(', ')}, but is ${formatValue(value)}.`);
+  throw invalidArgument(what, `one of ${choices.join(', ')}`, value);
 }
 
-/** `value` as a function; `like` says what of. */
-export function checkFunction(what: string, value: unknown, like: string): void {
-  if (typeof value === 'function') return;
-  throw new ArgumentError(`${what} must be a function ${like}, but is ${formatValue(value)}.`);
+/** @param signature completes "must be a function", such as 'from a state to a boolean' */
+export function checkFunction(what: string, value: unknown, signature: string): void {
+  if (typeof value !== 'function') throw invalidArgument(what, `a function ${signature}`, value);
 }
 
-/** `value` as an array. */
 export function checkArray(what: string, value: unknown): readonly unknown[] {
   if (Array.isArray(value)) return value as unknown[];
-  throw new ArgumentError(`${what} must be an array, but is ${formatValue(value)}.`);
+  throw invalidArgument(what, 'an array', value);
 }
 
-/** Refuses anything but an object whose keys are all among `allowed`. */
-export function checkOptionNames(what: string, given: unknown, allowed: readonly string[]): void {
-  if (typeof given !== 'object' || given === null || Array.isArray(given)) {
-    throw new ArgumentError(`${what} takes its options as an object, but was given ${formatValue(given)}.`);
+/** Tests for an object that is neither null nor an array. */
+export const isRecord = (value: unknown): value is object =>
+  typeof value === 'object' && value !== null && !Array.isArray(value);
+
+/** Checks for an object whose keys are all in `allowed`. */
+export function checkOptionNames(what: string, options: unknown, allowed: readonly string[]): void {
+  const owner = (): string => (what.includes(' of ') ? quoteName(what) : what);
+  if (!isRecord(options)) {
+    throw new ArgumentError(
+      `${owner()} takes its options as an object, but was given ${formatValue(options)}.`,
+    );
   }
-  for (const key of Object.keys(given)) {
-    if (!allowed.includes(key)) {
-      const list = allowed.length > 0 ? `it takes ${allowed.join(', ')}` : 'it takes none';
-      throw new ArgumentError(`${what} has no option '${key}': ${list}.`);
-    }
+  for (const key of Object.keys(options)) {
+    if (allowed.includes(key)) continue;
+    throw new ArgumentError(`${owner()} has no option '${key}': it takes ${allowed.join(', ') || 'none'}.`);
   }
 }

@@ -8,7 +8,7 @@
  * } catch (error) {
  *   said = (error as ArgumentError).message;
  * }
- * said   // 'loss of paxos-round must be a number from 0 to 1, but is 1.2.'
+ * said   // '`loss` of paxos-round must be a number from 0 to 1, but is 1.2.'
  */
 export class ArgumentError extends Error {
   override readonly name = 'ArgumentError';

@@ -192,7 +192,7 @@ describe('refused, with what is allowed:', () => {
       /no option 'most': it takes maxRuns, maxEvents/,
     );
     expect(() => defeat(twoGenerals(), 'alone', { mostRuns: 0 })).toThrow(
-      /maxRuns must be a whole number of at least 1, but is 0/,
+      /`maxRuns` must be a whole number of at least 1, but is 0/,
     );
   });
 

@@ -137,8 +137,8 @@ test(`of ${CASES} random protocols at most one in a hundred is left open`, () =>
 
 describe('refused:', () => {
   test.each([
-    [{ deadline: -1 }, 'deadline must be a number of at least 0, but is -1.'],
-    [{ maxEvents: 0.5 }, 'maxEvents must be a whole number of at least 1, but is 0.5.'],
+    [{ deadline: -1 }, '`deadline` must be a number of at least 0, but is -1.'],
+    [{ maxEvents: 0.5 }, '`maxEvents` must be a whole number of at least 1, but is 0.5.'],
     [{ attack: new Date(0) }, /^attack/],
     [{ nodes: 3 }, "lastMessage has no option 'nodes': it takes attack, deadline, maxEvents."],
   ])('%j', (options, message) => {

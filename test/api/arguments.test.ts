@@ -58,9 +58,9 @@ const sending = (...given: unknown[]) =>
 
 const experimentCalled = (name: Name, own: string): Refusal[] => [
   [() => call[name](3), /3/],
-  [() => call[name]({ loss: 1.2 }), /loss of .* from 0 to 1, but is 1\.2/],
+  [() => call[name]({ loss: 1.2 }), /`loss` of .* from 0 to 1, but is 1\.2/],
   [() => call[name]({ loss: '0.2' }), /'0\.2'/],
-  [() => call[name]({ [own]: 0 }), new RegExp(`${own} of .*, but is 0`)],
+  [() => call[name]({ [own]: 0 }), new RegExp(`\`${own}\` of .*, but is 0`)],
   [() => call[name]({ bogus: 1 }), new RegExp(`no option 'bogus': it takes .*${own}`)],
   [() => call[name]({ delay: 5 }), /delay must be constant\(ms\).*but is 5/],
 ];
@@ -73,12 +73,12 @@ const alike = (options: object, network: object = {}) => {
   return call.explore({ ...paxos, network: { ...paxos.network, ...network } }, { ...options, reduce });
 };
 const claiming = (name: 'always' | 'sometimes' | 'eventually'): Refusal[] => [
-  [() => call[name](), /^name of a property must be a text, but is undefined\.$/],
-  [() => call[name](() => true), /^name of a property must be a text, but is a function\.$/],
-  [() => call[name]('', () => true), /^name of a property must be a text, but is empty\.$/],
+  [() => call[name](), /^`name` of a property must be a non-empty string, but is undefined\.$/],
+  [() => call[name](() => true), /^`name` of a property must be a non-empty string, but is a function\.$/],
+  [() => call[name]('', () => true), /^`name` of a property must be a non-empty string, but is ''\.$/],
   [
     () => call[name]('agreed', true),
-    /^holds of the property 'agreed' must be a function from the states of the nodes .*, but is true\.$/,
+    /^`holds` of the property 'agreed' must be a function from the states of the nodes .*, but is true\.$/,
   ],
 ];
 
@@ -93,8 +93,8 @@ const judging = (name: 'judge' | 'judgeSteps'): Refusal[] => {
     [() => begun({}), /^judge takes candidates by name, such as .*, but there are none\.$/],
     [() => begun(library.ownBit), /^The candidate 'start' must be a role, .*, but is a function\.$/],
     [() => begun({ mine: 3 }), /^The candidate 'mine' must be a role, .*, but is 3\.$/],
-    [() => begun({ own: library.ownBit }, { nodes: 6 }), /^nodes of judge .* from 2 to 5, but is 6\.$/],
-    [() => begun({ own: library.ownBit }, { states: 0 }), /^states of judge .* at least 1, but is 0\.$/],
+    [() => begun({ own: library.ownBit }, { nodes: 6 }), /^`nodes` of judge .* from 2 to 5, but is 6\.$/],
+    [() => begun({ own: library.ownBit }, { states: 0 }), /^`states` of judge .* at least 1, but is 0\.$/],
     [
       () => begun({ own: library.ownBit }, { state: 9 }),
       /^judge has no option 'state': it takes nodes, states\.$/,
@@ -113,19 +113,19 @@ const cutting = (name: Name): Refusal[] => [
 ];
 
 const withoutObject = (name: Name): Refusal[] => [
-  [() => call[name](), new RegExp(`^apply of the object of ${name} must be a function.*undefined`)],
-  [() => call[name]({ first: 0, apply: 3 }), new RegExp(`^apply of the object of ${name} .*, but is 3`)],
+  [() => call[name](), new RegExp(`^\`apply\` of the object of ${name} must be a function.*undefined`)],
+  [() => call[name]({ first: 0, apply: 3 }), new RegExp(`^\`apply\` of the object of ${name} .*, but is 3`)],
 ];
 
 /** An experiment with traitors: what it calls the first node, and the parameter that says whether it is one. */
 const withTraitors = (name: Name, first?: readonly [parameter: string, called: string]): Refusal[] => [
   [() => call[name](3), /3/],
-  [() => call[name]({ nodes: 1 }), /^nodes of .* from 2 to (30|100), but is 1\.$/],
+  [() => call[name]({ nodes: 1 }), /^`nodes` of .* from 2 to (30|100), but is 1\.$/],
   [() => call[name]({ bogus: 1 }), /no option 'bogus': it takes nodes/],
   [() => call[name]({ delay: 5 }), /delay must be constant\(ms\).*but is 5/],
   [
     () => call[name]({ strategy: 'nice' }),
-    /^strategy of .* silent, liar, random, .*, worst, but is 'nice'\.$/,
+    /^`strategy` of .* silent, liar, random, .*, worst, but is 'nice'\.$/,
   ],
   [
     () => call[name]({ nodes: 5, traitors: 6 }),
@@ -173,20 +173,20 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
   ],
   lastMessage: [
     [() => call.lastMessage(), /^The role of node 0 must be a role, .*undefined/],
-    [() => call.lastMessage(library.general(1), { deadline: 'dawn' }), /^deadline .* but is 'dawn'\.$/],
+    [() => call.lastMessage(library.general(1), { deadline: 'dawn' }), /^`deadline` .* but is 'dawn'\.$/],
   ],
   bivalence: [
     [() => call.bivalence(library.ownBit), /^bivalence takes its options as an object.*undefined/],
     [() => call.bivalence(3, { nodes: 2 }), /^The role of node 0 must be a role, .*3/],
     [
       () => call.bivalence(library.ownBit, { nodes: 99 }),
-      /^nodes of bivalence .* from 1 to 12, but is 99\.$/,
+      /^`nodes` of bivalence .* from 1 to 12, but is 99\.$/,
     ],
   ],
   covering: [
     [() => call.covering(library.ownBit), /^covering takes its options as an object.*undefined/],
     [() => call.covering(3, { nodes: 3, traitors: 1 }), /^The role of node 0 must be a role, .*3/],
-    [() => call.covering(library.ownBit, { nodes: 3 }), /^traitors of covering .*undefined/],
+    [() => call.covering(library.ownBit, { nodes: 3 }), /^`traitors` of covering .*undefined/],
   ],
   rerun: [
     [() => call.rerun(), /^rerun takes the witness of a refutation, .*undefined/],
@@ -213,12 +213,12 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     ],
   ],
   paxosLedBy: [
-    [() => call.paxosLedBy(0), /^leaders of paxosLedBy .* at least 1, but is 0\.$/],
-    [() => call.paxosLedBy(1, 'long'), /^timeout of paxosLedBy .* but is 'long'\.$/],
+    [() => call.paxosLedBy(0), /^`leaders` of paxosLedBy .* at least 1, but is 0\.$/],
+    [() => call.paxosLedBy(1, 'long'), /^`timeout` of paxosLedBy .* but is 'long'\.$/],
   ],
   raftDeciding: [
     [() => call.raftDeciding({ term: 3 }), /^raft has no option 'term'/],
-    [() => call.raftDeciding({ heartbeat: -1 }), /^heartbeat of raft .* but is -1\.$/],
+    [() => call.raftDeciding({ heartbeat: -1 }), /^`heartbeat` of raft .* but is -1\.$/],
   ],
   todo: 'takes nothing, and always throws NotStarted',
   heatMap: [
@@ -238,7 +238,7 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     [() => call.heatMap([...rows, ...rows], map()), /^Two rows of a heat map have nodes 3 and rate 0\.5; /],
     [
       () => call.heatMap(rows, map({ boundary: 3 })),
-      /^boundary of a heat map must be a function .*, but is 3\.$/,
+      /^`boundary` of a heat map must be a function .*, but is 3\.$/,
     ],
   ],
   panels: [
@@ -253,10 +253,10 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
   orderTree: [
     [() => call.orderTree(), /^orderTree takes a run, .*undefined/],
     [() => call.orderTree(plotted), /^orderTree takes its options as an object, but was given undefined\.$/],
-    [() => call.orderTree(plotted, {}), /^lieutenant of orderTree .* from 1 to 3, but is undefined\.$/],
+    [() => call.orderTree(plotted, {}), /^`lieutenant` of orderTree .* from 1 to 3, but is undefined\.$/],
     [
       () => call.orderTree(plotted, { lieutenant: 0 }),
-      /^lieutenant of orderTree .* from 1 to 3, but is 0\.$/,
+      /^`lieutenant` of orderTree .* from 1 to 3, but is 0\.$/,
     ],
     [() => call.orderTree(plotted, { lieutenant: 1, names: ['A'] }), /names/],
     [
@@ -273,7 +273,7 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     [() => call.sameView([one]), /^sameView draws two runs, but was given 1\.$/],
     [() => call.sameView([one, 3], { node: 1 }), /^sameView takes a run, .* but was given 3/],
     [() => call.sameView([one, plotted], { node: 1 }), /must have as many nodes, but have 3 and 4\.$/],
-    [() => call.sameView([one, one], { node: 3 }), /^node of sameView .* from 0 to 2, but is 3\.$/],
+    [() => call.sameView([one, one], { node: 3 }), /^`node` of sameView .* from 0 to 2, but is 3\.$/],
     [
       () => call.sameView([one, one], { node: 1, of: 2 }),
       /^sameView has no option 'of': it takes node, names, /,
@@ -287,7 +287,7 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     ],
     [
       () => call.everyRun(paxosRound({ loss: 0 }), { most: 0 }),
-      /^most of everyRun .* at least 1, but is 0\.$/,
+      /^`most` of everyRun .* at least 1, but is 0\.$/,
     ],
     [() => call.everyRun(paxosRound()), /^everyRun tries what tosses can show, and nothing else/],
     [
@@ -305,15 +305,21 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
   majorityVote: withTraitors('majorityVote'),
   generals: [
     [() => call.generals(), /^generals takes its options as an object, but was given undefined\.$/],
-    [() => call.generals({ nodes: 1, depth: 0 }), /^nodes of generals .* from 2 to 30, but is 1\.$/],
-    [() => call.generals({ nodes: 4 }), /^depth of generals .* at least 0, but is undefined\.$/],
+    [() => call.generals({ nodes: 1, depth: 0 }), /^`nodes` of generals .* from 2 to 30, but is 1\.$/],
+    [() => call.generals({ nodes: 4 }), /^`depth` of generals .* at least 0, but is undefined\.$/],
     [() => call.generals({ nodes: 4, depth: 3 }), /^depth of .* must be at most 2 with 4 nodes, but is 3/],
     [
       () => call.generals({ nodes: 20, depth: 9 }),
       /^OM\(9\) on 20 nodes would send [\d,]+ orders; 300,000 are/,
     ],
-    [() => call.generals({ nodes: 4, depth: 1, order: 2 }), /^order of generals .* from 0 to 1, but is 2\.$/],
-    [() => call.generals({ nodes: 4, depth: 1, loss: 2 }), /^loss must be a number from 0 to 1, but is 2\.$/],
+    [
+      () => call.generals({ nodes: 4, depth: 1, order: 2 }),
+      /^`order` of generals .* from 0 to 1, but is 2\.$/,
+    ],
+    [
+      () => call.generals({ nodes: 4, depth: 1, loss: 2 }),
+      /^`loss` must be a number from 0 to 1, but is 2\.$/,
+    ],
     [() => call.generals({ nodes: 4, depth: 1, traitors: { 7: library.silent } }), /from 0 to 3, but is 7/],
     [
       () => call.generals({ nodes: 4, depth: 1, traitors: { 3: 'liar' } }),
@@ -333,16 +339,19 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
       /^underAttack takes an experiment with traitors, .*, but was given undefined\.$/,
     ],
     [() => call.underAttack(paxosRound, {}), /^underAttack takes an experiment with traitors/],
-    [() => attacked({ nodes: 4 }), /^traitors of underAttack must be an array, but is undefined\.$/],
-    [() => attacked({ nodes: [4], traitors: [0.5] }), /^traitors of underAttack must be .*, but is 0\.5\.$/],
-    [() => attacked({ nodes: ['4'], traitors: [1] }), /^nodes of underAttack must be .*, but is '4'\.$/],
-    [() => attacked(few, { strategy: 'nice' }), /^strategy of underAttack .* but is 'nice'\.$/],
-    [() => attacked(few, { strategy: 'random', trials: 0 }), /^trials of underAttack .*, but is 0\.$/],
+    [() => attacked({ nodes: 4 }), /^`traitors` of underAttack must be an array, but is undefined\.$/],
+    [
+      () => attacked({ nodes: [4], traitors: [0.5] }),
+      /^`traitors` of underAttack must be .*, but is 0\.5\.$/,
+    ],
+    [() => attacked({ nodes: ['4'], traitors: [1] }), /^`nodes` of underAttack must be .*, but is '4'\.$/],
+    [() => attacked(few, { strategy: 'nice' }), /^`strategy` of underAttack .* but is 'nice'\.$/],
+    [() => attacked(few, { strategy: 'random', trials: 0 }), /^`trials` of underAttack .*, but is 0\.$/],
     [() => attacked(few, { trial: 1 }), /^underAttack has no option 'trial': it takes strategy, /],
   ],
   ordersSent: [
-    [() => call.ordersSent(), /^nodes of ordersSent must be .* at least 2, but is undefined\.$/],
-    [() => call.ordersSent(4, -1), /^depth of ordersSent must be .* at least 0, but is -1\.$/],
+    [() => call.ordersSent(), /^`nodes` of ordersSent must be .* at least 2, but is undefined\.$/],
+    [() => call.ordersSent(4, -1), /^`depth` of ordersSent must be .* at least 0, but is -1\.$/],
   ],
   phaseKing: [
     ...withTraitors('phaseKing', ['king', 'first king']),
@@ -355,46 +364,46 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
   traitorProbability: [
     [
       () => call.traitorProbability({ nodes: 1 }),
-      /^nodes of traitor-probability .* from 2 to 30, but is 1\.$/,
+      /^`nodes` of traitor-probability .* from 2 to 30, but is 1\.$/,
     ],
-    [() => call.traitorProbability({ probability: 2 }), /^probability of .* from 0 to 1, but is 2\.$/],
+    [() => call.traitorProbability({ probability: 2 }), /^`probability` of .* from 0 to 1, but is 2\.$/],
     [
       () => call.traitorProbability({ protocol: 'none' }),
-      /^protocol of .* one of oral-messages, .*, but is 'none'/,
+      /^`protocol` of .* one of oral-messages, .*, but is 'none'/,
     ],
     [() => call.traitorProbability({ nodes: 30 }), /^OM\(9\) on 30 nodes would send .* Take fewer nodes/],
   ],
   brachaNode: [
-    [() => call.brachaNode(), /^traitors of brachaNode .* at least 0, but is undefined\.$/],
-    [() => call.brachaNode(-1), /^traitors of brachaNode .* at least 0, but is -1\.$/],
+    [() => call.brachaNode(), /^`traitors` of brachaNode .* at least 0, but is undefined\.$/],
+    [() => call.brachaNode(-1), /^`traitors` of brachaNode .* at least 0, but is -1\.$/],
   ],
   majorityVoter: [
-    [() => call.majorityVoter(), /^deadline of majorityVoter .* at least 0, but is undefined\.$/],
-    [() => call.majorityVoter('2'), /^deadline of majorityVoter .* at least 0, but is '2'\.$/],
+    [() => call.majorityVoter(), /^`deadline` of majorityVoter .* at least 0, but is undefined\.$/],
+    [() => call.majorityVoter('2'), /^`deadline` of majorityVoter .* at least 0, but is '2'\.$/],
   ],
   oralGeneral: [
-    [() => call.oralGeneral(-1, 2), /^depth of oralGeneral .* at least 0, but is -1\.$/],
-    [() => call.oralGeneral(1), /^round of oralGeneral .* at least 0, but is undefined\.$/],
+    [() => call.oralGeneral(-1, 2), /^`depth` of oralGeneral .* at least 0, but is -1\.$/],
+    [() => call.oralGeneral(1), /^`round` of oralGeneral .* at least 0, but is undefined\.$/],
   ],
   phaseKingNode: [
-    [() => call.phaseKingNode(-1, 2), /^traitors of phaseKingNode .* at least 0, but is -1\.$/],
-    [() => call.phaseKingNode(1), /^round of phaseKingNode .* at least 0, but is undefined\.$/],
+    [() => call.phaseKingNode(-1, 2), /^`traitors` of phaseKingNode .* at least 0, but is -1\.$/],
+    [() => call.phaseKingNode(1), /^`round` of phaseKingNode .* at least 0, but is undefined\.$/],
   ],
   signedGeneral: [
-    [() => call.signedGeneral(-1, 2), /^depth of signedGeneral .* at least 0, but is -1\.$/],
-    [() => call.signedGeneral(1), /^round of signedGeneral .* at least 0, but is undefined\.$/],
+    [() => call.signedGeneral(-1, 2), /^`depth` of signedGeneral .* at least 0, but is -1\.$/],
+    [() => call.signedGeneral(1), /^`round` of signedGeneral .* at least 0, but is undefined\.$/],
     [
       () => call.signedGeneral(1, 2, 'rsa'),
-      /^signatures of signedGeneral .* ed25519, symbolic, but is 'rsa'\.$/,
+      /^`signatures` of signedGeneral .* ed25519, symbolic, but is 'rsa'\.$/,
     ],
   ],
   anything: [
     [() => call.anything(), /^The role of anything must be a role, .*, but is undefined\.$/],
-    [() => call.anything(library.ownBit, 2), /^to of anything must be an array, but is 2\.$/],
+    [() => call.anything(library.ownBit, 2), /^`to` of anything must be an array, but is 2\.$/],
   ],
   lying: [
     [() => call.lying(), /^The role of lying must be a role, .*, but is undefined\.$/],
-    [() => call.lying(library.ownBit), /^tale of lying must be a function .*, but is undefined\.$/],
+    [() => call.lying(library.ownBit), /^`tale` of lying must be a function .*, but is undefined\.$/],
   ],
   silent: 'a role',
   explore: [
@@ -407,7 +416,7 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     [() => call.explore(paxosRound(), 3), /^explore takes its options as an object, but was given 3\.$/],
     [
       () => explored({ properties: library.consistency }),
-      /^properties must be an array, but is an object\.$/,
+      /^`properties` must be an array, but is an object\.$/,
     ],
     [
       () => explored({ properties: [() => true] }),
@@ -423,23 +432,23 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     ],
     [
       () => explored({ faults: { loss: 1 } }),
-      /^faults of explore has no option 'loss': it takes lose, duplicate, crash, recover, byzantine\.$/,
+      /^`faults` of explore has no option 'loss': it takes lose, duplicate, crash, recover, byzantine\.$/,
     ],
     [
       () => explored({ faults: { lose: 'some' } }),
       /^lose \(a number, or 'any'\) must be a whole number from 0 to 1000000, but is 'some'\.$/,
     ],
-    [() => explored({ faults: { duplicate: -1 } }), /^duplicate must be a whole number .*, but is -1\.$/],
-    [() => explored({ faults: { crash: 'any' } }), /^crash must be a whole number .*, but is 'any'\.$/],
+    [() => explored({ faults: { duplicate: -1 } }), /^`duplicate` must be a whole number .*, but is -1\.$/],
+    [() => explored({ faults: { crash: 'any' } }), /^`crash` must be a whole number .*, but is 'any'\.$/],
     [
       () => explored({ faults: { crash: { nodes: [5], atMost: 1 } } }),
       /^A node that may crash must be a whole number from 0 to 4, but is 5\.$/,
     ],
     [
       () => explored({ faults: { crash: { node: 3 } } }),
-      /^crash of explore has no option 'node': it takes nodes, atMost\.$/,
+      /^`crash` of explore has no option 'node': it takes nodes, atMost\.$/,
     ],
-    [() => explored({ faults: { recover: 1.5 } }), /^recover must be a whole number .*, but is 1\.5\.$/],
+    [() => explored({ faults: { recover: 1.5 } }), /^`recover` must be a whole number .*, but is 1\.5\.$/],
     [
       () => explored({ faults: { byzantine: { 0: ['Last'] } } }),
       /^Message 1 of Byzantine node 0 must be an object with a type, but is 'Last'\.$/,
@@ -463,22 +472,22 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     ],
     [
       () => explored({ limits: { steps: 3 } }),
-      /^limits of explore has no option 'steps': it takes states, depth, copies\.$/,
+      /^`limits` of explore has no option 'steps': it takes states, depth, copies\.$/,
     ],
-    [() => explored({ limits: { states: 0 } }), /^states of limits .* of at least 1, but is 0\.$/],
-    [() => explored({ limits: { depth: -1 } }), /^depth of limits .* of at least 0, but is -1\.$/],
-    [() => explored({ workers: 0 }), /^workers must be a whole number from 1 to 64, but is 0\.$/],
-    [() => explored({ workers: 65 }), /^workers must be a whole number .*, but is 65\.$/],
-    [() => explored({ threads: 1.5 }), /^workers must be a whole number .*, but is 1\.5\.$/],
-    [() => explored({ threads: '2' }), /^workers must be a whole number .*, but is '2'\.$/],
+    [() => explored({ limits: { states: 0 } }), /^`states` of limits .* of at least 1, but is 0\.$/],
+    [() => explored({ limits: { depth: -1 } }), /^`depth` of limits .* of at least 0, but is -1\.$/],
+    [() => explored({ workers: 0 }), /^`workers` must be a whole number from 1 to 64, but is 0\.$/],
+    [() => explored({ workers: 65 }), /^`workers` must be a whole number .*, but is 65\.$/],
+    [() => explored({ threads: 1.5 }), /^`workers` must be a whole number .*, but is 1\.5\.$/],
+    [() => explored({ threads: '2' }), /^`workers` must be a whole number .*, but is '2'\.$/],
     [
       () => explored({ reduce: { symmetrical: true } }),
-      /^reduce of explore has no option 'symmetrical': it takes dropDead, partialOrder, symmetry\.$/,
+      /^`reduce` of explore has no option 'symmetrical': it takes dropDead, partialOrder, symmetry\.$/,
     ],
-    [() => explored({ reduce: true }), /^reduce of explore takes .* as an object, but was given true\.$/],
+    [() => explored({ reduce: true }), /^`reduce` of explore takes .* as an object, but was given true\.$/],
     [
       () => explored({ reduce: { symmetry: [[1, 2]] } }),
-      /^symmetry of reduce must be true or false, but is an array of 1\.$/,
+      /^symmetry of reduce must be true or false, but is an array of length 1\.$/,
     ],
     [() => explored({ reduce: { dropDead: 1 } }), /^dropDead of reduce must be true or false, but is 1\.$/],
     [
@@ -515,12 +524,12 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     [() => call.exploreSteps().next(), /^explore takes a system.*undefined/],
     [
       () => call.exploreSteps(paxosRound(), { limits: 3 }).next(),
-      /^limits of explore .*, but was given 3\.$/,
+      /^`limits` of explore .*, but was given 3\.$/,
     ],
   ],
   possibleMoves: [
     [() => call.possibleMoves(), /^possibleMoves takes a system, such as .*, but was given undefined\.$/],
-    [() => call.possibleMoves(paxosRound(), 3), /^moves of possibleMoves must be an array, but is 3\.$/],
+    [() => call.possibleMoves(paxosRound(), 3), /^`moves` of possibleMoves must be an array, but is 3\.$/],
     [() => call.possibleMoves(paxosRound(), [{}]), /^Move 1, \{\}, cannot be made: there is no such move\.$/],
     [
       () => call.possibleMoves(paxosRound(), [], { loss: 1 }),
@@ -529,7 +538,7 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
   ],
   replay: [
     [() => call.replay(), /^replay takes a system, such as .*, but was given undefined\.$/],
-    [() => call.replay(paxosRound()), /^moves of replay must be an array, but is undefined\.$/],
+    [() => call.replay(paxosRound()), /^`moves` of replay must be an array, but is undefined\.$/],
     [() => call.replay(paxosRound(), [{}]), /^Move 1, \{\}, cannot be made: there is no such move\.$/],
     [
       () => call.replay(paxosRound(), [{ move: 'crash', node: 5 }]),
@@ -567,7 +576,7 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
       () => call.replay(paxosRound(), [], { byzantine: {} }),
       /^replay has no option 'byzantine': it takes faults\.$/,
     ],
-    [() => call.replay(paxosRound(), [], { faults: 3 }), /^faults of explore .*, but was given 3\.$/],
+    [() => call.replay(paxosRound(), [], { faults: 3 }), /^`faults` of explore .*, but was given 3\.$/],
   ],
   always: claiming('always'),
   sometimes: claiming('sometimes'),
@@ -582,7 +591,7 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
       () => call.measure(paxosRound(), { time: () => 'soon' }),
       /^The measure 'time' must answer with a number, or with null for none, but answered 'soon'\.$/,
     ],
-    [() => call.measure(paxosRound(), { time: () => 1 }, { trials: 0 }), /^trials must be .*, but is 0\.$/],
+    [() => call.measure(paxosRound(), { time: () => 1 }, { trials: 0 }), /^`trials` must be .*, but is 0\.$/],
   ],
   minimize: [
     [() => call.minimize(), /^minimize takes a system.*undefined/],
@@ -618,7 +627,7 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
   ],
   historyOf: [
     [() => call.historyOf(), /^historyOf takes a run, such as run\(system\), but was given undefined\.$/],
-    [() => call.historyOf(one), /^callsOf of historyOf must be a function .*, but is undefined\.$/],
+    [() => call.historyOf(one), /^`callsOf` of historyOf must be a function .*, but is undefined\.$/],
     [
       () => call.historyOf(one, () => 3),
       /^callsOf of historyOf must give an array of calls, .*, but gave 3 for node 0\.$/,
@@ -626,7 +635,7 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
   ],
   conflictIn: [
     [() => call.conflictIn(), /^The history of conflictIn must be an array, but is undefined\.$/],
-    [() => call.conflictIn([asked]), /^apply of a sequential object must be a function /],
+    [() => call.conflictIn([asked]), /^`apply` of a sequential object must be a function /],
     [() => call.conflictIn([asked], register, { most: 3 }), /^conflictIn has no option 'most'/],
   ],
   linearizable: 'a property',
@@ -634,7 +643,7 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     [() => call.timeline(), /^The history of timeline must be an array, but is undefined\.$/],
     [() => call.timeline([], register), /^timeline needs a history with an operation; it is empty\.$/],
     [() => call.timeline([asked], register, { heading: 'x' }), /^timeline has no option 'heading': /],
-    [() => call.timeline([asked], register, { unit: 's' }), /^unit of timeline must be one of ms, steps, /],
+    [() => call.timeline([asked], register, { unit: 's' }), /^`unit` of timeline must be one of ms, steps, /],
     [() => call.timeline([asked], register, { label: () => 3 }), /^label of timeline .*, but answered 3\.$/],
     [
       () => call.timeline([{ ...asked, node: 1 }], register, { names: ['a'] }),
@@ -646,26 +655,26 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     [() => call.observed(talk, { ...watcher, client: 1 }), /^observed has no option 'client': /],
     [
       () => call.observed(talk, { ...watcher, clients: 1 }),
-      /^clients of observed must be an array, but is 1\.$/,
+      /^`clients` of observed must be an array, but is 1\.$/,
     ],
     [() => call.observed(talk, { ...watcher, clients: [] }), /^clients of observed must name a node, /],
     [
       () => call.observed(talk, { ...watcher, clients: [2] }),
       /^A client of observed must be .* to 1, but is 2\.$/,
     ],
-    [() => call.observed(talk, { ...watcher, calls: [] }), /^calls of observed must be a function /],
-    [() => call.observed(talk, { ...watcher, object: 3 }), /^apply of the object of observed must be /],
+    [() => call.observed(talk, { ...watcher, calls: [] }), /^`calls` of observed must be a function /],
+    [() => call.observed(talk, { ...watcher, object: 3 }), /^`apply` of the object of observed must be /],
   ],
   linearize: [
     [() => call.linearize(), /^The history of linearize must be an array, but is undefined\.$/],
     [() => call.linearize([3], register), /^history\[0\] takes its options as an object, but was given 3\.$/],
     [
       () => call.linearize([{ ...asked, node: -1 }], register),
-      /^node of history\[0\] must be .*, but is -1\.$/,
+      /^`node` of history\[0\] must be .*, but is -1\.$/,
     ],
     [
       () => call.linearize([asked, { ...asked, answered: 2 }], register),
-      /^answered of history\[1\], which was called at 3 ms, must be a number of at least 3, but is 2\.$/,
+      /^`answered` of history\[1\], which was called at 3 ms, must be a number of at least 3, but is 2\.$/,
     ],
     [
       () => call.linearize([{ ...asked, answered: null }], register),
@@ -678,7 +687,7 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     [() => call.linearize([{ ...asked, operation: () => 1 }], register), /^operation of .* is a function; /],
     [
       () => call.linearize([asked]),
-      /^apply of a sequential object must be a function .*, but is undefined\.$/,
+      /^`apply` of a sequential object must be a function .*, but is undefined\.$/,
     ],
     [
       () => call.linearize([asked], { ...register, apply: () => 3 }),
@@ -692,7 +701,7 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
       () => call.linearize([asked], register, { most: 3 }),
       /^linearize has no option 'most': it takes mostSteps\.$/,
     ],
-    [() => call.linearize([asked], register, { mostSteps: 0 }), /^mostSteps of linearize .*, but is 0\.$/],
+    [() => call.linearize([asked], register, { mostSteps: 0 }), /^`mostSteps` of linearize .*, but is 0\.$/],
   ],
   run: [
     [() => call.run(), /run takes a system.*undefined/],
@@ -726,7 +735,7 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     [() => call.solve(paxosRound(), { outcomes: {} }), /^solve needs an outcome/],
     [
       () => call.solve(paxosRound(), { outcomes: ['success'] }),
-      /^outcomes of solve takes its options as an object, but was given an array of 1\.$/,
+      /^`outcomes` of solve takes its options as an object, but was given an array of length 1\.$/,
     ],
     [
       () => call.solve(paxosRound(), { outcomes: { sure: true } }),
@@ -738,11 +747,11 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     ],
     [
       () => call.solve(paxosRound(), { unknowns: 'loss' }),
-      /^unknowns of solve must be an array, but is 'loss'\.$/,
+      /^`unknowns` of solve must be an array, but is 'loss'\.$/,
     ],
     [
       () => call.solve(paxosRound(), { unknowns: [2] }),
-      /^unknowns\[0\] of solve must be a text, but is 2\.$/,
+      /^`unknowns\[0\]` of solve must be a non-empty string, but is 2\.$/,
     ],
     [
       () => call.solve(paxosRound(), { unknowns: ['lost'] }),
@@ -762,13 +771,13 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     ],
     [
       () => call.solve(paxosRound(), { limits: { depth: 3 } }),
-      /^limits of solve has no option 'depth': it takes states, draws, remainder, work\.$/,
+      /^`limits` of solve has no option 'depth': it takes states, draws, remainder, work\.$/,
     ],
     [
       () => call.solve(paxosRound(), { limits: { remainder: 2 } }),
-      /^remainder of limits must be a number from 0 to 1, but is 2\.$/,
+      /^`remainder` of limits must be a number from 0 to 1, but is 2\.$/,
     ],
-    [() => call.solve(paxosRound(), { counts: 3 }), /^counts of solve takes its options as an object/],
+    [() => call.solve(paxosRound(), { counts: 3 }), /^`counts` of solve takes its options as an object/],
     [
       () => call.solve(paxosRound(), { counts: { sent: 3 } }),
       /^The count 'sent' must be a function of what happens that gives a number, but is 3\.$/,
@@ -779,7 +788,7 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     ],
     [
       () => call.solve(paxosRound(), { given: true }),
-      /^given of solve must be a function of how the run ended, but is true\.$/,
+      /^`given` of solve must be a function of how the run ended, but is true\.$/,
     ],
     [
       () => call.solve(paxosRound(), { given: () => 1 }),
@@ -795,15 +804,15 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     ],
     [
       () => call.solve(paxosRound(), { limits: { states: 0 } }),
-      /^states of limits .* of at least 1, but is 0\.$/,
+      /^`states` of limits .* of at least 1, but is 0\.$/,
     ],
     [
       () => call.solve(paxosRound(), { limits: { draws: 1e6 } }),
-      /^draws of limits must be a whole number from 1 to 30000, but is 1000000\.$/,
+      /^`draws` of limits must be a whole number from 1 to 30000, but is 1000000\.$/,
     ],
     [
       () => call.solve(paxosRound({ nodes: 2 })).outcomes.success.at(20),
-      /^The loss rate of at must be a number from 0 to 1, but is 20\.$/,
+      /^The loss rate of at must be a number from 0 to 1, but is 20\. For 20%, write 0\.2\.$/,
     ],
     [
       () => call.solve(paxosRound({ nodes: 2 })).outcomes.success.toLatex('x'),
@@ -821,7 +830,7 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
   messagesSent: 'is called by solve, with what happens; types are enough',
   gridPoints: [
     [() => call.gridPoints(), /grid.*undefined/],
-    [() => call.gridPoints([3]), /grid.*an array of 1/],
+    [() => call.gridPoints([3]), /grid.*an array of length 1/],
     [() => call.gridPoints({ loss: [] }), /'loss' is empty/],
   ],
   rare: [
@@ -829,13 +838,13 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     [() => call.rare(paxosRound(), 100), /^rare takes its options as an object, but was given 100\.$/],
     [
       () => call.rare(library.twoGenerals()),
-      /^outcome must be one of both, alone, neither, but is undefined\.$/,
+      /^`outcome` must be one of both, alone, neither, but is undefined\.$/,
     ],
-    [() => call.rare(paxosRound(), { outcome: 'win' }), /^outcome must be .*'win'/],
-    [() => call.rare(paxosRound(), { level: 3 }), /^level must be a function from .*, but is 3\.$/],
+    [() => call.rare(paxosRound(), { outcome: 'win' }), /^`outcome` must be .*'win'/],
+    [() => call.rare(paxosRound(), { level: 3 }), /^`level` must be a function from .*, but is 3\.$/],
     [() => call.rare(paxosRound(), { level: () => 'x' }), /^The level must answer with a number.*'x'/],
-    [() => call.rare(paxosRound(), { population: 1 }), /^population must be .*, but is 1\.$/],
-    [() => call.rare(paxosRound(), { repetitions: 9 }), /^repetitions must be .*, but is 9\.$/],
+    [() => call.rare(paxosRound(), { population: 1 }), /^`population` must be .*, but is 1\.$/],
+    [() => call.rare(paxosRound(), { repetitions: 9 }), /^`repetitions` must be .*, but is 9\.$/],
     [() => call.rare(paxosRound(), { confidence: 95 }), /confidence.*95/],
   ],
   range: [
@@ -852,19 +861,22 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
   ],
   sampleSteps: [
     [() => call.sampleSteps().next(), /sample takes a system.*undefined/],
-    [() => call.sampleSteps(paxosRound(), { workers: 0 }).next(), /workers must be.*from 1 to 256, but is 0/],
+    [
+      () => call.sampleSteps(paxosRound(), { workers: 0 }).next(),
+      /`workers` must be.*from 1 to 256, but is 0/,
+    ],
   ],
   sweepSteps: [
     [() => call.sweepSteps().next(), /sweep takes an experiment.*undefined/],
-    [() => call.sweepSteps(paxosRound, { loss: 2 }).next(), /loss of paxos-round.*2/],
+    [() => call.sweepSteps(paxosRound, { loss: 2 }).next(), /`loss` of paxos-round.*2/],
   ],
   experiment: [
     [() => call.experiment(), /experiment.*undefined/],
-    [() => call.experiment({}), /name of an experiment must be a text, but is undefined/],
+    [() => call.experiment({}), /`name` of an experiment must be a non-empty string, but is undefined/],
     [() => call.experiment({ ...parts, bogus: 1 }), /'bogus'.*parameters/],
-    [() => call.experiment({ ...parts, exact: 3 }), /exact of experiment 'greeting'.*3/],
-    [() => call.experiment({ ...parts, means: 3 }), /means of experiment 'greeting'.*3/],
-    [() => call.experiment({ ...parts, system: undefined }), /system of experiment 'greeting'.*undefined/],
+    [() => call.experiment({ ...parts, exact: 3 }), /`exact` of experiment 'greeting'.*3/],
+    [() => call.experiment({ ...parts, means: 3 }), /`means` of experiment 'greeting'.*3/],
+    [() => call.experiment({ ...parts, system: undefined }), /`system` of experiment 'greeting'.*undefined/],
     [() => call.experiment({ ...parts, parameters: 'loss' }), /parameters of experiment 'greeting'.*'loss'/],
     [() => call.experiment({ ...parts, parameters: { n: 3 } }), /'n' of experiment 'greeting'.*3/],
     [() => call.experiment({ ...parts, parameters: { n: { kind: 'real' } } }), /kind 'real'/],
@@ -935,8 +947,8 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
   ],
   duel: [
     [() => call.duel(3), /^duel takes its options.*3\.$/],
-    [() => call.duel({ rounds: 0 }), /^rounds of duel must be .* from 1 to 100, but is 0\.$/],
-    [() => call.duel({ backoff: 'some' }), /^backoff of duel must be one of none, .*, but is 'some'\.$/],
+    [() => call.duel({ rounds: 0 }), /^`rounds` of duel must be .* from 1 to 100, but is 0\.$/],
+    [() => call.duel({ backoff: 'some' }), /^`backoff` of duel must be one of none, .*, but is 'some'\.$/],
     [
       () => call.duel({ leaders: 4, nodes: 3 }),
       /^leaders of duel must be at most 3, as there are 3 nodes, but is 4\.$/,
@@ -944,7 +956,7 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     [() => call.duel({ delay: library.exponential(1) }), /delay must have a bound/],
   ],
   benOr: [
-    [() => call.benOr({ nodes: 1 }), /^nodes of ben-or must be a whole number from 2 to 50, but is 1\.$/],
+    [() => call.benOr({ nodes: 1 }), /^`nodes` of ben-or must be a whole number from 2 to 50, but is 1\.$/],
     [
       () => call.benOr({ nodes: 3, crashed: 4 }),
       /^crashed of ben-or must be at most 3, as there are 3 nodes, but is 4\.$/,
@@ -956,15 +968,18 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
   ],
   benOrRounds: [
     [() => call.benOrRounds(), /^benOrRounds takes its options as an object, but was given undefined\.$/],
-    [() => call.benOrRounds({ nodes: 5 }), /^crashed of benOrRounds .*, but is undefined\.$/],
-    [() => call.benOrRounds({ nodes: 5, crashed: 3 }), /^crashed of benOrRounds .* from 0 to 2, but is 3\.$/],
+    [() => call.benOrRounds({ nodes: 5 }), /^`crashed` of benOrRounds .*, but is undefined\.$/],
+    [
+      () => call.benOrRounds({ nodes: 5, crashed: 3 }),
+      /^`crashed` of benOrRounds .* from 0 to 2, but is 3\.$/,
+    ],
   ],
   failureDetector: [
     [
       () => call.failureDetector({ timeout: -1 }),
-      /^timeout of failure-detector must be a number of at least 0, but is -1\.$/,
+      /^`timeout` of failure-detector must be a number of at least 0, but is -1\.$/,
     ],
-    [() => call.failureDetector({ timeout: '3' }), /^timeout of failure-detector .*, but is '3'\.$/],
+    [() => call.failureDetector({ timeout: '3' }), /^`timeout` of failure-detector .*, but is '3'\.$/],
     [() => call.failureDetector({ delay: 3 }), /^delay must be constant\(ms\).*but is 3\.$/],
     [
       () => call.failureDetector({ delay: 'normal:3' }),
@@ -987,27 +1002,27 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
   ],
   slowerThan: [
     [() => call.slowerThan(), /^delay must be constant\(ms\).*, but is undefined\.$/],
-    [() => call.slowerThan(library.constant(1), -1), /^time of slowerThan .* at least 0, but is -1\.$/],
+    [() => call.slowerThan(library.constant(1), -1), /^`time` of slowerThan .* at least 0, but is -1\.$/],
   ],
   floodSet: [
     [
       () => call.floodSet({ rounds: 0 }),
-      /^rounds of floodset must be a whole number from 1 to 100, but is 0\.$/,
+      /^`rounds` of floodset must be a whole number from 1 to 100, but is 0\.$/,
     ],
     [
       () => call.floodSet({ nodes: 3, crashed: 4 }),
       /^crashed of floodset must be at most 3, .*, but is 4\.$/,
     ],
-    [() => call.floodSet({ step: -1 }), /^step of floodset must be a number of at least 0, but is -1\.$/],
+    [() => call.floodSet({ step: -1 }), /^`step` of floodset must be a number of at least 0, but is -1\.$/],
     [() => call.floodSet({ loss: 0.1 }), /no option 'loss': it takes nodes, rounds, crashed, step, delay/],
   ],
   referencePaxos: [
     ...experimentCalled('referencePaxos', 'acceptors'),
     [
       () => call.referencePaxos({ mutant: 'half' }),
-      /mutant of reference-paxos must be one of none, .*'half'/,
+      /`mutant` of reference-paxos must be one of none, .*'half'/,
     ],
-    [() => call.referencePaxos({ mutant: 3 }), /mutant of reference-paxos must be one of none, .*3/],
+    [() => call.referencePaxos({ mutant: 3 }), /`mutant` of reference-paxos must be one of none, .*3/],
   ],
   referencePaxosFaults: [
     [() => call.referencePaxosFaults(), /a system that referencePaxos made.*undefined/],
@@ -1018,7 +1033,7 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
   twoGeneralsResend: experimentCalled('twoGeneralsResend', 'tries'),
   saveSweep: [
     [() => call.saveSweep(3, out('sweep.csv')), /saveSweep takes a sweep.*3/],
-    [() => call.saveSweep(swept), /path of saveSweep.*undefined/],
+    [() => call.saveSweep(swept), /`path` of saveSweep.*undefined/],
     [() => call.saveSweep(swept, 'sweep.xlsx'), /\.csv, \.json or \.parquet, but is 'sweep\.xlsx'/],
     [
       () => call.saveSweep(sweep(paxosRound, { loss: [0, 0] }, { trials: 1 }), out('sweep.csv')),
@@ -1036,26 +1051,26 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
   experiments: 'a constant',
   curve: [
     [() => call.curve(), /curve/],
-    [() => call.curve([], { x: 'nodes', y: 'rate' }), /curve draws .*an array of 0/],
+    [() => call.curve([], { x: 'nodes', y: 'rate' }), /curve draws .*an array of length 0/],
     [() => call.curve([null], { x: 'nodes', y: 'rate' }), /Row 0.*null/],
-    [() => call.curve(rows, { y: 'rate' }), /x of a curve.*undefined/],
-    [() => call.curve(rows, { x: 'nodes' }), /y of a curve.*undefined/],
-    [() => call.curve(rows, { x: 'nodes', y: 3 }), /y of a curve.*3/],
+    [() => call.curve(rows, { y: 'rate' }), /`x` of a curve.*undefined/],
+    [() => call.curve(rows, { x: 'nodes' }), /`y` of a curve.*undefined/],
+    [() => call.curve(rows, { x: 'nodes', y: 3 }), /`y` of a curve.*3/],
     [() => call.curve(rows, { x: 'nodes', y: 'rat' }), /'rat'.*rate/],
     [() => call.curve(rows, { x: 'nodes', y: 'rate', name: 3 }), /name.*3/],
     [() => call.curve(rows, { x: 'nodes', y: 'rate', percent: 'yes' }), /percent.*'yes'/],
-    [() => call.curve(rows, { x: 'nodes', y: 'rate', marks: 3 }), /marks of a curve must be an array.*3/],
+    [() => call.curve(rows, { x: 'nodes', y: 'rate', marks: 3 }), /`marks` of a curve must be an array.*3/],
     [
       () => call.curve(rows, { x: 'nodes', y: 'rate', marks: [{ x: 1, y: '2', label: 'here' }] }),
       /marks\[0\] of a curve must have numbers x and y, but they are 1 and '2'/,
     ],
     [
       () => call.curve(rows, { x: 'nodes', y: 'rate', marks: [{ x: 1, y: 2 }] }),
-      /label of marks\[0\] of a curve must be a text, but is undefined/,
+      /`label` of marks\[0\] of a curve must be a non-empty string, but is undefined/,
     ],
     [
       () => call.curve(rows, { x: 'nodes', y: 'rate', marks: [{ x: 1, y: 2, text: 'here' }] }),
-      /marks\[0\] of a curve has no option 'text': it takes x, y, label/,
+      /`marks\[0\]` of a curve has no option 'text': it takes x, y, label/,
     ],
   ],
   Figure: [
@@ -1079,7 +1094,7 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     [() => call.lossCurve(paxosRound), /a function \(sweep it/],
     [() => call.lossCurve(paxosRound()), /a system/],
     [() => call.lossCurve(swept, { x: 'nodes' }), /'nodes' does not vary/],
-    [() => call.lossCurve(swept, { x: 3 }), /x must be a text, but is 3/],
+    [() => call.lossCurve(swept, { x: 3 }), /`x` must be a non-empty string, but is 3/],
     [() => call.lossCurve(swept, { outcomes: 'win' }), /'win'.*success/],
     [() => call.lossCurve(swept, { exact: 3 }), /exact.*3/],
     [() => call.lossCurve(swept, { exact: () => null }), /exact must answer.*null/],
@@ -1095,11 +1110,14 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     [() => call.spaceTime(paxosRound()), /a system/],
     [() => call.spaceTime(one, { names: ['A'] }), /names.*3 texts/],
     [() => call.spaceTime(one, { label: 3 }), /label.*3/],
-    [() => call.spaceTime(one, { from: 'x' }), /from of spaceTime.*'x'/],
+    [() => call.spaceTime(one, { from: 'x' }), /`from` of spaceTime.*'x'/],
     [() => call.spaceTime(one, { from: 99 }), /from of spaceTime is 99 ms, but the run ends/],
-    [() => call.spaceTime(one, { to: 0 }), /to of spaceTime.*is 0/],
+    [() => call.spaceTime(one, { to: 0 }), /`to` of spaceTime.*is 0/],
     [() => call.spaceTime(one, { label: () => 3 }), /label.*answered 3/],
-    [() => call.spaceTime(one, { cuts: [0, 1, 2] }), /cuts of spaceTime.*by their names.*an array of 3/],
+    [
+      () => call.spaceTime(one, { cuts: [0, 1, 2] }),
+      /cuts of spaceTime.*by their names.*an array of length 3/,
+    ],
     [() => call.spaceTime(one, { cuts: { late: [0] } }), /The cut 'late' must have 3 places.*has 1/],
     [
       () => call.spaceTime(one, { cuts: { late: [0, 0, null] } }),
@@ -1162,7 +1180,7 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     [() => call.role({ start, onn: {} }), /'onn'.*start, on/],
     [() => call.role({ start: 3 }), /start must be a function, but is 3/],
     [() => call.role({ start, on: { Ping: 'pong' } }), /on Ping.*'pong'/],
-    [() => call.role({ start, timer: [() => 1] }), /timer.*an array of 1/],
+    [() => call.role({ start, timer: [() => 1] }), /timer.*an array of length 1/],
   ],
   system: [
     [() => call.system(), /system.*undefined/],
@@ -1175,7 +1193,10 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
   ],
   perhaps: [
     [() => call.perhaps(), /^The chance of perhaps must be a number from 0 to 1, but is undefined\.$/],
-    [() => call.perhaps(20, { start }, { start }), /^The chance of perhaps .* from 0 to 1, but is 20\.$/],
+    [
+      () => call.perhaps(20, { start }, { start }),
+      /^The chance of perhaps .* from 0 to 1, but is 20\. For 20%, write 0\.2\.$/,
+    ],
     [() => call.perhaps(0.2, { start }), /^The role of perhaps must be a role, .*, but is undefined\.$/],
     [
       () => call.perhaps(0.2, { on: {} }, { start }),
@@ -1193,8 +1214,8 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
       /^stopping needs either after or within, a number of messages\.$/,
     ],
     [() => call.stopping(library.ownBit, { after: 1, within: 2 }), /^stopping needs either after or within/],
-    [() => call.stopping(library.ownBit, { after: -1 }), /^after of stopping .* at least 0, but is -1\.$/],
-    [() => call.stopping(library.ownBit, { within: 0.5 }), /^within of stopping .*, but is 0\.5\.$/],
+    [() => call.stopping(library.ownBit, { after: -1 }), /^`after` of stopping .* at least 0, but is -1\.$/],
+    [() => call.stopping(library.ownBit, { within: 0.5 }), /^`within` of stopping .*, but is 0\.5\.$/],
   ],
   together: [
     [() => call.together(), /together.*undefined/],
@@ -1212,7 +1233,7 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
   ],
   markdown: [
     [() => call.markdown(), /markdown takes a text.*undefined/],
-    [() => call.markdown(['a']), /markdown takes a text.*an array of 1/],
+    [() => call.markdown(['a']), /markdown takes a text.*an array of length 1/],
   ],
   myPoints: 'takes nothing',
   newDisplay: 'takes nothing, and shows anything',
@@ -1236,7 +1257,7 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
   ],
   guessed: [
     [() => call.guessed(0.5, '50 %'), /guessed compares two numbers or two texts.*0\.5 and '50 %'/],
-    [() => call.guessed(1, 2, { unit: 3 }), /unit of guessed must be a text, but is 3/],
+    [() => call.guessed(1, 2, { unit: 3 }), /`unit` of guessed must be a non-empty string, but is 3/],
   ],
   decisions: [
     [() => call.decisions(), /decisions takes a run.*undefined/],
@@ -1264,7 +1285,7 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
   ],
   table: [
     [() => call.table(), /table takes.*undefined/],
-    [() => call.table([]), /table takes.*an array of 0/],
+    [() => call.table([]), /table takes.*an array of length 0/],
     [() => call.table([3]), /Row 1.*3/],
     [() => call.table([{ a: null }]), /'a'.*null/],
   ],
@@ -1274,33 +1295,33 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
       () => call.play(paxosRound(), { fault: {} }),
       /^play has no option 'fault': it takes faults, properties/,
     ],
-    [() => call.play(paxosRound(), { properties: 3 }), /^properties of play must be an array, but is 3\.$/],
-    [() => call.play(paxosRound(), { goal: 3 }), /^goal of play must be a text.*3/],
-    [() => call.play(paxosRound(), { from: 3 }), /^moves of play must be an array, but is 3\.$/],
+    [() => call.play(paxosRound(), { properties: 3 }), /^`properties` of play must be an array, but is 3\.$/],
+    [() => call.play(paxosRound(), { goal: 3 }), /^`goal` of play must be a non-empty string.*3/],
+    [() => call.play(paxosRound(), { from: 3 }), /^`moves` of play must be an array, but is 3\.$/],
   ],
   sliders: [
     [() => call.sliders(3), /^sliders takes an experiment, such as paxosRound, but was given 3\.$/],
-    [() => call.sliders(paxosRound, { nodes: 3 }), /^nodes of sliders must be an array, but is 3\.$/],
+    [() => call.sliders(paxosRound, { nodes: 3 }), /^`nodes` of sliders must be an array, but is 3\.$/],
     [() => call.sliders(paxosRound, { nodes: [] }), /needs a value at least .*look at nodes/],
     [() => call.sliders(paxosRound, { loss: [0.1] }), /but loss, which has a slider anyway/],
     [() => call.sliders(paxosRound, { nodes: Array(101).fill(3) }), /100 curves at most, but these are 101/],
     [
       () => call.sliders(paxosRound, { nodes: [3] }, { outcomes: ['win'] }),
-      /outcomes of sliders must be one of success/,
+      /`outcomes` of sliders must be one of success/,
     ],
   ],
   playGenerals: [
     [
       () => call.playGenerals({ nodes: 8, depth: 1, traitors: [] }),
-      /^nodes of playGenerals must be .* 3 to 7/,
+      /^`nodes` of playGenerals must be .* 3 to 7/,
     ],
     [
       () => call.playGenerals({ nodes: 4, depth: 3, traitors: [] }),
-      /^depth of playGenerals must be .* 0 to 2/,
+      /^`depth` of playGenerals must be .* 0 to 2/,
     ],
     [
       () => call.playGenerals({ nodes: 4, depth: 1 }),
-      /^traitors of playGenerals must be an array, but is undefined/,
+      /^`traitors` of playGenerals must be an array, but is undefined/,
     ],
     [
       () => call.playGenerals({ nodes: 3, depth: 1, traitors: [1, 2] }),
@@ -1313,16 +1334,16 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
   ],
   widget: [
     [() => call.widget(), /widget takes its options as an object.*undefined/],
-    [() => call.widget({ esm: 3, state: {} }), /esm of widget must be a text.*3/],
+    [() => call.widget({ esm: 3, state: {} }), /`esm` of widget must be a non-empty string.*3/],
     [() => call.widget({ esm: 'export default {}', state: 3 }), /state of widget.*3/],
   ],
   openComm: [
-    [() => call.openComm(3), /target of openComm must be a text.*3/],
+    [() => call.openComm(3), /`target` of openComm must be a non-empty string.*3/],
     [() => call.openComm('jupyter.widget'), /openComm works in a notebook only/],
   ],
   registerComm: [
-    [() => call.registerComm('x', 3), /opened of registerComm must be a function.*3/],
-    [() => call.registerComm(3, () => {}), /target of registerComm must be a text.*3/],
+    [() => call.registerComm('x', 3), /`opened` of registerComm must be a function.*3/],
+    [() => call.registerComm(3, () => {}), /`target` of registerComm must be a non-empty string.*3/],
   ],
   Accept: message,
   Begin: message,
@@ -1335,8 +1356,8 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     [() => call.referenceAcceptor('toString'), /no mutant 'toString'/],
   ],
   referenceLeader: [
-    [() => call.referenceLeader(), /leaders of referenceLeader.*undefined/],
-    [() => call.referenceLeader(0), /leaders of referenceLeader.*is 0/],
+    [() => call.referenceLeader(), /`leaders` of referenceLeader.*undefined/],
+    [() => call.referenceLeader(0), /`leaders` of referenceLeader.*is 0/],
     [() => call.referenceLeader(2, 'half'), /no mutant 'half'; there are none, literal-accept/],
     [() => call.referenceLeader(2, null), /no mutant null/],
   ],
@@ -1355,15 +1376,15 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     [() => call.snapshotting({ start }, { topology: 'ring' }), /^snapshotting takes a topology.*'ring'\.$/],
     [
       () => call.snapshotting({ start }, { topology: ring }),
-      /^initiators of snapshotting must be an array, but is undefined/,
+      /^`initiators` of snapshotting must be an array, but is undefined/,
     ],
     [
       () => call.snapshotting({ start }, { topology: ring, initiators: [{ node: 3, at: 0 }] }),
-      /^node of an initiator must be a whole number from 0 to 2, but is 3\.$/,
+      /^`node` of an initiator must be a whole number from 0 to 2, but is 3\.$/,
     ],
     [
       () => call.snapshotting({ start }, { topology: ring, initiators: [{ node: 0, at: -1 }] }),
-      /^at of an initiator must be a number of at least 0, but is -1\.$/,
+      /^`at` of an initiator must be a number of at least 0, but is -1\.$/,
     ],
     [
       () => call.snapshotting({ start }, { topology: ring, initiators: [{ node: 0, when: 1 }] }),
@@ -1373,21 +1394,21 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
   topology: [
     [
       () => call.topology('mesh', 3),
-      /^shape of topology must be one of complete, ring, line, star, but is 'mesh'\.$/,
+      /^`shape` of topology must be one of complete, ring, line, star, but is 'mesh'\.$/,
     ],
-    [() => call.topology('toString', 3), /^shape of topology.*'toString'\.$/],
+    [() => call.topology('toString', 3), /^`shape` of topology.*'toString'\.$/],
     [
       () => call.topology('ring'),
-      /^nodes of topology must be a whole number from 1 to 1000, but is undefined\.$/,
+      /^`nodes` of topology must be a whole number from 1 to 1000, but is undefined\.$/,
     ],
-    [() => call.topology('ring', 0), /^nodes of topology.*is 0\.$/],
+    [() => call.topology('ring', 0), /^`nodes` of topology.*is 0\.$/],
   ],
   topologyShapes: 'a constant',
   randomTopology: [
-    [() => call.randomTopology(0, 0.5), /^nodes of randomTopology.*is 0\.$/],
+    [() => call.randomTopology(0, 0.5), /^`nodes` of randomTopology.*is 0\.$/],
     [
       () => call.randomTopology(3),
-      /^chance of randomTopology must be a number from 0 to 1, but is undefined\.$/,
+      /^`chance` of randomTopology must be a number from 0 to 1, but is undefined\.$/,
     ],
     [
       () => call.randomTopology(3, 0.5, null),
@@ -1408,7 +1429,7 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
       /^out\[0\] of a topology must not name node 0: a node needs no channel to itself\.$/,
     ],
     [() => call.channelsOf({ out: [[1, 1], []] }), /^out\[0\] .* must not name node 1: it is there twice\.$/],
-    [() => call.channelsOf({ out: [[1], 0] }), /^out\[1\] of a topology must be an array, but is 0\.$/],
+    [() => call.channelsOf({ out: [[1], 0] }), /^`out\[1\]` of a topology must be an array, but is 0\.$/],
     [() => call.channelsOf({ out: [] }), /^The number of nodes of a topology .* at least 1, but is 0\.$/],
     [() => call.channelsOf({ ...ring, into: [] }), /^A topology has no option 'into': it takes out\.$/],
   ],
@@ -1416,19 +1437,22 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     [() => call.distancesFrom(), /^distancesFrom takes a topology.*undefined\.$/],
     [
       () => call.distancesFrom(ring, 3),
-      /^from of distancesFrom must be a whole number from 0 to 2, but is 3\.$/,
+      /^`from` of distancesFrom must be a whole number from 0 to 2, but is 3\.$/,
     ],
   ],
   isStronglyConnected: [
     [() => call.isStronglyConnected(), /^isStronglyConnected takes a topology.*undefined\.$/],
-    [() => call.isStronglyConnected([[1], [0]]), /^isStronglyConnected takes a topology.*an array of 2\.$/],
+    [
+      () => call.isStronglyConnected([[1], [0]]),
+      /^isStronglyConnected takes a topology.*an array of length 2\.$/,
+    ],
   ],
   replicas: [
     [
       () => call.replicas({ nodes: 1 }),
-      /^nodes of replicas must be a whole number from 2 to 50, but is 1\.$/,
+      /^`nodes` of replicas must be a whole number from 2 to 50, but is 1\.$/,
     ],
-    [() => call.replicas({ ordered: true }), /^ordered of replicas must be one of no, yes, but is true\.$/],
+    [() => call.replicas({ ordered: true }), /^`ordered` of replicas must be one of no, yes, but is true\.$/],
     [() => call.replicas({ loss: 0.1 }), /no option 'loss': it takes nodes, updates, ordered, delay\.$/],
     [
       () => call.replicas({ ordered: 'yes', delay: library.exponential(1) }),
@@ -1439,7 +1463,7 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     ...experimentCalled('candidates', 'nodes'),
     [
       () => call.candidates({ candidate: 'own' }),
-      /^candidate of candidates must be one of always-zero, own-bit, wait-for-all, majority-by-deadline, leader-decides, but is 'own'\.$/,
+      /^`candidate` of candidates must be one of always-zero, own-bit, wait-for-all, majority-by-deadline, leader-decides, but is 'own'\.$/,
     ],
     [
       () => call.candidates({ nodes: 3, crashed: 4 }),
@@ -1454,8 +1478,8 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
   judgeSteps: judging('judgeSteps'),
   verdictMatrix: [
     [() => call.verdictMatrix(), /^verdictMatrix takes judgements, .*, but was given undefined\.$/],
-    [() => call.verdictMatrix([]), /but was given an array of 0\.$/],
-    [() => call.verdictMatrix([{ candidate: 'own bit' }]), /but was given an array of 1\.$/],
+    [() => call.verdictMatrix([]), /but was given an array of length 0\.$/],
+    [() => call.verdictMatrix([{ candidate: 'own bit' }]), /but was given an array of length 1\.$/],
     [() => call.verdictMatrix(judged, { nam: 'x' }), /no option 'nam': it takes name/],
   ],
   alwaysZero: 'a role',
@@ -1465,17 +1489,20 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
   majorityByDeadline: [
     [
       () => call.majorityByDeadline(),
-      /^deadline of majorityByDeadline must be a number of at least 0, but is undefined\.$/,
+      /^`deadline` of majorityByDeadline must be a number of at least 0, but is undefined\.$/,
     ],
-    [() => call.majorityByDeadline(-1), /deadline of majorityByDeadline .* is -1/],
+    [() => call.majorityByDeadline(-1), /`deadline` of majorityByDeadline .* is -1/],
   ],
   commit: [
     [() => call.commit(3), /^commit takes its options.*3\.$/],
-    [() => call.commit({ participants: 1 }), /^participants of commit must be .* 2 to 50, but is 1\.$/],
-    [() => call.commit({ crash: '0.2' }), /^crash of commit must be a number from 0 to 1, but is '0\.2'\.$/],
+    [() => call.commit({ participants: 1 }), /^`participants` of commit must be .* 2 to 50, but is 1\.$/],
+    [
+      () => call.commit({ crash: '0.2' }),
+      /^`crash` of commit must be a number from 0 to 1, but is '0\.2'\.$/,
+    ],
     [
       () => call.commit({ protocol: 'raft' }),
-      /^protocol of commit must be one of two-phase, paxos, but is 'raft'\.$/,
+      /^`protocol` of commit must be one of two-phase, paxos, but is 'raft'\.$/,
     ],
     [
       () => call.commit({ loss: 0.1 }),
@@ -1490,7 +1517,7 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     ...experimentCalled('snapshot', 'nodes'),
     [
       () => call.snapshot({ topology: 'mesh' }),
-      /^topology of snapshot must be one of complete, ring, line, star, but is 'mesh'\.$/,
+      /^`topology` of snapshot must be one of complete, ring, line, star, but is 'mesh'\.$/,
     ],
     [
       () => call.snapshot({ nodes: 3, initiators: 4 }),
@@ -1500,7 +1527,7 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
   snapshotIn: [
     [
       () => call.snapshotIn(),
-      /^number of a snapshot must be a whole number of at least 1, but is undefined\.$/,
+      /^`number` of a snapshot must be a whole number of at least 1, but is undefined\.$/,
     ],
     [() => call.snapshotIn(3, 1), /^snapshotIn takes where the nodes stand, .*, but was given 3\.$/],
     [
@@ -1510,7 +1537,7 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
   ],
   snapshotOf: [
     [() => call.snapshotOf(), /^snapshotOf takes a run, such as run\(system\), but was given undefined\.$/],
-    [() => call.snapshotOf(one), /^number of a snapshot .* undefined\.$/],
+    [() => call.snapshotOf(one), /^`number` of a snapshot .* undefined\.$/],
     [() => call.snapshotOf(one, 1), /^Node 0 takes no snapshots/],
   ],
   totalIn: [
@@ -1550,7 +1577,7 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     [() => call.cutAt(), /^cutAt takes a run, such as run\(system\), but was given undefined\.$/],
     [() => call.cutAt(watched, [1]), /^times of cutAt must have 2 places, one a node, but has 1\.$/],
     [() => call.cutAt(watched, [1, 'noon']), /^A time of cutAt must be .*, but is 'noon'\.$/],
-    [() => call.cutAt(watched), /^times of cutAt must be an array, but is undefined\.$/],
+    [() => call.cutAt(watched), /^`times` of cutAt must be an array, but is undefined\.$/],
   ],
   cutWhen: [
     [() => call.cutWhen(), /^cutWhen takes a run, such as run\(system\), but was given undefined\.$/],
@@ -1558,14 +1585,14 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
   ],
   snapshotBank: [
     [() => call.snapshotBank({ loss: 1 }), /no option 'loss'/],
-    [() => call.snapshotBank({ snapshots: 3 }), /^snapshots of snapshotBank must be an array, but is 3\.$/],
-    [() => call.snapshotBank({ snapshots: [{ node: 3, at: 1 }] }), /^node of an initiator .* but is 3\.$/],
+    [() => call.snapshotBank({ snapshots: 3 }), /^`snapshots` of snapshotBank must be an array, but is 3\.$/],
+    [() => call.snapshotBank({ snapshots: [{ node: 3, at: 1 }] }), /^`node` of an initiator .* but is 3\.$/],
     [() => call.snapshotBank({ balance: -1 }), /but is -1\.$/],
     [() => call.snapshotBank({ delay: 5 }), /delay .* but is 5/],
   ],
   smallSnapshotBank: [
     [() => call.smallSnapshotBank({ shape: 'ring' }), /no option 'shape'/],
-    [() => call.smallSnapshotBank({ channels: 'square' }), /^shape of topology .*'square'/],
+    [() => call.smallSnapshotBank({ channels: 'square' }), /^`shape` of topology .*'square'/],
     [() => call.smallSnapshotBank({ mutant: 'late' }), /^There is no mutant 'late' of snapshotting/],
   ],
   reordered: [
@@ -1583,10 +1610,10 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
   bank: [
     [() => call.bank(), /^bank takes its options.*undefined\.$/],
     [() => call.bank({ topology: 3 }), /^bank takes a topology.*given 3\.$/],
-    [() => call.bank({ topology: ring }), /^balances of bank must be an array, but is undefined\.$/],
+    [() => call.bank({ topology: ring }), /^`balances` of bank must be an array, but is undefined\.$/],
     [
       () => call.bank({ topology: ring, balances: [5, -1, 0], transfers: [] }),
-      /^balances\[1\] of bank must be a whole number of at least 0, but is -1\.$/,
+      /^`balances\[1\]` of bank must be a whole number of at least 0, but is -1\.$/,
     ],
     [
       () => call.bank({ topology: ring, balances: [5], transfers: [] }),
@@ -1594,7 +1621,7 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     ],
     [
       () => call.bank({ ...rich, transfers: [{ at: 1, from: 0, to: 1, amount: -4 }] }),
-      /^amount of a transfer must be a whole number of at least 0, but is -4\.$/,
+      /^`amount` of a transfer must be a whole number of at least 0, but is -4\.$/,
     ],
     [
       () => call.bank({ ...rich, transfers: [{ at: 1, from: 0, to: 2, amount: 4 }] }),
@@ -1602,7 +1629,7 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     ],
     [
       () => call.bank({ ...rich, transfers: [{ at: 1, from: 3 }] }),
-      /^from of a transfer .* 0 to 2, but is 3\.$/,
+      /^`from` of a transfer .* 0 to 2, but is 3\.$/,
     ],
   ],
   randomBank: [
@@ -1610,19 +1637,19 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
       () => call.randomBank({ ...rich, transfers: [] }),
       /^randomBank has no option 'transfers': it takes .*every/,
     ],
-    [() => call.randomBank(rich), /^payments of randomBank .*undefined\.$/],
-    [() => call.randomBank({ ...rich, payments: 2, every: -1 }), /^every of randomBank .* -1\.$/],
-    [() => call.randomBank({ ...rich, payments: 2, every: 1, most: 0 }), /^most of randomBank .* is 0\.$/],
+    [() => call.randomBank(rich), /^`payments` of randomBank .*undefined\.$/],
+    [() => call.randomBank({ ...rich, payments: 2, every: -1 }), /^`every` of randomBank .* -1\.$/],
+    [() => call.randomBank({ ...rich, payments: 2, every: 1, most: 0 }), /^`most` of randomBank .* is 0\.$/],
   ],
   diners: [
     [() => call.diners(), /^diners takes its options.*undefined\.$/],
-    [() => call.diners({ meals: -1 }), /^meals of diners .*-1\.$/],
-    [() => call.diners({ meals: 1, rest: 1, eat: '2' }), /^eat of diners .*'2'\.$/],
+    [() => call.diners({ meals: -1 }), /^`meals` of diners .*-1\.$/],
+    [() => call.diners({ meals: 1, rest: 1, eat: '2' }), /^`eat` of diners .*'2'\.$/],
   ],
   ProposeFirst: message,
   acceptorTelling: [
     [() => call.acceptorTelling([2, 1, 2]), /^learners of acceptorTelling names node 2 twice\.$/],
-    [() => call.acceptorTelling(), /^learners of acceptorTelling must be an array, but is undefined\.$/],
+    [() => call.acceptorTelling(), /^`learners` of acceptorTelling must be an array, but is undefined\.$/],
     [() => call.acceptorTelling([-1]), /^A learner must be .*, but is -1\.$/],
   ],
   learner: 'a role',
@@ -1631,7 +1658,7 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
   replicatedLog: [
     [() => call.replicatedLog(), /^replicatedLog takes its options as an object.*undefined/],
     [() => call.replicatedLog({ timeout: 5, steady: 1 }), /^steady of replicatedLog must be .*, but is 1\.$/],
-    [() => call.replicatedLog({ timeout: -1 }), /^timeout of paxosNode must be .*, but is -1\.$/],
+    [() => call.replicatedLog({ timeout: -1 }), /^`timeout` of paxosNode must be .*, but is -1\.$/],
   ],
   Ask: message,
   asking: [
@@ -1639,12 +1666,12 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     [() => call.asking([{ node: 0, at: 1 }]), /^operation of question 1 is undefined/],
     [
       () => call.asking([{ node: 0, at: -1, operation: 'read' }]),
-      /^at of an initiator must be .*, but is -1\.$/,
+      /^`at` of an initiator must be .*, but is -1\.$/,
     ],
   ],
   oneServer: [
     ...withoutObject('oneServer'),
-    [() => call.oneServer(library.list, -1), /^server of oneServer must be .*, but is -1\.$/],
+    [() => call.oneServer(library.list, -1), /^`server` of oneServer must be .*, but is -1\.$/],
   ],
   localCopies: withoutObject('localCopies'),
   replicated: withoutObject('replicated'),
@@ -1655,20 +1682,20 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     [() => call.lockUser(), /^lockUser takes its options as an object.*undefined/],
     [
       () => call.lockUser({ store: 0, at: 0, work: 'hard', timeout: 1 }),
-      /^work of lockUser must be .*, but is 'hard'\.$/,
+      /^`work` of lockUser must be .*, but is 'hard'\.$/,
     ],
   ],
   fenced: 'compares two numbers; types are enough',
   store: [
     [() => call.store({ fence: true }), /^store has no option 'fence': it takes accepts\.$/],
-    [() => call.store({ accepts: true }), /^accepts of store must be a function .*, but is true\.$/],
+    [() => call.store({ accepts: true }), /^`accepts` of store must be a function .*, but is true\.$/],
   ],
   lockedCounter: [
     [
       () => call.lockedCounter({ kept: 'safe' }),
-      /^kept of lockedCounter must be one of server, log, but is 'safe'\.$/,
+      /^`kept` of lockedCounter must be one of server, log, but is 'safe'\.$/,
     ],
-    [() => call.lockedCounter({ timeout: -1 }), /^timeout of lockedCounter must be .*, but is -1\.$/],
+    [() => call.lockedCounter({ timeout: -1 }), /^`timeout` of lockedCounter must be .*, but is -1\.$/],
   ],
   tokenRing: [
     [() => call.tokenRing(), /^tokenRing takes its options.*undefined\.$/],
@@ -1677,29 +1704,32 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
       () => call.tokenRing({ topology: { out: [[1], []] }, hold: 1, passes: 1 }),
       /^In tokenRing, node 1 has no channel to pass the token on\.$/,
     ],
-    [() => call.tokenRing({ topology: ring, hold: 1, passes: 0.5 }), /^passes of tokenRing .*0\.5\.$/],
+    [() => call.tokenRing({ topology: ring, hold: 1, passes: 0.5 }), /^`passes` of tokenRing .*0\.5\.$/],
   ],
   workQueue: [
-    [() => call.workQueue({ topology: ring }), /^work of workQueue .*undefined\.$/],
-    [() => call.workQueue({ topology: ring, work: 3, each: -1 }), /^each of workQueue .*-1\.$/],
+    [() => call.workQueue({ topology: ring }), /^`work` of workQueue .*undefined\.$/],
+    [() => call.workQueue({ topology: ring, work: 3, each: -1 }), /^`each` of workQueue .*-1\.$/],
   ],
   ringElection: [
     [() => call.ringElection(3), /^ringElection takes its options as an object, but was given 3\.$/],
     [() => call.ringElection({ nodes: 3 }), /^ringElection has no option 'nodes': it takes initiators\.$/],
-    [() => call.ringElection({ initiators: 0 }), /^initiators of ringElection must be an array, but is 0\.$/],
-    [() => call.ringElection({ initiators: [{ node: 0 }] }), /^at of an initiator .*, but is undefined\.$/],
+    [
+      () => call.ringElection({ initiators: 0 }),
+      /^`initiators` of ringElection must be an array, but is 0\.$/,
+    ],
+    [() => call.ringElection({ initiators: [{ node: 0 }] }), /^`at` of an initiator .*, but is undefined\.$/],
   ],
   ringElectionMessages: [
-    [() => call.ringElectionMessages(), /^nodes of ringElectionMessages .*, but is undefined\.$/],
-    [() => call.ringElectionMessages(1), /^nodes of ringElectionMessages .* of at least 2, but is 1\.$/],
+    [() => call.ringElectionMessages(), /^`nodes` of ringElectionMessages .*, but is undefined\.$/],
+    [() => call.ringElectionMessages(1), /^`nodes` of ringElectionMessages .* of at least 2, but is 1\.$/],
   ],
   heartbeatSender: [
     [
       () => call.heartbeatSender({ beat: 3 }),
       /^heartbeatSender has no option 'beat': it takes beats, every\.$/,
     ],
-    [() => call.heartbeatSender({ beats: 0 }), /^beats of heartbeatSender .* at least 1, but is 0\.$/],
-    [() => call.heartbeatSender({ every: -1 }), /^every of heartbeatSender .* at least 0, but is -1\.$/],
+    [() => call.heartbeatSender({ beats: 0 }), /^`beats` of heartbeatSender .* at least 1, but is 0\.$/],
+    [() => call.heartbeatSender({ every: -1 }), /^`every` of heartbeatSender .* at least 0, but is -1\.$/],
   ],
   heart: 'the old name of heartbeatSender',
   failureDetectorNode: [
@@ -1709,30 +1739,30 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     ],
     [
       () => call.failureDetectorNode({}),
-      /^timeout of failureDetectorNode must be .* at least 0, but is undefined\.$/,
+      /^`timeout` of failureDetectorNode must be .* at least 0, but is undefined\.$/,
     ],
     [
       () => call.failureDetectorNode({ timeout: 3, beats: 0 }),
-      /^beats of failureDetectorNode .*, but is 0\.$/,
+      /^`beats` of failureDetectorNode .*, but is 0\.$/,
     ],
     [
       () => call.failureDetectorNode({ timeout: 3, grows: -1 }),
-      /^grows of failureDetectorNode .*, but is -1\.$/,
+      /^`grows` of failureDetectorNode .*, but is -1\.$/,
     ],
   ],
   watcher: 'the old name of failureDetectorNode',
   floodSetNode: [
     [() => call.floodSetNode(2), /^floodSetNode takes its options as an object, but was given 2\.$/],
-    [() => call.floodSetNode({ rounds: 0, step: 2 }), /^rounds of floodSetNode .* at least 1, but is 0\.$/],
-    [() => call.floodSetNode({ rounds: 1 }), /^step of floodSetNode .* at least 0, but is undefined\.$/],
+    [() => call.floodSetNode({ rounds: 0, step: 2 }), /^`rounds` of floodSetNode .* at least 1, but is 0\.$/],
+    [() => call.floodSetNode({ rounds: 1 }), /^`step` of floodSetNode .* at least 0, but is undefined\.$/],
   ],
   benOrNode: [
     [() => call.benOrNode(1), /^benOrNode takes its options as an object, but was given 1\.$/],
-    [() => call.benOrNode({}), /^tolerates of benOrNode .* at least 0, but is undefined\.$/],
-    [() => call.benOrNode({ tolerates: 1, rounds: 0 }), /^rounds of benOrNode .* at least 1, but is 0\.$/],
+    [() => call.benOrNode({}), /^`tolerates` of benOrNode .* at least 0, but is undefined\.$/],
+    [() => call.benOrNode({ tolerates: 1, rounds: 0 }), /^`rounds` of benOrNode .* at least 1, but is 0\.$/],
     [
       () => call.benOrNode({ tolerates: 1, otherwise: 'guess' }),
-      /^otherwise of benOrNode must be one of toss, keep, but is 'guess'\.$/,
+      /^`otherwise` of benOrNode must be one of toss, keep, but is 'guess'\.$/,
     ],
     [
       () => call.benOrNode({ tolerates: 1, recurring: 3 }),
@@ -1741,71 +1771,74 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
   ],
   bully: [
     [() => call.bully(), /^bully takes its options as an object, but was given undefined\.$/],
-    [() => call.bully({}), /^timeout of bully must be a number of at least 0, but is undefined\.$/],
+    [() => call.bully({}), /^`timeout` of bully must be a number of at least 0, but is undefined\.$/],
     [() => call.bully({ timeout: 3, initiators: [0] }), /^An initiator of bully .*, but was given 0\.$/],
   ],
   bullyMessages: [
-    [() => call.bullyMessages(), /^nodes of bullyMessages .*, but is undefined\.$/],
-    [() => call.bullyMessages(5, 5), /^first of bullyMessages .* from 0 to 4, but is 5\.$/],
-    [() => call.bullyMessages(5, 0, 6), /^up of bullyMessages .* from 1 to 5, but is 6\.$/],
+    [() => call.bullyMessages(), /^`nodes` of bullyMessages .*, but is undefined\.$/],
+    [() => call.bullyMessages(5, 5), /^`first` of bullyMessages .* from 0 to 4, but is 5\.$/],
+    [() => call.bullyMessages(5, 0, 6), /^`up` of bullyMessages .* from 1 to 5, but is 6\.$/],
   ],
   acknowledgingGeneral: 'a role',
   startOfRound: 'makes a state: plain data; types are enough',
   majority: 'compares two numbers; types are enough',
   leader: [
-    [() => call.leader(), /rounds of leader.*undefined/],
-    [() => call.leader(0, -5), /rounds of leader.*is 0/],
-    [() => call.leader(1, -5), /timeout of leader.*-5/],
-    [() => call.leader(1, Infinity), /timeout of leader.*Infinity/],
-    [() => call.leader(1, 5, 3), /isQuorum of leader.*3/],
+    [() => call.leader(), /`rounds` of leader.*undefined/],
+    [() => call.leader(0, -5), /`rounds` of leader.*is 0/],
+    [() => call.leader(1, -5), /`timeout` of leader.*-5/],
+    [() => call.leader(1, Infinity), /`timeout` of leader.*Infinity/],
+    [() => call.leader(1, 5, 3), /`isQuorum` of leader.*3/],
   ],
   Propose: message,
   paxosCosts: 'measures of a run, no function',
   timedLeader: [
     [() => call.timedLeader(), /^timedLeader takes its options.*undefined\.$/],
-    [() => call.timedLeader({ leaders: 0, wait: 3 }), /^leaders of timedLeader.*at least 1, but is 0\.$/],
-    [() => call.timedLeader({ leaders: 2, wait: -1 }), /^wait of timedLeader must be .*, but is -1\.$/],
-    [() => call.timedLeader({ leaders: 2, wait: 3, spread: 'a' }), /^spread of timedLeader.*'a'\.$/],
+    [() => call.timedLeader({ leaders: 0, wait: 3 }), /^`leaders` of timedLeader.*at least 1, but is 0\.$/],
+    [() => call.timedLeader({ leaders: 2, wait: -1 }), /^`wait` of timedLeader must be .*, but is -1\.$/],
+    [() => call.timedLeader({ leaders: 2, wait: 3, spread: 'a' }), /^`spread` of timedLeader.*'a'\.$/],
   ],
   proposing: [
-    [() => call.proposing(3), /^after of proposing must be .*3\.$/],
-    [() => call.proposing([0, -1]), /^after\[1\] of proposing must be .*, but is -1\.$/],
+    [() => call.proposing(3), /^`after` of proposing must be .*3\.$/],
+    [() => call.proposing([0, -1]), /^`after\[1\]` of proposing must be .*, but is -1\.$/],
   ],
   writing: [
-    [() => call.writing({ entries: 0, every: 6 }), /^entries of writing.*at least 1, but is 0\.$/],
-    [() => call.writing({ entries: 2 }), /^every of writing must be .*undefined\.$/],
+    [() => call.writing({ entries: 0, every: 6 }), /^`entries` of writing.*at least 1, but is 0\.$/],
+    [() => call.writing({ entries: 2 }), /^`every` of writing must be .*undefined\.$/],
     [() => call.writing({ entries: 2, every: 6, by: 1 }), /'by'/],
   ],
   paxosNode: [
     [() => call.paxosNode(), /^paxosNode takes its options.*undefined\.$/],
-    [() => call.paxosNode({}), /^timeout of paxosNode must be a number.*undefined\.$/],
-    [() => call.paxosNode({ timeout: 5, rounds: 0 }), /^rounds of paxosNode.*at least 1, but is 0\.$/],
+    [() => call.paxosNode({}), /^`timeout` of paxosNode must be a number.*undefined\.$/],
+    [() => call.paxosNode({ timeout: 5, rounds: 0 }), /^`rounds` of paxosNode.*at least 1, but is 0\.$/],
     [
       () => call.paxosNode({ timeout: 5, backoff: 'some' }),
-      /^backoff of paxosNode must be one of none, random, exponential, but is 'some'\.$/,
+      /^`backoff` of paxosNode must be one of none, random, exponential, but is 'some'\.$/,
     ],
   ],
   commitByPaxos: [
     [() => call.commitByPaxos(), /takes its options.*undefined\.$/],
-    [() => call.commitByPaxos({ timeout: Infinity }), /^timeout of .*Infinity\.$/],
+    [() => call.commitByPaxos({ timeout: Infinity }), /^`timeout` of .*Infinity\.$/],
   ],
   coordinator: [
     [() => call.coordinator(3), /^coordinator takes its options.*3\.$/],
-    [() => call.coordinator({ timeout: '5' }), /^timeout of coordinator must be a number.*'5'\.$/],
+    [() => call.coordinator({ timeout: '5' }), /^`timeout` of coordinator must be a number.*'5'\.$/],
   ],
   participant: [
     [() => call.participant({ vote: 'no' }), /^participant has no option 'vote'/],
-    [() => call.participant({ onTimeout: 'abort' }), /^onTimeout of participant must be a function.*'abort'/],
+    [
+      () => call.participant({ onTimeout: 'abort' }),
+      /^`onTimeout` of participant must be a function.*'abort'/,
+    ],
   ],
   general: [
-    [() => call.general(), /messages of general.*undefined/],
-    [() => call.general(-1.5), /messages of general.*-1\.5/],
-    [() => call.general(0), /messages of general.*is 0/],
+    [() => call.general(), /`messages` of general.*undefined/],
+    [() => call.general(-1.5), /`messages` of general.*-1\.5/],
+    [() => call.general(0), /`messages` of general.*is 0/],
   ],
   resendingGeneral: [
-    [() => call.resendingGeneral(0, -1), /tries of resendingGeneral.*is 0/],
-    [() => call.resendingGeneral(1, -1), /timeout of resendingGeneral.*-1/],
-    [() => call.resendingGeneral(1), /timeout of resendingGeneral.*undefined/],
+    [() => call.resendingGeneral(0, -1), /`tries` of resendingGeneral.*is 0/],
+    [() => call.resendingGeneral(1, -1), /`timeout` of resendingGeneral.*-1/],
+    [() => call.resendingGeneral(1), /`timeout` of resendingGeneral.*undefined/],
   ],
   wilson: [
     [() => call.wilson(), /trials.*undefined/],

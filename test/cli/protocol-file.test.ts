@@ -110,7 +110,7 @@ export default experiment({
     const { experiment, outcomes } = await json(folder, 'sample ./greet.ts --trials 5');
     expect({ experiment, exact: outcomes.met.exact }).toEqual({ experiment: 'greeting', exact: 1 });
     const { stderr } = await called(['sample', './greet.ts', '--nodes', '10'], folder);
-    expect(stderr).toBe('quorumlab: nodes of greeting must be a whole number from 2 to 9, but is 10.\n');
+    expect(stderr).toBe('quorumlab: `nodes` of greeting must be a whole number from 2 to 9, but is 10.\n');
   });
 
   it('a function whose parameters the file declares', async () => {
@@ -121,7 +121,7 @@ export default ({ nodes }: { nodes: number }) => system({ nodes, role: greeting,
     });
     expect((await json(folder, 'solve ./greet.ts --loss 0.5')).outcomes.met.value).toBe(0.125);
     const { stderr } = await called(['sample', './greet.ts', '--nodes', '10'], folder);
-    expect(stderr).toContain('nodes of greet must be a whole number from 2 to 9, but is 10.');
+    expect(stderr).toContain('`nodes` of greet must be a whole number from 2 to 9, but is 10.');
     const { stdout } = await called(['sample', './greet.ts', '--help'], folder);
     expect(stdout).toMatch(/--nodes <number> +who is there \(2 to 9, default 4\)/);
   });

@@ -80,7 +80,7 @@ const mistakes: readonly [what: string, text: string, code: number, said: string
     'a wrong option',
     greetingAnd('export default system({\n  nodes: 0,\n  role: greeting,\n});'),
     2,
-    ':7: nodes must be a whole number from 1 to 10000, but is 0.',
+    ':7: `nodes` must be a whole number from 1 to 10000, but is 0.',
   ],
   [
     'a handler that throws',
@@ -174,8 +174,8 @@ describe('what cannot be run is refused, with what would be right:', () => {
     ],
     ['sample ./greet.ts --loud perhaps', "--loud must be true or false, but is 'perhaps'."],
     ['sample ./greet.ts --nodes many', "--nodes must be a number, but is 'many'"],
-    ['sample ./greet.ts --nodes 0', 'greet.ts:7: nodes must be a whole number from 1 to 10000, but is 0.'],
-    ['sample ./greet.ts --loss 2', 'loss must be a number from 0 to 1, but is 2.'],
+    ['sample ./greet.ts --nodes 0', 'greet.ts:7: `nodes` must be a whole number from 1 to 10000, but is 0.'],
+    ['sample ./greet.ts --loss 2', '`loss` must be a number from 0 to 1, but is 2.'],
     [
       'sample ./fixed.ts --nodes 5',
       'To use --nodes, export a function with that parameter: export default ({ nodes = 3 } = {}) => system({ … }).',

@@ -54,6 +54,6 @@ describe('a network that is not what a role needs is refused', () => {
 test('needs are known ones, each with a reason', () => {
   const needing = (needs: unknown) => () => role({ start: () => ({}), needs } as never);
   expect(needing({ order: 'x' })).toThrow(/needs has no option 'order': it takes noDuplicates, inOrder\./);
-  expect(needing({ inOrder: '' })).toThrow(/inOrder of needs must be a text, but is empty/);
+  expect(needing({ inOrder: '' })).toThrow(/inOrder of needs must be a non-empty string, but is ''/);
   expect(needing(3)).toThrow(/needs takes its options as an object, but was given 3/);
 });

@@ -58,7 +58,7 @@ describe('a table in HTML', () => {
 
 describe('refused:', () => {
   test.each<[string, unknown, RegExp]>([
-    ['no rows', [], /at least one row, but was given an array of 0/],
+    ['no rows', [], /at least one row, but was given an array of length 0/],
     ['one row alone', { nodes: 3 }, /array of at least one row, but was given an object/],
     ['nothing', undefined, /was given undefined/],
     [
@@ -66,8 +66,8 @@ describe('refused:', () => {
       [{ nodes: 3 }, 4],
       /Row 2 of a table must be an object such as \{ nodes: 3 \}, but is 4/,
     ],
-    ['a row that is a list', [[3]], /Row 1 .* is an array of 1/],
-    ['a cell that is a list', [{ lost: [3] }], /The column 'lost' of a table holds an array of 1/],
+    ['a row that is a list', [[3]], /Row 1 .* is an array of length 1/],
+    ['a cell that is a list', [{ lost: [3] }], /The column 'lost' of a table holds an array of length 1/],
     [
       'a cell left out',
       [{ nodes: 3, loss: 0 }, { nodes: 5 }],
@@ -97,7 +97,7 @@ describe('a share in per cent', () => {
     );
     expect(() => percent(Number.NaN)).toThrow(/was given NaN/);
     expect(() => percent({ rate: 0.5 } as never)).toThrow(/was given an object/);
-    expect(() => percent(0.5, -1)).toThrow(/digits of percent must be a whole number from 0 to 20/);
+    expect(() => percent(0.5, -1)).toThrow(/`digits` of percent must be a whole number from 0 to 20/);
   });
 });
 

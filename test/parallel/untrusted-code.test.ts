@@ -74,7 +74,7 @@ describe('the sandbox', () => {
     ['the process', 'export default process.exit(3)', 'The sandbox of a worker has no process.'],
     ['files', "import fs from 'node:fs'; export default fs.readdirSync('.')", 'has no node:fs.'],
     ['an experiment', "import { paxos } from 'quorumlab'; export default () => paxos()", 'has no paxos.'],
-    ['too many nodes', `${role} ({}) }), nodes: 1e9 })`, 'nodes must be a whole number from 1 to 10000'],
+    ['too many nodes', `${role} ({}) }), nodes: 1e9 })`, '`nodes` must be a whole number from 1 to 10000'],
     ['no protocol', 'export default 5', 'The default export is 5, but must be a system'],
   ])('ends or refuses %s', async (_, program, message) => {
     expect(await countBoxed({ source: { program }, given: {}, options })).toEqual({

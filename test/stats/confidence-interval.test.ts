@@ -75,13 +75,13 @@ describe("Wilson's interval", () => {
   });
 
   test.each<[string, () => unknown, RegExp]>([
-    ['no trials', () => wilson(0, 0), /trials must be a whole number of at least 1, but is 0/],
+    ['no trials', () => wilson(0, 0), /`trials` must be a whole number of at least 1, but is 0/],
     [
       'more successes than trials',
       () => wilson(11, 10),
-      /count must be a whole number from 0 to 10, but is 11/,
+      /`count` must be a whole number from 0 to 10, but is 11/,
     ],
-    ['half a success', () => wilson(0.5, 10), /count must be a whole number .* 0\.5/],
+    ['half a success', () => wilson(0.5, 10), /`count` must be a whole number .* 0\.5/],
     [
       'a confidence in percent',
       () => wilson(5, 10, 95),

@@ -387,7 +387,7 @@ describe('a mistake is named', () => {
   loop.push(loop);
 
   test.each<[string, () => unknown, string]>([
-    ['no module', made({ esm: 3, state: {} }), 'esm of widget must be a text, but is 3.'],
+    ['no module', made({ esm: 3, state: {} }), '`esm` of widget must be a non-empty string, but is 3.'],
     ['a text that is no module', made({ esm: 'hello', state: {} }), 'export default { render({ model, el })'],
     ['no state', made({ esm }), 'state of widget must be an object such as { loss: 0.2 }, but is undefined.'],
     [
@@ -402,7 +402,11 @@ describe('a mistake is named', () => {
     ["a name of the page's", made({ esm, state: { _esm: '' } }), "cannot have '_esm'"],
     ["another name of the page's", made({ esm, state: { layout: 1 } }), "cannot have 'layout'"],
     ['an option there is not', made({ esm, state: {}, html: '' }), "widget has no option 'html'"],
-    ['css that is no text', made({ esm, state: {}, css: 3 }), 'css of widget must be a text, but is 3.'],
+    [
+      'css that is no text',
+      made({ esm, state: {}, css: 3 }),
+      '`css` of widget must be a non-empty string, but is 3.',
+    ],
     ['a name that is not in the state', () => w.set({ los: 1 } as object), "has no 'los': it has loss, svg."],
     ['one to get', () => w.get('los' as 'loss'), "has no 'los'"],
     ['one to hear', () => w.on('los' as 'loss', () => {}), "has no 'los'"],
@@ -416,8 +420,12 @@ describe('a mistake is named', () => {
       () => w.set(3 as never),
       'set of widget takes an object such as { loss: 0.2 }, but is 3.',
     ],
-    ['no handler', () => w.on('loss', 3 as never), 'changed of widget.on must be a function'],
-    ['no handler of messages', () => w.onMessage(3 as never), 'heard of widget.onMessage must be a function'],
+    ['no handler', () => w.on('loss', 3 as never), '`changed` of widget.on must be a function'],
+    [
+      'no handler of messages',
+      () => w.onMessage(3 as never),
+      '`heard` of widget.onMessage must be a function',
+    ],
     ['a message that is no JSON', () => w.send(() => 3), 'content of widget.send is a function'],
   ])('%s', (_, mistake, says) => {
     expect(mistake).toThrow(expect.objectContaining({ name: 'ArgumentError' }));

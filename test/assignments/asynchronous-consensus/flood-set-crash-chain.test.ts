@@ -19,7 +19,7 @@ describe('8.2, two crashes that part the others', () => {
 
   test.each([
     [undefined, /needs two numbers, such as \[3, 3\].* It got undefined/],
-    [[1], /needs two numbers.* an array of 1/],
+    [[1], /needs two numbers.* an array of length 1/],
     [[1, 7], /after 0 to 6 of them, but not after 7/],
     [[1.5, 5], /not after 1\.5/],
     [['1', 5], /not after '1'/],

@@ -36,7 +36,7 @@ describe("2.2, the candidates' messages of a ring", () => {
       /^ringMessages\(\[1, 2\]\) must be a number of messages, such as 5, but is undefined \(is a return missing/,
     ],
     ['NaN', () => Number.NaN, /but is NaN/],
-    ['a list', (names: number[]) => names, /but is an array of 2/],
+    ['a list', (names: number[]) => names, /but is an array of length 2/],
     ['async', async () => 3, /is a Promise \(the function may not be async\)/],
     ['no whole number', (names: number[]) => names.length / 3, /but is 0\.666/],
     ['below 0', (names: number[]) => -names.length, /but is -2\.$/],

@@ -26,5 +26,5 @@ it('quorumlab rare prints what the library finds, beside the exact probability',
 it('quorumlab rare asks which outcome is meant', async () => {
   const { code, stderr } = await call(LINE);
   expect(code).toBe(2);
-  expect(stderr).toBe('quorumlab: outcome must be one of both, alone, neither, but is undefined.\n');
+  expect(stderr).toBe('quorumlab: `outcome` must be one of both, alone, neither, but is undefined.\n');
 });

@@ -123,7 +123,7 @@ describe('quorumlab solve', () => {
 
   it.each([
     [['nonsense'], /nonsense/],
-    [['paxos-round', '--loss', '2'], /loss of paxos-round must be/],
+    [['paxos-round', '--loss', '2'], /`loss` of paxos-round must be/],
     [['paxos-round', '--states', '0'], /states/],
     [['paxos-round', '--trials', '5'], /--trials/],
   ])('%j is refused, in one line', async (args, says) => {

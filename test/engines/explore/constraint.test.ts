@@ -97,7 +97,7 @@ test('a constraint or a property that does not answer is told with the way there
     'The constraint within must answer true or false, but answered 1.',
   );
   expect(() => explore(counters(1), { within: { n: 3 } as never })).toThrow(
-    /within of explore must be a function/,
+    /`within` of explore must be a function/,
   );
 });
 
@@ -197,7 +197,7 @@ test.each([false, true])(
       /leave out copies of limits, or partialOrder/,
     );
     expect(() => explore(patient({ fifo }), { limits: { copies: 0 } })).toThrow(
-      /copies of limits must be .* 1/,
+      /`copies` of limits must be .* 1/,
     );
   },
 );

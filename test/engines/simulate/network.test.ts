@@ -111,7 +111,7 @@ describe('a lifetime', () => {
 
   test('is a number of ms of at least 0', () => {
     for (const lifetime of [-1, Number.NaN, Infinity, '5' as never])
-      expect(() => burst(1, { lifetime })).toThrow(/lifetime of a message must be/);
+      expect(() => burst(1, { lifetime })).toThrow(/`lifetime` of a message must be/);
   });
 });
 

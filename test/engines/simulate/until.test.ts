@@ -181,7 +181,7 @@ describe('a system that says when it is judged', () => {
   });
 
   test('must say it in ms', () => {
-    expect(() => system({ nodes: 1, role: heart, until: -1 })).toThrow(/until of a system/);
+    expect(() => system({ nodes: 1, role: heart, until: -1 })).toThrow(/`until` of a system/);
   });
 });
 
@@ -212,5 +212,5 @@ describe('the old names of options', () => {
 });
 
 test.each([-1, Infinity, Number.NaN, '1000'])('until %s is refused', (until) => {
-  expect(() => run(beating, { until: until as number })).toThrow(/^until must be a number of at least 0/);
+  expect(() => run(beating, { until: until as number })).toThrow(/^`until` must be a number of at least 0/);
 });

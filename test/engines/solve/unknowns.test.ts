@@ -254,8 +254,13 @@ describe('unknowns', () => {
     ],
     ['a toss without a name', plain, ['toss'], "'toss', which it does not know"],
     ['a duplication of something', plain, ['duplication 0.2'], "'duplication 0.2', which it does not know"],
-    ['a number', plain, [0.3], 'unknowns[0] of solve must be a text, but is 0.3.'],
-    ['nothing in a text', plain, ['loss', ''], 'unknowns[1] of solve must be a text, but is empty.'],
+    ['a number', plain, [0.3], '`unknowns[0]` of solve must be a non-empty string, but is 0.3.'],
+    [
+      'nothing in a text',
+      plain,
+      ['loss', ''],
+      "`unknowns[1]` of solve must be a non-empty string, but is ''.",
+    ],
     [
       'four',
       army({ loss: 0.1 }, { crash: [{ node: 1, at: 0, chance: 0.5 }] }),

@@ -144,7 +144,7 @@ describe('a cut that knows its times', () => {
 
   test.each<[string, unknown, RegExp]>([
     ['times that are not one a node', { cut: [3, 2], at: [1] }, /at of the cut 'late' must have 2 places/],
-    ['what is no time', { cut: [3, 2], at: [1, 'noon'] }, /at of a cut must be .*'noon'/],
+    ['what is no time', { cut: [3, 2], at: [1, 'noon'] }, /`at` of a cut must be .*'noon'/],
   ])('%s are refused', (_, late, message) => {
     expect(() => spaceTime(letters, { cuts: { late } as never })).toThrow(message);
   });
@@ -418,9 +418,9 @@ test.each<[string, unknown, RegExp]>([
   [
     'a cut without a name',
     [3, 2],
-    /cuts of spaceTime must be an object of cuts by their names.*an array of 2/,
+    /cuts of spaceTime must be an object of cuts by their names.*an array of length 2/,
   ],
-  ['an empty name', { '': [3, 2] }, /The name of a cut must be a text, but is empty/],
+  ['an empty name', { '': [3, 2] }, /The name of a cut must be a non-empty string, but is ''/],
   ['a cut of another length', { late: [3] }, /The cut 'late' must have 2 places, one a node, but has 1/],
   ['what is no cut', { late: 3 }, /The cut 'late' must be an array, but is 3/],
   [

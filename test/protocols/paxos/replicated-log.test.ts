@@ -173,7 +173,7 @@ describe('a partition', () => {
 });
 
 test('what it is given is checked', () => {
-  expect(() => replicatedLog({ timeout: -1 })).toThrow(/timeout of paxosNode.*-1/);
+  expect(() => replicatedLog({ timeout: -1 })).toThrow(/`timeout` of paxosNode.*-1/);
   expect(() => replicatedLog({ timeout: 5, round: 1 } as never)).toThrow(/no option 'round'/);
   const wants = role<object, never>({ start: () => ({}) }) as AnyRole;
   expect(() => together({ wants, log: replicatedLog({ timeout: 1 }) })).not.toThrow();

@@ -1,0 +1,25 @@
+import { expect, test } from 'vitest';
+import { checkInteger, checkProbability, formatValue } from '../../src/util/argument-checks.js';
+
+test.each([
+  ['trials', '`trials` must'],
+  ['at of a crash', '`at` of a crash must'],
+  ['loss[0][1]', '`loss[0][1]` must'],
+  ['--workers', '--workers must'],
+  ['The id of a learner', 'The id of a learner must'],
+])('only a leading identifier is quoted: %s', (what, start) => {
+  expect(() => checkInteger(what, 0, 1)).toThrow(start);
+});
+
+test('a probability that looks like a percentage gets a hint', () => {
+  expect(() => checkProbability('loss', 20)).toThrow(/but is 20\. For 20%, write 0\.2\.$/);
+  expect(() => checkProbability('loss', 1.2)).toThrow(/but is 1\.2\.$/);
+});
+
+test('class names get the right article', () => {
+  expect([new Map(), new Error('x'), new Uint8Array()].map(formatValue)).toEqual([
+    'a Map',
+    'an Error',
+    'a Uint8Array',
+  ]);
+});
