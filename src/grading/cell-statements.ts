@@ -1,7 +1,6 @@
 import { type Node, parse } from 'acorn';
 import { transform } from 'sucrase';
-import { namesIn } from '../engines/batches/serializer/parse-function.js';
-import type { SyntaxNode } from '../syntax/free-variables.js';
+import { findDeclaredVariables, findFreeVariables, type SyntaxNode } from '../syntax/free-variables.js';
 
 /**
  * A top-level statement of a cell, rewritten for a sloppy-mode script. Declarations become assignments to globals,
@@ -11,7 +10,7 @@ export interface Statement {
   readonly code: string;
   /** The names that it declares or assigns. */
   readonly names: readonly string[];
-  /** All names that occur in it. */
+  /** Its free variables. */
   readonly uses: ReadonlySet<string>;
   /** The module that it imports, if the sandbox does not provide it. */
   readonly foreign?: string;
@@ -34,7 +33,7 @@ export function parseStatements(cell: string): Statement[] {
   return (body as unknown as SyntaxNode[]).flatMap((node): Statement[] => {
     const statement =
       (node.type === 'ExportNamedDeclaration' && (node.declaration as SyntaxNode | null)) || node;
-    const uses = namesIn(statement);
+    const uses = new Set(findFreeVariables(statement).keys());
     const text = textOf(statement);
     switch (statement.type) {
       case 'ImportDeclaration':
@@ -44,7 +43,7 @@ export function parseStatements(cell: string): Statement[] {
           id: SyntaxNode;
           init: SyntaxNode | null;
         })[];
-        const names = declared.flatMap(({ id }) => [...namesIn(id)]);
+        const names = findDeclaredVariables(statement);
         const set = declared.map(({ id, init }) => `(${textOf(id)} = ${init ? textOf(init) : 'undefined'});`);
         return [{ code: set.join(' '), names, uses }];
       }
@@ -56,7 +55,13 @@ export function parseStatements(cell: string): Statement[] {
         return [{ code: text, names: [(statement.id as SyntaxNode).name as string], uses }];
       case 'ExpressionStatement': {
         const { type, left } = statement.expression as SyntaxNode;
-        return [{ code: text, names: type === 'AssignmentExpression' ? [...namesIn(left)] : [], uses }];
+        return [
+          {
+            code: text,
+            names: type === 'AssignmentExpression' ? [...findFreeVariables(left as SyntaxNode).keys()] : [],
+            uses,
+          },
+        ];
       }
       default:
         return [{ code: text, names: [], uses }];

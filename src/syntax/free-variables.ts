@@ -1,8 +1,10 @@
+/** Scope analysis of JavaScript, on eslint-scope. Browser bundles of the library's core must not import it. */
 import type { Node } from 'acorn';
+import { analyze, type ScopeManager } from 'eslint-scope';
 
-/** Any node of acorn's tree. */
+/** A node of acorn's syntax tree. */
 export interface SyntaxNode extends Node {
-  readonly [part: string]: unknown;
+  readonly [field: string]: unknown;
 }
 
 /** One use of a variable. `votes.byNode[id].push(1)` is a call with the members `['byNode', null, 'push']`. */
@@ -12,196 +14,98 @@ export interface Reference {
 }
 
 /** The references to each free variable. */
-export type Uses = Map<string, Reference[]>;
+export type FreeVariables = Map<string, Reference[]>;
 
 /** Keywords that depend on where code is written. They are reported like free variables. */
 export const LEXICAL_KEYWORDS: ReadonlySet<string> = new Set(['this', 'arguments', 'import']);
 
-/** The variables that are declared around a place in the code. */
-interface Scope {
-  readonly names: ReadonlySet<string>;
-  readonly outer: Scope | undefined;
+type Parents = Map<SyntaxNode, SyntaxNode | undefined>;
+
+/** Finds the variables that an expression or statement uses but does not declare. */
+export function findFreeVariables(root: SyntaxNode): FreeVariables {
+  const { scopes, parents } = analyzeScopes(root);
+  const unresolved = new Set<unknown>(scopes.globalScope?.through.map(({ identifier }) => identifier));
+  const variables: FreeVariables = new Map();
+  for (const node of parents.keys()) {
+    const name = unresolved.has(node) ? (node.name as string) : findKeyword(node);
+    if (name === undefined) continue;
+    if ((name === 'this' || name === 'arguments') && hasOwnThis(node, parents)) continue;
+    variables.set(name, [...(variables.get(name) ?? []), describeReference(node, parents)]);
+  }
+  return variables;
 }
 
-/** The variables that a piece of code uses, but does not declare. */
-export function findFreeVariables(tree: SyntaxNode): Uses {
-  const uses: Uses = new Map();
-  look(tree, undefined, uses);
-  return uses;
+/** Lists the variables that a statement declares at the top level of a module. */
+export function findDeclaredVariables(statement: SyntaxNode): string[] {
+  const [moduleScope] = analyzeScopes(statement).scopes.globalScope?.childScopes ?? [];
+  return moduleScope?.variables.map(({ name }) => name) ?? [];
 }
 
-function look(tree: unknown, scope: Scope | undefined, uses: Uses): void {
-  if (Array.isArray(tree)) for (const one of tree) look(one, scope, uses);
-  if (typeof (tree as SyntaxNode | null)?.type !== 'string') return;
-  const node = tree as SyntaxNode;
-  const within = (names: Iterable<string>): Scope => ({ names: new Set(names), outer: scope });
-  switch (node.type) {
-    case 'Identifier':
-    case 'ThisExpression':
-    case 'MemberExpression':
-      noteReference(node, 'read', scope, uses);
-      return;
-    case 'CallExpression':
-      noteReference(node.callee as SyntaxNode, 'call', scope, uses);
-      look(node.arguments, scope, uses);
-      return;
-    case 'MetaProperty':
-    case 'ImportExpression':
-      if ((node.meta as SyntaxNode | undefined)?.name !== 'new') uses.set('import', []);
-      return;
-    case 'PropertyDefinition':
-      if (node.computed) look(node.key, scope, uses);
-      look(node.value, within(['this']), uses);
-      return;
-    case 'FunctionExpression':
-    case 'FunctionDeclaration':
-    case 'ArrowFunctionExpression': {
-      const own = node.type === 'ArrowFunctionExpression' ? [] : ['this', 'arguments', ...bound(node.id)];
-      const inside = within([...own, ...bound(node.params)]);
-      look(defaultsIn(node.params), inside, uses);
-      look(node.body, { names: new Set(hoisted(node.body)), outer: inside }, uses);
-      return;
-    }
-    case 'ClassExpression':
-    case 'ClassDeclaration': {
-      const inside = within(bound(node.id));
-      look([node.superClass, node.body], inside, uses);
-      return;
-    }
-    case 'BlockStatement':
-    case 'StaticBlock':
-      look(node.body, within(declared(node.body)), uses);
-      return;
-    case 'SwitchStatement': {
-      look(node.discriminant, scope, uses);
-      const cases = node.cases as readonly SyntaxNode[];
-      look(cases, within(cases.flatMap(({ consequent }) => declared(consequent))), uses);
-      return;
-    }
-    case 'ForStatement':
+function analyzeScopes(root: SyntaxNode): { readonly scopes: ScopeManager; readonly parents: Parents } {
+  const parents: Parents = new Map();
+  const visit = (value: unknown, parent: SyntaxNode | undefined): void => {
+    if (Array.isArray(value)) for (const item of value) visit(item, parent);
+    if (typeof (value as SyntaxNode | null)?.type !== 'string') return;
+    const node = value as SyntaxNode;
+    // eslint-scope needs ranges, which acorn omits by default.
+    node.range ??= [node.start, node.end];
+    parents.set(node, parent);
+    for (const child of Object.values(node)) visit(child, node);
+  };
+  visit(root, undefined);
+  const program = { type: 'Program', sourceType: 'module', body: [root] } as never;
+  // A direct `eval` is reported as the free variable `eval`, so it need not disable the analysis.
+  const scopes = analyze(program, { ecmaVersion: 2026, sourceType: 'module', ignoreEval: true });
+  return { scopes, parents };
+}
+
+function findKeyword({ type, meta }: SyntaxNode): string | undefined {
+  if (type === 'ThisExpression') return 'this';
+  const isImportMeta = type === 'MetaProperty' && (meta as SyntaxNode).name === 'import';
+  return isImportMeta || type === 'ImportExpression' ? 'import' : undefined;
+}
+
+/** Whether a node is inside a function, field initializer or static block that binds `this` and `arguments`. */
+function hasOwnThis(node: SyntaxNode, parents: Parents): boolean {
+  const parent = parents.get(node);
+  if (parent === undefined) return false;
+  if (/^(FunctionExpression|FunctionDeclaration|StaticBlock)$/.test(parent.type)) return true;
+  return (parent.type === 'PropertyDefinition' && parent.value === node) || hasOwnThis(parent, parents);
+}
+
+/** Follows the member accesses that start at a variable, and classifies the use of the last one. */
+function describeReference(variable: SyntaxNode, parents: Parents): Reference {
+  const members: (string | null)[] = [];
+  let node = variable;
+  let parent = parents.get(node);
+  while (parent?.object === node || parent?.type === 'ChainExpression') {
+    const { type, computed, property } = parent;
+    if (type === 'MemberExpression')
+      members.push(computed ? null : ((property as SyntaxNode).name as string));
+    node = parent;
+    parent = parents.get(node);
+  }
+  if (parent?.type === 'CallExpression' && parent.callee === node) return { members, access: 'call' };
+  return { members, access: isWritten(node, parents) ? 'write' : 'read' };
+}
+
+function isWritten(node: SyntaxNode, parents: Parents): boolean {
+  const parent = parents.get(node);
+  switch (parent?.type) {
+    case 'AssignmentExpression':
+    case 'AssignmentPattern':
     case 'ForInStatement':
     case 'ForOfStatement':
-      if (isPattern(node.left)) noteChanged(node.left, scope, uses);
-      lookInside(node, within(declared([node.init ?? node.left])), uses);
-      return;
-    case 'CatchClause':
-      look([defaultsIn(node.param), node.body], within(bound(node.param)), uses);
-      return;
-    case 'VariableDeclarator':
-      look([defaultsIn(node.id), node.init], scope, uses);
-      return;
-    case 'AssignmentExpression':
-      noteChanged(node.left, scope, uses);
-      break;
+      return parent.left === node;
     case 'UpdateExpression':
-      noteChanged(node.argument, scope, uses);
-      break;
+    case 'ArrayPattern':
+    case 'RestElement':
+      return true;
     case 'UnaryExpression':
-      if (node.operator === 'delete') noteChanged(node.argument, scope, uses);
-      break;
-  }
-  lookInside(node, scope, uses);
-}
-
-/** Looks at all parts of a node but labels: `a.b`, and `{ b: 1 }`, name no variable b. */
-function lookInside(node: SyntaxNode, scope: Scope | undefined, uses: Uses): void {
-  for (const [key, inner] of Object.entries(node)) {
-    if (typeof inner !== 'object' || key === 'label') continue;
-    if (key === 'key' && !node.computed) continue;
-    look(inner, scope, uses);
-  }
-}
-
-const isDeclared = (name: string, scope: Scope | undefined): boolean =>
-  scope !== undefined && (scope.names.has(name) || isDeclared(name, scope.outer));
-
-const isPattern = (left: unknown): boolean =>
-  left !== undefined && (left as SyntaxNode).type !== 'VariableDeclaration';
-
-function noteChanged(target: unknown, scope: Scope | undefined, uses: Uses): void {
-  for (const one of listTargets(target)) noteReference(one, 'write', scope, uses);
-}
-
-/** Follows a chain of member accesses down to the variable that it starts from. */
-function noteReference(
-  node: SyntaxNode,
-  access: Reference['access'],
-  scope: Scope | undefined,
-  uses: Uses,
-): void {
-  const members: (string | null)[] = [];
-  let root = node;
-  for (; root.type === 'MemberExpression'; root = root.object as SyntaxNode) {
-    members.unshift(root.computed ? null : ((root.property as SyntaxNode).name as string));
-    if (root.computed) look(root.property, scope, uses);
-  }
-  const name = root.type === 'ThisExpression' ? 'this' : (root.name as string | undefined);
-  if (name === undefined) look(root, scope, uses);
-  else if (!isDeclared(name, scope)) uses.set(name, [...(uses.get(name) ?? []), { members, access }]);
-}
-
-/** The variables that a pattern, or a list of them, declares. */
-const bound = (pattern: unknown): string[] => listTargets(pattern).map(({ name }) => name as string);
-
-/** Lists the variables and members that a pattern assigns to. */
-function listTargets(pattern: unknown): SyntaxNode[] {
-  if (Array.isArray(pattern)) return pattern.flatMap(listTargets);
-  const node = pattern as SyntaxNode | null | undefined;
-  switch (node?.type) {
-    case 'Identifier':
-    case 'MemberExpression':
-      return [node];
-    case 'ObjectPattern':
-      return listTargets(node.properties);
+      return parent.operator === 'delete';
     case 'Property':
-      return listTargets(node.value);
-    case 'ArrayPattern':
-      return listTargets(node.elements);
-    case 'RestElement':
-      return listTargets(node.argument);
-    case 'AssignmentPattern':
-      return listTargets(node.left);
+      return parent.value === node && parents.get(parent)?.type === 'ObjectPattern';
     default:
-      return [];
+      return false;
   }
-}
-
-/** What a pattern works out: its defaults, and the names of parts that are in brackets. */
-function defaultsIn(pattern: unknown): unknown[] {
-  if (Array.isArray(pattern)) return pattern.flatMap(defaultsIn);
-  const node = pattern as SyntaxNode | null | undefined;
-  switch (node?.type) {
-    case 'ObjectPattern':
-      return defaultsIn(node.properties);
-    case 'Property':
-      return [...(node.computed ? [node.key] : []), ...defaultsIn(node.value)];
-    case 'ArrayPattern':
-      return defaultsIn(node.elements);
-    case 'RestElement':
-      return defaultsIn(node.argument);
-    case 'AssignmentPattern':
-      return [...defaultsIn(node.left), node.right];
-    default:
-      return [];
-  }
-}
-
-/** The variables that statements declare for the block that they are in. */
-const declared = (statements: unknown): string[] =>
-  (statements as readonly (SyntaxNode | null | undefined)[]).flatMap((statement) => {
-    if (statement?.type === 'VariableDeclaration')
-      return (statement.declarations as readonly SyntaxNode[]).flatMap(({ id }) => bound(id));
-    return /^(Function|Class)Declaration$/.test(statement?.type ?? '') ? bound(statement?.id) : [];
-  });
-
-/** The variables that `var` declares anywhere in a function. */
-function hoisted(tree: unknown): string[] {
-  if (Array.isArray(tree)) return tree.flatMap(hoisted);
-  const node = tree as SyntaxNode | null;
-  if (typeof node?.type !== 'string' || /Function|Class|Expression$/.test(node.type)) return [];
-  const own = node.type === 'VariableDeclaration' && node.kind === 'var' ? declared([node]) : [];
-  return [
-    ...own,
-    ...Object.values(node).flatMap((inner) => (typeof inner === 'object' ? hoisted(inner) : [])),
-  ];
 }

@@ -12,7 +12,7 @@ import {
 } from './copyable-shapes.node.js';
 import { ENGINE, LIBRARY } from './library-modules.js';
 import { knownByName, type Names } from './library-names.node.js';
-import { type Code, parseFunction } from './parse-function.js';
+import { type Code, parseFunction } from './parse-function.node.js';
 import {
   extendPath,
   formatLocation,

@@ -1,25 +1,6 @@
 import { parse } from 'acorn';
-import { findFreeVariables, type SyntaxNode, type Uses } from '../../../syntax/free-variables.js';
+import { type FreeVariables, findFreeVariables, type SyntaxNode } from '../../../syntax/free-variables.js';
 import { type Location, refuse } from './serialization-error.js';
-
-/** The variables that occur in a piece of code. Rather too many than too few: a parameter counts, too. */
-export function namesIn(tree: unknown): Set<string> {
-  return new Set(
-    [...nodesIn(tree)].flatMap(({ type, name }) => (type === 'Identifier' ? [name as string] : [])),
-  );
-}
-
-/** All nodes of a tree but labels: `a.b`, and `{ b: 1 }`, name no variable b. */
-function* nodesIn(tree: unknown): Generator<SyntaxNode> {
-  if (Array.isArray(tree)) for (const one of tree) yield* nodesIn(one);
-  if (typeof (tree as SyntaxNode | null)?.type !== 'string') return;
-  const node = tree as SyntaxNode;
-  yield node;
-  for (const [key, inner] of Object.entries(node)) {
-    const isLabel = (key === 'property' || (key === 'key' && !node.shorthand)) && !node.computed;
-    if (!isLabel && typeof inner === 'object') yield* nodesIn(inner);
-  }
-}
 
 /** The source of a function or class, and what it refers to. */
 export interface Code {
@@ -27,7 +8,7 @@ export interface Code {
   readonly text: string;
   /** The name that the source declares. */
   readonly name: string | undefined;
-  readonly references: Uses;
+  readonly references: FreeVariables;
   /** Every identifier and property name in the source, and possibly more. */
   readonly words: ReadonlySet<string>;
   /** The variable that a class extends. */

@@ -1,0 +1,26 @@
+import { expect, test } from 'vitest';
+import { splitStatements } from '../../src/syntax/typescript-statements.node.js';
+
+test('statements keep their types, and report the variables and types that they use', () => {
+  const lines = [
+    "import { role, type End } from 'quorumlab';",
+    "import { run as simulate } from 'quorumlab';",
+    "type Member = { votes: Votes; kind: 'size' };",
+    // biome-ignore lint/suspicious/noTemplateCurlyInString: it is source code
+    'const text = `first\nconst second ${size}`;',
+    'const count = ({ nodes }: End<Member>, limit: typeof size) =>\nnodes.length < limit && isReady;',
+    '[count, text];',
+  ];
+  expect(splitStatements(['// A comment.', ...lines].join('\n'))).toEqual([
+    { text: lines[0], declares: ['role', 'End'], uses: [], importsFrom: 'quorumlab' },
+    { text: lines[1], declares: ['simulate'], uses: [] },
+    { text: lines[2], declares: ['Member'], uses: ['type', 'Member', 'Votes'] },
+    { text: lines[3], declares: ['text'], uses: ['size'] },
+    { text: lines[4], declares: ['count'], uses: ['isReady', 'End', 'Member', 'typeof', 'size'] },
+    { text: lines[5], declares: [], uses: ['count', 'text'] },
+  ]);
+});
+
+test('after a syntax error, every name counts as used', () => {
+  expect(splitStatements('const a = 1;\nf(a, …)')).toMatchObject([{ declares: ['a'] }, { uses: ['f', 'a'] }]);
+});
