@@ -6,13 +6,13 @@ import { visibleBox } from './svg-bounding-boxes.js';
 import { type Box, union } from './svg-geometry.js';
 import { listUnsupported } from './unsupported-features.js';
 
-/** A finished picture, still without its font inside. */
+/** A rendered SVG whose fonts are not embedded yet. */
 export interface Picture extends Output {
   /** The figure's name. */
   readonly name: string;
   /** The SVG; its root names the default family. */
   readonly svg: string;
-  /** The characters written in each cut of the font. */
+  /** The characters used in each face. */
   readonly characters: ReadonlyMap<Face, ReadonlySet<string>>;
   /** How the picture differs from what was asked for. */
   readonly warnings: readonly string[];
@@ -26,16 +26,16 @@ export interface FigureMetadata {
 }
 
 /**
- * Plotly's SVG made fit to keep: the same bytes for the same figure, its words in it, and nothing that only
- * an interactive plot needs.
+ * Makes plotly's SVG deterministic, adds the alt text and caption, and strips what only an interactive plot
+ * needs.
  *
- * Plotly names its clip paths at random; here they are named after the figure, so that two figures can stand
- * on one page. Each text names the family it was measured in.
+ * Plotly's random clip path ids are replaced by ids based on the figure's name, so that two figures can share
+ * a page. Each text names the font family it was measured in.
  */
 export async function cleanSvg(plotted: string, drawing: Drawing, size: Output): Promise<Picture> {
   const { name, alt, caption } = drawing;
   const window = await getWindow();
-  // Not a document of its own: jsdom would keep each one in memory.
+  // Not a separate document, because jsdom would keep each one in memory.
   const holder = window.document.createElement('div');
   holder.innerHTML = plotted;
   const root = holder.firstElementChild as Element;
@@ -63,10 +63,7 @@ export async function cleanSvg(plotted: string, drawing: Drawing, size: Output):
   return { ...size, name, width, height, svg, characters, warnings };
 }
 
-/**
- * The paper, made larger where a text would leave it: a label too long for its place is an eyesore, but one
- * that is cut is lost.
- */
+/** Enlarges the canvas to include all text, so that no label is clipped. */
 function withAllText(root: Element, { width, height, page }: Output): Size & { left: number; top: number } {
   const texts = [...root.querySelectorAll('text')];
   const boxes = texts.map((text) => visibleBox(text)).filter((box) => box !== undefined);
@@ -94,7 +91,7 @@ function withAllText(root: Element, { width, height, page }: Output): Size & { l
   return grown;
 }
 
-/** Declarations that say what holds anyway. */
+/** Redundant CSS declarations. */
 const idle =
   /^(opacity: 1|fill-opacity: 1|stroke-opacity: 1|vector-effect: none|pointer-events: .*|font-family: .*)$/;
 const lengths = ['x', 'y', 'x1', 'y1', 'x2', 'y2', 'width', 'height', 'cx', 'cy', 'r', 'd', 'transform'];
@@ -138,7 +135,7 @@ function round(text: string): string {
   return /^-?[\d.]+(e-?\d+)?$/.test(text) ? String(Math.round(Number(text) * 100) / 100 || 0) : text;
 }
 
-/** Takes out what draws nothing: empty groups, paths of no length, invisible handles, clips no one uses. */
+/** Removes empty groups and paths, invisible drag handles and unused definitions. */
 function removeUnused(root: Element): void {
   const used = new Set([...root.outerHTML.matchAll(/(?:url\(|href=")#([^)"]+)/g)].map((match) => match[1]));
   for (const element of [...root.querySelectorAll('*')].reverse()) {
@@ -158,7 +155,7 @@ function removeUnused(root: Element): void {
   }
 }
 
-/** Names everything that is referred to after the figure, in the order in which it stands there. */
+/** Renames each id to the figure's name plus a number in document order. */
 function rename(root: Element, name: string): void {
   const names = new Map(
     [...root.querySelectorAll('[id]')].map(({ id }, index) => [id, `${name}-${index + 1}`]),

@@ -1,4 +1,4 @@
-/** A trace or a layout as plotly takes it: plain data. */
+/** A plotly trace or layout, as plain data. */
 export type PlotlyPart = { readonly [key: string]: unknown };
 
 /** Width and height of a picture, in CSS pixels (96 to the inch). */
@@ -15,15 +15,15 @@ export interface Output extends Size {
   readonly dpi?: number;
 }
 
-/** What is drawn, and its words. */
+/** A plotly figure with its name, alt text and caption. */
 export interface Drawing {
-  /** Names what is in the file: lower-case letters, digits and hyphens. */
+  /** The figure's name: lower-case letters, digits and hyphens. */
   readonly name: string;
   /** Plotly traces. */
   readonly data: readonly PlotlyPart[];
   /** Plotly layout. */
   readonly layout: PlotlyPart;
-  /** The drawing in words, for those who cannot see it. */
+  /** Alt text. */
   readonly alt: string;
   readonly caption: string;
 }

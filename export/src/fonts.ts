@@ -3,10 +3,10 @@ import { createRequire } from 'node:module';
 import * as fontkit from 'fontkit';
 import subsetFont from 'subset-font';
 
-/** The bundled family, which text has unless the layout names another. */
+/** The bundled family, used unless the layout names another. */
 export const fontFamily = 'Source Sans 3';
 
-/** One cut of a family: a weight, upright or italic. */
+/** One weight and style of a font family. */
 export interface Face {
   readonly family: string;
   readonly weight: number;
@@ -28,7 +28,7 @@ function face(weight: Face['weight'], italic: boolean, cut: string): Face {
   };
 }
 
-/** The cuts that figures use; CSS weights between them go to the nearest. */
+/** The bundled faces. Other CSS weights use the nearest one. */
 export const faces: readonly Face[] = [
   face(400, false, '400Regular'),
   face(400, true, '400Regular_Italic'),
@@ -77,13 +77,10 @@ export function lineHeights(one: Face): { ascent: number; descent: number } {
   return { ascent: font.ascent / font.unitsPerEm, descent: -font.descent / font.unitsPerEm };
 }
 
-/** Widths kept at most for each cut: enough for hundreds of figures, and no more memory than a few megabytes. */
+/** The size of each face's width cache: enough for hundreds of figures, in a few megabytes. */
 const maximumWidths = 20_000;
 
-/**
- * How far `text` advances the pen, kerning and ligatures included, as a share of the font size. A character
- * that the face lacks counts as one em.
- */
+/** The advance width of `text` in em, including kerning and ligatures. A missing glyph counts as one em. */
 export function advance(one: Face, text: string): number {
   const { font, widths } = measuresOf(one);
   const known = widths.get(text);
@@ -112,10 +109,10 @@ function listUnmapped(text: string, one: Face): string[] {
 
 const INVISIBLE = /[\p{Cc}\p{Default_Ignorable_Code_Point}]/gu;
 
-/** What a few labels need of a font; its other features double its size. (Its types do not know these yet.) */
+/** Subsetting options; the font's other features would double its size. The subsetter's types lack these options. */
 const leaner = { keepFeatures: ['kern', 'liga', 'mark', 'ccmp'], noHinting: true };
 
-/** A WOFF2 font with the glyphs for `characters` and no others: the same bytes for the same characters. */
+/** Creates a WOFF2 font with only the glyphs for `characters`. The result is deterministic. */
 export async function subset(one: Face, characters: Iterable<string>): Promise<Uint8Array> {
   const text = [...new Set(characters)].sort().join('');
   return subsetFont(readFace(one), text, {

@@ -6,10 +6,9 @@ import { textLength } from './measure-svg-text.js';
 import { ownBox, pictureBox } from './svg-bounding-boxes.js';
 import { type Box, lengthOf, pathPoints, pointAlong } from './svg-geometry.js';
 
-/** A page without a browser. All that plotly does lives in a context of its own. */
 let page: Promise<DOMWindow> | undefined;
 
-/** The one page there is: it takes most of a second to load, so that is done once, and only when needed. */
+/** The shared jsdom window in which plotly runs. It is created on first use, which takes most of a second. */
 export function getWindow(): Promise<DOMWindow> {
   page ??= load().catch((error: unknown) => {
     page = undefined;
@@ -27,7 +26,7 @@ const loaded = new Map<string, Plotly>();
 
 let queue: Promise<unknown> = Promise.resolve();
 
-/** Draws one plot with plotly and gives its SVG, as plotly writes it. Plots are drawn one after another. */
+/** Returns plotly's raw SVG for a plot. Calls run one at a time. */
 export function drawWithPlotly(data: readonly PlotlyPart[], layout: PlotlyPart, size: Size): Promise<string> {
   const spec = JSON.stringify({
     data,
@@ -55,13 +54,13 @@ export async function checkLayout({ data, layout }: Drawing): Promise<string[]> 
     .map(({ msg }) => `${msg}, so plotly ignores it. See https://plotly.com/javascript/reference/layout/.`);
 }
 
-/** A legend that is higher than the picture could be scrolled in a browser; a still one has to show it all. */
+/** A browser scrolls a tall legend; a static picture must show all of it. */
 function whole(legend: unknown): object {
   const { maxheight = 100_000, ...others } = (legend ?? {}) as { maxheight?: number };
   return { maxheight, ...others };
 }
 
-/** The traces of the small plotly, which loads in a quarter of the time. It draws them as the whole one does. */
+/** The trace types in plotly's basic bundle, which loads in a quarter of the time and draws them identically. */
 const BASIC: readonly unknown[] = [undefined, 'scatter', 'bar', 'pie'];
 
 const fileFor = (data: readonly PlotlyPart[]): string =>
@@ -69,7 +68,7 @@ const fileFor = (data: readonly PlotlyPart[]): string =>
     ? 'plotly.js-basic-dist-min/plotly-basic.min.js'
     : 'plotly.js-dist-min/plotly.min.js';
 
-/** The text of a plotly that can draw these traces. */
+/** The source of the smallest plotly bundle that supports these traces. */
 export function plotlySource(data: readonly PlotlyPart[]): Promise<string> {
   return readFile(createRequire(import.meta.url).resolve(fileFor(data)), 'utf8');
 }
@@ -95,7 +94,7 @@ async function load(): Promise<DOMWindow> {
   return window;
 }
 
-/** Gives the page what jsdom lacks and plotly asks for: where things are. */
+/** Adds the geometry APIs that plotly needs and jsdom lacks. */
 function lendLayout(window: DOMWindow): void {
   const { SVGElement, Element, HTMLCanvasElement, URL } = window;
   URL.createObjectURL = () => 'blob:none';

@@ -4,14 +4,14 @@ import { faces, fontFamily } from './fonts.js';
 import { plotlySource } from './headless-plotly.js';
 import { embedFonts, fontRules } from './render-svg.js';
 
-/** What plotly draws in the page: it may differ from the still picture by a slider, and the room for it. */
+/** The interactive plot. Unlike the static picture, it may have a slider. */
 export interface LivePlot {
   readonly data: readonly PlotlyPart[];
   readonly layout: PlotlyPart;
   readonly config: PlotlyPart;
 }
 
-/** Forbids the page to ask the network for anything. */
+/** A content security policy that blocks all network requests. */
 const policy = [
   "default-src 'none'",
   "script-src 'unsafe-inline'",
@@ -20,10 +20,10 @@ const policy = [
   'img-src data: blob:',
 ].join('; ');
 
-/** Characters that numbers shown under the pointer are made of, and any others of European languages. */
+/** Latin characters are always embedded, because hover text may need them. */
 const usual = String.fromCharCode(...Array.from({ length: 0x17f - 0x20 }, (_, index) => 0x20 + index));
 
-/** The live plot, or the still picture where scripts do not run. */
+/** Renders the interactive plot, with the static picture as a `noscript` fallback. */
 export async function renderHtml(
   drawing: Drawing,
   picture: Picture,
@@ -73,7 +73,7 @@ function escapeText(text: string): string {
   return text.replace(/[&<>"]/g, (character) => `&#${character.charCodeAt(0)};`);
 }
 
-/** JSON that no text in it can end the script, or open a comment. */
+/** JSON that cannot close its script element or open an HTML comment. */
 function escapeJson(value: unknown): string {
   return JSON.stringify(value).replaceAll('<', '\\u003c');
 }

@@ -1,9 +1,9 @@
 /**
- * Plots as files, drawn without a browser: a plotly specification as SVG, PNG, PDF (vector, fonts embedded) or a page of
- * its own. The same drawing gives the same bytes on every machine, unless it needs a system font.
+ * Renders plotly figures as SVG, PNG, PDF and HTML without a browser. The same drawing gives the same bytes
+ * on every machine, unless it needs a system font.
  *
- * They are drawn in a thread of their own. In a notebook an interrupt may end whatever runs in the thread of the cells, and
- * what draws would be left half loaded, or in the middle of a picture that all later ones wait for.
+ * Rendering runs in a worker thread. Interrupting a notebook cell can stop the main thread anywhere, which
+ * would leave the renderer half loaded or its queue blocked.
  */
 import { Worker } from 'node:worker_threads';
 import type { Drawing, Output } from './figure-types.js';
@@ -16,7 +16,7 @@ export type { LivePlot } from './html.js';
 
 checkNode();
 
-/** What the thread is asked for; `drawing` and `rest`, the function's other arguments, are JSON. */
+/** A request to the worker. `drawing` and the remaining arguments, `rest`, are JSON. */
 export interface Order {
   readonly id: number;
   readonly kind: Operation;
@@ -27,28 +27,31 @@ export interface Order {
 export interface Answer {
   readonly id: number;
   readonly file?: unknown;
-  /** Why there is no file. */
+  /** The error message, if rendering failed. */
   readonly problem?: string;
 }
 
-/** A self-contained SVG: the glyphs it uses are in it, under a family named after the drawing. */
+/** Renders a self-contained SVG. The glyphs it uses are embedded under a font family named after the drawing. */
 export const svg = (drawing: Drawing, size: Output): Promise<string> => drawn('svg', drawing, size);
 
-/** An image that records its resolution: `size.dpi`, or three pixels for each of the picture. */
+/** Renders a PNG that records its resolution: `size.dpi`, or three image pixels per figure pixel. */
 export const png = (drawing: Drawing, size: Output): Promise<Uint8Array> => drawn('png', drawing, size);
 
-/** One page as large as the picture: lines stay lines, text stays text. */
+/** Renders a one-page vector PDF with embedded fonts. */
 export const pdf = (drawing: Drawing, size: Output): Promise<Uint8Array> => drawn('pdf', drawing, size);
 
-/** A page that needs nothing else: `live`, which plotly draws there, or the still picture where scripts do not run. */
+/**
+ * Renders a self-contained HTML page with the interactive plot `live`, and an SVG fallback for when scripts
+ * are disabled.
+ */
 export const html = (drawing: Drawing, size: Output, live: LivePlot): Promise<string> =>
   drawn('html', drawing, size, live);
 
-/** How the still picture differs from what a browser would draw: missing fonts and glyphs, unsupported effects. */
+/** Returns a warning for each difference from a browser's rendering: missing fonts and glyphs, unsupported effects. */
 export const checkPicture = (drawing: Drawing, size: Output): Promise<readonly string[]> =>
   drawn('checkPicture', drawing, size);
 
-/** A warning for each attribute of the layout that plotly ignores. */
+/** Returns a warning for each layout attribute that plotly ignores. */
 export const checkLayout = (drawing: Drawing): Promise<readonly string[]> => drawn('checkLayout', drawing);
 
 let thread: Worker | undefined;
@@ -56,7 +59,7 @@ let orders = 0;
 const waiting = new Map<number, (answer: Omit<Answer, 'id'>) => void>();
 
 async function drawn<File>(kind: Operation, drawing: Drawing, ...others: unknown[]): Promise<File> {
-  // Where Node may start no threads, as in a grader, no cell is interrupted either.
+  // A sandbox such as the grader's forbids workers, but does not interrupt cells either.
   if (process.permission?.has('worker') === false) {
     const { runOperation: fileOf } = await import('./render-formats.js');
     return (await fileOf(kind, drawing, others)) as File;
@@ -71,7 +74,7 @@ async function drawn<File>(kind: Operation, drawing: Drawing, ...others: unknown
       rest: JSON.stringify(others),
     };
     thread ??= begin();
-    // A program lives until its pictures are there, and no longer.
+    // Keep the process alive only while requests are pending.
     thread.ref();
     waiting.set(id, ({ file, problem }) =>
       problem === undefined ? resolve(file as File) : reject(new Error(problem)),
@@ -81,9 +84,9 @@ async function drawn<File>(kind: Operation, drawing: Drawing, ...others: unknown
 }
 
 function begin(): Worker {
-  // A thread inherits `--input-type`, with which it may import a file but not begin with one.
+  // A worker inherits `--input-type`, which forbids a file as its entry point but allows importing one.
   const program = `import ${JSON.stringify(new URL('./render-worker.js', import.meta.url))};`;
-  // The name keeps an interrupt of the cell from ending it (`contract.d.ts` of quorumlab).
+  // The kernel spares threads with this name when it interrupts a cell (see `contract.d.ts` of quorumlab).
   const made = new Worker(new URL(`data:text/javascript,${encodeURIComponent(program)}`), {
     name: 'outlives its cell',
   });

@@ -3,11 +3,11 @@ import { advance, type Face, fontFamily, lineHeights } from './fonts.js';
 import { type Box, union } from './svg-geometry.js';
 
 /**
- * Where the text of an SVG lies, from the metrics of the font it is drawn with. jsdom lays nothing out, so
- * what plotly asks a browser (how wide is this label, how high is this legend?) is answered here.
+ * Measures SVG text from font metrics. jsdom has no layout engine, and plotly needs the sizes of labels and
+ * legends.
  */
 
-/** What a text inherits from the elements around it. */
+/** The inherited style of a text. */
 interface Style {
   readonly families: string;
   readonly size: number;
@@ -49,7 +49,7 @@ export function textBox(element: Element): Box | undefined {
   );
 }
 
-/** How far the text of a `<text>` or `<tspan>` advances. */
+/** The advance width of a `<text>` or `<tspan>`. */
 export function textLength(element: Element): number {
   return runsOf(element).reduce((sum, run) => sum + run.width, 0);
 }

@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 
 /**
- * Says at once which Node is needed. What draws the picture would fail in a way of its own, and the drawing be blamed.
+ * Fails early on an old Node.js, where the renderer's dependencies would fail with misleading errors.
  *
- * @throws Error on a Node that is older than package.json asks for
+ * @throws Error if Node.js is older than package.json requires
  */
 export function checkNode(version = process.versions.node): void {
   const manifest = readFileSync(new URL('../package.json', import.meta.url), 'utf8');

@@ -23,7 +23,7 @@ function getCompiler(fontFiles: readonly string[]): NodeCompiler {
   return cached.compiler;
 }
 
-/** A picture as a PDF of one page: lines stay lines, text stays text, the glyphs used are embedded. */
+/** Renders a one-page vector PDF with the used glyphs embedded. */
 export function renderPdf(picture: Picture, { name, alt, caption }: FigureMetadata): Uint8Array {
   const typst = getCompiler(listFontFiles(picture.characters.keys()));
   const { width, height } = measureInMillimetres(picture);

@@ -3,7 +3,7 @@ import type { Picture } from './clean-svg.js';
 import { fontFamily, listFontFiles } from './fonts.js';
 import { fitToRaster, measureRaster, setResolution } from './print-size.js';
 
-/** A picture as a PNG image, drawn with the fonts it was measured with. */
+/** Rasterizes a picture with the fonts that it was measured with. */
 export async function renderPng(picture: Picture): Promise<Uint8Array> {
   const raster = measureRaster(picture);
   const image = await renderAsync(fitToRaster(picture.svg, raster), {

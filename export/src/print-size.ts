@@ -1,10 +1,9 @@
-/** Sizes on paper. The site uses this file too, so it needs nothing of Node. */
+/** Sizes on paper. The site uses this file too, so it must not depend on Node. */
 import type { Output, Size } from './figure-types.js';
 
 /**
- * How large a figure is on paper: 640 px, the usual width, are 85 mm, a column of a paper; with the theme's
- * sizes its text is then 7 pt and its lines are 1 pt. PDF and PNG files say so, so that a text program sets
- * them in that size unless told otherwise.
+ * The default width of 640 px prints as 85 mm, one column of a paper, with 7 pt text and 1 pt lines. PDF and
+ * PNG files record this size, and word processors use it.
  */
 export const millimetresPerPixel = 85 / 640;
 

@@ -7,7 +7,7 @@ import { checkTraces, removeLinkedImages } from './unsupported-features.js';
 
 const drawn = new WeakMap<Drawing, Map<string, Promise<Picture>>>();
 
-/** The picture of a drawing. One that goes into several files is drawn once. */
+/** Renders a drawing as SVG. The result is cached, so saving several formats renders once. */
 export function renderPicture(drawing: Drawing, size: Output): Promise<Picture> {
   const sizes = drawn.get(drawing) ?? new Map<string, Promise<Picture>>();
   drawn.set(drawing, sizes);
@@ -36,12 +36,12 @@ async function draw(drawing: Drawing, size: Output): Promise<Picture> {
   return cleanSvg(plotted, drawing, size);
 }
 
-/** Errors of the page that plotly runs in are not instances of this one's Error. */
+/** Errors from the jsdom window are not instances of this realm's Error. */
 function isErrorLike(error: unknown): error is { message: string } {
   return typeof (error as { message?: unknown } | null)?.message === 'string';
 }
 
-/** A picture at the size of its page, with its fonts inside. */
+/** Returns the final SVG, scaled to its page and with its fonts embedded. */
 export async function embedFonts({ svg, name, characters, page }: Picture): Promise<string> {
   const alias = (family: string): string =>
     family === fontFamily ? `figure-${name}` : `figure-${name} ${family}`;

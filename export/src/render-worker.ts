@@ -1,14 +1,14 @@
-/** The thread that draws (`index.ts`). */
+/** The worker thread that renders for `index.ts`. */
 import { enableCompileCache, flushCompileCache } from 'node:module';
 import { parentPort } from 'node:worker_threads';
 import type { Drawing } from './figure-types.js';
 import type { Answer, Order } from './index.js';
 
-// What draws is megabytes of code: from the second time on it need not be compiled again.
+// The renderer is megabytes of code, so cache its compiled form between runs.
 enableCompileCache();
 const { runOperation: fileOf } = await import('./render-formats.js');
 
-/** How many drawings are remembered: one that goes into several files is drawn once. */
+/** The size of an LRU cache of parsed drawings. Reusing the same object lets several formats share one rendering. */
 const REMEMBERED = 8;
 const drawings = new Map<string, Drawing>();
 
@@ -25,7 +25,7 @@ parentPort?.on('message', async ({ id, kind, drawing, rest }: Order) => {
   const answer = (how: Omit<Answer, 'id'>): void => parentPort?.postMessage({ id, ...how });
   try {
     answer({ file: await fileOf(kind, drawingIn(drawing), JSON.parse(rest) as unknown[]) });
-    // The thread may never end by itself.
+    // The worker may be terminated before it would flush on exit.
     flushCompileCache();
   } catch (error) {
     answer({ problem: (error as Error | null)?.message ?? String(error) });

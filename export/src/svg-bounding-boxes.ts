@@ -12,17 +12,17 @@ import {
   union,
 } from './svg-geometry.js';
 
-/** The box of an SVG element and all in it, in its own coordinates, as `getBBox` has it. */
+/** The bounding box of an SVG element in its own coordinates, like `getBBox`. */
 export function ownBox(element: Element): Box | undefined {
   return boxUnder(element, identity);
 }
 
-/** The box of an SVG element and all in it, in those of the picture, as `getBoundingClientRect` has it. */
+/** The bounding box of an SVG element in the root's coordinates, like `getBoundingClientRect`. */
 export function pictureBox(element: Element): Box | undefined {
   return boxUnder(element, pictureMatrix(element));
 }
 
-/** What can be seen of an element: its box, as far as the clips around it let it through. */
+/** The bounding box of an element after clipping. */
 export function visibleBox(element: Element): Box | undefined {
   let box = pictureBox(element);
   for (let at: Element | null = element; at && box; at = at.parentElement) {
@@ -32,7 +32,7 @@ export function visibleBox(element: Element): Box | undefined {
   return box;
 }
 
-/** What an element is clipped to, in its own coordinates. */
+/** An element's clip rectangle, in its own coordinates. */
 function clipOf(element: Element): Box | undefined {
   const id = /url\(["']?#([^"')]+)/.exec(element.getAttribute('clip-path') ?? '')?.[1];
   if (id === undefined) return undefined;

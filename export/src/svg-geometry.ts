@@ -1,6 +1,6 @@
-/** The little plane geometry that laying out an SVG needs: transforms, boxes, points along a path. */
+/** The plane geometry needed to lay out an SVG: transforms, boxes and points along a path. */
 
-/** A rectangle, edges included, in the coordinates of whoever asked. */
+/** An axis-aligned rectangle, including its edges. */
 export interface Box {
   readonly left: number;
   readonly top: number;
@@ -18,7 +18,7 @@ export type Matrix = readonly [a: number, b: number, c: number, d: number, e: nu
 
 export const identity: Matrix = [1, 0, 0, 1, 0, 0];
 
-/** The smallest box around all of `boxes`, or undefined where there are none. */
+/** The bounding box of `boxes`; undefined if there are none. */
 export function union(boxes: readonly Box[]): Box | undefined {
   if (boxes.length === 0) return undefined;
   return boxes.reduce((one, other) => ({
@@ -29,7 +29,7 @@ export function union(boxes: readonly Box[]): Box | undefined {
   }));
 }
 
-/** What two boxes share, or undefined where they are apart. */
+/** Undefined if the boxes do not overlap. */
 export function intersection(one: Box, other: Box): Box | undefined {
   const left = Math.max(one.left, other.left);
   const top = Math.max(one.top, other.top);
@@ -38,7 +38,7 @@ export function intersection(one: Box, other: Box): Box | undefined {
   return left < right && top < bottom ? { left, top, right, bottom } : undefined;
 }
 
-/** The smallest box around all of `points`, or undefined where there are none. */
+/** The bounding box of `points`; undefined if there are none. */
 export function boundingBox(points: readonly Point[]): Box | undefined {
   return union(points.map(({ x, y }) => ({ left: x, right: x, top: y, bottom: y })));
 }
@@ -54,13 +54,13 @@ export function apply([a, b, c, d, e, f]: Matrix, { x, y }: Point): Point {
   return { x: a * x + c * y + e, y: b * x + d * y + f };
 }
 
-/** The upright box around a box that was moved, turned or stretched. */
+/** The axis-aligned bounding box of a transformed box. */
 export function transformBox(matrix: Matrix, { left, top, right, bottom }: Box): Box {
   const corners = [left, right].flatMap((x) => [top, bottom].map((y) => apply(matrix, { x, y })));
   return boundingBox(corners) as Box;
 }
 
-/** The map that an SVG `transform` attribute describes. */
+/** Parses an SVG `transform` attribute. */
 export function parseTransform(text: string): Matrix {
   let whole = identity;
   for (const [, kind = '', list = ''] of text.matchAll(/(\w+)\s*\(([^)]*)\)/g)) {
@@ -83,7 +83,7 @@ function numbersIn(text: string): number[] {
   return (text.match(/[-+]?(?:\d+\.?\d*|\.\d+)(?:e[-+]?\d+)?/gi) ?? []).map(Number);
 }
 
-/** How many numbers each path command takes, and where among them its end point is. */
+/** The number of arguments of each path command. */
 const takes: Readonly<Record<string, number>> = {
   m: 2,
   l: 2,
@@ -98,8 +98,8 @@ const takes: Readonly<Record<string, number>> = {
 };
 
 /**
- * The corners of a path, in order. Curves are followed through their control points, which box them in, and
- * arcs by the square of their radii: exact for the straight lines that plotly measures, safe for the rest.
+ * The vertices of a path, in order. Curves are bounded by their control points and arcs by their radii. This
+ * is exact for the straight lines that plotly measures, and conservative otherwise.
  */
 export function pathPoints(d: string): Point[] {
   const points: Point[] = [];
@@ -145,7 +145,7 @@ export function lengthOf(points: readonly Point[]): number {
   return points.slice(1).reduce((sum, point, index) => sum + distance(points[index] as Point, point), 0);
 }
 
-/** The point after `along` of the line through `points`, held to its ends. */
+/** The point at distance `along` on a polyline, clamped to its ends. */
 export function pointAlong(points: readonly Point[], along: number): Point {
   let left = along;
   for (const [index, to] of points.slice(1).entries()) {

@@ -4,20 +4,20 @@ import type { Parameters } from '../model/system.js';
 import type { Estimate } from '../stats/confidence-interval.js';
 import type { Provenance } from './tabulate-sweep.js';
 
-/** What a file keeps of a sample besides its estimates. */
+/** The fields of a loaded sample other than its estimates. */
 export interface RecordedDetails
   extends Pick<Sample, 'outcomes' | 'measured' | 'trials' | 'unfinished' | 'violations' | 'until'> {}
 
 /** One point of a recorded sweep. */
 export interface RecordedPoint {
   readonly parameters: Parameters;
-  /** What was counted, by outcome, and the measures in `measured`. */
+  /** An estimate for each outcome, and the measures in `measured`. */
   readonly sample: { readonly [outcome: string]: Estimate } & RecordedDetails;
   /** The exact probabilities, to twelve digits. */
   readonly exact: { readonly [outcome: string]: number };
 }
 
-/** A sweep loaded from a file, and how it was made. */
+/** A sweep loaded from a file, with its provenance. */
 export interface RecordedSweep {
   /** Present if the file has rounded numbers, missing rows, or columns that were ignored. */
   readonly warning?: string;
@@ -27,11 +27,11 @@ export interface RecordedSweep {
   readonly varied: readonly string[];
   readonly outcomes: readonly string[];
   readonly points: readonly RecordedPoint[];
-  /** At each point; with `precision`, the most that a point might take. */
+  /** Trials per point; with `precision`, the maximum. */
   readonly trials: number;
   /** Without metadata, 'unknown'. */
   readonly seed: Seed;
-  /** When each trial was judged, in ms, if not at its end. */
+  /** The time in ms at which each trial was evaluated, if not at its end. */
   readonly until?: number;
   readonly provenance: Provenance;
 }

@@ -8,10 +8,10 @@ import type { RecordedPoint, RecordedSweep } from './recorded-types.js';
 
 export type { RecordedPoint, RecordedSweep };
 
-/** Made when it is needed: a page's own script has no address that one could start from. */
+/** A function, because `import.meta.url` is not a usable base in a browser script. */
 const folder = (): URL => new URL('../../data/', import.meta.url);
 
-/** Node's files, asked for only when they are needed: the library's entry has to load in a browser too. */
+/** Loads `node:fs` on demand, because the library's entry point must also load in a browser. */
 function files(): typeof import('node:fs') {
   const fs = globalThis.process?.getBuiltinModule?.('node:fs');
   if (fs !== undefined) return fs;
@@ -52,7 +52,7 @@ export function recorded(name: string): RecordedSweep {
   );
 }
 
-/** The sweep that a CSV file and its metadata hold. */
+/** Parses the text of a CSV file and of its metadata file. */
 export function parseRecorded(file: string, csv: string, metadata?: string): RecordedSweep {
   return assembleSweep(parseCsvTable(file, csv, metadata));
 }

@@ -22,19 +22,22 @@ import { formatCsv, listHeadings } from './format-csv.js';
 
 export { RESULTS };
 
-/** What a file of results was made from: enough to make it again, byte for byte. */
+/** The inputs needed to reproduce a sweep file byte for byte. */
 export interface Provenance {
   readonly experiment: string;
   readonly parameters: Grid;
   readonly seed: Seed;
-  /** At each point; with `precision`, the most that a point might take, or that any took. */
+  /** Trials per point. With `precision`, the limit, or else the largest number used. */
   readonly trials: number;
-  /** Where it was said how far an interval may reach from its rate. Then each point has its own number of trials. */
+  /**
+   * The requested maximum distance from a rate to the ends of its interval. The number of trials then varies
+   * by point.
+   */
   readonly precision?: number;
-  /** When each trial was judged, in ms, and after how many events it was cut off, where that was said. */
+  /** The time in ms at which trials were evaluated, and their event limit, if set. */
   readonly until?: number;
   readonly maxEvents?: number;
-  /** Of quorumlab; empty if unknown. */
+  /** The version of quorumlab; empty if unknown. */
   readonly version: string;
   /** The command that made it; empty if there was none, or it is unknown. */
   readonly command: string;
@@ -58,10 +61,7 @@ export interface SweepData extends Pick<Sweep, 'name' | 'varied' | 'trials' | 's
 /** One outcome at one point, by column: the parameters, those of {@link RESULTS}, then the measures. */
 export type SweepRow = { readonly [column: string]: number | string | null };
 
-/**
- * Twelve significant digits: far more than any sample can tell, and few enough that the last bit,
- * in which two machines may differ, does not show.
- */
+/** Rounds to twelve significant digits, which hides last-bit differences between machines. */
 export const roundResult = (number: number): number => Number(number.toPrecision(12));
 
 /** The outcomes of one point; they may depend on its parameters. */
@@ -138,7 +138,7 @@ export function sweepRows(sweep: SweepData): SweepRow[] {
   );
 }
 
-/** Of each kind of parameter, what stands in its column. */
+/** The CSVW datatype of each kind of parameter. */
 const DATATYPES = {
   whole: 'integer',
   probability: 'double',
@@ -147,20 +147,16 @@ const DATATYPES = {
   delay: 'string',
 } as const;
 
-/** What a file of results says of the experiment, or of a protocol of one's own. */
+/** The description of an experiment or a user's protocol, for the metadata file. */
 export type ExperimentDescription = Pick<Protocol, 'experiment' | 'about' | 'parameters'>;
 
-/** A sweep as CSV (RFC 4180, lines ended by \n): a line of names, then the rows. */
 export function sweepCsv(sweep: SweepData): string {
   return formatCsv(sweepRows(sweep));
 }
 
 /**
- * The provenance of a CSV file as the file beside it, `<name>.csv-metadata.json`.
- *
- * A comment at the head of the CSV itself would stop the readers that know none: a spreadsheet, d3, and
- * pandas and R unless told. The W3C has a place for what is to be said about a CSV file; its name and
- * form are those.
+ * Formats the provenance of a CSV file as `<name>.csv-metadata.json`. A comment in the CSV itself would break
+ * spreadsheets and d3, and pandas and R by default.
  *
  * @param sweep gives the columns; without it they are the parameters and {@link RESULTS}
  *

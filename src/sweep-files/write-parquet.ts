@@ -3,11 +3,11 @@ import { isCountColumn } from './columns.js';
 import { type Provenance, type SweepData, sweepRows } from './tabulate-sweep.js';
 
 /**
- * A sweep as a Parquet file, with the rows and columns of its CSV. What it was made from is in the file's metadata, as JSON under
- * the key `quorumlab`.
+ * Serializes a sweep as Parquet, with the same table as its CSV. The provenance is JSON in the file's
+ * metadata, under the key `quorumlab`.
  */
 export async function sweepParquet(sweep: SweepData, provenance: Provenance): Promise<Uint8Array> {
-  // Loaded here, since few need it.
+  // Loaded on demand to keep startup fast.
   const { parquetWriteBuffer } = await import('hyparquet-writer');
   const rows = sweepRows(sweep);
   const columnData = Object.keys(rows[0] ?? {}).map((name): ColumnSource => {

@@ -16,14 +16,14 @@ import { dirname, join, resolve } from 'node:path';
 import { ArgumentError } from './errors.js';
 
 /**
- * Writes a file in one step: whoever opens it finds what was there before or all of what is there now, also
- * when writing fails, the disk is full or the process is killed. The content goes to a file beside it, is
- * made sure to be on the disk, and takes the name over. What a killed process left beside it is removed. Missing
- * folders are made. A link stays one, also one to a file that is not there yet; a file keeps its permissions.
+ * Writes a file atomically: readers see the old or the complete new content, even if the disk fills up or the
+ * process is killed. The content goes to a temporary file, which is synced and renamed. Missing folders are
+ * created, stale temporary files are removed, and permissions and symbolic links (even dangling ones) are
+ * preserved.
  *
- * (`write-file-atomic` asks the system to write once, and takes a part that fitted on the disk for all.)
+ * `write-file-atomic` is not used because it calls write once and treats a partial write as success.
  *
- * @throws ArgumentError where it cannot be written
+ * @throws ArgumentError if the file cannot be written
  */
 export async function writeFileAtomically(path: string, content: string | Uint8Array): Promise<void> {
   await orRefused(path, async () => {
@@ -53,9 +53,9 @@ export async function writeFileAtomically(path: string, content: string | Uint8A
 }
 
 /**
- * Makes a file's folder, and sees whether the file could be written: for whoever would work long before writing.
+ * Creates a file's folder and checks that the file could be written, so that a long job can fail early.
  *
- * @throws ArgumentError where it cannot be
+ * @throws ArgumentError if it could not
  */
 export async function ensureWritable(path: string): Promise<void> {
   await orRefused(path, async () => {
@@ -66,11 +66,14 @@ export async function ensureWritable(path: string): Promise<void> {
   });
 }
 
-// The name of a file that is being written: between these two stands the process that writes it, on this machine.
+// A temporary file's name holds the process id and host name of its writer.
 const START = '.quorumlab-';
 const END = `@${hostname()}.tmp`;
 
-/** Removes what writers left that are gone. Who runs on another machine cannot be asked. */
+/**
+ * Removes the temporary files of dead processes. Those of other hosts stay, because their writers cannot be
+ * checked.
+ */
 async function removeLeftovers(folder: string): Promise<void> {
   const names = await readdir(folder).catch(() => []);
   const left = names.filter(
@@ -87,12 +90,12 @@ function isRunning(pid: number): boolean {
     process.kill(pid, 0);
     return true;
   } catch (error) {
-    // EPERM: it runs, as another user.
+    // EPERM means that it runs as another user.
     return (error as NodeJS.ErrnoException).code !== 'ESRCH';
   }
 }
 
-/** Where a path leads in the end, through links. */
+/** Like `realpath`, but also follows a link whose target does not exist yet. */
 async function targetOf(path: string): Promise<string> {
   let target = resolve(path);
   for (;;) {
@@ -107,12 +110,12 @@ async function targetOf(path: string): Promise<string> {
   }
 }
 
-/** (Node's own `recursive` does not end where a folder is there and yet takes no other, such as /proc.) */
+/** Node's `recursive` option loops forever in a folder that exists but rejects new entries, such as /proc. */
 async function makeFolder(folder: string): Promise<void> {
   if (await isFolder(folder)) return;
   if (dirname(folder) !== folder) await makeFolder(dirname(folder));
   await mkdir(folder).catch(async (error: unknown) => {
-    // Another process may have made it by now.
+    // Another process may have created it meanwhile.
     if (!(await isFolder(folder))) throw error;
   });
 }
@@ -134,7 +137,7 @@ async function orRefused(path: string, write: () => Promise<void>): Promise<void
   }
 }
 
-/** What the system's short names for its refusals mean, and what would be right. */
+/** The problem and its fix, by error code. */
 const reasons: Readonly<Record<string, string>> = {
   EACCES: 'its folder may not be written to.',
   EPERM: 'its folder, or the file, may not be written to. Is it open in another program?',

@@ -19,7 +19,7 @@ import { concatenate, quote } from './typst-math.js';
 export interface TypstContext {
   /** Gives the code for an image or equation, or the text to print in its place. */
   readonly embed: (node: Image | Equation, maxWidth: number) => string | Text;
-  /** Told all printed text, for the check of missing glyphs. */
+  /** Receives all printed text, for the check of missing glyphs. */
   readonly onText: (text: string) => void;
 }
 

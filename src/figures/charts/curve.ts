@@ -49,38 +49,44 @@ import {
 import { createLineChart } from './line-chart/line-chart.js';
 import { evaluateFormula, nameFormula } from './row-formula.js';
 
-/** A row as a formula over its columns sees it: an estimate is its rate. */
+/** A row as a formula receives it: each estimate is replaced by its rate. */
 export type Plain<R> = { readonly [column in keyof R]: R[column] extends Estimate ? number : R[column] };
 
-/** The height of an exact line at a place of the x axis, both in the units of the columns. */
+/** A function that gives the exact y for an x, both in the units of the columns. */
 export type Exactly = (x: number) => number;
 
-/** What to draw: a column's name, or a formula over a row such as `r => r.alone / (r.alone + r.both)`. */
+/** A quantity to plot: a column name, or a formula over a row such as `r => r.alone / (r.alone + r.both)`. */
 export type Drawn<R> = (keyof R & string) | ((row: Plain<R>) => number);
 
 export interface CurveOptions<R> extends ChartOptions {
   /** The column along the x axis. */
   readonly x: keyof R & string;
-  /** One line each. */
+  /** The columns or formulas to plot, one line each. */
   readonly y: Drawn<R> | readonly Drawn<R>[];
-  /** A reader's guess about the first line: how it goes from its first to its last value, or that last value. */
+  /** A reader's guess about the first line: its trend ('more', 'fewer' or 'same'), or its last value. */
   readonly guess?: Guess | null;
-  /** The exact line behind the points; with several lines, one for each, in their order, or null. Default: none. */
+  /**
+   * The exact curve behind the points. For several lines, an array in the same order, with null for a line
+   * that has none.
+   */
   readonly exact?: Exactly | readonly (Exactly | null)[];
-  /** Places to point out, in the units of the columns: `{ x: 18.35, y: 0, label: '18.35 %' }`. */
+  /** Points to highlight, in the units of the columns: `{ x: 18.35, y: 0, label: '18.35 %' }`. */
   readonly marks?: readonly Mark[];
   /** Names the figure's files. Default: the columns, such as 'both-alone-by-messages'. */
   readonly name?: string;
   /** Draws one minus each rate, and likewise for `exact` and `marks`, on a log axis unless `yType` is 'linear'. */
   readonly failure?: boolean;
-  /** Whether y is a share, shown from 0 to 100 %. Default: if the values are estimates or shares. */
+  /**
+   * Whether y is a proportion, shown from 0 to 100 %. Default: true if the values are estimates or look like
+   * proportions.
+   */
   readonly percent?: boolean;
 }
 
 const OPTIONS = ['x', 'y', 'exact', 'guess', 'marks', 'name', 'percent', 'failure', ...CHART_OPTIONS];
 
 interface Value {
-  /** The row it is from. */
+  /** The index of its row. */
   readonly row: number;
   readonly x: number;
   readonly y: number;
@@ -88,11 +94,11 @@ interface Value {
   readonly interval: Pick<Estimate, 'low' | 'high' | 'confidence'> | null;
 }
 
-/** An exact line is drawn through so many spots. */
+/** The number of points on an exact curve. */
 const FINE = 201;
 
 /**
- * Columns of rows against another column: counts with their intervals, or plain numbers.
+ * Plots one or more columns of `rows` against the column `x`. Estimates and measures get error bars.
  *
  * @throws ArgumentError for an unknown option or column, or a value that is no number
  * @example
@@ -359,7 +365,7 @@ function captionOf(
   return `${capitalize(from)}${seeds.length > 0 ? `, seed ${formatList(seeds.map(String))}` : ''}. ${bars} ${formatShare(first.confidence)} intervals${method}${within}.${formatCutoffNote(rows)}`;
 }
 
-/** A row's plain values, estimates and measures, side by side. */
+/** Flattens a row's plain values, estimates and measures into CSV columns. */
 function rowOf(row: object, drawn: readonly (readonly [string, Value | undefined])[]): Row {
   const columns = new Map<string, Row[string]>();
   const add = (cells: Row): void => {

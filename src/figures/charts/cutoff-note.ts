@@ -1,6 +1,6 @@
 import { formatNumeral, formatShare } from '../core/format-text.js';
 
-/** What a row or a point says of how its trials ended, if it is a sample. */
+/** The fields of a sample that say how its trials ended. */
 interface Ends {
   readonly trials?: unknown;
   readonly unfinished?: unknown;
@@ -8,8 +8,8 @@ interface Ends {
 }
 
 /**
- * For a caption: when trials were judged, where that was not at their end; and where some were cut off, so that nobody
- * takes their rates for those of whole runs. Nothing where all came to their end.
+ * A caption note on trials that were evaluated at a fixed time or cut off, so that their rates are not
+ * mistaken for those of complete runs. Empty if all trials ran to completion.
  */
 export function formatCutoffNote(samples: readonly object[]): string {
   const ends = samples as readonly Ends[];

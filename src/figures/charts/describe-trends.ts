@@ -2,20 +2,20 @@ import { formatList } from '../../util/format-list.js';
 import type { Point } from '../core/geometry.js';
 import { pathOf, type Series } from './line-chart/chart-types.js';
 
-/** How a finding speaks of the axes. */
+/** How to name and format the axes in a description. */
 export interface TrendTerms {
-  /** What the lines are lines of, such as `success`; null where each line's label says it. */
+  /** The quantity plotted, such as `success`; null if each line's label names it. */
   readonly subject: string | null;
-  /** A place on the x axis, such as `32 % loss`, or the number alone: `32 %`. */
+  /** Formats an x value, such as `32 % loss`, or only `32 %` if `alone`. */
   readonly x: (value: number, alone: boolean) => string;
   readonly y: (value: number) => string;
-  /** What one sees no difference below, in the units of y. */
+  /** Differences in y below this are ignored. */
   readonly least: number;
-  /** A height whose crossing tells something, in the units of y; null for none. */
+  /** A y value whose crossing is worth reporting, or null. */
   readonly half: number | null;
 }
 
-/** What a chart shows, in one clause: where its lines begin and end, their peaks, and where they pass the half. */
+/** Summarizes a chart in one clause for its alt text: the ends and peaks of its lines, and where they cross `half`. */
 export function describeTrends(series: readonly Series[], terms: TrendTerms): string {
   const { subject, half } = terms;
   const told = series.length > 4 ? [series[0] as Series, series.at(-1) as Series] : series;

@@ -4,25 +4,24 @@ import type { Point } from '../core/geometry.js';
 import type { ChartPoint, Series } from './line-chart/chart-types.js';
 
 /**
- * How a line goes from its first to its last value: 'more', 'fewer' (or 'less'), 'same'; or that last value,
- * a share as a number from 0 to 1.
+ * The trend from a line's first to its last value ('more', 'fewer' or 'less', 'same'), or the last value
+ * itself. A proportion is a number from 0 to 1.
  */
 export type Guess = string | number;
 
-/** Begins each answer, so that a figure can be saved without. */
+/** Starts all feedback on a guess, so that `withoutGuess` can find and remove it. */
 export const ANSWER_PREFIX = 'You guessed';
 
-/** How to speak of the values. */
 export interface ValueFormat {
   readonly shares: boolean;
   readonly say: (value: number) => string;
 }
 
 /**
- * The answer to a reader's guess about a line: in words above the plot, and for a number as a star.
- * Two counted values whose intervals overlap are the same.
+ * Compares a reader's guess with a line. Returns the feedback text and, for a numeric guess, the position of
+ * its marker. Two estimates whose intervals overlap count as the same.
  *
- * @throws ArgumentError for a guess that is none of the allowed
+ * @throws ArgumentError for an invalid guess
  */
 export function evaluateGuess(
   guess: Guess | null | undefined,

@@ -3,7 +3,7 @@ import { ANSWER_HEIGHT } from '../core/theme.js';
 import { ANSWER_PREFIX } from './guess.js';
 import { GUESS } from './line-chart/traces.js';
 
-/** A figure for others than the reader who guessed: without the star, its label and the answer, and the room it took. */
+/** Removes a reader's guess from a figure: its marker and label, the feedback, and the space above the plot. */
 export function withoutGuess(figure: FigureParts): FigureParts {
   const { data, layout } = figure;
   const annotations = (layout.annotations ?? []) as readonly PlotlyPart[];
@@ -22,7 +22,7 @@ export function withoutGuess(figure: FigureParts): FigureParts {
         return texts[i] !== GUESS && !texts[i]?.startsWith(ANSWER_PREFIX) && !isLeader;
       }),
     },
-    // The answer is the last that a caption says.
+    // The feedback always ends the caption.
     caption: figure.caption.replace(new RegExp(` ${ANSWER_PREFIX}.*$`, 's'), ''),
   };
 }

@@ -1,12 +1,12 @@
 import { type Estimate, isEstimate, wilson } from '../../stats/confidence-interval.js';
 
 /**
- * What a formula makes of a row in which counted columns stand for their rates. Where it is a share of
- * counted runs, such as `r => r.alone / (r.alone + r.both)`, it comes with its interval.
+ * Evaluates a formula on a row, with each estimate replaced by its rate. If the formula is a ratio of trial
+ * counts, such as `r => r.alone / (r.alone + r.both)`, the result is an estimate with a confidence interval.
  *
- * That is found out by asking: the formula is tried on the counts themselves, each in turn one higher,
- * and a share of p = a/b then answers p + (1 − p)/(b + 1) for a run among a, and p − p/(b + 1) for another
- * among b. Where all answers agree on one whole b, it is such a share, and Wilson's interval for a of b holds.
+ * Such a ratio is detected by probing. Adding 1 to a count changes p = a/b to p + (1 − p)/(b + 1) if the
+ * count is part of a, and to p − p/(b + 1) if it is only part of b. If all probes imply the same integer b,
+ * the Wilson interval for a out of b applies.
  */
 export function evaluateFormula(row: object, formula: (row: object) => number): number | Estimate {
   const counted = Object.entries(row).filter(([, value]) => isEstimate(value)) as [string, Estimate][];
@@ -32,7 +32,10 @@ export function evaluateFormula(row: object, formula: (row: object) => number): 
   return wilson(Math.round(part), whole, first[1].confidence);
 }
 
-/** How a formula is called: by its own text, `alone / (alone + both)`, where that is short; else 'value'. */
+/**
+ * Labels a formula with its source, such as `alone / (alone + both)`, or with 'value' if that is too long or
+ * complex.
+ */
 export function nameFormula(formula: unknown): string {
   const text = String(formula).replace(/\s+/g, ' ');
   const parts = /^\(?\s*([A-Za-z_$][\w$]*)\s*\)?\s*=>\s*(.+)$/.exec(text);

@@ -7,11 +7,7 @@ import { ArgumentError } from '../../util/errors.js';
 /** A sweep with any outcomes, sampled or loaded from a file. */
 export type AnySweep = SweepData & Pick<Sweep, 'outcomes'>;
 
-/**
- * Refuses anything but a run.
- *
- * @param what the function that was given it
- */
+/** @throws ArgumentError naming `caller` if `given` is not a run */
 export function checkRun(what: string, given: unknown): void {
   const { nodes, events, messages } = (given ?? {}) as Partial<Run>;
   if (typeof nodes === 'number' && Array.isArray(events) && Array.isArray(messages)) return;
@@ -20,11 +16,7 @@ export function checkRun(what: string, given: unknown): void {
   );
 }
 
-/**
- * Refuses anything but a sweep.
- *
- * @param what the function that was given it
- */
+/** @throws ArgumentError naming `caller` if `given` is not a sweep */
 export function checkSweep(what: string, given: unknown): void {
   const { points, varied, outcomes } = (given ?? {}) as Partial<Sweep>;
   if ([points, varied, outcomes].every(Array.isArray) && (points as readonly unknown[]).length > 0) return;

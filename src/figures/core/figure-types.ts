@@ -1,7 +1,7 @@
-/** A trace or a layout as plotly takes it: plain data. */
+/** A plotly trace or layout, as plain data. */
 export type PlotlyPart = { readonly [key: string]: unknown };
 
-/** One row of the numbers behind a figure, by column. */
+/** One row of a figure's data, by column name. */
 export type Row = { readonly [column: string]: number | string | null };
 
 /** Width and height in the pixels of a plotly layout. */
@@ -24,28 +24,28 @@ export interface FigureSource {
   readonly trials?: number | readonly [number, number];
 }
 
-/** What is needed to reproduce a figure. */
+/** The library version and inputs needed to reproduce a figure. */
 export interface FigureProvenance {
   /** The version of the library that drew it. */
   readonly version: string;
   readonly sources: readonly FigureSource[];
 }
 
-/** What a figure is made from. */
+/** The fields from which a `Figure` is constructed. */
 export interface FigureParts {
-  /** Names its files: lower-case letters, digits and hyphens, such as `two-generals-acknowledgements`. */
+  /** The base name for files: lower-case letters, digits and hyphens, such as `two-generals-acknowledgements`. */
   readonly name: string;
   /** Plotly traces. */
   readonly data: readonly PlotlyPart[];
-  /** Plotly layout; the theme is laid under it. */
+  /** Plotly layout. */
   readonly layout: PlotlyPart;
-  /** What the live plot's layout has besides, or in place of the layout's: a slider, and the room for it. */
+  /** Layout overrides for the interactive plot only, such as a slider and its margin. */
   readonly live?: PlotlyPart;
-  /** The figure in words, for those who cannot see it: kind, axes, ranges and finding, in two sentences. */
+  /** Alt text of about two sentences: the kind of figure, its axes and ranges, and what it shows. */
   readonly alt: string;
-  /** What was drawn and from what: trials, seed, interval. */
+  /** Describes the data and their origin: trials, seed and confidence intervals. */
   readonly caption: string;
-  /** The numbers, for a CSV file. */
+  /** The data that a CSV file gets. */
   readonly rows: readonly Row[];
   /** Stored with the displayed figure, for the appendix of a report. */
   readonly provenance?: FigureProvenance;

@@ -9,7 +9,7 @@ import { liveBundle } from './to-plotly.js';
 export type { FigureParts, PlotlyPart, Row } from './figure-types.js';
 
 /**
- * A picture with its words and its numbers. It shows itself in a cell, and saves itself to a file.
+ * A plot with its caption, alt text and data rows. It displays in a notebook cell and can be saved to a file.
  *
  * @example
  * const figure = lossCurve(sweep(paxosRound, { loss: range(0, 1, 0.25) }, { trials: 200 }));
@@ -27,7 +27,7 @@ export class Figure implements FigureParts {
   readonly rows: readonly Row[];
   declare readonly provenance?: FigureProvenance;
 
-  /** @throws ArgumentError where a part is missing or of another kind, or the name could not be a file's */
+  /** @throws ArgumentError if a field is missing or has the wrong type, or `name` is not a valid file name */
   constructor(parts: FigureParts) {
     checkOptionNames('Figure', parts, [
       'name',
@@ -92,34 +92,34 @@ export class Figure implements FigureParts {
   }
 
   /**
-   * Writes the figure to a file; its ending says which kind: .svg, .png, .pdf, .html, .json or .csv.
+   * Writes the figure to a file. The extension selects the format: .svg, .png, .pdf, .html, .json or .csv.
+   * Missing folders are created, and an existing file is replaced atomically.
    *
-   * Missing folders are made; a file that exists is replaced in one step.
-   *
-   * A chart is laid out again for the given size. A missing font or glyph, or illegibly small text, prints a warning.
+   * A chart is laid out again for the given size. A missing font or glyph, or illegibly small text, prints a
+   * warning.
    *
    * @param options such as `{ width: '12cm', dpi: 300 }`
    * @returns the path that was written
-   * @throws ArgumentError for an ending that is none of these, an option that the format lacks, a path that cannot be
-   *   written, or a picture where the package `quorumlab-export` is not installed
+   * @throws ArgumentError for another extension, an option that the format lacks, a path that cannot be
+   *   written, or a picture format if the package `quorumlab-export` is not installed
    */
   async save(path: string, options: SaveOptions = {}): Promise<string> {
     const { saveFigure } = await import('../saving/save.node.js');
     return saveFigure(this, path, options);
   }
 
-  /** The picture as SVG, with its font in it. */
+  /** Renders the figure as SVG, with its font embedded. */
   async svg(): Promise<string> {
     const { svgOf } = await import('../saving/save.node.js');
     return svgOf(this);
   }
 
-  /** What a notebook shows until the still picture is drawn. */
+  /** The MIME bundle that a notebook shows while the SVG is being rendered. */
   [Symbol.for('quorumlab.display.atOnce')](): Record<string, unknown> {
     return liveBundle(this);
   }
 
-  /** What a notebook shows: the live plot, the same plot as a still picture, and words. */
+  /** The MIME bundle for a notebook: the interactive plot, an SVG and the alt text. */
   async [Symbol.for('Jupyter.display')](): Promise<Record<string, unknown>> {
     const { displayBundle } = await import('../saving/save.node.js');
     return displayBundle(this);

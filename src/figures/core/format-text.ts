@@ -1,18 +1,18 @@
-/** Figures say what they show: the small words of axes, labels, captions and alternative texts. */
+/** Text formatting for axes, labels, captions and alt text. */
 
 import { formatPercent } from '../../util/format-percent.js';
 
-/** Text as plotly prints it: it takes some HTML, so what a reader wrote must not look like any. */
+/** Plotly interprets some HTML, so user text must be escaped. */
 export function escapeMarkup(text: string): string {
   return text.replace(/&/g, '&amp;').replace(/</g, '&lt;').replace(/>/g, '&gt;').replace(/"/g, '&quot;');
 }
 
-/** Text of several lines as plotly prints it. */
+/** Escapes text and converts its line breaks for plotly. */
 export function escapeLines(text: string): string {
   return escapeMarkup(text).replace(/\n/g, '<br>');
 }
 
-/** `0.8` as `80 %`; near 0 and 1 with as many decimals as it takes to tell it from them, up to two. */
+/** Formats `0.8` as `80 %`. Near 0 and 1, it adds up to two decimals to distinguish the value from them. */
 export function formatShare(share: number): string {
   const value = share * 100;
   const gap = Math.min(Math.abs(value), Math.abs(100 - value));
@@ -21,28 +21,27 @@ export function formatShare(share: number): string {
   return formatPercent(share, decimals);
 }
 
-/** A share in per cent, without the last bits that multiplying leaves: 0.07 is 7, not 7.000000000000001. */
+/** Multiplies by 100 without floating-point noise: 0.07 gives 7, not 7.000000000000001. */
 export function toPercent(share: number): number {
   return Math.round(share * 1e12) / 1e10;
 }
 
-/** A number as prose has it: `1,000,000`, `0.333`. */
+/** Formats a number for prose: `1,000,000`, `0.333`. */
 export function formatNumeral(value: number): string {
   if (!Number.isInteger(value)) return String(Number(value.toPrecision(4)));
   return String(value).replace(/\B(?=(\d{3})+$)/g, ',');
 }
 
-/** The same text, its first letter a capital. */
 export function capitalize(text: string): string {
   return text.charAt(0).toUpperCase() + text.slice(1);
 }
 
-/** `one(1, 'message')` is `1 message`, `one(3, 'message')` is `3 messages`. */
+/** Formats a count with its noun: `1 message`, `3 messages`. */
 export function formatQuantity(count: number, thing: string): string {
   return `${formatNumeral(count)} ${thing}${count === 1 ? '' : 's'}`;
 }
 
-/** Parameters that are probabilities, so that they are given in per cent. */
+/** The parameters that are probabilities, and are therefore shown in per cent. */
 const SHARES: { readonly [name: string]: string } = {
   loss: 'message loss',
   duplication: 'message duplication',
@@ -53,12 +52,12 @@ export function isShare(parameter: string): boolean {
   return Object.hasOwn(SHARES, parameter);
 }
 
-/** A parameter's value as its axis shows it: shares in per cent. */
+/** Converts a probability to per cent, and leaves other parameters as they are. */
 export function toAxisUnits(parameter: string, value: number): number {
   return isShare(parameter) ? toPercent(value) : value;
 }
 
-/** What an axis for a parameter is called, without its unit: `message loss`, `nodes`. */
+/** The name of a parameter's axis, without its unit: `message loss`, `nodes`. */
 export function formatAxisName(parameter: string): string {
   return (
     (isShare(parameter) ? SHARES[parameter] : undefined) ??
@@ -94,14 +93,14 @@ export function formatSetting(parameter: string, value: number | string): string
   return `${formatNumeral(value)} ${value === 1 ? singular(name) : name}`;
 }
 
-/** All parameters in words, for a caption. */
+/** Formats all parameters for a caption. */
 export function formatSettings(parameters: { readonly [name: string]: number | string }): string {
   return Object.entries(parameters)
     .map(([name, value]) => (typeof value === 'string' ? `${name} ${value}` : formatSetting(name, value)))
     .join(', ');
 }
 
-/** The values that tell a line from others, as short as can be: a word says by itself what it is of. */
+/** Formats the parameters that identify a line. String values appear without their name. */
 export function formatLineLabel(parameters: { readonly [name: string]: number | string }): string {
   return Object.entries(parameters)
     .map(([name, value]) => formatSetting(name, value))
@@ -116,7 +115,7 @@ function singular(name: string): string {
   return name.endsWith('ies') ? `${name.slice(0, -3)}y` : name.slice(0, -1);
 }
 
-/** A word from anything, fit for a figure's name: `Two generals (m = 3)` gives `two-generals-m-3`. */
+/** Converts text to a valid figure name: `Two generals (m = 3)` gives `two-generals-m-3`. */
 export function slugify(text: string): string {
   const made = text
     .normalize('NFKD')

@@ -3,10 +3,9 @@ import { Figure } from './figure.js';
 import type { FigureProvenance, PlotlyPart, Row } from './figure-types.js';
 
 /**
- * The figure that a plotly specification was made from: from a file that `save` wrote, or from the output of
- * a notebook's cell.
+ * Restores a figure from a JSON file that `save` wrote, or from the output of a notebook cell.
  *
- * @throws ArgumentError where the specification was not made from a figure
+ * @throws ArgumentError if the specification was not made from a figure
  */
 export function figureFromPlotly(specification: unknown): Figure {
   if (!isObject(specification) || !Array.isArray(specification.data) || !isObject(specification.layout)) {

@@ -1,4 +1,4 @@
-/** Plane geometry in px, y downwards: where a label can go without covering anything. */
+/** Plane geometry for label placement, in pixels with y pointing down. */
 
 export interface Point {
   readonly x: number;
@@ -7,7 +7,7 @@ export interface Point {
 
 export type Segment = readonly [Point, Point];
 
-/** A rectangle turned about its centre by `angle` (radians, clockwise as seen). */
+/** A rectangle rotated clockwise about its centre by `angle` radians. */
 export interface Box {
   readonly x: number;
   readonly y: number;
@@ -16,7 +16,7 @@ export interface Box {
   readonly angle: number;
 }
 
-/** A part of the plane, its sides along the axes. */
+/** An axis-aligned rectangle. */
 export interface Region {
   readonly left: number;
   readonly top: number;
@@ -24,7 +24,7 @@ export interface Region {
   readonly bottom: number;
 }
 
-/** Its corners, in order around it. */
+/** The corners of a box, in order around it. */
 export function corners({ x, y, width, height, angle }: Box): Point[] {
   const [cos, sin] = [Math.cos(angle), Math.sin(angle)];
   return [
@@ -38,7 +38,7 @@ export function corners({ x, y, width, height, angle }: Box): Point[] {
   });
 }
 
-/** Whether two boxes share a point: they do unless a side of one of them separates them. */
+/** Tests for overlap with the separating axis theorem. */
 export function boxesOverlap(a: Box, b: Box): boolean {
   const [first, second] = [corners(a), corners(b)];
   return [a.angle, a.angle + Math.PI / 2, b.angle, b.angle + Math.PI / 2].every((angle) => {
@@ -49,10 +49,10 @@ export function boxesOverlap(a: Box, b: Box): boolean {
 }
 
 /**
- * How far a segment is from a box; 0 where it touches it.
+ * The distance from a box to a segment; 0 if they touch.
  *
- * @param beyond a distance from which on the exact one does not matter: some number not below it may be
- *   answered, which costs far less
+ * @param beyond a cutoff for speed: if the distance is at least this, any value of at least `beyond` may be
+ *   returned
  */
 export function distanceTo(box: Box, [from, to]: Segment, beyond = Infinity): number {
   const [halfWidth, halfHeight] = [box.width / 2, box.height / 2];
@@ -61,7 +61,7 @@ export function distanceTo(box: Box, [from, to]: Segment, beyond = Infinity): nu
   const atLeast = Math.max(across, down) - halfWidth - halfHeight;
   if (atLeast >= beyond) return atLeast;
   const [cos, sin] = [Math.cos(box.angle), Math.sin(box.angle)];
-  // The same for the upright rectangle around the box.
+  // A tighter lower bound, from the axis-aligned bounding box.
   const [wide, high] = [Math.abs(cos), Math.abs(sin)];
   const apart = Math.max(
     across - halfWidth * wide - halfHeight * high,
@@ -81,12 +81,11 @@ export function distanceTo(box: Box, [from, to]: Segment, beyond = Infinity): nu
   return Math.sqrt(squared);
 }
 
-/** The square of a spot's distance from the frame, in the frame's own directions. */
+/** The squared distance from a point, in box coordinates, to the box. */
 function toFrame({ x, y }: Point, halfWidth: number, halfHeight: number): number {
   return Math.max(0, Math.abs(x) - halfWidth) ** 2 + Math.max(0, Math.abs(y) - halfHeight) ** 2;
 }
 
-/** Whether a box lies wholly within a region. */
 export function isWithin(box: Box, { left, top, right, bottom }: Region): boolean {
   return corners(box).every(({ x, y }) => x >= left && x <= right && y >= top && y <= bottom);
 }
@@ -96,7 +95,7 @@ function inFrameOf(box: Box, { x, y }: Point, cos: number, sin: number): Point {
   return { x: dx * cos + dy * sin, y: dy * cos - dx * sin };
 }
 
-/** Liang and Barsky's clipping: is anything of the segment left inside the frame? */
+/** Whether a segment, in box coordinates, intersects the box (Liang-Barsky clipping). */
 function crossesFrame(a: Point, b: Point, halfWidth: number, halfHeight: number): boolean {
   const [dx, dy] = [b.x - a.x, b.y - a.y];
   if ((dx === 0 && Math.abs(a.x) > halfWidth) || (dy === 0 && Math.abs(a.y) > halfHeight)) return false;
@@ -106,7 +105,7 @@ function crossesFrame(a: Point, b: Point, halfWidth: number, halfHeight: number)
   return enters <= Math.min(1, Math.max(left, right), Math.max(top, bottom));
 }
 
-/** The square of a spot's distance from a segment. */
+/** The squared distance from a point to a segment. */
 function fromSegment(x: number, y: number, a: Point, b: Point): number {
   const [dx, dy] = [b.x - a.x, b.y - a.y];
   const length = dx * dx + dy * dy;

@@ -1,6 +1,6 @@
 /**
- * About how wide a text is, in px: enough to find room for a label without a font at hand. Widths are those
- * of Source Sans 3's kinds of letters in em, a little enlarged, as a browser may show a wider font.
+ * Estimates the width of a text in pixels without loading a font. The widths, in em, are those of Source Sans
+ * 3's letter classes, slightly enlarged because a browser may substitute a wider font.
  */
 export function textWidth(text: string, size: number): number {
   let em = 0;

@@ -1,17 +1,17 @@
 import type { PlotlyPart } from './figure-types.js';
 
 /**
- * How all figures look. Sizes are in px of a picture 640 px wide, chosen for print: 85 mm, a column of a
- * paper, is 241 pt, so 7 pt are 18.6 px and 1 pt is 2.66 px. The paper is white and the ink dark, as in a
- * report; a dark JupyterLab turns them round (see scripts/dark.css).
+ * The default figure width. All sizes are in pixels and chosen for print: 640 px fill an 85 mm (241 pt)
+ * column, so 7 pt is 18.6 px and 1 pt is 2.66 px. Colours are dark on white; scripts/dark.css inverts them in
+ * JupyterLab's dark theme.
  */
 export const WIDTH = 640;
 export const HEIGHT = 400;
-/** Text: 7.2 pt in print. */
+/** 7.2 pt in print. */
 export const FONT_SIZE = 19;
-/** The thinnest line that carries something: 1 pt in print. */
+/** The thinnest line that carries information: 1 pt in print. */
 export const HAIRLINE = 2.7;
-/** A curve. */
+/** The line width of a curve. */
 export const LINE = 3.5;
 export const MARKER = 11;
 /** The digit makes the quotes necessary in CSS. */
@@ -22,23 +22,22 @@ export const INK = '#222222';
 export const FAINT = '#8a8a8a';
 export const GRID = '#ececec';
 
-/** The room above a plot for the answer to a reader's guess. */
+/** The space above a plot for the feedback on a reader's guess. */
 export const ANSWER_HEIGHT = 32;
-/** Around the plot: room for its axes. */
 export const MARGIN = { l: 84, r: 24, t: 18, b: 70 };
 
-/** How one series looks: its colour, its line and its marks each tell it from every other. */
+/** Colour, dash and marker each identify a series on their own. */
 export interface SeriesStyle {
   readonly colour: string;
-  /** The same hue, dark enough for text on white (contrast 4.5 and more). */
+  /** The same hue, dark enough for text on white (a contrast ratio of at least 4.5). */
   readonly text: string;
   readonly dash: string;
   readonly symbol: string;
 }
 
 /**
- * Colours that readers with any colour vision can tell apart: M. Okabe and K. Ito, "Color universal design"
- * (2008), without their yellow, which vanishes on white paper.
+ * The colour-blind-safe palette of M. Okabe and K. Ito, "Color universal design" (2008), without its yellow,
+ * which vanishes on white paper.
  */
 const STYLES: readonly SeriesStyle[] = [
   { colour: '#0072b2', text: '#00629a', dash: 'solid', symbol: 'circle' },
@@ -50,23 +49,23 @@ const STYLES: readonly SeriesStyle[] = [
   { colour: '#222222', text: '#222222', dash: '4px,9px', symbol: 'cross' },
 ];
 
-/** The style of series `i`, from 0; after seven the colours begin again, each with another dash and mark. */
+/** The style of series `i`, from 0. After seven, the colours repeat with a different dash and marker. */
 export function seriesStyle(i: number): SeriesStyle {
   const of = (j: number) => STYLES[j % STYLES.length] as SeriesStyle;
   const { dash, symbol } = of(i + 3 * Math.floor(i / STYLES.length));
   return { ...of(i), dash, symbol };
 }
 
-/** How the line of a cut looks, and the band under a message that goes over it. */
+/** The style of a cut's line, and of the band under a message that crosses it. */
 export interface CutStyle {
-  /** The colour as captions call it. */
+  /** The colour's name in captions. */
   readonly called: string;
   readonly colour: string;
   readonly tint: string;
   readonly dash: string;
 }
 
-/** Cuts that are consistent, and those that are not: in colours of no series, which differ in their dash as well. */
+/** Consistent and inconsistent cuts. No series uses these colours. */
 const CUTS: readonly [CutStyle, CutStyle] = [
   { called: 'purple', colour: '#6a3d9a', tint: '#dccdf0', dash: 'solid' },
   { called: 'red', colour: '#c2003a', tint: '#fbc4d0', dash: '12px,5px' },
@@ -74,7 +73,7 @@ const CUTS: readonly [CutStyle, CutStyle] = [
 
 export const cutStyle = (consistent: boolean): CutStyle => CUTS[consistent ? 0 : 1];
 
-/** The layout under every figure, with `changes` over it. */
+/** Merges `changes` into the base layout of all figures. */
 export function applyTheme(changes: PlotlyPart): PlotlyPart {
   return deepMerge(BASE, changes) as PlotlyPart;
 }

@@ -1,6 +1,6 @@
 import type { FigureParts, PlotlyPart } from './figure-types.js';
 
-/** A figure as plotly takes it, with its words and numbers beside it in `layout.meta`: plain JSON. */
+/** A figure as plotly JSON. Its name, caption, alt text and rows are in `layout.meta`. */
 export interface PlotlySpecification {
   readonly data: readonly PlotlyPart[];
   readonly layout: PlotlyPart;
@@ -9,7 +9,7 @@ export interface PlotlySpecification {
 /** No logo, and no button that would send the reader's data to plotly's servers. */
 export const plotlyConfig = { displaylogo: false, modeBarButtonsToRemove: ['sendChartToCloud'] };
 
-/** The plotly specification of a figure; `figureFromPlotly` makes the figure of it again. */
+/** Serializes a figure. `figureFromPlotly` is the inverse. */
 export function plotlySpecification({
   name,
   data,
@@ -20,7 +20,7 @@ export function plotlySpecification({
   rows,
   provenance,
 }: FigureParts): PlotlySpecification {
-  // What the live plot has in place of it is kept, so that the figure can be made again.
+  // Keep the values that `live` overrides, so that the figure can be restored.
   const still = Object.fromEntries(Object.keys(live).map((key) => [key, layout[key] ?? null]));
   const meta = {
     ...(isObject(layout.meta) ? layout.meta : {}),
@@ -32,14 +32,14 @@ export function plotlySpecification({
   ) as PlotlySpecification;
 }
 
-/** The specification, with what a page is told of buttons and zoom. */
+/** The specification with the `config` for an interactive plot. */
 export function livePlot(figure: FigureParts): PlotlySpecification & { readonly config: PlotlyPart } {
   // The download button gives the resolution of a saved PNG.
   const toImageButtonOptions = { format: 'png', filename: figure.name, scale: 3 };
   return { ...plotlySpecification(figure), config: { ...plotlyConfig, toImageButtonOptions } };
 }
 
-/** A figure as a notebook shows it without a still picture: the live plot, and words. */
+/** The MIME bundle without an SVG: the interactive plot and the alt text. */
 export function liveBundle(figure: FigureParts): Record<string, unknown> {
   return {
     'application/vnd.plotly.v1+json': livePlot(figure),

@@ -13,12 +13,12 @@ export interface JudgedRunOptions extends FigureOptions, Pick<SpaceTimeOptions, 
 }
 
 /**
- * The run behind a ✗ of `verdictMatrix`: a shortest one in which a candidate breaks a claim. Its nodes are called A, B
- * and so on, each with its bit.
+ * Draws the counterexample behind a ✗ of `verdictMatrix`: a shortest run in which a candidate violates a
+ * claim. Nodes are named A, B, … and shown with their input bits.
  *
- * @param judged what `judge` has found
- * @param options `label`: as `spaceTime` takes it, the bit of a message unless given
- * @throws ArgumentError where there is no such run: the claim holds, or was not judged
+ * @param judged the result of `judge`
+ * @param options `label` is as in `spaceTime`, but defaults to the message's `bit`
+ * @throws ArgumentError if there is no such run, because the claim holds or was not judged
  * @example
  * const judged = judge({ 'own bit': ownBit });
  * judgedRun(judged, { candidate: 'own bit', claim: 'consistency' }).name   // 'candidate-run'

@@ -9,40 +9,40 @@ import {
 } from '../core/geometry.js';
 import { textWidth } from '../core/text-width.js';
 
-/** An arrow that wants its text along it. In px, y downwards. */
+/** A label to place along an arrow. Coordinates are pixels, with y pointing down. */
 export interface ArrowText {
   readonly text: string;
   readonly arrow: Segment;
-  /** Arrows of one group say the same: one label does for all. */
+  /** Arrows in one group have the same text, so one label is enough. */
   readonly group: string;
 }
 
-/** A mark that wants its text beside it. */
+/** A label to place beside a marker. */
 export interface MarkText {
   readonly text: string;
   readonly at: Point;
 }
 
-/** What labels must keep off. */
+/** The region that labels must stay in, and the obstacles in it. */
 export interface Scene extends Region {
   readonly size: number;
   readonly nodeLines: readonly Segment[];
   readonly marks: readonly Point[];
 }
 
-/** From an arrow to the nearest edge of its text. */
+/** The distance from an arrow to its label. */
 const GAP = 4;
 const MARK_RADIUS = 9;
-/** The same text of more marks than this covers no arrow. */
+/** A marker label that occurs more often than this may not cover arrows. */
 const MOST_COVERING = 8;
-/** Among more than this no text finds room, and looking for it takes long. */
+/** With more arrows than this, no label would fit and the search would be slow. */
 const MOST_ARROWS = 400;
 
 /**
- * Finds places for the texts of arrows and marks where they touch nothing else. A text that has no such
- * place is left out: the picture then tells its arrow by colour and dash.
+ * Places arrow and marker labels greedily where they touch nothing else. A label that does not fit is
+ * omitted; its arrow is still identified by colour and dash.
  *
- * @returns for each arrow and each mark its box, or null
+ * @returns a box, or null, for each arrow and each marker
  */
 export function placeTexts(
   arrows: readonly ArrowText[],
@@ -64,8 +64,8 @@ export function placeTexts(
     return found;
   };
 
-  // What happens at a node is rarer, and told by nothing else: it goes first.
-  // Where arrows leave no room beside it, it covers as few as can be; what is said often would cover most of them.
+  // Marker labels go first, because nothing else conveys them. If one has no free position, it covers as few
+  // arrows as possible, unless it is so frequent that it would hide most of them.
   const often = (text: string) => marks.filter((mark) => mark.text === text).length > MOST_COVERING;
   const covered = (box: Box) => lines.filter((line) => distanceTo(box, line, 1) < 1).length;
   const fewestFirst = (boxes: readonly Box[]): Box[] =>
@@ -81,7 +81,7 @@ export function placeTexts(
   const arrowBoxes: (Box | null)[] = arrows.map(() => null);
   if (arrows.length > MOST_ARROWS) return { arrows: arrowBoxes, marks: markBoxes };
   const told = new Set<string>();
-  // Each group gets one label; the rest of it is labelled where there is plenty of room.
+  // Label one arrow of each group first. The others get labels at the end, if there is plenty of space.
   for (const room of [7, 3]) {
     for (const [i, { text, arrow, group }] of arrows.entries()) {
       if (told.has(group)) continue;
@@ -89,7 +89,7 @@ export function placeTexts(
       if (arrowBoxes[i] !== null) told.add(group);
     }
   }
-  // A lost message's arrow is short: its text may reach beyond it, where there is room.
+  // The arrow of a lost message is short, so its label may extend beyond it.
   for (const [i, { text, arrow, group }] of arrows.entries()) {
     if (told.has(group)) continue;
     arrowBoxes[i] = take(alongArrow(text, longer(arrow, textWidth(text, scene.size)), scene.size), i, 7);
@@ -101,7 +101,7 @@ export function placeTexts(
   return { arrows: arrowBoxes, marks: markBoxes };
 }
 
-/** Places along an arrow, above it before below it, its middle first. */
+/** Candidate positions along an arrow, preferring above to below and the middle to the ends. */
 function alongArrow(text: string, [from, to]: Segment, size: number): Box[] {
   const [dx, dy] = [to.x - from.x, to.y - from.y];
   const length = Math.hypot(dx, dy);
@@ -124,7 +124,7 @@ function alongArrow(text: string, [from, to]: Segment, size: number): Box[] {
   );
 }
 
-/** An arrow drawn out to a length, where it has half of it at least. */
+/** Extends an arrow to `length`, if that at most doubles it. */
 function longer([from, to]: Segment, length: number): Segment {
   const own = Math.hypot(to.x - from.x, to.y - from.y);
   const by = (1.02 * length) / own;
@@ -134,14 +134,17 @@ function longer([from, to]: Segment, length: number): Segment {
 
 const STEPS = [0, -0.2, 0.2, -0.4, 0.4, -0.55, 0.55, -0.7, 0.7, -0.85, 0.85, -1, 1];
 
-/** Places beside a mark: the nearest first, and last those between them. */
+/** Candidate positions beside a marker: a coarse grid, nearest first, then the positions in between. */
 const besideMark = (mark: MarkText, size: number): Box[] =>
   [
     [0, -0.25, 0.25, -0.5, 0.5, -0.62, 0.62],
     [-0.12, 0.12, -0.38, 0.38, -0.75, 0.75],
   ].flatMap((across) => boxesBeside(mark, size, [23, 28, 36], across));
 
-/** The same for a text that covers arrows: it has paper around it, which must not cover its mark as well. */
+/**
+ * Candidates for a label that covers arrows. They are further away, so that its background does not hide the
+ * marker.
+ */
 const coveringBeside = (mark: MarkText, size: number): Box[] =>
   boxesBeside(mark, size, [29, 36], [0, -0.12, 0.12, -0.25, 0.25, -0.38, 0.38, -0.5, 0.5, -0.62, 0.62]);
 

@@ -17,24 +17,24 @@ import { resolveNodeNames } from '../narration/node-names.js';
 import { createDiagram } from './create-diagram.js';
 
 export interface OrderTreeOptions extends FigureOptions {
-  /** Whose tree it is: the number of a lieutenant. */
+  /** The node number of the lieutenant whose tree is drawn. */
   readonly lieutenant: number;
-  /** What the nodes are called, one name each. Default: 'node 0', 'node 1', … */
+  /** One name per node. Default: 'node 0', 'node 1', … */
   readonly names?: readonly string[];
   /** Names the figure's files. Default: the system's name and '-orders'. */
   readonly name?: string;
 }
 
-/** In px: over the uppermost square, where it says what is done. */
+/** The space above the root for the decision, in pixels. */
 const TOP = 50;
-/** In px: a circle or square, from level to level, the least from leaf to leaf, and the words under leaves. */
+/** In pixels: the largest marker, the level spacing, the smallest leaf spacing, and the space for leaf labels. */
 const [LARGEST, LEVEL, LEAST, FOOT] = [34, 92, 32, 62];
 const WIDEST = 840;
 const LIE = '#8c1c13';
 const LIE_GROUND = '#fbd9c3';
 const FOLDED = '#e3eef6';
 
-/** A vote, or a thing heard, at its place. */
+/** A positioned node of the tree: a majority vote or a received order. */
 interface Placed {
   readonly x: number;
   readonly y: number;
@@ -46,12 +46,14 @@ interface Placed {
 }
 
 /**
- * The tree of orders that a lieutenant was told in a run of OM(m), and how it comes to its own. A circle is an order as it was
- * heard, over the number of who said it: under "2", what 3 said is "3 says that 2 says". A square is the majority of what hangs from it,
- * and the topmost one is what the lieutenant does. Lies are red, and called so. In JupyterLab a slider folds the tree, from below.
+ * Draws the tree of orders that a lieutenant received in a run of OM(m), and the majority votes that lead to
+ * its decision. A circle is a received order, labelled with the node that relayed it: under "2", the label 3
+ * means "3 says that 2 says". A square is the majority of its children, and the root is the decision. Lies
+ * are red and labelled. In JupyterLab, a slider reveals the votes from the bottom up.
  *
- * @param run of the generals with oral messages
- * @throws ArgumentError for a run of something else, what is no lieutenant, an unknown option, or more orders than there is room for
+ * @param run a run of the oral-messages protocol
+ * @throws ArgumentError for a run of another protocol, an invalid `lieutenant`, an unknown option, or more
+ *   orders than fit
  * @example
  * const liar = (general: AnyRole) => lying(general, (bit) => 1 - bit);
  * const figure = orderTree(run(generals({ nodes: 4, depth: 1, order: 1, traitors: { 3: liar } })), { lieutenant: 1 });
@@ -232,7 +234,7 @@ const marks = (
   hovertext: those.map((one) => escapeMarkup(hover(one))),
 });
 
-/** A slider that folds the tree: first what was heard, then one level of majorities after the other. */
+/** A slider that shows the received orders first, then adds one level of majorities per step. */
 function folding(data: readonly PlotlyPart[], layout: PlotlyPart, root: Placed): PlotlyPart {
   const { height } = layout as { height: number };
   const more = 84;

@@ -27,22 +27,25 @@ import { resolveNodeNames } from '../narration/node-names.js';
 import { createDiagram } from './create-diagram.js';
 
 export interface SameViewOptions extends FigureOptions {
-  /** Whose view it is. */
+  /** The node whose views are compared. */
   readonly node: number;
-  /** What the nodes are called, one name each. Default: 'node 0', 'node 1', … */
+  /** One name per node. Default: 'node 0', 'node 1', … */
   readonly names?: readonly string[];
-  /** The short text of a message, or the name of the field that has it. Default: its type and its plain fields. */
+  /**
+   * A function from a message to its label, or the field that holds the label. Default: the type and
+   * primitive fields.
+   */
   readonly label?: Labelling;
   /** Names the figure's files. Default: the system's name and '-same-view'. */
   readonly name?: string;
 }
 
 const TRAITOR = '#8c1c13';
-/** In px: the circle on which the nodes stand, a node, and how far an arrow keeps from its line, as there is one each way. */
+/** In pixels: the radius of the ring, the size of a node, and the offset that separates opposite arrows. */
 const [RING, NODE, ASIDE] = [105, 40, 9];
 const HEIGHT = 330;
 
-/** All that one node sends another in a run. */
+/** The labels of all messages from one node to another. */
 interface Sent {
   readonly from: number;
   readonly to: number;
@@ -50,11 +53,11 @@ interface Sent {
 }
 
 /**
- * Two runs side by side: who says what to whom. What one node hears is thick, and marked = where it hears the same in both: if that is
- * all of it, nothing tells this node in which of the two it is, and it must do the same in both.
+ * Draws the messages of two runs side by side. Those that `node` receives are thick, and are marked = if they
+ * are the same in both runs. If all are, the node cannot distinguish the runs and must act the same in both.
  *
- * @param runs two runs of as many nodes
- * @throws ArgumentError for what are not two such runs, an unknown option, or what is none of their nodes
+ * @param runs two runs with the same number of nodes
+ * @throws ArgumentError for invalid `runs` or `node`, or an unknown option
  * @example
  * const opposite = (general: AnyRole) => lying(general, (bit) => 1 - bit);
  * const split = (general: AnyRole) => lying(general, (_, to) => to % 2);
@@ -102,7 +105,7 @@ export function sameView(runs: readonly [Run, Run], options: SameViewOptions): F
     those.map((one) => {
       const [a, b] = [place(one.from, run), place(one.to, run)];
       const length = Math.hypot(b.x - a.x, b.y - a.y);
-      // To its right, as traffic goes.
+      // Offset each arrow to its right.
       const [right, up] = [-(b.y - a.y) / length, (b.x - a.x) / length];
       const [along, aside] = [(part: number) => part * length, ASIDE];
       const at = (distance: number, off: number) => ({

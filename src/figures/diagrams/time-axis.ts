@@ -2,17 +2,16 @@ import type { Run } from '../../engines/simulate/run.js';
 import type { PlotlyPart } from '../core/figure-types.js';
 import { formatNumeral, formatQuantity } from '../core/format-text.js';
 
-/** How the times of a run are told. */
+/** Formats the times of a run, in milliseconds or in steps. */
 export interface TimeAxis {
-  /** Of the axis. */
   readonly title: string;
   /** `3 ms`, `step 4`. */
   moment(time: number): string;
   /** `3 to 9 ms`, `step 4 to step 10`. */
   span(from: number, to: number): string;
-  /** How long a run is whose last event happens then: `40 ms`, `41 steps`. */
+  /** The duration of a run whose last event is at `last`: `40 ms`, `41 steps`. */
   length(last: number): string;
-  /** The ticks of the axis, where plotly's own choice does not do. */
+  /** Tick settings, or none to let plotly choose. */
   ticks(from: number, to: number): PlotlyPart;
 }
 
@@ -21,7 +20,6 @@ const MILLISECONDS: TimeAxis = {
   moment: (time) => `${formatNumeral(time)} ms`,
   span: (from, to) => `${formatNumeral(from)} to ${formatNumeral(to)} ms`,
   length: (last) => `${formatNumeral(last)} ms`,
-  // With few ms, a tick at each.
   ticks: (from, to) => (to - from <= 12 ? { tickmode: 'linear', tick0: 0, dtick: 1 } : {}),
 };
 
@@ -40,10 +38,9 @@ const STEPS: TimeAxis = {
   },
 };
 
-/** Whether it is a run that exploring found: it has no ms. */
+/** Whether `explore` found the run, which then has steps instead of milliseconds. */
 export const isExplored = ({ seed }: Run): boolean => seed === 'explore';
 
 export const timeAxisOf = (run: Run): TimeAxis => (isExplored(run) ? STEPS : MILLISECONDS);
 
-/** The times of what is not a run itself, such as a history. */
 export const timeAxisFor = (unit: string): TimeAxis => (unit === 'steps' ? STEPS : MILLISECONDS);

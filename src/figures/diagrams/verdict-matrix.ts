@@ -23,7 +23,7 @@ export interface VerdictMatrixOptions extends FigureOptions {
 
 type Verdict = Judgement['verdict'];
 
-/** Told apart by the sign and its word, the colour, and the ground. */
+/** Each verdict has its own symbol, word, colour and background. */
 const LOOKS: {
   readonly [verdict in Verdict]: { sign: string; word: string; colour: string; ground: string };
 } = {
@@ -32,17 +32,18 @@ const LOOKS: {
   open: { sign: '?', word: 'open', colour: INK, ground: PAPER },
 };
 
-/** In px: from column to column and from row to row, between claims, around everything, and the lines of heads. */
+/** In pixels: column width, row height, the gap between claims, the outer margin, and the header height. */
 const [CELL, ROW, GAP, EDGE, HEAD] = [52, 46, 8, 8, 82];
-/** A sign, and the square under it. */
+/** The sizes of a symbol and its background square. */
 const [SIGN, SQUARE] = [25, 40];
 
 /**
- * What `judge` found, as a matrix: a row for each candidate; for each claim three columns, for when nothing goes wrong,
- * one message is lost, or one node crashes. In JupyterLab one who points at a sign is told how the claim is broken.
+ * Draws the results of `judge` as a matrix with a row for each candidate. Each claim has three columns: no
+ * fault, one lost message, and one crash. In JupyterLab, hovering over a ✗ shows the inputs that violate the
+ * claim.
  *
- * @param judgements as `judge` returns them, or several such lists in one
- * @throws ArgumentError for what are no judgements, or an unknown option
+ * @param judgements the result of `judge`, or several results concatenated
+ * @throws ArgumentError for an empty or invalid list, or an unknown option
  * @example
  * const figure = verdictMatrix(judge({ 'always 0': alwaysZero, 'own bit': ownBit }));
  * figure.rows.length                                              // 18
@@ -121,7 +122,7 @@ export function verdictMatrix(judgements: readonly Judgement[], options: Verdict
   });
 }
 
-/** The signs there are, in words. */
+/** The key for the verdicts that occur. */
 function keyOf(judgements: readonly Judgement[]): string {
   const looks = Object.entries(LOOKS).filter(([verdict]) =>
     judgements.some((one) => one.verdict === verdict),

@@ -2,7 +2,7 @@ import type { RunEvent, RunMessage } from '../../engines/simulate/run.js';
 import type { Value } from '../../model/value.js';
 import { groupBy } from '../../util/group-by.js';
 
-/** What happened to a node, in words that follow its name: `gets Collect(round 1) from node 0`. */
+/** Describes an event as a phrase to follow the node's name: `gets Collect(round 1) from node 0`. */
 export function describeEvent(
   { kind, from, node, message, name, face }: RunEvent,
   names: readonly string[],
@@ -24,16 +24,16 @@ export function describeEvent(
   }
 }
 
-/** The messages that each event sent, by its index. */
+/** Groups messages by the index of the event that sent them. */
 export function groupBySendingEvent(messages: readonly RunMessage[]): Map<number | null, RunMessage[]> {
-  // A copy that the network made was not sent.
+  // No event sent a duplicate that the network made.
   return groupBy(
     messages.filter(({ duplicatedAt }) => duplicatedAt === undefined),
     ({ sentBy }) => sentBy,
   );
 }
 
-/** Copies of the same message from the same node together, in the order of their first. */
+/** Groups messages with the same sender and content, in order of first appearance. */
 export function groupCopies(messages: readonly RunMessage[]): RunMessage[][] {
   return [...groupBy(messages, ({ from, message }) => JSON.stringify([from, message])).values()];
 }

@@ -1,6 +1,6 @@
 import type { Value } from '../../model/value.js';
 
-/** States, messages and decisions in words: `round 1, accepted (round 1, value 7)`. */
+/** Formats a state, message or decision for prose: `round 1, accepted (round 1, value 7)`. */
 export function describeValue(value: Value): string {
   if (value === null) return 'none';
   if (Array.isArray(value)) return value.length === 0 ? 'empty' : `[${value.map(describeNested).join(', ')}]`;
@@ -11,15 +11,15 @@ export function describeValue(value: Value): string {
     : entries.map(([name, inner]) => `${name} ${describeNested(inner as Value)}`).join(', ');
 }
 
-/** A message in words: its type, and its fields in parentheses. */
+/** Formats a message as its type, with its fields in parentheses. */
 export function describeMessage(message: Value): string {
   const { type, ...fields } = message as { readonly type: string; readonly [name: string]: Value };
   return Object.keys(fields).length === 0 ? type : `${type}(${describeValue(fields)})`;
 }
 
 /**
- * A message as its arrow is labelled: its type and its plain fields, as far as they are short:
- * `Collect 1` for `{ type: 'Collect', round: 1 }`.
+ * Formats a short arrow label from a message's type and the primitive fields that fit: `Collect 1` for `{
+ * type: 'Collect', round: 1 }`.
  */
 export function messageLabel(message: Value): string {
   const { type, ...fields } = message as { readonly type: string; readonly [name: string]: Value };
@@ -36,16 +36,16 @@ export function messageLabel(message: Value): string {
 
 const MOST_LETTERS = 16;
 
-/** A place in a state whose value changed: `path` is `leader.round`, or empty where the state is no object. */
+/** A changed field. `path` is like `leader.round`, or empty if the state is not an object. */
 export interface Difference {
   readonly path: string;
   readonly before: Value;
   readonly after: Value;
-  /** Whether the state has no such place any more; `after` is null then. */
+  /** Whether the field was removed; `after` is then null. */
   readonly gone: boolean;
 }
 
-/** What changed from one state to the next, in the order of the state's places. Empty where nothing did. */
+/** Lists the fields that differ between two states. */
 export function diffStates(before: Value, after: Value): Difference[] {
   return under('', before, after);
 }
@@ -60,10 +60,7 @@ function under(path: string, before: Value | undefined, after: Value | undefined
   );
 }
 
-/**
- * What changed from one state to the next, each place with its old and its new value:
- * `lasts 1 → 2`, `accepted none → (round 1, value 7)`. Empty where nothing did.
- */
+/** Formats each changed field: `lasts 1 → 2`, `accepted none → (round 1, value 7)`. */
 export function describeChanges(before: Value, after: Value): string[] {
   return diffStates(before, after).map(
     (place) =>
@@ -75,7 +72,7 @@ function isRecord(value: Value | undefined): value is { readonly [key: string]: 
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
-/** The same words, in parentheses where they are several fields'. */
+/** Like `describeValue`, but puts a non-empty object in parentheses. */
 export function describeNested(value: Value): string {
   return isRecord(value) && Object.keys(value).length > 0
     ? `(${describeValue(value)})`

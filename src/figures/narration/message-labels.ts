@@ -2,13 +2,16 @@ import type { Value } from '../../model/value.js';
 import { formatValue } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';
 
-/** How messages are called: a function from a message to its text, or the field that has it; '' for no text. */
+/**
+ * A function from a message to its label, or the name of the field that holds the label. An empty label is
+ * not drawn.
+ */
 export type Labelling = ((message: Value) => string) | string;
 
 /**
- * A reader's own words for messages, checked as they are asked for.
+ * Converts the option `label` to a function that validates each label it returns.
  *
- * @throws ArgumentError for what is neither a function nor a field's name, and later where the answer is no text
+ * @throws ArgumentError if `label` is neither a function nor a string
  */
 export function createLabeller(label: Labelling): (message: Value) => string {
   if (typeof label === 'string') {

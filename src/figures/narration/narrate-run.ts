@@ -5,25 +5,28 @@ import { capitalize, formatQuantity } from '../core/format-text.js';
 import { describeEvent, groupBySendingEvent, groupCopies } from './describe-event.js';
 import { describeNested, describeValue, diffStates } from './describe-value.js';
 
-/** One thing that happened in a run, in one sentence. */
+/** One step of a run, described in a sentence. */
 export interface Sentence {
   /** In ms. */
   readonly time: number;
   readonly text: string;
-  /** What happened to a node; null where something happened to messages. */
+  /** Null if the sentence is about messages only. */
   readonly event: RunEvent | null;
-  /** The messages that were lost, that a node that is down let pass, or that a traitor made up. */
+  /** The messages that were lost, duplicated, delivered to a crashed node, or forged by a traitor. */
   readonly messages: readonly RunMessage[];
 }
 
 type Told = (message: Value) => string;
 
-/** More than so many letters of a value are left out. */
+/** Longer values are truncated. */
 const MOST_LETTERS = 48;
-/** More fields, receivers or messages than this are counted, not named. */
+/** Longer lists of fields, receivers or messages are counted instead of named. */
 const MOST_NAMED = 6;
 
-/** What happened, in order: a sentence an event, and one for messages that were lost or came to nothing. */
+/**
+ * Describes a run in time order: a sentence for each event, and for each group of lost, duplicated, unheard
+ * or forged messages.
+ */
 export function narrateRun(
   run: Pick<Run, 'events' | 'messages'>,
   names: readonly string[],
@@ -43,7 +46,7 @@ export function narrateRun(
   );
 }
 
-/** What is under way when a run ends, in a sentence; null where nothing is. */
+/** Describes the messages in flight when a run ends; null if there are none. */
 export function describeInFlight(run: Run, names: readonly string[], told: Told): string | null {
   const groups = groupCopies(run.messages.filter(({ lost, arrived }) => !lost && arrived === null));
   if (groups.length === 0) return null;
@@ -53,7 +56,7 @@ export function describeInFlight(run: Run, names: readonly string[], told: Told)
 }
 
 interface Ordered extends Sentence {
-  /** Its place among what happens at the same time. */
+  /** Breaks ties between equal times. */
   readonly order: number;
 }
 
@@ -76,7 +79,7 @@ function happenedToMessages(messages: readonly RunMessage[], names: readonly str
 
 type Fate = 'lost' | 'unheard' | 'madeUp' | 'duplicated';
 
-/** Where it is not known when a message was lost, it was lost as it was sent. */
+/** A message without `lostAt` was lost when it was sent. */
 function* fatesOf({ sent, sentBy, duplicatedAt, lost, lostAt, arrived, receivedBy }: RunMessage) {
   if (duplicatedAt !== undefined) yield { fate: 'duplicated', time: duplicatedAt, order: Infinity } as const;
   else if (sentBy === null) yield { fate: 'madeUp', time: sent, order: Infinity } as const;
@@ -127,7 +130,7 @@ function receivers(copies: readonly RunMessage[], names: readonly string[]): str
   return `nodes ${formatList(numbers as string[])}`;
 }
 
-/** A name that begins a sentence; one that a reader gave stays as it is. */
+/** Capitalizes a default node name, but not one that the user chose. */
 const subject = (name: string): string => (/^node \d+$/.test(name) ? capitalize(name) : name);
 
 function eventText(
@@ -148,7 +151,7 @@ function eventText(
     }),
     ...(event.decided === undefined ? [] : [`decides ${shortened(describeValue(event.decided))}`]),
   ];
-  // That a handler tosses is seen only in what follows.
+  // A handler's toss shows only in the node's next event.
   if (event.kind === 'message' && does.length === 0 && next?.kind !== 'toss') does.push('ignores it');
   const last = does.pop();
   const begin = [
@@ -181,7 +184,7 @@ function timers(verb: 'sets' | 'stops', names: readonly string[] = []): string[]
     : [`${verb} its timer${names.length > 1 ? 's' : ''} ${some(names, 'timer')}`];
 }
 
-/** Fields or timers, the first few of them by name. */
+/** Names the first few items and counts the rest. */
 function some(names: readonly string[], what = 'field'): string {
   const more = names.length - MOST_NAMED;
   return formatList(more > 0 ? [...names.slice(0, MOST_NAMED), formatQuantity(more, `more ${what}`)] : names);
@@ -190,7 +193,7 @@ function some(names: readonly string[], what = 'field'): string {
 const shortened = (text: string): string =>
   text.length > MOST_LETTERS ? `${text.slice(0, MOST_LETTERS - 1)}…` : text;
 
-/** For each event, the one that follows it at the same node. */
+/** For each event, the next event at the same node. */
 function nextOfNode(events: readonly RunEvent[]): (RunEvent | undefined)[] {
   const latest = new Map<number, RunEvent>();
   return events

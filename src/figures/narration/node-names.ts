@@ -2,9 +2,9 @@ import { formatValue } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';
 
 /**
- * What the nodes of a run are called: `node 0`, `node 1`, … unless names are given.
+ * Validates the option `names`, which defaults to `node 0`, `node 1`, …
  *
- * @throws ArgumentError where they are not one text a node
+ * @throws ArgumentError unless there is one string per node
  */
 export function resolveNodeNames(nodes: number, names: readonly string[] | undefined): readonly string[] {
   if (names === undefined) return Array.from({ length: nodes }, (_, node) => `node ${node}`);

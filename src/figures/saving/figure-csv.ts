@@ -3,10 +3,9 @@ import { ArgumentError } from '../../util/errors.js';
 import type { FigureParts } from '../core/figure-types.js';
 
 /**
- * The numbers behind a figure: a header, then a line for each row. Numbers are written with as many digits as
- * it takes to read the very same number back; what is missing is empty.
+ * Formats a figure's rows as CSV. Numbers keep all their digits, and missing values are empty.
  *
- * @throws ArgumentError for a figure that has no numbers
+ * @throws ArgumentError if the figure has no rows
  */
 export function formatFigureCsv({ name, rows }: FigureParts): string {
   if (rows.length === 0) {

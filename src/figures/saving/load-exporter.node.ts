@@ -5,8 +5,8 @@ import type { FigureParts, PlotlyPart } from '../core/figure-types.js';
 import type { Output } from './save-plan.js';
 
 /**
- * What draws pictures without a browser. It is a package of its own, since what it needs weighs over 100 MB: installed
- * where pictures are wanted.
+ * The API of `quorumlab-export`, which renders pictures without a browser. It is optional because it takes
+ * over 100 MB.
  */
 export interface Exporter {
   svg(figure: FigureParts, size: Output): Promise<string>;
@@ -23,10 +23,10 @@ export interface Exporter {
 
 const NAME = 'quorumlab-export';
 
-/** Undefined where it is not installed. */
+/** Undefined if the package is not installed. */
 export const findExporter = (): Promise<Exporter | undefined> => loadOptional<Exporter>(NAME);
 
-/** @throws ArgumentError where it is not installed, saying what to do for the file at `path` */
+/** @throws ArgumentError with installation instructions if the package is missing */
 export async function requireExporter(path: string): Promise<Exporter> {
   const exporter = await findExporter();
   if (exporter) return exporter;

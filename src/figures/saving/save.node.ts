@@ -6,7 +6,7 @@ import { findExporter, requireExporter } from './load-exporter.node.js';
 import { parseEnding, type SaveOptions } from './save-options.js';
 import { type Output, planSave, printWarnings, sizeOf } from './save-plan.js';
 
-/** The endings that `saveFigure` knows, with their dots. */
+/** The extensions that `saveFigure` supports. */
 export const endings: readonly string[] = ['.svg', '.png', '.pdf', '.html', '.json', '.csv'];
 
 /** Implements `Figure.save`. */
@@ -37,7 +37,7 @@ async function render(
   return exporter[ending.slice(1) as 'svg' | 'png' | 'pdf'](figure, output);
 }
 
-/** What a notebook shows of a figure: the live plot, the same plot as a still picture where that can be drawn, and words. */
+/** The MIME bundle of a figure: the interactive plot, an SVG if the exporter is installed, and the alt text. */
 export async function displayBundle(given: FigureParts): Promise<Record<string, unknown>> {
   // Set by `quorumlab export`: only the kernel still has the chart that can place labels for another size.
   const size = process.env.QUORUMLAB_EXPORT_SIZE;
@@ -52,7 +52,7 @@ export async function displayBundle(given: FigureParts): Promise<Record<string, 
   };
 }
 
-/** The picture of a figure as SVG, with its font in it. */
+/** Implements `Figure.svg`. */
 export async function svgOf(figure: FigureParts): Promise<string> {
   return (await render(figure, sizeOf(figure), '.svg', `${figure.name}.svg`)) as string;
 }

@@ -1,4 +1,4 @@
-/** What stands for `save.node.ts` in a page, which has no files and draws the live plot itself. */
+/** Replaces `save.node.ts` in a browser, which has no file system. */
 import { ArgumentError } from '../../util/errors.js';
 import type { FigureParts } from '../core/figure-types.js';
 import { liveBundle } from '../core/to-plotly.js';

@@ -75,7 +75,7 @@ export function formatAltText<R>({
   );
 }
 
-/** What the numbers are, and what the line is: a text for each line of the key. */
+/** The lines of the key, which explains the numbers and the boundary. */
 export function formatKey<R>({ label, cells, scale, boundary, boundaryLabel }: HeatMap<R>): string[] {
   const isRate = label === 'success' || label === 'failure';
   const numbers = scale.isPercent
@@ -87,7 +87,7 @@ export function formatKey<R>({ label, cells, scale, boundary, boundaryLabel }: H
   return [numbers, `${sideOf(cells.flat(), boundary)} the line: ${boundaryLabel}`];
 }
 
-/** Where the cells are for which the condition is true. */
+/** The side of the boundary on which the condition is true. */
 function sideOf<R>(cells: readonly Cell<R>[], boundary: (row: R) => boolean): string {
   const [inside, outside] = [
     cells.filter(({ row }) => boundary(row)),

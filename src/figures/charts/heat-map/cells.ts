@@ -8,7 +8,7 @@ import { HAIRLINE } from '../../core/theme.js';
 import type { Drawn } from '../curve.js';
 import { evaluateFormula } from '../row-formula.js';
 
-/** A share or a mean, and its place in the grid: columns from the left, lines from below. */
+/** A rate or a mean with its grid position: `column` counts from the left, `line` from the bottom. */
 export interface Cell<R> {
   readonly row: R;
   readonly column: number;
@@ -124,7 +124,7 @@ export const drawCell = <R>({ column, line }: Cell<R>, start: number, fillcolor:
   line: { color: '#c9c9c9', width: 1.5 },
 });
 
-/** The edges between cells on different sides. */
+/** The edges between neighbouring cells for which `boundary` differs. */
 export function drawBoundary<R>(
   cells: readonly Cell<R>[],
   boundary: (row: R) => boolean,

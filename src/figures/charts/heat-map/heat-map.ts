@@ -21,11 +21,12 @@ import { type HeatMapOptions, OPTIONS } from './options.js';
 export type { HeatMapOptions };
 
 /**
- * A rate or a mean at each point of a grid, as colours and numbers: dark is low, white is high. A point that has no row stays
- * empty. A line can be drawn where something begins to hold, such as a threshold.
+ * Plots a rate or a mean over a grid, as colours and numbers: dark is low, white is high. A cell without a
+ * row stays empty. The option `boundary` draws a line where a condition starts to hold.
  *
- * @param rows such as samples with the columns that were varied
- * @throws ArgumentError for an unknown option or column, two rows for one cell, or a value that is no share
+ * @param rows for example, samples together with the parameters that were varied
+ * @throws ArgumentError for an unknown option or column, two rows for one cell, or a plain number outside 0
+ *   to 1
  * @example
  * const rows = [3, 4, 5].flatMap((nodes) =>
  *   [1, 2].map((traitors) => ({ ...sample(majorityVote({ nodes, traitors, strategy: 'silent' })), nodes, traitors })),
@@ -36,8 +37,8 @@ export type { HeatMapOptions };
  */
 export function heatMap<R extends object>(rows: readonly R[], options: HeatMapOptions<R>): Figure;
 /**
- * A heat map of a sweep over two or three parameters. By default `x`, `y` and `beside` are the parameters that vary,
- * and `value` is the first outcome.
+ * Plots a sweep over two or three parameters as a heat map. By default `x`, `y` and `beside` are the
+ * parameters that vary, and `value` is the first outcome.
  *
  * @example
  * heatMap(sweep(paxosRound, { nodes: [3, 5], loss: [0, 0.2, 0.4] }, { trials: 100 })).name   // 'success-by-loss-and-nodes'

@@ -2,16 +2,16 @@ import { CHART_OPTIONS, type ChartOptions } from '../../core/options.js';
 import type { Drawn } from '../curve.js';
 
 export interface HeatMapOptions<R> extends Omit<ChartOptions, 'xType' | 'yType'> {
-  /** The column along the x axis, and the one along the y axis: numbers, or words for a categorical axis. */
+  /** The columns along the x and y axes. Their values are numbers, or strings for a categorical axis. */
   readonly x: keyof R & string;
   readonly y: keyof R & string;
-  /** What the colours tell, a share from 0 to 1 or a measure: a column's name, or a formula over a row. */
+  /** The quantity shown by colour, a proportion from 0 to 1 or a measure: a column name, or a formula over a row. */
   readonly value: Drawn<R>;
   /** Draws a line between the cells for which this is true and those for which it is not. */
   readonly boundary?: (row: R) => boolean;
-  /** What is on the side of the line where it is true, such as 'more than 3k nodes': for captions, and those who do not see it. */
+  /** Describes the cells where `boundary` is true, such as 'more than 3k nodes', for the key, caption and alt text. */
   readonly boundaryLabel?: string;
-  /** A column that makes a map of its own for each of its values, one beside the other: two or three. */
+  /** A column with two or three values; each gets its own map, side by side. */
   readonly beside?: keyof R & string;
   /** Names the figure's files. Default: the columns, such as 'both-by-nodes-and-traitors'. */
   readonly name?: string;

@@ -1,7 +1,7 @@
 import type { Point } from '../../core/geometry.js';
 import { HEIGHT, MARGIN, MARKER } from '../../core/theme.js';
 
-/** A sampled or computed value; `low` and `high` where it has an interval. In the axes' units. */
+/** A sampled or computed value in axis units, with `low` and `high` if it has a confidence interval. */
 export interface ChartPoint {
   readonly x: number;
   readonly y: number;
@@ -9,20 +9,19 @@ export interface ChartPoint {
   readonly high?: number;
   /** Whether `y` is the upper bound for a count of zero. */
   readonly isBound?: boolean;
-  /** What is said when the pointer is on it. */
   readonly hover: string;
 }
 
 export interface Series {
   readonly label: string;
   readonly points: readonly ChartPoint[];
-  /** The exact curve behind the points; empty where no formula gives it. */
+  /** The exact curve behind the points; empty if it is unknown. */
   readonly exact: readonly Point[];
-  /** Recorded points, from many more trials: rings around the live ones. */
+  /** Points from a recorded sweep with more trials, drawn as open markers. */
   readonly recorded: readonly ChartPoint[];
 }
 
-/** A place that is pointed out, with what is said of it. */
+/** A highlighted point with its label. */
 export interface Mark extends Point {
   readonly label: string;
 }
@@ -32,7 +31,7 @@ export interface ChartAxis {
   readonly title: string;
   readonly low: number;
   readonly high: number;
-  /** Where the ticks are; default: plotly's choice. */
+  /** Tick positions; by default plotly chooses them. */
   readonly ticks?: readonly number[];
   /** Follows a value in a sentence. */
   readonly unit?: string;
@@ -49,17 +48,17 @@ export interface LineChart {
   readonly series: readonly Series[];
   readonly x: ChartAxis;
   readonly y: ChartAxis;
-  /** Places to point out, as rings over the lines. */
+  /** Highlighted points, drawn as rings over the lines. */
   readonly marks?: readonly Mark[];
-  /** The reader's guess as a star. */
+  /** The reader's guess, drawn as a star. */
   readonly guess?: Point;
-  /** How the guess did, above the plot. */
+  /** The feedback on the guess, shown above the plot. */
   readonly answer?: string;
   /** How to read the axes; shown above the plot, because a saved picture has no caption. */
   readonly notes?: readonly string[];
 }
 
-/** What a caption adds where some bars are no larger than the marks over them. */
+/** A caption note if some error bars are hidden by their markers. */
 export function formatHiddenBarsNote({ series, y: axis }: LineChart): string {
   const distance = (a: number, b: number): number => Math.abs(axis.log ? Math.log(a / b) : a - b);
   const hidden = ((MARKER / 2) * distance(axis.high, axis.low)) / (HEIGHT - MARGIN.t - MARGIN.b);
@@ -71,7 +70,7 @@ export function formatHiddenBarsNote({ series, y: axis }: LineChart): string {
   return within ? '; some are smaller than their markers' : '';
 }
 
-/** The path a reader's eye follows: the exact curve where there is one, else from point to point. */
+/** The line that is drawn: the exact curve if there is one, otherwise the points. */
 export function pathOf({ exact, points }: Series): readonly Point[] {
   return exact.length > 0 ? exact : points;
 }
@@ -85,7 +84,7 @@ export function spreadValues(from: number, to: number, count: number, log: boole
   );
 }
 
-/** A tick at each value, where there are few and none too close to the next. */
+/** Puts a tick at each value, if there are few and they are well separated. */
 export function ticksAt(values: readonly number[]): { ticks?: readonly number[] } {
   const ticks = [...new Set(values)].sort((a, b) => a - b);
   const least = ((ticks.at(-1) ?? 0) - (ticks[0] ?? 0)) / 14;

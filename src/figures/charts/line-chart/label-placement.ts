@@ -9,35 +9,35 @@ import {
 } from '../../core/geometry.js';
 import { textWidth } from '../../core/text-width.js';
 
-/** A label looking for its place beside a path (a curve, or a single spot). All in px, y downwards. */
+/** A label to place beside a path (a curve or a single point). Coordinates are pixels, with y pointing down. */
 export interface LabelRequest {
   readonly text: string;
   readonly path: readonly Point[];
 }
 
-/** The region labels must stay in, the lines they must not touch, and the marks they should not cover. */
+/** The region that labels must stay in, the lines they must not touch, and the markers they should not cover. */
 export interface Obstacles extends Region {
   readonly size: number;
   readonly lines: readonly Segment[];
   readonly marks: readonly Segment[];
 }
 
-/** From a path to the nearest edge of its label: past the markers that sit on the path. */
+/** The distance from a path to its label, which clears the markers on the path. */
 const GAP = 10;
-/** Nearer than this, a label touches what it stands beside. */
+/** Anything closer than this counts as touching. */
 const TOUCHING = 4;
 const MARK_RADIUS = 9;
-/** A label this much nearer to its own path than to any other is plainly that path's. */
+/** A label is unambiguous if it is this much closer to its own path than to any other. */
 const PLAIN = 34;
 const FORBIDDEN = 1000;
-/** A leader over another line may be read as that line's; over two it is. */
+/** The cost of a leader that crosses another line. Crossing two is forbidden. */
 const CROSSED = 60;
-/** A label that may stand for two lines is worse than a leader. */
+/** The cost of a label that could belong to two lines, which is worse than a leader. */
 const AMBIGUOUS = 150;
-/** A single spot is the reader's star: a line to it ends before its points. */
+/** A single point may be the star of a guess, so a leader stops short of it. */
 const STAR_RADIUS = 14;
 
-/** Where a label goes: its centre, and the line that leads from it to its path where it stands apart. */
+/** The centre of a label, and its leader line if it is not next to its path. */
 export interface Placement {
   readonly centre: Point;
   readonly leader: Segment | null;
@@ -49,11 +49,11 @@ interface Choice extends Placement {
 }
 
 /**
- * Puts each label beside its own path, off every path, mark and other label, and nearer to its own
- * than to any other. Curves often meet at both ends, so a place is looked for all along them. Where
- * a path runs close between others, a line leads to its label.
+ * Places labels greedily, choosing for each the cheapest candidate position that collides with no other.
+ * Candidates lie all along a path, because curves often meet at both ends. A path between close neighbours
+ * gets a leader line.
  *
- * @returns null for a label without room
+ * @returns null for a label that does not fit
  */
 export function placeLabels(wanted: readonly LabelRequest[], around: Obstacles): (Placement | null)[] {
   const paths = wanted.map(({ path }) => toSegments(path));
@@ -64,7 +64,7 @@ export function placeLabels(wanted: readonly LabelRequest[], around: Obstacles):
       .slice(0, 1500),
   );
   const chosen: (Choice | null)[] = wanted.map(() => null);
-  // Those with the least choice go first; then each may move once more, knowing where the others are.
+  // Place the most constrained labels first. A second pass lets each move once all the others are placed.
   const order = choices
     .map((_, i) => i)
     .sort((a, b) => (choices[a]?.length ?? 0) - (choices[b]?.length ?? 0));
@@ -81,14 +81,14 @@ function collide(a: Choice, b: Choice): boolean {
   return boxesOverlap(a.box, b.box) || under(a.leader, b.box) || under(b.leader, a.box);
 }
 
-/** Spots of a path that a label can refer to: those that the axis ranges do not hide. */
+/** The points of a path that are within the axis ranges. */
 function listAnchors({ path }: LabelRequest, { left, top, right, bottom }: Region): Point[] {
   return thinned(path, 40).filter(
     ({ x, y }) => x >= left - TOUCHING && x <= right && y >= top && y <= bottom + TOUCHING,
   );
 }
 
-/** Places right beside the path. */
+/** Candidates next to the path. */
 function beside(label: LabelRequest, own: number, paths: readonly Segment[][], around: Obstacles): Choice[] {
   return listAnchors(label, around).flatMap((spot) =>
     around8(label, spot, around, gapOf(label)).map((box) => {
@@ -99,7 +99,7 @@ function beside(label: LabelRequest, own: number, paths: readonly Segment[][], a
   );
 }
 
-/** Places at some distance, with a line from where the path is farthest from all others. */
+/** Candidates further away, with a leader to where the path is farthest from all others. */
 function apart(label: LabelRequest, own: number, paths: readonly Segment[][], around: Obstacles): Choice[] {
   const others = paths.filter((_, i) => i !== own).flat();
   const farthest = listAnchors(label, around)
@@ -133,12 +133,11 @@ function apart(label: LabelRequest, own: number, paths: readonly Segment[][], ar
   );
 }
 
-/** From a path, or a star, to the nearest edge of its label. */
 const gapOf = ({ path }: LabelRequest): number => (path.length > 1 ? GAP : STAR_RADIUS);
 
 function around8({ text }: LabelRequest, { x, y }: Point, around: Obstacles, gap: number): Box[] {
   const [width, height] = [textWidth(text, around.size), around.size * 1.15];
-  // Near the plot's sides a label stays within them, as far as that leaves it beside its spot.
+  // Keep the label within the left and right edges of the plot.
   const within = (value: number, low: number, high: number) => Math.min(Math.max(value, low), high);
   return DIRECTIONS.map(([across, down]) => ({
     x: within(
@@ -173,14 +172,14 @@ function nearest(box: Box, segments: readonly Segment[]): number {
   return segments.reduce((least, segment) => Math.min(least, distanceTo(box, segment, least)), Infinity);
 }
 
-/** A line from a label's edge to a spot, or to `short` px before it. */
+/** A line from a label's edge to `point`, ending `short` pixels before it. */
 function leaderOf(box: Box, spot: Point, short: number): Segment {
   const edge = edgeTowards(box, spot);
   const part = short / Math.max(short, Math.hypot(edge.x - spot.x, edge.y - spot.y), 1);
   return [edge, { x: spot.x + part * (edge.x - spot.x), y: spot.y + part * (edge.y - spot.y) }];
 }
 
-/** The spot on a label's edge that a line to `spot` starts from. */
+/** The point of `box` that is nearest to the given one. */
 function edgeTowards(box: Box, { x, y }: Point): Point {
   const within = (value: number, centre: number, half: number) =>
     Math.min(centre + half, Math.max(centre - half, value));
@@ -193,7 +192,6 @@ function crosses([a, b]: Segment, [c, d]: Segment): boolean {
   return side(a, b, c) !== side(a, b, d) && side(c, d, a) !== side(c, d, b);
 }
 
-/** A path as segments. */
 export function toSegments(path: readonly Point[]): Segment[] {
   // Resampling would cut the corners of a line through few points.
   const spots = path.length > 2 && path.length <= 60 ? path : thinned(path, 60);
@@ -203,7 +201,7 @@ export function toSegments(path: readonly Point[]): Segment[] {
   return spots.slice(1).map((spot, i) => [spots[i] as Point, spot] as const);
 }
 
-/** At most `most` spots of a path, spread over it. Paths with fewer are filled in between. */
+/** Resamples a path to `count` segments, interpolating between its points. */
 function thinned(path: readonly Point[], most: number): Point[] {
   if (path.length < 2) return [...path];
   return Array.from({ length: most + 1 }, (_, i) => {

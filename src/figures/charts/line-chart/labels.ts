@@ -134,7 +134,7 @@ function words(text: string, colour: string, size: number): PlotlyPart {
   };
 }
 
-/** From a label to its line: an arrow without a head. */
+/** A leader line, drawn as an annotation arrow. */
 function leaderLine(from: Point, to: Point, colour: string): PlotlyPart {
   return {
     text: '',

@@ -6,11 +6,11 @@ import { HAIRLINE, INK, LINE, MARKER, PAPER, type SeriesStyle } from '../../core
 import type { ChartPoint, LineChart, Mark, Series } from './chart-types.js';
 
 const STAR = 22;
-/** A recorded point lies around a live one and must not shout: there are many, and the line says the same. */
+/** The size of an open marker, which surrounds the filled marker of the same point. */
 const RING = MARKER + 5;
-/** Thinner than what the eye is to follow. */
+/** The width of secondary lines. */
 export const THIN = 1.6;
-/** What stands beside the reader's star. */
+/** The label of the guess marker. */
 export const GUESS = 'your guess';
 
 /** @param scale of markers and lines, which shrink with the font */
@@ -113,12 +113,12 @@ function bars(points: readonly ChartPoint[], colour: string): PlotlyPart {
     arrayminus: points.map(({ y, low = y }) => y - low),
     color: colour,
     thickness: HAIRLINE,
-    // Without caps: an interval smaller than its mark would show nothing but their ends.
+    // No caps: they would be all that shows of an interval smaller than its marker.
     width: 0,
   };
 }
 
-/** A trace without a point: the legend's entry shows line and mark together. */
+/** An empty trace whose legend entry shows both the line and the marker. */
 function legendEntry({ label }: Series, { colour, dash, symbol }: SeriesStyle): PlotlyPart {
   return {
     type: 'scatter',
@@ -132,7 +132,7 @@ function legendEntry({ label }: Series, { colour, dash, symbol }: SeriesStyle): 
   };
 }
 
-/** Rings in ink: they lie over the lines, and hide none. */
+/** Open rings, so that they do not hide the lines. */
 function marksTrace(marks: readonly Mark[]): PlotlyPart {
   return {
     type: 'scatter',
@@ -148,7 +148,7 @@ function marksTrace(marks: readonly Mark[]): PlotlyPart {
   };
 }
 
-/** Lies under the data: a guess that is right must not hide them. */
+/** Drawn first, so that a correct guess does not hide the data. */
 function guessMark({ x, y }: Point): PlotlyPart {
   return {
     type: 'scatter',

@@ -19,7 +19,7 @@ import type { Style } from '../../core/options.js';
 import { type ChartPoint, type Series, spreadValues } from '../line-chart/chart-types.js';
 import { complementEstimate, complementExact } from '../line-chart/failure-probability.js';
 
-/** Points sampled earlier, with many more trials: a sweep, or what was read from a file of one. */
+/** A sweep with more trials, sampled earlier or loaded from a file. */
 export interface Recorded<Outcome extends string = string> {
   readonly points: readonly {
     readonly parameters: Parameters;
@@ -34,33 +34,33 @@ export type ExactAt<Outcome extends string> = (parameters: Parameters) => {
   readonly [name in Outcome]?: number;
 };
 
-/** How many spots an exact curve is drawn through. */
+/** The number of points on an exact curve. */
 const FINE = 101;
 
-/** One line of the figure: an outcome, and the values that tell it from the others of its outcome. */
+/** One line of the figure: an outcome, at fixed values of the other parameters. */
 export interface Line<Outcome extends string> {
   readonly outcome: Outcome;
-  /** The values that tell this line from the others of its outcome. */
+  /** The values of the other swept parameters. */
   readonly group: Parameters;
   readonly label: string;
   readonly points: Sweep<Outcome>['points'];
   readonly exact: readonly Point[];
-  /** Where the exact line comes from; null for nowhere. */
   readonly source: ExactSource<Outcome> | null;
 }
 
-/** Exact probabilities, and who says so: the protocol, solved; a closed form; or a formula that the figure was given. */
+/** Exact probabilities with their origin: the solved protocol, a closed form, or the option `exact`. */
 export interface ExactSource<Outcome extends string> {
   readonly origin: 'protocol' | 'closed form' | 'given';
   readonly exactAt: ExactAt<Outcome>;
-  /** Whether it knows what is between the points. */
+  /** Whether `exactAt` is defined between the sampled points. */
   readonly between: boolean;
 }
 
 /**
- * A line for each outcome and each combination of the parameters `others`.
+ * Builds a line for each outcome and each combination of the parameters `others`.
  *
- * @param sourceOf where the exact probabilities along some points, by ascending x, are to come from; null for nowhere
+ * @param sourceOf gives the exact probabilities for a line's points, which are sorted by x; null if there are
+ *   none
  */
 export function groupIntoLines<Outcome extends string>(
   sweep: Sweep<Outcome>,
@@ -95,7 +95,7 @@ export function groupIntoLines<Outcome extends string>(
   );
 }
 
-/** Along a probability the curve is drawn through many spots; other parameters have no values in between. */
+/** A smooth curve if x is a probability. Other parameters have values only at the sampled points. */
 function exactCurve<Outcome extends string>(
   points: Sweep<Outcome>['points'],
   x: string,
@@ -108,7 +108,7 @@ function exactCurve<Outcome extends string>(
   const last = points.at(-1);
   if (first === undefined || last === undefined) return [];
   const [from, to] = [readParameter(first, x), readParameter(last, x)];
-  // A narrow range needs its own spots to look smooth.
+  // A narrow range needs extra points to look smooth.
   const [start = 0, end = 0] = xRange ?? [];
   const zoomed = spreadValues(start / 100, end / 100, xRange ? FINE : 0, log).filter(
     (value) => value > from && value < to,
@@ -125,7 +125,7 @@ function exactCurve<Outcome extends string>(
   return spots.map(({ x: value, y }) => ({ x: toAxisUnits(x, value), y: toPercent(y as number) }));
 }
 
-/** A line as the chart draws it, with the recorded points that belong to it. */
+/** Converts a line to a chart series, with the recorded points that belong to it. */
 export function buildSeries<Outcome extends string>(
   line: Line<Outcome>,
   x: string,
@@ -163,7 +163,7 @@ export function readParameter({ parameters }: { readonly parameters: Parameters 
   return parameters[x] as number;
 }
 
-/** Whether a recorded point is one of a line: its parameters are the line's, and its x lies where the line runs. */
+/** Whether a recorded point has the line's parameters and lies within its x range. */
 export function belongsToLine<Outcome extends string>(
   { parameters }: { readonly parameters: Parameters },
   line: Line<Outcome>,

@@ -18,7 +18,6 @@ import { formatRange } from '../line-chart/axes.js';
 import { formatHiddenBarsNote, type LineChart, type Series } from '../line-chart/chart-types.js';
 import type { ExactSource, Line, Recorded } from './build-series.js';
 
-/** Two sentences for those who do not see it: kind, axes and ranges; and what it shows. */
 export function formatAltText(
   name: string,
   x: string,
@@ -56,7 +55,7 @@ const ORIGINS = {
   given: 'drawn by the given formula',
 } as const;
 
-/** Where the exact lines come from, in words; null where there are none, or not for all. */
+/** Describes the origin of the exact curves; null unless every line has one. */
 export function describeOrigin<Outcome extends string>(lines: readonly Line<Outcome>[]): string | null {
   const [first] = lines;
   if (first === undefined || lines.some(({ exact }) => exact.length === 0)) return null;
@@ -66,7 +65,6 @@ export function describeOrigin<Outcome extends string>(lines: readonly Line<Outc
   return `${ORIGINS[origin]}${others.length > 0 ? ` (${formatList(others)}: by the closed form)` : ''}`;
 }
 
-/** What was drawn and from what: trials, seed, interval. */
 export function formatCaption(
   sweep: Sweep,
   x: string,
@@ -89,7 +87,7 @@ export function formatCaption(
   );
 }
 
-/** How many trials a point has: `1,000 trials`, or `381 to 9,604 trials` where each has as many as it needs. */
+/** Formats the trials per point: `1,000 trials`, or `381 to 9,604 trials` if points differ. */
 export function formatTrials({ points, trials }: Pick<Recorded, 'points' | 'trials'>): string {
   const own = points.flatMap(({ sample }) => Object.values(sample).find(isEstimate)?.trials ?? []);
   const least = Math.min(trials, ...own);

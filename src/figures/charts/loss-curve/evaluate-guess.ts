@@ -15,11 +15,10 @@ import { ANSWER_PREFIX } from '../guess.js';
 import { type Line, readParameter } from './build-series.js';
 
 /**
- * Where a reader's guess stands, and its answer by name.
+ * Compares a reader's guess with its line, and returns the position of its marker and the feedback text.
  *
- * @param asked what was guessed: the outcome at a given place (the default), or, where it is `x`, the
- *   place at which the outcome has a given share
- * @throws ArgumentError where it does not say what is guessed about which line
+ * @param asked the guessed quantity: the outcome's rate (the default), or `x` for where that rate is reached
+ * @throws ArgumentError if the guess does not identify one outcome and one line
  */
 export function evaluateCurveGuess<Outcome extends string>(
   lines: readonly Line<Outcome>[],
@@ -78,14 +77,14 @@ export function evaluateCurveGuess<Outcome extends string>(
     ...(groups.length > 0 ? [formatLineLabel(line.group)] : []),
     formatSetting(x, guess[x] as number),
   ];
-  // The reader may have guessed the place and not the height: then it is the place that answers.
+  // If the reader guessed x, the feedback is the x at which the line has the given rate.
   const crossing = findCrossing(path, toPercent(share));
   const there =
     crossing === null ? null : isShare(x) ? crossing / 100 : path.find((spot) => spot.x >= crossing)?.x;
   const spot = { x: place, y: toPercent(share) };
   if (asked === x) {
     const group = groups.length > 0 ? `${formatLineLabel(line.group)}, ` : '';
-    // The axis has the name of a share: without it the answer fits above the plot.
+    // Omit the parameter's name, which the axis shows, so that the feedback fits above the plot.
     const say = (value: number) => (isShare(x) ? formatShare(value) : formatSetting(x, value));
     const actually = typeof there === 'number' ? `it is ${say(there)}` : 'it is nowhere';
     const answer = `${ANSWER_PREFIX} ${say(guess[x] as number)}; ${actually} (${group}${outcome} ${formatShare(share)}).`;

@@ -23,7 +23,7 @@ export function validateExact<Outcome extends string>(
   };
 }
 
-/** Where the exact line through some points comes from. */
+/** Chooses the source of a line's exact curve: the option `exact`, the solved protocol, or the closed form. */
 export function chooseExactSource<Outcome extends string>(
   sweep: Sweep<Outcome>,
   x: string,
@@ -45,7 +45,7 @@ export function chooseExactSource<Outcome extends string>(
   };
 }
 
-/** What is known exactly at a point: what a solved line says there, else the closed form. */
+/** The exact probabilities at a point: solved if possible, otherwise from the closed form. */
 export function exactOf<Outcome extends string>(
   point: SweepPoint<Outcome>,
   lines: readonly Line<Outcome>[],

@@ -18,12 +18,14 @@ import { plotOutcomes } from './plot-outcomes.js';
 export type { LossCurveOptions };
 
 /**
- * Success against the loss rate: sampled points with their intervals over the exact line, which is solved
- * from the protocol itself where that can be; a line for each value of another parameter, or for each outcome.
+ * Plots the outcome rates of a sweep against the loss rate: sampled points with confidence intervals, over
+ * the exact curve if the protocol can be solved or has a closed form. There is one line for each value of
+ * another parameter, or for each outcome.
  *
- * @param swept the result of `sweep`, or a file loaded with `recorded`; to compare several, an array of them or an
- *   object whose keys are their labels
- * @throws ArgumentError for what is no sweep, an unknown option, outcome or measure, or where x does not vary
+ * @param swept the result of `sweep`, or a file loaded with `recorded`; to compare several, an array of them
+ *   or an object whose keys are their labels
+ * @throws ArgumentError if `swept` is not a sweep or `x` does not vary in it, or for an unknown option,
+ *   outcome or measure
  * @example
  * const swept = sweep(paxosRound, { nodes: [3, 5, 7], loss: range(0, 1, 0.1) }, { trials: 500 });
  * lossCurve(swept).rows.length   // 33
@@ -98,7 +100,7 @@ function checkVaries(sweep: Sweep, x: string, label: string): void {
   }
 }
 
-/** The range of the x axis: the whole of it for a probability, swept far enough. */
+/** The range of the x axis. A probability that spans more than 60 points gets the full 0 to 100 %. */
 function extent(sweeps: readonly Sweep[], x: string): Omit<ChartAxis, 'title'> {
   const values = sweeps.flatMap(({ points }) =>
     points.map((point) => toAxisUnits(x, readParameter(point, x))),

@@ -7,24 +7,22 @@ import { type ExactSource, readParameter } from './build-series.js';
 type Points<Outcome extends string> = Sweep<Outcome>['points'];
 
 /**
- * A figure is not to be waited for: protocols with an end take a fraction of a second up to so many states. Those
- * without one, whose runs are cut off where draws are limited, take as long with far fewer.
+ * Limits that keep solving to a fraction of a second. The larger one also bounds draws, because
+ * non-terminating protocols are much slower per state.
  */
 const LIMITS = [{ states: 1000 }, { states: 10_000, draws: 1000 }] as const;
 
-/** Every point of a line is solved, to see that its formula is the line's, where that takes no more states than that. */
+/** If a whole line takes at most this many states, every point is solved to confirm that they share one formula. */
 const STATES_OF_A_LINE = 5000;
 
-/** Of each sweep, the lines that were looked at: a figure of it that is drawn again solves nothing again. */
+/** Solved lines by sweep, so that drawing a sweep again solves nothing. */
 const known = new WeakMap<object, Map<string, ExactSource<string> | null>>();
 
 /**
- * The exact probabilities along a line, solved from the protocol itself; null where that cannot be had.
+ * Solves the protocol for the exact probabilities along a line, or returns null if that is not possible. The
+ * result is one formula if x is the loss or duplication rate, and otherwise a number for each point.
  *
- * Along the loss rate, or the rate of duplication, it is one formula for the whole line; along any other parameter a
- * number for each point.
- *
- * @param points of the line, by ascending x
+ * @param points sorted by x
  */
 export function solveExactCurve<Outcome extends string>(
   sweep: Sweep<Outcome>,
@@ -46,13 +44,13 @@ function solvedNow<Outcome extends string>(
   x: string,
   points: Points<Outcome>,
 ): ExactSource<Outcome> | null {
-  // A run that was cut off counts with what it had reached; solved, it goes on to its end.
+  // The solver follows runs to their end, so it would disagree with trials that were cut off.
   if (systemAt === undefined || points.some(({ sample }) => sample.unfinished > 0)) return null;
   const systems = points.map(({ parameters }) => systemAt(parameters));
   return x === 'loss' || x === 'duplication' ? along(x, systems, points) : atEachPoint(systems, points);
 }
 
-/** Where nothing but the network's own rate differs along the line, its points have the same formulas: its ends at least. */
+/** Solves with x as an unknown. This is valid only if all points, or at least both ends, give the same formulas. */
 function along<Outcome extends string>(
   x: 'loss' | 'duplication',
   systems: readonly System<Outcome>[],
@@ -68,13 +66,12 @@ function along<Outcome extends string>(
     if (other === null || formulas(lowest) !== formulas(other)) return null;
   }
   const exactAt = (parameters: Parameters) => valuesAt(lowest, { [x]: parameters[x] as number });
-  // Where nothing arrives, runs may never end, and the formula has no value.
+  // With total loss, runs may never end, and the formula is undefined.
   const ends = [points[0], points.at(-1)] as Points<Outcome>[number][];
   if (ends.some(({ parameters }) => exactAt(parameters) === null)) return null;
   return { origin: 'protocol', exactAt: (parameters) => exactAt(parameters) ?? {}, between: true };
 }
 
-/** Other parameters have no values between the points. */
 function atEachPoint<Outcome extends string>(
   systems: readonly System<Outcome>[],
   points: Points<Outcome>,
@@ -102,13 +99,13 @@ function solution<Outcome extends string>(
     }
     return null;
   } catch (error) {
-    // Delays may be random, or an outcome fail on an end that no trial came to: then there is no line, as before.
+    // The delays may be random, or an outcome may throw on a final state that no trial reached.
     if (error instanceof ArgumentError || error instanceof ProtocolError) return null;
     throw error;
   }
 }
 
-/** All that tells one solution from another. */
+/** A key for comparing solutions. */
 const formulas = ({ outcomes }: Solved): string =>
   JSON.stringify(
     Object.entries(outcomes).map(([name, { numerator, denominator }]) => [
@@ -118,7 +115,7 @@ const formulas = ({ outcomes }: Solved): string =>
     ]),
   );
 
-/** Null where a formula has no value. */
+/** Null if a formula is undefined at `point`. */
 function valuesAt<Outcome extends string>(
   { outcomes }: Solved<Outcome>,
   point: { readonly [unknown: string]: number },

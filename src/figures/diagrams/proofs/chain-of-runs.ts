@@ -12,34 +12,35 @@ import { createDiagram } from '../create-diagram.js';
 import { DrawingBuilder } from './drawing-builder.js';
 import { drawSmallRun, SHARED_VIEW } from './mini-space-time.js';
 
-/** A run of a chain, as `lastMessage` makes it. */
+/** One run in the chain that `lastMessage` returns. */
 export interface ChainedRun {
   readonly inputs: readonly number[];
-  /** So many messages arrive; all later ones are lost. */
+  /** The number of messages that arrive; all later ones are lost. */
   readonly arrive: number;
-  /** Who sees the same as in the run before; null for the first. */
+  /** The node that cannot distinguish this run from the previous one; null for the first run. */
   readonly same: number | null;
   readonly attacks: readonly boolean[];
   readonly run: Run;
 }
 
 export interface ChainOfRunsOptions extends FigureOptions {
-  /** What the generals are called: a letter or two. Default: A and B. */
+  /** The two generals' names, of one or two letters each. Default: A and B. */
   readonly names?: readonly string[];
   /** Names the figure's files. Default: the system's name and '-chain'. */
   readonly name?: string;
 }
 
-/** So many runs fit beside each other. Of a longer chain the middle is left out. */
+/** The number of runs that fit side by side. */
 const MOST = 6;
 const [TOP, HEIGHT, BOTTOM] = [72, 210, 46];
 
 /**
- * The chain of runs by which `lastMessage` defeats a plan, side by side, time from top to bottom. What is blue in a run is as in
- * the run to its left: that general cannot tell them apart. Below the dashed line nothing arrives any more.
+ * Draws the chain of runs with which `lastMessage` defeats a protocol, side by side, with time running
+ * downwards. The blue general cannot distinguish a run from the one to its left. Messages below the dashed
+ * line are lost.
  *
- * @param found what `lastMessage` returned
- * @throws ArgumentError for what has no chain, an unknown option, or names that are not two
+ * @param found the result of `lastMessage`
+ * @throws ArgumentError if `found` has no chain or `names` does not have two items, or for an unknown option
  * @example
  * const found = lastMessage(general(3));
  * chainOfRuns(found).name                               // 'plan-chain'
@@ -64,7 +65,7 @@ export function chainOfRuns(
   const whoAttacks = ({ attacks }: ChainedRun) =>
     names.filter((_, node) => attacks[node]).join(' and ') || 'nobody';
 
-  // Long ones: the first two, and the last ones, where it breaks.
+  // Of a long chain, show the first two runs and the last ones, where the protocol fails.
   const panels = chain.length <= MOST ? [...chain] : [...chain.slice(0, 2), null, ...chain.slice(3 - MOST)];
   const until = timeShown(panels.flatMap((one) => one?.run ?? []));
   const drawing = new DrawingBuilder();
@@ -133,7 +134,7 @@ export function chainOfRuns(
   });
 }
 
-/** Until all has arrived and been decided in each of the runs; what is said in vain after that is left out. */
+/** The end of the time axis: just after the last delivery or decision in any of the runs. */
 function timeShown(runs: readonly Run[]): number {
   const times = runs.flatMap(({ events, messages }) => [
     ...events.filter(({ decided }) => decided !== undefined).map(({ time }) => time),

@@ -13,7 +13,7 @@ import { createDiagram } from '../create-diagram.js';
 import { DrawingBuilder } from './drawing-builder.js';
 import { drawSmallRun, SHARED_VIEW } from './mini-space-time.js';
 
-/** What `covering` returns, as far as it is drawn. */
+/** The part of the result of `covering` that `coveringRing` draws. */
 export interface Covered {
   readonly ring: readonly { readonly id: number; readonly input: 0 | 1; readonly decided: unknown }[];
   readonly scenarios: readonly { readonly loyal: readonly number[] }[];
@@ -22,7 +22,7 @@ export interface Covered {
 }
 
 export interface CoveringRingOptions extends FigureOptions {
-  /** What the nodes are called: a letter or two. Default: their numbers. */
+  /** Node names of one or two letters each. Default: the node numbers. */
   readonly names?: readonly string[];
   /** Names the figure's files. Default: the system's name and '-ring'. */
   readonly name?: string;
@@ -33,11 +33,13 @@ const CENTRE: Point = { x: 185, y: HEIGHT / 2 };
 const RADIUS = 100;
 
 /**
- * The ring by which `covering` defeats a protocol, and the real run beside it. Around the ring, three arcs: in each of them the
- * nodes see what they would see in the real system, with the missing ones as traitors. The blue one is the run on the right.
+ * Draws the ring with which `covering` defeats a protocol, next to the real run. Each of three arcs marks
+ * nodes that see the same as in a real system whose other nodes are traitors. The blue arc is the run on the
+ * right.
  *
- * @param found what `covering` returned, with a run
- * @throws ArgumentError for what has no ring or no run, an unknown option, or names that are not one a node
+ * @param found a result of `covering` that has a run
+ * @throws ArgumentError if `found` has no ring or run or `names` does not have one item per node, or for an
+ *   unknown option
  * @example
  * const found = covering(phaseKingNode(1, 2), { nodes: 3, traitors: 1 });
  * coveringRing(found, { names: ['A', 'B', 'C'] }).name   // 'protocol-ring'
@@ -60,7 +62,7 @@ export function coveringRing(found: Covered, options: CoveringRingOptions = {}):
     return { x: CENTRE.x + radius * Math.sin(angle), y: CENTRE.y - radius * Math.cos(angle) };
   };
 
-  // The ring, and arcs around it: of many, the one that is shown and its neighbours.
+  // With more than three scenarios, draw only the arc of the run shown and its neighbours.
   drawing.line({ meta: 'ring', colour: FAINT, width: HAIRLINE }, ...arcAlong(0, ring.length, spot, RADIUS));
   const around = scenarios.length <= 3 ? [...scenarios.keys()] : [arc - 1, arc, arc + 1];
   for (const [i, which] of around.entries()) {
@@ -130,7 +132,7 @@ export function coveringRing(found: Covered, options: CoveringRingOptions = {}):
 
 const decisionText = (decided: unknown): string => (decided === undefined ? '–' : String(decided));
 
-/** Points on the circle, from a place on and over so many steps from place to place. */
+/** Points on an arc. `begin` and `length` are measured in ring positions. */
 const arcAlong = (
   begin: number,
   length: number,

@@ -3,27 +3,27 @@ import { escapeLines } from '../../core/format-text.js';
 import type { Point } from '../../core/geometry.js';
 import { applyTheme, FONT_SIZE, HAIRLINE, INK, PAPER } from '../../core/theme.js';
 
-/** How a line looks. What looks alike and means the same is one trace, which `meta` names. */
+/** A line style. Lines with equal styles share one trace, which `meta` names. */
 export interface Stroke {
   readonly meta: string;
   readonly colour: string;
   readonly width?: number;
   readonly dash?: string;
-  /** The size of the head at its end, in px; 0: none. */
+  /** The size of the arrowhead in pixels. Default: none. */
   readonly head?: number;
 }
 
-/** How a mark looks. */
+/** A marker style. */
 export interface Mark {
   readonly meta: string;
   readonly colour: string;
   readonly symbol: string;
   readonly size: number;
-  /** Filled with that; default: its own colour. */
+  /** Default: `colour`. */
   readonly fill?: string;
 }
 
-/** A picture in px, y downwards, that is made of lines, marks and texts. */
+/** Collects lines, markers and labels into plotly traces. Coordinates are pixels, with y pointing down. */
 export class DrawingBuilder {
   private readonly strokes = new Map<string, { stroke: Stroke; lines: (readonly Point[])[] }>();
   private readonly marks = new Map<string, { mark: Mark; spots: Point[] }>();
@@ -48,7 +48,7 @@ export class DrawingBuilder {
     this.texts.push({ ...at, font: { size: FONT_SIZE, color: colour } });
   }
 
-  /** Lines first, in the order of their first use, and marks over them. */
+  /** Returns the lines in order of first use, then the markers, which are drawn on top. */
   data(): PlotlyPart[] {
     const common = { type: 'scatter', showlegend: false, hoverinfo: 'skip', cliponaxis: false };
     const drawn = [...this.strokes.values()].map(({ stroke, lines: all }) => {
@@ -59,7 +59,7 @@ export class DrawingBuilder {
         ...common,
         meta,
         mode: head > 0 ? 'lines+markers' : 'lines',
-        // Else plotly leaves out points of an arc.
+        // Simplifying would drop points of an arc.
         line: { color: colour, width, dash, simplify: false },
         ...(head > 0
           ? {

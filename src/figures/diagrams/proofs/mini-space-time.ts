@@ -3,27 +3,27 @@ import type { Point } from '../../core/geometry.js';
 import { FAINT, HAIRLINE, INK, LINE, PAPER, seriesStyle } from '../../core/theme.js';
 import type { DrawingBuilder } from './drawing-builder.js';
 
-/** Where a small run is drawn, in px, and what of it. */
+/** A run and the rectangle, in pixels, to draw it in. */
 export interface SmallRun {
   readonly run: Run;
   readonly left: number;
   readonly top: number;
   readonly width: number;
   readonly height: number;
-  /** The last moment that is drawn, in ms. */
+  /** The end of the time axis, in ms. */
   readonly until: number;
-  /** Whose view is coloured: that is what it has in common with the picture beside it. */
+  /** The nodes to highlight, because their view is the same in the neighbouring picture. */
   readonly coloured: readonly number[];
 }
 
-/** The colour of a view that two pictures have in common. */
+/** The style of a view that two pictures share. */
 export const SHARED_VIEW = seriesStyle(0);
 
 /**
- * A run in a small place: a line for each node, time from top to bottom, an arrow for each message that arrives, a cross where one was
- * lost, and a dot where a node decides.
+ * Draws a small space-time diagram with time running downwards: a line for each node, an arrow for each
+ * delivered message, a cross for each lost one, and a dot for each decision.
  *
- * @returns the place of a node at a time
+ * @returns a function that gives the position of a node at a time
  */
 export function drawSmallRun(
   drawing: DrawingBuilder,
@@ -52,7 +52,7 @@ export function drawSmallRun(
     const [start, end] = [place(from, sent), place(to, arrived ?? sent + 1)];
     if (!lost && arrived !== null && arrived <= until) {
       const colour = isColoured(to) ? SHARED_VIEW.colour : INK;
-      // The head ends at the line, not in it.
+      // Stop the arrowhead at the edge of the node's line.
       const aside = 5 * Math.sign(start.x - end.x);
       drawing.line({ meta: 'arrived', colour, width: HAIRLINE, head: 13 }, start, {
         x: end.x + aside,

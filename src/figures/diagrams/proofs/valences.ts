@@ -12,7 +12,7 @@ import { DrawingBuilder } from './drawing-builder.js';
 
 type Valence = 'none' | '0' | '1' | 'both';
 
-/** What `bivalence` returns, as far as it is drawn. */
+/** The part of the result of `bivalence` that `valences` draws. */
 export interface WithValences {
   readonly valences: {
     readonly valence: readonly Valence[];
@@ -34,7 +34,7 @@ export interface ValencesOptions extends FigureOptions {
   readonly name?: string;
 }
 
-/** What can still be decided: each has its colour and its mark. */
+/** The style of each valence. */
 const LOOKS: {
   readonly [valence in Valence]: {
     readonly colour: string;
@@ -49,19 +49,20 @@ const LOOKS: {
   none: { colour: FAINT, text: FAINT, symbol: 'x', words: 'nothing' },
 };
 
-/** What leads from one configuration to the next, behind all else; and the run among them. */
+/** The colours of transitions and of the undecided run. */
 const [PALE, RUN] = ['#c9c9c9', '#e69f00'];
 
-/** More than these are a cloud. */
+/** Larger graphs are unreadable. */
 const MOST = 300;
 
 /**
- * What can still be decided, as `bivalence` has found it. Where there are few configurations: a mark for each, the first at the
- * left, and the run that never decides as a thick line. Where there is no end of them: the schedule that keeps the protocol undecided,
- * and where ways branch off to 0 and to 1.
+ * Draws the decisions that remain reachable, as found by `bivalence`. A finite protocol gives a graph of its
+ * configurations, with the initial one on the left and the undecided run as a thick line. Otherwise the
+ * figure shows the schedule that keeps the protocol undecided, with branches that lead to 0 and to 1.
  *
- * @param found what `bivalence` returned
- * @throws ArgumentError for what has neither, more than 300 configurations, or an unknown option
+ * @param found the result of `bivalence`
+ * @throws ArgumentError if `found` has neither configurations nor a schedule, or more than 300
+ *   configurations, or for an unknown option
  * @example
  * const found = bivalence(leaderDecides, { nodes: 3 });
  * valences(found).rows[0]                                 // { configuration: 0, valence: '0', path: 'yes' }
@@ -133,7 +134,6 @@ function graphOf(
   });
 }
 
-/** The marks with their words, above the picture. */
 function key(drawing: DrawingBuilder, kinds: readonly Valence[]): void {
   drawing.text('can decide:', { x: 14, y: 22 }, INK, 'left');
   for (const [i, kind] of (Object.keys(LOOKS) as Valence[]).filter((one) => kinds.includes(one)).entries()) {
@@ -143,7 +143,7 @@ function key(drawing: DrawingBuilder, kinds: readonly Valence[]): void {
   }
 }
 
-/** So many branches are drawn before the last. */
+/** The number of branch points drawn before the last. */
 const BRANCHES = 9;
 
 function scheduleOf(

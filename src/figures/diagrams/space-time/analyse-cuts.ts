@@ -9,23 +9,22 @@ import {
 import { checkInteger, checkNumber, checkString, formatValue } from '../../../util/argument-checks.js';
 import { ArgumentError } from '../../../util/errors.js';
 
-/** A cut that is to be drawn, and what happens to messages at it. */
+/** A validated cut, with the messages that cross it. */
 export interface AnalysedCut {
   readonly name: string;
   readonly cut: Cut;
-  /** When its line passes each node, in ms, where that is given; null for a node that never got so far. */
+  /** For a timed cut, when it crosses each node, in ms; null for a node that never reached it. */
   readonly at?: TimedCut['at'];
-  /** Sent before it and not received before it: what the channels hold. */
+  /** The messages in flight: sent before the cut and not received before it. */
   readonly channel: readonly RunMessage[];
-  /** Received before it and sent after it; where there is none, the cut is consistent. */
+  /** The messages received before the cut but sent after it. A consistent cut has none. */
   readonly orphans: readonly RunMessage[];
 }
 
 /**
- * The cuts of a run, by name, checked and judged.
+ * Validates the option `cuts` and finds the messages that cross each cut.
  *
- * @throws ArgumentError for what is no cut of this run: it must say for each node which event of that node is its first
- *   after the cut, as only then it is known between which of its events the line goes
+ * @throws ArgumentError unless each cut gives, for every node, one of that node's own events or null
  */
 export function analyseCuts(run: Run, given: unknown): AnalysedCut[] {
   if (typeof given !== 'object' || given === null || Array.isArray(given)) {
@@ -64,7 +63,7 @@ function checkedCut({ nodes, events }: Run, name: string, given: unknown): Cut {
   });
 }
 
-/** How many cuts go before all that some node does: they share the room before it. */
+/** Counts the cuts that precede some node's first event, and so need space on the left. */
 export function countLeadingCuts({ events, nodes }: Run, cuts: readonly AnalysedCut[]): number {
   const first = Array.from({ length: nodes }, (_, id) => events.find(({ node }) => node === id)?.index);
   return cuts.filter(({ cut }) => cut.some((place, node) => place === first[node])).length;

@@ -7,10 +7,9 @@ import { isExplored, timeAxisOf } from '../time-axis.js';
 import type { Mark } from './event-markers.js';
 import type { TimeWindow } from './time-window.js';
 
-/** At most this many of a kind are named one by one. */
+/** Longer lists are counted instead of named. */
 const MOST = 4;
 
-/** A space-time diagram in two sentences: what it shows, and what happens in it. */
 export function spaceTimeAlt(
   window: TimeWindow,
   names: readonly string[],
@@ -79,11 +78,10 @@ function partWords({ from, to, length, run }: TimeWindow): string {
   return `${clock.span(from, to)} of a run of ${clock.length(length)}`;
 }
 
-/** How many arrows go on beyond an edge. */
 const cutArrows = ({ arrows }: TimeWindow): number =>
   arrows.filter(({ begins, ends }) => begins !== undefined || ends !== undefined).length;
 
-/** What was drawn and from what, and what its marks mean. */
+/** The run's origin, and a key to the markers. */
 export function spaceTimeCaption(
   window: TimeWindow,
   names: readonly string[],
@@ -113,7 +111,7 @@ export function spaceTimeCaption(
   const point = run.point > 0 ? `, point ${run.point}` : '';
   const found = isExplored(run);
   const origin = found ? 'found by exploring' : `seed ${run.seed}${point}, trial ${run.trial}`;
-  // What was found ends where it shows what was looked for.
+  // A run from `explore` ends at the state it was looking for, so it is not "cut off".
   const cut =
     run.stoppedAt !== undefined
       ? ` Stopped at ${timeAxisOf(run).moment(run.stoppedAt)}.`

@@ -4,7 +4,8 @@ import type { Row } from '../../core/figure-types.js';
 import type { AnalysedCut } from './analyse-cuts.js';
 
 /**
- * The events and messages of a run, for a file; and for each cut and node when the node's first event after it happens.
+ * A row for each event and message, and for each cut and node the time of the node's first event after the
+ * cut.
  *
  * @param all the events of the whole run
  */

@@ -6,17 +6,16 @@ import type { AnalysedCut } from './analyse-cuts.js';
 import { type CutTimes, timeAt } from './cut-lines.js';
 import type { Arrow } from './message-arrows.js';
 
-/** Across, in px. */
+/** The width of a band, in pixels. */
 const BAND = 14;
-/** How far a band reaches from where its arrow goes over the cut, where there are several cuts. */
+/** With several cuts, how far a band extends from the crossing point. */
 const BEAD = 30;
 
 /**
- * Bands under the arrows that go over cuts: a pale one where a channel holds the message, another under an orphan. With
- * several cuts a band is no longer than it takes to see at which of them it lies.
+ * Draws bands under the arrows that cross cuts, in one colour for messages in flight and another for orphans.
+ * With several cuts, each band is short, so that it is clear which cut it belongs to.
  *
- * @param passages where the cuts pass the nodes
- * @param px where ms and nodes lie on the picture
+ * @param px converts (ms, node) coordinates to pixels
  */
 export function cutBands(
   run: Run,
@@ -55,8 +54,8 @@ export function cutBands(
 }
 
 /**
- * What of an arrow lies near the line of a cut: nothing where they meet outside of the picture, and all where they do not
- * meet, as one does that has come to a crashed node before the cut.
+ * The part of an arrow near a cut. It is empty if they cross outside the window, and the whole arrow if they
+ * never cross, as when a message reaches a crashed node before the cut.
  */
 function partAt(
   arrow: Arrow,

@@ -4,22 +4,22 @@ import { capitalize } from '../../core/format-text.js';
 import { cutStyle } from '../../core/theme.js';
 import type { AnalysedCut } from './analyse-cuts.js';
 
-/** At most this many messages are named one by one. */
+/** Further messages are counted instead of named. */
 const MOST = 4;
 
-/** What stands at the end of a cut's line: that it is not consistent is told by more than its colour. */
+/** The label states inconsistency too, so that it does not depend on colour. */
 export const cutLabel = ({ name, orphans }: AnalysedCut): string =>
   orphans.length === 0 ? name : `${name}: not consistent`;
 
-/** A cut in words: whether it is consistent, and which messages go over it. */
+/** Describes whether a cut is consistent, and which messages cross it. */
 export function describeCut(
   { name, channel, orphans }: AnalysedCut,
   names: readonly string[],
   label: (message: Value) => string,
 ): string {
-  // What has no label on its arrow is called by its type.
+  // Fall back to the type if the label is empty.
   const called = (message: Value) => label(message) || (message as { readonly type: string }).type;
-  // Labels have commas themselves.
+  // Join with semicolons, because labels contain commas.
   const told = (messages: readonly RunMessage[], words: (message: RunMessage) => string) =>
     [
       ...messages.slice(0, MOST).map(words),
@@ -41,7 +41,7 @@ export function describeCut(
   return `The cut “${name}” is not consistent: ${wrong}. ${capitalize(inChannels)}`;
 }
 
-/** What the lines of cuts and the bands under arrows mean. */
+/** The caption's key to cut lines and bands. */
 export function cutKeys(cuts: readonly AnalysedCut[]): string[] {
   const [right, wrong] = [cutStyle(true).called, cutStyle(false).called];
   const keys = [
@@ -57,7 +57,7 @@ export function cutKeys(cuts: readonly AnalysedCut[]): string[] {
   return shown.length === 0 ? [] : [`${capitalize(shown.join(', '))}.`];
 }
 
-/** What is said of a message to who points at its arrow, a line for each cut that it goes over. */
+/** A line of hover text for each cut that a message crosses. */
 export const messageAtCuts = (cuts: readonly AnalysedCut[], message: RunMessage): string[] =>
   cuts.flatMap(({ name, channel, orphans }) => [
     ...(channel.includes(message) ? [`in the channel at the cut “${name}”`] : []),

@@ -1,7 +1,7 @@
 import { type Box, boxesOverlap } from '../../core/geometry.js';
 import { textWidth } from '../../core/text-width.js';
 
-/** The end of a cut's line: what is to stand there, and where it is, in px; null where it is not in the picture. */
+/** A cut's label, and the x of its two ends in pixels; null for an end outside the window. */
 export interface CutEnd {
   readonly text: string;
   readonly top: number | null;
@@ -9,10 +9,10 @@ export interface CutEnd {
 }
 
 /**
- * Places for the names of cuts: above the end of its line, or below the other end where another name is there already.
- * One that finds none is left out: it is told to who points at the line.
+ * Places each cut's label above its line, or below it if the top is taken. A label that does not fit is
+ * omitted; the hover text still has it.
  *
- * @param room from left to right, and the middle of the row for names at the top and at the bottom, in px
+ * @param room the horizontal limits and the y of the two label rows, in pixels
  */
 export function placeCutLabels(
   ends: readonly CutEnd[],

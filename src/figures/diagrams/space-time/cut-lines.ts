@@ -6,25 +6,26 @@ import { type CutStyle, cutStyle } from '../../core/theme.js';
 import type { AnalysedCut } from './analyse-cuts.js';
 
 /*
- * A cut as a line from above the first node's line to below the last one's. Where it comes to a node's line it is upright:
- * so it is seen between which events it passes, and it looks like no arrow.
+ * A cut is a smooth curve that is vertical at each node's line. That shows which events it separates, and
+ * distinguishes it from an arrow.
  */
 
 const LINE = 4;
-/** Pieces of the line from one node to the next. */
+/** The number of segments between two nodes. */
 const PIECES = 32;
 
-/** For each cut and each node the time at which the one passes the line of the other. */
+/** For each cut, the times at which it crosses the nodes' lines. */
 export type CutTimes = readonly (readonly number[])[];
 
 /**
- * Where cuts pass the nodes' lines: at their times, where they have some. Else in the middle between a node's last event before the cut and its first one after it.
- * Where both happen at the same time it goes through their mark. A cut by itself is straight where there is a moment at
- * which all nodes stood so. Several cuts in one gap share it evenly, in the order in which they go over the whole picture.
+ * Computes where cuts cross the nodes' lines. A timed cut uses its own times. Others pass midway between a
+ * node's last event before the cut and its first one after it, or through their marker if they are
+ * simultaneous. A single cut is straight if possible. Several cuts in one gap are spaced evenly, in their
+ * overall order.
  *
  * @param run the whole run
- * @param from when the lines of nodes begin, a little before the first event
- * @param to when they end, a little after the last
+ * @param from the start of the node lines, just before the first event
+ * @param to their end, just after the last
  */
 export function computeCutTimes(run: Run, cuts: readonly AnalysedCut[], from: number, to: number): CutTimes {
   return betweenEvents(run, cuts, from, to).map(
@@ -56,30 +57,24 @@ function betweenEvents(run: Run, cuts: readonly AnalysedCut[], from: number, to:
   );
 }
 
-/** When the line of a cut is at that height, where the first node's line is at 0 and the next ones at 1, 2, … */
+/** The time of a cut's curve at height `y`, where node i is at y = i. */
 export function timeAt(passages: readonly number[], y: number): number {
   const height = Math.min(Math.max(y, 0), passages.length - 1);
   const node = Math.floor(height);
   const above = passages[node] as number;
   const t = height - node;
-  // Upright at both ends.
+  // Smoothstep interpolation, which is vertical at both ends.
   return above + t * t * (3 - 2 * t) * ((passages[node + 1] ?? above) - above);
 }
 
-/**
- * The line of a cut, piece by piece.
- *
- * @param passages the times at which it passes the nodes' lines
- * @param above how far it begins above the first node's line
- * @param below how far it ends below the last one's
- */
+/** The points of a cut's curve, which extends `above` the first node's line and `below` the last. */
 export function buildCutLine(passages: readonly number[], above: number, below: number): Point[] {
   const last = passages.length - 1;
   const between = Array.from({ length: last * PIECES + 1 }, (_, i) => i / PIECES);
   return [-above, ...between, last + below].map((y) => ({ x: timeAt(passages, y), y }));
 }
 
-/** The lines of cuts, each with its words for who points at it. */
+/** The traces of the cuts, with `descriptions` as hover text. */
 export function cutTraces(
   cuts: readonly AnalysedCut[],
   drawn: readonly (readonly Point[])[],
@@ -95,11 +90,11 @@ export function cutTraces(
       name: escapeMarkup(cut.name),
       showlegend: false,
       hoverinfo: 'text',
-      // A box under the pointer is no wider than the page.
+      // Wrap the hover text so that it fits the page.
       hovertext: escapeLines((words[i] as string).replace(/([:;.]) /g, '$1\n')),
       x: spots.map(({ x }) => x),
       y: spots.map(({ y }) => y),
-      // Else plotly would leave out points, and the line would have corners.
+      // Simplifying would give the curve corners.
       line: { color: colour, width: LINE, dash, simplify: false },
     };
   });

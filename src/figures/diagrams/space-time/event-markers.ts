@@ -12,7 +12,7 @@ const MARK = 20;
 /** Dark red: no message's colour, so that a traitor's line is not read as one. */
 const TRAITOR = '#8c1c13';
 
-/** A mark on a node's line: all that happened there at that time. */
+/** One marker for all events at a node at one time. */
 export interface Mark extends Point {
   readonly kind: 'dot' | 'still' | 'timer' | 'toss' | 'crash' | 'recover' | 'decision';
   readonly text: string | null;
@@ -70,7 +70,6 @@ function eventHover(event: RunEvent, moment: string): string {
   ].join('\n');
 }
 
-/** The node's state before an event and after it. */
 export function statesHover({ before, after }: RunEvent): string[] {
   return [`before: ${hoverText(before)}`, `after: ${hoverText(after)}`];
 }
@@ -113,7 +112,7 @@ export function markTraces(marks: readonly Mark[]): PlotlyPart[] {
   });
 }
 
-/** A traitor's own mark, at the start of its line. */
+/** A triangle at the start of each traitor's line. */
 export function traitorMarks(run: Run, start: number): PlotlyPart[] {
   if (run.byzantine.length === 0) return [];
   return [
@@ -132,7 +131,7 @@ export function traitorMarks(run: Run, start: number): PlotlyPart[] {
   ];
 }
 
-/** A line for each node; a thin one while it is down, a coloured, dashed one for a traitor. */
+/** A line for each node: dotted while it is down, and dashed and coloured for a traitor. */
 export function nodeLines(run: Run, start: number, end: number): PlotlyPart[] {
   return Array.from({ length: run.nodes }, (_, node) => node).flatMap((node) => {
     const traitor = run.byzantine.includes(node);

@@ -10,14 +10,14 @@ import { statesHover } from './event-markers.js';
 
 const LINE = 3;
 const CROSS = 14;
-/** From a head to the middle of the dot it points at. */
+/** The distance from an arrowhead to the centre of its target. */
 const STANDOFF = 4.5;
-/** How far a lost message gets: the first of these that ends it clear of the lines of nodes in between. */
+/** Fractions of its path at which a lost message may end. The first that is clear of all node lines is used. */
 const LOST_AT = [0.6, 0.55, 0.65, 0.5, 0.7, 0.45];
 
 export const typeOf = (message: Value): string => (message as { readonly type: string }).type;
 
-/** Where an arrow runs, in ms and nodes; and whether it was cut off at an edge of the time that is shown. */
+/** An arrow in (ms, node) coordinates. `begins` and `ends` are set if the time window clipped it. */
 export interface Arrow {
   readonly from: Point;
   readonly to: Point;
@@ -25,13 +25,12 @@ export interface Arrow {
   readonly ends?: 'after';
 }
 
-/** One arrow for each message of a run, in their order. */
 export function buildArrows(run: Run): Arrow[] {
   const delay = usualDelay(run);
   return run.messages.map((message) => {
     const from = { x: message.sent, y: message.from };
     if (message.arrived !== null) return { from, to: { x: message.arrived, y: message.to } };
-    // Where it is known when a message was lost, its cross stands at that time.
+    // If the time of the loss is known, the cross goes there.
     const along = (part: number) => ({
       x: message.lostAt ?? message.sent + part * delay,
       y: message.from + part * (message.to - message.from),
@@ -41,7 +40,7 @@ export function buildArrows(run: Run): Arrow[] {
   });
 }
 
-/** How long messages took in this run: the median, 1 ms where none arrived. */
+/** The median delay in this run, or 1 ms if no message arrived. */
 function usualDelay(run: Run): number {
   const delays = run.messages
     .flatMap(({ sent, arrived }) => (arrived === null ? [] : [arrived - sent]))
@@ -49,7 +48,7 @@ function usualDelay(run: Run): number {
   return delays[Math.floor(delays.length / 2)] ?? 1;
 }
 
-/** The arrows of one type of message in one trace, each with its head, its cross, or (still under way) its ring. */
+/** The traces for one message type. Arrows end in a head, a cross (lost) or a ring (in flight). */
 export function arrowTraces(run: Run, arrows: readonly Arrow[], type: string, i: number): PlotlyPart[] {
   const { colour, dash } = seriesStyle(i);
   const those = run.messages.flatMap((message, j) =>
@@ -102,7 +101,7 @@ export function arrowTraces(run: Run, arrows: readonly Arrow[], type: string, i:
   return traces;
 }
 
-/** A trace without a point: its line alone, as heads and crosses would not be one's own in a legend. */
+/** An empty trace whose legend entry shows only the line, without heads or crosses. */
 export function legendEntry(type: string, i: number): PlotlyPart {
   const { colour, dash } = seriesStyle(i);
   return {
@@ -118,10 +117,10 @@ export function legendEntry(type: string, i: number): PlotlyPart {
 }
 
 /**
- * Unseen points along the arrows, so that one can point at an arrow and not only at its ends.
+ * Invisible points that give an arrow hover text along its whole length.
  *
  * @param events those of the whole run
- * @param more what else there is to say of a message, in lines
+ * @param more additional lines of hover text for a message
  */
 export function hoverTrace(
   run: Run,

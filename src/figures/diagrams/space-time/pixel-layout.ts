@@ -14,16 +14,16 @@ import type { TimeWindow } from './time-window.js';
 
 /** A cell of JupyterLab in a window of 1280 px is 848 px wide: what is wider has to be scrolled. */
 const WIDEST = 840;
-/** A row for the names of cuts, in px. */
+/** The height of a row of cut labels, in pixels. */
 const ROW = 26;
 
-/** Where ms and nodes lie on the picture, in px. */
+/** Sizes the diagram and converts (ms, node) coordinates to pixels. */
 export class PixelLayout {
   /** The time at which the node lines end. */
   readonly end: number;
   /** The time at which they begin. */
   readonly from: number;
-  /** The time at the left edge: the lines begin a little to the right of it. */
+  /** The time at the left edge, slightly before `from`. */
   readonly start: number;
   private readonly plotWidth: number;
   private readonly span: number;
@@ -32,7 +32,7 @@ export class PixelLayout {
   private readonly left: number;
   private readonly spacing: number;
   private readonly right = 24;
-  /** Above the first line and below the last one; what of it are rows for the names of cuts. */
+  /** The space above the first line and below the last one, including the `rows` of cut labels. */
   private readonly top: number;
   private readonly foot: number;
   private readonly rows: { readonly top: number; readonly bottom: number };
@@ -49,18 +49,18 @@ export class PixelLayout {
     this.from = from;
     this.span = to - from;
     this.start = from - 0.03 * (from > 0 ? 1 : Math.max(1, countLeadingCuts(run, cuts))) * this.span;
-    // Where the picture ends before the run does, so do its lines.
+    // If the window ends before the run, the lines stop at its edge.
     this.end = endsEarly ? to : to + 0.06 * this.span;
     const labels = names.map((name, node) =>
       textWidth(name + (run.byzantine.includes(node) ? ' (traitor)' : ''), FONT_SIZE),
     );
-    // A traitor's mark stands at the start of its line, and needs room beside the name.
+    // A traitor's marker needs space beside its name.
     this.left = Math.ceil(Math.max(...labels)) + (run.byzantine.length > 0 ? 26 : 18);
     const crowd = Math.max(40 * new Set(times).size, 5 * run.messages.length);
     this.width = Math.min(WIDEST, Math.max(WIDTH, this.left + crowd + this.right));
     this.plotWidth = this.width - this.left - this.right;
     this.spacing = spacingOf(run, label);
-    // The second row is for the names of several cuts, and of one whose upper end is not in the picture.
+    // The bottom row is needed for several cuts, or for one whose upper end may be outside the window.
     const least = window.isPart ? 1 : 2;
     this.rows = { top: cuts.length > 0 ? ROW : 0, bottom: cuts.length >= least ? ROW : 0 };
     this.top = 44 + this.rows.top;
@@ -79,23 +79,22 @@ export class PixelLayout {
     return [this.px(from), this.px(to)];
   }
 
-  /** How far the lines of cuts reach beyond the nodes', where those are 1 apart. */
+  /** How far cuts extend beyond the first and last node, in units of the node spacing. */
   get reach(): { readonly above: number; readonly below: number } {
     return { above: 40 / this.spacing, below: 42 / this.spacing };
   }
 
-  /** Where the names of cuts go: from left to right, and the middles of their rows, in px. */
+  /** The horizontal limits for cut labels and the y of their rows, in pixels. */
   get nameRoom() {
     const bottom = this.height - this.bottom - ROW / 2 - 2;
     return { left: 4, right: this.width - 4, top: ROW / 2 + 2, bottom: this.rows.bottom > 0 ? bottom : null };
   }
 
-  /** Whether a time is in the picture. */
   shows(time: number): boolean {
     return time >= this.start && time <= this.end;
   }
 
-  /** @param lines what texts must keep off besides, in ms and nodes */
+  /** @param lines further obstacles for labels, in (ms, node) coordinates */
   scene(
     run: Run,
     arrows: readonly Arrow[],
@@ -123,7 +122,7 @@ export class PixelLayout {
     };
   }
 
-  /** Words on the picture; over an arrow they need paper of their own. */
+  /** A text annotation. `over` gives it an opaque background, for use on top of an arrow. */
   text({ x, y, angle }: Box, text: string, colour: string, over = false): PlotlyPart {
     return {
       text: escapeMarkup(text),
@@ -140,7 +139,7 @@ export class PixelLayout {
     };
   }
 
-  /** Faint lines where the picture is cut out of the run. */
+  /** Faint lines where the time window clips the run. */
   edges({ from, to, endsEarly }: TimeWindow): PlotlyPart[] {
     return [...(from > 0 ? [from] : []), ...(endsEarly ? [to] : [])].map((x) => ({
       type: 'line',
@@ -154,12 +153,12 @@ export class PixelLayout {
     }));
   }
 
-  /** The room of the plot itself, in px. */
+  /** The size of the plot area, in pixels. */
   get room(): { readonly width: number; readonly height: number } {
     return { width: this.plotWidth + this.right, height: this.height - this.bottom };
   }
 
-  /** @param legend the types of message that a legend names; none for no legend */
+  /** @param legend the message types to list in the legend; empty for no legend */
   layout(
     names: readonly string[],
     run: Run,
@@ -202,7 +201,7 @@ export class PixelLayout {
   }
 }
 
-/** From one node's line to the next: two are far enough apart for an arrow's text, many are close. */
+/** The distance between node lines. With up to three nodes, it leaves space for the longest label. */
 function spacingOf({ nodes, messages }: Run, label: (message: Value) => string): number {
   const longest = Math.max(0, ...messages.map(({ message }) => textWidth(label(message), FONT_SIZE)));
   if (nodes <= 3) return Math.min(210, Math.max(nodes === 3 ? 110 : 130, longest + 50));

@@ -28,35 +28,35 @@ import { PixelLayout } from './pixel-layout.js';
 import { createCurtain, createRing, createStepSlider, listSliderSteps } from './step-slider.js';
 import { selectWindow, type TimeWindow } from './time-window.js';
 
-/** More than this is no picture any more, and would keep a page busy for minutes. */
+/** More events and messages than this are unreadable, and would block a browser for minutes. */
 const MOST_DRAWN = 20_000;
 
 export interface SpaceTimeOptions extends FigureOptions {
   /** Default: 'Time (ms)' or 'Step'. */
   readonly xTitle?: string;
-  /** What the nodes are called, one name each. Default: 'node 0', 'node 1', … */
+  /** One name per node. Default: 'node 0', 'node 1', … */
   readonly names?: readonly string[];
   /**
-   * The short text of a message's arrow, as a function of the message, or the name of the field that has it; '' for none.
-   * Default: its type and its plain fields, such as 'Collect 1'.
+   * A function from a message to its arrow's label, or the field that holds the label; '' for none. Default:
+   * the type and primitive fields, such as 'Collect 1'.
    */
   readonly label?: Labelling;
   /**
-   * Types of messages in the order of their colours and dashes, so that a type looks alike in several diagrams. Default: as
-   * they are first sent.
+   * Message types in the order in which they get colours and dashes, to keep styles consistent across
+   * diagrams. Default: the order in which they are first sent.
    */
   readonly types?: readonly string[];
   /**
-   * Shows the run from this time on, in ms; of a run that `explore` found, in steps before. Default: from its
-   * beginning. Arrows are cut where they cross the edge.
+   * The start of the time window in ms, or the number of steps to skip in a run from `explore`. Default: 0.
+   * Arrows are clipped at the edges.
    */
   readonly from?: number;
-  /** Shows the run until then, likewise. Default: to its end. */
+  /** The end of the time window, in the same unit as `from`. Default: the end of the run. */
   readonly to?: number;
   /**
-   * Cuts of the run to draw over it, by their names, such as `{ 'snapshot 1': snapshotOf(run, 1).cut }`: for each node the
-   * index of its first event after the cut, or null where it has none. What has times, too, as `snapshotOf(run, 1)` itself
-   * and `cutAt(run, [1, 2])`, is drawn where it passes each node at its time.
+   * Cuts to draw over the run, by name, such as `{ 'snapshot 1': snapshotOf(run, 1).cut }`. A cut gives, for
+   * each node, the index of its first event after the cut, or null if there is none. A timed cut, such as
+   * `snapshotOf(run, 1)` or `cutAt(run, [1, 2])`, crosses each node's line at the given time.
    */
   readonly cuts?: { readonly [name: string]: Cut | TimedCut };
   /** Names the figure's files. Default: the system's name and '-run'. */
@@ -64,19 +64,19 @@ export interface SpaceTimeOptions extends FigureOptions {
 }
 
 /**
- * The space-time diagram of a run: a line for each node, time from left to right (ms), an arrow
- * from where a message was sent to where it arrived, or to a cross where it was lost. In JupyterLab a slider under it
- * steps through what happens, told in a sentence each, as `explain` tells it; more than 400 of them have none.
+ * Draws the space-time diagram of a run: a line for each node, with time (ms) running left to right, and an
+ * arrow for each message. A lost message ends in a cross. In JupyterLab, a run of at most 400 steps gets a
+ * slider that describes each step as `explain` does.
  *
- * A cut is a line from top to bottom. Where it has no times it passes each node's line in the middle between the node's last event before the
- * cut and its first after it. Under the messages that cross it there is a band: they are in a channel there. Where a
- * message was received before the cut and sent after it, the cut is not consistent: it is dashed, of another colour and
- * called so, and that message has a band of that colour.
+ * A cut is a line from top to bottom. Without times, it passes midway between each node's last event before
+ * the cut and its first one after it. Messages in flight at the cut are highlighted with a band. A cut is
+ * inconsistent if a message is received before it but sent after it; the cut is then dashed, red and
+ * labelled, and that message gets a red band.
  *
  * Source: L. Lamport, "Time, clocks, and the ordering of events in a distributed system", CACM 21 (1978).
  *
- * @throws ArgumentError for what is no run, an unknown option, names that are not one a node, times between which
- *   nothing happens, what is no cut of this run, or a run too long to draw
+ * @throws ArgumentError for an invalid run, cut or `names`, an unknown option, an empty time window, or a run
+ *   that is too long to draw
  * @example
  * const one = run(twoGenerals({ messages: 3 }), { lose: [3] });
  * spaceTime(one, { names: ['General A', 'General B'] }).name   // 'two-generals-run'
@@ -137,7 +137,7 @@ export function spaceTime(run: Run, options: SpaceTimeOptions = {}): Figure {
     }),
     ...cutNames(cuts, passages, sheet),
   ];
-  // Types that no label names are named by a legend.
+  // A legend is needed if some message type has no label.
   const named = new Set(told.flatMap(({ type }, i) => (places.arrows[i] ? [type] : [])));
   const legend = named.size < sent.length;
   const edges = window.isPart || window.endsEarly ? sheet.edges(window) : [];

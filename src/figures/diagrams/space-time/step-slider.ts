@@ -9,35 +9,35 @@ import { narrateRun, type Sentence } from '../../narration/narrate-run.js';
 import type { TimeWindow } from './time-window.js';
 
 /*
- * A slider under the live plot that steps through what happens. Plotly's frames would hold the whole picture once for
- * each step. Here a step moves two things that are there all the time, and unseen in still pictures: a curtain over
- * what is still to come, and a ring around what happens. Beneath stands its sentence.
+ * A slider that steps through a run. Plotly frames would store the whole figure for each step, so a step only
+ * moves two elements, which are hidden in saved pictures: a curtain over the future, and a ring around the
+ * current event.
  */
 
-/** Beyond this many steps a slider can no longer be set to one of them, and the notebook grows. */
+/** With more steps, the slider cannot select each one, and the notebook becomes large. */
 const MOST_STEPS = 400;
 const RING = 15;
 const SIZE = 16;
 const LINE = 1.3 * SIZE;
-/** A sentence that is longer is cut. */
+/** Longer sentences are truncated. */
 const MOST_LINES = 3;
-/** The slider with its numbers, and the way from there to the sentence, in px. */
+/** The height of the slider and the gap below it, in pixels. */
 const SLIDER = 84;
-/** Over a legend, plotly's buttons need room of their own. */
+/** Space for plotly's toolbar above a legend. */
 const BUTTONS = 26;
 
-/** The steps, and the number of the first among all of the run. */
+/** The steps in the time window. `first` is the number of the first within the whole run. */
 interface Stops {
   readonly first: number;
   readonly stops: readonly Stop[];
 }
 
-/** One step: its sentence, and where in the picture it happens (ms and nodes). */
+/** A step's sentence and its position in (ms, node) coordinates. */
 interface Stop extends Point {
   readonly sentence: Sentence;
 }
 
-/** The steps of a window's run: those that a sentence tells, each at its node, or at the end of its message's arrow. */
+/** Lists a step for each sentence in the window, located at its node or at the end of its message's arrow. */
 export function listSliderSteps(
   run: Run,
   window: TimeWindow,
@@ -58,7 +58,7 @@ export function listSliderSteps(
   };
 }
 
-/** The unseen curtain: an annotation, as nothing else in plotly comes to lie over the texts of arrows. */
+/** The curtain, initially hidden. It is an annotation, because nothing else can cover the arrow labels. */
 export function createCurtain(layout: { readonly width: number; readonly height: number }): PlotlyPart {
   return {
     visible: false,
@@ -80,7 +80,7 @@ export function createCurtain(layout: { readonly width: number; readonly height:
   };
 }
 
-/** The unseen ring. */
+/** The ring, initially hidden. */
 export function createRing(): PlotlyPart {
   return {
     visible: false,
@@ -99,9 +99,10 @@ export function createRing(): PlotlyPart {
 }
 
 /**
- * What the live plot has besides: the slider and the sentence, and the room for both.
+ * The layout overrides that add the slider and its sentence; undefined if there are too few or too many
+ * steps.
  *
- * @param layout with the curtain as its last annotation, and the ring as its last shape
+ * @param layout must have the curtain as its last annotation and the ring as its last shape
  */
 export function createStepSlider({ stops, first }: Stops, layout: PlotlyPart): PlotlyPart | undefined {
   if (stops.length < 2 || stops.length > MOST_STEPS) return undefined;
@@ -114,7 +115,7 @@ export function createStepSlider({ stops, first }: Stops, layout: PlotlyPart): P
     `Move the slider to go through this run, step by step: ${formatQuantity(stops.length, 'step')}.`,
   ].map((text) => wrapped(text, room));
   const lines = Math.max(...sentences.map(({ length }) => length));
-  // All have as many lines, since plotly shifts a title by their number.
+  // Pad to the same number of lines, because plotly shifts a title by its line count.
   const texts = sentences.map((made) =>
     Array.from({ length: lines }, (_, i) => escapeMarkup(made[i] ?? '\u00a0')).join('<br>'),
   );
@@ -142,7 +143,7 @@ export function createStepSlider({ stops, first }: Stops, layout: PlotlyPart): P
   const more = SLIDER + lines * LINE;
   return {
     height: height + more + top,
-    // Else plotly would make room again for the slider and the legend, and the plot would shrink.
+    // With autoexpand, plotly would reserve this space twice and shrink the plot.
     margin: { ...margin, t: margin.t + top, b: margin.b + more, autoexpand: false },
     sliders: [
       {
@@ -181,7 +182,7 @@ interface Margin {
   readonly b: number;
 }
 
-/** A text in lines, three at most. */
+/** Wraps text to `width`, and truncates it to MAX_LINES. */
 function wrapped(text: string, width: number): string[] {
   const made = [''];
   for (const word of text.split(' ')) {

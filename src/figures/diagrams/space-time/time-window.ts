@@ -5,32 +5,28 @@ import { formatNumeral } from '../../core/format-text.js';
 import type { Point } from '../../core/geometry.js';
 import type { Arrow } from './message-arrows.js';
 
-/** What is shown of a run: from when to when, and what happens then. Times in ms. */
+/** The part of a run between two times, in ms. */
 export interface TimeWindow {
   readonly from: number;
   readonly to: number;
-  /** Whether it is not the whole run. */
+  /** Whether the window omits part of the run. */
   readonly isPart: boolean;
-  /** Whether more would follow: the run goes on after it, or was stopped there by `until`. */
+  /** Whether the run continues after the window, or was stopped by `until`. */
   readonly endsEarly: boolean;
-  /** How long the whole run is: when the last thing in it happens. */
+  /** The duration of the whole run. */
   readonly length: number;
-  /** The run with those events and messages alone that are shown. */
+  /** The run, reduced to the events and messages in the window. */
   readonly run: Run;
-  /** An arrow for each of its messages; what lies outside is cut off. */
+  /** An arrow for each of those messages, clipped to the window. */
   readonly arrows: readonly Arrow[];
 }
 
-/**
- * The part of a run from one time to another.
- *
- * @throws ArgumentError where these are no times, or nothing is left to show
- */
+/** @throws ArgumentError if `from` or `to` is invalid, or the window is empty */
 export function selectWindow(run: Run, arrows: readonly Arrow[], from?: number, to?: number): TimeWindow {
   const { stoppedAt } = run;
   const times = [...run.events.map(({ time }) => time), ...run.messages.map(({ lostAt = 0 }) => lostAt)];
   const length = stoppedAt ?? times.reduce((last, time) => Math.max(last, time), 0);
-  // A message that was lost, or is still under way, may reach further, but not beyond the time when all was stopped.
+  // The arrow of a lost or in-flight message may extend past the last event, but not past `stoppedAt`.
   const end = stoppedAt ?? arrows.reduce((last, arrow) => Math.max(last, arrow.to.x), length);
   const latest = end > 0 ? end : 1;
   const first = checkNumber('from of spaceTime', from ?? 0, 0);
@@ -59,7 +55,7 @@ export function selectWindow(run: Run, arrows: readonly Arrow[], from?: number, 
   };
 }
 
-/** What of an arrow lies between two times; null where nothing does. */
+/** Clips an arrow to a time range; null if it lies outside. */
 function cut({ from, to }: Arrow, first: number, last: number): Arrow | null {
   if (to.x <= first || from.x >= last) return null;
   const at = (x: number): Point => ({

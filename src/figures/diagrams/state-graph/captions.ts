@@ -15,23 +15,20 @@ import { capitalize, formatQuantity, formatSettings, isShare } from '../../core/
 import { describeValue } from '../../narration/describe-value.js';
 import type { Classes, StateClass } from './classify-states.js';
 
-/** How nodes and messages are called. */
 export interface Labels {
   readonly names: readonly string[];
   readonly label: (message: Value) => string;
 }
 
-/** A line under the pointer is no longer; more lines of moves than this are counted. */
+/** Limits for hover text: characters per line, and moves listed. */
 const MOST_LETTERS = 110;
 const MOST_LINES = 8;
 
-/** What goes wrong, and is not a step of the protocol. */
 const FAULTS: readonly Move['move'][] = ['lose', 'duplicate', 'lie', 'crash', 'recover'];
 
-/** Whether something has to go wrong for a transition. */
+/** Whether every move of an edge is a fault. */
 export const isFault = ({ moves }: StateEdge): boolean => moves.every(({ move }) => FAULTS.includes(move));
 
-/** A move in words. */
 export function describeTransition(move: Move, { names, label }: Labels): string {
   const shown =
     'faces' in move && move.faces !== undefined
@@ -60,7 +57,7 @@ export function describeTransition(move: Move, { names, label }: Labels): string
   }
 }
 
-/** A transition in as few words as stand along its arrow: that it is a loss, its dashes say. */
+/** A short label for an edge. It omits the kind of fault, which the dashes show. */
 export function edgeLabel({ moves }: StateEdge, { names, label }: Labels): string {
   const texts = new Set(
     moves.map((move) => {
@@ -72,7 +69,6 @@ export function edgeLabel({ moves }: StateEdge, { names, label }: Labels): strin
   return [...texts].join(' or ');
 }
 
-/** What one who points at a state is told. */
 export function stateHover(
   i: number,
   graph: StateGraph,
@@ -109,7 +105,6 @@ function pendingText({ node, event }: PendingEvent, { names, label }: Labels): s
   return `${label(event.message)} from ${names[event.from]} to ${names[node]}`;
 }
 
-/** What one who points at a transition is told. */
 export function edgeHover({ from, to, moves }: StateEdge, calling: Labels): string {
   const more = moves.length - MOST_LINES;
   return [
@@ -122,7 +117,6 @@ export function edgeHover({ from, to, moves }: StateEdge, calling: Labels): stri
 const clipped = (text: string): string =>
   text.length > MOST_LETTERS ? `${text.slice(0, MOST_LETTERS - 1)}…` : text;
 
-/** What the graph shows, in two sentences. */
 export function stateGraphAlt(exploration: Exploration, graph: StateGraph, classes: Classes): string {
   const { states, edges } = graph;
   const ends = findTerminalStates(graph).length;
@@ -144,14 +138,14 @@ export function stateGraphAlt(exploration: Exploration, graph: StateGraph, class
   );
 }
 
-/** What was explored, and what the marks mean. */
+/** The scope of the search, and a key to the markers. */
 export function stateGraphCaption(
   exploration: Exploration,
   graph: StateGraph,
   { rules }: { readonly rules: FaultRules },
 ): string {
   const { system, parameters, states, transitions, depth, complete, stopped, reductions } = exploration;
-  // Exploring asks no probability.
+  // Exploration ignores probabilities.
   const asked = Object.fromEntries(Object.entries(parameters).filter(([name]) => !isShare(name)));
   const given = Object.keys(asked).length > 0 ? `, ${formatSettings(asked)}` : '';
   const faults = faultsText(rules);
@@ -185,7 +179,7 @@ function faultsText({ lose, duplicate, crash, recover, byzantine }: FaultRules):
   ];
 }
 
-/** What the dashed arrows stand for, in one or a few words. */
+/** Names the kinds of fault that the dashed arrows stand for. */
 export function faultKey({ edges }: StateGraph): string {
   const words = { lose: 'loss', duplicate: 'duplication', lie: 'lie', crash: 'crash', recover: 'recovery' };
   const those = new Set(edges.filter(isFault).flatMap(({ moves }) => moves.map(({ move }) => move)));

@@ -4,30 +4,30 @@ import { formatList } from '../../../util/format-list.js';
 import { FAINT, PAPER, seriesStyle } from '../../core/theme.js';
 import { describeValue } from '../../narration/describe-value.js';
 
-/** What states have in common that are drawn alike. */
+/** A group of states that share a style. */
 export interface StateClass {
-  /** As the legend says it. */
+  /** The legend entry. */
   readonly name: string;
   readonly colour: string;
   readonly symbol: string;
 }
 
-/** The classes of a graph in the order of the legend, and for each state its class. */
+/** The classes in legend order, and the class of each state. */
 export interface Classes {
   readonly classes: readonly StateClass[];
   readonly of: readonly StateClass[];
 }
 
-/** The colour of what must not be. */
+/** The colour of disagreement. */
 const WRONG = '#d00000';
-/** Styles of values, far from that colour; the sixth value and all after it look alike. */
+/** Styles for decided values, none close to that colour. From the sixth on, values share a style. */
 const VALUE_STYLES = [0, 2, 3, 5, 4, 6].map(seriesStyle);
 
 const UNDECIDED: StateClass = { name: 'nothing decided', colour: PAPER, symbol: 'circle' };
 const HOPELESS: StateClass = { name: 'no decision can follow', colour: FAINT, symbol: 'circle' };
 const DISAGREEMENT: StateClass = { name: 'two values decided', colour: WRONG, symbol: 'x' };
 
-/** Classes by what has been decided: nothing, one value, or more than one. */
+/** Classifies states by what has been decided: nothing, one value, or several. */
 export function classifyByDecision(graph: StateGraph): Classes {
   const styled = valueClasses(graph, (value) => `${value} decided`);
   return ordered(
@@ -39,7 +39,7 @@ export function classifyByDecision(graph: StateGraph): Classes {
 }
 
 /**
- * Classes by valency: which decisions a state, or one that can follow, has. Bivalent are states with several.
+ * Classifies states by the decisions reachable from them. A state with several is bivalent.
  *
  * Source: M. J. Fischer, N. A. Lynch and M. S. Paterson, "Impossibility of distributed consensus with one faulty
  * process", JACM 32 (1985), section 3.
@@ -61,12 +61,12 @@ export function classifyByValency(graph: StateGraph): Classes {
   );
 }
 
-/** For each state, the different values that are decided in it or in a state that can follow. */
+/** For each state, the distinct values decided in it or in any state reachable from it. */
 export function reachableDecisions({ states, edges }: StateGraph): Value[][] {
   const reachable = states.map(
     ({ decided }) => new Map(decided.map((value) => [canonicalJson(value, 'a decision'), value])),
   );
-  // Backwards, again and again, until nothing is new: cycles take more than one round.
+  // Propagate backwards to a fixed point; cycles need more than one pass.
   for (let changed = true; changed; ) {
     changed = false;
     for (const { from, to } of edges.toReversed()) {
@@ -80,7 +80,7 @@ export function reachableDecisions({ states, edges }: StateGraph): Value[][] {
 }
 
 interface ValueClasses {
-  /** All that are decided, in the order of the search. */
+  /** The decided values, in search order. */
   readonly values: readonly Value[];
   readonly all: readonly StateClass[];
   of(value: Value): StateClass;
@@ -109,7 +109,7 @@ const lookOf = (i: number): { readonly colour: string; readonly symbol: string }
   return { colour, symbol };
 };
 
-/** Only the classes that there are. */
+/** Drops the classes that no state has. */
 const ordered = (classes: readonly StateClass[], of: readonly StateClass[]): Classes => ({
   classes: classes.filter((one) => of.includes(one)),
   of,

@@ -3,7 +3,7 @@ import type { Row } from '../../core/figure-types.js';
 import { describeTransition, isFault, type Labels } from './captions.js';
 import type { Classes } from './classify-states.js';
 
-/** The states and transitions of a graph, for a file. */
+/** A row for each state and each transition. */
 export function tabulateGraph({ states, edges }: StateGraph, { of }: Classes, calling: Labels): Row[] {
   const text = (value: unknown): string => JSON.stringify(value);
   return [

@@ -10,7 +10,7 @@ import type { PixelLayout } from './pixel-layout.js';
 const SIZE = 15;
 const FAULT = '#6a6a6a';
 
-/** Short texts along the arrows of a small graph, where they find room. */
+/** Labels the edges of a small graph, where the labels fit. */
 export function edgeLabels(
   edges: readonly StateEdge[],
   sheet: PixelLayout,
@@ -42,7 +42,7 @@ export function edgeLabels(
   });
 }
 
-/** The part of a way that a text stands along, from left to right, and the rest of it, which the text keeps off. */
+/** Chooses the left-to-right segment of an edge that its label follows. The other segments are obstacles. */
 function placeOf(
   way: readonly Point[],
   leadsOn: boolean,
@@ -53,7 +53,7 @@ function placeOf(
     const longest = lengths.indexOf(Math.max(...lengths));
     return { arrow: segments[longest] as Segment, others: segments.filter((_, i) => i !== longest) };
   }
-  // Along the tangent of an arc, where it is furthest out.
+  // For an arc, use the tangent at its apex.
   const [begin, end] = [Math.floor(way.length / 4), Math.ceil((way.length - 1) * 0.75)];
   const [a, b] = [way[begin] as Point, way[end] as Point].sort((one, other) => one.x - other.x) as [
     Point,

@@ -7,12 +7,12 @@ import { isFault } from './captions.js';
 import type { PixelLayout } from './pixel-layout.js';
 import { LEGEND_ONLY, roundPixels, TRACE_DEFAULTS } from './trace-defaults.js';
 
-/** Steps of the protocol, and what goes wrong: lighter, and dashed. Where there are many, all are lighter. */
+/** Faults are lighter than protocol steps, and all edges are lighter in a large graph. */
 const [STEP, STEP_OF_MANY] = ['#5a5a5a', '#909090'];
 const [FAULT, FAULT_OF_MANY] = ['#b0b0b0', '#c8c8c8'];
 const [SOME, MANY] = [80, 200];
 
-/** The transitions: faults below. Lines end under the states; heads, which come over all lines, at their edge. */
+/** Draws faults under steps, and all arrowheads on top. Lines end at the centre of a state, and heads at its edge. */
 export function edgeTraces(graph: StateGraph, sheet: PixelLayout, faults: string): PlotlyPart[] {
   const { edges } = graph;
   const ends = new Set(findTerminalStates(graph));
@@ -63,14 +63,14 @@ export function edgeTraces(graph: StateGraph, sheet: PixelLayout, faults: string
   return [...paths, ...heads, ...legend];
 }
 
-/** Several ways as one trace. */
+/** Joins polylines into one trace. */
 function joined(ways: readonly (readonly Point[])[]): { readonly x: unknown[]; readonly y: unknown[] } {
   const along = (axis: 'x' | 'y') =>
     ways.flatMap((way) => [...way.map((spot) => roundPixels(spot[axis])), null]);
   return { x: along('x'), y: along('y') };
 }
 
-/** Unseen points on the transitions, to point at. */
+/** Invisible points that give the edges hover text. */
 export function edgeHovers(
   { edges }: StateGraph,
   sheet: PixelLayout,
@@ -96,7 +96,7 @@ function middle(way: readonly Point[]): Point {
   return { x: (a.x + b.x) / 2, y: (a.y + b.y) / 2 };
 }
 
-/** The arrow from nowhere that points at the first state. */
+/** The arrow that marks the initial state. */
 export function initialArrow(sheet: PixelLayout): PlotlyPart {
   const { x, y } = sheet.states[0] as Point;
   return {

@@ -4,34 +4,36 @@ import { textWidth } from '../../core/text-width.js';
 import { FONT_SIZE, MARGIN, WIDTH } from '../../core/theme.js';
 import type { Layout } from './sugiyama-layout.js';
 
-/** Columns and rows are as far apart as this, where there are few of them. Texts need more. */
+/** Column and row spacing in a small graph. Labels need taller rows. */
 const [COLUMN, ROW, ROW_WITH_TEXTS] = [150, 56, 80];
-/** Many share a picture of this size, until dots would touch: then it grows. */
+/**
+ * A larger graph is compressed to this height and to MAX_WIDTH until its states would touch; then the picture
+ * grows.
+ */
 const [WIDEST, HIGHEST] = [840, 760];
 const [LEAST_COLUMN, LEAST_ROW] = [18, 15];
 const [LARGEST, SMALLEST] = [20, 8];
-/** Among more transitions than this few texts find room. */
+/** With more edges than this, few labels would fit. */
 const MOST_LABELLED = 30;
-/** Room at the left for the arrow into the first state, at the right for dots, in px. */
+/** Margins in pixels. The left one holds the arrow to the initial state. */
 const [LEFT, RIGHT, AROUND] = [76, 40, 30];
 
-/** Where states and transitions lie on the picture, in px from its top left corner. */
+/** Sizes the graph, and gives the positions of its states and edges in pixels from the top left corner. */
 export class PixelLayout {
   readonly width: number;
   readonly height: number;
-  /** The room above for the legend. */
+  /** The height of the legend. */
   readonly above: number;
   /** The diameter of a state. */
   readonly size: number;
-  /** The line around a state. */
+  /** The width of a state's outline. */
   readonly outline: number;
-  /** The diameter of the ring around a state in which nothing can happen any more. */
+  /** The diameter of the ring around a terminal state. */
   readonly ring: number;
-  /** Whether there is room for texts along the transitions. */
+  /** Whether edges get labels. */
   readonly labelled: boolean;
-  /** Where each state lies. */
   readonly states: readonly Point[];
-  /** The places that each transition leads by, from state to state. */
+  /** The polyline of each edge. */
   readonly ways: readonly (readonly Point[])[];
   private readonly layout: Layout;
   private readonly top: number;
@@ -52,7 +54,7 @@ export class PixelLayout {
     this.ring = 1.25 * this.size + 3 * this.outline;
     const entries = legend.reduce((sum, name) => sum + textWidth(name, FONT_SIZE) + 62, 0);
     this.above = MARGIN.t + 30 * Math.ceil(entries / (this.width - 2 * MARGIN.r));
-    // Transitions may lead by places above and below all states.
+    // Edges may extend above and below all states.
     const ways = edges.map((edge, i) => this.wayFrom(0, edge, i));
     const heights = [layout.states.map((spot) => this.px(0, spot)), ...ways].flat().map(({ y }) => y);
     this.top = this.above + AROUND - Math.min(...heights);
@@ -61,7 +63,7 @@ export class PixelLayout {
     this.ways = edges.map((edge, i) => this.wayFrom(this.top, edge, i));
   }
 
-  /** Whether a transition leads on, to the right; not back, nor to where it began. */
+  /** False for a back edge or self-loop. */
   leadsOn(edge: number): boolean {
     return this.layout.ways[edge] !== null;
   }
@@ -70,7 +72,7 @@ export class PixelLayout {
     return { x: LEFT + x * this.column, y: top + y * this.row };
   }
 
-  /** As it was laid out, or in an arc back, or round to where it began. */
+  /** The polyline from the layout, an arc for a back edge, or a loop. */
   private wayFrom(top: number, { from, to }: StateEdge, i: number): readonly Point[] {
     const way = this.layout.ways[i];
     if (way) return way.map((spot) => this.px(top, spot));
@@ -81,7 +83,7 @@ export class PixelLayout {
 
 const POINTS = 16;
 
-/** A curve from one place to another that keeps to the right of the straight line, as seen on its way. */
+/** A curve that bulges to the right of its direction of travel. */
 function arc(from: Point, to: Point): Point[] {
   const [dx, dy] = [to.x - from.x, to.y - from.y];
   const length = Math.hypot(dx, dy) || 1;
@@ -92,7 +94,7 @@ function arc(from: Point, to: Point): Point[] {
   });
 }
 
-/** A drop above a place, and back to it. */
+/** A teardrop-shaped loop above a point. */
 function loop({ x, y }: Point, size: number): Point[] {
   const [across, up] = [1.7 * size, 2.6 * size];
   return steps((t) => {

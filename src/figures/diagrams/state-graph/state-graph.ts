@@ -25,33 +25,31 @@ import { PixelLayout } from './pixel-layout.js';
 import { stateTraces } from './state-traces.js';
 import { layOutGraph } from './sugiyama-layout.js';
 
-/** More than this is a cloud, in which nobody finds anything. */
+/** Larger graphs are unreadable. */
 const MOST_STATES = 300;
 
 export interface StateGraphOptions extends FigureOptions {
   /**
-   * What the colours tell: what has been decided, or the valency, that is, which decisions can still follow. Default:
-   * 'decided'. Valency needs every state.
+   * Colours states by the values decided so far (the default), or by valency: the decisions that are still
+   * reachable. Valency needs a complete exploration.
    */
   readonly colour?: 'decided' | 'valency';
-  /** What the nodes are called, one name each. Default: 'node 0', 'node 1', … */
+  /** One name per node. Default: 'node 0', 'node 1', … */
   readonly names?: readonly string[];
-  /** A message in a few words. Default: its type and its plain fields, such as 'Collect 1'. */
+  /** Gives a message's label. Default: the type and primitive fields, such as 'Collect 1'. */
   readonly label?: (message: Value) => string;
   /** Names the figure's files. Default: the system's name and '-states'. */
   readonly name?: string;
 }
 
 /**
- * The graph of all states that `explore` visited: a dot for each state, the first at the left; an arrow from each to
- * those that can be next; rings around states in which nothing can happen any more. Colours tell which values have
- * been decided so far, and red is where two different ones have. In JupyterLab one who points at a dot is told where
- * each node stands, and what is under way. For small models: at most 300 states.
+ * Draws the states that `explore` visited, at most 300, with the initial state on the left and an arrow for
+ * each transition. Terminal states have a ring. Colours show the values decided so far, and red marks
+ * disagreement. In JupyterLab, hovering over a state shows each node's state and the messages in flight.
  *
- * @param exploration as `explore` returned it
- * @throws ArgumentError for what is no exploration, or a copy of one; for more than 300 states, with what to do; for
- *   a search that was stopped in the middle of a level, or made with `symmetry` or `partialOrder`; for valency where not every state was visited; for an unknown
- *   option, or names that are not one a node
+ * @param exploration the object that `explore` returned, not a copy
+ * @throws ArgumentError for more than 300 states; a search that stopped partway through a level, or used
+ *   `symmetry` or `partialOrder`; valency in an incomplete search; or an invalid argument or option
  * @example
  * const all = explore(referencePaxos({ leaders: 1, acceptors: 2 }), { faults: { lose: 'any' } });
  * const figure = stateGraph(all, { names: ['leader', 'acceptor A', 'acceptor B'] });

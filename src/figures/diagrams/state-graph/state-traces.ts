@@ -6,7 +6,7 @@ import type { Classes, StateClass } from './classify-states.js';
 import type { PixelLayout } from './pixel-layout.js';
 import { LEGEND_ONLY, roundPixels, TRACE_DEFAULTS } from './trace-defaults.js';
 
-/** The states, a trace for each class, and rings around those in which nothing can happen. */
+/** A trace for each class of states, and rings around terminal states. */
 export function stateTraces(
   graph: StateGraph,
   { classes, of }: Classes,
@@ -28,7 +28,7 @@ export function stateTraces(
     ...(ends.length > 0
       ? [
           { ...rings, ...places(ends), marker: { ...ring, symbol: 'circle', size: sheet.ring } },
-          // In a legend, one ring in the other.
+          // The legend's symbol for a terminal state.
           {
             ...rings,
             ...LEGEND_ONLY,

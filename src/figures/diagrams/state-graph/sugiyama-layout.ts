@@ -3,21 +3,21 @@ import type { StateGraph } from '../../../engines/explore/state-graph.js';
 import { stronglyConnectedComponents } from '../../../util/strongly-connected-components.js';
 import type { Point } from '../../core/geometry.js';
 
-/** Where the states of a graph lie: columns from the left, rows from the top, both in units of their distance. */
+/** Positions of states on a grid with unit spacing: columns from the left, rows from the top. */
 export interface Layout {
   readonly states: readonly Point[];
-  /** For each edge, the places it leads by, its ends included; null where it leads back or stays. */
+  /** The polyline of each edge, including its ends; null for a back edge or self-loop. */
   readonly ways: readonly (readonly Point[] | null)[];
   readonly columns: number;
   readonly rows: number;
 }
 
-/** How many times the rows are gone through to undo crossings: more gains nothing, at 300 states. */
+/** Passes of crossing reduction. More gain nothing at 300 states. */
 const PASSES = 24;
 
 /**
- * Lays a graph out in columns, with the first state at the left and every edge to the right, few crossings and
- * each column centred. In a cycle some edge must lead back; it is left out here.
+ * Computes a layered layout with the initial state on the left, few crossings and centred columns. Back edges
+ * are left out.
  *
  * Source: K. Sugiyama, S. Tagawa and M. Toda, "Methods for visual understanding of hierarchical system structures",
  * IEEE Transactions on Systems, Man, and Cybernetics 11 (1981).
@@ -46,7 +46,10 @@ export function layOutGraph(graph: StateGraph): Layout {
   };
 }
 
-/** Edges without a cycle, by which every state is still reached: those between components, or away from the first. */
+/**
+ * Selects an acyclic subset of edges that still reaches every state: those that leave a strongly connected
+ * component or increase the depth.
+ */
 function forwardEdges({ states, edges }: StateGraph): boolean[] {
   const followers = states.map((): number[] => []);
   for (const { from, to } of edges) followers[from]?.push(to);

@@ -1,12 +1,12 @@
-/** A text that belongs over a bar. */
+/** The label of a bar. */
 export interface BarText {
   readonly lane: number;
-  /** Where the bar begins and ends, in ms. */
+  /** The ends of the bar, in ms. */
   readonly from: number;
   readonly to: number;
-  /** How long the text is, in px. */
+  /** The width of the label, in pixels. */
   readonly length: number;
-  /** Whether it gets its place before others. */
+  /** Whether it is placed before the others. */
   readonly first: boolean;
 }
 
@@ -14,20 +14,20 @@ interface Room {
   /** The times at the edges. */
   readonly start: number;
   readonly end: number;
-  /** How wide the picture may be, in px. */
+  /** The limits of the plot's width, in pixels. */
   readonly least: number;
   readonly most: number;
 }
 
-/** In px, between two texts. */
+/** The gap between two labels, in pixels. */
 const APART = 12;
-/** Where over its bar the middle of a text may be, the best first. */
+/** Candidate positions of a label's centre along its bar, best first. */
 const PLACES = [0.5, 0.75, 0.25, 1, 0];
 
 /**
- * Texts over their bars, in a picture just wide enough for them, if it may be.
+ * Places labels above their bars, widening the plot until all fit or it reaches its limit.
  *
- * @returns the width, and the texts that have room, with the times over which they stand
+ * @returns the width, and the labels that fit with their x in ms
  */
 export function placeBarTexts<Text extends BarText>(
   texts: readonly Text[],
@@ -44,7 +44,6 @@ export function placeBarTexts<Text extends BarText>(
             other.lane !== text.lane ||
             Math.abs(other.x - x) * scale >= (other.length + text.length) / 2 + APART,
         );
-      // It stays in the picture.
       const x = PLACES.map((share) => text.from + share * (text.to - text.from))
         .map((middle) => Math.max(start + half, Math.min(end - half, middle)))
         .find(isFree);

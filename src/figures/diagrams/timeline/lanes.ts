@@ -1,12 +1,12 @@
 import type { TimedCall } from '../../../engines/linearizability/history.js';
 
-/** Operations of one node, one after the other. */
+/** Non-overlapping operations of one node. */
 export interface Lane {
   readonly node: number;
   readonly calls: readonly TimedCall[];
 }
 
-/** A lane for each node, and more where it had several operations under way. */
+/** Gives each node one lane, and more if it has concurrent operations. */
 export function assignLanes(history: readonly TimedCall[]): readonly Lane[] {
   const lanes: { node: number; calls: TimedCall[] }[] = [];
   for (const call of [...history].sort((a, b) => a.node - b.node || a.called - b.called)) {

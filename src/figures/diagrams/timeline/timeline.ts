@@ -22,37 +22,38 @@ import { assignLanes } from './lanes.js';
 export interface TimelineOptions extends FigureOptions, Pick<LinearizeOptions, 'mostSteps'> {
   /** Default: 'Time (ms)' or 'Step'. */
   readonly xTitle?: string;
-  /** What the nodes are called, one name each. Default: 'node 0', 'node 1', … */
+  /** One name per node. Default: 'node 0', 'node 1', … */
   readonly names?: readonly string[];
-  /** The text at an operation's bar. Default: the operation and its answer, such as 'write 5 → ok'. */
+  /** Gives the label of an operation's bar. Default: the operation and its response, such as 'write 5 → ok'. */
   readonly label?: (call: TimedCall) => string;
-  /** What the times count. Default 'ms'; for the history of a run that `explore` found, 'steps'. */
+  /** The unit of time. Default: 'ms'. Use 'steps' for the history of a run from `explore`. */
   readonly unit?: 'ms' | 'steps';
   /** Names the figure's files. Default 'history'. */
   readonly name?: string;
 }
 
-/** In px: from bar to bar of a node, and more from node to node; above the first bar; below the last one; the axis. */
+/** In pixels: lane spacing, the extra gap between nodes, the top and bottom padding, and the axis height. */
 const [LANE, GAP, TOP, FOOT, AXIS] = [54, 10, 44, 24, 70];
 /** As wide as a cell of JupyterLab. */
 const WIDEST = 840;
 const RIGHT = 24;
 
-/** Told apart by colour and width, and by the sign at the text. */
+/** Conflicting operations differ in colour, width and label prefix. */
 const LOOKS = {
   conflict: { colour: '#b04d00', width: 15, sign: '✗ ' },
   other: { colour: '#56b4e9', width: 7, sign: '' },
 } as const;
 
 /**
- * A history as a picture: a line for each node, time from left to right, a bar from each call to its answer. Where the
- * history is not linearizable, a set of operations that contradict one another is marked: `conflictIn` finds it. A bar
- * without an end has no answer. Texts that find no room are left out; in JupyterLab whoever points at a bar's end is told.
+ * Draws a history: a line for each node, with time running left to right and a bar from each call to its
+ * response. If the history is not linearizable, the conflicting operations that `conflictIn` finds are
+ * marked. An operation without a response has an open-ended bar. Labels that do not fit are omitted; in
+ * JupyterLab, hovering over the end of a bar shows them.
  *
- * @param history as `linearize` takes it
- * @param object what a single machine would do
- * @throws ArgumentError for what is no history or no object, an empty history, an unknown option, or names that are not one a
- *   node; and where looking for the conflict takes more than `mostSteps`
+ * @param history the operations, as for `linearize`
+ * @param object the sequential specification
+ * @throws ArgumentError for an empty or invalid history, an invalid object or option, or if the search for a
+ *   conflict exceeds its step limit
  * @example
  * const register: SequentialObject<number, { write: number } | 'read'> = {
  *   name: 'register',
@@ -109,7 +110,7 @@ export function timeline(
     Math.max(...history.map(({ called, answered }) => answered ?? called)),
   ];
   const span = last - from || 1;
-  // Bars without an end go on a little.
+  // Leave space on the right for open-ended bars.
   const [start, end] = [from - 0.02 * span, last + 0.08 * span];
   const left = Math.ceil(Math.max(...nodes.map((node) => textWidth(names[node] as string, FONT_SIZE)))) + 18;
   const bars = lanes.flatMap(({ calls }, lane) =>
@@ -232,7 +233,7 @@ function toldOf(
   return `${names[node]}: ${textOf(call)}, ${when}`;
 }
 
-/** What the picture shows, in a sentence that holds of any object. */
+/** States whether the history is linearizable, and lists the conflict if not. */
 function findingOf(
   conflict: readonly TimedCall[],
   object: string,
