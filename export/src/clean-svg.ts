@@ -18,13 +18,6 @@ export interface Picture extends Output {
   readonly warnings: readonly string[];
 }
 
-/** What a figure says about itself in its file. */
-export interface FigureMetadata {
-  readonly name: string;
-  readonly alt: string;
-  readonly caption: string;
-}
-
 /**
  * Makes plotly's SVG deterministic, adds the alt text and caption, and strips what only an interactive plot
  * needs.
@@ -43,9 +36,9 @@ export async function cleanSvg(plotted: string, drawing: Drawing, size: Output):
   warnings.push(...listUnsupported(drawing, root));
   for (const element of [...root.querySelectorAll('*')]) simplify(element);
   removeUnused(root);
-  rename(root, name);
+  renameIds(root, name);
   for (const attribute of [...root.attributes]) root.removeAttribute(attribute.name);
-  const { left, top, width, height } = withAllText(root, size);
+  const { left, top, width, height } = growToFitText(root, size);
   if (size.page && width > 1.05 * size.width) {
     const percent = Math.round((100 * size.width) / width);
     warnings.push(
@@ -64,7 +57,7 @@ export async function cleanSvg(plotted: string, drawing: Drawing, size: Output):
 }
 
 /** Enlarges the canvas to include all text, so that no label is clipped. */
-function withAllText(root: Element, { width, height, page }: Output): Size & { left: number; top: number } {
+function growToFitText(root: Element, { width, height, page }: Output): Size & { left: number; top: number } {
   const texts = [...root.querySelectorAll('text')];
   const boxes = texts.map((text) => visibleBox(text)).filter((box) => box !== undefined);
   const outer = union([...boxes, { left: 0, top: 0, right: width, bottom: height }]) as Box;
@@ -92,7 +85,7 @@ function withAllText(root: Element, { width, height, page }: Output): Size & { l
 }
 
 /** Redundant CSS declarations. */
-const idle =
+const REDUNDANT_CSS =
   /^(opacity: 1|fill-opacity: 1|stroke-opacity: 1|vector-effect: none|pointer-events: .*|font-family: .*)$/;
 const lengths = ['x', 'y', 'x1', 'y1', 'x2', 'y2', 'width', 'height', 'cx', 'cy', 'r', 'd', 'transform'];
 
@@ -104,7 +97,7 @@ function simplify(element: Element): void {
   const kept = (element.getAttribute('style') ?? '')
     .split(';')
     .map((declaration) => declaration.trim())
-    .filter((declaration) => declaration !== '' && !idle.test(declaration))
+    .filter((declaration) => declaration !== '' && !REDUNDANT_CSS.test(declaration))
     .map((declaration) => declaration.replace(/rgb\((\d+), (\d+), (\d+)\)/g, hexadecimal).replace(/: /, ':'));
   setOrRemove(element, 'style', kept.join(';'));
   for (const name of lengths) {
@@ -156,7 +149,7 @@ function removeUnused(root: Element): void {
 }
 
 /** Renames each id to the figure's name plus a number in document order. */
-function rename(root: Element, name: string): void {
+function renameIds(root: Element, name: string): void {
   const names = new Map(
     [...root.querySelectorAll('[id]')].map(({ id }, index) => [id, `${name}-${index + 1}`]),
   );

@@ -19,12 +19,12 @@ export interface Face {
 
 const locate = createRequire(import.meta.url).resolve;
 
-function face(weight: Face['weight'], italic: boolean, cut: string): Face {
+function face(weight: Face['weight'], italic: boolean, variant: string): Face {
   return {
     family: fontFamily,
     weight,
     italic,
-    path: locate(`@expo-google-fonts/source-sans-3/${cut}/SourceSans3_${cut}.ttf`),
+    path: locate(`@expo-google-fonts/source-sans-3/${variant}/SourceSans3_${variant}.ttf`),
   };
 }
 
@@ -110,7 +110,7 @@ function listUnmapped(text: string, one: Face): string[] {
 const INVISIBLE = /[\p{Cc}\p{Default_Ignorable_Code_Point}]/gu;
 
 /** Subsetting options; the font's other features would double its size. The subsetter's types lack these options. */
-const leaner = { keepFeatures: ['kern', 'liga', 'mark', 'ccmp'], noHinting: true };
+const SUBSET_OPTIONS = { keepFeatures: ['kern', 'liga', 'mark', 'ccmp'], noHinting: true };
 
 /** Creates a WOFF2 font with only the glyphs for `characters`. The result is deterministic. */
 export async function subset(one: Face, characters: Iterable<string>): Promise<Uint8Array> {
@@ -118,6 +118,6 @@ export async function subset(one: Face, characters: Iterable<string>): Promise<U
   return subsetFont(readFace(one), text, {
     targetFormat: 'woff2',
     // Other scripts need more features, such as the joining forms of Arabic.
-    ...(one.family === fontFamily ? leaner : {}),
+    ...(one.family === fontFamily ? SUBSET_OPTIONS : {}),
   });
 }

@@ -30,7 +30,7 @@ let queue: Promise<unknown> = Promise.resolve();
 export function drawWithPlotly(data: readonly PlotlyPart[], layout: PlotlyPart, size: Size): Promise<string> {
   const spec = JSON.stringify({
     data,
-    layout: { ...layout, ...size, autosize: false, legend: whole(layout.legend) },
+    layout: { ...layout, ...size, autosize: false, legend: unscrolled(layout.legend) },
   });
   const drawn = queue.then(async () => {
     const window = await getWindow();
@@ -55,7 +55,7 @@ export async function checkLayout({ data, layout }: Drawing): Promise<string[]> 
 }
 
 /** A browser scrolls a tall legend; a static picture must show all of it. */
-function whole(legend: unknown): object {
+function unscrolled(legend: unknown): object {
   const { maxheight = 100_000, ...others } = (legend ?? {}) as { maxheight?: number };
   return { maxheight, ...others };
 }
@@ -90,12 +90,12 @@ async function load(): Promise<DOMWindow> {
     pretendToBeVisual: true,
     virtualConsole: new VirtualConsole(),
   });
-  lendLayout(window);
+  addGeometryApis(window);
   return window;
 }
 
 /** Adds the geometry APIs that plotly needs and jsdom lacks. */
-function lendLayout(window: DOMWindow): void {
+function addGeometryApis(window: DOMWindow): void {
   const { SVGElement, Element, HTMLCanvasElement, URL } = window;
   URL.createObjectURL = () => 'blob:none';
   HTMLCanvasElement.prototype.getContext = () => null;

@@ -17,14 +17,14 @@ export type { LivePlot } from './html.js';
 checkNode();
 
 /** A request to the worker. `drawing` and the remaining arguments, `rest`, are JSON. */
-export interface Order {
+export interface RenderRequest {
   readonly id: number;
   readonly kind: Operation;
   readonly drawing: string;
   readonly rest: string;
 }
 
-export interface Answer {
+export interface RenderResponse {
   readonly id: number;
   readonly file?: unknown;
   /** The error message, if rendering failed. */
@@ -32,73 +32,73 @@ export interface Answer {
 }
 
 /** Renders a self-contained SVG. The glyphs it uses are embedded under a font family named after the drawing. */
-export const svg = (drawing: Drawing, size: Output): Promise<string> => drawn('svg', drawing, size);
+export const svg = (drawing: Drawing, size: Output): Promise<string> => render('svg', drawing, size);
 
 /** Renders a PNG that records its resolution: `size.dpi`, or three image pixels per figure pixel. */
-export const png = (drawing: Drawing, size: Output): Promise<Uint8Array> => drawn('png', drawing, size);
+export const png = (drawing: Drawing, size: Output): Promise<Uint8Array> => render('png', drawing, size);
 
 /** Renders a one-page vector PDF with embedded fonts. */
-export const pdf = (drawing: Drawing, size: Output): Promise<Uint8Array> => drawn('pdf', drawing, size);
+export const pdf = (drawing: Drawing, size: Output): Promise<Uint8Array> => render('pdf', drawing, size);
 
 /**
  * Renders a self-contained HTML page with the interactive plot `live`, and an SVG fallback for when scripts
  * are disabled.
  */
 export const html = (drawing: Drawing, size: Output, live: LivePlot): Promise<string> =>
-  drawn('html', drawing, size, live);
+  render('html', drawing, size, live);
 
 /** Returns a warning for each difference from a browser's rendering: missing fonts and glyphs, unsupported effects. */
 export const checkPicture = (drawing: Drawing, size: Output): Promise<readonly string[]> =>
-  drawn('checkPicture', drawing, size);
+  render('checkPicture', drawing, size);
 
 /** Returns a warning for each layout attribute that plotly ignores. */
-export const checkLayout = (drawing: Drawing): Promise<readonly string[]> => drawn('checkLayout', drawing);
+export const checkLayout = (drawing: Drawing): Promise<readonly string[]> => render('checkLayout', drawing);
 
 let thread: Worker | undefined;
-let orders = 0;
-const waiting = new Map<number, (answer: Omit<Answer, 'id'>) => void>();
+let lastId = 0;
+const waiting = new Map<number, (response: Omit<RenderResponse, 'id'>) => void>();
 
-async function drawn<File>(kind: Operation, drawing: Drawing, ...others: unknown[]): Promise<File> {
+async function render<File>(kind: Operation, drawing: Drawing, ...others: unknown[]): Promise<File> {
   // A sandbox such as the grader's forbids workers, but does not interrupt cells either.
   if (process.permission?.has('worker') === false) {
-    const { runOperation: fileOf } = await import('./render-formats.js');
-    return (await fileOf(kind, drawing, others)) as File;
+    const { runOperation } = await import('./render-formats.js');
+    return (await runOperation(kind, drawing, others)) as File;
   }
   return new Promise((resolve, reject) => {
     const { name, data, layout, alt, caption } = drawing;
-    const id = ++orders;
-    const order: Order = {
+    const id = ++lastId;
+    const request: RenderRequest = {
       id,
       kind,
       drawing: JSON.stringify({ name, data, layout, alt, caption }),
       rest: JSON.stringify(others),
     };
-    thread ??= begin();
+    thread ??= startWorker();
     // Keep the process alive only while requests are pending.
     thread.ref();
     waiting.set(id, ({ file, problem }) =>
       problem === undefined ? resolve(file as File) : reject(new Error(problem)),
     );
-    thread.postMessage(order);
+    thread.postMessage(request);
   });
 }
 
-function begin(): Worker {
+function startWorker(): Worker {
   // A worker inherits `--input-type`, which forbids a file as its entry point but allows importing one.
   const program = `import ${JSON.stringify(new URL('./render-worker.js', import.meta.url))};`;
   // The kernel spares threads with this name when it interrupts a cell (see `contract.d.ts` of quorumlab).
-  const made = new Worker(new URL(`data:text/javascript,${encodeURIComponent(program)}`), {
+  const worker = new Worker(new URL(`data:text/javascript,${encodeURIComponent(program)}`), {
     name: 'outlives its cell',
   });
-  const settle = ({ id, ...answer }: Answer): void => {
-    waiting.get(id)?.(answer);
+  const settle = ({ id, ...response }: RenderResponse): void => {
+    waiting.get(id)?.(response);
     waiting.delete(id);
-    if (waiting.size === 0) made.unref();
+    if (waiting.size === 0) worker.unref();
   };
-  made.on('message', settle);
-  made.on('error', ({ message }) => {
+  worker.on('message', settle);
+  worker.on('error', ({ message }) => {
     thread = undefined;
     for (const id of waiting.keys()) settle({ id, problem: message });
   });
-  return made;
+  return worker;
 }

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { NodeCompiler } from '@myriaddreamin/typst-ts-node-compiler';
-import type { FigureMetadata, Picture } from './clean-svg.js';
+import type { Picture } from './clean-svg.js';
+import type { Drawing } from './figure-types.js';
 import { listFontFiles } from './fonts.js';
 import { measureInMillimetres } from './print-size.js';
 
@@ -24,7 +25,7 @@ function getCompiler(fontFiles: readonly string[]): NodeCompiler {
 }
 
 /** Renders a one-page vector PDF with the used glyphs embedded. */
-export function renderPdf(picture: Picture, { name, alt, caption }: FigureMetadata): Uint8Array {
+export function renderPdf(picture: Picture, { name, alt, caption }: Drawing): Uint8Array {
   const typst = getCompiler(listFontFiles(picture.characters.keys()));
   const { width, height } = measureInMillimetres(picture);
   const inputs = { name, alt, caption, svg: picture.svg, width: String(width), height: String(height) };

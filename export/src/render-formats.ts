@@ -12,18 +12,18 @@ export async function svg(drawing: Drawing, size: Output): Promise<string> {
 }
 
 export async function png(drawing: Drawing, size: Output): Promise<Uint8Array> {
-  const { renderPng: pngOf } = await import('./png.js');
-  return pngOf(await renderPicture(drawing, size));
+  const { renderPng } = await import('./png.js');
+  return renderPng(await renderPicture(drawing, size));
 }
 
 export async function pdf(drawing: Drawing, size: Output): Promise<Uint8Array> {
-  const { renderPdf: pdfOf } = await import('./pdf.js');
-  return pdfOf(await renderPicture(drawing, size), drawing);
+  const { renderPdf } = await import('./pdf.js');
+  return renderPdf(await renderPicture(drawing, size), drawing);
 }
 
 export async function html(drawing: Drawing, size: Output, live: LivePlot): Promise<string> {
-  const { renderHtml: htmlOf } = await import('./html.js');
-  return htmlOf(drawing, await renderPicture(drawing, size), live);
+  const { renderHtml } = await import('./html.js');
+  return renderHtml(drawing, await renderPicture(drawing, size), live);
 }
 
 export async function checkPicture(drawing: Drawing, size: Output): Promise<readonly string[]> {

@@ -2,32 +2,32 @@
 import { enableCompileCache, flushCompileCache } from 'node:module';
 import { parentPort } from 'node:worker_threads';
 import type { Drawing } from './figure-types.js';
-import type { Answer, Order } from './index.js';
+import type { RenderRequest, RenderResponse } from './index.js';
 
 // The renderer is megabytes of code, so cache its compiled form between runs.
 enableCompileCache();
-const { runOperation: fileOf } = await import('./render-formats.js');
+const { runOperation } = await import('./render-formats.js');
 
 /** The size of an LRU cache of parsed drawings. Reusing the same object lets several formats share one rendering. */
-const REMEMBERED = 8;
+const CACHE_SIZE = 8;
 const drawings = new Map<string, Drawing>();
 
-function drawingIn(text: string): Drawing {
+function parseDrawing(text: string): Drawing {
   const drawing = drawings.get(text) ?? (JSON.parse(text) as Drawing);
   drawings.delete(text);
   drawings.set(text, drawing);
   const [oldest = ''] = drawings.keys();
-  if (drawings.size > REMEMBERED) drawings.delete(oldest);
+  if (drawings.size > CACHE_SIZE) drawings.delete(oldest);
   return drawing;
 }
 
-parentPort?.on('message', async ({ id, kind, drawing, rest }: Order) => {
-  const answer = (how: Omit<Answer, 'id'>): void => parentPort?.postMessage({ id, ...how });
+parentPort?.on('message', async ({ id, kind, drawing, rest }: RenderRequest) => {
+  const response = (how: Omit<RenderResponse, 'id'>): void => parentPort?.postMessage({ id, ...how });
   try {
-    answer({ file: await fileOf(kind, drawingIn(drawing), JSON.parse(rest) as unknown[]) });
+    response({ file: await runOperation(kind, parseDrawing(drawing), JSON.parse(rest) as unknown[]) });
     // The worker may be terminated before it would flush on exit.
     flushCompileCache();
   } catch (error) {
-    answer({ problem: (error as Error | null)?.message ?? String(error) });
+    response({ problem: (error as Error | null)?.message ?? String(error) });
   }
 });

@@ -84,7 +84,7 @@ function numbersIn(text: string): number[] {
 }
 
 /** The number of arguments of each path command. */
-const takes: Readonly<Record<string, number>> = {
+const ARITY: Readonly<Record<string, number>> = {
   m: 2,
   l: 2,
   t: 2,
@@ -108,7 +108,7 @@ export function pathPoints(d: string): Point[] {
   for (const [, command = '', list = ''] of d.matchAll(/([a-z])([^a-df-z]*)/gi)) {
     const kind = command.toLowerCase();
     const relative = command === kind;
-    const size = takes[kind] ?? 0;
+    const size = ARITY[kind] ?? 0;
     const numbers = numbersIn(list);
     if (kind === 'z') [x, y] = [startX, startY];
     for (let at = 0; size > 0 && at + size <= numbers.length; at += size) {

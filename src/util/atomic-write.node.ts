@@ -26,17 +26,17 @@ import { ArgumentError } from './errors.js';
  * @throws ArgumentError if the file cannot be written
  */
 export async function writeFileAtomically(path: string, content: string | Uint8Array): Promise<void> {
-  await orRefused(path, async () => {
-    const target = await targetOf(path);
+  await explainFailure(path, async () => {
+    const target = await resolveLinks(path);
     await makeFolder(dirname(target));
     const mode = await stat(target).then(
       (old) => old.mode & 0o777,
       () => undefined,
     );
     await removeLeftovers(dirname(target));
-    const beside = join(dirname(target), `${START}${process.pid}-${randomUUID()}${END}`);
+    const temporary = join(dirname(target), `${TEMP_PREFIX}${process.pid}-${randomUUID()}${TEMP_SUFFIX}`);
     try {
-      const file = await open(beside, 'wx');
+      const file = await open(temporary, 'wx');
       try {
         if (mode !== undefined) await file.chmod(mode);
         await file.writeFile(content);
@@ -44,9 +44,9 @@ export async function writeFileAtomically(path: string, content: string | Uint8A
       } finally {
         await file.close();
       }
-      await rename(beside, target);
+      await rename(temporary, target);
     } catch (error) {
-      await rm(beside, { force: true });
+      await rm(temporary, { force: true });
       throw error;
     }
   });
@@ -58,8 +58,8 @@ export async function writeFileAtomically(path: string, content: string | Uint8A
  * @throws ArgumentError if it could not
  */
 export async function ensureWritable(path: string): Promise<void> {
-  await orRefused(path, async () => {
-    const target = await targetOf(path);
+  await explainFailure(path, async () => {
+    const target = await resolveLinks(path);
     await makeFolder(dirname(target));
     await access(dirname(target), constants.W_OK);
     if (await isFolder(target)) throw Object.assign(new Error(), { code: 'EISDIR' });
@@ -67,8 +67,8 @@ export async function ensureWritable(path: string): Promise<void> {
 }
 
 // A temporary file's name holds the process id and host name of its writer.
-const START = '.quorumlab-';
-const END = `@${hostname()}.tmp`;
+const TEMP_PREFIX = '.quorumlab-';
+const TEMP_SUFFIX = `@${hostname()}.tmp`;
 
 /**
  * Removes the temporary files of dead processes. Those of other hosts stay, because their writers cannot be
@@ -78,9 +78,9 @@ async function removeLeftovers(folder: string): Promise<void> {
   const names = await readdir(folder).catch(() => []);
   const left = names.filter(
     (name) =>
-      name.startsWith(START) &&
-      name.endsWith(END) &&
-      !isRunning(Number.parseInt(name.slice(START.length), 10)),
+      name.startsWith(TEMP_PREFIX) &&
+      name.endsWith(TEMP_SUFFIX) &&
+      !isRunning(Number.parseInt(name.slice(TEMP_PREFIX.length), 10)),
   );
   await Promise.all(left.map((name) => rm(join(folder, name), { force: true }).catch(() => undefined)));
 }
@@ -96,7 +96,7 @@ function isRunning(pid: number): boolean {
 }
 
 /** Like `realpath`, but also follows a link whose target does not exist yet. */
-async function targetOf(path: string): Promise<string> {
+async function resolveLinks(path: string): Promise<string> {
   let target = resolve(path);
   for (;;) {
     try {
@@ -126,7 +126,7 @@ const isFolder = (path: string): Promise<boolean> =>
     () => false,
   );
 
-async function orRefused(path: string, write: () => Promise<void>): Promise<void> {
+async function explainFailure(path: string, write: () => Promise<void>): Promise<void> {
   try {
     await write();
   } catch (error) {

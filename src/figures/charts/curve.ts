@@ -95,7 +95,7 @@ interface Value {
 }
 
 /** The number of points on an exact curve. */
-const FINE = 201;
+const CURVE_POINTS = 201;
 
 /**
  * Plots one or more columns of `rows` against the column `x`. Estimates and measures get error bars.
@@ -127,7 +127,7 @@ export function curve<R extends object>(rows: readonly R[], options: CurveOption
   if (options.name !== undefined) checkString('name', options.name);
   checkFlag('percent', options.percent);
   checkFlag('failure', failure);
-  const marks = checkedMarks(options.marks ?? []).map((mark) =>
+  const marks = validateMarks(options.marks ?? []).map((mark) =>
     failure ? { ...mark, y: 1 - mark.y } : mark,
   );
   const x = checkString('x of a curve', options.x) as keyof R & string;
@@ -137,15 +137,15 @@ export function curve<R extends object>(rows: readonly R[], options: CurveOption
   }
   if (drawn.length === 0) throw new ArgumentError('y is empty; name a column, several, or give a formula.');
   const lines = drawn
-    .map((y) => ({ label: labelOf(y), values: valuesOf(rows, x, y) }))
+    .map((y) => ({ label: labelOf(y), values: readValues(rows, x, y) }))
     .map((line) => (failure ? complementLine(line) : line));
   const shares = options.percent ?? (!failure && lines.every(({ values }) => looksLikeShares(values)));
   const estimates = lines.every(({ values }) => values.every(({ estimate }) => estimate !== null));
-  const exact = checkedExact(options.exact, drawn.length).map((line) =>
+  const exact = validateExact(options.exact, drawn.length).map((line) =>
     failure && line ? (at: number) => complementExact(line(at)) : line,
   );
   const series = lines.map(
-    (line, i): Series => seriesOf(line, x, shares, exact[i] ?? null, style.xType === 'log'),
+    (line, i): Series => buildSeries(line, x, shares, exact[i] ?? null, style.xType === 'log'),
   );
 
   const labels = lines.map(({ label }) => label);
@@ -157,8 +157,8 @@ export function curve<R extends object>(rows: readonly R[], options: CurveOption
   const yTitle = options.yTitle || (isRate ? formatRateTitle(labels) : `${quantity}${shares ? ' (%)' : ''}`);
   const yAxis = shares ? PERCENT_AXIS : plainAxis(series);
   const places = series.flatMap(({ points }) => points.map((point) => point.x));
-  const say = (value: number) => (shares ? formatShare(value / 100) : formatNumeral(value));
-  const guessed = evaluateGuess(options.guess, series[0] as Series, lines.length > 1, { shares, say });
+  const format = (value: number) => (shares ? formatShare(value / 100) : formatNumeral(value));
+  const guessed = evaluateGuess(options.guess, series[0] as Series, lines.length > 1, { shares, format });
   const chart = resolveAxes(
     {
       series,
@@ -182,20 +182,15 @@ export function curve<R extends object>(rows: readonly R[], options: CurveOption
 
   const found = describeTrends(series, {
     subject: lines.length === 1 ? stripTitle(yTitle) : null,
-    x: (value, alone) =>
-      isShare(x)
-        ? `${Math.round(value)} %${alone ? '' : ` ${x}`}`
-        : alone
-          ? formatNumeral(value)
-          : formatSetting(x, value),
-    y: say,
+    x,
+    y: format,
     least: 0.01 * Math.abs(chart.y.high - chart.y.low),
     half: null,
   });
   const marked = marks.length === 0 ? '' : `; marked: ${formatList(marks.map(({ label }) => label))}`;
   // Lines that the rows do not already have as a column of that name.
   const derived = lines.filter(({ label, values }) =>
-    values.some(({ row, y }) => rowOf(rows[row] as R, [])[label] !== y),
+    values.some(({ row, y }) => tabulateRow(rows[row] as R, [])[label] !== y),
   );
   return createLineChart(chart, style, {
     name:
@@ -207,7 +202,7 @@ export function curve<R extends object>(rows: readonly R[], options: CurveOption
       `${stripTitle(yTitle)}, ${formatRange(chart.y)}, against ${stripTitle(xTitle)}, ` +
       `${formatRange(chart.x)}. ${capitalize(found)}${marked}.`,
     caption: [
-      captionOf(
+      formatCaption(
         rows,
         lines.map(({ values }) => values),
         x,
@@ -217,7 +212,7 @@ export function curve<R extends object>(rows: readonly R[], options: CurveOption
       ...(guessed.answer === undefined ? [] : [guessed.answer]),
     ].join(' '),
     rows: rows.map((row, i) =>
-      rowOf(
+      tabulateRow(
         row,
         derived.map(({ label, values }) => [label, values.find((value) => value.row === i)]),
       ),
@@ -240,7 +235,7 @@ function complementLine({ label, values }: { label: string; values: Value[] }): 
   return { label: nameFailure(label), values: values.map(complement) };
 }
 
-function checkedExact(given: unknown, lines: number): readonly (Exactly | null)[] {
+function validateExact(given: unknown, lines: number): readonly (Exactly | null)[] {
   if (given === undefined) return [];
   const all = Array.isArray(given) ? given : [given];
   if (all.length > lines) {
@@ -250,7 +245,7 @@ function checkedExact(given: unknown, lines: number): readonly (Exactly | null)[
   return all;
 }
 
-function checkedMarks(given: readonly Mark[]): readonly Mark[] {
+function validateMarks(given: readonly Mark[]): readonly Mark[] {
   for (const [i, mark] of checkArray('marks of a curve', given).entries()) {
     const what = `marks[${i}] of a curve`;
     checkOptionNames(what, mark, ['x', 'y', 'label']);
@@ -268,11 +263,11 @@ function labelOf<R>(y: Drawn<R>): string {
   return typeof y === 'string' ? formatAxisName(y) : nameFormula(y);
 }
 
-function valuesOf<R extends object>(rows: readonly R[], x: keyof R & string, y: Drawn<R>): Value[] {
+function readValues<R extends object>(rows: readonly R[], x: keyof R & string, y: Drawn<R>): Value[] {
   return rows
     .map((row, i) => {
       const at = row[x] as unknown;
-      if (typeof at !== 'number' || !Number.isFinite(at)) refuse(row, i, x, at);
+      if (typeof at !== 'number' || !Number.isFinite(at)) rejectValue(row, i, x, at);
       const value =
         typeof y === 'string' ? (row[y] as unknown) : evaluateFormula(row, y as (row: object) => number);
       const place = { row: i, x: at as number, estimate: null, interval: null };
@@ -281,17 +276,17 @@ function valuesOf<R extends object>(rows: readonly R[], x: keyof R & string, y: 
         return { ...place, y: value.mean, interval: value };
       }
       if (typeof value === 'number' && Number.isFinite(value)) return { ...place, y: value };
-      return refuse(row, i, typeof y === 'string' ? y : nameFormula(y), value);
+      return rejectValue(row, i, typeof y === 'string' ? y : nameFormula(y), value);
     })
     .sort((a, b) => a.x - b.x);
 }
 
-function refuse(row: object, i: number, column: string, value: unknown): never {
-  const there = Object.entries(row).flatMap(([name, of]) =>
+function rejectValue(row: object, i: number, column: string, value: unknown): never {
+  const columns = Object.entries(row).flatMap(([name, of]) =>
     typeof of === 'number' || isEstimate(of) ? [name] : [],
   );
   throw new ArgumentError(
-    `Row ${i} has no number to draw for '${column}', but ${formatValue(value)}; its columns with numbers are ${formatList(there) || 'none'}.`,
+    `Row ${i} has no number to draw for '${column}', but ${formatValue(value)}; its columns with numbers are ${formatList(columns) || 'none'}.`,
   );
 }
 
@@ -300,7 +295,7 @@ function looksLikeShares(values: readonly Value[]): boolean {
   return values.every(({ y }) => y >= 0 && y <= 1) && values.some(({ y }) => y > 0 && y < 1);
 }
 
-function seriesOf(
+function buildSeries(
   { label, values }: { label: string; values: readonly Value[] },
   x: string,
   shares: boolean,
@@ -309,23 +304,26 @@ function seriesOf(
 ): Series {
   const scaled = (value: number) => (shares ? toPercent(value) : value);
   const points = values.map(({ x: at, y, interval }): ChartPoint => {
-    const say = (value: number) => (shares ? formatShare(value) : formatNumeral(value));
+    const format = (value: number) => (shares ? formatShare(value) : formatNumeral(value));
     const between =
       interval === null
         ? ''
-        : `\n${formatShare(interval.confidence)} interval: ${say(interval.low)} to ${say(interval.high)}`;
+        : `\n${formatShare(interval.confidence)} interval: ${format(interval.low)} to ${format(interval.high)}`;
     return {
       x: toAxisUnits(x, at),
       y: scaled(y),
       ...(interval === null ? {} : { low: scaled(interval.low), high: scaled(interval.high) }),
-      hover: `${label}, ${formatSetting(x, at)}\n${say(y)}${between}`,
+      hover: `${label}, ${formatSetting(x, at)}\n${format(y)}${between}`,
     };
   });
   const [first, last] = [values.find((value) => !logX || value.x > 0)?.x ?? 0, values.at(-1)?.x ?? 0];
   const spots =
     exact === null
       ? []
-      : spreadValues(first, last, FINE, logX).map((at) => ({ x: toAxisUnits(x, at), y: scaled(exact(at)) }));
+      : spreadValues(first, last, CURVE_POINTS, logX).map((at) => ({
+          x: toAxisUnits(x, at),
+          y: scaled(exact(at)),
+        }));
   return { label, points, exact: spots.filter(({ y }) => Number.isFinite(y)), recorded: [] };
 }
 
@@ -340,7 +338,7 @@ export function plainAxis(series: readonly Series[]): { low: number; high: numbe
     : { low: least - 1, high: most + 1 };
 }
 
-function captionOf(
+function formatCaption(
   rows: readonly object[],
   values: readonly (readonly Value[])[],
   x: string,
@@ -354,8 +352,8 @@ function captionOf(
   const seeds = [
     ...new Set(rows.map((row) => (row as { seed?: unknown }).seed).filter((seed) => seed !== undefined)),
   ];
-  const told = rows.map((row) => (row as { trials?: unknown }).trials);
-  const trials = [...new Set(told.filter((count) => typeof count === 'number'))] as number[];
+  const counts = rows.map((row) => (row as { trials?: unknown }).trials);
+  const trials = [...new Set(counts.filter((count) => typeof count === 'number'))] as number[];
   const from =
     trials.length === 1
       ? `${formatQuantity(trials[0] as number, 'trial')} per point`
@@ -366,7 +364,7 @@ function captionOf(
 }
 
 /** Flattens a row's plain values, estimates and measures into CSV columns. */
-function rowOf(row: object, drawn: readonly (readonly [string, Value | undefined])[]): Row {
+function tabulateRow(row: object, drawn: readonly (readonly [string, Value | undefined])[]): Row {
   const columns = new Map<string, Row[string]>();
   const add = (cells: Row): void => {
     for (const [name, value] of Object.entries(cells)) {

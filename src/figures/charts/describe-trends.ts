@@ -1,4 +1,5 @@
 import { formatList } from '../../util/format-list.js';
+import { formatNumeral, formatSetting, isShare } from '../core/format-text.js';
 import type { Point } from '../core/geometry.js';
 import { pathOf, type Series } from './line-chart/chart-types.js';
 
@@ -6,8 +7,8 @@ import { pathOf, type Series } from './line-chart/chart-types.js';
 export interface TrendTerms {
   /** The quantity plotted, such as `success`; null if each line's label names it. */
   readonly subject: string | null;
-  /** Formats an x value, such as `32 % loss`, or only `32 %` if `alone`. */
-  readonly x: (value: number, alone: boolean) => string;
+  /** The parameter along the x axis. */
+  readonly x: string;
   readonly y: (value: number) => string;
   /** Differences in y below this are ignored. */
   readonly least: number;
@@ -18,23 +19,31 @@ export interface TrendTerms {
 /** Summarizes a chart in one clause for its alt text: the ends and peaks of its lines, and where they cross `half`. */
 export function describeTrends(series: readonly Series[], terms: TrendTerms): string {
   const { subject, half } = terms;
-  const told = series.length > 4 ? [series[0] as Series, series.at(-1) as Series] : series;
-  const shapes = told.map((one) => shape(pathOf(one), terms));
+  const described = series.length > 4 ? [series[0] as Series, series.at(-1) as Series] : series;
+  const shapes = described.map((one) => describeShape(pathOf(one), terms));
   const same = new Set(shapes).size === 1;
   if (subject !== null && same) {
-    const where = told.map((one) => (half === null ? null : findCrossing(pathOf(one), half)));
+    const where = described.map((one) => (half === null ? null : findCrossing(pathOf(one), half)));
     if (half === null || where.some((x) => x === null)) return `${subject} ${shapes[0]}`;
     const at = where.map((x, i) => {
-      const place = terms.x(x as number, i > 0);
-      return told.length === 1 ? place : `${place} with ${told[i]?.label}`;
+      const place = formatX(terms.x, x as number, i > 0);
+      return described.length === 1 ? place : `${place} with ${described[i]?.label}`;
     });
     return `${subject} ${shapes[0]} and passes ${terms.y(half)} at ${formatList(at)}`;
   }
-  if (subject === null) return formatList(told.map(({ label }, i) => `${label} ${shapes[i]}`));
-  return formatList(told.map(({ label }, i) => `with ${label} ${i === 0 ? subject : 'it'} ${shapes[i]}`));
+  if (subject === null) return formatList(described.map(({ label }, i) => `${label} ${shapes[i]}`));
+  return formatList(
+    described.map(({ label }, i) => `with ${label} ${i === 0 ? subject : 'it'} ${shapes[i]}`),
+  );
 }
 
-function shape(path: readonly Point[], { x, y, least }: TrendTerms): string {
+/** `32 % loss`, or `32 %` if `bare`. */
+function formatX(parameter: string, value: number, bare = false): string {
+  if (isShare(parameter)) return `${Math.round(value)} %${bare ? '' : ` ${parameter}`}`;
+  return bare ? formatNumeral(value) : formatSetting(parameter, value);
+}
+
+function describeShape(path: readonly Point[], { x, y, least }: TrendTerms): string {
   const first = path[0] as Point;
   const last = path.at(-1) as Point;
   const by = (better: (a: number, b: number) => boolean): Point =>
@@ -42,10 +51,10 @@ function shape(path: readonly Point[], { x, y, least }: TrendTerms): string {
   const peak = by((a, b) => a > b);
   const dip = by((a, b) => a < b);
   if (peak.y - Math.max(first.y, last.y) > least) {
-    return `rises from ${y(first.y)} to ${y(peak.y)} at ${x(peak.x, false)} and falls to ${y(last.y)}`;
+    return `rises from ${y(first.y)} to ${y(peak.y)} at ${formatX(x, peak.x)} and falls to ${y(last.y)}`;
   }
   if (Math.min(first.y, last.y) - dip.y > least) {
-    return `falls from ${y(first.y)} to ${y(dip.y)} at ${x(dip.x, false)} and rises to ${y(last.y)}`;
+    return `falls from ${y(first.y)} to ${y(dip.y)} at ${formatX(x, dip.x)} and rises to ${y(last.y)}`;
   }
   if (Math.abs(first.y - last.y) < least) return `stays at ${y(first.y)}`;
   return `${last.y > first.y ? 'rises' : 'falls'} from ${y(first.y)} to ${y(last.y)}`;

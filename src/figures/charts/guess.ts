@@ -14,7 +14,7 @@ export const ANSWER_PREFIX = 'You guessed';
 
 export interface ValueFormat {
   readonly shares: boolean;
-  readonly say: (value: number) => string;
+  readonly format: (value: number) => string;
 }
 
 /**
@@ -26,20 +26,20 @@ export interface ValueFormat {
 export function evaluateGuess(
   guess: Guess | null | undefined,
   { label, points }: Series,
-  named: boolean,
-  { shares, say }: ValueFormat,
+  includeLabel: boolean,
+  { shares, format }: ValueFormat,
 ): { answer?: string; guess?: Point } {
   if (guess === undefined || guess === null) return {};
   const first = points[0] as ChartPoint;
   const last = points.at(-1) as ChartPoint;
-  const from = `${named ? `${label}: ` : ''}${say(first.y)} to ${say(last.y)}`;
+  const from = `${includeLabel ? `${label}: ` : ''}${format(first.y)} to ${format(last.y)}`;
   if (typeof guess === 'number') {
     if (!Number.isFinite(guess) || (shares && (guess < 0 || guess > 1))) {
       throw new ArgumentError(`A guessed share must be a number from 0 to 1, but is ${formatValue(guess)}.`);
     }
     const height = shares ? guess * 100 : guess;
     return {
-      answer: `${ANSWER_PREFIX} ${say(height)} at the end; it is ${say(last.y)}${named ? ` (${label})` : ''}.`,
+      answer: `${ANSWER_PREFIX} ${format(height)} at the end; it is ${format(last.y)}${includeLabel ? ` (${label})` : ''}.`,
       guess: { x: last.x, y: height },
     };
   }

@@ -9,27 +9,27 @@ import { type Estimate, isEstimate, wilson } from '../../stats/confidence-interv
  * the Wilson interval for a out of b applies.
  */
 export function evaluateFormula(row: object, formula: (row: object) => number): number | Estimate {
-  const counted = Object.entries(row).filter(([, value]) => isEstimate(value)) as [string, Estimate][];
-  const value = formula({ ...row, ...Object.fromEntries(counted.map(([name, { rate }]) => [name, rate])) });
-  const counts = Object.fromEntries(counted.map(([name, { count }]) => [name, count]));
+  const estimates = Object.entries(row).filter(([, value]) => isEstimate(value)) as [string, Estimate][];
+  const value = formula({ ...row, ...Object.fromEntries(estimates.map(([name, { rate }]) => [name, rate])) });
+  const counts = Object.fromEntries(estimates.map(([name, { count }]) => [name, count]));
   const onCounts = (changes: object = {}) => formula({ ...row, ...counts, ...changes });
   const share = onCounts();
   if (!(value >= 0 && value <= 1) || Math.abs(share - value) > 1e-9) return value;
 
-  const wholes = new Set<number>();
-  for (const [name, { count }] of counted) {
+  const totals = new Set<number>();
+  for (const [name, { count }] of estimates) {
     const change = onCounts({ [name]: count + 1 }) - share;
     if (Math.abs(change) < 1e-15) continue;
-    const whole = (change > 0 ? 1 - share : share) / Math.abs(change) - 1;
-    if (!(Math.abs(whole - Math.round(whole)) < 1e-5 * Math.max(1, whole))) return value;
-    wholes.add(Math.round(whole));
+    const total = (change > 0 ? 1 - share : share) / Math.abs(change) - 1;
+    if (!(Math.abs(total - Math.round(total)) < 1e-5 * Math.max(1, total))) return value;
+    totals.add(Math.round(total));
   }
-  const [whole] = wholes;
-  const [first] = counted;
-  if (wholes.size !== 1 || whole === undefined || whole < 1 || first === undefined) return value;
-  const part = share * whole;
+  const [total] = totals;
+  const [first] = estimates;
+  if (totals.size !== 1 || total === undefined || total < 1 || first === undefined) return value;
+  const part = share * total;
   if (Math.abs(part - Math.round(part)) > 1e-6 * Math.max(1, part)) return value;
-  return wilson(Math.round(part), whole, first[1].confidence);
+  return wilson(Math.round(part), total, first[1].confidence);
 }
 
 /**

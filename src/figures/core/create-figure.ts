@@ -3,8 +3,8 @@ import type { FigureParts, FigureSource } from './figure-types.js';
 import { convertToGreyscale } from './greyscale.js';
 import { applyLayout } from './layout-overrides.js';
 import type { Style } from './options.js';
+import { createProvenance } from './provenance.js';
 import { drawRecipe, type Plot, type Recipe } from './redraw.js';
-import { createProvenance } from './version.js';
 
 /** The parts of a figure that do not depend on its size or style. */
 export interface Description extends Pick<FigureParts, 'name' | 'alt' | 'caption' | 'rows'> {

@@ -1,6 +1,7 @@
 import { ArgumentError } from '../../util/errors.js';
 import { Figure } from './figure.js';
 import type { FigureProvenance, PlotlyPart, Row } from './figure-types.js';
+import { isPlain } from './theme.js';
 
 /**
  * Restores a figure from a JSON file that `save` wrote, or from the output of a notebook cell.
@@ -8,22 +9,22 @@ import type { FigureProvenance, PlotlyPart, Row } from './figure-types.js';
  * @throws ArgumentError if the specification was not made from a figure
  */
 export function figureFromPlotly(specification: unknown): Figure {
-  if (!isObject(specification) || !Array.isArray(specification.data) || !isObject(specification.layout)) {
+  if (!isPlain(specification) || !Array.isArray(specification.data) || !isPlain(specification.layout)) {
     throw new ArgumentError(
       'A plotly specification is an object with data, an array, and layout, an object.',
     );
   }
   const { meta, ...layout } = specification.layout;
-  if (!isObject(meta)) throw new ArgumentError(missing('layout.meta, an object'));
+  if (!isPlain(meta)) throw new ArgumentError(missing('layout.meta, an object'));
   const { name, alt, caption, rows, provenance, still, ...others } = meta;
   const text = (value: unknown, key: string): string => {
     if (typeof value !== 'string') throw new ArgumentError(missing(`layout.meta.${key}, a text`));
     return value;
   };
   if (!Array.isArray(rows)) throw new ArgumentError(missing('layout.meta.rows, an array'));
-  const lives = isObject(still) ? Object.keys(still) : [];
+  const lives = isPlain(still) ? Object.keys(still) : [];
   const base = Object.fromEntries(
-    Object.entries({ ...layout, ...(isObject(still) ? still : {}) }).filter(
+    Object.entries({ ...layout, ...(isPlain(still) ? still : {}) }).filter(
       ([key, value]) => !(value === null && lives.includes(key)),
     ),
   );
@@ -41,8 +42,4 @@ export function figureFromPlotly(specification: unknown): Figure {
 
 function missing(what: string): string {
   return `This plotly specification was not made from a figure: it lacks ${what}.`;
-}
-
-function isObject(value: unknown): value is Record<string, unknown> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }

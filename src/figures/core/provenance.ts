@@ -1,7 +1,8 @@
 import type { Run } from '../../engines/simulate/run.js';
 import { forcedChoices, type SampleOrigin, sampleOrigins } from '../../engines/simulate/sample-origin.js';
 import { formatParameter, type SweepData } from '../../sweep-files/tabulate-sweep.js';
-import type { FigureSource } from './figure-types.js';
+import { groupBy } from '../../util/group-by.js';
+import type { FigureProvenance, FigureSource } from './figure-types.js';
 
 export function describeSweepSource({ name, seed, trials, until, points }: SweepData): FigureSource {
   return mergeOrigins(
@@ -21,12 +22,8 @@ export function describeSweepSource({ name, seed, trials, until, points }: Sweep
 
 /** One source for each system and seed that the estimates and measures in these rows were sampled with. */
 export function describeRowSources(rows: readonly object[]): FigureSource[] {
-  const groups = new Map<string, SampleOrigin[]>();
-  for (const origin of new Set(rows.flatMap(findOrigins))) {
-    const key = JSON.stringify([origin.system, origin.seed]);
-    if (!groups.has(key)) groups.set(key, []);
-    groups.get(key)?.push(origin);
-  }
+  const origins = new Set(rows.flatMap(findOrigins));
+  const groups = groupBy(origins, ({ system, seed }) => JSON.stringify([system, seed]));
   return [...groups.values()].map(mergeOrigins);
 }
 
@@ -77,4 +74,12 @@ function mergeParameters(all: readonly object[]): Record<string, unknown> {
   return Object.fromEntries(
     [...values].map(([name, set]) => [name, set.size === 1 ? [...set][0] : [...set]]),
   );
+}
+
+/** A constant because figures are built synchronously, also in a page. A test compares it with package.json. */
+export const VERSION = '0.1.0';
+
+/** The provenance of a figure that this version of the library draws from `sources`. */
+export function createProvenance(sources: readonly FigureSource[]): FigureProvenance {
+  return { version: VERSION, sources };
 }

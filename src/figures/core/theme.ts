@@ -7,6 +7,8 @@ import type { PlotlyPart } from './figure-types.js';
  */
 export const WIDTH = 640;
 export const HEIGHT = 400;
+/** The widest figure that needs no scrolling: a JupyterLab cell in a 1280 px window is 848 px wide. */
+export const MAX_WIDTH = 840;
 /** 7.2 pt in print. */
 export const FONT_SIZE = 19;
 /** The thinnest line that carries information: 1 pt in print. */
@@ -21,6 +23,8 @@ export const PAPER = '#ffffff';
 export const INK = '#222222';
 export const FAINT = '#8a8a8a';
 export const GRID = '#ececec';
+/** Traitors and their lies. No message type uses this colour. */
+export const TRAITOR = '#8c1c13';
 
 /** The space above a plot for the feedback on a reader's guess. */
 export const ANSWER_HEIGHT = 32;
@@ -77,6 +81,15 @@ export const cutStyle = (consistent: boolean): CutStyle => CUTS[consistent ? 0 :
 export function applyTheme(changes: PlotlyPart): PlotlyPart {
   return deepMerge(BASE, changes) as PlotlyPart;
 }
+
+/** The layout of a diagram without axes or margins, whose coordinates are pixels with y pointing down. */
+export const pixelCanvas = (width: number, height: number): PlotlyPart => ({
+  width,
+  height,
+  margin: { l: 0, r: 0, t: 0, b: 0 },
+  xaxis: { visible: false, range: [0, width], fixedrange: true },
+  yaxis: { visible: false, range: [height, 0], fixedrange: true },
+});
 
 const AXIS = {
   showline: true,

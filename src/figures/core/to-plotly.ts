@@ -1,4 +1,5 @@
 import type { FigureParts, PlotlyPart } from './figure-types.js';
+import { isPlain } from './theme.js';
 
 /** A figure as plotly JSON. Its name, caption, alt text and rows are in `layout.meta`. */
 export interface PlotlySpecification {
@@ -23,7 +24,7 @@ export function plotlySpecification({
   // Keep the values that `live` overrides, so that the figure can be restored.
   const still = Object.fromEntries(Object.keys(live).map((key) => [key, layout[key] ?? null]));
   const meta = {
-    ...(isObject(layout.meta) ? layout.meta : {}),
+    ...(isPlain(layout.meta) ? layout.meta : {}),
     ...(Object.keys(still).length > 0 ? { still } : {}),
     ...{ name, alt, caption, rows, provenance },
   };
@@ -45,10 +46,6 @@ export function liveBundle(figure: FigureParts): Record<string, unknown> {
     'application/vnd.plotly.v1+json': livePlot(figure),
     'text/plain': figure.alt,
   };
-}
-
-function isObject(value: unknown): value is Record<string, unknown> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
 /** JSON would write a typed array as an object. */

@@ -34,9 +34,9 @@ export interface Scene extends Region {
 const GAP = 4;
 const MARK_RADIUS = 9;
 /** A marker label that occurs more often than this may not cover arrows. */
-const MOST_COVERING = 8;
+const MAX_COVERING = 8;
 /** With more arrows than this, no label would fit and the search would be slow. */
-const MOST_ARROWS = 400;
+const MAX_ARROWS = 400;
 
 /**
  * Places arrow and marker labels greedily where they touch nothing else. A label that does not fit is
@@ -53,7 +53,7 @@ export function placeTexts(
   const lines = arrows.map(({ arrow }) => arrow);
   const free = (box: Box, own: number, room: number): boolean =>
     isWithin(box, scene) &&
-    !placed.some((other) => boxesOverlap(grown(box, 3), other)) &&
+    !placed.some((other) => boxesOverlap(inflate(box, 3), other)) &&
     lines.every((line, i) => distanceTo(box, line, room) >= (i === own ? GAP - 1 : room)) &&
     scene.nodeLines.every((line) => distanceTo(box, line, 2) >= 2);
   const clearOfMarks = (box: Box): boolean =>
@@ -66,7 +66,7 @@ export function placeTexts(
 
   // Marker labels go first, because nothing else conveys them. If one has no free position, it covers as few
   // arrows as possible, unless it is so frequent that it would hide most of them.
-  const often = (text: string) => marks.filter((mark) => mark.text === text).length > MOST_COVERING;
+  const isFrequent = (text: string) => marks.filter((mark) => mark.text === text).length > MAX_COVERING;
   const covered = (box: Box) => lines.filter((line) => distanceTo(box, line, 1) < 1).length;
   const fewestFirst = (boxes: readonly Box[]): Box[] =>
     boxes
@@ -76,24 +76,24 @@ export function placeTexts(
   const markBoxes = marks.map(
     (mark) =>
       take(besideMark(mark, scene.size), -1, 3) ??
-      (often(mark.text) ? null : take(fewestFirst(coveringBeside(mark, scene.size)), -1, -1)),
+      (isFrequent(mark.text) ? null : take(fewestFirst(coveringBeside(mark, scene.size)), -1, -1)),
   );
   const arrowBoxes: (Box | null)[] = arrows.map(() => null);
-  if (arrows.length > MOST_ARROWS) return { arrows: arrowBoxes, marks: markBoxes };
-  const told = new Set<string>();
+  if (arrows.length > MAX_ARROWS) return { arrows: arrowBoxes, marks: markBoxes };
+  const labelled = new Set<string>();
   // Label one arrow of each group first. The others get labels at the end, if there is plenty of space.
   for (const room of [7, 3]) {
     for (const [i, { text, arrow, group }] of arrows.entries()) {
-      if (told.has(group)) continue;
+      if (labelled.has(group)) continue;
       arrowBoxes[i] = take(alongArrow(text, arrow, scene.size), i, room);
-      if (arrowBoxes[i] !== null) told.add(group);
+      if (arrowBoxes[i] !== null) labelled.add(group);
     }
   }
   // The arrow of a lost message is short, so its label may extend beyond it.
   for (const [i, { text, arrow, group }] of arrows.entries()) {
-    if (told.has(group)) continue;
-    arrowBoxes[i] = take(alongArrow(text, longer(arrow, textWidth(text, scene.size)), scene.size), i, 7);
-    if (arrowBoxes[i] !== null) told.add(group);
+    if (labelled.has(group)) continue;
+    arrowBoxes[i] = take(alongArrow(text, extendArrow(arrow, textWidth(text, scene.size)), scene.size), i, 7);
+    if (arrowBoxes[i] !== null) labelled.add(group);
   }
   for (const [i, { text, arrow }] of arrows.entries()) {
     arrowBoxes[i] ??= take(alongArrow(text, arrow, scene.size), i, 12);
@@ -125,7 +125,7 @@ function alongArrow(text: string, [from, to]: Segment, size: number): Box[] {
 }
 
 /** Extends an arrow to `length`, if that at most doubles it. */
-function longer([from, to]: Segment, length: number): Segment {
+function extendArrow([from, to]: Segment, length: number): Segment {
   const own = Math.hypot(to.x - from.x, to.y - from.y);
   const by = (1.02 * length) / own;
   if (own === 0 || by < 1 || by > 2) return [from, to];
@@ -168,6 +168,6 @@ function boxesBeside(
   );
 }
 
-function grown(box: Box, by: number): Box {
+function inflate(box: Box, by: number): Box {
   return { ...box, width: box.width + 2 * by, height: box.height + 2 * by };
 }

@@ -12,7 +12,17 @@ import type { PlotlyPart } from '../core/figure-types.js';
 import { escapeMarkup, formatQuantity, slugify } from '../core/format-text.js';
 import { FIGURE_OPTIONS, type FigureOptions, parseStyle } from '../core/options.js';
 import { describeRunSource } from '../core/provenance.js';
-import { applyTheme, FONT_SIZE, HAIRLINE, INK, PAPER, WIDTH } from '../core/theme.js';
+import {
+  applyTheme,
+  FONT_SIZE,
+  HAIRLINE,
+  INK,
+  MAX_WIDTH,
+  PAPER,
+  pixelCanvas,
+  TRAITOR,
+  WIDTH,
+} from '../core/theme.js';
 import { resolveNodeNames } from '../narration/node-names.js';
 import { createDiagram } from './create-diagram.js';
 
@@ -28,20 +38,19 @@ export interface OrderTreeOptions extends FigureOptions {
 /** The space above the root for the decision, in pixels. */
 const TOP = 50;
 /** In pixels: the largest marker, the level spacing, the smallest leaf spacing, and the space for leaf labels. */
-const [LARGEST, LEVEL, LEAST, FOOT] = [34, 92, 32, 62];
-const WIDEST = 840;
-const LIE = '#8c1c13';
-const LIE_GROUND = '#fbd9c3';
-const FOLDED = '#e3eef6';
+const [MAX_MARKER, LEVEL, MIN_SPACING, FOOT] = [34, 92, 32, 62];
+
+const LIE_FILL = '#fbd9c3';
+const MAJORITY_FILL = '#e3eef6';
 
 /** A positioned node of the tree: a majority vote or a received order. */
-interface Placed {
+interface TreeNode {
   readonly x: number;
   readonly y: number;
   /** Null for a majority. */
   readonly told: ReceivedOrder | null;
   readonly bit: number;
-  readonly parts: readonly Placed[];
+  readonly children: readonly TreeNode[];
   readonly path: readonly number[];
 }
 
@@ -67,44 +76,40 @@ export function orderTree(run: Run, options: OrderTreeOptions): Figure {
   const vote = buildOrderTree(run, lieutenant);
   const leaves = leavesOf(vote);
   const depth = depthOf(vote);
-  if (leaves * LEAST > WIDEST) {
+  if (leaves * MIN_SPACING > MAX_WIDTH) {
     throw new ArgumentError(
-      `${names[lieutenant]} was told ${leaves} orders; there is room for ${Math.floor(WIDEST / LEAST)}. Take fewer nodes, or less depth.`,
+      `${names[lieutenant]} was told ${leaves} orders; there is room for ${Math.floor(MAX_WIDTH / MIN_SPACING)}. Take fewer nodes, or less depth.`,
     );
   }
-  const width = Math.max(WIDTH, leaves * LEAST);
+  const width = Math.max(WIDTH, leaves * MIN_SPACING);
   const spacing = Math.min(130, width / leaves);
-  const size = Math.min(LARGEST, spacing - 4);
+  const size = Math.min(MAX_MARKER, spacing - 4);
   const left = (width - leaves * spacing) / 2;
-  const height = TOP + depth * LEVEL + LARGEST + FOOT;
+  const height = TOP + depth * LEVEL + MAX_MARKER + FOOT;
   let next = 0;
-  const placed = (one: OrderSubtree, level: number): Placed => {
-    const leaf = (at: number): Placed => ({
+  const layOut = (one: OrderSubtree, level: number): TreeNode => {
+    const leaf = (at: number): TreeNode => ({
       x: left + (next++ + 0.5) * spacing,
       y: TOP + at * LEVEL,
-      ...{ told: one.told, bit: one.told.bit, parts: [], path: one.told.path },
+      ...{ told: one.told, bit: one.told.bit, children: [], path: one.told.path },
     });
     if (one.others.length === 0) return leaf(level);
-    const parts = [leaf(level + 1), ...one.others.map((other) => placed(other, level + 1))];
-    const middle = ((parts[0] as Placed).x + (parts.at(-1) as Placed).x) / 2;
-    return { x: middle, y: TOP + level * LEVEL, told: null, bit: one.bit, parts, path: one.told.path };
+    const children = [leaf(level + 1), ...one.others.map((other) => layOut(other, level + 1))];
+    const middle = ((children[0] as TreeNode).x + (children.at(-1) as TreeNode).x) / 2;
+    return { x: middle, y: TOP + level * LEVEL, told: null, bit: one.bit, children, path: one.told.path };
   };
-  const root = placed(vote, 0);
-  const all = everything(root);
-  const told = all.filter((one): one is Placed & { told: ReceivedOrder } => one.told !== null);
+  const root = layOut(vote, 0);
+  const all = flattenTree(root);
+  const told = all.filter((one): one is TreeNode & { told: ReceivedOrder } => one.told !== null);
   const majorities = all.filter((one) => one.told === null);
   const levels = [...new Set(majorities.map(({ y }) => y))].sort((a, b) => b - a);
-  const said = (one: ReceivedOrder) => sentenceOf(one, names);
+  const said = (one: ReceivedOrder) => describeOrder(one, names);
 
   const layout = applyTheme({
-    width,
-    height,
-    margin: { l: 0, r: 0, t: 0, b: 0 },
-    xaxis: { visible: false, range: [0, width], fixedrange: true },
-    yaxis: { visible: false, range: [height, 0], fixedrange: true },
+    ...pixelCanvas(width, height),
     annotations: [
       ...told.map(({ x, y, told: { path, lie, silent } }) => ({
-        text: `${path.at(-1)}${lie ? `<br><span style="color:${LIE}">lie</span>` : silent ? '<br>–' : ''}`,
+        text: `${path.at(-1)}${lie ? `<br><span style="color:${TRAITOR}">lie</span>` : silent ? '<br>–' : ''}`,
         ...{
           x,
           y: y + size / 2 + 4,
@@ -145,8 +150,8 @@ export function orderTree(run: Run, options: OrderTreeOptions): Figure {
       'lie',
       told.filter((one) => one.told.lie),
       'circle',
-      LIE_GROUND,
-      LIE,
+      LIE_FILL,
+      TRAITOR,
       (one) => said(one.told as ReceivedOrder),
     ),
     ...levels.map((y) =>
@@ -155,9 +160,9 @@ export function orderTree(run: Run, options: OrderTreeOptions): Figure {
         'majority',
         majorities.filter((one) => one.y === y),
         'square',
-        FOLDED,
+        MAJORITY_FILL,
         INK,
-        (one) => `majority of ${one.parts.map(({ bit }) => bit).join(', ')}: ${one.bit}`,
+        (one) => `majority of ${one.children.map(({ bit }) => bit).join(', ')}: ${one.bit}`,
       ),
     ),
   ].filter((trace) => (trace.x as readonly unknown[]).length > 0);
@@ -167,7 +172,7 @@ export function orderTree(run: Run, options: OrderTreeOptions): Figure {
     name: options.name ?? slugify(`${run.system} orders`),
     data,
     layout,
-    live: folding(data, layout, root),
+    live: createSlider(data, layout, root),
     alt:
       `Tree of the ${formatQuantity(told.length, 'order')} that ${names[lieutenant]} was told, with majorities folded upwards in ${formatQuantity(levels.length, 'level')}. ` +
       `${lies === 0 ? 'None is a lie' : `${lies} ${lies === 1 ? 'is a lie' : 'are lies'}`}, and ${names[lieutenant]} ${root.bit === 1 ? 'attacks (1)' : 'retreats (0)'}.`,
@@ -184,10 +189,10 @@ const leavesOf = ({ others }: OrderSubtree): number =>
   others.reduce((sum, other) => sum + leavesOf(other), 1);
 const depthOf = ({ others }: OrderSubtree): number =>
   others.length === 0 ? 0 : 1 + Math.max(...others.map(depthOf));
-const everything = (one: Placed): Placed[] => [one, ...one.parts.flatMap(everything)];
+const flattenTree = (one: TreeNode): TreeNode[] => [one, ...one.children.flatMap(flattenTree)];
 
 /** `node 3 says that node 2 says that node 0 said 1`. */
-function sentenceOf({ path, bit, silent, lie }: ReceivedOrder, names: readonly string[]): string {
+function describeOrder({ path, bit, silent, lie }: ReceivedOrder, names: readonly string[]): string {
   const [commander, ...others] = path.map((node) => names[node]);
   const way = others
     .reverse()
@@ -196,8 +201,8 @@ function sentenceOf({ path, bit, silent, lie }: ReceivedOrder, names: readonly s
   return `${way}${commander} said ${bit}${silent ? ' (nothing was heard)' : ''}${lie ? ': a lie' : ''}`;
 }
 
-const edges = (all: readonly Placed[]): PlotlyPart => {
-  const lines = all.flatMap((one) => one.parts.map((part) => [one, part] as const));
+const edges = (all: readonly TreeNode[]): PlotlyPart => {
+  const lines = all.flatMap((one) => one.children.map((part) => [one, part] as const));
   return {
     type: 'scatter',
     mode: 'lines',
@@ -213,29 +218,29 @@ const edges = (all: readonly Placed[]): PlotlyPart => {
 const marks = (
   size: number,
   meta: string,
-  those: readonly Placed[],
+  items: readonly TreeNode[],
   symbol: string,
-  ground: string,
+  fill: string,
   colour: string,
-  hover: (one: Placed) => string,
+  hover: (one: TreeNode) => string,
 ): PlotlyPart => ({
   type: 'scatter',
   mode: 'markers+text',
   meta,
   showlegend: false,
   cliponaxis: false,
-  x: those.map(({ x }) => x),
-  y: those.map(({ y }) => y),
-  text: those.map(({ bit }) => String(bit)),
+  x: items.map(({ x }) => x),
+  y: items.map(({ y }) => y),
+  text: items.map(({ bit }) => String(bit)),
   textposition: 'middle center',
   textfont: { size: FONT_SIZE, color: colour },
-  marker: { symbol, size, color: ground, opacity: 1, line: { color: colour, width: HAIRLINE } },
+  marker: { symbol, size, color: fill, opacity: 1, line: { color: colour, width: HAIRLINE } },
   hoverinfo: 'text',
-  hovertext: those.map((one) => escapeMarkup(hover(one))),
+  hovertext: items.map((one) => escapeMarkup(hover(one))),
 });
 
 /** A slider that shows the received orders first, then adds one level of majorities per step. */
-function folding(data: readonly PlotlyPart[], layout: PlotlyPart, root: Placed): PlotlyPart {
+function createSlider(data: readonly PlotlyPart[], layout: PlotlyPart, root: TreeNode): PlotlyPart {
   const { height } = layout as { height: number };
   const more = 84;
   const isMajority = data.map(({ meta }) => meta === 'majority');

@@ -7,6 +7,7 @@ import { checkRun } from '../core/check-arguments.js';
 import type { Figure } from '../core/figure.js';
 import type { PlotlyPart } from '../core/figure-types.js';
 import { escapeMarkup, slugify } from '../core/format-text.js';
+import type { Point } from '../core/geometry.js';
 import { FIGURE_OPTIONS, type FigureOptions, parseStyle } from '../core/options.js';
 import { describeRunSource } from '../core/provenance.js';
 import { textWidth } from '../core/text-width.js';
@@ -18,7 +19,9 @@ import {
   INK,
   LINE,
   PAPER,
+  pixelCanvas,
   seriesStyle,
+  TRAITOR,
   WIDTH,
 } from '../core/theme.js';
 import { messageLabel } from '../narration/describe-value.js';
@@ -40,9 +43,8 @@ export interface SameViewOptions extends FigureOptions {
   readonly name?: string;
 }
 
-const TRAITOR = '#8c1c13';
 /** In pixels: the radius of the ring, the size of a node, and the offset that separates opposite arrows. */
-const [RING, NODE, ASIDE] = [105, 40, 9];
+const [RING, NODE, ARROW_OFFSET] = [105, 40, 9];
 const HEIGHT = 330;
 
 /** The labels of all messages from one node to another. */
@@ -80,7 +82,7 @@ export function sameView(runs: readonly [Run, Run], options: SameViewOptions): F
   const viewer = checkInteger('node of sameView', options.node, 0, nodes - 1);
   const names = resolveNodeNames(nodes, options.names);
   const label = createLabeller(options.label ?? messageLabel);
-  const sent = runs.map((run) => sentIn(run, label));
+  const sent = runs.map((run) => groupByChannel(run, label));
   const heard = (run: Run): string =>
     canonicalJson(
       run.messages.flatMap(({ from, to, message, arrived }) =>
@@ -101,13 +103,13 @@ export function sameView(runs: readonly [Run, Run], options: SameViewOptions): F
   const same = ({ from, to, texts }: Sent, run: number): boolean =>
     sent[1 - run]?.some((one) => one.from === from && one.to === to && one.texts.join() === texts.join()) ===
     true;
-  const arrows = sent.flatMap((those, run) =>
-    those.map((one) => {
+  const arrows = sent.flatMap((items, run) =>
+    items.map((one) => {
       const [a, b] = [place(one.from, run), place(one.to, run)];
       const length = Math.hypot(b.x - a.x, b.y - a.y);
       // Offset each arrow to its right.
       const [right, up] = [-(b.y - a.y) / length, (b.x - a.x) / length];
-      const [along, aside] = [(part: number) => part * length, ASIDE];
+
       const at = (distance: number, off: number) => ({
         x: a.x + ((b.x - a.x) * distance) / length + right * off,
         y: a.y + ((b.y - a.y) * distance) / length + up * off,
@@ -117,11 +119,11 @@ export function sameView(runs: readonly [Run, Run], options: SameViewOptions): F
         one,
         run,
         isHeard,
-        from: at(NODE / 2 + 3, aside),
-        to: at(along(1) - NODE / 2 - 3, aside),
+        from: at(NODE / 2 + 3, ARROW_OFFSET),
+        to: at(length - NODE / 2 - 3, ARROW_OFFSET),
         text: at(
-          along(0.5),
-          aside +
+          0.5 * length,
+          ARROW_OFFSET +
             11 +
             Math.abs(right) * (textWidth(one.texts.join(', '), FONT_SIZE) / 2 + (isHeard ? 14 : 0)),
         ),
@@ -174,11 +176,7 @@ export function sameView(runs: readonly [Run, Run], options: SameViewOptions): F
       ),
     ].filter((trace) => (trace.x as readonly unknown[]).length > 0),
     layout: applyTheme({
-      width: WIDTH,
-      height: HEIGHT,
-      margin: { l: 0, r: 0, t: 0, b: 0 },
-      xaxis: { visible: false, range: [0, WIDTH], fixedrange: true },
-      yaxis: { visible: false, range: [HEIGHT, 0], fixedrange: true },
+      ...pixelCanvas(WIDTH, HEIGHT),
       shapes: [
         {
           type: 'line',
@@ -213,13 +211,13 @@ export function sameView(runs: readonly [Run, Run], options: SameViewOptions): F
       `Two runs side by side, with the same ${nodes} nodes and arrows for what they say; the traitors are ${traitors[0]} on the left and ${traitors[1]} on the right. ` +
       `${names[viewer]} hears ${isSame ? `the same in both: ${formatList(heardWords)}` : 'different things in them'}.`,
     caption: `Thick: what ${names[viewer]} hears; = the same in both runs.`,
-    rows: sent.flatMap((those, run) =>
-      those.map(({ from, to, texts }) => ({ run: run + 1, from, to, said: texts.join(', ') })),
+    rows: sent.flatMap((items, run) =>
+      items.map(({ from, to, texts }) => ({ run: run + 1, from, to, said: texts.join(', ') })),
     ),
   });
 }
 
-function sentIn({ messages }: Run, label: (message: Value) => string): Sent[] {
+function groupByChannel({ messages }: Run, label: (message: Value) => string): Sent[] {
   const pairs = new Map<string, Sent>();
   for (const { from, to, message } of messages) {
     const known = pairs.get(`${from} ${to}`) ?? { from, to, texts: [] };
@@ -252,7 +250,7 @@ const arrowTrace = (arrows: readonly Line[], colour: string, width: number): Plo
 });
 
 const nodeTrace = (
-  those: readonly { readonly x: number; readonly y: number; readonly node: number }[],
+  items: readonly (Point & { readonly node: number })[],
   isTraitor: boolean,
 ): PlotlyPart => ({
   type: 'scatter',
@@ -261,9 +259,9 @@ const nodeTrace = (
   showlegend: false,
   cliponaxis: false,
   hoverinfo: 'skip',
-  x: those.map(({ x }) => x),
-  y: those.map(({ y }) => y),
-  text: those.map(({ node }) => String(node)),
+  x: items.map(({ x }) => x),
+  y: items.map(({ y }) => y),
+  text: items.map(({ node }) => String(node)),
   textfont: { size: FONT_SIZE, color: isTraitor ? PAPER : INK },
   marker: {
     symbol: isTraitor ? 'triangle-down' : 'circle',

@@ -13,7 +13,7 @@ import type { PlotlyPart } from '../core/figure-types.js';
 import { escapeLines, escapeMarkup } from '../core/format-text.js';
 import { FIGURE_OPTIONS, type FigureOptions, parseStyle } from '../core/options.js';
 import { textWidth } from '../core/text-width.js';
-import { applyTheme, FONT_SIZE, INK, PAPER, WIDTH } from '../core/theme.js';
+import { applyTheme, FONT_SIZE, INK, PAPER, pixelCanvas, WIDTH } from '../core/theme.js';
 import { createDiagram } from './create-diagram.js';
 
 export interface VerdictMatrixOptions extends FigureOptions {
@@ -24,12 +24,12 @@ export interface VerdictMatrixOptions extends FigureOptions {
 type Verdict = Judgement['verdict'];
 
 /** Each verdict has its own symbol, word, colour and background. */
-const LOOKS: {
-  readonly [verdict in Verdict]: { sign: string; word: string; colour: string; ground: string };
+const STYLES: {
+  readonly [verdict in Verdict]: { sign: string; word: string; colour: string; fill: string };
 } = {
-  holds: { sign: '✓', word: 'holds', colour: '#00629a', ground: '#e3eef6' },
-  violated: { sign: '✗', word: 'violated', colour: '#a33b00', ground: '#fbd9c3' },
-  open: { sign: '?', word: 'open', colour: INK, ground: PAPER },
+  holds: { sign: '✓', word: 'holds', colour: '#00629a', fill: '#e3eef6' },
+  violated: { sign: '✗', word: 'violated', colour: '#a33b00', fill: '#fbd9c3' },
+  open: { sign: '?', word: 'open', colour: INK, fill: PAPER },
 };
 
 /** In pixels: column width, row height, the gap between claims, the outer margin, and the header height. */
@@ -79,38 +79,34 @@ export function verdictMatrix(judgements: readonly Judgement[], options: Verdict
   return createDiagram(style, {
     name: options.name ?? 'verdict-matrix',
     data: [...new Set(judgements.map(({ verdict }) => verdict))].map((verdict) => {
-      const those = judgements.filter((one) => one.verdict === verdict);
-      const { sign, colour, ground } = LOOKS[verdict];
+      const items = judgements.filter((one) => one.verdict === verdict);
+      const { sign, colour, fill } = STYLES[verdict];
       return {
         type: 'scatter',
         mode: 'markers+text',
         meta: verdict,
-        x: those.map((one) => placeOf(one).x),
-        y: those.map((one) => placeOf(one).y),
-        text: those.map(() => sign),
+        x: items.map((one) => placeOf(one).x),
+        y: items.map((one) => placeOf(one).y),
+        text: items.map(() => sign),
         textposition: 'middle center',
         textfont: { size: SIGN, color: colour },
-        marker: { symbol: 'square', size: SQUARE, color: ground, opacity: 1 },
+        marker: { symbol: 'square', size: SQUARE, color: fill, opacity: 1 },
         hoverinfo: 'text',
-        hovertext: those.map((one) => escapeMarkup(hoverOf(one))),
+        hovertext: items.map((one) => escapeMarkup(formatHover(one))),
       };
     }),
     layout: applyTheme({
-      width,
-      height,
-      margin: { l: 0, r: 0, t: 0, b: 0 },
-      xaxis: { visible: false, range: [0, width], fixedrange: true },
-      yaxis: { visible: false, range: [height, 0], fixedrange: true },
+      ...pixelCanvas(width, height),
       annotations: [
         ...claims.flatMap((claim) => [
           text(claim, leftOf(claim) + (faults.length * CELL) / 2, 17),
           ...faults.map((fault, i) => text(fault.replace(' ', '\n'), leftOf(claim) + (i + 0.5) * CELL, 56)),
         ]),
         ...candidates.map((name, i) => text(name, left - 10, HEAD + (i + 0.5) * ROW, { xanchor: 'right' })),
-        text(keyOf(judgements), width - EDGE, height - 20, { xanchor: 'right' }),
+        text(formatKey(judgements), width - EDGE, height - 20, { xanchor: 'right' }),
       ],
     }),
-    alt: altOf(candidates, judgements),
+    alt: formatAltText(candidates, judgements),
     caption: 'Every order of events and every row of bits was tried.',
     rows: judgements.map(({ candidate, claim, fault, verdict, bits }) => ({
       candidate,
@@ -123,26 +119,26 @@ export function verdictMatrix(judgements: readonly Judgement[], options: Verdict
 }
 
 /** The key for the verdicts that occur. */
-function keyOf(judgements: readonly Judgement[]): string {
-  const looks = Object.entries(LOOKS).filter(([verdict]) =>
+function formatKey(judgements: readonly Judgement[]): string {
+  const looks = Object.entries(STYLES).filter(([verdict]) =>
     judgements.some((one) => one.verdict === verdict),
   );
   return looks.map(([, { sign, word }]) => `${sign} ${word}`).join('\u2003');
 }
 
-function hoverOf({ candidate, claim, fault, verdict, bits }: Judgement): string {
+function formatHover({ candidate, claim, fault, verdict, bits }: Judgement): string {
   const began = bits === null ? '' : `, for one with the bits ${bits.join(' ')}`;
-  return `${candidate}, ${claim}, ${fault}: ${LOOKS[verdict].word}${began}`;
+  return `${candidate}, ${claim}, ${fault}: ${STYLES[verdict].word}${began}`;
 }
 
-function altOf(candidates: readonly string[], judgements: readonly Judgement[]): string {
+function formatAltText(candidates: readonly string[], judgements: readonly Judgement[]): string {
   const broken = candidates.map((candidate) => {
     const against = claims.flatMap((claim) => {
-      const those = judgements.filter(
+      const items = judgements.filter(
         (one) => one.candidate === candidate && one.claim === claim && one.verdict === 'violated',
       );
-      const when = those.length === faults.length ? '' : ` (${formatList(those.map(({ fault }) => fault))})`;
-      return those.length === 0 ? [] : [`${claim}${when}`];
+      const when = items.length === faults.length ? '' : ` (${formatList(items.map(({ fault }) => fault))})`;
+      return items.length === 0 ? [] : [`${claim}${when}`];
     });
     return `${candidate} breaks ${formatList(against) || 'nothing'}`;
   });
@@ -159,7 +155,7 @@ function checkJudgements(given: unknown): void {
       typeof candidate === 'string' &&
       claims.includes(claim as Claim) &&
       faults.includes(fault as Fault) &&
-      Object.hasOwn(LOOKS, String(verdict))
+      Object.hasOwn(STYLES, String(verdict))
     );
   };
   if (Array.isArray(given) && given.length > 0 && given.every(isJudgement)) return;

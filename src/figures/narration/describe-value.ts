@@ -1,4 +1,5 @@
 import type { Value } from '../../model/value.js';
+import { truncate } from '../core/format-text.js';
 
 /** Formats a state, message or decision for prose: `round 1, accepted (round 1, value 7)`. */
 export function describeValue(value: Value): string {
@@ -23,18 +24,18 @@ export function describeMessage(message: Value): string {
  */
 export function messageLabel(message: Value): string {
   const { type, ...fields } = message as { readonly type: string; readonly [name: string]: Value };
-  let label = type.length > MOST_LETTERS ? `${type.slice(0, MOST_LETTERS - 1)}…` : type;
-  let joint = ' ';
+  let label = truncate(type, MAX_LENGTH);
+  let separator = ' ';
   for (const field of Object.values(fields)) {
     if (field === null || typeof field === 'object') continue;
-    const longer = label + joint + String(field);
-    if (longer.length > MOST_LETTERS) break;
-    [label, joint] = [longer, ', '];
+    const longer = label + separator + String(field);
+    if (longer.length > MAX_LENGTH) break;
+    [label, separator] = [longer, ', '];
   }
   return label;
 }
 
-const MOST_LETTERS = 16;
+const MAX_LENGTH = 16;
 
 /** A changed field. `path` is like `leader.round`, or empty if the state is not an object. */
 export interface Difference {
@@ -47,16 +48,16 @@ export interface Difference {
 
 /** Lists the fields that differ between two states. */
 export function diffStates(before: Value, after: Value): Difference[] {
-  return under('', before, after);
+  return diffAt('', before, after);
 }
 
-function under(path: string, before: Value | undefined, after: Value | undefined): Difference[] {
+function diffAt(path: string, before: Value | undefined, after: Value | undefined): Difference[] {
   if (JSON.stringify(before) === JSON.stringify(after)) return [];
   if (!isRecord(before) || !isRecord(after)) {
     return [{ path, before: before ?? null, after: after ?? null, gone: after === undefined }];
   }
   return [...new Set([...Object.keys(before), ...Object.keys(after)])].flatMap((key) =>
-    under(path === '' ? key : `${path}.${key}`, before[key], after[key]),
+    diffAt(path === '' ? key : `${path}.${key}`, before[key], after[key]),
   );
 }
 

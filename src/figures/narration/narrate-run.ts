@@ -1,7 +1,7 @@
 import type { Run, RunEvent, RunMessage } from '../../engines/simulate/run.js';
 import type { Value } from '../../model/value.js';
 import { formatList } from '../../util/format-list.js';
-import { capitalize, formatQuantity } from '../core/format-text.js';
+import { capitalize, formatQuantity, truncate } from '../core/format-text.js';
 import { describeEvent, groupBySendingEvent, groupCopies } from './describe-event.js';
 import { describeNested, describeValue, diffStates } from './describe-value.js';
 
@@ -16,12 +16,12 @@ export interface Sentence {
   readonly messages: readonly RunMessage[];
 }
 
-type Told = (message: Value) => string;
+type Describe = (message: Value) => string;
 
 /** Longer values are truncated. */
-const MOST_LETTERS = 48;
+const MAX_LENGTH = 48;
 /** Longer lists of fields, receivers or messages are counted instead of named. */
-const MOST_NAMED = 6;
+const MAX_NAMED = 6;
 
 /**
  * Describes a run in time order: a sentence for each event, and for each group of lost, duplicated, unheard
@@ -30,28 +30,28 @@ const MOST_NAMED = 6;
 export function narrateRun(
   run: Pick<Run, 'events' | 'messages'>,
   names: readonly string[],
-  told: Told,
+  describe: Describe,
 ): Sentence[] {
   const sent = groupBySendingEvent(run.messages);
   const next = nextOfNode(run.events);
   const events = run.events.map((event, i) => ({
     time: event.time,
     order: event.index,
-    text: eventText(event, next[i], sent.get(event.index) ?? [], names, told),
+    text: narrateEvent(event, next[i], sent.get(event.index) ?? [], names, describe),
     event,
     messages: [],
   }));
-  return [...events, ...happenedToMessages(run.messages, names, told)].sort(
+  return [...events, ...narrateMessageFates(run.messages, names, describe)].sort(
     (a, b) => a.time - b.time || a.order - b.order,
   );
 }
 
 /** Describes the messages in flight when a run ends; null if there are none. */
-export function describeInFlight(run: Run, names: readonly string[], told: Told): string | null {
+export function describeInFlight(run: Run, names: readonly string[], describe: Describe): string | null {
   const groups = groupCopies(run.messages.filter(({ lost, arrived }) => !lost && arrived === null));
   if (groups.length === 0) return null;
-  const named = groups.slice(0, MOST_NAMED).map((copies) => routed(copies, names, told));
-  const more = groups.slice(MOST_NAMED).flat().length;
+  const named = groups.slice(0, MAX_NAMED).map((copies) => describeRoute(copies, names, describe));
+  const more = groups.slice(MAX_NAMED).flat().length;
   return `Still under way at the end: ${formatList(more > 0 ? [...named, formatQuantity(more, 'more message')] : named)}.`;
 }
 
@@ -60,7 +60,7 @@ interface Ordered extends Sentence {
   readonly order: number;
 }
 
-function happenedToMessages(messages: readonly RunMessage[], names: readonly string[], told: Told) {
+function narrateMessageFates(messages: readonly RunMessage[], names: readonly string[], describe: Describe) {
   const moments = new Map<string, { time: number; order: number; fate: Fate; messages: RunMessage[] }>();
   for (const message of messages) {
     for (const { fate, time, order } of fatesOf(message)) {
@@ -70,9 +70,9 @@ function happenedToMessages(messages: readonly RunMessage[], names: readonly str
       moments.set(key, moment);
     }
   }
-  return [...moments.values()].flatMap(({ time, order, fate, messages: those }): Ordered[] =>
-    groupCopies(those).map((copies) => {
-      return { time, order, event: null, messages: copies, text: FATES[fate](copies, names, told) };
+  return [...moments.values()].flatMap(({ time, order, fate, messages: items }): Ordered[] =>
+    groupCopies(items).map((copies) => {
+      return { time, order, event: null, messages: copies, text: FATES[fate](copies, names, describe) };
     }),
   );
 }
@@ -94,27 +94,28 @@ function* fatesOf({ sent, sentBy, duplicatedAt, lost, lostAt, arrived, receivedB
 }
 
 const FATES: {
-  readonly [fate in Fate]: (copies: RunMessage[], names: readonly string[], told: Told) => string;
+  readonly [fate in Fate]: (copies: RunMessage[], names: readonly string[], describe: Describe) => string;
 } = {
-  lost: (copies, names, told) =>
-    `The message${copies.length > 1 ? 's' : ''} ${routed(copies, names, told)} ${copies.length > 1 ? 'are' : 'is'} lost.`,
-  unheard: (copies, names, told) =>
-    `The message${copies.length > 1 ? 's' : ''} ${routed(copies, names, told)} ${copies.length > 1 ? 'find nobody: those nodes are' : 'finds nobody: that node is'} down.`,
-  duplicated: (copies, names, told) => `There is one copy more of ${routed(copies, names, told)}.`,
-  madeUp: (copies, names, told) => {
+  lost: (copies, names, describe) =>
+    `The message${copies.length > 1 ? 's' : ''} ${describeRoute(copies, names, describe)} ${copies.length > 1 ? 'are' : 'is'} lost.`,
+  unheard: (copies, names, describe) =>
+    `The message${copies.length > 1 ? 's' : ''} ${describeRoute(copies, names, describe)} ${copies.length > 1 ? 'find nobody: those nodes are' : 'finds nobody: that node is'} down.`,
+  duplicated: (copies, names, describe) =>
+    `There is one copy more of ${describeRoute(copies, names, describe)}.`,
+  forged: (copies, names, describe) => {
     const { from, message } = copies[0] as RunMessage;
-    return `${subject(names[from] as string)}, a traitor, sends ${told(message)} to ${receivers(copies, names)}.`;
+    return `${subject(names[from] as string)}, a traitor, sends ${describe(message)} to ${receivers(copies, names)}.`;
   },
 };
 
 /** `Collect(round 1) from node 0 to nodes 2 and 3`. */
-function routed(copies: readonly RunMessage[], names: readonly string[], told: Told): string {
+function describeRoute(copies: readonly RunMessage[], names: readonly string[], describe: Describe): string {
   const { from, message } = copies[0] as RunMessage;
-  return `${told(message)} from ${names[from]} to ${receivers(copies, names)}`;
+  return `${describe(message)} from ${names[from]} to ${receivers(copies, names)}`;
 }
 
 function receivers(copies: readonly RunMessage[], names: readonly string[]): string {
-  if (copies.length > MOST_NAMED) {
+  if (copies.length > MAX_NAMED) {
     return copies.length === names.length - 1 ? 'all other nodes' : formatQuantity(copies.length, 'node');
   }
   const each = new Set(copies.map((copy) => copy.to));
@@ -133,65 +134,62 @@ function receivers(copies: readonly RunMessage[], names: readonly string[]): str
 /** Capitalizes a default node name, but not one that the user chose. */
 const subject = (name: string): string => (/^node \d+$/.test(name) ? capitalize(name) : name);
 
-function eventText(
+function narrateEvent(
   event: RunEvent,
   next: RunEvent | undefined,
   sent: readonly RunMessage[],
   names: readonly string[],
-  told: Told,
+  describe: Describe,
 ): string {
-  const does = [
-    ...(event.before === null ? [] : sets(event.before, event.after)),
-    ...timers('sets', event.setTimers),
-    ...timers('stops', event.cancelTimers),
+  const actions = [
+    ...(event.before === null ? [] : describeUpdates(event.before, event.after)),
+    ...describeTimers('sets', event.setTimers),
+    ...describeTimers('stops', event.cancelTimers),
     ...groupCopies(sent).map((copies) => {
-      const what = told((copies[0] as RunMessage).message);
+      const what = describe((copies[0] as RunMessage).message);
       const answer = event.kind === 'message' && copies.length === 1 && copies[0]?.to === event.from;
       return answer ? `answers ${what}` : `sends ${what} to ${receivers(copies, names)}`;
     }),
-    ...(event.decided === undefined ? [] : [`decides ${shortened(describeValue(event.decided))}`]),
+    ...(event.decided === undefined ? [] : [`decides ${truncate(describeValue(event.decided), MAX_LENGTH)}`]),
   ];
   // A handler's toss shows only in the node's next event.
-  if (event.kind === 'message' && does.length === 0 && next?.kind !== 'toss') does.push('ignores it');
-  const last = does.pop();
+  if (event.kind === 'message' && actions.length === 0 && next?.kind !== 'toss') actions.push('ignores it');
+  const last = actions.pop();
   const begin = [
-    `${subject(names[event.node] as string)} ${describeEvent(event, names, told)}`,
-    ...does,
+    `${subject(names[event.node] as string)} ${describeEvent(event, names, describe)}`,
+    ...actions,
   ].join(', ');
   return `${begin}${last === undefined ? '' : `, and ${last}`}.`;
 }
 
 /** `sets promised to 1 and accepted to (round 1, value tea)`, `forgets lasts`. */
-function sets(before: Value, after: Value): string[] {
+function describeUpdates(before: Value, after: Value): string[] {
   const places = diffStates(before, after);
   const set = places
     .filter(({ gone }) => !gone)
     .map(
       ({ path, after: value }) =>
-        `${path === '' ? 'its state' : path} to ${shortened(describeNested(value))}`,
+        `${path === '' ? 'its state' : path} to ${truncate(describeNested(value), MAX_LENGTH)}`,
     );
   const forgotten = places.filter(({ gone }) => gone).map(({ path }) => path);
   return [
-    ...(set.length > 0 ? [`sets ${some(set)}`] : []),
-    ...(forgotten.length > 0 ? [`forgets ${some(forgotten)}`] : []),
+    ...(set.length > 0 ? [`sets ${formatShortList(set)}`] : []),
+    ...(forgotten.length > 0 ? [`forgets ${formatShortList(forgotten)}`] : []),
   ];
 }
 
 /** `sets its timer resend`, `stops its timers resend and wake`. */
-function timers(verb: 'sets' | 'stops', names: readonly string[] = []): string[] {
+function describeTimers(verb: 'sets' | 'stops', names: readonly string[] = []): string[] {
   return names.length === 0
     ? []
-    : [`${verb} its timer${names.length > 1 ? 's' : ''} ${some(names, 'timer')}`];
+    : [`${verb} its timer${names.length > 1 ? 's' : ''} ${formatShortList(names, 'timer')}`];
 }
 
 /** Names the first few items and counts the rest. */
-function some(names: readonly string[], what = 'field'): string {
-  const more = names.length - MOST_NAMED;
-  return formatList(more > 0 ? [...names.slice(0, MOST_NAMED), formatQuantity(more, `more ${what}`)] : names);
+function formatShortList(names: readonly string[], what = 'field'): string {
+  const more = names.length - MAX_NAMED;
+  return formatList(more > 0 ? [...names.slice(0, MAX_NAMED), formatQuantity(more, `more ${what}`)] : names);
 }
-
-const shortened = (text: string): string =>
-  text.length > MOST_LETTERS ? `${text.slice(0, MOST_LETTERS - 1)}…` : text;
 
 /** For each event, the next event at the same node. */
 function nextOfNode(events: readonly RunEvent[]): (RunEvent | undefined)[] {

@@ -4,9 +4,9 @@ import { curve } from '../../../src/figures/charts/curve.js';
 import { Figure } from '../../../src/figures/core/figure.js';
 import type { Size } from '../../../src/figures/core/figure-types.js';
 import { figureFromPlotly } from '../../../src/figures/core/from-plotly.js';
+import { createProvenance } from '../../../src/figures/core/provenance.js';
 import { applyTheme, FONT_SIZE } from '../../../src/figures/core/theme.js';
 import { livePlot } from '../../../src/figures/core/to-plotly.js';
-import { createProvenance } from '../../../src/figures/core/version.js';
 import { planSave } from '../../../src/figures/saving/save-plan.js';
 import { example } from '../example-figure.js';
 

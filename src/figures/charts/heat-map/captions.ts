@@ -52,16 +52,16 @@ export function formatAltText<R>({
     return `${formatAxisName(column)}, ${labels[0]} to ${labels.at(-1)}${isShare(column) ? ' %' : ''}`;
   };
   const format = scale.isPercent ? formatShare : formatNumeral;
-  const range = (those: readonly Cell<R>[]): string => {
-    const values = those.map(({ value }) => value);
+  const range = (items: readonly Cell<R>[]): string => {
+    const values = items.map(({ value }) => value);
     const [least, most] = [Math.min(...values), Math.max(...values)];
     return least === most ? `${format(least)} everywhere` : `from ${format(least)} to ${format(most)}`;
   };
-  const found = cells.map((those, map) => {
+  const found = cells.map((items, map) => {
     const where = headings.length === 0 ? '' : `${headings[map]}: `;
-    if (boundary === undefined) return `${where}${range(those)}`;
+    if (boundary === undefined) return `${where}${range(items)}`;
     const [inside, outside] = [true, false].map((side) =>
-      those.filter(({ row }) => boundary(row) === side),
+      items.filter(({ row }) => boundary(row) === side),
     ) as [Cell<R>[], Cell<R>[]];
     const parts = [
       ...(inside.length > 0 ? [`${range(inside)} with ${boundaryLabel ?? 'what the line asks for'}`] : []),

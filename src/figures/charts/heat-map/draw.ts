@@ -12,7 +12,7 @@ import {
 } from '../../core/margins.js';
 import type { Style } from '../../core/options.js';
 import type { Plot } from '../../core/redraw.js';
-import { applyTheme, FAINT, FONT_SIZE, INK, PAPER, WIDTH } from '../../core/theme.js';
+import { applyTheme, FAINT, FONT_SIZE, INK, MAX_WIDTH, PAPER, WIDTH } from '../../core/theme.js';
 import { annotateAbove, LINE_HEIGHT, wrapText } from '../../core/wrap-text.js';
 import { measureWidest, roundValue } from '../line-chart/ticks.js';
 import { formatCategory, formatHover, formatKey } from './captions.js';
@@ -22,8 +22,7 @@ import { computeLightness, formatCell, isFullScale, mixColour } from './colour-s
 /** In pixels at the default font size. */
 const CELL = { width: 64, minHeight: 34, maxHeight: 54 };
 const MAP_GAP = 30;
-/** The most that is seen without scrolling in JupyterLab at 1280 px. */
-const MAX_WIDTH = 840;
+
 const MAX_PLOT_HEIGHT = 560;
 /** Numbers that would be smaller than this share of the font size give way to a colour bar. */
 const MIN_NUMBER_SCALE = 0.7;

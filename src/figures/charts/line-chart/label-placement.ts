@@ -28,7 +28,7 @@ const GAP = 10;
 const TOUCHING = 4;
 const MARK_RADIUS = 9;
 /** A label is unambiguous if it is this much closer to its own path than to any other. */
-const PLAIN = 34;
+const CLEAR_MARGIN = 34;
 const FORBIDDEN = 1000;
 /** The cost of a leader that crosses another line. Crossing two is forbidden. */
 const CROSSED = 60;
@@ -55,15 +55,15 @@ interface Choice extends Placement {
  *
  * @returns null for a label that does not fit
  */
-export function placeLabels(wanted: readonly LabelRequest[], around: Obstacles): (Placement | null)[] {
-  const paths = wanted.map(({ path }) => toSegments(path));
-  const choices = wanted.map((label, i) =>
-    [...beside(label, i, paths, around), ...apart(label, i, paths, around)]
+export function placeLabels(requests: readonly LabelRequest[], obstacles: Obstacles): (Placement | null)[] {
+  const paths = requests.map(({ path }) => toSegments(path));
+  const choices = requests.map((label, i) =>
+    [...listAdjacent(label, i, paths, obstacles), ...listDistant(label, i, paths, obstacles)]
       .filter(({ cost }) => cost < FORBIDDEN)
       .sort((a, b) => a.cost - b.cost)
       .slice(0, 1500),
   );
-  const chosen: (Choice | null)[] = wanted.map(() => null);
+  const chosen: (Choice | null)[] = requests.map(() => null);
   // Place the most constrained labels first. A second pass lets each move once all the others are placed.
   const order = choices
     .map((_, i) => i)
@@ -83,37 +83,47 @@ function collide(a: Choice, b: Choice): boolean {
 
 /** The points of a path that are within the axis ranges. */
 function listAnchors({ path }: LabelRequest, { left, top, right, bottom }: Region): Point[] {
-  return thinned(path, 40).filter(
+  return resample(path, 40).filter(
     ({ x, y }) => x >= left - TOUCHING && x <= right && y >= top && y <= bottom + TOUCHING,
   );
 }
 
 /** Candidates next to the path. */
-function beside(label: LabelRequest, own: number, paths: readonly Segment[][], around: Obstacles): Choice[] {
-  return listAnchors(label, around).flatMap((spot) =>
-    around8(label, spot, around, gapOf(label)).map((box) => {
-      const { toOwn, toOther, cost } = costOf(box, own, paths, around);
-      const ambiguous = Math.max(0, 1 - (toOther - toOwn) / PLAIN);
+function listAdjacent(
+  label: LabelRequest,
+  own: number,
+  paths: readonly Segment[][],
+  obstacles: Obstacles,
+): Choice[] {
+  return listAnchors(label, obstacles).flatMap((point) =>
+    listBoxesAround(label, point, obstacles, gapOf(label)).map((box) => {
+      const { toOwn, toOther, cost } = costOf(box, own, paths, obstacles);
+      const ambiguous = Math.max(0, 1 - (toOther - toOwn) / CLEAR_MARGIN);
       return { box, centre: box, leader: null, cost: cost + toOwn + AMBIGUOUS * ambiguous ** 2 };
     }),
   );
 }
 
 /** Candidates further away, with a leader to where the path is farthest from all others. */
-function apart(label: LabelRequest, own: number, paths: readonly Segment[][], around: Obstacles): Choice[] {
+function listDistant(
+  label: LabelRequest,
+  own: number,
+  paths: readonly Segment[][],
+  obstacles: Obstacles,
+): Choice[] {
   const others = paths.filter((_, i) => i !== own).flat();
-  const farthest = listAnchors(label, around)
-    .map((spot) => ({ spot, away: nearest({ ...spot, width: 0, height: 0, angle: 0 }, others) }))
+  const farthest = listAnchors(label, obstacles)
+    .map((point) => ({ point, away: nearest({ ...point, width: 0, height: 0, angle: 0 }, others) }))
     .sort((a, b) => b.away - a.away)
     .slice(0, 14);
-  return farthest.flatMap(({ spot, away }) =>
+  return farthest.flatMap(({ point, away }) =>
     [28, 44, 64, 90, 120].flatMap((distance) =>
-      around8(label, spot, around, distance).map((box) => {
-        const leader = leaderOf(box, spot, label.path.length > 1 ? 0 : STAR_RADIUS);
+      listBoxesAround(label, point, obstacles, distance).map((box) => {
+        const leader = leaderOf(box, point, label.path.length > 1 ? 0 : STAR_RADIUS);
         const crossed = paths.filter(
           (path, i) => i !== own && path.some((segment) => crosses(segment, leader)),
         ).length;
-        const { cost } = costOf(box, own, paths, around);
+        const { cost } = costOf(box, own, paths, obstacles);
         // A vertical leader would be read as a confidence interval.
         const isVertical = Math.abs(leader[0].x - leader[1].x) < 0.3 * Math.abs(leader[0].y - leader[1].y);
         const isMisleading = crossed > 1 || (isVertical && label.path.length > 1);
@@ -135,21 +145,21 @@ function apart(label: LabelRequest, own: number, paths: readonly Segment[][], ar
 
 const gapOf = ({ path }: LabelRequest): number => (path.length > 1 ? GAP : STAR_RADIUS);
 
-function around8({ text }: LabelRequest, { x, y }: Point, around: Obstacles, gap: number): Box[] {
-  const [width, height] = [textWidth(text, around.size), around.size * 1.15];
+function listBoxesAround({ text }: LabelRequest, { x, y }: Point, obstacles: Obstacles, gap: number): Box[] {
+  const [width, height] = [textWidth(text, obstacles.size), obstacles.size * 1.15];
   // Keep the label within the left and right edges of the plot.
-  const within = (value: number, low: number, high: number) => Math.min(Math.max(value, low), high);
+  const clamp = (value: number, low: number, high: number) => Math.min(Math.max(value, low), high);
   return DIRECTIONS.map(([across, down]) => ({
-    x: within(
+    x: clamp(
       x + across * (width / 2 + (down === 0 ? gap : gap * 0.6)),
-      around.left + width / 2,
-      around.right - width / 2,
+      obstacles.left + width / 2,
+      obstacles.right - width / 2,
     ),
     y: y + down * (height / 2 + (across === 0 ? gap : gap * 0.6)),
     width,
     height,
     angle: 0,
-  })).filter((box) => isWithin(box, around));
+  })).filter((box) => isWithin(box, obstacles));
 }
 
 const DIRECTIONS = [-1, 0, 1].flatMap((across) =>
@@ -173,17 +183,17 @@ function nearest(box: Box, segments: readonly Segment[]): number {
 }
 
 /** A line from a label's edge to `point`, ending `short` pixels before it. */
-function leaderOf(box: Box, spot: Point, short: number): Segment {
-  const edge = edgeTowards(box, spot);
-  const part = short / Math.max(short, Math.hypot(edge.x - spot.x, edge.y - spot.y), 1);
-  return [edge, { x: spot.x + part * (edge.x - spot.x), y: spot.y + part * (edge.y - spot.y) }];
+function leaderOf(box: Box, point: Point, short: number): Segment {
+  const edge = edgeTowards(box, point);
+  const part = short / Math.max(short, Math.hypot(edge.x - point.x, edge.y - point.y), 1);
+  return [edge, { x: point.x + part * (edge.x - point.x), y: point.y + part * (edge.y - point.y) }];
 }
 
 /** The point of `box` that is nearest to the given one. */
 function edgeTowards(box: Box, { x, y }: Point): Point {
-  const within = (value: number, centre: number, half: number) =>
+  const clamp = (value: number, centre: number, half: number) =>
     Math.min(centre + half, Math.max(centre - half, value));
-  return { x: within(x, box.x, box.width / 2), y: within(y, box.y, box.height / 2) };
+  return { x: clamp(x, box.x, box.width / 2), y: clamp(y, box.y, box.height / 2) };
 }
 
 function crosses([a, b]: Segment, [c, d]: Segment): boolean {
@@ -194,18 +204,18 @@ function crosses([a, b]: Segment, [c, d]: Segment): boolean {
 
 export function toSegments(path: readonly Point[]): Segment[] {
   // Resampling would cut the corners of a line through few points.
-  const spots = path.length > 2 && path.length <= 60 ? path : thinned(path, 60);
-  const [first] = spots;
+  const points = path.length > 2 && path.length <= 60 ? path : resample(path, 60);
+  const [first] = points;
   if (first === undefined) return [];
-  if (spots.length === 1) return [[first, first]];
-  return spots.slice(1).map((spot, i) => [spots[i] as Point, spot] as const);
+  if (points.length === 1) return [[first, first]];
+  return points.slice(1).map((point, i) => [points[i] as Point, point] as const);
 }
 
 /** Resamples a path to `count` segments, interpolating between its points. */
-function thinned(path: readonly Point[], most: number): Point[] {
+function resample(path: readonly Point[], count: number): Point[] {
   if (path.length < 2) return [...path];
-  return Array.from({ length: most + 1 }, (_, i) => {
-    const place = (i / most) * (path.length - 1);
+  return Array.from({ length: count + 1 }, (_, i) => {
+    const place = (i / count) * (path.length - 1);
     const from = path[Math.floor(place)] as Point;
     const to = path[Math.ceil(place)] as Point;
     const part = place - Math.floor(place);

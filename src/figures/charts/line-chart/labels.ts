@@ -67,7 +67,7 @@ export function labelEnds(chart: LineChart, frame: Frame, styles: readonly Serie
     free = end.y + gap;
   }
   return chart.series.map(({ label }, i) => ({
-    ...words(label, styles[i]?.text ?? INK, frame.fontSize),
+    ...createLabel(label, styles[i]?.text ?? INK, frame.fontSize),
     xref: 'paper',
     x: 1,
     y: fromPixels(ends[i] as Point).y,
@@ -94,11 +94,11 @@ export function labelAlong(
     toPixels({ x, y: high }),
   ];
   const spots: readonly Mark[] = [...marks, ...(guess === undefined ? [] : [{ ...guess, label: GUESS }])];
-  const wanted: LabelRequest[] = [
+  const requests: LabelRequest[] = [
     ...series.slice(0, styles.length).map((one) => ({ text: one.label, path: trace(one) })),
     ...spots.map((spot) => ({ text: spot.label, path: [toPixels(spot)] })),
   ];
-  const places = placeLabels(wanted, {
+  const places = placeLabels(requests, {
     left: 6,
     top: 0,
     right: width,
@@ -111,19 +111,19 @@ export function labelAlong(
     ],
   });
   if (places.slice(0, styles.length).includes(null)) return null;
-  return wanted.flatMap(({ text }, i) => {
+  return requests.flatMap(({ text }, i) => {
     const place = places[i];
     if (!place) return [];
     const { centre, leader } = place;
     const colour = styles[i]?.text ?? INK;
     return [
-      { ...words(text, colour, frame.fontSize), ...fromPixels(centre), xanchor: 'center' },
+      { ...createLabel(text, colour, frame.fontSize), ...fromPixels(centre), xanchor: 'center' },
       ...(leader === null ? [] : [leaderLine(fromPixels(leader[0]), fromPixels(leader[1]), colour)]),
     ];
   });
 }
 
-function words(text: string, colour: string, size: number): PlotlyPart {
+function createLabel(text: string, colour: string, size: number): PlotlyPart {
   return {
     text: escapeMarkup(text),
     showarrow: false,

@@ -25,7 +25,7 @@ import { computeRange, hasBreak } from './ticks.js';
 import { drawTraces } from './traces.js';
 
 /** More lines than this are told apart by a legend, fewer by labels on them. */
-const MOST_LABELS = 4;
+const MAX_LABELS = 4;
 
 /** @param chart the result of `resolveAxes` */
 export function createLineChart(chart: LineChart, style: Style, description: Description): Figure {
@@ -81,14 +81,14 @@ function arrange(
       showlegend: naming === 'legend',
     };
   };
-  if (style.showlegend ?? (count > MOST_LABELS || 'legend' in style.layout)) return use('legend');
+  if (style.showlegend ?? (count > MAX_LABELS || 'legend' in style.layout)) return use('legend');
   if (count === 1) return use('none');
 
   const plan = planFor('along');
   const withEnds = planFrame(chart, style, 'ends', plan.fontSize);
   const hasRoom = measurePlotArea(withEnds).width >= 0.45 * plan.width && withEnds.margin.r > plan.margin.r;
   if (hasRoom && endsApart(chart, withEnds)) return use('ends');
-  const labels = count <= 2 * MOST_LABELS ? labelAlong(chart, plan, styles) : null;
+  const labels = count <= 2 * MAX_LABELS ? labelAlong(chart, plan, styles) : null;
   if (labels !== null) return { plan, labels, showlegend: false };
   if (style.showlegend === undefined) return use('legend');
   if (count * plan.fontSize <= measurePlotArea(withEnds).height) return use('ends');

@@ -35,7 +35,7 @@ export type ExactAt<Outcome extends string> = (parameters: Parameters) => {
 };
 
 /** The number of points on an exact curve. */
-const FINE = 101;
+const CURVE_POINTS = 101;
 
 /** One line of the figure: an outcome, at fixed values of the other parameters. */
 export interface Line<Outcome extends string> {
@@ -110,10 +110,12 @@ function exactCurve<Outcome extends string>(
   const [from, to] = [readParameter(first, x), readParameter(last, x)];
   // A narrow range needs extra points to look smooth.
   const [start = 0, end = 0] = xRange ?? [];
-  const zoomed = spreadValues(start / 100, end / 100, xRange ? FINE : 0, log).filter(
+  const zoomed = spreadValues(start / 100, end / 100, xRange ? CURVE_POINTS : 0, log).filter(
     (value) => value > from && value < to,
   );
-  const values = [...new Set([...spreadValues(from, to, FINE, log), ...zoomed])].sort((a, b) => a - b);
+  const values = [...new Set([...spreadValues(from, to, CURVE_POINTS, log), ...zoomed])].sort(
+    (a, b) => a - b,
+  );
   const spots =
     isShare(x) && between
       ? values.map((value) => ({ x: value, y: exactAt({ ...first.parameters, [x]: value })[outcome] }))
@@ -172,7 +174,7 @@ export function belongsToLine<Outcome extends string>(
   const [first, last] = [line.points[0], line.points.at(-1)];
   const value = parameters[x];
   if (first === undefined || last === undefined || typeof value !== 'number') return false;
-  const alike = ([name, own]: [string, number | string]) => (parameters[name] ?? own) === own;
+  const matches = ([name, own]: [string, number | string]) => (parameters[name] ?? own) === own;
   const others = Object.entries(first.parameters).filter(([name]) => name !== x);
-  return others.every(alike) && value >= readParameter(first, x) && value <= readParameter(last, x);
+  return others.every(matches) && value >= readParameter(first, x) && value <= readParameter(last, x);
 }

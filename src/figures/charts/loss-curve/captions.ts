@@ -33,12 +33,7 @@ export function formatAltText(
       : `${series.length} lines (${formatList(series.map(({ label }) => label))})`;
   const found = describeTrends(series, {
     subject: outcomes.length === 1 ? (outcomes[0] as string) : null,
-    x: (value, alone) =>
-      isShare(x)
-        ? `${Math.round(value)} %${alone ? '' : ` ${x}`}`
-        : alone
-          ? formatNumeral(value)
-          : formatSetting(x, value),
+    x,
     y: (value) => (y.unit ? formatShare(value / 100) : formatNumeral(value)),
     least: y.log ? Math.min(y.low, y.high) : Math.abs(y.high - y.low) / 50,
     half: isShare(x) ? 50 : null,

@@ -31,9 +31,9 @@ export function evaluateCurveGuess<Outcome extends string>(
   checkOptionNames('guess', guess, [x, ...groups, ...outcomes]);
   const named = outcomes.filter((outcome) => guess[outcome] !== undefined);
   const [outcome] = named;
-  const like = `{ ${x}: …, ${groups.map((name) => `${name}: …, `).join('')}${outcomes[0]}: … }`;
+  const example = `{ ${x}: …, ${groups.map((name) => `${name}: …, `).join('')}${outcomes[0]}: … }`;
   if (named.length !== 1 || outcome === undefined || typeof guess[x] !== 'number') {
-    throw new ArgumentError(`guess must give ${x} and one of ${formatList(outcomes)}, such as ${like}.`);
+    throw new ArgumentError(`guess must give ${x} and one of ${formatList(outcomes)}, such as ${example}.`);
   }
   const share = guess[outcome];
   if (typeof share !== 'number' || !(share >= 0 && share <= 1)) {
@@ -57,7 +57,7 @@ export function evaluateCurveGuess<Outcome extends string>(
     }
   }
   if (line === undefined || found.length > 1) {
-    throw new ArgumentError(`guess must say which line it is about, such as ${like}.`);
+    throw new ArgumentError(`guess must say which line it is about, such as ${example}.`);
   }
   const path =
     line.exact.length > 0
@@ -85,9 +85,9 @@ export function evaluateCurveGuess<Outcome extends string>(
   if (asked === x) {
     const group = groups.length > 0 ? `${formatLineLabel(line.group)}, ` : '';
     // Omit the parameter's name, which the axis shows, so that the feedback fits above the plot.
-    const say = (value: number) => (isShare(x) ? formatShare(value) : formatSetting(x, value));
-    const actually = typeof there === 'number' ? `it is ${say(there)}` : 'it is nowhere';
-    const answer = `${ANSWER_PREFIX} ${say(guess[x] as number)}; ${actually} (${group}${outcome} ${formatShare(share)}).`;
+    const format = (value: number) => (isShare(x) ? formatShare(value) : formatSetting(x, value));
+    const actually = typeof there === 'number' ? `it is ${format(there)}` : 'it is nowhere';
+    const answer = `${ANSWER_PREFIX} ${format(guess[x] as number)}; ${actually} (${group}${outcome} ${formatShare(share)}).`;
     return { at: spot, answer, more: '' };
   }
   return {

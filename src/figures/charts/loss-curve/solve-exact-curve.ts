@@ -13,10 +13,10 @@ type Points<Outcome extends string> = Sweep<Outcome>['points'];
 const LIMITS = [{ states: 1000 }, { states: 10_000, draws: 1000 }] as const;
 
 /** If a whole line takes at most this many states, every point is solved to confirm that they share one formula. */
-const STATES_OF_A_LINE = 5000;
+const MAX_LINE_STATES = 5000;
 
 /** Solved lines by sweep, so that drawing a sweep again solves nothing. */
-const known = new WeakMap<object, Map<string, ExactSource<string> | null>>();
+const cache = new WeakMap<object, Map<string, ExactSource<string> | null>>();
 
 /**
  * Solves the protocol for the exact probabilities along a line, or returns null if that is not possible. The
@@ -29,17 +29,17 @@ export function solveExactCurve<Outcome extends string>(
   x: string,
   points: Points<Outcome>,
 ): ExactSource<Outcome> | null {
-  const lines = known.get(sweep) ?? new Map<string, ExactSource<string> | null>();
-  known.set(sweep, lines);
+  const lines = cache.get(sweep) ?? new Map<string, ExactSource<string> | null>();
+  cache.set(sweep, lines);
   const key = JSON.stringify([x, points[0]?.parameters]);
   const found = lines.get(key);
   if (found !== undefined) return found;
-  const solved = solvedNow(sweep, x, points);
+  const solved = solveLine(sweep, x, points);
   lines.set(key, solved);
   return solved;
 }
 
-function solvedNow<Outcome extends string>(
+function solveLine<Outcome extends string>(
   { systemAt }: Sweep<Outcome>,
   x: string,
   points: Points<Outcome>,
@@ -47,23 +47,25 @@ function solvedNow<Outcome extends string>(
   // The solver follows runs to their end, so it would disagree with trials that were cut off.
   if (systemAt === undefined || points.some(({ sample }) => sample.unfinished > 0)) return null;
   const systems = points.map(({ parameters }) => systemAt(parameters));
-  return x === 'loss' || x === 'duplication' ? along(x, systems, points) : atEachPoint(systems, points);
+  return x === 'loss' || x === 'duplication'
+    ? solveForRate(x, systems, points)
+    : solveEachPoint(systems, points);
 }
 
 /** Solves with x as an unknown. This is valid only if all points, or at least both ends, give the same formulas. */
-function along<Outcome extends string>(
+function solveForRate<Outcome extends string>(
   x: 'loss' | 'duplication',
   systems: readonly System<Outcome>[],
   points: Points<Outcome>,
 ): ExactSource<Outcome> | null {
   if (systems.some(({ network }, i) => network[x] !== readParameter(points[i] as Points<Outcome>[number], x)))
     return null;
-  const lowest = solution(systems[0], [x]);
+  const lowest = trySolve(systems[0], [x]);
   if (lowest === null) return null;
-  const isQuick = lowest.states * systems.length <= STATES_OF_A_LINE;
+  const isQuick = lowest.states * systems.length <= MAX_LINE_STATES;
   for (const system of systems.slice(isQuick ? 1 : -1)) {
-    const other = solution(system, [x]);
-    if (other === null || formulas(lowest) !== formulas(other)) return null;
+    const other = trySolve(system, [x]);
+    if (other === null || fingerprint(lowest) !== fingerprint(other)) return null;
   }
   const exactAt = (parameters: Parameters) => valuesAt(lowest, { [x]: parameters[x] as number });
   // With total loss, runs may never end, and the formula is undefined.
@@ -72,13 +74,13 @@ function along<Outcome extends string>(
   return { origin: 'protocol', exactAt: (parameters) => exactAt(parameters) ?? {}, between: true };
 }
 
-function atEachPoint<Outcome extends string>(
+function solveEachPoint<Outcome extends string>(
   systems: readonly System<Outcome>[],
   points: Points<Outcome>,
 ): ExactSource<Outcome> | null {
   const values = new Map<string, { readonly [name in Outcome]?: number }>();
   for (const [i, { parameters }] of points.entries()) {
-    const solved = solution(systems[i], []);
+    const solved = trySolve(systems[i], []);
     const found = solved === null ? null : valuesAt(solved, {});
     if (found === null) return null;
     values.set(JSON.stringify(parameters), found);
@@ -87,7 +89,7 @@ function atEachPoint<Outcome extends string>(
   return { origin: 'protocol', exactAt, between: false };
 }
 
-function solution<Outcome extends string>(
+function trySolve<Outcome extends string>(
   system: System<Outcome> | undefined,
   unknowns: readonly string[],
 ): Solved<Outcome> | null {
@@ -106,7 +108,7 @@ function solution<Outcome extends string>(
 }
 
 /** A key for comparing solutions. */
-const formulas = ({ outcomes }: Solved): string =>
+const fingerprint = ({ outcomes }: Solved): string =>
   JSON.stringify(
     Object.entries(outcomes).map(([name, { numerator, denominator }]) => [
       name,

@@ -31,7 +31,7 @@ export interface ChainOfRunsOptions extends FigureOptions {
 }
 
 /** The number of runs that fit side by side. */
-const MOST = 6;
+const MAX_RUNS = 6;
 const [TOP, HEIGHT, BOTTOM] = [72, 210, 46];
 
 /**
@@ -66,8 +66,9 @@ export function chainOfRuns(
     names.filter((_, node) => attacks[node]).join(' and ') || 'nobody';
 
   // Of a long chain, show the first two runs and the last ones, where the protocol fails.
-  const panels = chain.length <= MOST ? [...chain] : [...chain.slice(0, 2), null, ...chain.slice(3 - MOST)];
-  const until = timeShown(panels.flatMap((one) => one?.run ?? []));
+  const panels =
+    chain.length <= MAX_RUNS ? [...chain] : [...chain.slice(0, 2), null, ...chain.slice(3 - MAX_RUNS)];
+  const until = findEndTime(panels.flatMap((one) => one?.run ?? []));
   const drawing = new DrawingBuilder();
   const width = Math.min(WIDTH / panels.length, 160);
   for (const [i, one] of panels.entries()) {
@@ -135,7 +136,7 @@ export function chainOfRuns(
 }
 
 /** The end of the time axis: just after the last delivery or decision in any of the runs. */
-function timeShown(runs: readonly Run[]): number {
+function findEndTime(runs: readonly Run[]): number {
   const times = runs.flatMap(({ events, messages }) => [
     ...events.filter(({ decided }) => decided !== undefined).map(({ time }) => time),
     ...messages.map(({ arrived }) => arrived ?? 0),

@@ -35,7 +35,7 @@ export interface ValencesOptions extends FigureOptions {
 }
 
 /** The style of each valence. */
-const LOOKS: {
+const STYLES: {
   readonly [valence in Valence]: {
     readonly colour: string;
     readonly text: string;
@@ -53,7 +53,7 @@ const LOOKS: {
 const [PALE, RUN] = ['#c9c9c9', '#e69f00'];
 
 /** Larger graphs are unreadable. */
-const MOST = 300;
+const MAX_CONFIGURATIONS = 300;
 
 /**
  * Draws the decisions that remain reachable, as found by `bivalence`. A finite protocol gives a graph of its
@@ -73,50 +73,50 @@ export function valences(found: WithValences, options: ValencesOptions = {}): Fi
   const style = parseStyle('valences', options, ['name', ...FIGURE_OPTIONS]);
   const { valences: all, undecided } = (found ?? {}) as Partial<WithValences>;
   const name = options.name ?? 'valences';
-  if (all) return graphOf(all, name, style);
-  if (undecided) return scheduleOf(undecided, (found as WithValences).steps, name, style);
+  if (all) return drawGraph(all, name, style);
+  if (undecided) return drawSchedule(undecided, (found as WithValences).steps, name, style);
   throw new ArgumentError(
     `valences draws what bivalence has kept from deciding, but was given ${formatValue(found)} without configurations or a schedule.`,
   );
 }
 
-function graphOf(
+function drawGraph(
   { valence, next, path }: NonNullable<WithValences['valences']>,
   name: string,
   style: Style,
 ): Figure {
-  if (valence.length > MOST) {
+  if (valence.length > MAX_CONFIGURATIONS) {
     throw new ArgumentError(
-      `There are ${formatNumeral(valence.length)} configurations; a picture can show ${MOST}. Take fewer nodes.`,
+      `There are ${formatNumeral(valence.length)} configurations; a picture can show ${MAX_CONFIGURATIONS}. Take fewer nodes.`,
     );
   }
   const depth = [0];
   for (const from of depth.keys())
     for (const to of next[from] ?? []) depth[to] ??= (depth[from] as number) + 1;
-  const edges = next.flatMap((those, from) => those.filter((to) => to !== from).map((to) => ({ from, to })));
+  const edges = next.flatMap((items, from) => items.filter((to) => to !== from).map((to) => ({ from, to })));
   const graph = { states: valence.map((_, i) => ({ depth: depth[i] ?? 0 })), edges } as unknown as StateGraph;
-  const { states, ways, columns, rows } = layOutGraph(graph);
+  const { states, routes, columns, rows } = layOutGraph(graph);
   const height = Math.min(460, 90 + 34 * rows);
   const px = ({ x, y }: Point): Point => ({
     x: 26 + ((WIDTH - 52) * x) / Math.max(1, columns - 1),
     y: 62 + ((height - 84) * (y + 0.5)) / rows,
   });
   const drawing = new DrawingBuilder();
-  for (const [i, way] of ways.entries()) {
+  for (const [i, route] of routes.entries()) {
     const { from, to } = edges[i] as (typeof edges)[number];
-    const spots = way ?? [states[from] as Point, states[to] as Point];
+    const spots = route ?? [states[from] as Point, states[to] as Point];
     drawing.line({ meta: 'next', colour: PALE, width: HAIRLINE / 2 }, ...spots.map(px));
   }
   drawing.line({ meta: 'run', colour: RUN, width: 2 * LINE }, ...path.map((at) => px(states[at] as Point)));
   for (const [i, spot] of states.entries()) {
-    const { colour, symbol } = LOOKS[valence[i] as Valence];
+    const { colour, symbol } = STYLES[valence[i] as Valence];
     drawing.mark(
       { meta: valence[i] as Valence, colour, symbol, size: valence.length > 100 ? 8 : 12 },
       px(spot),
     );
   }
-  key(drawing, [...new Set(valence)]);
-  const counts = Object.entries(LOOKS).map(
+  drawKey(drawing, [...new Set(valence)]);
+  const counts = Object.entries(STYLES).map(
     ([kind, { words }]) => `${valence.filter((one) => one === kind).length} ${words}`,
   );
   return createDiagram(style, {
@@ -134,10 +134,10 @@ function graphOf(
   });
 }
 
-function key(drawing: DrawingBuilder, kinds: readonly Valence[]): void {
+function drawKey(drawing: DrawingBuilder, kinds: readonly Valence[]): void {
   drawing.text('can decide:', { x: 14, y: 22 }, INK, 'left');
-  for (const [i, kind] of (Object.keys(LOOKS) as Valence[]).filter((one) => kinds.includes(one)).entries()) {
-    const { colour, text, symbol, words } = LOOKS[kind];
+  for (const [i, kind] of (Object.keys(STYLES) as Valence[]).filter((one) => kinds.includes(one)).entries()) {
+    const { colour, text, symbol, words } = STYLES[kind];
     drawing.mark({ meta: 'key', colour, symbol, size: 12 }, { x: 148 + 110 * i, y: 22 });
     drawing.text(words, { x: 161 + 110 * i, y: 22 }, text, 'left');
   }
@@ -146,7 +146,7 @@ function key(drawing: DrawingBuilder, kinds: readonly Valence[]): void {
 /** The number of branch points drawn before the last. */
 const BRANCHES = 9;
 
-function scheduleOf(
+function drawSchedule(
   { stages }: NonNullable<WithValences['undecided']>,
   steps: number,
   name: string,
@@ -169,11 +169,11 @@ function scheduleOf(
   for (const stage of new Set([...spaced, last])) {
     if (stage === undefined) continue;
     const isLast = stage === last;
-    for (const [value, way, side] of [
+    for (const [value, route, side] of [
       ['1', stage.toOne, -1],
       ['0', stage.toZero, 1],
     ] as const) {
-      const { colour, text, symbol } = LOOKS[value];
+      const { colour, text, symbol } = STYLES[value];
       const end = { x: x(stage.at) + (isLast ? 60 : 22), y: middle + side * (isLast ? 95 : 48) };
       drawing.line(
         { meta: `to ${value}`, colour, width: isLast ? 1.5 * LINE : HAIRLINE },
@@ -183,7 +183,7 @@ function scheduleOf(
       drawing.mark({ meta: value, colour, symbol, size: isLast ? 16 : 9 }, end);
       if (isLast)
         drawing.text(
-          `${value} after ${formatQuantity(way.length, 'step')}`,
+          `${value} after ${formatQuantity(route.length, 'step')}`,
           { x: end.x + 14, y: end.y },
           text,
           'left',

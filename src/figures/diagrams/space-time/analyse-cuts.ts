@@ -35,9 +35,9 @@ export function analyseCuts(run: Run, given: unknown): AnalysedCut[] {
   }
   return Object.entries(given).map(([name, one]) => {
     const timed = isTimed(one) ? one : null;
-    const cut = checkedCut(run, checkString('The name of a cut', name), timed?.cut ?? one);
+    const cut = validateCut(run, checkString('The name of a cut', name), timed?.cut ?? one);
     const at =
-      timed && checkPerNodeArray(`at of the cut ${formatValue(name)}`, run.nodes, timed.at).map(checkedTime);
+      timed && checkPerNodeArray(`at of the cut ${formatValue(name)}`, run.nodes, timed.at).map(validateTime);
     return { name, cut, channel: crossing(run, cut), orphans: orphans(run, cut), ...(at ? { at } : {}) };
   });
 }
@@ -45,9 +45,9 @@ export function analyseCuts(run: Run, given: unknown): AnalysedCut[] {
 const isTimed = (given: unknown): given is TimedCut =>
   typeof given === 'object' && given !== null && 'cut' in given && 'at' in given;
 
-const checkedTime = (ms: unknown): number | null => (ms === null ? null : checkNumber('at of a cut', ms, 0));
+const validateTime = (ms: unknown): number | null => (ms === null ? null : checkNumber('at of a cut', ms, 0));
 
-function checkedCut({ nodes, events }: Run, name: string, given: unknown): Cut {
+function validateCut({ nodes, events }: Run, name: string, given: unknown): Cut {
   const what = `The cut ${formatValue(name)}`;
   return checkPerNodeArray(what, nodes, given).map((place, node) => {
     if (place === null) return null;

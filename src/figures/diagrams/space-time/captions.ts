@@ -1,14 +1,14 @@
 import type { RunMessage } from '../../../engines/simulate/run.js';
 import type { Value } from '../../../model/value.js';
 import { formatList } from '../../../util/format-list.js';
-import { formatNumeral, formatQuantity, formatSettings } from '../../core/format-text.js';
+import { capitalize, formatNumeral, formatQuantity, formatSettings } from '../../core/format-text.js';
 import { describeValue } from '../../narration/describe-value.js';
 import { isExplored, timeAxisOf } from '../time-axis.js';
 import type { Mark } from './event-markers.js';
 import type { TimeWindow } from './time-window.js';
 
 /** Longer lists are counted instead of named. */
-const MOST = 4;
+const MAX_NAMED = 4;
 
 export function spaceTimeAlt(
   window: TimeWindow,
@@ -23,24 +23,24 @@ export function spaceTimeAlt(
       ? run.messages.length > 0
         ? 'no message is lost'
         : 'no message is sent'
-      : `${lostWords(lost.length, run.messages.length)}${
-          lost.length <= MOST
+      : `${describeLosses(lost.length, run.messages.length)}${
+          lost.length <= MAX_NAMED
             ? ` (${formatList(lost.map(({ message, from, to }) => `${label(message)} from ${names[from]} to ${names[to]}`.trim()))})`
             : ''
         }`,
   ];
   const happened = (kind: 'crash' | 'recover', word: string) => {
-    const those = run.events.filter((event) => event.kind === kind);
-    return those.length === 0
+    const items = run.events.filter((event) => event.kind === kind);
+    return items.length === 0
       ? []
-      : [formatList(those.map(({ node, time }) => `${names[node]} ${word} at ${clock.moment(time)}`))];
+      : [formatList(items.map(({ node, time }) => `${names[node]} ${word} at ${clock.moment(time)}`))];
   };
   const timers = run.events.filter(({ kind }) => kind === 'timer').length;
   const decided = run.events.filter((event) => event.decided !== undefined);
   const decisions =
     decided.length === 0
       ? ['no node decides']
-      : decided.length > MOST
+      : decided.length > MAX_NAMED
         ? [`${decided.length} nodes decide`]
         : [
             formatList(
@@ -59,7 +59,7 @@ export function spaceTimeAlt(
     ...decisions,
     ...(held.length > 0 ? [`outcome: ${formatList(held)}`] : []),
   ].join('; ');
-  const cut = cutArrows(window);
+  const cut = countClippedArrows(window);
   const edges = cut > 0 ? `, ${formatNumeral(cut)} of them cut off at the edges` : '';
   const traitors =
     run.byzantine.length === 0
@@ -67,18 +67,18 @@ export function spaceTimeAlt(
       : `, ${formatList(run.byzantine.map((node) => String(names[node])))} a traitor`;
   return (
     `Space-time diagram of a run of ${run.system}: a line for each of ${formatQuantity(run.nodes, 'node')}${traitors}, time from left to ` +
-    `right from ${isPart ? partWords(window) : clock.span(0, length)}, ${formatQuantity(run.messages.length, 'message')} as arrows${edges}. ` +
-    `${happenings.charAt(0).toUpperCase()}${happenings.slice(1)}.`
+    `right from ${isPart ? describeWindow(window) : clock.span(0, length)}, ${formatQuantity(run.messages.length, 'message')} as arrows${edges}. ` +
+    `${capitalize(happenings)}.`
   );
 }
 
 /** `3 to 9 ms of a run of 40 ms`. */
-function partWords({ from, to, length, run }: TimeWindow): string {
+function describeWindow({ from, to, length, run }: TimeWindow): string {
   const clock = timeAxisOf(run);
   return `${clock.span(from, to)} of a run of ${clock.length(length)}`;
 }
 
-const cutArrows = ({ arrows }: TimeWindow): number =>
+const countClippedArrows = ({ arrows }: TimeWindow): number =>
   arrows.filter(({ begins, ends }) => begins !== undefined || ends !== undefined).length;
 
 /** The run's origin, and a key to the markers. */
@@ -118,20 +118,20 @@ export function spaceTimeCaption(
       : run.finished || found
         ? ''
         : ' Cut off before its end.';
-  const crossing = cutArrows(window);
+  const crossing = countClippedArrows(window);
   const crossed =
     crossing > 0
       ? `; ${formatQuantity(crossing, 'arrow')} ${crossing === 1 ? 'is' : 'are'} cut off at its edges`
       : '';
-  const part = isPart ? ` Shown: ${partWords(window)}${crossed}.` : '';
+  const part = isPart ? ` Shown: ${describeWindow(window)}${crossed}.` : '';
   const key = keys.join(', ');
   return (
     `One run of ${run.system}${parameters}; ${origin}.${cut}${part}` +
-    (key === '' ? '' : ` ${key.charAt(0).toUpperCase()}${key.slice(1)}.`)
+    (key === '' ? '' : ` ${capitalize(key)}.`)
   );
 }
 
-function lostWords(lost: number, of: number): string {
+function describeLosses(lost: number, of: number): string {
   return of === 1
     ? 'the only message is lost'
     : `${lost} of ${of} messages ${lost === 1 ? 'is' : 'are'} lost`;

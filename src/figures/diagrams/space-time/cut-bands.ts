@@ -9,7 +9,7 @@ import type { Arrow } from './message-arrows.js';
 /** The width of a band, in pixels. */
 const BAND = 14;
 /** With several cuts, how far a band extends from the crossing point. */
-const BEAD = 30;
+const BAND_REACH = 30;
 
 /**
  * Draws bands under the arrows that cross cuts, in one colour for messages in flight and another for orphans.
@@ -21,16 +21,16 @@ export function cutBands(
   run: Run,
   arrows: readonly Arrow[],
   cuts: readonly AnalysedCut[],
-  passages: CutTimes,
+  cutTimes: CutTimes,
   px: (spot: Point) => Point,
 ): PlotlyPart[] {
   const band = (meta: string, over: (cut: AnalysedCut) => readonly RunMessage[], { tint }: CutStyle) => {
     const under = cuts.flatMap((cut, i) => {
       const messages = new Set(over(cut));
-      const those = arrows.filter((_, j) => messages.has(run.messages[j] as RunMessage));
+      const items = arrows.filter((_, j) => messages.has(run.messages[j] as RunMessage));
       return cuts.length === 1
-        ? those
-        : those.flatMap((arrow) => partAt(arrow, passages[i] as CutTimes[number], px));
+        ? items
+        : items.flatMap((arrow) => clipNearCut(arrow, cutTimes[i] as CutTimes[number], px));
     });
     if (under.length === 0) return [];
     return [
@@ -57,19 +57,19 @@ export function cutBands(
  * The part of an arrow near a cut. It is empty if they cross outside the window, and the whole arrow if they
  * never cross, as when a message reaches a crashed node before the cut.
  */
-function partAt(
+function clipNearCut(
   arrow: Arrow,
-  passages: readonly number[],
+  cutTimes: readonly number[],
   px: (spot: Point) => Point,
 ): Pick<Arrow, 'from' | 'to'>[] {
   const { from, to, begins, ends } = arrow;
   const at = (t: number): Point => ({ x: from.x + t * (to.x - from.x), y: from.y + t * (to.y - from.y) });
-  const beside = ({ x, y }: Point) => x < timeAt(passages, y);
+  const beside = ({ x, y }: Point) => x < timeAt(cutTimes, y);
   const step = 1 / 256;
   const steps = Array.from({ length: 256 }, (_, i) => i * step);
   const meets = steps.find((t) => beside(at(t)) !== beside(at(t + step)));
   if (meets === undefined) return begins === undefined && ends === undefined ? [arrow] : [];
   const [tail, head] = [px(from), px(to)];
-  const reach = BEAD / Math.hypot(head.x - tail.x, head.y - tail.y);
+  const reach = BAND_REACH / Math.hypot(head.x - tail.x, head.y - tail.y);
   return [{ from: at(Math.max(0, meets - reach)), to: at(Math.min(1, meets + reach)) }];
 }

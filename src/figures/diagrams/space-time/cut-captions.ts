@@ -5,7 +5,7 @@ import { cutStyle } from '../../core/theme.js';
 import type { AnalysedCut } from './analyse-cuts.js';
 
 /** Further messages are counted instead of named. */
-const MOST = 4;
+const MAX_NAMED = 4;
 
 /** The label states inconsistency too, so that it does not depend on colour. */
 export const cutLabel = ({ name, orphans }: AnalysedCut): string =>
@@ -20,12 +20,12 @@ export function describeCut(
   // Fall back to the type if the label is empty.
   const called = (message: Value) => label(message) || (message as { readonly type: string }).type;
   // Join with semicolons, because labels contain commas.
-  const told = (messages: readonly RunMessage[], words: (message: RunMessage) => string) =>
+  const describeAll = (messages: readonly RunMessage[], words: (message: RunMessage) => string) =>
     [
-      ...messages.slice(0, MOST).map(words),
-      ...(messages.length > MOST ? [`and ${messages.length - MOST} more`] : []),
+      ...messages.slice(0, MAX_NAMED).map(words),
+      ...(messages.length > MAX_NAMED ? [`and ${messages.length - MAX_NAMED} more`] : []),
     ].join('; ');
-  const held = told(
+  const held = describeAll(
     channel,
     ({ message, from, to }) => `${called(message)} from ${names[from]} to ${names[to]}`,
   );
@@ -33,7 +33,7 @@ export function describeCut(
   if (orphans.length === 0) {
     return `The cut “${name}” is consistent: no message is received before it and sent after it. ${capitalize(inChannels)}`;
   }
-  const wrong = told(
+  const wrong = describeAll(
     orphans,
     ({ message, from, to }) =>
       `${names[to]} has received ${called(message)} from ${names[from]}, who has not sent it yet`,

@@ -12,7 +12,7 @@ import type { AnalysedCut } from './analyse-cuts.js';
 
 const LINE = 4;
 /** The number of segments between two nodes. */
-const PIECES = 32;
+const SEGMENTS = 32;
 
 /** For each cut, the times at which it crosses the nodes' lines. */
 export type CutTimes = readonly (readonly number[])[];
@@ -58,27 +58,27 @@ function betweenEvents(run: Run, cuts: readonly AnalysedCut[], from: number, to:
 }
 
 /** The time of a cut's curve at height `y`, where node i is at y = i. */
-export function timeAt(passages: readonly number[], y: number): number {
-  const height = Math.min(Math.max(y, 0), passages.length - 1);
+export function timeAt(cutTimes: readonly number[], y: number): number {
+  const height = Math.min(Math.max(y, 0), cutTimes.length - 1);
   const node = Math.floor(height);
-  const above = passages[node] as number;
+  const above = cutTimes[node] as number;
   const t = height - node;
   // Smoothstep interpolation, which is vertical at both ends.
-  return above + t * t * (3 - 2 * t) * ((passages[node + 1] ?? above) - above);
+  return above + t * t * (3 - 2 * t) * ((cutTimes[node + 1] ?? above) - above);
 }
 
 /** The points of a cut's curve, which extends `above` the first node's line and `below` the last. */
-export function buildCutLine(passages: readonly number[], above: number, below: number): Point[] {
-  const last = passages.length - 1;
-  const between = Array.from({ length: last * PIECES + 1 }, (_, i) => i / PIECES);
-  return [-above, ...between, last + below].map((y) => ({ x: timeAt(passages, y), y }));
+export function buildCutLine(cutTimes: readonly number[], above: number, below: number): Point[] {
+  const last = cutTimes.length - 1;
+  const between = Array.from({ length: last * SEGMENTS + 1 }, (_, i) => i / SEGMENTS);
+  return [-above, ...between, last + below].map((y) => ({ x: timeAt(cutTimes, y), y }));
 }
 
 /** The traces of the cuts, with `descriptions` as hover text. */
 export function cutTraces(
   cuts: readonly AnalysedCut[],
   drawn: readonly (readonly Point[])[],
-  words: readonly string[],
+  descriptions: readonly string[],
 ): PlotlyPart[] {
   return cuts.map((cut, i) => {
     const { colour, dash } = styleOf(cut);
@@ -91,7 +91,7 @@ export function cutTraces(
       showlegend: false,
       hoverinfo: 'text',
       // Wrap the hover text so that it fits the page.
-      hovertext: escapeLines((words[i] as string).replace(/([:;.]) /g, '$1\n')),
+      hovertext: escapeLines((descriptions[i] as string).replace(/([:;.]) /g, '$1\n')),
       x: spots.map(({ x }) => x),
       y: spots.map(({ y }) => y),
       // Simplifying would give the curve corners.

@@ -1,16 +1,15 @@
 import type { Run, RunEvent } from '../../../engines/simulate/run.js';
 import type { Value } from '../../../model/value.js';
+import { groupBy } from '../../../util/group-by.js';
 import type { PlotlyPart } from '../../core/figure-types.js';
-import { escapeLines } from '../../core/format-text.js';
+import { escapeLines, truncate } from '../../core/format-text.js';
 import type { Point } from '../../core/geometry.js';
-import { FAINT, HAIRLINE, INK, PAPER } from '../../core/theme.js';
+import { FAINT, HAIRLINE, INK, PAPER, TRAITOR } from '../../core/theme.js';
 import { describeChanges, describeMessage, describeValue } from '../../narration/describe-value.js';
 import { timeAxisOf } from '../time-axis.js';
 
 const DOT = 9;
 const MARK = 20;
-/** Dark red: no message's colour, so that a traitor's line is not read as one. */
-const TRAITOR = '#8c1c13';
 
 /** One marker for all events at a node at one time. */
 export interface Mark extends Point {
@@ -21,11 +20,7 @@ export interface Mark extends Point {
 
 export function buildMarks(run: Run): Mark[] {
   const { moment } = timeAxisOf(run);
-  const together = new Map<string, RunEvent[]>();
-  for (const event of run.events) {
-    const key = `${event.node} ${event.time}`;
-    together.set(key, [...(together.get(key) ?? []), event]);
-  }
+  const together = groupBy(run.events, ({ node, time }) => `${node} ${time}`);
   return [...together.values()].map((events) => {
     const { time: x, node: y } = events[0] as RunEvent;
     const hover = events.map((event) => eventHover(event, moment(event.time))).join('\n');
@@ -33,19 +28,22 @@ export function buildMarks(run: Run): Mark[] {
     const decided = events.find((event) => event.decided !== undefined);
     const timer = of('timer');
     const toss = of('toss');
-    const mark = (kind: Mark['kind'], text: string | null): Mark => ({ x, y, kind, text, hover });
+    const mark = (kind: Mark['kind'], text: string | null): Mark => ({
+      x,
+      y,
+      kind,
+      text: text && truncate(text, 24),
+      hover,
+    });
     if (of('crash') !== undefined) return mark('crash', 'crashes');
     if (of('recover') !== undefined) return mark('recover', 'recovers');
-    if (decided !== undefined)
-      return mark('decision', short(`decides ${describeValue(decided.decided as Value)}`));
-    if (timer !== undefined) return mark('timer', short(timer.name ?? 'timer'));
-    if (toss !== undefined) return mark('toss', short(`${toss.name} ${toss.face}`));
+    if (decided !== undefined) return mark('decision', `decides ${describeValue(decided.decided as Value)}`);
+    if (timer !== undefined) return mark('timer', timer.name ?? 'timer');
+    if (toss !== undefined) return mark('toss', `${toss.name} ${toss.face}`);
     const changed = events.some(({ before, after }) => describeChanges(before, after).length > 0);
     return mark(changed ? 'dot' : 'still', null);
   });
 }
-
-const short = (text: string): string => (text.length > 24 ? `${text.slice(0, 23)}…` : text);
 
 function eventHover(event: RunEvent, moment: string): string {
   const { kind, message, name, face, before, after, decided } = event;
@@ -74,11 +72,8 @@ export function statesHover({ before, after }: RunEvent): string[] {
   return [`before: ${hoverText(before)}`, `after: ${hoverText(after)}`];
 }
 
-/** A box under the pointer is no wider than the page. */
-function hoverText(value: Value): string {
-  const text = describeValue(value);
-  return text.length > 110 ? `${text.slice(0, 109)}…` : text;
-}
+/** Truncated so that the tooltip fits the page. */
+const hoverText = (value: Value): string => truncate(describeValue(value), 110);
 
 const SYMBOLS: { readonly [kind in Mark['kind']]: PlotlyPart } = {
   dot: { symbol: 'circle', size: DOT, color: INK },
@@ -92,8 +87,8 @@ const SYMBOLS: { readonly [kind in Mark['kind']]: PlotlyPart } = {
 
 export function markTraces(marks: readonly Mark[]): PlotlyPart[] {
   return (Object.keys(SYMBOLS) as Mark['kind'][]).flatMap((kind) => {
-    const those = marks.filter((mark) => mark.kind === kind);
-    if (those.length === 0) return [];
+    const items = marks.filter((mark) => mark.kind === kind);
+    if (items.length === 0) return [];
     return [
       {
         type: 'scatter',
@@ -102,11 +97,11 @@ export function markTraces(marks: readonly Mark[]): PlotlyPart[] {
         meta: kind,
         showlegend: false,
         cliponaxis: false,
-        x: those.map(({ x }) => x),
-        y: those.map(({ y }) => y),
+        x: items.map(({ x }) => x),
+        y: items.map(({ y }) => y),
         marker: { opacity: 1, ...SYMBOLS[kind] },
         hoverinfo: 'text',
-        hovertext: those.map(({ hover }) => escapeLines(hover)),
+        hovertext: items.map(({ hover }) => escapeLines(hover)),
       },
     ];
   });

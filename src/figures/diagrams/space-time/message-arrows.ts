@@ -26,7 +26,7 @@ export interface Arrow {
 }
 
 export function buildArrows(run: Run): Arrow[] {
-  const delay = usualDelay(run);
+  const delay = medianDelay(run);
   return run.messages.map((message) => {
     const from = { x: message.sent, y: message.from };
     if (message.arrived !== null) return { from, to: { x: message.arrived, y: message.to } };
@@ -41,7 +41,7 @@ export function buildArrows(run: Run): Arrow[] {
 }
 
 /** The median delay in this run, or 1 ms if no message arrived. */
-function usualDelay(run: Run): number {
+function medianDelay(run: Run): number {
   const delays = run.messages
     .flatMap(({ sent, arrived }) => (arrived === null ? [] : [arrived - sent]))
     .sort((a, b) => a - b);
@@ -51,7 +51,7 @@ function usualDelay(run: Run): number {
 /** The traces for one message type. Arrows end in a head, a cross (lost) or a ring (in flight). */
 export function arrowTraces(run: Run, arrows: readonly Arrow[], type: string, i: number): PlotlyPart[] {
   const { colour, dash } = seriesStyle(i);
-  const those = run.messages.flatMap((message, j) =>
+  const items = run.messages.flatMap((message, j) =>
     typeOf(message.message) === type ? [{ message, arrow: arrows[j] as Arrow }] : [],
   );
   const traces: PlotlyPart[] = [];
@@ -63,7 +63,7 @@ export function arrowTraces(run: Run, arrows: readonly Arrow[], type: string, i:
     cliponaxis: false,
   };
   const ending = (fate: (message: RunMessage) => boolean) =>
-    those.filter(({ message, arrow }) => arrow.ends === undefined && fate(message));
+    items.filter(({ message, arrow }) => arrow.ends === undefined && fate(message));
   const ends = [
     ['arrived', ending(({ arrived }) => arrived !== null), 'arrow', 17, colour, 0],
     ['lost', ending(({ lost }) => lost), 'x-thin', CROSS, INK, 4],
@@ -75,7 +75,7 @@ export function arrowTraces(run: Run, arrows: readonly Arrow[], type: string, i:
       colour,
       HAIRLINE,
     ],
-    ['cut', those.filter(({ arrow }) => arrow.ends === 'after'), 'circle', 0, colour, 0],
+    ['cut', items.filter(({ arrow }) => arrow.ends === 'after'), 'circle', 0, colour, 0],
   ] as const;
   for (const [fate, messages, symbol, size, color, width] of ends) {
     if (messages.length === 0) continue;

@@ -4,7 +4,7 @@ import type { PlotlyPart } from '../../core/figure-types.js';
 import { escapeMarkup } from '../../core/format-text.js';
 import type { Box, Point, Segment } from '../../core/geometry.js';
 import { textWidth } from '../../core/text-width.js';
-import { applyTheme, FAINT, FONT_SIZE, HAIRLINE, PAPER, WIDTH } from '../../core/theme.js';
+import { applyTheme, FAINT, FONT_SIZE, HAIRLINE, MAX_WIDTH, PAPER, WIDTH } from '../../core/theme.js';
 import type { Scene } from '../label-placement.js';
 import { timeAxisOf } from '../time-axis.js';
 import { type AnalysedCut, countLeadingCuts } from './analyse-cuts.js';
@@ -12,8 +12,6 @@ import type { Mark } from './event-markers.js';
 import type { Arrow } from './message-arrows.js';
 import type { TimeWindow } from './time-window.js';
 
-/** A cell of JupyterLab in a window of 1280 px is 848 px wide: what is wider has to be scrolled. */
-const WIDEST = 840;
 /** The height of a row of cut labels, in pixels. */
 const ROW = 26;
 
@@ -57,7 +55,7 @@ export class PixelLayout {
     // A traitor's marker needs space beside its name.
     this.left = Math.ceil(Math.max(...labels)) + (run.byzantine.length > 0 ? 26 : 18);
     const crowd = Math.max(40 * new Set(times).size, 5 * run.messages.length);
-    this.width = Math.min(WIDEST, Math.max(WIDTH, this.left + crowd + this.right));
+    this.width = Math.min(MAX_WIDTH, Math.max(WIDTH, this.left + crowd + this.right));
     this.plotWidth = this.width - this.left - this.right;
     this.spacing = spacingOf(run, label);
     // The bottom row is needed for several cuts, or for one whose upper end may be outside the window.

@@ -29,7 +29,7 @@ import { createCurtain, createRing, createStepSlider, listSliderSteps } from './
 import { selectWindow, type TimeWindow } from './time-window.js';
 
 /** More events and messages than this are unreadable, and would block a browser for minutes. */
-const MOST_DRAWN = 20_000;
+const MAX_DRAWN = 20_000;
 
 export interface SpaceTimeOptions extends FigureOptions {
   /** Default: 'Time (ms)' or 'Step'. */
@@ -102,94 +102,94 @@ export function spaceTime(run: Run, options: SpaceTimeOptions = {}): Figure {
   const names = resolveNodeNames(run.nodes, options.names);
   const cuts = analyseCuts(run, options.cuts ?? {});
   const { run: part, arrows } = window;
-  const sheet = new PixelLayout(window, names, label, cuts);
+  const pixels = new PixelLayout(window, names, label, cuts);
   const sent = [...new Set(part.messages.map(({ message }) => typeOf(message)))];
   const types = [...new Set([...(checkArray('types', options.types ?? []) as readonly string[]), ...sent])];
   const marks = buildMarks(part);
-  const { above, below } = sheet.reach;
-  const passages = computeCutTimes(run, cuts, Math.min(sheet.start, 0), Math.max(sheet.end, window.length));
-  const cutLines = passages.map((times) => buildCutLine(times, above, below));
+  const { above, below } = pixels.reach;
+  const cutTimes = computeCutTimes(run, cuts, Math.min(pixels.start, 0), Math.max(pixels.end, window.length));
+  const cutLines = cutTimes.map((times) => buildCutLine(times, above, below));
 
-  const worded = marks.flatMap(({ text, ...at }) => (text === null ? [] : [{ text, at: sheet.px(at) }]));
-  const told = part.messages.map(({ message, sent }, i) => ({
+  const markLabels = marks.flatMap(({ text, ...at }) => (text === null ? [] : [{ text, at: pixels.px(at) }]));
+  const arrowLabels = part.messages.map(({ message, sent }, i) => ({
     text: label(message),
-    arrow: sheet.segment(arrows[i] as Arrow),
+    arrow: pixels.segment(arrows[i] as Arrow),
     group: JSON.stringify([message, sent]),
     type: types.indexOf(typeOf(message)),
   }));
-  const places = placeTexts(told, worded, sheet.scene(part, arrows, marks, cutLines));
+  const places = placeTexts(arrowLabels, markLabels, pixels.scene(part, arrows, marks, cutLines));
   const annotations = [
-    ...told.flatMap(({ text, type }, i) => {
+    ...arrowLabels.flatMap(({ text, type }, i) => {
       const box = places.arrows[i] ?? null;
-      return box === null ? [] : [sheet.text(box, text, seriesStyle(type).text)];
+      return box === null ? [] : [pixels.text(box, text, seriesStyle(type).text)];
     }),
-    ...worded.flatMap(({ text }, i) => {
+    ...markLabels.flatMap(({ text }, i) => {
       const box = places.marks[i] ?? null;
       if (box === null) return [];
       return [
-        sheet.text(
+        pixels.text(
           box,
           text,
           INK,
-          told.some(({ arrow }) => distanceTo(box, arrow) === 0),
+          arrowLabels.some(({ arrow }) => distanceTo(box, arrow) === 0),
         ),
       ];
     }),
-    ...cutNames(cuts, passages, sheet),
+    ...drawCutLabels(cuts, cutTimes, pixels),
   ];
   // A legend is needed if some message type has no label.
-  const named = new Set(told.flatMap(({ type }, i) => (places.arrows[i] ? [type] : [])));
+  const named = new Set(arrowLabels.flatMap(({ type }, i) => (places.arrows[i] ? [type] : [])));
   const legend = named.size < sent.length;
-  const edges = window.isPart || window.endsEarly ? sheet.edges(window) : [];
-  const layout = sheet.layout(
+  const edges = window.isPart || window.endsEarly ? pixels.edges(window) : [];
+  const layout = pixels.layout(
     names,
     part,
-    [...annotations, createCurtain(sheet.room)],
+    [...annotations, createCurtain(pixels.room)],
     [...edges, createRing()],
     legend ? sent : [],
   );
   const words = options.label === undefined ? describeMessage : label;
   const live = createStepSlider(listSliderSteps(run, window, names, words), layout);
-  const said = cuts.map((cut) => describeCut(cut, names, label));
+  const cutTexts = cuts.map((cut) => describeCut(cut, names, label));
   return createDiagram(style, {
     sources: [describeRunSource(run)],
     needsColour: cuts.length > 0,
     name: options.name ?? slugify(`${run.system} run`),
     data: [
-      ...cutBands(part, arrows, cuts, passages, (spot) => sheet.px(spot)),
-      ...nodeLines(run, sheet.from, sheet.end),
-      ...cutTraces(cuts, cutLines, said),
+      ...cutBands(part, arrows, cuts, cutTimes, (spot) => pixels.px(spot)),
+      ...nodeLines(run, pixels.from, pixels.end),
+      ...cutTraces(cuts, cutLines, cutTexts),
       ...types.flatMap((type, i) => arrowTraces(part, arrows, type, i)),
       ...(legend ? types.map(legendEntry).filter((_, i) => sent.includes(types[i] as string)) : []),
       ...markTraces(marks),
-      ...traitorMarks(run, sheet.from),
+      ...traitorMarks(run, pixels.from),
       hoverTrace(part, run.events, arrows, names, (message) => messageAtCuts(cuts, message)),
     ],
     layout,
     ...(live === undefined ? {} : { live }),
-    alt: [spaceTimeAlt(window, names, label), ...said].join(' '),
-    caption: [spaceTimeCaption(window, names, marks), ...said, ...cutKeys(cuts)].join(' '),
+    alt: [spaceTimeAlt(window, names, label), ...cutTexts].join(' '),
+    caption: [spaceTimeCaption(window, names, marks), ...cutTexts, ...cutKeys(cuts)].join(' '),
     rows: tabulateRun(part, run.events, cuts),
   });
 }
 
-function cutNames(cuts: readonly AnalysedCut[], passages: CutTimes, sheet: PixelLayout): PlotlyPart[] {
+function drawCutLabels(cuts: readonly AnalysedCut[], cutTimes: CutTimes, pixels: PixelLayout): PlotlyPart[] {
   const inPicture = (time: number | undefined) =>
-    time !== undefined && sheet.shows(time) ? sheet.px({ x: time, y: 0 }).x : null;
+    time !== undefined && pixels.shows(time) ? pixels.px({ x: time, y: 0 }).x : null;
   const ends = cuts.map((cut, i) => ({
     text: cutLabel(cut),
-    top: inPicture(passages[i]?.[0]),
-    bottom: inPicture(passages[i]?.at(-1)),
+    top: inPicture(cutTimes[i]?.[0]),
+    bottom: inPicture(cutTimes[i]?.at(-1)),
   }));
-  return placeCutLabels(ends, sheet.nameRoom, FONT_SIZE).flatMap((box, i) =>
-    box === null ? [] : [sheet.text(box, (ends[i] as CutEnd).text, styleOf(cuts[i] as AnalysedCut).colour)],
+  return placeCutLabels(ends, pixels.nameRoom, FONT_SIZE).flatMap((box, i) =>
+    box === null ? [] : [pixels.text(box, (ends[i] as CutEnd).text, styleOf(cuts[i] as AnalysedCut).colour)],
   );
 }
 
 function checkLength(run: Run, { run: { events, messages } }: TimeWindow): void {
-  if (events.length + messages.length <= MOST_DRAWN) return;
+  if (events.length + messages.length <= MAX_DRAWN) return;
   throw new ArgumentError(
     `This run has ${events.length} events and ${messages.length} messages${run.finished ? '' : ', and was cut off'}; ` +
-      `a diagram can show ${MOST_DRAWN} in all. Draw its beginning: run(system, { maxEvents: 100 }), or spaceTime(run, { to: 10 }).`,
+      `a diagram can show ${MAX_DRAWN} in all. Draw its beginning: run(system, { maxEvents: 100 }), or spaceTime(run, { to: 10 }).`,
   );
 }

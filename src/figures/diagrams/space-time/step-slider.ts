@@ -3,6 +3,7 @@ import type { Value } from '../../../model/value.js';
 import type { PlotlyPart } from '../../core/figure-types.js';
 import { escapeMarkup, formatQuantity } from '../../core/format-text.js';
 import type { Point } from '../../core/geometry.js';
+import type { Margin } from '../../core/margins.js';
 import { textWidth } from '../../core/text-width.js';
 import { INK, PAPER } from '../../core/theme.js';
 import { narrateRun, type Sentence } from '../../narration/narrate-run.js';
@@ -15,25 +16,25 @@ import type { TimeWindow } from './time-window.js';
  */
 
 /** With more steps, the slider cannot select each one, and the notebook becomes large. */
-const MOST_STEPS = 400;
+const MAX_STEPS = 400;
 const RING = 15;
 const SIZE = 16;
 const LINE = 1.3 * SIZE;
 /** Longer sentences are truncated. */
-const MOST_LINES = 3;
+const MAX_LINES = 3;
 /** The height of the slider and the gap below it, in pixels. */
 const SLIDER = 84;
 /** Space for plotly's toolbar above a legend. */
 const BUTTONS = 26;
 
 /** The steps in the time window. `first` is the number of the first within the whole run. */
-interface Stops {
+interface SliderSteps {
   readonly first: number;
-  readonly stops: readonly Stop[];
+  readonly stops: readonly SliderStep[];
 }
 
 /** A step's sentence and its position in (ms, node) coordinates. */
-interface Stop extends Point {
+interface SliderStep extends Point {
   readonly sentence: Sentence;
 }
 
@@ -42,11 +43,11 @@ export function listSliderSteps(
   run: Run,
   window: TimeWindow,
   names: readonly string[],
-  told: (message: Value) => string,
-): Stops {
+  describe: (message: Value) => string,
+): SliderSteps {
   const { run: part, arrows, from, to } = window;
   const ends = new Map(part.messages.map((message, i) => [message, arrows[i]?.to]));
-  const all = narrateRun(run, names, told);
+  const all = narrateRun(run, names, describe);
   const isIn = ({ time }: Sentence) => time >= from && time <= to;
   return {
     first: all.findIndex(isIn) + 1,
@@ -104,8 +105,8 @@ export function createRing(): PlotlyPart {
  *
  * @param layout must have the curtain as its last annotation and the ring as its last shape
  */
-export function createStepSlider({ stops, first }: Stops, layout: PlotlyPart): PlotlyPart | undefined {
-  if (stops.length < 2 || stops.length > MOST_STEPS) return undefined;
+export function createStepSlider({ stops, first }: SliderSteps, layout: PlotlyPart): PlotlyPart | undefined {
+  if (stops.length < 2 || stops.length > MAX_STEPS) return undefined;
   const { width, height, margin } = layout as { width: number; height: number; margin: Margin };
   const over = `annotations[${(layout.annotations as unknown[]).length - 1}]`;
   const around = `shapes[${(layout.shapes as unknown[]).length - 1}]`;
@@ -113,7 +114,7 @@ export function createStepSlider({ stops, first }: Stops, layout: PlotlyPart): P
   const sentences = [
     ...stops.map(({ sentence }, i) => `${first + i}. ${sentence.text}`),
     `Move the slider to go through this run, step by step: ${formatQuantity(stops.length, 'step')}.`,
-  ].map((text) => wrapped(text, room));
+  ].map((text) => wrapLines(text, room));
   const lines = Math.max(...sentences.map(({ length }) => length));
   // Pad to the same number of lines, because plotly shifts a title by its line count.
   const texts = sentences.map((made) =>
@@ -175,20 +176,13 @@ export function createStepSlider({ stops, first }: Stops, layout: PlotlyPart): P
   };
 }
 
-interface Margin {
-  readonly l: number;
-  readonly r: number;
-  readonly t: number;
-  readonly b: number;
-}
-
 /** Wraps text to `width`, and truncates it to MAX_LINES. */
-function wrapped(text: string, width: number): string[] {
+function wrapLines(text: string, width: number): string[] {
   const made = [''];
   for (const word of text.split(' ')) {
     const longer = made.at(-1) === '' ? word : `${made.at(-1)} ${word}`;
     if (textWidth(longer, SIZE) <= width || made.at(-1) === '') made[made.length - 1] = longer;
     else made.push(word);
   }
-  return made.length > MOST_LINES ? [...made.slice(0, MOST_LINES - 1), `${made[MOST_LINES - 1]} …`] : made;
+  return made.length > MAX_LINES ? [...made.slice(0, MAX_LINES - 1), `${made[MAX_LINES - 1]} …`] : made;
 }

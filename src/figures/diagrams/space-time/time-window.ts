@@ -41,7 +41,7 @@ export function selectWindow(run: Run, arrows: readonly Arrow[], from?: number, 
   const all = { from: first, to: last, length, endsEarly, isPart };
   if (!isPart && !endsEarly) return { ...all, run, arrows };
   const inside = run.messages.flatMap((message, i) => {
-    const arrow = cut(arrows[i] as Arrow, first, last);
+    const arrow = clipArrow(arrows[i] as Arrow, first, last);
     return arrow === null ? [] : [{ message, arrow }];
   });
   return {
@@ -56,7 +56,7 @@ export function selectWindow(run: Run, arrows: readonly Arrow[], from?: number, 
 }
 
 /** Clips an arrow to a time range; null if it lies outside. */
-function cut({ from, to }: Arrow, first: number, last: number): Arrow | null {
+function clipArrow({ from, to }: Arrow, first: number, last: number): Arrow | null {
   if (to.x <= first || from.x >= last) return null;
   const at = (x: number): Point => ({
     x,

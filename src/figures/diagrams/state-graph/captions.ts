@@ -11,7 +11,7 @@ import type { PendingEvent } from '../../../engines/state-space/pending-event.js
 import type { System } from '../../../model/system.js';
 import type { Value } from '../../../model/value.js';
 import { formatList } from '../../../util/format-list.js';
-import { capitalize, formatQuantity, formatSettings, isShare } from '../../core/format-text.js';
+import { capitalize, formatQuantity, formatSettings, isShare, truncate } from '../../core/format-text.js';
 import { describeValue } from '../../narration/describe-value.js';
 import type { Classes, StateClass } from './classify-states.js';
 
@@ -21,8 +21,8 @@ export interface Labels {
 }
 
 /** Limits for hover text: characters per line, and moves listed. */
-const MOST_LETTERS = 110;
-const MOST_LINES = 8;
+const MAX_LENGTH = 110;
+const MAX_LINES = 8;
 
 const FAULTS: readonly Move['move'][] = ['lose', 'duplicate', 'lie', 'crash', 'recover'];
 
@@ -74,17 +74,17 @@ export function stateHover(
   graph: StateGraph,
   system: System,
   group: StateClass,
-  calling: Labels,
+  labels: Labels,
 ): string {
   const state = graph.states[i] as StateNode;
   const { underWay } = state;
   return [
     `state ${i}, ${i === 0 ? 'the first' : `${formatQuantity(state.depth, 'step')} from the first`}: ${group.name}`,
-    ...state.locals.map((_, node) => clipped(nodeText(state, node, system, calling))),
+    ...state.locals.map((_, node) => clipped(nodeText(state, node, system, labels))),
     clipped(
       underWay.length === 0
         ? 'nothing under way'
-        : `under way: ${underWay.map((pending) => pendingText(pending, calling)).join('; ')}`,
+        : `under way: ${underWay.map((pending) => pendingText(pending, labels)).join('; ')}`,
     ),
     ...(findTerminalStates(graph).includes(i) ? ['nothing can happen any more'] : []),
     ...(state.expanded ? [] : ['the search went no further']),
@@ -105,17 +105,16 @@ function pendingText({ node, event }: PendingEvent, { names, label }: Labels): s
   return `${label(event.message)} from ${names[event.from]} to ${names[node]}`;
 }
 
-export function edgeHover({ from, to, moves }: StateEdge, calling: Labels): string {
-  const more = moves.length - MOST_LINES;
+export function edgeHover({ from, to, moves }: StateEdge, labels: Labels): string {
+  const more = moves.length - MAX_LINES;
   return [
     `from state ${from} to state ${to}:`,
-    ...moves.slice(0, MOST_LINES).map((move) => clipped(describeTransition(move, calling))),
+    ...moves.slice(0, MAX_LINES).map((move) => clipped(describeTransition(move, labels))),
     ...(more > 0 ? [`and ${formatQuantity(more, 'other move')}`] : []),
   ].join('\n');
 }
 
-const clipped = (text: string): string =>
-  text.length > MOST_LETTERS ? `${text.slice(0, MOST_LETTERS - 1)}…` : text;
+const clipped = (text: string): string => truncate(text, MAX_LENGTH);
 
 export function stateGraphAlt(exploration: Exploration, graph: StateGraph, classes: Classes): string {
   const { states, edges } = graph;
@@ -182,8 +181,8 @@ function faultsText({ lose, duplicate, crash, recover, byzantine }: FaultRules):
 /** Names the kinds of fault that the dashed arrows stand for. */
 export function faultKey({ edges }: StateGraph): string {
   const words = { lose: 'loss', duplicate: 'duplication', lie: 'lie', crash: 'crash', recover: 'recovery' };
-  const those = new Set(edges.filter(isFault).flatMap(({ moves }) => moves.map(({ move }) => move)));
+  const items = new Set(edges.filter(isFault).flatMap(({ moves }) => moves.map(({ move }) => move)));
   return Object.entries(words)
-    .flatMap(([move, word]) => (those.has(move as Move['move']) ? [word] : []))
+    .flatMap(([move, word]) => (items.has(move as Move['move']) ? [word] : []))
     .join(' or ');
 }

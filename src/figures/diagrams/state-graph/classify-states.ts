@@ -19,13 +19,13 @@ export interface Classes {
 }
 
 /** The colour of disagreement. */
-const WRONG = '#d00000';
+const DISAGREEMENT_COLOUR = '#d00000';
 /** Styles for decided values, none close to that colour. From the sixth on, values share a style. */
 const VALUE_STYLES = [0, 2, 3, 5, 4, 6].map(seriesStyle);
 
 const UNDECIDED: StateClass = { name: 'nothing decided', colour: PAPER, symbol: 'circle' };
-const HOPELESS: StateClass = { name: 'no decision can follow', colour: FAINT, symbol: 'circle' };
-const DISAGREEMENT: StateClass = { name: 'two values decided', colour: WRONG, symbol: 'x' };
+const UNDECIDABLE: StateClass = { name: 'no decision can follow', colour: FAINT, symbol: 'circle' };
+const DISAGREEMENT: StateClass = { name: 'two values decided', colour: DISAGREEMENT_COLOUR, symbol: 'x' };
 
 /** Classifies states by what has been decided: nothing, one value, or several. */
 export function classifyByDecision(graph: StateGraph): Classes {
@@ -52,11 +52,11 @@ export function classifyByValency(graph: StateGraph): Classes {
   );
   const bivalent: StateClass = { name: `bivalent: ${all}`, colour: '#f0c000', symbol: 'square' };
   return ordered(
-    [bivalent, ...styled.all, HOPELESS, DISAGREEMENT],
+    [bivalent, ...styled.all, UNDECIDABLE, DISAGREEMENT],
     reachableDecisions(graph).map((reachable, i) => {
       if ((graph.states[i]?.decided.length ?? 0) > 1) return DISAGREEMENT;
       const [only, another] = reachable;
-      return another !== undefined ? bivalent : only === undefined ? HOPELESS : styled.of(only);
+      return another !== undefined ? bivalent : only === undefined ? UNDECIDABLE : styled.of(only);
     }),
   );
 }
@@ -91,10 +91,10 @@ function valueClasses({ states }: StateGraph, named: (value: string) => string):
     states.flatMap(({ decided }) => decided.map((value) => [canonicalJson(value, 'a decision'), value])),
   );
   const last = VALUE_STYLES.length - 1;
-  const others = { name: named('another value'), ...lookOf(last) };
+  const others = { name: named('another value'), ...styleOf(last) };
   const classes = [...values].map(([text, value], i): [string, StateClass] => [
     text,
-    i < last || values.size === last + 1 ? { name: named(describeValue(value)), ...lookOf(i) } : others,
+    i < last || values.size === last + 1 ? { name: named(describeValue(value)), ...styleOf(i) } : others,
   ]);
   const byText = new Map(classes);
   return {
@@ -104,7 +104,7 @@ function valueClasses({ states }: StateGraph, named: (value: string) => string):
   };
 }
 
-const lookOf = (i: number): { readonly colour: string; readonly symbol: string } => {
+const styleOf = (i: number): { readonly colour: string; readonly symbol: string } => {
   const { colour, symbol } = VALUE_STYLES[i] as (typeof VALUE_STYLES)[number];
   return { colour, symbol };
 };

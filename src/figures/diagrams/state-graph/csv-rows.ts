@@ -4,7 +4,7 @@ import { describeTransition, isFault, type Labels } from './captions.js';
 import type { Classes } from './classify-states.js';
 
 /** A row for each state and each transition. */
-export function tabulateGraph({ states, edges }: StateGraph, { of }: Classes, calling: Labels): Row[] {
+export function tabulateGraph({ states, edges }: StateGraph, { of }: Classes, labels: Labels): Row[] {
   const text = (value: unknown): string => JSON.stringify(value);
   return [
     ...states.map(({ depth, locals, decided, underWay, expanded }, i) => ({
@@ -31,7 +31,7 @@ export function tabulateGraph({ states, edges }: StateGraph, { of }: Classes, ca
         nodes: null,
         underWay: null,
         expanded: null,
-        move: describeTransition(move, calling),
+        move: describeTransition(move, labels),
         fault: String(isFault({ ...edge, moves: [move] })),
       })),
     ),

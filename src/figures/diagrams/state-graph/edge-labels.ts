@@ -13,22 +13,22 @@ const FAULT = '#6a6a6a';
 /** Labels the edges of a small graph, where the labels fit. */
 export function edgeLabels(
   edges: readonly StateEdge[],
-  sheet: PixelLayout,
-  told: (edge: StateEdge) => string,
+  pixels: PixelLayout,
+  describe: (edge: StateEdge) => string,
 ): PlotlyPart[] {
-  if (!sheet.labelled) return [];
+  if (!pixels.labelled) return [];
   const texts = edges.flatMap((edge, i) => {
-    const place = placeOf(sheet.ways[i] as readonly Point[], sheet.leadsOn(i));
-    return edge.from === edge.to ? [] : [{ edge, text: told(edge), group: String(i), ...place }];
+    const place = placeOf(pixels.routes[i] as readonly Point[], pixels.isForward(i));
+    return edge.from === edge.to ? [] : [{ edge, text: describe(edge), group: String(i), ...place }];
   });
   const { arrows: boxes } = placeTexts(texts, [], {
     left: 4,
-    top: sheet.above,
-    right: sheet.width - 4,
-    bottom: sheet.height - 4,
+    top: pixels.above,
+    right: pixels.width - 4,
+    bottom: pixels.height - 4,
     size: SIZE,
     nodeLines: texts.flatMap(({ others }) => others),
-    marks: sheet.states,
+    marks: pixels.states,
   });
   return texts.flatMap(({ edge, text }, i): PlotlyPart[] => {
     const box = boxes[i] ?? null;
@@ -44,22 +44,22 @@ export function edgeLabels(
 
 /** Chooses the left-to-right segment of an edge that its label follows. The other segments are obstacles. */
 function placeOf(
-  way: readonly Point[],
-  leadsOn: boolean,
+  route: readonly Point[],
+  isForward: boolean,
 ): { readonly arrow: Segment; readonly others: Segment[] } {
-  const segments = way.slice(1).map((to, i): Segment => [way[i] as Point, to]);
-  if (leadsOn) {
+  const segments = route.slice(1).map((to, i): Segment => [route[i] as Point, to]);
+  if (isForward) {
     const lengths = segments.map(([a, b]) => Math.hypot(b.x - a.x, b.y - a.y));
     const longest = lengths.indexOf(Math.max(...lengths));
     return { arrow: segments[longest] as Segment, others: segments.filter((_, i) => i !== longest) };
   }
   // For an arc, use the tangent at its apex.
-  const [begin, end] = [Math.floor(way.length / 4), Math.ceil((way.length - 1) * 0.75)];
-  const [a, b] = [way[begin] as Point, way[end] as Point].sort((one, other) => one.x - other.x) as [
+  const [begin, end] = [Math.floor(route.length / 4), Math.ceil((route.length - 1) * 0.75)];
+  const [a, b] = [route[begin] as Point, route[end] as Point].sort((one, other) => one.x - other.x) as [
     Point,
     Point,
   ];
-  const top = way[Math.floor(way.length / 2)] as Point;
+  const top = route[Math.floor(route.length / 2)] as Point;
   const [dx, dy] = [top.x - (a.x + b.x) / 2, top.y - (a.y + b.y) / 2];
   const moved = ({ x, y }: Point): Point => ({ x: x + dx, y: y + dy });
   return { arrow: [moved(a), moved(b)], others: segments };

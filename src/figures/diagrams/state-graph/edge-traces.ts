@@ -4,8 +4,7 @@ import { escapeLines } from '../../core/format-text.js';
 import type { Point } from '../../core/geometry.js';
 import { HAIRLINE, INK } from '../../core/theme.js';
 import { isFault } from './captions.js';
-import type { PixelLayout } from './pixel-layout.js';
-import { LEGEND_ONLY, roundPixels, TRACE_DEFAULTS } from './trace-defaults.js';
+import { LEGEND_ONLY, type PixelLayout, roundPixels, TRACE_DEFAULTS } from './pixel-layout.js';
 
 /** Faults are lighter than protocol steps, and all edges are lighter in a large graph. */
 const [STEP, STEP_OF_MANY] = ['#5a5a5a', '#909090'];
@@ -13,48 +12,48 @@ const [FAULT, FAULT_OF_MANY] = ['#b0b0b0', '#c8c8c8'];
 const [SOME, MANY] = [80, 200];
 
 /** Draws faults under steps, and all arrowheads on top. Lines end at the centre of a state, and heads at its edge. */
-export function edgeTraces(graph: StateGraph, sheet: PixelLayout, faults: string): PlotlyPart[] {
+export function edgeTraces(graph: StateGraph, pixels: PixelLayout, faults: string): PlotlyPart[] {
   const { edges } = graph;
   const ends = new Set(findTerminalStates(graph));
-  const ways = edges.map((edge, i) => ({ edge, way: sheet.ways[i] as readonly Point[] }));
+  const routes = edges.map((edge, i) => ({ edge, route: pixels.routes[i] as readonly Point[] }));
   const many = edges.length > MANY;
   const width = many ? 1 : edges.length > SOME ? 1.6 : 2.2;
   const kinds = [
     {
       meta: 'fault',
-      those: ways.filter(({ edge }) => isFault(edge)),
+      items: routes.filter(({ edge }) => isFault(edge)),
       color: many ? FAULT_OF_MANY : FAULT,
       dash: '5px,4px',
     },
     {
       meta: 'step',
-      those: ways.filter(({ edge }) => !isFault(edge)),
+      items: routes.filter(({ edge }) => !isFault(edge)),
       color: many ? STEP_OF_MANY : STEP,
       dash: 'solid',
     },
-  ].filter(({ those }) => those.length > 0);
-  const paths = kinds.map(({ meta, those, color, dash }) => ({
+  ].filter(({ items }) => items.length > 0);
+  const paths = kinds.map(({ meta, items, color, dash }) => ({
     ...TRACE_DEFAULTS,
-    ...joined(those.map(({ way }) => way)),
+    ...joined(items.map(({ route }) => route)),
     meta,
     mode: 'lines',
     name: meta,
     line: { color, width, dash },
   }));
-  const heads = kinds.map(({ meta, those, color }) => ({
+  const heads = kinds.map(({ meta, items, color }) => ({
     ...TRACE_DEFAULTS,
-    ...joined(those.map(({ way }) => way.slice(-2))),
+    ...joined(items.map(({ route }) => route.slice(-2))),
     meta: `${meta} head`,
     mode: 'markers',
     name: meta,
     marker: {
       symbol: 'arrow',
-      size: those.flatMap(() => [0, 4 + 4 * width, 0]),
+      size: items.flatMap(() => [0, 4 + 4 * width, 0]),
       color,
       line: { width: 0 },
       opacity: 1,
       angleref: 'previous',
-      standoff: those.flatMap(({ edge: { to } }) => [0, (ends.has(to) ? sheet.ring : sheet.size) / 2, 0]),
+      standoff: items.flatMap(({ edge: { to } }) => [0, (ends.has(to) ? pixels.ring : pixels.size) / 2, 0]),
     },
   }));
   const legend = paths
@@ -64,19 +63,19 @@ export function edgeTraces(graph: StateGraph, sheet: PixelLayout, faults: string
 }
 
 /** Joins polylines into one trace. */
-function joined(ways: readonly (readonly Point[])[]): { readonly x: unknown[]; readonly y: unknown[] } {
+function joined(routes: readonly (readonly Point[])[]): { readonly x: unknown[]; readonly y: unknown[] } {
   const along = (axis: 'x' | 'y') =>
-    ways.flatMap((way) => [...way.map((spot) => roundPixels(spot[axis])), null]);
+    routes.flatMap((route) => [...route.map((spot) => roundPixels(spot[axis])), null]);
   return { x: along('x'), y: along('y') };
 }
 
 /** Invisible points that give the edges hover text. */
 export function edgeHovers(
   { edges }: StateGraph,
-  sheet: PixelLayout,
-  told: (edge: StateEdge) => string,
+  pixels: PixelLayout,
+  describe: (edge: StateEdge) => string,
 ): PlotlyPart {
-  const middles = sheet.ways.map(middle);
+  const middles = pixels.routes.map(middle);
   return {
     ...TRACE_DEFAULTS,
     meta: 'hover',
@@ -84,27 +83,27 @@ export function edgeHovers(
     name: 'transitions',
     x: middles.map(({ x }) => roundPixels(x)),
     y: middles.map(({ y }) => roundPixels(y)),
-    marker: { size: Math.min(12, sheet.size), opacity: 0 },
+    marker: { size: Math.min(12, pixels.size), opacity: 0 },
     hoverinfo: 'text',
-    hovertext: edges.map((edge) => escapeLines(told(edge))),
+    hovertext: edges.map((edge) => escapeLines(describe(edge))),
   };
 }
 
-function middle(way: readonly Point[]): Point {
-  const at = (way.length - 1) / 2;
-  const [a, b] = [way[Math.floor(at)] as Point, way[Math.ceil(at)] as Point];
+function middle(route: readonly Point[]): Point {
+  const at = (route.length - 1) / 2;
+  const [a, b] = [route[Math.floor(at)] as Point, route[Math.ceil(at)] as Point];
   return { x: (a.x + b.x) / 2, y: (a.y + b.y) / 2 };
 }
 
 /** The arrow that marks the initial state. */
-export function initialArrow(sheet: PixelLayout): PlotlyPart {
-  const { x, y } = sheet.states[0] as Point;
+export function initialArrow(pixels: PixelLayout): PlotlyPart {
+  const { x, y } = pixels.states[0] as Point;
   return {
     ...TRACE_DEFAULTS,
     meta: 'first',
     mode: 'lines+markers',
     name: 'first state',
-    x: [x - 40 - sheet.size / 2, x],
+    x: [x - 40 - pixels.size / 2, x],
     y: [y, y],
     line: { color: INK, width: HAIRLINE },
     marker: {
@@ -114,7 +113,7 @@ export function initialArrow(sheet: PixelLayout): PlotlyPart {
       line: { width: 0 },
       opacity: 1,
       angleref: 'previous',
-      standoff: sheet.size / 2 + 1,
+      standoff: pixels.size / 2 + 1,
     },
   };
 }

@@ -1,7 +1,7 @@
 import type { StateEdge } from '../../../engines/explore/state-graph.js';
 import type { Point } from '../../core/geometry.js';
 import { textWidth } from '../../core/text-width.js';
-import { FONT_SIZE, MARGIN, WIDTH } from '../../core/theme.js';
+import { FONT_SIZE, MARGIN, MAX_WIDTH, WIDTH } from '../../core/theme.js';
 import type { Layout } from './sugiyama-layout.js';
 
 /** Column and row spacing in a small graph. Labels need taller rows. */
@@ -10,13 +10,13 @@ const [COLUMN, ROW, ROW_WITH_TEXTS] = [150, 56, 80];
  * A larger graph is compressed to this height and to MAX_WIDTH until its states would touch; then the picture
  * grows.
  */
-const [WIDEST, HIGHEST] = [840, 760];
-const [LEAST_COLUMN, LEAST_ROW] = [18, 15];
-const [LARGEST, SMALLEST] = [20, 8];
+const MAX_HEIGHT = 760;
+const [MIN_COLUMN, MIN_ROW] = [18, 15];
+const [MAX_DOT, MIN_DOT] = [20, 8];
 /** With more edges than this, few labels would fit. */
-const MOST_LABELLED = 30;
+const MAX_LABELLED = 30;
 /** Margins in pixels. The left one holds the arrow to the initial state. */
-const [LEFT, RIGHT, AROUND] = [76, 40, 30];
+const [LEFT, RIGHT, PADDING] = [76, 40, 30];
 
 /** Sizes the graph, and gives the positions of its states and edges in pixels from the top left corner. */
 export class PixelLayout {
@@ -34,7 +34,7 @@ export class PixelLayout {
   readonly labelled: boolean;
   readonly states: readonly Point[];
   /** The polyline of each edge. */
-  readonly ways: readonly (readonly Point[])[];
+  readonly routes: readonly (readonly Point[])[];
   private readonly layout: Layout;
   private readonly top: number;
   private readonly column: number;
@@ -44,28 +44,28 @@ export class PixelLayout {
     this.layout = layout;
     const columns = Math.max(1, layout.columns - 1);
     const widthOf = (column: number): number => LEFT + RIGHT + column * columns;
-    this.width = Math.max(WIDTH, Math.min(WIDEST, widthOf(COLUMN)), widthOf(LEAST_COLUMN));
+    this.width = Math.max(WIDTH, Math.min(MAX_WIDTH, widthOf(COLUMN)), widthOf(MIN_COLUMN));
     this.column = (this.width - LEFT - RIGHT) / columns;
-    this.labelled = edges.length <= MOST_LABELLED;
-    const share = HIGHEST / Math.max(1, layout.rows - 1);
-    this.row = Math.max(LEAST_ROW, Math.min(this.labelled ? ROW_WITH_TEXTS : ROW, share));
-    this.size = Math.min(LARGEST, Math.max(SMALLEST, 0.6 * Math.min(this.row, this.column)));
+    this.labelled = edges.length <= MAX_LABELLED;
+    const share = MAX_HEIGHT / Math.max(1, layout.rows - 1);
+    this.row = Math.max(MIN_ROW, Math.min(this.labelled ? ROW_WITH_TEXTS : ROW, share));
+    this.size = Math.min(MAX_DOT, Math.max(MIN_DOT, 0.6 * Math.min(this.row, this.column)));
     this.outline = this.size > 11 ? 2 : 1.3;
     this.ring = 1.25 * this.size + 3 * this.outline;
     const entries = legend.reduce((sum, name) => sum + textWidth(name, FONT_SIZE) + 62, 0);
     this.above = MARGIN.t + 30 * Math.ceil(entries / (this.width - 2 * MARGIN.r));
     // Edges may extend above and below all states.
-    const ways = edges.map((edge, i) => this.wayFrom(0, edge, i));
-    const heights = [layout.states.map((spot) => this.px(0, spot)), ...ways].flat().map(({ y }) => y);
-    this.top = this.above + AROUND - Math.min(...heights);
-    this.height = Math.ceil(this.top + Math.max(...heights) + AROUND);
+    const routes = edges.map((edge, i) => this.routeEdge(0, edge, i));
+    const heights = [layout.states.map((spot) => this.px(0, spot)), ...routes].flat().map(({ y }) => y);
+    this.top = this.above + PADDING - Math.min(...heights);
+    this.height = Math.ceil(this.top + Math.max(...heights) + PADDING);
     this.states = layout.states.map((spot) => this.px(this.top, spot));
-    this.ways = edges.map((edge, i) => this.wayFrom(this.top, edge, i));
+    this.routes = edges.map((edge, i) => this.routeEdge(this.top, edge, i));
   }
 
   /** False for a back edge or self-loop. */
-  leadsOn(edge: number): boolean {
-    return this.layout.ways[edge] !== null;
+  isForward(edge: number): boolean {
+    return this.layout.routes[edge] !== null;
   }
 
   private px(top: number, { x, y }: Point): Point {
@@ -73,9 +73,9 @@ export class PixelLayout {
   }
 
   /** The polyline from the layout, an arc for a back edge, or a loop. */
-  private wayFrom(top: number, { from, to }: StateEdge, i: number): readonly Point[] {
-    const way = this.layout.ways[i];
-    if (way) return way.map((spot) => this.px(top, spot));
+  private routeEdge(top: number, { from, to }: StateEdge, i: number): readonly Point[] {
+    const route = this.layout.routes[i];
+    if (route) return route.map((spot) => this.px(top, spot));
     const at = (state: number): Point => this.px(top, this.layout.states[state] as Point);
     return from === to ? loop(at(from), this.size) : arc(at(from), at(to));
   }
@@ -105,3 +105,11 @@ function loop({ x, y }: Point, size: number): Point[] {
 
 const steps = (at: (t: number) => Point): Point[] =>
   Array.from({ length: POINTS + 1 }, (_, i) => at(i / POINTS));
+
+export const TRACE_DEFAULTS = { type: 'scatter', cliponaxis: false, hoverinfo: 'skip', showlegend: false };
+
+/** Makes a trace appear only in the legend. */
+export const LEGEND_ONLY = { x: [null], y: [null], showlegend: true };
+
+/** Rounds to hundredths of a pixel, to keep notebooks small. */
+export const roundPixels = (px: number): number => Math.round(px * 100) / 100;

@@ -8,6 +8,7 @@ import {
 import type { Value } from '../../../model/value.js';
 import { formatValue } from '../../../util/argument-checks.js';
 import { ArgumentError } from '../../../util/errors.js';
+import { suggestMissingCall } from '../../core/check-arguments.js';
 import type { Figure } from '../../core/figure.js';
 import { formatNumeral, slugify } from '../../core/format-text.js';
 import { FIGURE_OPTIONS, type FigureOptions, parseStyle } from '../../core/options.js';
@@ -26,7 +27,7 @@ import { stateTraces } from './state-traces.js';
 import { layOutGraph } from './sugiyama-layout.js';
 
 /** Larger graphs are unreadable. */
-const MOST_STATES = 300;
+const MAX_STATES = 300;
 
 export interface StateGraphOptions extends FigureOptions {
   /**
@@ -57,7 +58,7 @@ export interface StateGraphOptions extends FigureOptions {
  * figure.rows.filter(({ what }) => what === 'state').length     // 50
  */
 export function stateGraph(exploration: Exploration, options: StateGraphOptions = {}): Figure {
-  const searched = searchedFor(exploration);
+  const searched = requireSearchSetup(exploration);
   const style = parseStyle('stateGraph', options, ['colour', 'names', 'label', 'name', ...FIGURE_OPTIONS]);
   const { colour = 'decided' } = options;
   if (colour !== 'decided' && colour !== 'valency') {
@@ -68,25 +69,25 @@ export function stateGraph(exploration: Exploration, options: StateGraphOptions 
   const { system } = searched;
   const names = resolveNodeNames(system.nodes, options.names);
   const short = { names, label: createLabeller(options.label ?? messageLabel) };
-  const calling = { names, label: options.label === undefined ? describeMessage : short.label };
+  const labels = { names, label: options.label === undefined ? describeMessage : short.label };
   checkDrawable(exploration, searched, colour);
   const graph = buildStateGraph(searched, exploration);
   const classes = colour === 'valency' ? classifyByValency(graph) : classifyByDecision(graph);
   const faults = faultKey(graph);
-  const sheet = new PixelLayout(layOutGraph(graph), graph.edges, [
+  const pixels = new PixelLayout(layOutGraph(graph), graph.edges, [
     ...classes.classes.map(({ name }) => name),
     'end',
     faults,
   ]);
-  const { width, height, above } = sheet;
+  const { width, height, above } = pixels;
   return createDiagram(style, {
     needsColour: true,
     name: options.name ?? slugify(`${exploration.system} states`),
     data: [
-      ...edgeTraces(graph, sheet, faults),
-      initialArrow(sheet),
-      edgeHovers(graph, sheet, (edge) => edgeHover(edge, calling)),
-      ...stateTraces(graph, classes, sheet, (i, group) => stateHover(i, graph, system, group, calling)),
+      ...edgeTraces(graph, pixels, faults),
+      initialArrow(pixels),
+      edgeHovers(graph, pixels, (edge) => edgeHover(edge, labels)),
+      ...stateTraces(graph, classes, pixels, (i, group) => stateHover(i, graph, system, group, labels)),
     ],
     layout: applyTheme({
       width,
@@ -96,15 +97,15 @@ export function stateGraph(exploration: Exploration, options: StateGraphOptions 
       legend: { orientation: 'h', x: 0.02, xanchor: 'left', y: 1, yanchor: 'bottom', itemsizing: 'constant' },
       xaxis: { visible: false, range: [0, width] },
       yaxis: { visible: false, range: [height, above] },
-      annotations: edgeLabels(graph.edges, sheet, (edge) => edgeLabel(edge, short)),
+      annotations: edgeLabels(graph.edges, pixels, (edge) => edgeLabel(edge, short)),
     }),
     alt: stateGraphAlt(exploration, graph, classes),
     caption: stateGraphCaption(exploration, graph, searched),
-    rows: tabulateGraph(graph, classes, calling),
+    rows: tabulateGraph(graph, classes, labels),
   });
 }
 
-function searchedFor(exploration: unknown): SearchSetup {
+function requireSearchSetup(exploration: unknown): SearchSetup {
   const searched =
     typeof exploration === 'object' && exploration !== null
       ? getSearchSetup(exploration as Exploration)
@@ -117,14 +118,6 @@ function searchedFor(exploration: unknown): SearchSetup {
   );
 }
 
-/** A step was left out: the likeliest mistake. */
-function hint(given: unknown): string {
-  if (typeof given === 'function') return ' (explore what it makes first)';
-  return typeof given === 'object' && given !== null && 'roles' in given
-    ? ' that is a system (explore it first)'
-    : '';
-}
-
 function checkDrawable(exploration: Exploration, searched: SearchSetup, colour: 'decided' | 'valency'): void {
   const { states, complete, stopped } = exploration;
   if (!searched.isWhole) {
@@ -133,11 +126,11 @@ function checkDrawable(exploration: Exploration, searched: SearchSetup, colour: 
         'and partialOrder of reduce.',
     );
   }
-  if (states > MOST_STATES) {
-    const { depth, states: within } = findDepthWithin(searched, MOST_STATES);
+  if (states > MAX_STATES) {
+    const { depth, states: within } = findDepthWithin(searched, MAX_STATES);
     const losses = searched.rules.lose > 0 && !searched.system.network.fifo;
     throw new ArgumentError(
-      `This graph has ${formatNumeral(states)} states${complete ? '' : ' and more'}; a picture can show ${MOST_STATES}. Explore ` +
+      `This graph has ${formatNumeral(states)} states${complete ? '' : ' and more'}; a picture can show ${MAX_STATES}. Explore ` +
         `fewer nodes; or a part: explore(system, { limits: { depth: ${depth} } }) has ${formatNumeral(within)} states` +
         `${losses ? '; or leave out losses that cannot matter: explore(system, { reduce: { dropDead: true } })' : ''}.`,
     );

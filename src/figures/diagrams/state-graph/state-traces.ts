@@ -3,31 +3,30 @@ import type { PlotlyPart } from '../../core/figure-types.js';
 import { escapeLines, escapeMarkup } from '../../core/format-text.js';
 import { INK, PAPER } from '../../core/theme.js';
 import type { Classes, StateClass } from './classify-states.js';
-import type { PixelLayout } from './pixel-layout.js';
-import { LEGEND_ONLY, roundPixels, TRACE_DEFAULTS } from './trace-defaults.js';
+import { LEGEND_ONLY, type PixelLayout, roundPixels, TRACE_DEFAULTS } from './pixel-layout.js';
 
 /** A trace for each class of states, and rings around terminal states. */
 export function stateTraces(
   graph: StateGraph,
   { classes, of }: Classes,
-  sheet: PixelLayout,
-  told: (state: number, group: StateClass) => string,
+  pixels: PixelLayout,
+  describe: (state: number, group: StateClass) => string,
 ): PlotlyPart[] {
-  const places = (those: readonly number[]): PlotlyPart => ({
-    x: those.map((i) => roundPixels(sheet.states[i]?.x as number)),
-    y: those.map((i) => roundPixels(sheet.states[i]?.y as number)),
+  const places = (items: readonly number[]): PlotlyPart => ({
+    x: items.map((i) => roundPixels(pixels.states[i]?.x as number)),
+    y: items.map((i) => roundPixels(pixels.states[i]?.y as number)),
   });
   const { states } = graph;
   const all = [...states.keys()];
   const ends = findTerminalStates(graph);
   const open = all.filter((i) => !states[i]?.expanded);
-  const { outline } = sheet;
+  const { outline } = pixels;
   const ring = { color: PAPER, line: { color: INK, width: outline }, opacity: 1 };
   const rings = { ...TRACE_DEFAULTS, meta: 'end', mode: 'markers', name: 'end' };
   return [
     ...(ends.length > 0
       ? [
-          { ...rings, ...places(ends), marker: { ...ring, symbol: 'circle', size: sheet.ring } },
+          { ...rings, ...places(ends), marker: { ...ring, symbol: 'circle', size: pixels.ring } },
           // The legend's symbol for a terminal state.
           {
             ...rings,
@@ -39,23 +38,23 @@ export function stateTraces(
         ]
       : []),
     ...classes.map((group): PlotlyPart => {
-      const those = all.filter((i) => of[i] === group);
+      const items = all.filter((i) => of[i] === group);
       return {
         ...TRACE_DEFAULTS,
         meta: 'state',
         mode: 'markers',
         name: escapeMarkup(group.name),
         showlegend: true,
-        ...places(those),
+        ...places(items),
         marker: {
           symbol: group.symbol,
-          size: sheet.size,
+          size: pixels.size,
           color: group.colour,
           line: { color: INK, width: outline },
           opacity: 1,
         },
         hoverinfo: 'text',
-        hovertext: those.map((i) => escapeLines(told(i, group))),
+        hovertext: items.map((i) => escapeLines(describe(i, group))),
       };
     }),
     ...(open.length > 0
@@ -65,11 +64,11 @@ export function stateTraces(
             meta: 'open',
             mode: 'text',
             name: 'not searched further',
-            x: open.map((i) => roundPixels((sheet.states[i]?.x as number) + sheet.size / 2 + 3)),
-            y: open.map((i) => roundPixels(sheet.states[i]?.y as number)),
+            x: open.map((i) => roundPixels((pixels.states[i]?.x as number) + pixels.size / 2 + 3)),
+            y: open.map((i) => roundPixels(pixels.states[i]?.y as number)),
             text: open.map(() => '…'),
             textposition: 'middle right',
-            textfont: { size: Math.max(12, sheet.size), color: INK },
+            textfont: { size: Math.max(12, pixels.size), color: INK },
           },
         ]
       : []),

@@ -7,7 +7,7 @@ import type { Point } from '../../core/geometry.js';
 export interface Layout {
   readonly states: readonly Point[];
   /** The polyline of each edge, including its ends; null for a back edge or self-loop. */
-  readonly ways: readonly (readonly Point[] | null)[];
+  readonly routes: readonly (readonly Point[] | null)[];
   readonly columns: number;
   readonly rows: number;
 }
@@ -40,7 +40,7 @@ export function layOutGraph(graph: StateGraph): Layout {
   const turned = (x: number, y: number): Point => ({ x: y - 0.5, y: x - 0.5 });
   return {
     states: nodes.map(({ x, y }) => turned(x, y)),
-    ways: links.map((link) => link?.points.map(([x, y]) => turned(x, y)) ?? null),
+    routes: links.map((link) => link?.points.map(([x, y]) => turned(x, y)) ?? null),
     columns: Math.round(height),
     rows: width,
   };
@@ -54,7 +54,7 @@ function forwardEdges({ states, edges }: StateGraph): boolean[] {
   const followers = states.map((): number[] => []);
   for (const { from, to } of edges) followers[from]?.push(to);
   const componentOf = new Map(
-    stronglyConnectedComponents(followers).flatMap((those, i) => those.map((state) => [state, i])),
+    stronglyConnectedComponents(followers).flatMap((items, i) => items.map((state) => [state, i])),
   );
   const depth = (state: number): number => states[state]?.depth ?? 0;
   return edges.map(

@@ -10,17 +10,17 @@ export interface BarText {
   readonly first: boolean;
 }
 
-interface Room {
+interface Bounds {
   /** The times at the edges. */
   readonly start: number;
   readonly end: number;
   /** The limits of the plot's width, in pixels. */
-  readonly least: number;
-  readonly most: number;
+  readonly minWidth: number;
+  readonly maxWidth: number;
 }
 
 /** The gap between two labels, in pixels. */
-const APART = 12;
+const LABEL_GAP = 12;
 /** Candidate positions of a label's centre along its bar, best first. */
 const PLACES = [0.5, 0.75, 0.25, 1, 0];
 
@@ -31,7 +31,7 @@ const PLACES = [0.5, 0.75, 0.25, 1, 0];
  */
 export function placeBarTexts<Text extends BarText>(
   texts: readonly Text[],
-  { start, end, least, most }: Room,
+  { start, end, minWidth, maxWidth }: Bounds,
 ): { readonly width: number; readonly texts: readonly (Text & { readonly x: number })[] } {
   const attempt = (width: number) => {
     const scale = width / (end - start);
@@ -42,7 +42,7 @@ export function placeBarTexts<Text extends BarText>(
         placed.every(
           (other) =>
             other.lane !== text.lane ||
-            Math.abs(other.x - x) * scale >= (other.length + text.length) / 2 + APART,
+            Math.abs(other.x - x) * scale >= (other.length + text.length) / 2 + LABEL_GAP,
         );
       const x = PLACES.map((share) => text.from + share * (text.to - text.from))
         .map((middle) => Math.max(start + half, Math.min(end - half, middle)))
@@ -51,9 +51,9 @@ export function placeBarTexts<Text extends BarText>(
     }
     return { width, texts: placed };
   };
-  for (let width = least; width < most; width += 20) {
+  for (let width = minWidth; width < maxWidth; width += 20) {
     const all = attempt(width);
     if (all.texts.length === texts.length) return all;
   }
-  return attempt(most);
+  return attempt(maxWidth);
 }

@@ -11,7 +11,7 @@ import type { PlotlyPart } from '../../core/figure-types.js';
 import { escapeMarkup, formatQuantity } from '../../core/format-text.js';
 import { FIGURE_OPTIONS, type FigureOptions, parseStyle } from '../../core/options.js';
 import { textWidth } from '../../core/text-width.js';
-import { applyTheme, FAINT, FONT_SIZE, HAIRLINE, INK, WIDTH } from '../../core/theme.js';
+import { applyTheme, FAINT, FONT_SIZE, HAIRLINE, INK, MAX_WIDTH, WIDTH } from '../../core/theme.js';
 import { describeValue } from '../../narration/describe-value.js';
 import { resolveNodeNames } from '../../narration/node-names.js';
 import { createDiagram } from '../create-diagram.js';
@@ -34,12 +34,11 @@ export interface TimelineOptions extends FigureOptions, Pick<LinearizeOptions, '
 
 /** In pixels: lane spacing, the extra gap between nodes, the top and bottom padding, and the axis height. */
 const [LANE, GAP, TOP, FOOT, AXIS] = [54, 10, 44, 24, 70];
-/** As wide as a cell of JupyterLab. */
-const WIDEST = 840;
+
 const RIGHT = 24;
 
 /** Conflicting operations differ in colour, width and label prefix. */
-const LOOKS = {
+const STYLES = {
   conflict: { colour: '#b04d00', width: 15, sign: '✗ ' },
   other: { colour: '#56b4e9', width: 7, sign: '' },
 } as const;
@@ -115,7 +114,7 @@ export function timeline(
   const left = Math.ceil(Math.max(...nodes.map((node) => textWidth(names[node] as string, FONT_SIZE)))) + 18;
   const bars = lanes.flatMap(({ calls }, lane) =>
     calls.map((call) => {
-      const look = LOOKS[conflict.includes(call) ? 'conflict' : 'other'];
+      const look = STYLES[conflict.includes(call) ? 'conflict' : 'other'];
       const text = look.sign + textOf(call);
       return { call, lane, look, text, from: call.called, to: call.answered ?? end };
     }),
@@ -124,25 +123,25 @@ export function timeline(
     bars.map((bar) => ({
       ...bar,
       length: textWidth(bar.text, FONT_SIZE),
-      first: bar.look === LOOKS.conflict,
+      first: bar.look === STYLES.conflict,
     })),
-    { start, end, least: WIDTH - left - RIGHT, most: WIDEST - left - RIGHT },
+    { start, end, minWidth: WIDTH - left - RIGHT, maxWidth: MAX_WIDTH - left - RIGHT },
   );
   const height = (heights.at(-1) as number) + FOOT;
-  const found = findingOf(conflict, object.name ?? 'object', history.length, (call) =>
-    toldOf(call, names, textOf, clock),
+  const found = describeVerdict(conflict, object.name ?? 'object', history.length, (call) =>
+    describeCall(call, names, textOf, clock),
   );
   return createDiagram(style, {
     name: options.name ?? 'history',
     data: [
       ...heights.map((y) => lineAt(y, start, end)),
-      ...Object.entries(LOOKS).flatMap(([kind, look]) =>
+      ...Object.entries(STYLES).flatMap(([kind, look]) =>
         [true, false].flatMap((isAnswered) => {
-          const those = bars.filter(
+          const items = bars.filter(
             (bar) => bar.look === look && (bar.call.answered !== null) === isAnswered,
           );
-          if (those.length === 0) return [];
-          const hover = those.map(({ call }) => escapeMarkup(toldOf(call, names, textOf, clock)));
+          if (items.length === 0) return [];
+          const hover = items.map(({ call }) => escapeMarkup(describeCall(call, names, textOf, clock)));
           return [
             {
               type: 'scatter',
@@ -150,14 +149,14 @@ export function timeline(
               meta: kind,
               name: kind,
               cliponaxis: false,
-              x: those.flatMap((bar) => [bar.from, bar.to, null]),
-              y: those.flatMap(({ lane }) => [heights[lane], heights[lane], null]),
+              x: items.flatMap((bar) => [bar.from, bar.to, null]),
+              y: items.flatMap(({ lane }) => [heights[lane], heights[lane], null]),
               line: { color: look.colour, width: look.width, dash: isAnswered ? 'solid' : '5px,5px' },
               marker: {
                 symbol: 'line-ns',
-                size: those.flatMap(() => [20, isAnswered ? 20 : 0, 0]),
+                size: items.flatMap(() => [20, isAnswered ? 20 : 0, 0]),
                 opacity: 1,
-                line: { color: INK, width: those.flatMap(() => [HAIRLINE, isAnswered ? HAIRLINE : 0, 0]) },
+                line: { color: INK, width: items.flatMap(() => [HAIRLINE, isAnswered ? HAIRLINE : 0, 0]) },
               },
               hoverinfo: 'text',
               hovertext: hover.flatMap((text) => [text, text, '']),
@@ -189,7 +188,7 @@ export function timeline(
         showarrow: false,
         xanchor: 'center',
         yanchor: 'middle',
-        font: { size: FONT_SIZE, color: look === LOOKS.conflict ? look.colour : INK },
+        font: { size: FONT_SIZE, color: look === STYLES.conflict ? look.colour : INK },
       })),
     }),
     alt:
@@ -221,7 +220,7 @@ const callText = ({ operation, answer }: TimedCall): string =>
     : `${describeValue(operation)} → ${describeValue(answer as Value)}`;
 
 /** `node 1: read → 0, 6 to 8 ms`. */
-function toldOf(
+function describeCall(
   call: TimedCall,
   names: readonly string[],
   textOf: (call: TimedCall) => string,
@@ -234,17 +233,17 @@ function toldOf(
 }
 
 /** States whether the history is linearizable, and lists the conflict if not. */
-function findingOf(
+function describeVerdict(
   conflict: readonly TimedCall[],
   object: string,
   operations: number,
-  told: (call: TimedCall) => string,
+  describe: (call: TimedCall) => string,
 ): string {
   if (conflict.length === 0) {
     return `Linearizable: a single machine with the ${object} could have given all answers to ${formatQuantity(operations, 'operation')}.`;
   }
-  const those = conflict.map(told).join('; ');
-  return `Not linearizable. Whatever else was done, no single machine with the ${object} could have answered so: ${those}.`;
+  const items = conflict.map(describe).join('; ');
+  return `Not linearizable. Whatever else was done, no single machine with the ${object} could have answered so: ${items}.`;
 }
 
 const lineAt = (y: number, start: number, end: number): PlotlyPart => ({
