@@ -34,7 +34,7 @@ export async function renderHtml(
   const shown = new Map(faces.map((face) => [face, new Set([...usual, ...(characters.get(face) ?? [])])]));
   const upright = [...shown].filter(([face]) => !face.italic && face.weight !== 600);
   const rules = await fontRules(new Map([...characters, ...upright]));
-  // The live plot may need more room than the still one, for a slider.
+  // A slider makes the interactive plot taller than the static one.
   const more = Number(layout.height) - Number(drawing.layout.height) || 0;
   return `<!DOCTYPE html>
 <html lang="en">

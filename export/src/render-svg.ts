@@ -30,7 +30,7 @@ async function draw(drawing: Drawing, size: Output): Promise<Picture> {
   } catch (error) {
     const problem = isErrorLike(error) ? error.message : String(error);
     throw new Error(
-      `Figure '${drawing.name}' cannot be drawn as a still picture, which is made without a browser: ${problem}. Lines, points, bars and boxes can; what needs a canvas (heat maps, 3D, maps) cannot.`,
+      `Figure '${drawing.name}' cannot be rendered without a browser: ${problem}. Use line, scatter, bar or box traces; plotly's heat map, 3D and map traces need a canvas.`,
     );
   }
   return cleanSvg(plotted, drawing, size);

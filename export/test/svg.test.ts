@@ -111,7 +111,7 @@ test('drawing leaves no browser behind in this process', async () => {
 
 test('a kind of plot that needs a canvas says so', async () => {
   const heat = example({ data: [{ type: 'heatmap', z: [[1, 2]] }] });
-  await expect(drawn(heat)).rejects.toThrow(/'two-curves' cannot be drawn .* without a browser/);
+  await expect(drawn(heat)).rejects.toThrow(/'two-curves' cannot be rendered without a browser/);
   // and the next one is drawn all the same
   expect(await drawn(example())).toContain('</svg>');
 });

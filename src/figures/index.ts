@@ -1,5 +1,5 @@
 /**
- * Figures made from results.
+ * Charts and diagrams of sweeps, runs and explorations.
  *
  * @packageDocumentation
  */

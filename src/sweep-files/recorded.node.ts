@@ -15,7 +15,7 @@ const folder = (): URL => new URL('../../data/', import.meta.url);
 function files(): typeof import('node:fs') {
   const fs = globalThis.process?.getBuiltinModule?.('node:fs');
   if (fs !== undefined) return fs;
-  throw new ArgumentError('recorded sweeps are read from the disk, so recorded works in Node only.');
+  throw new ArgumentError('recorded reads files from disk, so it works only in Node.js.');
 }
 
 /** The names of the sweeps in `data/`. */
@@ -48,7 +48,7 @@ export function recorded(name: string): RecordedSweep {
   if (typeof name === 'string' && (/\.\w+$/.test(name) || files().existsSync(name)))
     return loadSweepFile(name);
   throw new ArgumentError(
-    `There is no recorded sweep ${formatValue(name)}; there are ${names.join(', ')}. For your own, give its path, such as 'out/sweep.csv'.`,
+    `There is no recorded sweep ${formatValue(name)}. The built-in ones are ${names.join(', ')}. To load your own, give its path, such as 'out/sweep.csv'.`,
   );
 }
 

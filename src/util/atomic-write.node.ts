@@ -139,17 +139,18 @@ async function explainFailure(path: string, write: () => Promise<void>): Promise
 
 /** The problem and its fix, by error code. */
 const reasons: Readonly<Record<string, string>> = {
-  EACCES: 'its folder may not be written to.',
-  EPERM: 'its folder, or the file, may not be written to. Is it open in another program?',
-  EBUSY: 'it is open in another program.',
-  EROFS: 'its disk can only be read.',
-  EISDIR: 'it is a folder; give a name for a file in it.',
-  ENOTDIR: 'a part of it that should be a folder is a file.',
-  EEXIST: 'a part of it that should be a folder is a file.',
-  ELOOP: 'it is a link that leads back to itself.',
-  ENAMETOOLONG: 'its name is too long.',
+  EACCES: 'you have no write permission for its folder. Choose another folder.',
+  EPERM:
+    'you have no write permission for the file or its folder. Check whether another program has it open.',
+  EBUSY: 'it is open in another program. Close it there and try again.',
+  EROFS: 'its file system is read-only. Choose another folder.',
+  EISDIR: 'it is a folder. Add a file name to the path.',
+  ENOTDIR: 'a folder in its path is a file. Choose another path.',
+  EEXIST: 'a folder in its path is a file. Choose another path.',
+  ELOOP: 'it is a symbolic link that points to itself. Remove the link.',
+  ENAMETOOLONG: 'its name is too long. Choose a shorter one.',
   EFBIG: 'the file is too large for this disk.',
-  ENOSPC: 'the disk is full.',
-  EDQUOT: 'your share of the disk is full.',
-  ENOENT: 'its folder does not exist and cannot be made.',
+  ENOSPC: 'the disk is full. Free some space and try again.',
+  EDQUOT: 'your disk quota is used up. Free some space and try again.',
+  ENOENT: 'its folder does not exist and cannot be created. Choose another path.',
 };

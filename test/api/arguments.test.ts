@@ -195,21 +195,21 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
   promising: 'a constant',
   chainOfRuns: [
     [() => call.chainOfRuns(), /^The chain of chainOfRuns must be an array, but is undefined\.$/],
-    [() => call.chainOfRuns({ chain: [] }), /^chainOfRuns draws one run at least/],
+    [() => call.chainOfRuns({ chain: [] }), /^chainOfRuns needs at least one run/],
     [
       () => call.chainOfRuns(library.lastMessage(library.general(1)), { names: ['A'] }),
       /^names must be an array of 2/,
     ],
   ],
   coveringRing: [
-    [() => call.coveringRing(), /^coveringRing draws what covering has defeated .*undefined/],
-    [() => call.coveringRing(library.covering(library.ownBit, { nodes: 4, traitors: 1 })), /without one\.$/],
+    [() => call.coveringRing(), /^coveringRing needs a result of covering .*undefined/],
+    [() => call.coveringRing(library.covering(library.ownBit, { nodes: 4, traitors: 1 })), /without them\.$/],
   ],
   valences: [
-    [() => call.valences(), /^valences draws what bivalence has kept .*undefined/],
+    [() => call.valences(), /^valences needs a result of bivalence .*undefined/],
     [
       () => call.valences(library.bivalence(library.ownBit, { nodes: 2 })),
-      /without configurations or a schedule/,
+      /configurations or an undecided schedule.*with neither/,
     ],
   ],
   paxosLedBy: [
@@ -223,19 +223,22 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
   todo: 'takes nothing, and always throws NotStarted',
   heatMap: [
     [() => call.heatMap(), /^heatMap takes a sweep or an array of rows, but was given undefined\.$/],
-    [() => call.heatMap([], map()), /^heatMap draws one row at least, but there are none\.$/],
+    [() => call.heatMap([], map()), /^heatMap needs at least one row, but there are none\.$/],
     [() => call.heatMap(3, map()), /^heatMap takes a sweep or an array of rows, but was given 3\.$/],
-    [() => call.heatMap([3], map()), /^Row 0 of a heat map has no number or text 'nodes', but undefined\.$/],
+    [
+      () => call.heatMap([3], map()),
+      /^'nodes' must be a number or a string .*, but is undefined in row 0\.$/,
+    ],
     [() => call.heatMap(rows, map({ z: 'rate' })), /^heatMap has no option 'z': it takes x, y, value, /],
     [
       () => call.heatMap(rows, map({ x: 'size' })),
-      /^Row 0 of a heat map has no number or text 'size', but undefined\.$/,
+      /^'size' must be a number or a string .*, but is undefined in row 0\.$/,
     ],
     [
       () => call.heatMap(rows, map({ value: 'nodes' })),
-      /^A heat map shows shares from 0 to 1, but 'nodes' is 3/,
+      /^The value of a heat map must be a rate from 0 to 1 or a measure, but 'nodes' is 3/,
     ],
-    [() => call.heatMap([...rows, ...rows], map()), /^Two rows of a heat map have nodes 3 and rate 0\.5; /],
+    [() => call.heatMap([...rows, ...rows], map()), /^Two rows of a heat map have nodes 3 and rate 0\.5\. /],
     [
       () => call.heatMap(rows, map({ boundary: 3 })),
       /^`boundary` of a heat map must be a function .*, but is 3\.$/,
@@ -265,14 +268,17 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     ],
     [
       () => call.orderTree(run(library.generals({ nodes: 9, depth: 2 })), { lieutenant: 1 }),
-      /^node 1 was told 50 orders; there is room for 26\. /,
+      /^node 1 received 50 orders, but orderTree can draw at most 26\. /,
     ],
   ],
   sameView: [
-    [() => call.sameView(), /^What sameView draws must be an array, but is undefined\.$/],
+    [() => call.sameView(), /^The first argument of sameView must be an array, but is undefined\.$/],
     [() => call.sameView([one]), /^sameView draws two runs, but was given 1\.$/],
     [() => call.sameView([one, 3], { node: 1 }), /^sameView takes a run, .* but was given 3/],
-    [() => call.sameView([one, plotted], { node: 1 }), /must have as many nodes, but have 3 and 4\.$/],
+    [
+      () => call.sameView([one, plotted], { node: 1 }),
+      /must have the same number of nodes, but have 3 and 4\.$/,
+    ],
     [() => call.sameView([one, one], { node: 3 }), /^`node` of sameView .* from 0 to 2, but is 3\.$/],
     [
       () => call.sameView([one, one], { node: 1, of: 2 }),
@@ -641,13 +647,16 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
   linearizable: 'a property',
   timeline: [
     [() => call.timeline(), /^The history of timeline must be an array, but is undefined\.$/],
-    [() => call.timeline([], register), /^timeline needs a history with an operation; it is empty\.$/],
+    [
+      () => call.timeline([], register),
+      /^timeline needs at least one operation, but the history is empty\.$/,
+    ],
     [() => call.timeline([asked], register, { heading: 'x' }), /^timeline has no option 'heading': /],
     [() => call.timeline([asked], register, { unit: 's' }), /^`unit` of timeline must be one of ms, steps, /],
-    [() => call.timeline([asked], register, { label: () => 3 }), /^label of timeline .*, but answered 3\.$/],
+    [() => call.timeline([asked], register, { label: () => 3 }), /^label of timeline .*, but returned 3\.$/],
     [
       () => call.timeline([{ ...asked, node: 1 }], register, { names: ['a'] }),
-      /^names .* node 1, too, but are 1\.$/,
+      /^names .* node 1, but has only 1 item\.$/,
     ],
   ],
   observed: [
@@ -1041,7 +1050,7 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     ],
   ],
   recorded: [
-    [() => call.recorded(), /no recorded sweep undefined; there are .*paxos/],
+    [() => call.recorded(), /no recorded sweep undefined\. The built-in ones are .*paxos/],
     [() => call.recorded('../package'), /'\.\.\/package'/],
   ],
   experimentNamed: [
@@ -1051,7 +1060,7 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
   experiments: 'a constant',
   curve: [
     [() => call.curve(), /curve/],
-    [() => call.curve([], { x: 'nodes', y: 'rate' }), /curve draws .*an array of length 0/],
+    [() => call.curve([], { x: 'nodes', y: 'rate' }), /curve needs .*an array of length 0/],
     [() => call.curve([null], { x: 'nodes', y: 'rate' }), /Row 0.*null/],
     [() => call.curve(rows, { y: 'rate' }), /`x` of a curve.*undefined/],
     [() => call.curve(rows, { x: 'nodes' }), /`y` of a curve.*undefined/],
@@ -1062,7 +1071,7 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     [() => call.curve(rows, { x: 'nodes', y: 'rate', marks: 3 }), /`marks` of a curve must be an array.*3/],
     [
       () => call.curve(rows, { x: 'nodes', y: 'rate', marks: [{ x: 1, y: '2', label: 'here' }] }),
-      /marks\[0\] of a curve must have numbers x and y, but they are 1 and '2'/,
+      /x and y of marks\[0\] of a curve must be finite numbers, but are 1 and '2'/,
     ],
     [
       () => call.curve(rows, { x: 'nodes', y: 'rate', marks: [{ x: 1, y: 2 }] }),
@@ -1091,13 +1100,13 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
   lossCurve: [
     [() => call.lossCurve(), /lossCurve takes a sweep.*undefined/],
     [() => call.lossCurve(3), /lossCurve takes a sweep.*3/],
-    [() => call.lossCurve(paxosRound), /a function \(sweep it/],
+    [() => call.lossCurve(paxosRound), /a function\. Pass it to sweep first/],
     [() => call.lossCurve(paxosRound()), /a system/],
     [() => call.lossCurve(swept, { x: 'nodes' }), /'nodes' does not vary/],
     [() => call.lossCurve(swept, { x: 3 }), /`x` must be a non-empty string, but is 3/],
     [() => call.lossCurve(swept, { outcomes: 'win' }), /'win'.*success/],
     [() => call.lossCurve(swept, { exact: 3 }), /exact.*3/],
-    [() => call.lossCurve(swept, { exact: () => null }), /exact must answer.*null/],
+    [() => call.lossCurve(swept, { exact: () => null }), /exact must return.*null/],
     [() => call.lossCurve(swept, { exact: () => ({ success: 'x' }) }), /'x' for 'success'/],
     [() => call.lossCurve(swept, { recorded: 'paxos-round' }), /recorded.*'paxos-round'/],
     [() => call.lossCurve(swept, { guess: 3 }), /guess.*3/],
@@ -1108,36 +1117,36 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     [() => call.spaceTime(), /spaceTime takes a run.*undefined/],
     [() => call.spaceTime({}), /spaceTime takes a run.*an object/],
     [() => call.spaceTime(paxosRound()), /a system/],
-    [() => call.spaceTime(one, { names: ['A'] }), /names.*3 texts/],
+    [() => call.spaceTime(one, { names: ['A'] }), /names.*3 strings/],
     [() => call.spaceTime(one, { label: 3 }), /label.*3/],
     [() => call.spaceTime(one, { from: 'x' }), /`from` of spaceTime.*'x'/],
     [() => call.spaceTime(one, { from: 99 }), /from of spaceTime is 99 ms, but the run ends/],
     [() => call.spaceTime(one, { to: 0 }), /`to` of spaceTime.*is 0/],
-    [() => call.spaceTime(one, { label: () => 3 }), /label.*answered 3/],
+    [() => call.spaceTime(one, { label: () => 3 }), /label.*returned 3/],
     [
       () => call.spaceTime(one, { cuts: [0, 1, 2] }),
-      /cuts of spaceTime.*by their names.*an array of length 3/,
+      /cuts of spaceTime.*maps names to cuts.*an array of length 3/,
     ],
     [() => call.spaceTime(one, { cuts: { late: [0] } }), /The cut 'late' must have 3 places.*has 1/],
     [
       () => call.spaceTime(one, { cuts: { late: [0, 0, null] } }),
-      /'late' at node 1.*event 0 is one of node 0/,
+      /'late' at node 1.*event 0 belongs to node 0/,
     ],
   ],
   stateGraph: [
-    [() => call.stateGraph(), /stateGraph takes an exploration as explore returned it.*undefined/],
-    [() => call.stateGraph(paxosRound), /a function \(explore what it makes first\)/],
-    [() => call.stateGraph(paxosRound()), /a system \(explore it first\)/],
+    [() => call.stateGraph(), /stateGraph takes the object that explore returns.*undefined/],
+    [() => call.stateGraph(paxosRound), /a function\. Call it .* explore first/],
+    [() => call.stateGraph(paxosRound()), /a system: pass it to explore first/],
     [() => call.stateGraph({ ...graphed }), /a copy of one/],
     [() => call.stateGraph(graphed, { color: 'valency' }), /'color'.*colour, names, label, name/],
     [() => call.stateGraph(graphed, { colour: 'red' }), /colour.*'decided' or 'valency'.*'red'/],
-    [() => call.stateGraph(graphed, { names: ['A'] }), /names.*2 texts/],
+    [() => call.stateGraph(graphed, { names: ['A'] }), /names.*2 strings/],
     [() => call.stateGraph(graphed, { label: 3 }), /label.*3/],
-    [() => call.stateGraph(graphed, { label: () => 3 }), /label.*answered 3/],
+    [() => call.stateGraph(graphed, { label: () => 3 }), /label.*returned 3/],
     [() => call.stateGraph(graphed, { name: 'A B' }), /'A B'/],
     [
       () => call.stateGraph(call.explore(paxosRound(), { limits: { depth: 9 } })),
-      /a picture can show 300.*depth: \d/,
+      /can draw at most 300.*depth: \d/,
     ],
   ],
   broadcast: action,
@@ -1240,14 +1249,14 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
   show: 'shows anything',
   explain: [
     [() => call.explain(), /explain takes a run.*undefined/],
-    [() => call.explain(paxosRound), /a function \(run it/],
-    [() => call.explain(one, { names: ['A'] }), /names.*3 texts/],
+    [() => call.explain(paxosRound), /a function\. Call it .* run first/],
+    [() => call.explain(one, { names: ['A'] }), /names.*3 strings/],
     [() => call.explain(one, { label: 3 }), /label.*3/],
     [() => call.explain(one, { most: 0 }), /most.*is 0/],
   ],
   eventList: [
     [() => call.eventList(), /eventList takes a run.*undefined/],
-    [() => call.eventList(paxosRound), /a function \(run it/],
+    [() => call.eventList(paxosRound), /a function\. Call it .* run first/],
     [() => call.eventList(one, { most: 0 }), /most.*is 0/],
     [() => call.eventList(one, { names: 3 }), /names.*3/],
   ],
@@ -1272,10 +1281,10 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     [() => call.counterexample(3, library.consistency), /3/],
   ],
   judgedRun: [
-    [() => call.judgedRun(), /^What judgedRun draws must be an array, but is undefined\.$/],
+    [() => call.judgedRun(), /^The first argument of judgedRun must be an array, but is undefined\.$/],
     [
       () => call.judgedRun(judged, { candidate: 'always 0', claim: 'consistency' }),
-      /^No run was found in which 'always 0' breaks consistency with no fault\.$/,
+      /^No run was found in which 'always 0' violates consistency with no fault\. Choose/,
     ],
   ],
   percent: [
@@ -1477,7 +1486,7 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
   judge: judging('judge'),
   judgeSteps: judging('judgeSteps'),
   verdictMatrix: [
-    [() => call.verdictMatrix(), /^verdictMatrix takes judgements, .*, but was given undefined\.$/],
+    [() => call.verdictMatrix(), /^verdictMatrix takes the result of judge, .*, but was given undefined\.$/],
     [() => call.verdictMatrix([]), /but was given an array of length 0\.$/],
     [() => call.verdictMatrix([{ candidate: 'own bit' }]), /but was given an array of length 1\.$/],
     [() => call.verdictMatrix(judged, { nam: 'x' }), /no option 'nam': it takes name/],

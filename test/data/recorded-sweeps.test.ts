@@ -133,7 +133,7 @@ describe.each(names)('data/%s.csv', (name) => {
 
 describe('recorded', () => {
   it('says which sweeps there are, if not the one asked for', () => {
-    expect(() => recorded('zab')).toThrow(/no recorded sweep 'zab'; there are .*two-generals/);
+    expect(() => recorded('zab')).toThrow(/no recorded sweep 'zab'\. The built-in ones are .*two-generals/);
     expect(() => recorded('../package')).toThrow(/no recorded sweep/);
   });
 

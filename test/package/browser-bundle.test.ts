@@ -58,8 +58,8 @@ test('the whole library works in a page, with the same numbers; what needs files
     expect(answers).toEqual([
       sample(twoGenerals({ messages: 3, loss: 0.2 }), { trials: 1000, seed: 4 }).both?.rate,
       1117,
-      expect.stringMatching(/^ArgumentError: 'figure.pdf' was not written: a page has no files/),
-      expect.stringMatching(/^ArgumentError: .*works in Node only/),
+      expect.stringMatching(/^ArgumentError: 'figure.pdf' was not written: a browser has no file system/),
+      expect.stringMatching(/^ArgumentError: .*works only in Node\.js/),
       'application/vnd.plotly.v1+json,text/plain',
     ]);
   } finally {

@@ -114,7 +114,7 @@ export function curve<R extends object>(rows: readonly R[], options: CurveOption
   const { failure } = options;
   if (!Array.isArray(rows) || rows.length === 0) {
     throw new ArgumentError(
-      `curve draws an array of rows, one at least, but was given ${formatValue(rows)}.`,
+      `curve needs an array with at least one row, but was given ${formatValue(rows)}.`,
     );
   }
   for (const [i, row] of rows.entries()) {
@@ -135,7 +135,8 @@ export function curve<R extends object>(rows: readonly R[], options: CurveOption
   for (const y of drawn) {
     if (typeof y !== 'function') checkString('y of a curve (a formula, or the name of a column)', y);
   }
-  if (drawn.length === 0) throw new ArgumentError('y is empty; name a column, several, or give a formula.');
+  if (drawn.length === 0)
+    throw new ArgumentError('The option y of curve is empty. Give one or more column names or formulas.');
   const lines = drawn
     .map((y) => ({ label: labelOf(y), values: readValues(rows, x, y) }))
     .map((line) => (failure ? complementLine(line) : line));
@@ -239,7 +240,9 @@ function validateExact(given: unknown, lines: number): readonly (Exactly | null)
   if (given === undefined) return [];
   const all = Array.isArray(given) ? given : [given];
   if (all.length > lines) {
-    throw new ArgumentError(`exact of a curve gives ${all.length} lines, but there are ${lines} to draw.`);
+    throw new ArgumentError(
+      `The option exact has ${all.length} functions, but curve draws ${formatQuantity(lines, 'line')}. Give at most one per line.`,
+    );
   }
   for (const one of all) if (one !== null) checkFunction('exact of a curve', one, 'from x to a number');
   return all;
@@ -253,7 +256,7 @@ function validateMarks(given: readonly Mark[]): readonly Mark[] {
     checkString(`label of ${what}`, label);
     if (Number.isFinite(x) && Number.isFinite(y)) continue;
     throw new ArgumentError(
-      `${what} must have numbers x and y, but they are ${formatValue(x)} and ${formatValue(y)}.`,
+      `x and y of ${what} must be finite numbers, but are ${formatValue(x)} and ${formatValue(y)}.`,
     );
   }
   return given;
@@ -286,7 +289,7 @@ function rejectValue(row: object, i: number, column: string, value: unknown): ne
     typeof of === 'number' || isEstimate(of) ? [name] : [],
   );
   throw new ArgumentError(
-    `Row ${i} has no number to draw for '${column}', but ${formatValue(value)}; its columns with numbers are ${formatList(columns) || 'none'}.`,
+    `'${column}' must be a number in every row, but is ${formatValue(value)} in row ${i}. The numeric columns of that row are: ${formatList(columns) || 'none'}.`,
   );
 }
 

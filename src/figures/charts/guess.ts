@@ -35,7 +35,9 @@ export function evaluateGuess(
   const from = `${includeLabel ? `${label}: ` : ''}${format(first.y)} to ${format(last.y)}`;
   if (typeof guess === 'number') {
     if (!Number.isFinite(guess) || (shares && (guess < 0 || guess > 1))) {
-      throw new ArgumentError(`A guessed share must be a number from 0 to 1, but is ${formatValue(guess)}.`);
+      throw new ArgumentError(
+        `guess must be a finite number, and from 0 to 1 for a rate, but is ${formatValue(guess)}.`,
+      );
     }
     const height = shares ? guess * 100 : guess;
     return {

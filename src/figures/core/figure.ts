@@ -53,7 +53,7 @@ export class Figure implements FigureParts {
     };
     if (typeof name !== 'string' || !/^[a-z0-9]+(-[a-z0-9]+)*$/.test(name)) {
       throw new ArgumentError(
-        `A figure's name is made of lower-case letters, digits and hyphens, such as 'loss-curve', but is ${formatValue(name)}.`,
+        `A figure's name must consist of lower-case letters, digits and hyphens, such as 'loss-curve', but is ${formatValue(name)}.`,
       );
     }
     checkArray('data of a figure', data);
@@ -65,7 +65,7 @@ export class Figure implements FigureParts {
     }
     for (const [what, words] of Object.entries({ alt, caption })) {
       if (typeof words !== 'string')
-        throw new ArgumentError(`${what} of a figure must be a text, but is ${formatValue(words)}.`);
+        throw new ArgumentError(`${what} of a figure must be a string, but is ${formatValue(words)}.`);
     }
     const { provenance, relayout } = parts;
     if (

@@ -11,17 +11,17 @@ import { isPlain } from './theme.js';
 export function figureFromPlotly(specification: unknown): Figure {
   if (!isPlain(specification) || !Array.isArray(specification.data) || !isPlain(specification.layout)) {
     throw new ArgumentError(
-      'A plotly specification is an object with data, an array, and layout, an object.',
+      'A plotly specification must be an object with a `data` array and a `layout` object. Use a .json file written by figure.save.',
     );
   }
   const { meta, ...layout } = specification.layout;
-  if (!isPlain(meta)) throw new ArgumentError(missing('layout.meta, an object'));
+  if (!isPlain(meta)) throw new ArgumentError(missing('layout.meta (an object)'));
   const { name, alt, caption, rows, provenance, still, ...others } = meta;
   const text = (value: unknown, key: string): string => {
-    if (typeof value !== 'string') throw new ArgumentError(missing(`layout.meta.${key}, a text`));
+    if (typeof value !== 'string') throw new ArgumentError(missing(`layout.meta.${key} (a string)`));
     return value;
   };
-  if (!Array.isArray(rows)) throw new ArgumentError(missing('layout.meta.rows, an array'));
+  if (!Array.isArray(rows)) throw new ArgumentError(missing('layout.meta.rows (an array)'));
   const lives = isPlain(still) ? Object.keys(still) : [];
   const base = Object.fromEntries(
     Object.entries({ ...layout, ...(isPlain(still) ? still : {}) }).filter(
@@ -41,5 +41,5 @@ export function figureFromPlotly(specification: unknown): Figure {
 }
 
 function missing(what: string): string {
-  return `This plotly specification was not made from a figure: it lacks ${what}.`;
+  return `This plotly specification was not made from a figure: it lacks ${what}. Use a .json file written by figure.save.`;
 }

@@ -6,9 +6,11 @@ import { FIGURE_OPTIONS, type FigureOptions } from '../core/options.js';
 import { type SpaceTimeOptions, spaceTime } from './space-time/space-time.js';
 
 export interface JudgedRunOptions extends FigureOptions, Pick<SpaceTimeOptions, 'xTitle' | 'label' | 'name'> {
+  /** The candidate's name, as passed to `judge`. */
   readonly candidate: string;
+  /** The violated claim. */
   readonly claim: Claim;
-  /** Default: 'no fault'. */
+  /** The fault under which the claim is violated. Default: 'no fault'. */
   readonly fault?: Fault;
 }
 
@@ -24,7 +26,7 @@ export interface JudgedRunOptions extends FigureOptions, Pick<SpaceTimeOptions, 
  * judgedRun(judged, { candidate: 'own bit', claim: 'consistency' }).name   // 'candidate-run'
  */
 export function judgedRun(judged: readonly Judgement[], options: JudgedRunOptions): Figure {
-  checkArray('What judgedRun draws', judged);
+  checkArray('The first argument of judgedRun', judged);
   checkOptionNames('judgedRun', options, [
     'candidate',
     'claim',
@@ -40,7 +42,9 @@ export function judgedRun(judged: readonly Judgement[], options: JudgedRunOption
     (one) => one?.candidate === candidate && one.claim === claim && one.fault === fault,
   );
   if (!found?.run) {
-    throw new ArgumentError(`No run was found in which '${candidate}' breaks ${claim} with ${fault}.`);
+    throw new ArgumentError(
+      `No run was found in which '${candidate}' violates ${claim} with ${fault}. Choose a candidate, claim and fault whose verdict is 'violated'.`,
+    );
   }
   const names = (found.bits ?? []).map((bit, id) => `${String.fromCharCode(65 + id)}, bit ${bit}`);
   return spaceTime(found.run, { names, label, ...named });

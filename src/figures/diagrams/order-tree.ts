@@ -78,7 +78,7 @@ export function orderTree(run: Run, options: OrderTreeOptions): Figure {
   const depth = depthOf(vote);
   if (leaves * MIN_SPACING > MAX_WIDTH) {
     throw new ArgumentError(
-      `${names[lieutenant]} was told ${leaves} orders; there is room for ${Math.floor(MAX_WIDTH / MIN_SPACING)}. Take fewer nodes, or less depth.`,
+      `${names[lieutenant]} received ${leaves} orders, but orderTree can draw at most ${Math.floor(MAX_WIDTH / MIN_SPACING)}. Use fewer nodes or a smaller depth.`,
     );
   }
   const width = Math.max(WIDTH, leaves * MIN_SPACING);

@@ -68,7 +68,7 @@ interface Sent {
  * sameView([liar, commander], { node: 1 }).alt.includes('node 1 hears the same in both')   // true
  */
 export function sameView(runs: readonly [Run, Run], options: SameViewOptions): Figure {
-  if (checkArray('What sameView draws', runs).length !== 2) {
+  if (checkArray('The first argument of sameView', runs).length !== 2) {
     throw new ArgumentError(`sameView draws two runs, but was given ${runs.length}.`);
   }
   for (const run of runs) checkRun('sameView', run);
@@ -76,7 +76,7 @@ export function sameView(runs: readonly [Run, Run], options: SameViewOptions): F
   const [{ nodes, system }, other] = runs;
   if (other.nodes !== nodes) {
     throw new ArgumentError(
-      `The runs of sameView must have as many nodes, but have ${nodes} and ${other.nodes}.`,
+      `The two runs of sameView must have the same number of nodes, but have ${nodes} and ${other.nodes}.`,
     );
   }
   const viewer = checkInteger('node of sameView', options.node, 0, nodes - 1);
@@ -88,7 +88,7 @@ export function sameView(runs: readonly [Run, Run], options: SameViewOptions): F
       run.messages.flatMap(({ from, to, message, arrived }) =>
         to === viewer && arrived !== null ? [[arrived, from, message]] : [],
       ),
-      'what was heard',
+      'the received messages',
     );
   const isSame = heard(runs[0]) === heard(other);
 
@@ -227,8 +227,8 @@ function groupByChannel({ messages }: Run, label: (message: Value) => string): S
 }
 
 interface Line {
-  readonly from: { readonly x: number; readonly y: number };
-  readonly to: { readonly x: number; readonly y: number };
+  readonly from: Point;
+  readonly to: Point;
 }
 
 const arrowTrace = (arrows: readonly Line[], colour: string, width: number): PlotlyPart => ({

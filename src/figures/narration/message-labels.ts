@@ -26,7 +26,7 @@ export function createLabeller(label: Labelling): (message: Value) => string {
     const text: unknown = label(message);
     if (typeof text === 'string') return text;
     throw new ArgumentError(
-      `label must answer with a text for each message, but answered ${formatValue(text)}.`,
+      `label must return a string for every message, but returned ${formatValue(text)}.`,
     );
   };
 }

@@ -77,12 +77,12 @@ function narrateMessageFates(messages: readonly RunMessage[], names: readonly st
   );
 }
 
-type Fate = 'lost' | 'unheard' | 'madeUp' | 'duplicated';
+type Fate = 'lost' | 'unheard' | 'forged' | 'duplicated';
 
 /** A message without `lostAt` was lost when it was sent. */
 function* fatesOf({ sent, sentBy, duplicatedAt, lost, lostAt, arrived, receivedBy }: RunMessage) {
   if (duplicatedAt !== undefined) yield { fate: 'duplicated', time: duplicatedAt, order: Infinity } as const;
-  else if (sentBy === null) yield { fate: 'madeUp', time: sent, order: Infinity } as const;
+  else if (sentBy === null) yield { fate: 'forged', time: sent, order: Infinity } as const;
   if (lost)
     yield {
       fate: 'lost',

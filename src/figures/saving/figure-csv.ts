@@ -9,7 +9,9 @@ import type { FigureParts } from '../core/figure-types.js';
  */
 export function formatFigureCsv({ name, rows }: FigureParts): string {
   if (rows.length === 0) {
-    throw new ArgumentError(`Figure '${name}' has no numbers, so there is no CSV file to write.`);
+    throw new ArgumentError(
+      `Figure '${name}' has no data rows, so it cannot be saved as CSV. Choose another format.`,
+    );
   }
   return formatCsv(rows);
 }

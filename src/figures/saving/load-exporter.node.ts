@@ -31,6 +31,6 @@ export async function requireExporter(path: string): Promise<Exporter> {
   const exporter = await findExporter();
   if (exporter) return exporter;
   throw new ArgumentError(
-    `'${path}' was not written: pictures (${extname(path)}) need the package ${NAME}, installed with npm install /path/to/clone/export; .json and .csv need nothing.`,
+    `'${path}' was not written: ${extname(path)} files need the package ${NAME}. Install it with npm install /path/to/clone/export, or save as .json or .csv.`,
   );
 }

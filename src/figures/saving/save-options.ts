@@ -55,14 +55,12 @@ function parseLength(side: string, given: unknown): { value: number; unit: 'mm' 
     const value = Number(number);
     if (value >= 50 && value <= 10_000) return { value, unit };
     throw new ArgumentError(
-      `A picture's ${side} is 50 to 10,000 pixels, but ${formatValue(given)} was given. Write a length on paper as '8.5cm', '85mm' or '3.5in'.`,
+      `${side} must be 50 to 10,000 pixels, but is ${formatValue(given)}. Write a length on paper as '8.5cm', '85mm' or '3.5in'.`,
     );
   }
   const value = Number(number) * MM_PER_UNIT[unit.slice(0, 2) as keyof typeof MM_PER_UNIT];
   if (value >= 10 && value <= 1200) return { value, unit: 'mm' };
-  throw new ArgumentError(
-    `A picture's ${side} on paper is 1 to 120 cm, but ${formatValue(given)} was given.`,
-  );
+  throw new ArgumentError(`${side} must be 1 to 120 cm on paper, but is ${formatValue(given)}.`);
 }
 
 /** Whether a format can have a size in this unit. A plotly specification knows only pixels. */
@@ -82,6 +80,6 @@ export function parseEnding(what: 'figure' | 'table', path: string, endings: rea
   }
   const ending = /[^/\\](\.[^./\\]*)$/.exec(path)?.[1]?.toLowerCase();
   if (ending !== undefined && endings.includes(ending)) return ending;
-  const given = ending === undefined ? 'has no ending' : `ends in '${ending}'`;
+  const given = ending === undefined ? 'has no extension' : `ends in '${ending}'`;
   throw new ArgumentError(`'${path}' ${given}, but a ${what} can be saved as ${endings.join(', ')} only.`);
 }

@@ -6,7 +6,7 @@ import { liveBundle } from '../core/to-plotly.js';
 /** @throws ArgumentError always */
 export async function saveFigure(_figure: FigureParts, path: string): Promise<string> {
   throw new ArgumentError(
-    `'${path}' was not written: a page has no files. Give plotly the figure's data and layout.`,
+    `'${path}' was not written: a browser has no file system. Pass the figure's data and layout to plotly instead.`,
   );
 }
 
@@ -17,11 +17,13 @@ export async function displayBundle(figure: FigureParts): Promise<Record<string,
 /** @throws ArgumentError always */
 export async function svgOf({ name }: FigureParts): Promise<string> {
   throw new ArgumentError(
-    `'${name}' cannot be drawn as SVG in a page: give plotly the figure's data and layout.`,
+    `'${name}' cannot be rendered as SVG in a browser. Pass the figure's data and layout to plotly instead.`,
   );
 }
 
 /** @throws ArgumentError always */
 export async function saveFile(path: string): Promise<void> {
-  throw new ArgumentError(`'${path}' was not written: a page has no files.`);
+  throw new ArgumentError(
+    `'${path}' was not written: a browser has no file system. Run the code in Node.js to save files.`,
+  );
 }

@@ -140,7 +140,7 @@ function readResults(
   const sample = { ...estimates };
   for (const [name, value] of Object.entries(details)) {
     const clash = rows.get(name);
-    if (clash) rejectCell(table, clash.row, 'outcome', 'a name that a sample does not use itself');
+    if (clash) rejectCell(table, clash.row, 'outcome', 'a name other than those of the fields of a sample');
     // Callers list the outcomes with Object.keys(sample).
     Object.defineProperty(sample, name, { value, enumerable: name === 'measured' && measures.length > 0 });
   }

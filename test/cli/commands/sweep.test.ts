@@ -149,7 +149,7 @@ describe('quorumlab sweep', () => {
       'csv',
     ]);
     expect(code).toBe(2);
-    expect(stderr).toMatch(/^quorumlab: [^\n]+ is a folder;[^\n]+\n$/);
+    expect(stderr).toMatch(/^quorumlab: [^\n]+ is a folder\. Add a file name[^\n]+\n$/);
   });
 });
 

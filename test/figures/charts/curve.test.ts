@@ -192,7 +192,7 @@ describe('guesses', () => {
 });
 
 test.each([
-  ['no rows', () => curve([], { x: 'a' as never, y: 'b' as never }), /rows, one at least/],
+  ['no rows', () => curve([], { x: 'a' as never, y: 'b' as never }), /at least one row/],
   [
     'an unknown column',
     () => curve(counts, { x: 'messages', y: 'nobody' as never }),
@@ -239,7 +239,7 @@ describe('measured columns', () => {
     expect(() => curve(rows, { x: 'loss', y: 'rounds', exact: 3 as never })).toThrow(/exact of a curve/);
     const two = [() => 1, () => 2];
     expect(() => curve(rows, { x: 'loss', y: 'rounds', exact: two })).toThrow(
-      /gives 2 lines, but there are 1/,
+      /has 2 functions, but curve draws 1 line/,
     );
   });
 });

@@ -438,7 +438,7 @@ describe('what is refused, and how', () => {
     [
       'a guess that does not say which line',
       () => lossCurve(paxosSweep, { guess: { loss: 0.2, success: 0.9 } }),
-      /which line/,
+      /identify one line/,
     ],
     ['a guess about nothing', () => lossCurve(paxosSweep, { guess: { success: 0.9 } }), /must give loss/],
   ])('%s', (_, draw, message) => {

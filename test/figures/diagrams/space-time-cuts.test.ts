@@ -418,7 +418,7 @@ test.each<[string, unknown, RegExp]>([
   [
     'a cut without a name',
     [3, 2],
-    /cuts of spaceTime must be an object of cuts by their names.*an array of length 2/,
+    /cuts of spaceTime must be an object that maps names to cuts.*an array of length 2/,
   ],
   ['an empty name', { '': [3, 2] }, /The name of a cut must be a non-empty string, but is ''/],
   ['a cut of another length', { late: [3] }, /The cut 'late' must have 2 places, one a node, but has 1/],
@@ -432,12 +432,12 @@ test.each<[string, unknown, RegExp]>([
   [
     'an event of another node',
     { late: [2, 4] },
-    /The cut 'late' at node 0 must be an event of node 0, such as 3, but event 2 is one of node 1/,
+    /The cut 'late' at node 0 must be an event of node 0, but event 2 belongs to node 1\. Its next event is 3/,
   ],
   [
     'an event of another node, and no own one after it',
     { late: [4, 4] },
-    /The cut 'late' at node 0 must be an event of node 0, null, as node 0 has no later one, but event 4/,
+    /The cut 'late' at node 0 must be an event of node 0, but event 4 .* Use null, because node 0 has no later event/,
   ],
 ])('%s is refused', (_, cuts, message) => {
   expect(() => spaceTime(letters, { cuts: cuts as never })).toThrow(ArgumentError);

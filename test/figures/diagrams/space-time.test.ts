@@ -314,7 +314,7 @@ test('a run without end is refused, with the way to draw its beginning', () => {
 
 test.each([
   ['an unknown option', () => spaceTime(twoLetters, { size: 3 } as never), /no option 'size'/],
-  ['too few names', () => spaceTime(twoLetters, { names: ['A'] }), /array of 2 texts/],
+  ['too few names', () => spaceTime(twoLetters, { names: ['A'] }), /array of 2 strings/],
 ])('%s is refused', (_, draw, message) => {
   expect(draw).toThrow(ArgumentError);
   expect(draw).toThrow(message);

@@ -425,23 +425,23 @@ describe('refused', () => {
 
   test('a search that was stopped in the middle of a level', () => {
     expect(() => stateGraph(explore(referencePaxos({ leaders: 2 }), { limits: { states: 100 } }))).toThrow(
-      /limit of states.*limits: \{ depth: 5 \}/,
+      /state limit.*limits: \{ depth: 5 \}/,
     );
     const steps = exploreSteps(twoGenerals({ messages: 20 }), { faults: { lose: 'any' } });
     steps.next();
     const { value } = steps.next('stop');
     expect(value).toMatchObject({ stopped: 'interrupted' });
-    expect(() => stateGraph(value as Exploration)).toThrow(/stopped while it went on/);
+    expect(() => stateGraph(value as Exploration)).toThrow(/was interrupted/);
   });
 
   test('valency of a part, as it is about all that can follow', () => {
     const part = explore(referencePaxos({ leaders: 2, acceptors: 3 }), { limits: { depth: 3 } });
-    expect(() => stateGraph(part, { colour: 'valency' })).toThrow(/did not visit every state/);
+    expect(() => stateGraph(part, { colour: 'valency' })).toThrow(/needs every reachable state/);
   });
 
   test('a copy of an exploration, as nothing is kept of how it came about', () => {
     expect(() => stateGraph({ ...explore(twoGenerals({ messages: 1 })) })).toThrow(
-      /as explore returned it.*a copy of one/,
+      /object that explore returns.*a copy of one/,
     );
   });
 });

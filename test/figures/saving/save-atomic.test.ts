@@ -117,12 +117,12 @@ test.skipIf(platform() === 'win32')('a link to a file that is not there yet stay
 
 test.skipIf(platform() === 'win32')('a link to itself is refused', async () => {
   await symlink('round.csv', join(folder, 'round.csv'));
-  await expect(example().save(join(folder, 'round.csv'))).rejects.toThrow(/leads back to itself/);
+  await expect(example().save(join(folder, 'round.csv'))).rejects.toThrow(/points to itself/);
 });
 
 test.skipIf(platform() !== 'linux')(
   'a folder that cannot be made is refused, and nothing hangs',
   async () => {
-    await expect(example().save('/proc/figures/new/a.csv')).rejects.toThrow(/cannot be made/);
+    await expect(example().save('/proc/figures/new/a.csv')).rejects.toThrow(/cannot be created/);
   },
 );

@@ -80,7 +80,7 @@ test.each([
   ['.csv', { width: '8cm' }, /no size on paper/],
   ['.json', { width: '8cm' }, /no size on paper/],
   ['.png', { width: 8.5 }, /'8\.5cm'/],
-  ['.png', { width: '8,5cm' }, /'8,5cm' was given/],
+  ['.png', { width: '8,5cm' }, /but is '8,5cm'/],
   ['.png', { height: '-3in' }, /1 to 120 cm/],
   ['.png', { width: '8cm', height: 300 }, /mix pixels/],
   ['.png', { dpi: 0 }, /30 to 2,400/],

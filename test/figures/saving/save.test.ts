@@ -157,13 +157,16 @@ test('typed arrays become plain ones', async () => {
 });
 
 test.each([
-  [{}, /data, an array/],
-  [null, /data, an array/],
-  [{ data: [], layout: {} }, /lacks layout\.meta, an object/],
-  [{ data: [], layout: { meta: { rows: [], name: 'a', alt: 'b' } } }, /lacks layout\.meta\.caption, a text/],
+  [{}, /a `data` array/],
+  [null, /a `data` array/],
+  [{ data: [], layout: {} }, /lacks layout\.meta \(an object\)/],
+  [
+    { data: [], layout: { meta: { rows: [], name: 'a', alt: 'b' } } },
+    /lacks layout\.meta\.caption \(a string\)/,
+  ],
   [
     { data: [], layout: { meta: { name: 'a', alt: 'b', caption: 'c' } } },
-    /lacks layout\.meta\.rows, an array/,
+    /lacks layout\.meta\.rows \(an array\)/,
   ],
 ])('a plot that no figure made is refused: %j', (json, problem) => {
   expect(() => figureFromPlotly(json)).toThrow(ArgumentError);
@@ -183,7 +186,7 @@ test('columns that only some rows have are all there', async () => {
 
 test('without rows there is no CSV, and no file', async () => {
   await expect(example({ rows: [] }).save(join(folder, 'none.csv'))).rejects.toThrow(
-    /Figure 'two-curves' has no numbers/,
+    /Figure 'two-curves' has no data rows/,
   );
   await expect(readFile(join(folder, 'none.csv'))).rejects.toThrow('ENOENT');
 });
@@ -199,7 +202,7 @@ test.each(['figure.gif', 'figure', 'svg', '.svg', 'figure.svg.'])(
 );
 
 test.each([
-  [{ width: 0 }, /width is 50 to 10,000 pixels, but 0 was given/],
+  [{ width: 0 }, /width must be 50 to 10,000 pixels, but is 0/],
   [{ height: Number.NaN }, /height .* NaN/],
   [{ width: 1e6 }, /width .* 1000000/],
 ])('a size that makes no picture is refused: %j', async (size, problem) => {
@@ -214,9 +217,7 @@ test('a path that cannot be written says why', async () => {
   await expect(folderItself).rejects.toThrow(/folder\.csv' cannot be written: it is a folder/);
   const below = example().save(join(folder, 'file', 'a.csv'));
   await expect(below).rejects.toThrow(ArgumentError);
-  await expect(below).rejects.toThrow(
-    /a\.csv' cannot be written: a part of it that should be a folder is a file/,
-  );
+  await expect(below).rejects.toThrow(/a\.csv' cannot be written: a folder in its path is a file/);
   const long = example().save(join(folder, `${'x'.repeat(300)}.csv`));
   await expect(long).rejects.toThrow(/cannot be written: its name is too long/);
   expect(await readFile(join(folder, 'file'), 'utf8')).toBe('mine');

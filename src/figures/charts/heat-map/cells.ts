@@ -55,7 +55,7 @@ export function listCategories<R extends object>(
     const at: unknown = typeof row === 'object' && row !== null ? row[column] : undefined;
     if (typeof at === 'string' || Number.isFinite(at)) continue;
     throw new ArgumentError(
-      `Row ${i} of a heat map has no number or text '${column}', but ${formatValue(at)}.`,
+      `'${column}' must be a number or a string in every row of a heat map, but is ${formatValue(at)} in row ${i}.`,
     );
   }
   const values = distinct(rows.map((row) => row[column] as Category));
@@ -98,14 +98,14 @@ export function buildCells<R extends object>(
     const share = isEstimate(found) ? found.rate : isMean ? found.mean : found;
     if (typeof share !== 'number' || !(isMean || (share >= 0 && share <= 1))) {
       throw new ArgumentError(
-        `A heat map shows shares from 0 to 1, but '${label}' is ${formatValue(share)} in one of its rows.`,
+        `The value of a heat map must be a rate from 0 to 1 or a measure, but '${label}' is ${formatValue(share)} in one row.`,
       );
     }
     const at = { column: xs.indexOf(row[x] as Category), line: ys.indexOf(row[y] as Category) };
     const key = `${at.column} ${at.line}`;
     if (taken.has(key)) {
       throw new ArgumentError(
-        `Two rows of a heat map have ${x} ${String(row[x])} and ${y} ${String(row[y])}; there is room for one.`,
+        `Two rows of a heat map have ${x} ${String(row[x])} and ${y} ${String(row[y])}. Remove one, or separate them with the option beside.`,
       );
     }
     taken.add(key);

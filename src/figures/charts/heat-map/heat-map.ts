@@ -72,7 +72,7 @@ function plotRows(
   style: Style,
   sweep?: Sweep,
 ): Figure {
-  if (all.length === 0) throw new ArgumentError('heatMap draws one row at least, but there are none.');
+  if (all.length === 0) throw new ArgumentError('heatMap needs at least one row, but there are none.');
   const { x, y, value, beside, boundary, boundaryLabel } = options;
   checkString('x of a heat map', x);
   checkString('y of a heat map', y);
@@ -90,7 +90,7 @@ function plotRows(
   const maps = beside === undefined ? [null] : distinct(rows.map((row) => row[beside] as unknown));
   if (maps.length > 3)
     throw new ArgumentError(
-      `heatMap has room for three maps, but '${beside}' has ${maps.length} values. Use it as x or y.`,
+      `heatMap draws at most three maps side by side, but '${beside}' has ${maps.length} values. Use it as x or y instead.`,
     );
   const cells = maps.map((map) =>
     buildCells(

@@ -24,7 +24,7 @@ import { type Naming, type Plan, placesLegend, planFrame } from './plan-margins.
 import { computeRange, hasBreak } from './ticks.js';
 import { drawTraces } from './traces.js';
 
-/** More lines than this are told apart by a legend, fewer by labels on them. */
+/** With more lines than this, a legend replaces the labels on the lines. */
 const MAX_LABELS = 4;
 
 /** @param chart the result of `resolveAxes` */
@@ -155,7 +155,7 @@ function drawAxisBreak(fontSize: number): PlotlyPart {
   };
 }
 
-/** Always ANSWER_ROOM high, so that `withoutGuess` can remove it from a stored figure. */
+/** Always ANSWER_HEIGHT high, so that `withoutGuess` can remove it from a stored figure. */
 function drawAnswer(answer: string, { width, margin, fontSize, legend, notes }: Plan): PlotlyPart {
   const size = Math.max(1, Math.min(fontSize, Math.floor(width / textWidth(answer, 1))));
   return {

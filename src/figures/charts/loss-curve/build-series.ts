@@ -139,7 +139,7 @@ export function buildSeries<Outcome extends string>(
     const found: Estimate | undefined = sample[line.outcome];
     if (found === undefined) {
       throw new ArgumentError(
-        `The recorded points have no outcome '${line.outcome}'; they have ${formatList(Object.keys(sample))}.`,
+        `The recorded sweep has no outcome '${line.outcome}', only ${formatList(Object.keys(sample))}. Change the option recorded or outcomes.`,
       );
     }
     const { rate, low, high, count, trials, confidence } = failure ? complementEstimate(found) : found;

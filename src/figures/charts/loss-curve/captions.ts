@@ -6,7 +6,6 @@ import {
   formatAxisName,
   formatNumeral,
   formatQuantity,
-  formatSetting,
   formatSettings,
   formatShare,
   isShare,

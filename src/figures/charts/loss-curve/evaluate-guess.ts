@@ -37,9 +37,7 @@ export function evaluateCurveGuess<Outcome extends string>(
   }
   const share = guess[outcome];
   if (typeof share !== 'number' || !(share >= 0 && share <= 1)) {
-    throw new ArgumentError(
-      `A guessed share must be a number from 0 to 1, but ${outcome} is ${formatValue(share)}.`,
-    );
+    throw new ArgumentError(`guess.${outcome} must be a number from 0 to 1, but is ${formatValue(share)}.`);
   }
   const found = lines.filter(
     (line) =>
@@ -52,12 +50,12 @@ export function evaluateCurveGuess<Outcome extends string>(
     if (guess[name] !== undefined && !values.includes(guess[name])) {
       const there = formatList(values.map(String));
       throw new ArgumentError(
-        `guess is about ${name} ${formatValue(guess[name])}, for which there is no line; there is ${there}.`,
+        `guess.${name} is ${formatValue(guess[name])}, but the plot has lines only for ${there}.`,
       );
     }
   }
   if (line === undefined || found.length > 1) {
-    throw new ArgumentError(`guess must say which line it is about, such as ${example}.`);
+    throw new ArgumentError(`guess must identify one line, such as ${example}.`);
   }
   const path =
     line.exact.length > 0
@@ -70,7 +68,7 @@ export function evaluateCurveGuess<Outcome extends string>(
   const actual = heightAt(path, place);
   if (actual === null) {
     throw new ArgumentError(
-      `guess is about ${formatSetting(x, guess[x] as number)}, outside what was swept.`,
+      `The guess is at ${formatSetting(x, guess[x] as number)}, outside the range of the sweep. Change guess.${x}, or extend the sweep.`,
     );
   }
   const where = [

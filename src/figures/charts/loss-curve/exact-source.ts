@@ -8,16 +8,16 @@ export function validateExact<Outcome extends string>(
   exact: false | ExactAt<Outcome> | undefined,
 ): false | ExactAt<Outcome> | undefined {
   if (exact === undefined || exact === false) return exact;
-  checkFunction('exact', exact, 'of all parameters (or false)');
+  checkFunction('exact', exact, 'of the parameters, or false');
   return (parameters) => {
     const answer: unknown = exact(parameters);
-    const wanted = 'exact must answer with a probability by outcome, such as { success: 0.9 }';
+    const wanted = 'exact must return a probability for each outcome, such as { success: 0.9 }';
     if (typeof answer !== 'object' || answer === null) {
-      throw new ArgumentError(`${wanted}, but answered ${formatValue(answer)}.`);
+      throw new ArgumentError(`${wanted}, but returned ${formatValue(answer)}.`);
     }
     for (const [outcome, value] of Object.entries(answer)) {
       if (value === undefined || Number.isFinite(value)) continue;
-      throw new ArgumentError(`${wanted}, but answered ${formatValue(value)} for '${outcome}'.`);
+      throw new ArgumentError(`${wanted}, but returned ${formatValue(value)} for '${outcome}'.`);
     }
     return answer as ReturnType<ExactAt<Outcome>>;
   };

@@ -88,15 +88,13 @@ function checkOptions(options: LossCurveOptions, sweepCount: number): void {
 }
 
 function checkVaries(sweep: Sweep, x: string, label: string): void {
-  const varied =
-    sweep.varied.length > 0 ? `what varies is ${formatList(sweep.varied)}` : 'nothing varies in it';
   if (!sweep.varied.includes(x)) {
     throw new ArgumentError(
-      `'${x}' does not vary in ${label ? `the sweep '${label}'` : 'this sweep'}; ${varied}. Name a parameter for x, or sweep over '${x}'.`,
+      `'${x}' does not vary in ${label ? `the sweep '${label}'` : 'this sweep'}, which varies ${formatList(sweep.varied) || 'nothing'}. Set the option x to a swept parameter, or sweep over '${x}'.`,
     );
   }
   if (!sweep.points.every(({ parameters }) => typeof parameters[x] === 'number')) {
-    throw new ArgumentError(`x must be a parameter whose values are numbers, but '${x}' has others.`);
+    throw new ArgumentError(`x must be a numeric parameter, but '${x}' has values that are not numbers.`);
   }
 }
 

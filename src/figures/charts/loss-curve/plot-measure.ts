@@ -69,7 +69,7 @@ function prepareDataset(
   const measures = listMeasures(sweep);
   if (!measures.includes(measure)) {
     throw new ArgumentError(
-      `This sweep has no values of a measure ${formatValue(measure)}; it has values of ${formatList(measures) || 'none'}.`,
+      `This sweep has no values for the measure ${formatValue(measure)}. Available measures: ${formatList(measures) || 'none'}.`,
     );
   }
   const others = sweep.varied.filter((name) => name !== x);

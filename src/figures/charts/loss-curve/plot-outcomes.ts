@@ -33,7 +33,9 @@ export function plotOutcomes(
     options,
   );
   if (asked !== undefined && asked !== x && !outcomes.includes(asked)) {
-    throw new ArgumentError(`asked must be ${formatList([x, ...outcomes])}, but is ${formatValue(asked)}.`);
+    throw new ArgumentError(
+      `asked must be one of ${[x, ...outcomes].join(', ')}, but is ${formatValue(asked)}.`,
+    );
   }
   const parts = datasets.map((dataset) => ({
     ...dataset,
@@ -127,7 +129,10 @@ function buildLines(
 
 function chooseOutcomes(sweeps: readonly Sweep[], options: LossCurveOptions): readonly string[] {
   const empty = sweeps.find(({ outcomes }) => outcomes.length === 0);
-  if (empty) throw new ArgumentError(`The system '${empty.name}' has no outcomes to draw.`);
+  if (empty)
+    throw new ArgumentError(
+      `The system '${empty.name}' has no outcomes to draw. Add outcomes to it, or use the option measure.`,
+    );
   const known = [...new Set(sweeps.flatMap(({ outcomes }) => outcomes))];
   if (options.outcomes === undefined) {
     if (sweeps.length === 1 && sweeps[0]?.varied.length === 1 && !options.failure) return known;
@@ -142,7 +147,7 @@ function chooseOutcomes(sweeps: readonly Sweep[], options: LossCurveOptions): re
     if (known.includes(outcome)) continue;
     const where = sweeps.length === 1 ? 'this sweep' : 'these sweeps';
     throw new ArgumentError(
-      `There is no outcome ${formatValue(outcome)} in ${where}; there is ${formatList(known)}.`,
+      `There is no outcome ${formatValue(outcome)} in ${where}. Available outcomes: ${formatList(known)}.`,
     );
   }
   const missed = sweeps.find(({ outcomes }) => !outcomes.some((outcome) => chosen.includes(outcome)));

@@ -1,5 +1,5 @@
 import type { Run } from '../../../engines/simulate/run.js';
-import { checkArray, formatValue } from '../../../util/argument-checks.js';
+import { checkArray } from '../../../util/argument-checks.js';
 import { ArgumentError } from '../../../util/errors.js';
 import { checkRun } from '../../core/check-arguments.js';
 import type { Figure } from '../../core/figure.js';
@@ -57,7 +57,7 @@ export function chainOfRuns(
   const [first] = chain;
   if (first === undefined)
     throw new ArgumentError(
-      `chainOfRuns draws one run at least, but was given ${formatValue(found)} without any.`,
+      'chainOfRuns needs at least one run, but the chain is empty. Pass a result of lastMessage that has a chain.',
     );
   for (const { run } of chain) checkRun('chainOfRuns', run);
   const style = parseStyle('chainOfRuns', options, ['names', 'name', ...FIGURE_OPTIONS]);

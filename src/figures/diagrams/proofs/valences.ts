@@ -76,7 +76,7 @@ export function valences(found: WithValences, options: ValencesOptions = {}): Fi
   if (all) return drawGraph(all, name, style);
   if (undecided) return drawSchedule(undecided, (found as WithValences).steps, name, style);
   throw new ArgumentError(
-    `valences draws what bivalence has kept from deciding, but was given ${formatValue(found)} without configurations or a schedule.`,
+    `valences needs a result of bivalence that has configurations or an undecided schedule, but was given ${formatValue(found)} with neither.`,
   );
 }
 
@@ -87,7 +87,7 @@ function drawGraph(
 ): Figure {
   if (valence.length > MAX_CONFIGURATIONS) {
     throw new ArgumentError(
-      `There are ${formatNumeral(valence.length)} configurations; a picture can show ${MAX_CONFIGURATIONS}. Take fewer nodes.`,
+      `There are ${formatNumeral(valence.length)} configurations, but valences can draw at most ${MAX_CONFIGURATIONS}. Use fewer nodes.`,
     );
   }
   const depth = [0];

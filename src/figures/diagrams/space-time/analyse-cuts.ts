@@ -29,8 +29,7 @@ export interface AnalysedCut {
 export function analyseCuts(run: Run, given: unknown): AnalysedCut[] {
   if (typeof given !== 'object' || given === null || Array.isArray(given)) {
     throw new ArgumentError(
-      `cuts of spaceTime must be an object of cuts by their names, such as { 'snapshot 1': snapshotOf(run, 1).cut }, ` +
-        `but is ${formatValue(given)}.`,
+      `cuts of spaceTime must be an object that maps names to cuts, such as { 'snapshot 1': snapshotOf(run, 1).cut }, but is ${formatValue(given)}.`,
     );
   }
   return Object.entries(given).map(([name, one]) => {
@@ -56,9 +55,12 @@ function validateCut({ nodes, events }: Run, name: string, given: unknown): Cut 
     const owner = events[index]?.node;
     if (owner === node) return index;
     const next = events.find((event) => event.node === node && event.index > index)?.index;
-    const would = next === undefined ? `null, as node ${node} has no later one` : `such as ${next}`;
+    const fix =
+      next === undefined
+        ? `Use null, because node ${node} has no later event.`
+        : `Its next event is ${next}.`;
     throw new ArgumentError(
-      `${where} must be an event of node ${node}, ${would}, but event ${index} is one of node ${owner}.`,
+      `${where} must be an event of node ${node}, but event ${index} belongs to node ${owner}. ${fix}`,
     );
   });
 }

@@ -32,7 +32,7 @@ import { selectWindow, type TimeWindow } from './time-window.js';
 const MAX_DRAWN = 20_000;
 
 export interface SpaceTimeOptions extends FigureOptions {
-  /** Default: 'Time (ms)' or 'Step'. */
+  /** The title of the time axis. Default: 'Time (ms)' or 'Step'. */
   readonly xTitle?: string;
   /** One name per node. Default: 'node 0', 'node 1', … */
   readonly names?: readonly string[];
@@ -189,7 +189,7 @@ function drawCutLabels(cuts: readonly AnalysedCut[], cutTimes: CutTimes, pixels:
 function checkLength(run: Run, { run: { events, messages } }: TimeWindow): void {
   if (events.length + messages.length <= MAX_DRAWN) return;
   throw new ArgumentError(
-    `This run has ${events.length} events and ${messages.length} messages${run.finished ? '' : ', and was cut off'}; ` +
-      `a diagram can show ${MAX_DRAWN} in all. Draw its beginning: run(system, { maxEvents: 100 }), or spaceTime(run, { to: 10 }).`,
+    `This run has ${events.length} events and ${messages.length} messages${run.finished ? '' : ', and was cut off'}, but spaceTime can draw at most ${MAX_DRAWN} in total. ` +
+      'Draw its beginning with run(system, { maxEvents: 100 }) or spaceTime(run, { to: 10 }).',
   );
 }

@@ -113,8 +113,7 @@ function requireSearchSetup(exploration: unknown): SearchSetup {
   if (searched !== undefined) return searched;
   const copied = typeof (exploration as Partial<Exploration> | null | undefined)?.states === 'number';
   throw new ArgumentError(
-    `stateGraph takes an exploration as explore returned it, such as explore(twoGenerals({ messages: 3 })), but was given ` +
-      `${copied ? 'a copy of one' : formatValue(exploration)}${hint(exploration)}.`,
+    `stateGraph takes the object that explore returns, such as explore(twoGenerals({ messages: 3 })), but was given ${copied ? 'a copy of one' : formatValue(exploration)}.${suggestMissingCall(exploration, 'explore')}`,
   );
 }
 
@@ -122,29 +121,29 @@ function checkDrawable(exploration: Exploration, searched: SearchSetup, colour: 
   const { states, complete, stopped } = exploration;
   if (!searched.isWhole) {
     throw new ArgumentError(
-      'stateGraph draws all that leads from a state to others, and this search left some of it out. Explore without symmetry ' +
-        'and partialOrder of reduce.',
+      'stateGraph needs every transition, but this search skipped some. Explore without reduce.symmetry and reduce.partialOrder.',
     );
   }
   if (states > MAX_STATES) {
     const { depth, states: within } = findDepthWithin(searched, MAX_STATES);
     const losses = searched.rules.lose > 0 && !searched.system.network.fifo;
     throw new ArgumentError(
-      `This graph has ${formatNumeral(states)} states${complete ? '' : ' and more'}; a picture can show ${MAX_STATES}. Explore ` +
-        `fewer nodes; or a part: explore(system, { limits: { depth: ${depth} } }) has ${formatNumeral(within)} states` +
-        `${losses ? '; or leave out losses that cannot matter: explore(system, { reduce: { dropDead: true } })' : ''}.`,
+      `This graph has ${complete ? '' : 'at least '}${formatNumeral(states)} states, but stateGraph can draw at most ${MAX_STATES}. ` +
+        `Use fewer nodes, or limit the depth: explore(system, { limits: { depth: ${depth} } }) has ${formatNumeral(within)} states.` +
+        (losses
+          ? ' To skip losses that cannot matter, use explore(system, { reduce: { dropDead: true } }).'
+          : ''),
     );
   }
   if (stopped === 'states' || stopped === 'interrupted') {
     throw new ArgumentError(
-      `This search was stopped ${stopped === 'states' ? `at its limit of states, after ${formatNumeral(states)}` : 'while it went on'}, ` +
-        'maybe in the middle of a level, so its graph has no clear edge. Stop it at a depth: explore(system, { limits: { depth: 5 } }).',
+      `This search ${stopped === 'states' ? `reached its state limit after ${formatNumeral(states)} states` : 'was interrupted'}, so its last level may be incomplete. ` +
+        'Limit the depth instead: explore(system, { limits: { depth: 5 } }).',
     );
   }
   if (colour === 'valency' && !complete) {
     throw new ArgumentError(
-      'Valency is about all that can follow, and this search did not visit every state. Explore without a limit, or ' +
-        'without properties that end it early; or colour by what is decided.',
+      "Colouring by valency needs every reachable state, but this search is incomplete. Explore without limits or properties that stop it early, or use colour: 'decided'.",
     );
   }
 }

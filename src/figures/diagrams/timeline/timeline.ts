@@ -20,7 +20,7 @@ import { placeBarTexts } from './label-placement.js';
 import { assignLanes } from './lanes.js';
 
 export interface TimelineOptions extends FigureOptions, Pick<LinearizeOptions, 'mostSteps'> {
-  /** Default: 'Time (ms)' or 'Step'. */
+  /** The title of the time axis. Default: 'Time (ms)' or 'Step'. */
   readonly xTitle?: string;
   /** One name per node. Default: 'node 0', 'node 1', … */
   readonly names?: readonly string[];
@@ -66,7 +66,7 @@ const STYLES = {
  */
 export function timeline(
   history: readonly TimedCall[],
-  // biome-ignore lint/suspicious/noExplicitAny: a history out of a run knows its operations as plain data only
+  // biome-ignore lint/suspicious/noExplicitAny: the operations in a recorded history are untyped
   object: SequentialObject<any, any>,
   options: TimelineOptions = {},
 ): Figure {
@@ -80,11 +80,11 @@ export function timeline(
     ...FIGURE_OPTIONS,
   ]);
   const { mostSteps, label = callText } = options;
-  checkFunction('label of timeline', label, 'from a call to its text');
+  checkFunction('label of timeline', label, 'from a call to its label');
   const clock = timeAxisFor(checkChoice('unit of timeline', options.unit ?? 'ms', ['ms', 'steps']));
   const conflict = findConflict('timeline', history, object, mostSteps === undefined ? {} : { mostSteps });
   if (history.length === 0)
-    throw new ArgumentError('timeline needs a history with an operation; it is empty.');
+    throw new ArgumentError('timeline needs at least one operation, but the history is empty.');
   const names = resolveNodeNames(
     options.names?.length ?? Math.max(...history.map(({ node }) => node)) + 1,
     options.names,
@@ -92,13 +92,13 @@ export function timeline(
   const unnamed = history.find(({ node }) => node >= names.length);
   if (unnamed !== undefined) {
     throw new ArgumentError(
-      `names of timeline must name node ${unnamed.node}, too, but are ${names.length}.`,
+      `names of timeline must include node ${unnamed.node}, but has only ${formatQuantity(names.length, 'item')}.`,
     );
   }
   const textOf = (call: TimedCall): string => {
     const text: unknown = label(call);
     if (typeof text === 'string') return text;
-    throw new ArgumentError(`label of timeline must answer with a text, but answered ${formatValue(text)}.`);
+    throw new ArgumentError(`label of timeline must return a string, but returned ${formatValue(text)}.`);
   };
 
   const lanes = assignLanes(history);
