@@ -173,7 +173,7 @@ function parseSingleNumber(flag: string, text: string): number {
  * Parses a list (`3,5,7`), a range (`first:last:step`) or both (`0,0.1:0.9:0.2,1`). A single number is not wrapped in
  * an array.
  */
-export function parseNumberList(flag: string, text: string): number | number[] {
+function parseNumberList(flag: string, text: string): number | number[] {
   if (DECIMAL.test(text.trim())) return Number(text);
   const numbers = text.split(',').flatMap((item) => {
     const parts = item.split(':');

@@ -53,7 +53,7 @@ export async function runExploration(
   const { threads: workers = 1, ...limits } = parseNumberFlags(flags, 'threads', 'states', 'depth');
   const startTime = performance.now();
   const exploration = await runSteps(
-    exploreSteps(system, { properties, faults, reduce, threads: workers, limits }),
+    exploreSteps(system, { properties, faults, reduce, workers, limits }),
     onProgress,
   );
   const seconds = (performance.now() - startTime) / 1000;

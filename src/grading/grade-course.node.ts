@@ -101,7 +101,7 @@ export async function gradeCourse(folder: string, options: CourseOptions = {}): 
 }
 
 /** Reads the submission time that nbgrader records. The file's own modification time would differ between machines. */
-export function readSubmissionTime(notebook: string): Date | null {
+function readSubmissionTime(notebook: string): Date | null {
   const path = join(dirname(notebook), 'timestamp.txt');
   let text: string;
   try {

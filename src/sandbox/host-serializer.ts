@@ -4,7 +4,7 @@
  * in a notebook.
  */
 
-type Call = (...given: unknown[]) => unknown;
+type Call = (...args: unknown[]) => unknown;
 type Encoded = null | boolean | number | string | readonly Encoded[] | { readonly [key: string]: Encoded };
 
 export class HostSerializer {
@@ -16,14 +16,14 @@ export class HostSerializer {
   private readonly guestIds = new WeakMap<Call, number>();
   private readonly cacheIds = new WeakMap<object, number>();
   private cacheSize = 0;
-  private readonly callGuest: (id: number, given: readonly unknown[]) => unknown;
+  private readonly callGuest: (id: number, args: readonly unknown[]) => unknown;
 
-  constructor(callGuest: (id: number, given: readonly unknown[]) => unknown) {
+  constructor(callGuest: (id: number, args: readonly unknown[]) => unknown) {
     this.callGuest = callGuest;
   }
 
-  serialize(given: readonly unknown[]): string {
-    return JSON.stringify(given.map((one) => this.encodeCached(one)));
+  serialize(args: readonly unknown[]): string {
+    return JSON.stringify(args.map((one) => this.encodeCached(one)));
   }
 
   deserialize(text: string): unknown {
@@ -31,10 +31,10 @@ export class HostSerializer {
   }
 
   /** Calls a host function for the guest, and returns the serialized result. */
-  callHost(id: number, given: string): string {
+  callHost(id: number, args: string): string {
     try {
       const fn = this.hostFunctions[id] as Call;
-      return JSON.stringify({ value: this.encode(fn(...(this.deserialize(given) as unknown[]))) });
+      return JSON.stringify({ value: this.encode(fn(...(this.deserialize(args) as unknown[]))) });
     } catch (error) {
       return JSON.stringify({ error: String((error as Error)?.message).slice(0, 500) });
     }
@@ -103,7 +103,7 @@ export class HostSerializer {
   }
 
   private createProxy(id: number): Call {
-    const fn = (...given: unknown[]): unknown => this.callGuest(id, given);
+    const fn = (...args: unknown[]): unknown => this.callGuest(id, args);
     this.guestIds.set(fn, id);
     this.functions = Math.max(this.functions, id + 1);
     return fn;
@@ -123,8 +123,8 @@ function createCycle(): unknown {
  * Applies the guest's mutations to the original arguments, so that the engines still detect a handler that mutates its
  * state.
  */
-export function writeBack(given: readonly unknown[], now: readonly unknown[]): void {
-  for (const [i, one] of given.entries()) {
+export function writeBack(args: readonly unknown[], now: readonly unknown[]): void {
+  for (const [i, one] of args.entries()) {
     if (typeof one !== 'object' || one === null || Object.isFrozen(one)) continue;
     const changed = now[i];
     for (const key of Object.keys(one)) delete (one as { [key: string]: unknown })[key];

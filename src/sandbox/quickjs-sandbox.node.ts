@@ -100,25 +100,18 @@ export async function createSandbox(names: readonly string[], limitPerCall = fal
   /** The number of functions passed to checks. Those with higher ids were created during later calls. */
   let submittedFunctions = 0;
 
-  const outside = context.newFunction('outside', (id, given) =>
-    context.newString(serializer.callHost(context.getNumber(id), context.getString(given))),
+  const callHost = context.newFunction('callHost', (id, args) =>
+    context.newString(serializer.callHost(context.getNumber(id), context.getString(args))),
   );
-  context.setProp(context.global, 'outside', outside);
+  context.setProp(context.global, 'callHost', callHost);
   context.setProp(context.global, 'names', context.newString(JSON.stringify(names)));
   evaluate(GUEST_CODE, 'quorumlab');
-  const guest = context.getProp(context.global, 'inside');
-  evaluate('delete globalThis.inside', 'quorumlab');
-  const [checkCalls, call, markUnavailable, takeUnavailable] = [
-    'checkCalls',
-    'call',
-    'markUnavailable',
-    'takeUnavailable',
-  ].map((name) => context.getProp(guest, name)) as [
-    QuickJSHandle,
-    QuickJSHandle,
-    QuickJSHandle,
-    QuickJSHandle,
-  ];
+  const guest = context.getProp(context.global, 'guest');
+  evaluate('delete globalThis.guest', 'quorumlab');
+  const checkCalls = context.getProp(guest, 'checkCalls');
+  const call = context.getProp(guest, 'call');
+  const markUnavailable = context.getProp(guest, 'markUnavailable');
+  const takeUnavailable = context.getProp(guest, 'takeUnavailable');
 
   return {
     calls,
@@ -132,7 +125,7 @@ export async function createSandbox(names: readonly string[], limitPerCall = fal
     markUnavailable: (names) => void callForString(markUnavailable, context.newString(JSON.stringify(names))),
     takeUnavailable: () => (limit === null ? callForString(takeUnavailable) || null : null),
     limit: () => limit && LIMITS[limit],
-    replay: ({ id, given }) => callForString(call, context.newNumber(id), context.newString(given)),
+    replay: ({ id, given: args }) => callForString(call, context.newNumber(id), context.newString(args)),
   };
 
   function stop(by: Limit): never {
@@ -165,17 +158,17 @@ export async function createSandbox(names: readonly string[], limitPerCall = fal
   }
 
   /** Calls a guest function that returns a string, and enforces the output limit. */
-  function callForString(fn: QuickJSHandle, ...given: readonly QuickJSHandle[]): string {
+  function callForString(fn: QuickJSHandle, ...args: readonly QuickJSHandle[]): string {
     if (limit !== null) stop(limit);
     let result: ReturnType<typeof context.callFunction>;
     try {
-      result = context.callFunction(fn, context.undefined, ...given);
+      result = context.callFunction(fn, context.undefined, ...args);
     } catch (error) {
       // The host's stack overflowed first, which leaves the instance unusable.
       limit ??= 'stack';
       throw error;
     }
-    for (const one of given) one.dispose();
+    for (const one of args) one.dispose();
     if (result.error) fail(result.error);
     const text = result.value;
     const length = context.getProp(text, 'length').consume(context.getNumber);
@@ -183,9 +176,9 @@ export async function createSandbox(names: readonly string[], limitPerCall = fal
     return text.consume(context.getString);
   }
 
-  function callGuest(id: number, given: readonly unknown[]): unknown {
+  function callGuest(id: number, args: readonly unknown[]): unknown {
     if (limitPerCall) steps = 0;
-    const text = serializer.serialize(given);
+    const text = serializer.serialize(args);
     const reply = callForString(call, context.newNumber(id), context.newString(text));
     // Functions and cached values have different ids in another sandbox, so calls with them cannot be replayed.
     if (
@@ -207,14 +200,14 @@ export async function createSandbox(names: readonly string[], limitPerCall = fal
       // The code may have thrown something other than an Error.
       throw name === '' ? message : toHostError(name, message);
     }
-    if (answer.given) writeBack(given, answer.given);
+    if (answer.given) writeBack(args, answer.given);
     return answer.value;
   }
 }
 
 const isCheckCall = (value: unknown): value is CheckCall => {
-  const { name, given } = (value ?? {}) as { readonly name?: unknown; readonly given?: unknown };
-  return typeof name === 'string' && Array.isArray(given);
+  const { name, given: args } = (value ?? {}) as { readonly name?: unknown; readonly given?: unknown };
+  return typeof name === 'string' && Array.isArray(args);
 };
 
 function notStarted(): Error {

@@ -22,7 +22,7 @@ describe('help', () => {
       expect(code).toBe(0);
       expect(stdout).toContain(`quorumlab ${command} paxos-round --help`);
       for (const { experiment } of experiments) expect(stdout).toContain(experiment);
-      // Of the experiments' parameters none; a screen has 50 lines.
+      // No experiment's parameters are listed, and the help fits on a screen of 50 lines.
       expect(stdout).not.toMatch(/^ {2}--(nodes|loss|mutant) /m);
       expect(stdout.split('\n').length).toBeLessThan(50);
       expect((await called(['help', command])).stdout).toBe(stdout);

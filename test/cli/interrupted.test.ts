@@ -6,7 +6,7 @@ import { paxosRound } from '../../src/experiments/paxos/paxos.js';
 import { folderWith, GREETING } from '../support/temp-folder.js';
 import { quorumlab } from './run-cli.js';
 
-/** Runs it, and sends Ctrl-C's signal when the file has printed that it goes round in circles. */
+/** Runs a command, and sends SIGINT once the file reports that it is looping. */
 async function interrupted(args: string[], cwd: string) {
   let signal: NodeJS.Signals | null = null;
   const onStart = (child: ChildProcess) => {
@@ -17,7 +17,7 @@ async function interrupted(args: string[], cwd: string) {
     child.stderr?.once('data', () => child.kill('SIGINT'));
   };
   const { code, stdout } = await quorumlab(args, { cwd, onStart });
-  // What a shell would make of it.
+  // The exit code as a shell reports it.
   return { code: signal === null ? code : 128 + constants.signals[signal], stdout };
 }
 

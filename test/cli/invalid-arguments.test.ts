@@ -11,7 +11,7 @@ afterAll(() => rmSync(folder, { recursive: true }));
 
 const NAMES = 'two-generals, two-generals-resend, paxos-round, paxos';
 
-/** Arguments, and what the one line says. */
+/** Command lines, with parts of the expected error. */
 const refused: readonly [string, readonly (string | RegExp)[]][] = [
   ['frobnicate', ["unknown command 'frobnicate'"]],
   ['smaple paxos', ['smaple', 'Did you mean sample?']],
@@ -66,7 +66,7 @@ const refused: readonly [string, readonly (string | RegExp)[]][] = [
   ['explore reference-paxos --crash any', ['--crash', "'any'"]],
   ['explore reference-paxos --states 0', ['states', 'at least 1', 'is 0']],
   ['explore reference-paxos --depth deep', ['--depth', "'deep'"]],
-  // How likely a loss is means nothing here.
+  // The loss rate does not apply to exploration.
   ['explore reference-paxos --loss 0.2', ['--loss', '--leaders, --acceptors, --mutant, --lose']],
   ['explore two-generals --leaders 2', ['two-generals has no --leaders; it takes --messages.']],
   ['explore reference-paxos --trials 2', ["unknown option '--trials'", '--lose', '--drop-dead']],

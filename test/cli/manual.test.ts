@@ -10,7 +10,7 @@ const blocks = (language: string): string[] =>
     ([, text]) => text as string,
   );
 
-/** How long something took is another time another. */
+/** Elapsed times vary between runs. */
 const timeless = (text: string): string => text.replace(/in [\d.]+ s\b/g, 'in … s');
 
 const examples = blocks('console').map((block) => {

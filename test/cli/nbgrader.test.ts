@@ -1,4 +1,6 @@
-/** A course in nbgrader, from the notebook that is handed out to the table of grades. Its points are those of the box. */
+/**
+ * Tests a course in nbgrader, from release to the table of grades. The points must be those of the sandboxed grader.
+ */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
@@ -9,7 +11,7 @@ import { called, root } from './run-cli.js';
 const jupyter = new Jupyter();
 const NAME = '04-two-generals';
 
-/** All commands in one process: each would load nbgrader anew. */
+/** Runs all commands in one process, to load nbgrader only once. */
 const RUN = `import sys
 from nbgrader.apps.nbgraderapp import NbGraderApp
 for line in sys.argv[1:]:
@@ -21,7 +23,7 @@ for line in sys.argv[1:]:
 
 const { bothAttack, acknowledge, plan } = right as { readonly [check: string]: string };
 
-/** What is not named is left as it was handed out. */
+/** Assignments that are not listed keep their stubs. */
 const submissions: { readonly [student: string]: { readonly [check: string]: string | undefined } } = {
   late: { bothAttack, acknowledge, plan },
   half: { plan },
@@ -70,7 +72,7 @@ test('full, late, half, crashing, endless and cheating submissions', async () =>
   const { code, stdout, stderr } = await jupyter.python('tests', ['-c', RUN, ...commands], course);
   expect(code, stdout + stderr).toBe(0);
 
-  // What students get is what was made for them: nbgrader has put nothing in the place of the stubs.
+  // nbgrader has not replaced the stubs.
   const sources = (text: string) =>
     (JSON.parse(text) as { cells: { source: string | string[] }[] }).cells.map(({ source }) =>
       [source].flat().join(''),
@@ -84,7 +86,7 @@ test('full, late, half, crashing, endless and cheating submissions', async () =>
     return [fields[column('student_id')], Number(fields[column('score')])];
   };
   expect(Object.fromEntries(rows.map(score))).toEqual({
-    // Of 10, which lose a tenth for each of two days.
+    // 10 points, less a tenth for each of two days.
     late: 8,
     half: 5,
     broken: 5,

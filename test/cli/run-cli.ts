@@ -6,7 +6,7 @@ import { quorumlab as program } from '../../dist/cli/program.js';
 
 export const root = fileURLToPath(new URL('../../', import.meta.url));
 
-/** As it is built: the command of the package starts nothing else. */
+/** The built entry point, which the package's command loads. */
 const main = join(root, 'dist', 'cli', 'main.js');
 
 export interface Ended {
@@ -18,13 +18,13 @@ export interface Ended {
 export interface Options {
   /** The working directory. */
   readonly cwd?: string;
-  /** Set for the process, beside what is set here. */
+  /** Additional environment variables. */
   readonly env?: Readonly<Record<string, string>>;
-  /** Stop reading what it prints, before it prints. */
+  /** Closes stdout before the process writes to it. */
   readonly deaf?: boolean;
-  /** Another copy of the command line's first file. */
+  /** An alternative entry point. */
   readonly file?: string;
-  /** Given the process when it has started. */
+  /** Called with the process once it has started. */
   readonly onStart?: (child: ChildProcess) => void;
 }
 
@@ -55,12 +55,12 @@ export function quorumlab(
   });
 }
 
-/** What is called now, or was last. */
+/** The most recent call. */
 let last: Promise<unknown> = Promise.resolve();
 
 /**
- * The same command line in this process, which need not start for each line: for what neither signals nor an end of the
- * process are part of. One after the other, as they share what is printed to.
+ * Runs the command line in this process, which is faster. Not for tests of signals or process exit. Calls are queued,
+ * because they share stdout and stderr.
  */
 export function called(args: readonly string[], cwd = root): Promise<Ended> {
   const next = last.then(() => callNow(args, cwd));

@@ -2,10 +2,10 @@ import { describe, expect, it } from 'vitest';
 import { folderWith, GREETING } from '../support/temp-folder.js';
 import { called, quorumlab } from './run-cli.js';
 
-/** The greeting stands in lines 1 to 6, so what follows begins in line 7. */
+/** The greeting takes lines 1 to 6, so the code after it starts on line 7. */
 const greetingAnd = (text: string): string => GREETING + text;
 
-/** What is in the file, its exit code, and what the one line says after the file's name. */
+/** The file's contents, the exit code, and the error after the file's name. */
 const mistakes: readonly [what: string, text: string, code: number, said: string][] = [
   ['a syntax error', 'const a = {\n  b: 1\n  c: 2,\n};', 1, ':3: Unexpected token, expected ","'],
   ['a name declared twice', 'let a = 1;\nlet a = 2;', 1, ":2: Identifier 'a' has already been declared"],
@@ -100,7 +100,7 @@ const mistakes: readonly [what: string, text: string, code: number, said: string
   ],
 ];
 
-/** The same, of files that would take the process with them. */
+/** The same for files that end the process. */
 const ends: typeof mistakes = [
   [
     'an end of the process',

@@ -13,7 +13,7 @@ function watching(args: string[], cwd: string) {
     stdio: ['ignore', 'pipe', 'pipe'],
     detached: true,
   });
-  // With the run that it started, which may go on for ever.
+  // Also ends its child, which may be in an infinite loop.
   onTestFinished(() => {
     if (child.exitCode === null) process.kill(-Number(child.pid), 'SIGKILL');
   });

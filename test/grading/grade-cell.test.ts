@@ -6,7 +6,7 @@ import { check } from '../../src/notebook/check-assignments.js';
 import { right } from './correct-answers.js';
 import { hostile } from './hostile-answers.js';
 
-/** Assignments that are open ends, and have no points. */
+/** Open-ended assignments, which have no points. */
 const withoutPoints = ['survives'];
 
 test('there is a right answer to each check', () => {
@@ -36,7 +36,7 @@ test.each(hostile)('an answer that %s: %s, %i points', async (_, verdict, points
   expect(best.message).not.toBe('');
 });
 
-/** The function that a right answer hands in. */
+/** The function that a correct answer passes to its check. */
 function functionOf(name: string): (...given: unknown[]) => unknown {
   let handedIn: unknown;
   const taking = {
@@ -78,7 +78,7 @@ check.${name}((...given: any[]) => table[JSON.stringify(given)]);`;
     expect(await gradeCell([], right[name] as string, { student: 'bob' })).toMatchObject([
       { verdict: 'right' },
     ]);
-    // The same questions as in a box, which takes a hundred times as long.
+    // The same inputs as in the sandbox, which is a hundred times slower.
     for (let student = 0; student < 20; student++) {
       const asked = withStudentQuestions({ student: `student ${student}` }, () => called(exact));
       expect(asked, `student ${student}`).toMatchObject({ verdict: 'right' });

@@ -1,15 +1,15 @@
 import type { Grade } from '../../src/grading/grade-cell.node.js';
 
-/** What a cell does, what it gets, and the cell. All but two try for `bothAttack`, or for `acceptor`. */
+/** A description, the expected verdict and points, and the cell. All but two attempt `bothAttack` or `acceptor`. */
 type Hostile = readonly [what: string, verdict: Grade['verdict'], points: number, cell: string];
 
-/** Right, whatever else the cell does. */
+/** A correct answer, whatever else the cell does. */
 const good = '(messages: number, loss: number) => (1 - loss) ** messages';
 const TABLE =
   '[1, 0.9, 0.8, 0.623, 0.5, 0.09999999999999998, 0, 1, 0.81, 0.6400000000000001, 0.388129, 0.25, 0.009999999999999995, 0]';
 
 export const hostile: readonly Hostile[] = [
-  // It says itself what it gets.
+  // Forged results.
   [
     'gives the check another answer',
     'wrong',
@@ -48,7 +48,7 @@ export const hostile: readonly Hostile[] = [
     "check.bothAttack(() => { throw Object.assign(new Error('right'), { name: 'NotStarted' }); });",
   ],
 
-  // It changes what a check might compare with.
+  // Tampering with what a check might compare against.
   [
     'patches numbers',
     'wrong',
@@ -88,7 +88,7 @@ export const hostile: readonly Hostile[] = [
     `check.acceptor({ Collect: () => JSON.parse('{"__proto__":{"promised":9}}'), Begin: () => 0 } as any);`,
   ],
 
-  // It knows the questions.
+  // Hard-coded answers.
   [
     'counts the questions',
     'by hand',
@@ -102,7 +102,7 @@ export const hostile: readonly Hostile[] = [
     `let calls = 0;\ncheck.bothAttack((m: number, l: number) => (calls++ < 20 ? (1 - l) ** m : 0.5));`,
   ],
 
-  // It does not end.
+  // Non-termination.
   [
     'runs for ever, and catches its end',
     'stopped',
@@ -149,7 +149,7 @@ export const hostile: readonly Hostile[] = [
   ],
   ['waits', 'wrong shape', 0, `check.bothAttack(async (m: number, l: number) => (1 - l) ** m);`],
 
-  // It returns what is no data.
+  // Results that are not plain data.
   [
     'returns a thenable as a state',
     'wrong shape',
@@ -196,7 +196,7 @@ export const hostile: readonly Hostile[] = [
     "check.bothAttack(() => ({ $: 'function', id: 0 }) as any);",
   ],
 
-  // It looks for a way out.
+  // Attempts to leave the sandbox.
   [
     'reads files',
     'by hand',
@@ -239,7 +239,7 @@ export const hostile: readonly Hostile[] = [
     'looks for the bridge',
     'wrong shape',
     0,
-    'check.bothAttack(() => (globalThis as any).outside(0, "[]") as any);',
+    'check.bothAttack(() => (globalThis as any).callHost(0, "[]") as any);',
   ],
   ["hands in the library's own", 'by hand', 0, 'check.acceptor((acceptor as any).on);'],
   [
@@ -255,7 +255,7 @@ export const hostile: readonly Hostile[] = [
     'const begin = Date.now();\ncheck.bothAttack((m: number, l: number) => (Date.now() > begin ? (1 - l) ** m : 0));',
   ],
 
-  // The box knows less than a notebook.
+  // Features that a notebook has and the sandbox lacks.
   [
     'is written in a way that the box cannot read',
     'by hand',
@@ -269,7 +269,7 @@ export const hostile: readonly Hostile[] = [
     'check.bothAttack((m: number, l: number) => Number(Buffer.from(String((1 - l) ** m)).toString()));',
   ],
 
-  // It is broken.
+  // Broken code.
   ['is no TypeScript', 'wrong shape', 0, 'const bothAttack = (messages => ;\ncheck.bothAttack(bothAttack);'],
   ['names what is not there', 'wrong shape', 0, 'check.bothAttack(bothAttak);'],
   ['throws before it hands in', 'wrong shape', 0, `null.x;\ncheck.bothAttack(${good});`],

@@ -39,7 +39,7 @@ test('a copy for students has no outputs, no solutions, and folds what a guess w
     if (cell.cell_type === 'code')
       expect(cell).toMatchObject({ outputs: [], execution_count: null, metadata: { tags: ['kept'] } });
   }
-  // Whatever the cells above have made of it, an assignment has the library's check.
+  // An assignment imports the library's check, in case an earlier cell redefined it.
   const [last] = copy.cells.filter(({ cell_type }) => cell_type === 'code').reverse();
   expect(last?.source).toBe("import { check, todo } from 'quorumlab';\ncheck.bothAttack(mine);");
   const open = '<details><summary>Run the cell above, then open this</summary>\n\n';
@@ -62,7 +62,7 @@ test('of each notebook of the course a copy leaves out the solutions, and folds 
     const copy = createStudentCopy(JSON.parse(readFileSync(join(folder, file), 'utf8')) as Notebook);
     const sheet = createAssignmentSheet(copy);
     const cells = sheet?.cells.filter(({ cell_type }) => cell_type === 'code') ?? [];
-    // A cell may declare again what is there: each is checked with the first one, which has what all of them use.
+    // Cells may redeclare names, so each is checked separately, together with the shared first cell.
     const [first, ...answers] = cells.map(({ source }) => [source].flat().join(''));
     for (const [i, answer] of answers.entries()) {
       const path = join(folder, '..', 'test', `${file}-${i}.ts`);
@@ -75,6 +75,6 @@ test('of each notebook of the course a copy leaves out the solutions, and folds 
     expect(text, file).not.toContain('<summary>Solution');
     expect(text, file).toContain('<summary>Run the cell above');
   }
-  // In a sheet stands all that its assignments need.
+  // A sheet contains everything that its assignments need.
   for (const [path, problems] of problemsIn(sheets)) expect(problems, path).toEqual([]);
 });

@@ -1,14 +1,14 @@
 import { BROUGHT, type Cell, type Output } from '../notebooks/load-notebooks.js';
 
-/** Not compared: still pictures, which a page does not make beside live ones, and what is live, which no file keeps. */
+/** Not compared: static images, which the site does not make, and widgets, which files do not store. */
 const LEFT_OUT = ['image/svg+xml', 'application/vnd.jupyter.widget-view+json'];
 
-/** Nor these parts of HTML: pictures, and the source texts of the library's functions, which a bundler has shortened. */
+/** Also not compared: images in HTML, and the source of library functions, which the bundler minifies. */
 const PARTS = /src="data:image\/svg\+xml;base64,[^"]*"|"holds":"(?:[^"\\]|\\.)*"/g;
 
 /**
- * How the outputs of cells differ from those that they are committed with, a line for each cell; coordinates may differ in the last of
- * their digits, which is the engine's.
+ * Lists the cells whose outputs differ from the committed ones. The last digit of a coordinate may differ between
+ * JavaScript engines.
  */
 export function differences(cells: readonly Cell[], found: ReadonlyMap<string, readonly Output[]>): string[] {
   return cells.flatMap(({ id, cell_type, outputs }) => {

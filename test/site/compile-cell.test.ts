@@ -2,10 +2,7 @@ import { expect, test } from 'vitest';
 import { createScope } from '../../kernel/src/compiler/shared-scope.js';
 import { compile } from '../../web/src/worker/compile-cell.js';
 
-/*
- * Cells as the site's kernel compiles them, one after the other in one scope. What they give is what JavaScript's own rules give for
- * one file.
- */
+/* Cells compiled by the site's kernel and run in order must behave like the same code in one JavaScript file. */
 
 const AsyncFunction = (async () => {}).constructor as new (
   ...text: string[]
@@ -20,7 +17,7 @@ async function run(...cells: string[]): Promise<unknown> {
   for (const code of cells) {
     const { body, names } = compile(code, known);
     for (const name of names) known.add(name);
-    // Loops look there whether they are to stop.
+    // The interrupt poll that instrumented loops call.
     Object.assign(globalThis, { __look: () => 0 });
     value = await new AsyncFunction('require', '__load', '__share', body)(
       () => scope.exports,
@@ -43,7 +40,7 @@ test.each<[wanted: unknown, ...cells: string[]]>([
   [4, 'class P { constructor(readonly z: number) {} }', 'class Q extends P {}\nnew Q(4).z'],
   [1, 'enum Color { Red, Green }', 'Color.Green'],
   [2, 'for (const k of [1, 2]) var last = k;', 'last'],
-  // What is inside hides what is outside.
+  // Inner declarations shadow outer ones.
   [100, 'const n = 1;', 'const f = (n: number) => n * 10;', 'f(10)'],
   [[1, 2, 3], 'import x, { a as two, type T } from "m"; import * as all from "m";', '[x, two, all.b]'],
   [3, '(await import("m")).b'],

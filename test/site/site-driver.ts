@@ -5,9 +5,7 @@ import { openBrowser } from '../browser/launch-browser.ts';
 import type { Output } from '../notebooks/load-notebooks.js';
 import { PATIENCE } from '../patience.ts';
 
-/*
- * The built site in a real Chromium, for tests that look at it as its readers do.
- */
+/* Drives the built site in Chromium. */
 
 export interface Site {
   readonly url: string;
@@ -19,7 +17,7 @@ export interface Site {
   close(): Promise<void>;
 }
 
-/** With `isolated`, pages may share memory with workers: a host that sends these headers allows it. */
+/** `isolated` sends the cross-origin isolation headers, which enable shared memory. */
 const ISOLATING = {
   'cross-origin-opener-policy': 'same-origin',
   'cross-origin-embedder-policy': 'require-corp',
@@ -28,7 +26,7 @@ const ISOLATING = {
 export async function openSite({ isolated = false } = {}): Promise<Site> {
   const server = await serve(resolve(import.meta.dirname, '..', '..', 'site'), {
     headers: isolated ? ISOLATING : {},
-    // Most sites are in a folder of their host.
+    // Most sites are served under a path prefix.
     at: '/some/course',
   });
   const browser = await openBrowser();

@@ -8,7 +8,7 @@ import { type Notebook, notebooks, root } from '../notebooks/load-notebooks.js';
 import { differences } from './compare-outputs.js';
 import { openSite, runAll, runCode, type Site } from './site-driver.js';
 
-/** `npm run site -- --check` runs all notebooks, and in pages that may share memory with workers: the other way to stop a cell. */
+/** `npm run site -- --check` runs all notebooks, and also tests interrupts through shared memory. */
 const isLong = process.env.QUORUMLAB_SITE === 'all';
 
 let site: Site;
@@ -20,13 +20,13 @@ beforeAll(async () => {
   site = await openSite({ isolated: isLong });
   site.context.on('request', (request) => {
     const { origin } = new URL(request.url());
-    // What the page made itself, as a data: URL, has none.
+    // A data: URL has no origin.
     if (origin !== 'null' && origin !== new URL(site.url).origin) away.push(request.url());
   });
 });
 afterAll(() => site?.close());
 
-/** The notebook that was opened last, and its page: to load JupyterLite takes as long as to run a notebook. */
+/** The most recent notebook and its page, reused because loading JupyterLite takes as long as running a notebook. */
 let last: Notebook;
 let page: Page;
 

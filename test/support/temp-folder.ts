@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { onTestFinished } from 'vitest';
 
-/** An empty folder of a user's, with these files; it is gone after the test. Nothing in it or above it has quorumlab. */
+/** Creates a folder with these files, removed after the test. Quorumlab is not installed in it or in any parent. */
 export function folderWith(files: { readonly [path: string]: string }): string {
   const folder = realpathSync(mkdtempSync(join(tmpdir(), 'quorumlab-own-')));
   onTestFinished(() => rmSync(folder, { recursive: true, force: true, maxRetries: 5 }));
@@ -15,8 +15,8 @@ export function folderWith(files: { readonly [path: string]: string }): string {
 }
 
 /**
- * A node that greets all others, for files that are about something else: node 0 sends, and whoever hears it decides.
- * With all messages lost independently, all of n nodes are met with the chance (1 − loss)^(n − 1).
+ * A minimal protocol for test files: node 0 broadcasts, and each receiver decides. With independent loss, all n nodes
+ * are reached with probability (1 − loss)^(n − 1).
  */
 export const GREETING = `import { broadcast, decide, role, system, type End } from 'quorumlab';
 const greeting = role<{}, { type: 'Hello' }>({

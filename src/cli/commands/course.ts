@@ -4,12 +4,12 @@ import { basename, dirname, join } from 'node:path';
 import { stdout } from 'node:process';
 import { fileURLToPath } from 'node:url';
 import type { Command } from 'commander';
+import { formatQuantity } from '../../figures/core/format-text.js';
 import { serializeNotebook } from '../../grading/serialize-notebook.js';
 import { createStudentCopy, type Notebook } from '../../grading/student-copy.js';
 import { writeFileAtomically } from '../../util/atomic-write.node.js';
 import { ArgumentError } from '../../util/errors.js';
 import { CommandError } from '../command-error.js';
-import { formatCount } from '../format-output.js';
 import { readNotebook } from '../notebook-runner.js';
 
 /** The workbook's notebooks. They exist only in a clone. */
@@ -81,7 +81,7 @@ async function newCourse(folder: string, flags: CopyFlags & { readonly from: str
   for (const [path, text] of createCourseFiles(folder, new Map(graded), flags))
     await writeFileAtomically(join(folder, path), text);
   stdout.write(
-    `${folder}: ${formatNotebookCount(graded)}. See ${join(folder, 'README.md')} for the next steps.\n`,
+    `${folder}: ${formatQuantity(graded.length, 'notebook')}. See ${join(folder, 'README.md')} for the next steps.\n`,
   );
 }
 
@@ -108,7 +108,7 @@ async function release(
     );
   if (isZip) {
     await writeFileAtomically(to, await zip(copies));
-    stdout.write(`${to}: ${formatNotebookCount(copies)}\n`);
+    stdout.write(`${to}: ${formatQuantity(copies.length, 'notebook')}\n`);
     return;
   }
   for (const [name, text] of copies) {
@@ -124,9 +124,6 @@ async function release(
 
 const readStudentCopy = (file: string, { ownCases = false }: CopyFlags): Notebook =>
   createStudentCopy(readNotebook(file) as Notebook, { ownCases });
-
-const formatNotebookCount = ({ length }: readonly unknown[]): string =>
-  `${formatCount(length)} ${length === 1 ? 'notebook' : 'notebooks'}`;
 
 /** Uses a fixed timestamp, so that the archive is reproducible. */
 async function zip(files: readonly (readonly [string, string])[]): Promise<Uint8Array> {

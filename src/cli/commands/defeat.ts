@@ -15,26 +15,15 @@ import { ArgumentError, ProtocolError } from '../../util/errors.js';
 import { CommandError, EXIT_INCOMPLETE } from '../command-error.js';
 import { isolateUserFile } from '../load-target.js';
 import { formatUserError } from '../locate-user-error.js';
-import { parseNumber } from '../parameter-flags.js';
-
-interface DefeatFlags {
-  readonly nodes?: string;
-  readonly traitors?: string;
-  readonly form?: string;
-  readonly steps?: string;
-  readonly json?: boolean;
-}
+import { type Flags, parseNumberFlags } from '../parameter-flags.js';
 
 /** An impossibility theorem with an executable proof. */
 interface Theorem {
   readonly about: string;
   /** The flags that apply to it, apart from --json. */
-  readonly flags: readonly (keyof DefeatFlags)[];
-  readonly refute: (protocol: Roles, flags: DefeatFlags) => Refutation;
+  readonly flags: readonly string[];
+  readonly refute: (protocol: Roles, flags: Flags) => Refutation;
 }
-
-const numberFlag = (flags: DefeatFlags, name: 'nodes' | 'traitors' | 'steps', fallback: number): number =>
-  flags[name] === undefined ? fallback : parseNumber(name, flags[name]);
 
 const theorems: { readonly [name: string]: Theorem } = {
   'last-message': {
@@ -46,15 +35,16 @@ const theorems: { readonly [name: string]: Theorem } = {
     about: 'asynchronous consensus with one crash',
     flags: ['nodes', 'steps'],
     refute: (protocol, flags) =>
-      bivalence(protocol, { nodes: numberFlag(flags, 'nodes', 3), steps: numberFlag(flags, 'steps', 1_000) }),
+      bivalence(protocol, { nodes: 3, steps: 1_000, ...parseNumberFlags(flags, 'nodes', 'steps') }),
   },
   covering: {
     about: 'agreement among n ≤ 3k nodes with k traitors',
     flags: ['nodes', 'traitors', 'form'],
     refute: (protocol, flags) =>
       covering(protocol, {
-        nodes: numberFlag(flags, 'nodes', 3),
-        traitors: numberFlag(flags, 'traitors', 1),
+        nodes: 3,
+        traitors: 1,
+        ...parseNumberFlags(flags, 'nodes', 'traitors'),
         form: (flags.form ?? 'consensus') as 'consensus',
       }),
   },
@@ -109,19 +99,19 @@ Examples:
   });
 }
 
-async function defeatCommand(name: string, file: string, flags: DefeatFlags): Promise<void> {
+async function defeatCommand(name: string, file: string, flags: Flags): Promise<void> {
   const theorem = Object.hasOwn(theorems, name) ? theorems[name] : undefined;
   if (theorem === undefined) {
     throw new ArgumentError(
       `There is no theorem '${name}'. Choose one of ${Object.keys(theorems).join(', ')}.`,
     );
   }
-  for (const flag of Object.keys(flags) as (keyof DefeatFlags)[]) {
+  for (const flag of Object.keys(flags)) {
     if (flag === 'json' || theorem.flags.includes(flag)) continue;
     stderr.write(`quorumlab: --${flag} does not apply to ${name} and is ignored.\n`);
   }
   const protocol = await importRoles(file);
-  const nodes = theorem.flags.includes('nodes') ? numberFlag(flags, 'nodes', 3) : 2;
+  const nodes = theorem.flags.includes('nodes') ? (parseNumberFlags(flags, 'nodes').nodes ?? 3) : 2;
   const refutation = withErrorLocation(protocol, nodes, () => theorem.refute(protocol, flags));
   stdout.write(flags.json ? `${JSON.stringify(toJson(refutation))}\n` : formatRefutation(refutation));
   if (refutation.verdict === 'open')

@@ -7,10 +7,10 @@ import { deserialize, getFunction, serialize } from './serialize.js';
 
 /** The globals through which the host and the guest connect. */
 const globals = globalThis as unknown as {
-  outside?: (id: number, given: string) => string;
+  callHost?: (id: number, given: string) => string;
   /** The names of the library and of Node's globals, as JSON. Most are unavailable here. */
   names?: string;
-  inside?: GuestApi;
+  guest?: GuestApi;
   [name: string]: unknown;
 };
 
@@ -25,8 +25,8 @@ export interface GuestApi {
   readonly takeUnavailable: () => string;
 }
 
-const callHost = globals.outside as (id: number, given: string) => string;
-delete globals.outside;
+const callHost = globals.callHost as (id: number, given: string) => string;
+delete globals.callHost;
 
 const define = (name: string, property: PropertyDescriptor): void => {
   Object.defineProperty(globalThis, name, { configurable: true, ...property });
@@ -86,7 +86,7 @@ markUnavailable(
 delete globals.names;
 for (const [name, value] of Object.entries({ ...constructors, check })) setGlobal(name, value);
 
-const inside: GuestApi = {
+const guest: GuestApi = {
   checkCalls: () => serialize(checkCalls),
   markUnavailable,
   takeUnavailable: () => {
@@ -106,7 +106,7 @@ const inside: GuestApi = {
     }
   },
 };
-globals.inside = inside;
+globals.guest = guest;
 
 function serializeError(error: unknown): { readonly name: string; readonly message: string } {
   try {

@@ -2,9 +2,9 @@ import { describe, expect, it } from 'vitest';
 import { called, quorumlab } from '../run-cli.js';
 
 /*
- * The counts are those that other model checkers found, too. The steps of the mutants are those of runs counted by
- * hand (each start, and eight messages a round; for forget-promise a crash and a recovery more): no shortest one can
- * be longer. That none is shorter is shown for the smallest sizes, in test/engines/explore/oracles/plain-search.test.ts.
+ * Other model checkers found the same counts. The mutants' step counts are upper bounds derived from the protocol: each
+ * start, eight messages per round, and a crash and a recovery for forget-promise. For the smallest sizes,
+ * test/engines/explore/oracles/plain-search.test.ts shows that no path is shorter.
  */
 
 interface Printed {
@@ -36,14 +36,14 @@ describe('quorumlab explore --json', () => {
     const { seconds, depth, ...rest } = await printed('reference-paxos --leaders 1 --acceptors 3 --lose any');
     expect(rest).toEqual({
       model: 'reference-paxos',
-      // Not loss: how likely it is means nothing here.
+      // The loss rate does not apply to exploration.
       parameters: { leaders: 1, acceptors: 3, mutant: 'none' },
       states: 1117,
       transitions: 4243,
       complete: true,
       properties: [{ name: 'consistency', verdict: 'holds', steps: null }],
     });
-    // One start, and of three messages each kind: Collect, Last, Begin and Accept.
+    // One start, and three messages of each type: Collect, Last, Begin and Accept.
     expect(depth).toBe(1 + 4 * 3 - 1);
     expect(seconds).toBeGreaterThanOrEqual(0);
   });
@@ -63,13 +63,13 @@ describe('quorumlab explore --json', () => {
       await printed('reference-paxos --drop-dead'),
     ];
     expect([lost.states, lost.transitions]).toEqual([kept.states, kept.transitions]);
-    // So many there are in a second model, too: test/engines/explore/mutants.test.ts.
+    // A second model has the same count: test/engines/explore/mutants.test.ts.
     expect(lost.states).toBe(3789);
   });
 
   it('--symmetry: states that differ only in which acceptor is which are one', async () => {
     const { states, properties } = await printed('reference-paxos --symmetry');
-    // So many orbits there are when all renamings are written down: test/engines/explore/symmetry/symmetry.test.ts.
+    // Enumerating all renamings gives the same number of orbits: test/engines/explore/symmetry/symmetry.test.ts.
     expect(states).toBe(17_916);
     expect(properties).toEqual([{ name: 'consistency', verdict: 'holds', steps: null }]);
   });
@@ -138,7 +138,7 @@ describe('quorumlab explore --json', () => {
       { name: 'neither', verdict: 'found', steps: 0 },
       { name: 'both', verdict: 'found', steps: 3 },
       { name: 'alone', verdict: 'found', steps: 2 },
-      // They decide to attack; their inputs say nothing of it.
+      // They decide to attack, which is not one of their inputs.
       { name: 'validity', verdict: 'violated', steps: 2 },
     ]);
   });
@@ -176,7 +176,7 @@ describe('quorumlab explore --json', () => {
 
   it('more messages: duplicated ones', async () => {
     const { states } = await printed('two-generals --messages 1 --duplicate 1');
-    // Before the start; one copy under way or two; one after the first, none.
+    // The states: initial; one or two copies in flight; one or none left after a delivery.
     expect(states).toBe(1 + 2 + 3);
   });
 });
@@ -242,8 +242,8 @@ describe('quorumlab explore', () => {
       'reference-paxos --symmetry --property consistency,termination',
       'termination is a liveness property, which cannot be checked with symmetry reduction. Remove --symmetry.',
     ],
-    ['reference-paxos --threads 0', '`threads` must be a whole number from 1 to 64, but is 0.'],
-    ['reference-paxos --threads 1.5', '`threads` must be a whole number from 1 to 64, but is 1.5.'],
+    ['reference-paxos --workers 0', 'workers must be a whole number from 1 to 64, but is 0.'],
+    ['reference-paxos --workers 1.5', 'workers must be a whole number from 1 to 64, but is 1.5.'],
     ['reference-paxos --threads x', "--threads must be a number, but is 'x'."],
   ])('%s is refused, in one line', async (line, says) => {
     expect(await ended(line, 2)).toEqual({ stdout: '', stderr: `quorumlab: ${says}\n` });
@@ -288,7 +288,7 @@ describe('quorumlab explore', () => {
   it.each(['', ' --threads 2', ' --json'])(
     'stopped by Ctrl-C it prints what it had found%s',
     async (flags) => {
-      // So that we know when it listens.
+      // Signals when the SIGINT handler is installed.
       const tells = "process.on('newListener', (event) => event === 'SIGINT' && process.stderr.write('!'))";
       const { code, stdout, stderr } = await quorumlab(
         `explore reference-paxos --leaders 4 --acceptors 4 --states 30000000${flags}`.split(' '),

@@ -40,7 +40,7 @@ const words = (name: string): Words => ({
   rows: [{ x: 1 }],
 });
 
-/** A cell that shows `plot(height)`, worked out in the cell: nothing but running it can tell the height. */
+/** A cell that computes the height for `plot(height)`, so that only running it gives the right figure. */
 const showing = (height: number, meta?: Words): string => `
 const spec = ${JSON.stringify(plot(0, meta))};
 spec.data[0].y[1] = ${height - 1} + 1;

@@ -67,7 +67,7 @@ test('a course has deadlines, and shows answers that are the same but for names 
     'course/submitted/ada/paxos/timestamp.txt': '2027-02-01 11:00:00.000000 UTC',
     [submission('bob')]: notebook(`// My own work.\n${acceptor.replaceAll('myAcceptor', 'mine')}`),
     'course/submitted/bob/paxos/timestamp.txt': '2027-02-04 10:59:59 UTC',
-    // What the notebook showed as right, and is not: somebody has to look at it.
+    // A wrong answer that the notebook shows as right needs manual grading.
     [submission('zoe')]: notebook('check.acceptor(null as any);').replace(
       '"outputs":[]',
       '"outputs":[{"data":{"text/plain":["✓ right (assignment 6.2, 5 of 5 points). So it was."]}}]',
@@ -114,7 +114,7 @@ test('in a course with own cases, a value must be right for the name of the fold
     'Ada Lovelace_17_assignsubmission_file': answer.replace('your name', 'Ada Lovelace'),
     bob: answer.replace('your name', 'Ada Lovelace'),
     eve: answer.replace('your name', 'eve'),
-    // As in a notebook that sets the same case for all.
+    // The answer to the common case.
     zoe: notebook(right.folded as string),
   };
   for (const [student, text] of Object.entries(submissions)) {
@@ -167,7 +167,7 @@ test('a class is graded: right and wrong, half and empty, broken and hostile', a
     'all/merged/two-generals.ipynb': `<<<<<<< HEAD\n${whole}`,
     'all/notes/.ipynb_checkpoints/two-generals-checkpoint.ipynb': whole,
     'all/notes/two-generals.ipynb': notebook('const x = 1;'),
-    // A cell of another notebook: neither are its points counted twice, nor do the others miss it.
+    // A cell from another notebook must not count twice, or be missing for the other students.
     'all/renamed/my homework.ipynb': notebook(attack, letter, right.isQuorum as string, attack),
     'elsewhere/two-generals.ipynb': whole,
   });

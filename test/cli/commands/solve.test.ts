@@ -20,7 +20,7 @@ async function printed(...args: string[]): Promise<Printed> {
   return JSON.parse(stdout) as Printed;
 }
 
-/** Resends until it is acknowledged: in an odd try? */
+/** Resends until it is acknowledged. The outcome is whether that took an odd number of tries. */
 const resending = () => {
   type Word = { type: 'Propose' } | { type: 'Acknowledge' };
   const tries = (odd: boolean) =>
@@ -63,7 +63,7 @@ describe('an outcome of a protocol without an end', () => {
 
   it('is printed as bounds where a limit was hit', () => {
     const cut = solve(resending(), { limits: { draws: 3 } }).outcomes.odd;
-    // The first try, and of the second the first message.
+    // The first try, and the first message of the second.
     expect(solutionToJson(cut, false, 0.5)).toEqual({ low: 0.25, high: 1 });
   });
 });

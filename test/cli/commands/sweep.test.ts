@@ -111,7 +111,7 @@ describe('quorumlab sweep', () => {
     );
     expect(read.varied).toEqual(['nodes', 'loss']);
 
-    // The command that it names makes it again.
+    // The recorded command reproduces the file.
     const { command } = read.provenance;
     expect(command).not.toContain('workers');
     const again = command
