@@ -475,7 +475,7 @@ export { type RecordedPoint, type RecordedSweep, recorded } from './sweep-files/
 export type { RecordedDetails } from './sweep-files/recorded-types.js';
 export { ArgumentError, ProtocolError } from './util/errors.js';
 export { openComm, registerComm } from './widgets/comm.js';
-export { challenge } from './widgets/game/challenge.js';
+export { challenge } from './widgets/game/challenges.js';
 export { type Play, type PlayOptions, play } from './widgets/game/play.js';
 export {
   type PlayedGenerals,

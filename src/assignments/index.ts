@@ -1,5 +1,5 @@
 /**
- * What the assignment cells of the notebooks start from.
+ * The placeholder and the types that the assignment cells of the notebooks use.
  *
  * @packageDocumentation
  */

@@ -1,35 +1,26 @@
 import { formatValue } from '../util/argument-checks.js';
 import { ArgumentError } from '../util/errors.js';
-import { type DisplayOptions, type KernelBridge, kernel, type MimeBundle } from './kernel-bridge.js';
+import { type DisplayOptions, getKernel, type KernelBridge, type MimeBundle } from './kernel-bridge.js';
 
 export type { MimeBundle } from './kernel-bridge.js';
 
-/**
- * Showing things in a notebook cell.
- *
- * A value shows itself through `[Symbol.for('Jupyter.display')]`: a function that gives its MIME bundle,
- * or a promise of one. The kernel asks the value of a cell's last expression; `show` asks from anywhere
- * in a cell. Outside a notebook, in a plain script, `show` prints the text instead.
- */
-
-/** The name under which a value says how it is shown (Deno's convention). */
+/** The key of the method that returns a value's MIME bundle (Deno's convention). */
 export const displaySymbol: unique symbol = Symbol.for('Jupyter.display') as never;
 
-/** A value that shows itself. */
+/** A value with rich output. The kernel displays it when it is a cell's last expression, or is passed to `show`. */
 export interface Displayable {
   readonly [displaySymbol]: () => MimeBundle | Promise<MimeBundle>;
 }
 
-/** The name under which a value that takes a while to draw says what is seen until then. */
+/** The key of the method that returns a placeholder for a value that renders slowly. */
 const atOnceSymbol: unique symbol = Symbol.for('quorumlab.display.atOnce') as never;
 
-/** A place in a cell's output that can be drawn again. */
+/** An area of a cell's output that can be updated in place. */
 export interface Display {
-  /** Shows `value` in place of what was there. */
+  /** Replaces the content of the area with `value`. */
   update(value: unknown): void;
 }
 
-/** Whether `value` says itself how it is shown. */
 export function isDisplayable(value: unknown): value is Displayable {
   return (
     ((typeof value === 'object' && value !== null) || typeof value === 'function') &&
@@ -38,21 +29,21 @@ export function isDisplayable(value: unknown): value is Displayable {
 }
 
 /**
- * Shows `value` here, in the output of the cell (or as text, outside a notebook).
+ * Displays a value in the cell's output. Outside a notebook, prints it as text.
  *
- * @param value anything; a figure, a table or a promise of one shows itself
+ * @param value any value. Figures, tables and promises of them get rich output.
  * @example
  * show(table([{ nodes: 3, quorum: 2 }]));
  * show('and words between them');
  */
 export function show(value: unknown): void {
   const atOnce = (value as { readonly [atOnceSymbol]?: () => MimeBundle } | null | undefined)?.[atOnceSymbol];
-  put(value, atOnce && kernel() ? { atOnce: atOnce.call(value) } : {});
+  publish(value, atOnce && getKernel() ? { atOnce: atOnce.call(value) } : {});
 }
 
 /**
- * A display that is drawn again in place: for progress, for a simulation that moves. Outside a notebook each
- * update is printed below the one before.
+ * Creates an output area that can be updated in place, for example to show progress or an animation. Outside a
+ * notebook, each update is printed below the previous one.
  *
  * @example
  * const place = newDisplay();
@@ -64,32 +55,34 @@ export function newDisplay(): Display {
   let drawn = false;
   return {
     update(value) {
-      put(value, { transient: { display_id: id }, update: drawn });
+      publish(value, { transient: { display_id: id }, update: drawn });
       drawn = true;
     },
   };
 }
 
 /**
- * Empties the output of the cell; outside a notebook, does nothing.
+ * Clears the cell's output. Does nothing outside a notebook.
  *
- * @param wait only when the next output comes, so that nothing flickers
- * @throws ArgumentError where that is neither true nor false
+ * @param wait whether to wait until the next output arrives, which avoids flicker
+ * @throws ArgumentError if `wait` is not a boolean
  * @example
  * show('for now');
  * clearOutput();
  */
 export function clearOutput(wait = false): void {
   if (typeof wait !== 'boolean') {
-    throw new ArgumentError(`wait of clearOutput must be true or false, but is ${formatValue(wait)}.`);
+    throw new ArgumentError(
+      `The argument of clearOutput must be true or false, but is ${formatValue(wait)}.`,
+    );
   }
-  kernel()?.clearOutput(wait);
+  getKernel()?.clearOutput(wait);
 }
 
 /**
- * `text` as HTML, which is shown as it is: escape what others wrote.
+ * Wraps `text` so that a cell displays it as HTML. The text is not sanitized, so escape untrusted content.
  *
- * @throws ArgumentError for what is no text
+ * @throws ArgumentError if `text` is not a string
  * @example
  * show(html('<b>both</b> attack'));
  */
@@ -99,9 +92,9 @@ export function html(text: string): Displayable {
 }
 
 /**
- * `text` as Markdown, with formulas between dollar signs.
+ * Wraps `text` so that a cell displays it as Markdown, with formulas between dollar signs.
  *
- * @throws ArgumentError for what is no text
+ * @throws ArgumentError if `text` is not a string
  * @example
  * show(markdown('*both* attack with $q^m$'));
  */
@@ -114,32 +107,31 @@ let displays = 0;
 
 function checkText(what: string, given: unknown): void {
   if (typeof given === 'string') return;
-  throw new ArgumentError(`${what} takes a text, but was given ${formatValue(given)}.`);
+  throw new ArgumentError(`${what} takes a string, but was given ${formatValue(given)}.`);
 }
 
 function displayable(bundle: MimeBundle): Displayable {
   return { [displaySymbol]: () => bundle };
 }
 
-function put(value: unknown, options: DisplayOptions): void {
-  const bridge = kernel();
+function publish(value: unknown, options: DisplayOptions): void {
+  const bridge = getKernel();
   if (!bridge) {
     print(value);
     return;
   }
-  const later = isThenable(value)
-    ? Promise.resolve(value).then((made) => bundleOf(made, bridge))
-    : bundleOf(value, bridge);
-  bridge.display(later, options);
+  const bundle = isThenable(value)
+    ? Promise.resolve(value).then((resolved) => toBundle(resolved, bridge))
+    : toBundle(value, bridge);
+  bridge.display(bundle, options);
 }
 
-function bundleOf(value: unknown, bridge: KernelBridge): MimeBundle | Promise<MimeBundle> {
+function toBundle(value: unknown, bridge: KernelBridge): MimeBundle | Promise<MimeBundle> {
   if (isDisplayable(value)) return value[displaySymbol]();
   if (typeof value === 'string') return { 'text/plain': value };
   return { 'text/plain': bridge.inspect?.(value) ?? String(value) };
 }
 
-/** Without a kernel there is still a console: the text is printed. */
 function print(value: unknown): void {
   if (isThenable(value)) {
     void Promise.resolve(value).then(print);
@@ -149,11 +141,11 @@ function print(value: unknown): void {
     console.log(value);
     return;
   }
-  const said = (bundle: MimeBundle): void =>
+  const printBundle = (bundle: MimeBundle): void =>
     console.log(bundle['text/plain'] ?? Object.keys(bundle).join(', '));
   const bundle = value[displaySymbol]();
-  if (isThenable(bundle)) void Promise.resolve(bundle as Promise<MimeBundle>).then(said);
-  else said(bundle as MimeBundle);
+  if (isThenable(bundle)) void Promise.resolve(bundle as Promise<MimeBundle>).then(printBundle);
+  else printBundle(bundle as MimeBundle);
 }
 
 function isThenable(value: unknown): value is PromiseLike<unknown> {

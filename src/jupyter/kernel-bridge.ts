@@ -9,8 +9,8 @@ export type {
   MimeBundle,
 } from './kernel-contract.js';
 
-/** The kernel this code runs in, if it runs in one. */
-export function kernel(): KernelBridge | undefined {
+/** Returns the bridge to the kernel, or undefined outside a notebook. */
+export function getKernel(): KernelBridge | undefined {
   const bridge = (globalThis as Record<symbol, KernelBridge | undefined>)[Symbol.for('quorumlab.kernel')];
   return bridge ?? (isTslab() ? textOnlyBridge : undefined);
 }
@@ -24,7 +24,7 @@ const KERNEL_NEEDED =
   'tslab shows this output as text only. Figures, tables and widgets need the kernel "TypeScript (Quorumlab)": ' +
   'see docs/kernel.md in the Quorumlab repository.';
 
-/** tslab ends a cell without waiting for a figure to be drawn, so whatever is known already is printed at once. */
+/** tslab does not wait for figures to render, so the available text is printed immediately. */
 const textOnlyBridge: KernelBridge = {
   display(bundle, { atOnce, update } = {}) {
     const known = atOnce ?? bundle;

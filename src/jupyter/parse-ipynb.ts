@@ -1,24 +1,24 @@
 import { ArgumentError } from '../util/errors.js';
 
-/** A cell of a notebook's file, of whichever format it is. */
+/** A cell of an .ipynb file of format 3 or 4. */
 export interface FileCell {
   readonly isCode: boolean;
   readonly source: string;
-  /** The texts of its saved outputs. */
+  /** The text of the cell's saved outputs. */
   readonly printed: string;
 }
 
 interface Ipynb {
   readonly nbformat?: unknown;
-  /** Of format 4; format 3 has them in worksheets. */
+  /** Format 4 only. Format 3 stores cells in worksheets. */
   readonly cells?: unknown;
   readonly worksheets?: readonly { readonly cells?: unknown }[];
 }
 
 /**
- * The text of a file: UTF-8, with or without a byte-order mark, or UTF-16, as some editors save it.
+ * Decodes UTF-8, with or without a byte-order mark, or UTF-16, which some editors write.
  *
- * @throws TypeError where it is neither
+ * @throws TypeError for any other encoding
  */
 export function decodeTextFile(bytes: Uint8Array): string {
   const [first, second] = bytes;
@@ -28,9 +28,9 @@ export function decodeTextFile(bytes: Uint8Array): string {
 }
 
 /**
- * The cells of a notebook, from the bytes of its file.
+ * Parses the cells of an .ipynb file.
  *
- * @throws ArgumentError that says what is wrong with the file
+ * @throws ArgumentError if the file is not a valid notebook
  */
 export function parseNotebookCells(bytes: Uint8Array): FileCell[] {
   if (bytes.length === 0) throw new ArgumentError('The file is empty.');
@@ -38,7 +38,7 @@ export function parseNotebookCells(bytes: Uint8Array): FileCell[] {
   try {
     text = decodeTextFile(bytes);
   } catch {
-    throw new ArgumentError('The file is not a text, so it is no notebook.');
+    throw new ArgumentError('The file is not a notebook: it is not UTF-8 or UTF-16 text.');
   }
   let notebook: Ipynb | null;
   try {
@@ -46,17 +46,17 @@ export function parseNotebookCells(bytes: Uint8Array): FileCell[] {
   } catch {
     throw new ArgumentError(
       /^(<{7}|={7}|>{7})/m.test(text)
-        ? 'The notebook has conflict marks (<<<<<<<) of a merge in it. Merge it to its end, and save it again.'
-        : 'The file is no notebook: it is not JSON.',
+        ? 'The notebook contains merge conflict markers (<<<<<<<). Resolve the conflict and save it again.'
+        : 'The file is not a notebook: it is not valid JSON.',
     );
   }
   const cells = notebook?.cells ?? notebook?.worksheets?.flatMap((sheet) => sheet?.cells ?? []);
-  if (!Array.isArray(cells)) throw new ArgumentError('The file is no notebook: it has no cells.');
+  if (!Array.isArray(cells)) throw new ArgumentError('The file is not a notebook: it has no cells.');
   return cells.map((cell: Cell | null) => ({
     isCode: cell?.cell_type === 'code',
-    source: joined(cell?.source ?? cell?.input).replaceAll('\r\n', '\n'),
+    source: joinLines(cell?.source ?? cell?.input).replaceAll('\r\n', '\n'),
     printed: (Array.isArray(cell?.outputs) ? cell.outputs : [])
-      .map((output: Output | null) => joined(output?.data?.['text/plain'] ?? output?.text))
+      .map((output: Output | null) => joinLines(output?.data?.['text/plain'] ?? output?.text))
       .join('\n'),
   }));
 }
@@ -64,7 +64,7 @@ export function parseNotebookCells(bytes: Uint8Array): FileCell[] {
 interface Cell {
   readonly cell_type?: unknown;
   readonly source?: unknown;
-  /** Of format 3. */
+  /** The source, in format 3. */
   readonly input?: unknown;
   readonly outputs?: unknown;
 }
@@ -74,6 +74,6 @@ interface Output {
   readonly text?: unknown;
 }
 
-/** A text as a notebook keeps it: whole, or in lines. */
-const joined = (text: unknown): string =>
+/** Notebooks store text either as one string or as an array of lines. */
+const joinLines = (text: unknown): string =>
   (Array.isArray(text) ? text : [text]).filter((line) => typeof line === 'string').join('');

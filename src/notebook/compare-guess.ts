@@ -4,22 +4,23 @@ import { checkNumber, checkOptionNames, checkString, formatValue } from '../util
 import { ArgumentError } from '../util/errors.js';
 import { percent } from './table.js';
 
+/** Options of {@link guessed}. */
 export interface GuessedOptions {
-  /** What the numbers are: '%' for shares from 0 to 1, or a unit such as 'ms'. Default: none. */
+  /** The unit: '%' for fractions from 0 to 1, or a unit such as 'ms'. Default: none. */
   readonly unit?: string;
-  /** Why it is so, in a sentence. */
+  /** A sentence that explains the answer. */
   readonly why?: string;
-  /** How far off a number may be and still count as close. Default: 0.05 for shares, else a fifth of the answer. */
+  /** The largest difference that counts as close. Default: 0.05 for '%', and otherwise a fifth of the answer. */
   readonly close?: number;
 }
 
 /**
- * The answer to a reader's guess: right, close or not, what it is, and why. A number is right where it is written like
- * the answer, with one digit after the point.
+ * Tells the reader whether a guess is right, close or wrong, and gives the answer. Two numbers are equal if they agree
+ * when displayed with one decimal place.
  *
- * @param guess what the reader thinks
- * @param actual what it is; of the same kind
- * @throws ArgumentError where the two are not both numbers or both texts, or for an unknown option
+ * @param guess the reader's guess
+ * @param actual the correct answer, of the same type
+ * @throws ArgumentError unless both are finite numbers or both are strings, or if an option is unknown
  * @example
  * // Not so: you said 80.0 %, and it is 41.0 %.
  * show(guessed(0.8, 0.4096, { unit: '%' }));
@@ -39,7 +40,7 @@ export function guessed(
     !(typeof guess === 'string' || (Number.isFinite(guess) && Number.isFinite(actual)))
   ) {
     throw new ArgumentError(
-      `guessed compares two numbers or two texts, but was given ${formatValue(guess)} and ${formatValue(actual)}.`,
+      `guessed compares two numbers or two strings, but was given ${formatValue(guess)} and ${formatValue(actual)}.`,
     );
   }
   const { unit = '', why = '' } = options;
@@ -47,13 +48,13 @@ export function guessed(
   if (why !== '') checkString('why of guessed', why);
   const answer = (verdict: string, words: string) =>
     html(`<b>${verdict}</b>: ${escapeMarkup(why === '' ? `${words}.` : `${words}. ${why}`)}`);
-  const say = (value: number | string) => written(value, unit);
-  if (say(guess) === say(actual)) return answer('Right', `it is ${say(actual)}`);
+  const format = (value: number | string) => formatGuess(value, unit);
+  if (format(guess) === format(actual)) return answer('Right', `it is ${format(actual)}`);
   const verdict = isClose(guess, actual, unit, options.close) ? 'Close' : 'Not so';
-  return answer(verdict, `you said ${say(guess)}, and it is ${say(actual)}`);
+  return answer(verdict, `you said ${format(guess)}, and it is ${format(actual)}`);
 }
 
-function written(value: number | string, unit: string): string {
+function formatGuess(value: number | string, unit: string): string {
   if (typeof value === 'string') return value;
   if (unit === '%') return percent(value);
   const number = String(Math.round(10 * value) / 10);
@@ -62,7 +63,7 @@ function written(value: number | string, unit: string): string {
 
 function isClose(guess: unknown, actual: unknown, unit: string, close: number | undefined): boolean {
   if (typeof guess !== 'number' || typeof actual !== 'number') return false;
-  const most = close ?? (unit === '%' ? 0.05 : Math.abs(actual) / 5);
-  checkNumber('close of guessed', most, 0);
-  return Math.abs(guess - actual) <= most;
+  const tolerance = close ?? (unit === '%' ? 0.05 : Math.abs(actual) / 5);
+  checkNumber('close of guessed', tolerance, 0);
+  return Math.abs(guess - actual) <= tolerance;
 }

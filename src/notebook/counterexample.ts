@@ -5,10 +5,10 @@ import type { System } from '../model/system.js';
 import { ArgumentError } from '../util/errors.js';
 
 /**
- * The shortest run that speaks against a property: what `explore` finds, where it is known to find one.
+ * Returns the shortest run that violates `property`. Use it when `explore` is known to find one.
  *
- * @param options as `explore` takes them, but for `properties`
- * @throws ArgumentError where there is no such run, or for an option that `explore` refuses
+ * @param options the options of `explore`, except `properties`
+ * @throws ArgumentError if there is no such run, or if `explore` rejects an option
  * @example
  * const three = system({ nodes: 3, role: ownBit, inputs: [0, 1, 1] });
  * counterexample(three, consistency).events.length   // 2
@@ -21,6 +21,6 @@ export function counterexample(
   const [found] = explore(system, { ...options, properties: [property] }).properties;
   if (found?.run) return found.run;
   throw new ArgumentError(
-    `No run speaks against '${property.name}': explore says '${found?.verdict}'. explore(…) itself shows what it looked at.`,
+    `No counterexample to '${property.name}' was found: the verdict is '${found?.verdict}'. Call explore(…) to see the details of the search.`,
   );
 }

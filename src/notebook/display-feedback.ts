@@ -4,9 +4,9 @@ import { escapeMarkup } from '../figures/core/format-text.js';
 import { spaceTime } from '../figures/diagrams/space-time/space-time.js';
 import { verdictMatrix } from '../figures/diagrams/verdict-matrix.js';
 import { type Displayable, displaySymbol } from '../jupyter/display.js';
-import { tableOf } from './table.js';
+import { renderTable } from './table.js';
 
-/** Feedback that shows itself in a cell: a mark, a word, an explanation, and a run where there is one. */
+/** Feedback that a cell displays: the verdict, the score, the explanation and any figures. */
 export type DisplayableFeedback = Feedback & Displayable;
 
 const MARKS: { readonly [verdict in Verdict]: string } = {
@@ -25,17 +25,17 @@ const COLOURS: { readonly [verdict in Verdict]: string } = {
   right: '#00674d',
 };
 
-/** Makes a check show what it finds. */
-export function shown<Given extends unknown[]>(
+/** Wraps a check so that its feedback is displayable. */
+export function withDisplay<Given extends unknown[]>(
   check: (...given: Given) => Feedback,
 ): (...given: Given) => DisplayableFeedback {
   return (...given) => {
     const feedback = check(...given);
-    return { ...feedback, [displaySymbol]: () => bundle(feedback) };
+    return { ...feedback, [displaySymbol]: () => renderFeedback(feedback) };
   };
 }
 
-async function bundle(feedback: Feedback): Promise<Record<string, unknown>> {
+async function renderFeedback(feedback: Feedback): Promise<Record<string, unknown>> {
   const { assignment, verdict, points, of, message, run, names, judged, task } = feedback;
   const score = `assignment ${assignment}, ${points} of ${of} ${of === 1 ? 'point' : 'points'}`;
   const box =
@@ -48,22 +48,22 @@ async function bundle(feedback: Feedback): Promise<Record<string, unknown>> {
     ...(judged ? [verdictMatrix(judged, { name: `${name}-matrix` })] : []),
     ...(run ? [spaceTime(run, { name, ...(names ? { names } : {}) })] : []),
   ];
-  const pictures = await Promise.all(figures.map(pictureOf));
-  const asked = task ? shownTask(task) : { html: '', text: [] };
+  const pictures = await Promise.all(figures.map(renderImage));
+  const asked = task ? renderTask(task) : { html: '', text: [] };
   return {
     'text/html': [box, asked.html, ...pictures].join(''),
     'text/plain': [plain, ...asked.text, ...figures.map(({ alt }) => alt)].join('\n'),
   };
 }
 
-function shownTask({ text, given }: Task): { readonly html: string; readonly text: readonly string[] } {
+function renderTask({ text, given }: Task): { readonly html: string; readonly text: readonly string[] } {
   const says = `Your case: ${text}`;
-  const rows = given ? tableOf(given) : { html: '', text: '' };
+  const rows = given ? renderTable(given) : { html: '', text: '' };
   return { html: `<p>${escapeMarkup(says)}</p>${rows.html}`, text: [says, rows.text].filter(Boolean) };
 }
 
-/** As an image, so that nothing in the picture can reach the page's styles or ids. */
-async function pictureOf(figure: Figure): Promise<string> {
+/** An `<img>` isolates the SVG from the page's styles and ids. */
+async function renderImage(figure: Figure): Promise<string> {
   return `<img alt="${escapeMarkup(figure.alt)}" src="data:image/svg+xml;base64,${base64(await figure.svg())}">`;
 }
 

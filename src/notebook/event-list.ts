@@ -7,44 +7,46 @@ import { resolveNodeNames } from '../figures/narration/node-names.js';
 import { type Displayable, displaySymbol, type MimeBundle } from '../jupyter/display.js';
 import { checkInteger, checkOptionNames } from '../util/argument-checks.js';
 
+/** Options of {@link eventList}. */
 export interface EventListOptions {
-  /** What the nodes are called, one name each. Default: 'node 0', 'node 1', … */
+  /** One name per node. Default: 'node 0', 'node 1', … */
   readonly names?: readonly string[];
-  /** After so many events the list ends with a count of the rest. Default 200. */
+  /** The maximum number of events to list. The rest are only counted. Default: 200. */
   readonly most?: number;
 }
 
-/** One event in words. */
-export interface ToldEvent {
-  /** From 1. */
+/** The description of one event. */
+export interface EventDescription {
+  /** The event's number, starting at 1. */
   readonly step: number;
-  /** In ms. */
+  /** The time in ms. */
   readonly time: number;
   readonly node: string;
-  /** What happened: `gets Collect(round 1) from node 0`. */
+  /** The event: `gets Collect(round 1) from node 0`. */
   readonly what: string;
-  /** What the node did about it: `sends Last(round 1, accepted none) to node 0 (lost)`, `decides attack`. */
+  /** The node's actions: `sends Last(round 1, accepted none) to node 0 (lost)`, `decides attack`. */
   readonly does: readonly string[];
-  /** What changed in its state: `promised 0 → 1`; at its start, the state it starts with. */
+  /** The state changes, such as `promised 0 → 1`, or the whole state after a start or recovery. */
   readonly state: readonly string[];
 }
 
 /**
- * A run in numbered sentences, one an event: what happened, what the node did, what changed in its state.
- * In a cell it shows itself as a table; `text` is the same for a plain screen.
+ * A numbered list of a run's events, with each node's actions and state changes. A cell displays it as a table, and
+ * `text` has the same content as plain text.
  *
- * @throws ArgumentError for what is no run, an unknown option, or names that are not one a node
  * @example
  * eventList(run(paxosRound({ nodes: 3 }), { seed: 7 })).text   // '1. t = 0 ms: node 0 starts, …'
  */
 export class EventList implements Displayable {
-  readonly events: readonly ToldEvent[];
-  /** How many events were left out at the end. */
+  readonly events: readonly EventDescription[];
+  /** The number of events omitted at the end. */
   readonly left: number;
 
   constructor(run: Run, { names, most }: { readonly names: readonly string[]; readonly most: number }) {
     const sent = groupBySendingEvent(run.messages);
-    this.events = run.events.slice(0, most).map((event) => told(event, sent.get(event.index) ?? [], names));
+    this.events = run.events
+      .slice(0, most)
+      .map((event) => toDescription(event, sent.get(event.index) ?? [], names));
     this.left = run.events.length - this.events.length;
   }
 
@@ -90,9 +92,9 @@ export class EventList implements Displayable {
 }
 
 /**
- * The run as a list of events in words; see {@link EventList}.
+ * Lists the events of `run`; see {@link EventList}.
  *
- * @throws ArgumentError for what is no run, an unknown option, or names that are not one a node
+ * @throws ArgumentError if `run` is not a run, an option is unknown, or `names` does not have one name per node
  * @example
  * const one = run(twoGenerals({ messages: 1 }), { lose: [1] });
  * const list = eventList(one, { names: ['General A', 'General B'] });
@@ -106,14 +108,21 @@ export function eventList(run: Run, options: EventListOptions = {}): EventList {
   return new EventList(run, { names, most: checkInteger('most', options.most ?? 200, 1) });
 }
 
-function told(event: RunEvent, sent: readonly RunMessage[], names: readonly string[]): ToldEvent {
+function toDescription(
+  event: RunEvent,
+  sent: readonly RunMessage[],
+  names: readonly string[],
+): EventDescription {
   const { index, time, node, before, after, decided } = event;
   return {
     step: index + 1,
     time,
     node: names[node] as string,
     what: describeEvent(event, names, describeMessage),
-    does: [...sends(sent, names), ...(decided === undefined ? [] : [`decides ${describeValue(decided)}`])],
+    does: [
+      ...describeSends(sent, names),
+      ...(decided === undefined ? [] : [`decides ${describeValue(decided)}`]),
+    ],
     state:
       event.kind === 'start' || event.kind === 'recover'
         ? [describeValue(after)]
@@ -121,8 +130,8 @@ function told(event: RunEvent, sent: readonly RunMessage[], names: readonly stri
   };
 }
 
-/** The same message to several nodes is one sentence; those it was lost on the way to are named. */
-function sends(sent: readonly RunMessage[], names: readonly string[]): string[] {
+/** Describes the copies of one message in a single phrase, and marks the lost ones. */
+function describeSends(sent: readonly RunMessage[], names: readonly string[]): string[] {
   return groupCopies(sent).map((copies) => {
     const to = copies.map((copy) => `${names[copy.to]}${copy.lost ? ' (lost)' : ''}`);
     return `sends ${describeMessage((copies[0] as RunMessage).message)} to ${to.join(', ')}`;

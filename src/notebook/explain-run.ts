@@ -9,20 +9,21 @@ import { type Displayable, displaySymbol, type MimeBundle } from '../jupyter/dis
 import type { Value } from '../model/value.js';
 import { checkInteger, checkOptionNames } from '../util/argument-checks.js';
 
+/** Options of {@link explain}. */
 export interface ExplainOptions {
-  /** What the nodes are called, one name each. Default: 'node 0', 'node 1', … */
+  /** One name per node. Default: 'node 0', 'node 1', … */
   readonly names?: readonly string[];
-  /** A message in words. Default: its type and its fields, such as 'Collect(round 1)'. */
+  /** Formats a message. Default: its type and fields, such as 'Collect(round 1)'. */
   readonly label?: (message: Value) => string;
-  /** After so many sentences it ends with a count of the rest. Default 200. */
+  /** The maximum number of sentences. The rest are only counted. Default: 200. */
   readonly most?: number;
 }
 
-/** A run as sentences. In a cell it shows itself as a numbered list; as a text it is that list, too. */
+/** A run described in sentences. Both the cell output and `toString()` are a numbered list. */
 export class Explanation implements Displayable {
-  /** The sentences, without their numbers: the first is number 1. */
+  /** The sentences, without their numbers. `lines[0]` is sentence 1. */
   readonly lines: readonly string[];
-  /** What is left to say after the last: how much was left out, and what is under way at the end. */
+  /** Closing remarks: the number of omitted sentences, and the messages still in flight. */
   readonly closing: readonly string[];
 
   constructor(lines: readonly string[], closing: readonly string[]) {
@@ -42,13 +43,13 @@ export class Explanation implements Displayable {
 }
 
 /**
- * A run told in numbered sentences: what each node sees, what it sets in its state, which timers it sets and stops, what
- * it sends and decides; which messages are lost, and which are under way at the end. The sentences of a run that `explore` found are its steps.
+ * Describes `run` in numbered sentences: each node's events, state changes, timers, messages and decisions, and the
+ * messages that are lost or still in flight. For a run found by `explore`, each sentence is one step.
  *
- * A node "ignores" a message where it neither changes its state nor sends, decides, tosses, or sets or stops a timer.
+ * A node "ignores" a message if it neither changes its state nor takes any action.
  *
- * @throws ArgumentError for what is no run, an unknown option, names that are not one a node, or a label that is
- *   no function to texts
+ * @throws ArgumentError if `run` is not a run, an option is unknown, `names` does not have one name per node, or
+ *   `label` is not a function that returns a string
  * @example
  * const one = run(twoGenerals({ messages: 1 }), { lose: [1] });
  * const story = explain(one, { names: ['General A', 'General B'] });
@@ -67,7 +68,7 @@ export function explain(run: Run, options: ExplainOptions = {}): Explanation {
   return new Explanation(lines.slice(0, most), [
     ...(left > 0 ? [`… and ${formatQuantity(left, 'more sentence')}.`] : []),
     ...(underWay === null ? [] : [underWay]),
-    // A run that was found by exploring ends where it is shown; what is under way says that it could go on.
+    // A run from `explore` is unfinished by design. The messages in flight already show that it could continue.
     ...(run.stoppedAt === undefined ? [] : [`The run was stopped at ${formatNumeral(run.stoppedAt)} ms.`]),
     ...(run.finished || underWay !== null ? [] : ['The run was cut off here, before its end.']),
   ]);

@@ -1,5 +1,5 @@
 /**
- * What a notebook cell needs: to show values, tables, progress and widgets.
+ * Output for notebook cells: values, tables, progress bars, widgets, games and assignment checks.
  *
  * @packageDocumentation
  */
@@ -15,7 +15,7 @@ export {
 } from '../jupyter/display.js';
 export type { Comm, CommMessage } from '../jupyter/kernel-bridge.js';
 export { openComm, registerComm } from '../widgets/comm.js';
-export { challenge } from '../widgets/game/challenge.js';
+export { challenge } from '../widgets/game/challenges.js';
 export { type Play, type PlayOptions, play } from '../widgets/game/play.js';
 export {
   type PlayedGenerals,

@@ -5,32 +5,31 @@ import { notebooksHere, type SavedNotebook } from './notebooks.node.js';
 import { table } from './table.js';
 
 /**
- * The points that you have in all notebooks of this folder, and the assignments that are still to be done. It reads the notebooks
- * as they were last saved.
+ * Shows your points in all notebooks of the current folder, and the assignments that remain. It reads the notebooks as
+ * they were last saved.
  *
  * @example
  * show(myPoints());
  */
 export function myPoints(): Displayable {
-  return { [displaySymbol]: async () => table(pointsIn(await notebooksHere()))[displaySymbol]() };
+  return { [displaySymbol]: async () => table(tallyPoints(await notebooksHere()))[displaySymbol]() };
 }
 
-/** One notebook's row. */
 type Row = {
   readonly notebook: string;
   readonly points: string;
   readonly 'still to do': string;
 };
 
-/** A row for each notebook that has assignments, and one for all of them. */
-export function pointsIn(notebooks: readonly SavedNotebook[]): Row[] {
+/** Returns one row per notebook that has assignments, and a row with the total. */
+export function tallyPoints(notebooks: readonly SavedNotebook[]): Row[] {
   const all = notebooks.flatMap(({ file, bytes }) => {
-    const assignments = assignmentsIn(bytes);
+    const assignments = findAssignments(bytes);
     return assignments.length > 0 ? [{ notebook: file.replace(/\.ipynb$/, ''), assignments }] : [];
   });
   return [...all, { notebook: 'all', assignments: all.flatMap(({ assignments }) => assignments) }].map(
     ({ notebook, assignments }) => {
-      const sum = (of: 'earned' | 'possible') => assignments.reduce((so, one) => so + one[of], 0);
+      const sum = (of: 'earned' | 'possible') => assignments.reduce((total, one) => total + one[of], 0);
       const open = assignments.filter(({ earned, possible }) => earned < possible);
       return {
         notebook,
@@ -47,21 +46,21 @@ interface Assignment {
   readonly earned: number;
 }
 
-/** The assignments that a notebook's text sets, such as **4.2 (3 points).**, and what their checks last said. */
-function assignmentsIn(bytes: Uint8Array): Assignment[] {
-  const cells = cellsIn(bytes);
-  const said = cells.map(({ printed }) => printed).join('\n');
+/** Finds the assignments in a notebook's text, such as **4.2 (3 points).**, and their last saved scores. */
+function findAssignments(bytes: Uint8Array): Assignment[] {
+  const cells = readCells(bytes);
+  const outputs = cells.map(({ printed }) => printed).join('\n');
   const texts = cells.flatMap(({ isCode, source }) => (isCode ? [] : [source])).join('\n');
   return [...texts.matchAll(/^\*\*(\d+\w?\.\d+) \((\d+) points?\)/gm)].map(([, name = '', possible]) => {
-    const score = said.match(
+    const score = outputs.match(
       new RegExp(`\\(assignment ${name.replace('.', '\\.')}, (\\d+) of \\d+ points\\)`),
     );
     return { name, possible: Number(possible), earned: Number(score?.[1] ?? 0) };
   });
 }
 
-/** A notebook that is just being written, or is none, has no cells. */
-function cellsIn(bytes: Uint8Array): FileCell[] {
+/** A file that is invalid or partly written counts as having no cells. */
+function readCells(bytes: Uint8Array): FileCell[] {
   try {
     return parseNotebookCells(bytes);
   } catch (error) {

@@ -6,11 +6,11 @@ export interface SavedNotebook {
   readonly bytes: Uint8Array;
 }
 
-/** The notebooks in this one's folder, by name. On the site the page is asked for them. */
+/** Reads the notebooks of the current folder, sorted by name. The website replaces this module. */
 export async function notebooksHere(): Promise<readonly SavedNotebook[]> {
   const fs = globalThis.process?.getBuiltinModule?.('node:fs');
   if (fs === undefined)
-    throw new ArgumentError('Notebooks are read from the disk, so myPoints works in Node only.');
+    throw new ArgumentError('myPoints reads notebooks from disk, so it only works in Node.js.');
   const files = fs.readdirSync('.').filter((file) => file.endsWith('.ipynb'));
   return files.sort().map((file) => ({ file, bytes: fs.readFileSync(file) }));
 }

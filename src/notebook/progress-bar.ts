@@ -1,33 +1,32 @@
 import type { ExploreProgress } from '../engines/explore/explore.js';
 import type { SolveProgress } from '../engines/solve/propagate-probabilities.js';
 import { clearOutput, html, newDisplay } from '../jupyter/display.js';
-import { kernel } from '../jupyter/kernel-bridge.js';
-import { formatValue as given } from '../util/argument-checks.js';
+import { getKernel } from '../jupyter/kernel-bridge.js';
+import { formatValue } from '../util/argument-checks.js';
 import { ArgumentError } from '../util/errors.js';
 
-/** How far work is: so much of so much, or, where no one knows of how much, what a search has found. */
+/** Either a count out of a known total, or the statistics of a search whose size is unknown. */
 type Progress = { readonly done: number; readonly of: number } | ExploreProgress | SolveProgress;
 
-/** Work that says how far it is, such as `sampleSteps(…)`, `sweepSteps(…)`, `exploreSteps(…)` or `solveSteps(…)`. */
+/** A computation that yields its progress, such as `sampleSteps(…)`, `sweepSteps(…)` or `exploreSteps(…)`. */
 export type Steps<Result> = Generator<Progress, Result, undefined>;
 
-const PATIENCE = 300;
-const REDRAW = 100;
-/** Before that nobody can say how long it will take. */
-const ENOUGH = 500;
-/** How long the kernel is kept from hearing a request to stop, if a step does not take longer. */
-const REST = 10;
+const FIRST_DRAW_MS = 300;
+const REDRAW_MS = 100;
+/** The time needed for a useful estimate of the remaining time. */
+const ESTIMATE_AFTER_MS = 500;
+/** The interval at which the loop yields, so that the kernel can handle an interrupt. */
+const YIELD_MS = 10;
 
 /**
- * Does work a step at a time and draws meanwhile how far it is, so that a long cell shows that it is alive
- * and can be stopped. Work of less than 0.3 s shows nothing. When it is done the bar is gone, and with
- * it all else that the cell has shown so far: start the cell with it.
+ * Runs a stepwise computation with a progress bar, and lets the user interrupt it. No bar appears for the first 0.3 s.
+ * Removing the bar also clears the cell's earlier output, so call this first in the cell.
  *
- * Stopped, work that a variable holds can go on: give it to `withProgress` again.
+ * To resume an interrupted computation, keep `steps` in a variable and pass it to `withProgress` again.
  *
- * @param steps work that says after each step how far it is, such as `sampleSteps(…)`, `sweepSteps(…)`, `exploreSteps(…)` or `solveSteps(…)`
- * @returns what the work returns, whether or not a bar was drawn
- * @throws ArgumentError for anything else, such as `sweep(…)`, and what the work itself throws
+ * @param steps a generator such as `sampleSteps(…)`, `sweepSteps(…)`, `exploreSteps(…)` or `solveSteps(…)`
+ * @returns the result of the computation
+ * @throws ArgumentError if `steps` is not a generator, and any error from the computation
  * @example
  * const steps = sweepSteps(paxosRound, { nodes: [3, 5], loss: range(0, 1, 0.5) }, { trials: 100 });
  * const swept = await withProgress(steps);
@@ -36,67 +35,67 @@ const REST = 10;
 export async function withProgress<Result>(steps: Steps<Result>): Promise<Result> {
   if (typeof (steps as Partial<Steps<Result>> | null | undefined)?.next !== 'function') {
     throw new ArgumentError(
-      `withProgress takes work in steps, such as sweepSteps(…) in the place of sweep(…), but was given ${given(steps)}.`,
+      `withProgress takes a generator, such as sweepSteps(…) instead of sweep(…), but was given ${formatValue(steps)}.`,
     );
   }
-  // The clock decides only when the bar is drawn, never what comes out.
+  // The clock affects only the display, never the result.
   const started = performance.now();
-  let drawn = started + PATIENCE - REDRAW;
-  let rested = started;
-  let first: Beginning | undefined;
+  let drawnAt = started + FIRST_DRAW_MS - REDRAW_MS;
+  let yieldedAt = started;
+  let first: Baseline | undefined;
   const display = newDisplay();
-  let shown = false;
+  let isVisible = false;
   try {
     for (;;) {
-      const step = kernel()?.inStep?.(() => steps.next()) ?? steps.next();
+      const step = getKernel()?.inStep?.(() => steps.next()) ?? steps.next();
       if (step.done) return step.value;
       const now = performance.now();
       first ??= { done: 'done' in step.value ? step.value.done : 0, at: now };
-      if (now - drawn >= REDRAW) {
-        drawn = now;
-        shown = true;
-        display.update(html(picture(step.value, now, started, first)));
+      if (now - drawnAt >= REDRAW_MS) {
+        drawnAt = now;
+        isVisible = true;
+        display.update(html(renderProgress(step.value, now, started, first)));
       }
-      if (now - rested < REST) continue;
-      rested = now;
-      // Lets the kernel send the picture, and hear a request to stop.
+      if (now - yieldedAt < YIELD_MS) continue;
+      yieldedAt = now;
+      // Let the kernel send the update and handle an interrupt.
       await new Promise((resume) => setTimeout(resume, 0));
     }
   } finally {
-    if (shown) clearOutput();
+    if (isVisible) clearOutput();
   }
 }
 
-/** How much was done, and when, after the first step: resumed work has some behind it. */
-interface Beginning {
+/** The progress after the first step. A resumed computation does not start at zero. */
+interface Baseline {
   readonly done: number;
   readonly at: number;
 }
 
-function picture(progress: Progress, now: number, started: number, first: Beginning): string {
-  const whole = (number: number): string => Math.round(number).toLocaleString('en');
+function renderProgress(progress: Progress, now: number, started: number, first: Baseline): string {
+  const formatCount = (number: number): string => Math.round(number).toLocaleString('en');
   if ('done' in progress) {
     const { done, of } = progress;
-    const bar = `<progress max="${of}" value="${done}"></progress> ${whole(done)} of ${whole(of)}`;
-    if (now - first.at < ENOUGH || done === first.done || done === of) return bar;
+    const bar = `<progress max="${of}" value="${done}"></progress> ${formatCount(done)} of ${formatCount(of)}`;
+    if (now - first.at < ESTIMATE_AFTER_MS || done === first.done || done === of) return bar;
     const rate = ((done - first.done) / (now - first.at)) * 1000;
-    const pace = rate >= 100 ? `, ${whole(rate)} a second` : '';
-    return `${bar}${pace}, about ${whole(Math.ceil((of - done) / rate))} s left`;
+    const pace = rate >= 100 ? `, ${formatCount(rate)} a second` : '';
+    return `${bar}${pace}, about ${formatCount(Math.ceil((of - done) / rate))} s left`;
   }
   if ('undecided' in progress) {
     const { states, waiting, undecided } = progress;
     return [
-      `<progress></progress> ${whole(states)} states`,
-      `${whole(waiting)} waiting`,
+      `<progress></progress> ${formatCount(states)} states`,
+      `${formatCount(waiting)} waiting`,
       `${(100 * undecided).toFixed(1)}% undecided`,
     ].join(', ');
   }
   const { states, depth, waiting, bytes } = progress;
   return [
-    `<progress></progress> ${whole(states)} states`,
-    `${whole((states / (now - started)) * 1000)} a second`,
-    `up to ${whole(depth)} steps away`,
-    `${whole(waiting)} waiting`,
-    `${whole(bytes / 1e6)} MB`,
+    `<progress></progress> ${formatCount(states)} states`,
+    `${formatCount((states / (now - started)) * 1000)} a second`,
+    `up to ${formatCount(depth)} steps away`,
+    `${formatCount(waiting)} waiting`,
+    `${formatCount(bytes / 1e6)} MB`,
   ].join(', ');
 }

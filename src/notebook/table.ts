@@ -8,10 +8,10 @@ import { ArgumentError } from '../util/errors.js';
 import { formatPercent } from '../util/format-percent.js';
 import { formatLatex, formatMarkdown, type TableText } from './table-formats.js';
 
-/** A row of a table: a number or a text in each column. */
+/** A table row: a number, string or boolean for each column. */
 export type TableRow = { readonly [column: string]: number | string | boolean };
 
-/** A table that shows itself in a cell and saves itself to a file. */
+/** A table that a cell can display, and that can be saved to a file. */
 export interface Table extends Displayable {
   /**
    * Writes the table as CSV (.csv, with every digit), Markdown (.md) or a LaTeX `tabular` (.tex). Missing folders are
@@ -24,11 +24,11 @@ export interface Table extends Displayable {
 }
 
 /**
- * A share as it is read, in per cent.
+ * Formats a fraction as a percentage.
  *
- * @param share a number, 0 to 1 as a rule
- * @param digits after the point, 0 to 20
- * @throws ArgumentError where the share is no finite number, or digits out of range
+ * @param share a finite number, usually from 0 to 1
+ * @param digits the number of decimal places, from 0 to 20
+ * @throws ArgumentError if `share` is not a finite number, or `digits` is out of range
  * @example
  * percent(0.7461)      // '74.6 %'
  * percent(0.7461, 0)   // '75 %'
@@ -36,7 +36,7 @@ export interface Table extends Displayable {
 export function percent(share: number, digits = 1): string {
   if (!Number.isFinite(share)) {
     throw new ArgumentError(
-      `percent takes a share, a finite number such as 0.746, but was given ${formatValue(share)}.`,
+      `percent takes a finite number, such as 0.746, but was given ${formatValue(share)}.`,
     );
   }
   checkInteger('digits of percent', digits, 0, 20);
@@ -44,11 +44,11 @@ export function percent(share: number, digits = 1): string {
 }
 
 /**
- * Rows as a table that a cell shows; its columns are those of the first row. Numbers stand at the
- * right, with at most six digits.
+ * Creates a table from `rows`, with the columns of the first row. Numbers are right-aligned, and fractions are rounded
+ * to six significant digits.
  *
- * @throws ArgumentError where there are no rows, a row has other columns than the first, or a cell is
- *   neither number, text nor boolean
+ * @throws ArgumentError if there are no rows, a row has different columns from the first, or a cell is not a number,
+ *   string or boolean
  * @example
  * show(table([{ nodes: 3, success: percent(0.78) }, { nodes: 5, success: percent(0.746) }]));
  */
@@ -68,11 +68,11 @@ export function table(rows: readonly TableRow[]): Table {
     const more = Object.keys(row).find((column) => !columns.includes(column));
     if (more !== undefined) {
       throw new ArgumentError(
-        `Row ${i + 1} of a table has a column '${more}', but the first row only ${columns.join(', ')}.`,
+        `Row ${i + 1} of a table has a column '${more}', but the first row has only ${columns.join(', ')}. Give all rows the same columns.`,
       );
     }
   }
-  const { html, text } = tableOf(rows);
+  const { html, text } = renderTable(rows);
   // The file must match what the cell shows, even if the caller changes the rows later.
   const snapshot = rows.map((row) => ({ ...row }));
   return {
@@ -100,8 +100,8 @@ function formatCells(rows: readonly TableRow[]): TableText {
   return { columns, cells, numeric };
 }
 
-/** The same as texts, of rows that are known to be good. */
-export function tableOf(rows: readonly TableRow[]): { readonly html: string; readonly text: string } {
+/** Renders validated rows as HTML and plain text. */
+export function renderTable(rows: readonly TableRow[]): { readonly html: string; readonly text: string } {
   const { columns, cells, numeric } = formatCells(rows);
   const tag = (name: 'th' | 'td') => (text: string, i: number) =>
     `<${name} style="text-align:${numeric.includes(i) ? 'right' : 'left'}">${escapeMarkup(text)}</${name}>`;
@@ -111,7 +111,7 @@ export function tableOf(rows: readonly TableRow[]): { readonly html: string; rea
   return { html, text: alignColumns([columns, ...cells], numeric).join('\n') };
 }
 
-/** A number, or a text that begins as one does, such as '74.6 %'. */
+/** Matches numbers and numeric strings, such as '74.6 %'. */
 const isNumeric = (value: unknown) =>
   typeof value === 'number' || (typeof value === 'string' && /^-?\d[\d.,]* ?%?$/.test(value));
 
@@ -120,6 +120,6 @@ function cellText(column: string, value: unknown): string {
     return Number.isInteger(value) ? String(value) : String(Number(value.toPrecision(6)));
   if (typeof value === 'string' || typeof value === 'boolean') return String(value);
   throw new ArgumentError(
-    `The column '${column}' of a table holds ${formatValue(value)}; a cell is a number, a text or a boolean.`,
+    `The column '${column}' of a table holds ${formatValue(value)}, but a cell must be a number, a string or a boolean.`,
   );
 }

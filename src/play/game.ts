@@ -12,32 +12,30 @@ import { checkArray, checkInteger, checkOptionNames, checkString } from '../util
 import { ArgumentError } from '../util/errors.js';
 import { isUnknown } from './handler-table.js';
 
-/** What can be played: who plays with what, and what the player tries to reach. */
+/** The rules and presentation of a game. */
 export interface GameOptions {
-  /** What the player may do to the network and the nodes, as `explore` has it. Default: lose any message. */
+  /** The faults that the player may inject, as in `explore`. Default: any message may be lost. */
   readonly faults?: ExploreFaults;
-  /** What ends the game: a property `always` that is violated, or one `sometimes` that is found. Default: none. */
+  /** The game ends when an `always` property is violated or a `sometimes` property holds. Default: none. */
   readonly properties?: readonly Property[];
-  /** The same for properties that count only while nothing is under way: no message, and no timer. Default: none. */
+  /** Like `properties`, but checked only while no message is in flight and no timer is set. Default: none. */
   readonly atRest?: readonly Property[];
-  /** Instead of an end that is to be reached: for how many moves the player has to keep off what `properties` end. */
+  /** Inverts the goal: the player must make this number of moves (1 to 1,000) without triggering `properties`. */
   readonly lasting?: number;
-  /** What the nodes are called, such as `['leader', 'acceptor 1', 'acceptor 2']`. Default: `node 0`, `node 1`, … */
+  /** One name per node, such as `['leader', 'acceptor 1', 'acceptor 2']`. Default: `node 0`, `node 1`, … */
   readonly names?: readonly string[];
-  /**
-   * What is seen of a node's state: parts of it, by what they are called, such as `{ balance: 'account.balance' }`. Default: all its
-   * fields, by their own names.
-   */
+  /** The parts of a node's state to show, as paths by label: `{ balance: 'account.balance' }`. Default: all fields. */
   readonly shows?: { readonly [name: string]: string };
-  /** What the player is asked to do, in a sentence. */
+  /** A sentence that states the player's goal. */
   readonly goal?: string;
 }
 
-/** The same, checked, and with the defaults filled in. */
+/** A system with validated {@link GameOptions}. */
 export interface Game {
+  /** The system as it was passed in. */
   readonly given: System;
   readonly faults: ExploreFaults;
-  /** With its Byzantine nodes silent: the player speaks for them. */
+  /** The system with its Byzantine nodes silenced, since the player sends their messages. */
   readonly system: System;
   readonly rules: FaultRules;
   readonly properties: readonly Property[];
@@ -46,16 +44,16 @@ export interface Game {
   readonly names: readonly string[];
   readonly shows: { readonly [name: string]: string } | null;
   readonly goal: string;
-  /** What a player asks who does not see how to go on; empty where nothing ends the game. */
+  /** The label of the hint button. Empty if nothing ends the game. */
   readonly asks: string;
-  /** Whether it is known what the nodes do, whatever happens: a page without a kernel may know a part. */
+  /** Whether the handlers are complete. A saved game may hold only part of their behaviour. */
   readonly isAll: boolean;
 }
 
 /**
- * A system as it is played.
+ * Validates `options` and creates a game of `system`.
  *
- * @throws ArgumentError for an option that is unknown or out of range
+ * @throws ArgumentError if an option is unknown or out of range
  */
 export function gameOf(system: System, options: GameOptions): Game {
   checkSystem('play', system);
@@ -66,10 +64,10 @@ export function gameOf(system: System, options: GameOptions): Game {
   const [properties, atRest] = [options.properties ?? [], options.atRest ?? []].map((those) =>
     checkProperties(checkArray('properties of play', those) as readonly Property[]),
   ) as [readonly Property[], readonly Property[]];
-  const endless = [...properties, ...atRest].find(({ kind }) => kind === 'eventually');
-  if (endless) {
+  const liveness = [...properties, ...atRest].find(({ kind }) => kind === 'eventually');
+  if (liveness) {
     throw new ArgumentError(
-      `play cannot show that '${endless.name}' never happens, since a play always ends: use always or sometimes.`,
+      `play cannot check the eventually property '${liveness.name}', because a game has finitely many moves. Use always or sometimes.`,
     );
   }
   const lasting =
@@ -86,17 +84,17 @@ export function gameOf(system: System, options: GameOptions): Game {
     names: resolveNodeNames(system.nodes, options.names),
     shows,
     goal,
-    asks: lasting === null ? questionOn([...properties, ...atRest]) : 'Can it go on?',
+    asks: lasting === null ? chooseHintLabel([...properties, ...atRest]) : 'Can it continue?',
     isAll: true,
   };
 }
 
-function questionOn(properties: readonly Property[]): string {
+function chooseHintLabel(properties: readonly Property[]): string {
   if (properties.length === 0) return '';
   return properties.some(({ kind }) => kind === 'always') ? 'Can it still go wrong?' : 'Can it still happen?';
 }
 
-/** The property that ends the game where the nodes stand, if one does. */
+/** Returns the property that ends the game in the given state, or null. */
 export function findEndingProperty(
   { system, properties, atRest, isAll }: Game,
   at: End,

@@ -7,41 +7,39 @@ import { canonicalJson, deepEqual, type Value } from '../model/value.js';
 import { ArgumentError, ProtocolError } from '../util/errors.js';
 
 /*
- * A system as plain data: what its handlers answer, whatever may happen to them. Handlers are pure functions, so a table of their
- * answers does what they do, in a page that has no code of theirs and no kernel.
+ * Records a system's handlers as a lookup table. Handlers are pure, so the table can replace them in a page that has
+ * neither their code nor a kernel.
  */
 
-export interface Recorded {
+export interface HandlerTable {
   readonly nodes: number;
   readonly inputs: readonly Value[];
   readonly fifo: boolean;
-  /** The nodes that follow no protocol. */
   readonly byzantine: readonly number[];
-  /** For each node the handlers that it has: `on Collect`, `timer resend`. */
+  /** The handler names of each node, such as `on Collect` and `timer resend`. */
   readonly handlers: readonly (readonly string[])[];
-  /** Everything that is in the answers, each value once. */
+  /** The distinct values that occur in `answers`. */
   readonly values: readonly Value[];
-  /** For each node its answers, as places in `values`: the handler, its three arguments, the next state, the actions. */
+  /** Each node's rows, as indices into `values`: the handler, its three arguments, the next state and the actions. */
   readonly answers: readonly (readonly (readonly number[])[])[];
-  /** Whether that is all that can ever happen. */
+  /** Whether the table covers every reachable call. */
   readonly isAll: boolean;
 }
 
-/** Two numbers of a page's size: about 100 kB where a protocol comes to no end, and a tenth of that as a rule. */
-const MOST_ANSWERS = 4_000;
+/** Limits the table of an unbounded protocol to about 100 kB. A typical table is a tenth of that. */
+const MAX_ROWS = 4_000;
 
-/** The handlers' arguments, without what a node knows of itself. */
-type Asked = readonly [handler: string, state: unknown, given: unknown, from: unknown];
-type Answers = (asked: Asked, self: never) => Step<unknown, unknown>;
+/** A handler call, without the `self` argument. */
+type Call = readonly [handler: string, state: unknown, given: unknown, from: unknown];
+type Dispatch = (asked: Call, self: never) => Step<unknown, unknown>;
 
 /**
- * Asks all handlers for everything that may happen to them, as if any message could arrive at any time: first what can happen after
- * one step, then after two, and so on.
+ * Records the handlers' results breadth first, assuming that any message can arrive at any time.
  *
- * @param system with its Byzantine nodes silent
- * @param most how many answers are enough
+ * @param system a system whose Byzantine nodes are silenced
+ * @param most the number of rows at which to stop
  */
-export function record(system: System, rules: FaultRules, most: number = MOST_ANSWERS): Recorded {
+export function recordHandlers(system: System, rules: FaultRules, most: number = MAX_ROWS): HandlerTable {
   const numbers = new Map<string, number>();
   const numberOf = (value: unknown): number => {
     const text = canonicalJson(value, 'a value');
@@ -52,8 +50,8 @@ export function record(system: System, rules: FaultRules, most: number = MOST_AN
   const answers = system.roles.map(() => new Map<string, readonly number[]>());
   let count = 0;
   const roles = system.roles.map((role, node) =>
-    roleOf(handlersOf(role), (asked, self) => {
-      const answer = answerOf(role, asked, self);
+    createDelegatingRole(listHandlers(role), (asked, self) => {
+      const answer = invokeHandler(role, asked, self);
       const numbers = [...asked, ...normalizeStep(answer)].map(numberOf);
       const known = answers[node] as Map<string, readonly number[]>;
       const key = numbers.slice(0, asked.length).join();
@@ -64,21 +62,21 @@ export function record(system: System, rules: FaultRules, most: number = MOST_AN
   );
   const behaviour = new Behaviour({ ...system, roles });
   listByzantineMessages(behaviour, rules);
-  const isAll = askAll(behaviour, rules, () => count < most);
+  const isAll = enumerateCalls(behaviour, rules, () => count < most);
   return {
     nodes: system.nodes,
     inputs: system.inputs,
     fifo: system.network.fifo,
     byzantine: Object.keys(system.faults.byzantine).map(Number),
-    handlers: system.roles.map(handlersOf),
+    handlers: system.roles.map(listHandlers),
     values: [...numbers.keys()].map((text) => JSON.parse(text)),
     answers: answers.map((known) => [...known.values()]),
     isAll,
   };
 }
 
-/** @returns whether it came to an end before it had to stop */
-function askAll(behaviour: Behaviour, rules: FaultRules, mayGoOn: () => boolean): boolean {
+/** Applies every event to every local state until no new ones appear. Returns false if it stopped early. */
+function enumerateCalls(behaviour: Behaviour, rules: FaultRules, hasCapacity: () => boolean): boolean {
   const asked = new Set<string>();
   for (let before = -1; before < asked.size; ) {
     before = asked.size;
@@ -90,12 +88,12 @@ function askAll(behaviour: Behaviour, rules: FaultRules, mayGoOn: () => boolean)
         for (const event of [START, ...crashes, ...own]) {
           const key = `${node} ${local} ${event}`;
           if (asked.has(key)) continue;
-          if (!mayGoOn()) return false;
+          if (!hasCapacity()) return false;
           asked.add(key);
           try {
             behaviour.changes(node, local, event);
           } catch (error) {
-            // A handler may fail where it is asked for what never happens in a run.
+            // A handler may throw for a combination of state and event that no run reaches.
             if (!(error instanceof ProtocolError || error instanceof ArgumentError)) throw error;
           }
         }
@@ -105,17 +103,25 @@ function askAll(behaviour: Behaviour, rules: FaultRules, mayGoOn: () => boolean)
   return true;
 }
 
-/** What a node is in where its page does not know what its handler answers. */
-const UNKNOWN = { 'not in this page': 'run its cell in a notebook to go on' };
+/** The state of a node after a call that is missing from the table. */
+const UNKNOWN = { 'not in this page': 'run its cell in a notebook to continue' };
 
 export const isUnknown = (state: unknown): boolean => deepEqual(state, UNKNOWN);
 
-/** The system that was recorded. */
-export function recalled({ nodes, inputs, fifo, byzantine, handlers, values, answers }: Recorded): System {
+/** Rebuilds a system whose handlers look up their results in the table. */
+export function restoreSystem({
+  nodes,
+  inputs,
+  fifo,
+  byzantine,
+  handlers,
+  values,
+  answers,
+}: HandlerTable): System {
   const numbers = new Map(values.map((value, number) => [JSON.stringify(value), number]));
-  const roles = answers.map((those, node) => {
-    const known = new Map(those.map((numbers) => [numbers.slice(0, 4).join(), numbers.slice(4)]));
-    return roleOf(handlers[node] as readonly string[], (asked) => {
+  const roles = answers.map((rows, node) => {
+    const known = new Map(rows.map((numbers) => [numbers.slice(0, 4).join(), numbers.slice(4)]));
+    return createDelegatingRole(handlers[node] as readonly string[], (asked) => {
       const key = asked.map((value) => numbers.get(canonicalJson(value, 'a value'))).join();
       return (known.get(key)?.map((number) => values[number]) ?? UNKNOWN) as Step<unknown, unknown>;
     });
@@ -133,10 +139,14 @@ export function recalled({ nodes, inputs, fifo, byzantine, handlers, values, ans
 
 const KINDS = ['on', 'timer', 'toss'] as const;
 
-const handlersOf = (role: AnyRole): readonly string[] =>
+const listHandlers = (role: AnyRole): readonly string[] =>
   KINDS.flatMap((kind) => Object.keys(role[kind] ?? {}).map((name) => `${kind} ${name}`));
 
-function answerOf(role: AnyRole, [handler, state, given, from]: Asked, self: never): Step<unknown, unknown> {
+function invokeHandler(
+  role: AnyRole,
+  [handler, state, given, from]: Call,
+  self: never,
+): Step<unknown, unknown> {
   const space = handler.indexOf(' ');
   const name = handler.slice(space + 1);
   switch (handler.slice(0, space)) {
@@ -151,28 +161,28 @@ function answerOf(role: AnyRole, [handler, state, given, from]: Asked, self: nev
   return role.recover((role.stable?.(state) ?? null) as never, self);
 }
 
-/** A role with these handlers, all of which ask one function. */
-function roleOf(handlers: readonly string[], answer: Answers): AnyRole {
-  const named = (kind: string, handler: (whole: string) => unknown) =>
+/** Creates a role whose handlers all delegate to `answer`. */
+function createDelegatingRole(handlers: readonly string[], answer: Dispatch): AnyRole {
+  const named = (kind: string, handler: (fullName: string) => unknown) =>
     Object.fromEntries(
       handlers
-        .filter((whole) => whole.startsWith(`${kind} `))
-        .map((whole) => [whole.slice(kind.length + 1), handler(whole)]),
+        .filter((fullName) => fullName.startsWith(`${kind} `))
+        .map((fullName) => [fullName.slice(kind.length + 1), handler(fullName)]),
     );
   return {
     start: (self) => answer(['start', null, null, null], self as never),
     on: named(
       'on',
-      (whole) => (me: unknown, message: unknown, from: number, self: never) =>
-        answer([whole, me, message, from], self),
+      (fullName) => (me: unknown, message: unknown, from: number, self: never) =>
+        answer([fullName, me, message, from], self),
     ) as never,
     timer: named(
       'timer',
-      (whole) => (me: unknown, self: never) => answer([whole, me, null, null], self),
+      (fullName) => (me: unknown, self: never) => answer([fullName, me, null, null], self),
     ) as never,
     toss: named(
       'toss',
-      (whole) => (me: unknown, face: number, self: never) => answer([whole, me, face, null], self),
+      (fullName) => (me: unknown, face: number, self: never) => answer([fullName, me, face, null], self),
     ) as never,
     stable: (me) => me,
     recover: ((me: unknown, self: never) => answer(['recover', me, null, null], self)) as never,

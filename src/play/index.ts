@@ -1,5 +1,5 @@
 /**
- * A run that one plays by hand: what can happen next, what each choice would do, and whether it can still go wrong.
+ * The rules of interactive games, without a user interface: the possible moves, their effects, and hints.
  *
  * @packageDocumentation
  */

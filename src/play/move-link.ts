@@ -4,7 +4,7 @@ import { deepEqual } from '../model/value.js';
 import { ArgumentError } from '../util/errors.js';
 import type { Game } from './game.js';
 
-/** A play as a short text: for each move its place among those that were possible. */
+/** Encodes `moves` as a short string: the index of each move among the moves that were possible. */
 export function linkOf({ given, faults }: Game, moves: readonly Move[]): string {
   return moves
     .map((move, i) =>
@@ -14,9 +14,9 @@ export function linkOf({ given, faults }: Game, moves: readonly Move[]): string 
 }
 
 /**
- * The moves that a link stands for.
+ * Decodes a string from `linkOf` into moves.
  *
- * @throws ArgumentError where it is no link of this game
+ * @throws ArgumentError if `link` does not belong to this game
  */
 export function movesOf({ given, faults }: Game, link: string): readonly Move[] {
   const moves: Move[] = [];
@@ -24,7 +24,7 @@ export function movesOf({ given, faults }: Game, link: string): readonly Move[] 
     const move = /^\d+$/.test(place) ? possibleMoves(given, moves, { faults })[Number(place)] : undefined;
     if (move === undefined) {
       throw new ArgumentError(
-        `'${link}' is no play of this system: there is no move '${place}' after ${moves.length} of them.`,
+        `'${link}' is not a link to a game of this system: move ${moves.length + 1} ('${place}') is not possible. Use the system and faults that the link was made with.`,
       );
     }
     moves.push(move);

@@ -11,36 +11,36 @@ import { type Local, localStep } from '../model/local-step.js';
 import { canonicalJson, deepEqual } from '../model/value.js';
 import type { Game } from './game.js';
 
-/** Something that waits at the end of a node's line. */
+/** An event that the player can choose next: a start, timer, recovery, delivery or lie. */
 export interface Choice {
-  /** The same as long as it waits. */
+  /** An identifier that is stable while the event is pending. */
   readonly key: string;
   readonly node: number;
-  /** Who sent the message; null for anything else. */
+  /** The sender of the message, or null for other events. */
   readonly from: number | null;
-  /** Whom a Byzantine node would tell it; null for anything else. */
+  /** The recipient of a Byzantine node's message, or null for other events. */
   readonly to: number | null;
   readonly label: string;
-  /** The numbers of the messages that it is about: several where copies wait. */
+  /** The numbers of all identical copies of the message that are in flight. */
   readonly numbers: readonly number[];
-  /** The colour: the node whose start or timer it goes back to. */
+  /** The node whose start or timer ultimately caused the event. It determines the colour. */
   readonly thread: number;
-  /** Makes it happen; null where it has to wait, and `tells` says for what. */
+  /** The move that triggers the event, or null if it is blocked. `tells` then gives the reason. */
   readonly move: Move | null;
   readonly lose: Move | null;
   readonly duplicate: Move | null;
-  /** What would happen: handlers are pure, so it is known before. */
+  /** A description of the event's effect. Handlers are pure, so it can be computed in advance. */
   readonly tells: string;
-  /** Whether that would change nothing. */
+  /** Whether the event would have no effect. */
   readonly idle: boolean;
-  /** A timer that would run out before all messages for its node have arrived. */
+  /** Whether this is a timer that would expire while messages to its node are in flight. */
   readonly early: boolean;
 }
 
 type Draft = { -readonly [part in keyof Choice]: Choice[part] };
 
-/** What can happen next, in the order of `possibleMoves`, the oldest message first. */
-export function choicesOf(
+/** Lists the next choices in the order of `possibleMoves`, oldest message first. */
+export function listChoices(
   game: Game,
   moves: readonly Move[],
   { locals, messages }: Position,
@@ -70,15 +70,15 @@ export function choicesOf(
     const known = choices.get(key);
     if (known) known.numbers = [...known.numbers, number];
     else {
-      const waits = locals[to]?.started
-        ? 'An older message of this channel has to arrive first.'
+      const blockedReason = locals[to]?.started
+        ? 'An older message on this channel must arrive first.'
         : `${capitalize(names[to] as string)} has not started yet.`;
       add(key, to, {
         numbers: [number],
         from,
         label: messageLabel(message),
         thread: threads.get(number) as number,
-        tells: waits,
+        tells: blockedReason,
       });
     }
   }
@@ -101,10 +101,10 @@ export function choicesOf(
           label: messageLabel(move.message),
           move,
           tells: `${capitalize(names[move.from] as string)} sends ${describeMessage(move.message)} to ${names[move.to]}.`,
-          // What it would be worth if it arrived at once.
+          // Whether it would have no effect if it were delivered now.
           idle:
             locals[move.to]?.started === true &&
-            foreseen(game, locals, move.to, { event: 'message', from: move.from, message: move.message })
+            previewEvent(game, locals, move.to, { event: 'message', from: move.from, message: move.message })
               .idle,
         });
         break;
@@ -112,7 +112,7 @@ export function choicesOf(
         const key = keyOf(move);
         const message = choices.get(key) as Draft;
         const { from, to, message: content } = move;
-        const next = foreseen(game, locals, to, { event: 'message', from, message: content });
+        const next = previewEvent(game, locals, to, { event: 'message', from, message: content });
         const label = `${messageLabel(content)}${shows}`;
         if (message.move === null) Object.assign(message, { ...next, move, label });
         else
@@ -136,7 +136,7 @@ export function choicesOf(
           label: `${name}${shows}`,
           move,
           early: move.move === 'timer' && messages.some(({ to }) => to === node),
-          ...foreseen(game, locals, node, event),
+          ...previewEvent(game, locals, node, event),
         });
       }
     }
@@ -147,11 +147,11 @@ export function choicesOf(
 const keyOf = ({ from, to, message }: Pick<RunMessage, 'from' | 'to' | 'message'>): string =>
   canonicalJson([from, to, message], 'a message');
 
-/** What a node would do on an event, as the sentences of a run tell it. */
-function foreseen({ system, names }: Game, locals: readonly Local[], node: number, event: NodeEvent) {
+/** Describes what a node would do on an event. */
+function previewEvent({ system, names }: Game, locals: readonly Local[], node: number, event: NodeEvent) {
   const before = locals[node] as Local;
   const { calls, after, effects } = localStep(system, node, before, event);
-  // Messages to the node itself have arrived within the step.
+  // Messages to the node itself are delivered within the step.
   const sent = calls.flatMap((call, sentBy) =>
     call.effects.flatMap((effect) =>
       effect.action === 'send' && effect.to !== node
@@ -163,9 +163,9 @@ function foreseen({ system, names }: Game, locals: readonly Local[], node: numbe
     return { ...one, number: i + 1, from: node, sent: 0, lost: false, arrived: null, receivedBy: null };
   });
   const events = calls.map((call, i) => toRunEvent(call, i, 0, node, undefined));
-  const told = narrateRun({ events, messages }, names, describeMessage);
+  const sentences = narrateRun({ events, messages }, names, describeMessage);
   return {
-    tells: told.map(({ text }) => capitalize(text)).join(' '),
+    tells: sentences.map(({ text }) => capitalize(text)).join(' '),
     idle: effects.length === 0 && deepEqual(after, before),
   };
 }

@@ -6,14 +6,14 @@ import { consistency, type Property, validity } from '../engines/state-space/pro
 import { Replay } from '../engines/state-space/replay.js';
 import type { End, System } from '../model/system.js';
 import { type Game, gameOf } from './game.js';
-import { type Recorded, recalled, record } from './handler-table.js';
+import { type HandlerTable, recordHandlers, restoreSystem } from './handler-table.js';
 
 /*
- * A play as plain data, for a page that has no kernel.
+ * Serializes a game as plain data, for pages without a kernel. Notebooks store this format, so it must stay readable.
  */
 
-export interface Saved {
-  readonly system: Recorded;
+export interface SavedGame {
+  readonly system: HandlerTable;
   readonly faults: ExploreFaults;
   readonly names: readonly string[];
   readonly goal: string;
@@ -21,50 +21,49 @@ export interface Saved {
   readonly atRest: readonly SavedProperty[];
   readonly lasting: number | null;
   readonly shows: Game['shows'];
-  /** What has been played. */
   readonly moves: readonly Move[];
 }
 
-/** A property is a function: the page knows it by its name, or has its source text; null where that is not enough. */
+/** `holds` is the name of a built-in property, the source of a self-contained predicate, or null. */
 interface SavedProperty {
   readonly name: string;
   readonly kind: Property['kind'];
   readonly holds: string | null;
 }
 
-/** Those that ask other functions of the library, so that their source text is not enough. */
-const known = { consistency, validity } as const;
+/** Built-in properties, which are saved by name because they call other library functions. */
+const BUILT_IN = { consistency, validity } as const;
 
-export function savedOf(game: Game, moves: readonly Move[]): Saved {
-  const ends = endsOf(game);
+export function saveGame(game: Game, moves: readonly Move[]): SavedGame {
+  const ends = sampleStates(game);
   const saved = (property: Property): SavedProperty => {
     const { name, kind } = property;
-    if (known[name as keyof typeof known] === property) return { name, kind, holds: name };
+    if (BUILT_IN[name as keyof typeof BUILT_IN] === property) return { name, kind, holds: name };
     const holds = String(property.holds);
-    return { name, kind, holds: isWhole(holds, property, ends, game.system) ? holds : null };
+    return { name, kind, holds: isSelfContained(holds, property, ends, game.system) ? holds : null };
   };
   const { system, rules, faults, names, goal, lasting, shows } = game;
   return {
-    ...{ system: record(system, rules), faults, names, goal, lasting, shows, moves },
+    ...{ system: recordHandlers(system, rules), faults, names, goal, lasting, shows, moves },
     properties: game.properties.map(saved),
     atRest: game.atRest.map(saved),
   };
 }
 
-/** Whether a source text says all that the function does: nothing in it stands elsewhere, such as in another cell. */
-function isWhole(source: string, property: Property, ends: readonly End[], system: System): boolean {
+/** Tests on sample states whether a predicate works when it is rebuilt from its source, without its closure. */
+function isSelfContained(source: string, property: Property, ends: readonly End[], system: System): boolean {
   try {
-    const again = functionFrom(source);
+    const again = compilePredicate(source);
     return ends.every((end) => again(end, system) === property.holds(end, system));
   } catch {
     return false;
   }
 }
 
-const functionFrom = (source: string): Property['holds'] => new Function(`return (${source});`)();
+const compilePredicate = (source: string): Property['holds'] => new Function(`return (${source});`)();
 
-/** How the nodes stand along a run, to try functions on. */
-function endsOf({ given, system, faults }: Game): readonly End[] {
+/** Returns the states along one short run. */
+function sampleStates({ given, system, faults }: Game): readonly End[] {
   const replayed = new Replay(system, initialLocals(system));
   const moves: Move[] = [];
   const ends = [replayed.end()];
@@ -78,18 +77,18 @@ function endsOf({ given, system, faults }: Game): readonly End[] {
   return ends;
 }
 
-/** The game again; `lost` names what the page cannot ask, since that stands elsewhere. */
-export function gameFrom(saved: Saved): { readonly game: Game; readonly lost: readonly string[] } {
+/** Restores a saved game. `lost` names the properties that could not be saved. */
+export function restoreGame(saved: SavedGame): { readonly game: Game; readonly lost: readonly string[] } {
   const lost = [...saved.properties, ...saved.atRest].flatMap(({ name, holds }) =>
     holds === null ? name : [],
   );
   const restored = (given: readonly SavedProperty[]): readonly Property[] =>
     given.flatMap(({ name, kind, holds }) => {
       if (holds === null) return [];
-      return known[holds as keyof typeof known] ?? { name, kind, holds: functionFrom(holds) };
+      return BUILT_IN[holds as keyof typeof BUILT_IN] ?? { name, kind, holds: compilePredicate(holds) };
     });
   const { system, faults, names, goal, lasting, shows } = saved;
-  const game = gameOf(recalled(system), {
+  const game = gameOf(restoreSystem(system), {
     ...{ faults, names, properties: restored(saved.properties), atRest: restored(saved.atRest) },
     ...(goal && { goal }),
     ...(lasting && { lasting }),

@@ -9,51 +9,48 @@ import type { Local } from '../model/local-step.js';
 import { deepEqual, type Value } from '../model/value.js';
 import { findEndingProperty, type Game } from './game.js';
 import { isUnknown } from './handler-table.js';
-import { threadsOf } from './message-origins.js';
-import { type Choice, choicesOf } from './next-choices.js';
+import { type Choice, listChoices } from './next-choices.js';
 
-/*
- * All that a player sees, and all that he can do, after some moves: plain data, from which the page draws.
- */
-
+/** Everything that the player sees and can do after some moves, as plain data for a front end to draw. */
 export interface Stage {
-  /** What has been played. */
+  /** The moves so far. */
   readonly moves: readonly Move[];
   readonly nodes: readonly StageNode[];
   readonly events: readonly StageEvent[];
   readonly arrows: readonly StageArrow[];
   readonly choices: readonly Choice[];
-  /** What the last move did. */
+  /** A description of the last move. */
   readonly said: string;
   readonly ended: Ended | null;
 }
 
+/** One node of a {@link Stage}. */
 export interface StageNode {
   readonly name: string;
-  /** The same where there is little room: `A` for `acceptor A`. */
+  /** A short name: `A` for `acceptor A`. */
   readonly short: string;
   readonly up: boolean;
   readonly started: boolean;
-  /** The parts of its state; `was` is the text before the last move, where that changed it. */
+  /** The fields of the node's state. `was` is the previous text of a field that the last move changed. */
   readonly state: readonly { readonly name: string; readonly text: string; readonly was?: string }[];
   readonly decided: string | null;
-  /** Crashes it, where it may crash. */
+  /** The move that crashes the node, or null if it cannot crash. */
   readonly crash: Move | null;
 }
 
-/** What a move did to a node. */
+/** The effect of one move on one node. */
 export interface StageEvent {
-  /** The place of the move, from 0. */
+  /** The index of the move, starting at 0. */
   readonly time: number;
   readonly node: number;
   readonly kind: 'crash' | 'recover' | 'other';
-  /** Whether it changed nothing. */
+  /** Whether the node neither changed its state nor decided. */
   readonly idle: boolean;
   readonly decided: string | null;
   readonly text: string;
 }
 
-/** A message, from the move that sent it to the one that ended its way; null while it is in flight. */
+/** A message. `sent` and `ended` are move indices, and `ended` is null while the message is in flight. */
 export interface StageArrow {
   readonly number: number;
   readonly from: number;
@@ -65,7 +62,7 @@ export interface StageArrow {
   readonly label: string;
 }
 
-/** A property that ends the game, and after which move it did. */
+/** The property that ended the game, and the number of moves after which it did. */
 export interface Ended {
   readonly name: string;
   readonly kind: 'always' | 'sometimes' | 'eventually';
@@ -73,9 +70,9 @@ export interface Ended {
 }
 
 /**
- * What is seen after some moves.
+ * Replays `moves` and returns the resulting stage.
  *
- * @throws ArgumentError for a move that is not possible
+ * @throws ArgumentError if a move is not possible
  */
 export function stageOf(game: Game, moves: readonly Move[]): Stage {
   const { system, names } = game;
@@ -95,10 +92,10 @@ export function stageOf(game: Game, moves: readonly Move[]): Stage {
   }
   const now = replayed.position();
   const run = replayed.run();
-  const shorts = shortened(names);
-  const threads = threadsOf(run);
+  const shorts = shortenNames(names);
+  const threads = traceOrigins(run);
   const sentences = narrateRun(run, names, describeMessage);
-  const { choices, crashes } = choicesOf(game, moves, now, run, threads);
+  const { choices, crashes } = listChoices(game, moves, now, run, threads);
   return {
     moves,
     nodes: now.locals.map((local, node) => ({
@@ -106,11 +103,14 @@ export function stageOf(game: Game, moves: readonly Move[]): Stage {
       short: shorts[node] as string,
       up: local.up,
       started: local.started || system.faults.byzantine[node] !== undefined,
-      state: partsOf(seen(game, local.state), seen(game, (before.locals[node] as Local).state)),
-      decided: decidedIn(local.decisions),
+      state: listFields(
+        selectVisible(game, local.state),
+        selectVisible(game, (before.locals[node] as Local).state),
+      ),
+      decided: formatDecisions(local.decisions),
       crash: crashes.get(node) ?? null,
     })),
-    events: eventsOf(run, sentences),
+    events: mergeEvents(run, sentences),
     arrows: run.messages.map((message) => ({
       number: message.number,
       from: message.from,
@@ -130,17 +130,27 @@ export function stageOf(game: Game, moves: readonly Move[]): Stage {
   };
 }
 
-/** The last word of each name, where that tells them apart; else their numbers. */
-function shortened(names: readonly string[]): readonly string[] {
+/** Maps each message number to the node whose start or timer caused it, so that a leader's round has one colour. */
+function traceOrigins({ events, messages }: Run): ReadonlyMap<number, number> {
+  const origins = new Map<number, number>();
+  for (const { number, from, sentBy } of messages) {
+    const cause = sentBy === null ? undefined : events[sentBy]?.number;
+    origins.set(number, (cause !== undefined ? origins.get(cause) : undefined) ?? from);
+  }
+  return origins;
+}
+
+/** Shortens each name to its last word if those are unique, and otherwise to the node's id. */
+function shortenNames(names: readonly string[]): readonly string[] {
   const last = names.map((name) => name.split(' ').at(-1) as string);
   return new Set(last).size === names.length ? last : names.map((_, node) => String(node));
 }
 
-const decidedIn = (decisions: readonly Value[]): string | null =>
+const formatDecisions = (decisions: readonly Value[]): string | null =>
   decisions.length === 0 ? null : decisions.map(describeValue).join(', then ');
 
-/** Of a state what the game shows: parts that it has not are left out. */
-function seen({ shows }: Game, state: Value): Value {
+/** Selects the parts of a state that `shows` names, skipping missing ones. */
+function selectVisible({ shows }: Game, state: Value): Value {
   if (shows === null || state === null || isUnknown(state)) return state;
   const parts = Object.entries(shows).map(([name, path]) => {
     const part = path
@@ -151,8 +161,8 @@ function seen({ shows }: Game, state: Value): Value {
   return Object.fromEntries(parts.filter(([, part]) => part !== undefined)) as Value;
 }
 
-/** The fields of a state, or the whole where it has none. */
-function partsOf(state: Value, before: Value): StageNode['state'] {
+/** Lists the fields of a state. A state that is not an object is a single unnamed field. */
+function listFields(state: Value, before: Value): StageNode['state'] {
   const fields = (value: Value): Map<string, Value> =>
     typeof value === 'object' && value !== null && !Array.isArray(value)
       ? new Map(Object.entries(value))
@@ -169,24 +179,24 @@ function partsOf(state: Value, before: Value): StageNode['state'] {
   });
 }
 
-/** One for each move and node: what follows at once, such as a toss, is a part of it. */
-function eventsOf(run: Run, sentences: ReturnType<typeof narrateRun>): StageEvent[] {
+/** Merges the events of each move and node, so that an immediate follow-up such as a toss is part of its cause. */
+function mergeEvents(run: Run, sentences: ReturnType<typeof narrateRun>): StageEvent[] {
   const steps = new Map<string, Run['events'][number][]>();
   for (const event of run.events) {
     const key = `${event.time} ${event.node}`;
     steps.set(key, [...(steps.get(key) ?? []), event]);
   }
-  return [...steps.values()].map((those) => {
-    const [first, last] = [those[0], those.at(-1)] as [Run['events'][number], Run['events'][number]];
-    const decided = those.flatMap((event) => (event.decided === undefined ? [] : [event.decided]));
+  return [...steps.values()].map((group) => {
+    const [first, last] = [group[0], group.at(-1)] as [Run['events'][number], Run['events'][number]];
+    const decided = group.flatMap((event) => (event.decided === undefined ? [] : [event.decided]));
     return {
       time: first.time,
       node: first.node,
       kind: first.kind === 'crash' || first.kind === 'recover' ? first.kind : 'other',
       idle: decided.length === 0 && deepEqual(first.before, last.after),
-      decided: decidedIn(decided),
+      decided: formatDecisions(decided),
       text: sentences
-        .filter(({ event }) => event !== null && those.includes(event))
+        .filter(({ event }) => event !== null && group.includes(event))
         .map(({ text }) => capitalize(text))
         .join(' '),
     };

@@ -1,6 +1,6 @@
 import type { Figure } from '../figures/core/figure.js';
 import { displaySymbol, type MimeBundle } from '../jupyter/display.js';
-import { kernel } from '../jupyter/kernel-bridge.js';
+import { getKernel } from '../jupyter/kernel-bridge.js';
 import { type Widget, type WidgetOptions, widget } from './widget.js';
 
 /** How the current state of a widget appears without a kernel. */
@@ -43,7 +43,7 @@ export function snapshotWidget<State extends object>(
 
   async function render(state: State): Promise<MimeBundle> {
     const bundle: MimeBundle = { ...(await renderCaption(state)), 'text/html': view.html(state) };
-    if (!kernel()?.comms) return bundle;
+    if (!getKernel()?.comms) return bundle;
     try {
       const svg = await view.draw(state)?.svg();
       return svg === undefined ? bundle : { ...bundle, 'image/svg+xml': svg };

@@ -1,37 +1,47 @@
-import { escapedHtml } from './game/saved-game-html.js';
 import { type SnapshotWidget, type StaticView, snapshotWidget } from './snapshot-widget.js';
 import type { WidgetOptions } from './widget.js';
 
+/** Escapes text for an element's content or a single-quoted attribute. */
+const escapeHtml = (text: string): string =>
+  text.replaceAll('&', '&amp;').replaceAll("'", '&#39;').replaceAll('<', '&lt;');
+
 /**
- * A widget that also works where there is no kernel, such as in a page that nbconvert made: its HTML has its module and its state in
- * it. The module must draw by itself, and ask the kernel for nothing.
- *
- * @param kind tells the widgets of this module from others in the page
- * @param parts `about` is read where scripts are not run
+ * Returns self-contained HTML that stores `state` in the attribute `data-ql-KIND`, for `script` to read. `about` is the
+ * fallback text where scripts do not run, as on GitHub and in an untrusted notebook.
  */
-export function standingWidget<State extends object>(
+export function embedState(
   kind: string,
-  parts: Required<WidgetOptions<State>>,
-  view: Omit<StaticView<State>, 'html'>,
-): SnapshotWidget<State> {
-  return snapshotWidget(parts, { ...view, html: (state) => htmlOf(kind, parts, state) });
+  state: object,
+  { about, css, script }: { readonly about: string; readonly css: string; readonly script: string },
+): string {
+  return `<div data-ql-${kind}='${escapeHtml(JSON.stringify(state))}'>${escapeHtml(about)}</div>
+<style>${css}</style>
+<script type="module">${script}</script>`;
 }
 
-const htmlOf = (
+/**
+ * Creates a widget that also works without a kernel, such as in nbconvert's output. Its module must export
+ * `createLocalModel`, and must never wait for the kernel.
+ *
+ * @param kind distinguishes this module's widgets from others in the page
+ */
+export function standaloneWidget<State extends object>(
   kind: string,
-  { esm, css, about }: Omit<Required<WidgetOptions<object>>, 'state'>,
-  state: object,
-): string =>
-  `<div data-ql-${kind}='${escapedHtml(JSON.stringify(state))}'>${escapedHtml(about)}</div>
-<style>${css}</style>
-<script type="module">
-const text = ${JSON.stringify(esm).replaceAll('</', '<\\/')};
+  options: Required<WidgetOptions<State>>,
+  view: Omit<StaticView<State>, 'html'>,
+): SnapshotWidget<State> {
+  const script = `
+const text = ${JSON.stringify(options.esm).replaceAll('</', '<\\/')};
 const url = URL.createObjectURL(new Blob([text], { type: 'text/javascript' }));
-const { render } = (await import(url)).default;
+const { default: { render }, createLocalModel } = await import(url);
 for (const el of document.querySelectorAll('[data-ql-${kind}]')) {
   const state = JSON.parse(el.getAttribute('data-ql-${kind}'));
   el.removeAttribute('data-ql-${kind}');
-  const model = { get: (key) => state[key], set: (key, value) => { state[key] = value; }, save_changes() {}, on() {} };
-  render({ model, el });
+  render({ model: createLocalModel(state), el });
 }
-</script>`;
+`;
+  return snapshotWidget(options, {
+    ...view,
+    html: (state) => embedState(kind, state, { ...options, script }),
+  });
+}

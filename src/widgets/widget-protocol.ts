@@ -1,45 +1,41 @@
-import { type Comm, type CommBridge, type CommMessage, kernel } from '../jupyter/kernel-bridge.js';
-import { message, type Packed, pack, putBytes } from './serialize-state.js';
+import { type Comm, type CommBridge, type CommMessage, getKernel } from '../jupyter/kernel-bridge.js';
+import { type Packed, pack, putBytes, toStateMessage } from './serialize-state.js';
 
 /*
- * One widget model, as Jupyter's widgets understand it: a comm with the target `jupyter.widget` through which
- * both sides tell what they set.
+ * The kernel's end of the Jupyter widget protocol: a comm with the target `jupyter.widget` that carries state updates.
  * https://github.com/jupyter-widgets/ipywidgets/blob/main/packages/schema/messages.md
  */
 
-type Told = ReturnType<typeof message>;
+type StateMessage = ReturnType<typeof toStateMessage>;
 
-/** What the page has to say. */
-export interface FromPage {
-  /** The page set these. */
-  set(values: ReadonlyMap<string, Packed>): void;
-  /** The module in the page sent a message of its own. */
-  sent(content: unknown, buffers: readonly Uint8Array[]): void;
-  /** The page set something that the state does not have. */
-  unknown(key: string): void;
+/** Callbacks for messages from the page. */
+export interface PageListener {
+  onUpdate(values: ReadonlyMap<string, Packed>): void;
+  onMessage(content: unknown, buffers: readonly Uint8Array[]): void;
+  onUnknownKey(key: string): void;
 }
 
-/** All that is live, by model id: a page that was reloaded asks for it. */
-const live = new Map<string, Model>();
+/** The open widgets by model id. A reloaded page requests their state. */
+const live = new Map<string, WidgetComm>();
 const controlled = new WeakSet<CommBridge>();
 
-/** The versions of the page's side that this speaks to: requirements.txt pins one. */
+/** The supported versions of the anywidget front end. requirements.txt pins one. */
 const ANYWIDGET = '~0.11.0';
 
-/** Longest that a value waits, so that a fast loop sends some 50 messages a second and not all. */
+/** Updates are coalesced for this long, so that a fast loop sends about 50 messages a second. */
 const WINDOW_MS = 20;
 
-export class Model {
+export class WidgetComm {
   readonly #fixed: readonly (readonly [string, Packed])[];
   readonly #values: ReadonlyMap<string, Packed>;
-  readonly #page: FromPage;
-  readonly #waiting = new Set<string>();
+  readonly #page: PageListener;
+  readonly #pending = new Set<string>();
   #comm: Comm | undefined;
   #sentAt = Number.NEGATIVE_INFINITY;
   #timer: ReturnType<typeof setTimeout> | undefined;
 
-  /** @param values read whenever something is sent, and never changed */
-  constructor(esm: string, css: string, values: ReadonlyMap<string, Packed>, page: FromPage) {
+  /** @param values the widget's state, which this class reads but never changes */
+  constructor(esm: string, css: string, values: ReadonlyMap<string, Packed>, page: PageListener) {
     this.#values = values;
     this.#page = page;
     this.#fixed = Object.entries({
@@ -50,38 +46,38 @@ export class Model {
       _view_name: 'AnyView',
       _view_module_version: ANYWIDGET,
       _view_count: null,
-      // The page keeps one style sheet for each of these.
+      // The page keeps one style sheet per id.
       _anywidget_id: `quorumlab-${crypto.randomUUID()}`,
       _esm: esm,
       _css: css,
     }).map(([key, value]) => [key, pack(key, 'widget', value)]);
   }
 
-  /** The id under which a page finds it; the first time, it is opened. Without a page, undefined. */
+  /** Opens the comm if necessary and returns its model id, or undefined outside a notebook. */
   open(): string | undefined {
-    const comms = kernel()?.comms;
+    const comms = getKernel()?.comms;
     if (this.#comm?.isOpen || !comms) return this.#comm?.id;
-    answerControl(comms);
-    const { buffers, ...data } = this.everything();
+    registerControlComm(comms);
+    const { buffers, ...data } = this.serialize();
     const comm = comms.open('jupyter.widget', { data, metadata: { version: '2.1.0' }, buffers });
     comm.onMessage((received) => this.#receive(received));
     comm.onClose(() => live.delete(comm.id));
     live.set(comm.id, this);
-    this.#waiting.clear();
+    this.#pending.clear();
     this.#comm = comm;
     return comm.id;
   }
 
-  /** Tells the page that these were set, at once or with what is set soon after. */
-  tell(keys: Iterable<string>): void {
+  /** Sends the values of `keys` to the page, immediately or with the next batch. */
+  queueUpdate(keys: Iterable<string>): void {
     if (!this.#comm?.isOpen) return;
-    for (const key of keys) this.#waiting.add(key);
+    for (const key of keys) this.#pending.add(key);
     const early = this.#sentAt + WINDOW_MS - performance.now();
     if (early <= 0) this.#flush();
     else this.#timer ??= setTimeout(() => this.#flush(), early);
   }
 
-  /** Sends the module in the page a message of its own; without a page, nothing. */
+  /** Sends a custom message to the module, if the comm is open. */
   send(content: unknown, buffers: readonly Uint8Array[]): void {
     if (!this.#comm?.isOpen) return;
     this.#flush();
@@ -93,21 +89,21 @@ export class Model {
     this.#comm?.close();
   }
 
-  /** What a page needs to make the model anew. */
-  everything(): Told {
-    return message([...this.#fixed, ...this.#values]);
+  /** Returns the full state, from which a page can recreate the model. */
+  serialize(): StateMessage {
+    return toStateMessage([...this.#fixed, ...this.#values]);
   }
 
   #flush(): void {
     clearTimeout(this.#timer);
     this.#timer = undefined;
-    const keys = [...this.#waiting];
-    this.#waiting.clear();
+    const keys = [...this.#pending];
+    this.#pending.clear();
     if (keys.length === 0) return;
-    this.#update('update', message(keys.map((key) => [key, this.#values.get(key) as Packed])));
+    this.#update('update', toStateMessage(keys.map((key) => [key, this.#values.get(key) as Packed])));
   }
 
-  #update(method: string, { buffers, ...rest }: Told): void {
+  #update(method: string, { buffers, ...rest }: StateMessage): void {
     if (!this.#comm?.isOpen) return;
     this.#sentAt = performance.now();
     this.#comm.send({ method, ...rest }, { buffers });
@@ -115,35 +111,35 @@ export class Model {
 
   #receive({ data, buffers = [] }: CommMessage): void {
     const { method, state, buffer_paths, content } = Object(data);
-    if (method === 'request_state') this.#update('update', this.everything());
-    else if (method === 'custom') this.#page.sent(content, buffers);
-    else if (method === 'update') this.#pageSet(Object(state), buffer_paths, buffers);
+    if (method === 'request_state') this.#update('update', this.serialize());
+    else if (method === 'custom') this.#page.onMessage(content, buffers);
+    else if (method === 'update') this.#applyUpdate(Object(state), buffer_paths, buffers);
   }
 
-  #pageSet(state: Record<string, unknown>, paths: unknown, buffers: readonly Uint8Array[]): void {
+  #applyUpdate(state: Record<string, unknown>, paths: unknown, buffers: readonly Uint8Array[]): void {
     putBytes(state, paths, buffers);
     const set = new Map<string, Packed>();
     for (const [key, value] of Object.entries(state)) {
       if (this.#values.has(key)) set.set(key, pack(key, 'widget', value));
-      else if (!key.startsWith('_')) this.#page.unknown(key);
+      else if (!key.startsWith('_')) this.#page.onUnknownKey(key);
     }
     if (set.size === 0) return;
-    // Before any handler answers: the page ignores what contradicts it until it hears of its own.
-    this.#update('echo_update', message(set));
-    // What this side set and has not told yet is older than that.
-    for (const key of set.keys()) this.#waiting.delete(key);
-    this.#page.set(set);
+    // Echo before any listener runs: the page ignores conflicting updates until it receives the echo.
+    this.#update('echo_update', toStateMessage(set));
+    // The page's values supersede unsent ones.
+    for (const key of set.keys()) this.#pending.delete(key);
+    this.#page.onUpdate(set);
   }
 }
 
-/** A page that was reloaded asks here for all that it can show. */
-function answerControl(comms: CommBridge): void {
+/** Registers the control comm, through which a reloaded page requests the state of all widgets. */
+function registerControlComm(comms: CommBridge): void {
   if (controlled.has(comms)) return;
   controlled.add(comms);
   comms.register('jupyter.widget.control', (comm) => {
     comm.onMessage(({ data }) => {
       if (Object(data).method !== 'request_states') return;
-      const all = [...live].map(([id, model]) => ({ id, ...model.everything() }));
+      const all = [...live].map(([id, model]) => ({ id, ...model.serialize() }));
       const states = all.map(({ id, state }) => [
         id,
         { model_name: 'AnyModel', model_module: 'anywidget', model_module_version: ANYWIDGET, state },

@@ -1,51 +1,52 @@
 import { type Displayable, displaySymbol, type MimeBundle } from '../jupyter/display.js';
-import { kernel } from '../jupyter/kernel-bridge.js';
+import { getKernel } from '../jupyter/kernel-bridge.js';
 import { checkFunction, checkOptionNames, checkString, formatValue } from '../util/argument-checks.js';
 import { ArgumentError } from '../util/errors.js';
-import { tellingModule } from './error-boundary.js';
-import { type Packed, pack, same, unpack } from './serialize-state.js';
-import { Model } from './widget-protocol.js';
+import { withErrorBoundary } from './error-boundary.js';
+import { isSamePacked, type Packed, pack, unpack } from './serialize-state.js';
+import { WidgetComm } from './widget-protocol.js';
 
-/** What a widget is made of. */
+/** Options of {@link widget}. */
 export interface WidgetOptions<State extends object> {
-  /** The text of an ES module whose default export has `render({ model, el })`: https://anywidget.dev/en/afm */
+  /** The source of an ES module whose default export has `render({ model, el })`: https://anywidget.dev/en/afm */
   readonly esm: string;
-  /** What both sides hold and set: JSON values and bytes (Uint8Array), by name. */
+  /** The initial state, shared by the kernel and the page: JSON values and Uint8Arrays, by key. */
   readonly state: State;
-  /** Style sheet for what the module draws. */
+  /** The widget's style sheet. */
   readonly css?: string;
-  /** What there is to see, in words, for where nothing can be drawn; as a rule, the state. */
+  /** The text shown where the widget cannot be rendered. Default: a summary of the state. */
   readonly about?: string;
 }
 
-/** A live picture in a cell's output: a module in the page draws it, and shares state with the kernel. */
+/** An interactive cell output. A module in the page renders it and shares its state with the kernel. */
 export interface Widget<State extends object> extends Displayable {
-  /** What the state has under `key` now (frozen: `set` changes it). */
+  /** Returns the current value of `key`. The value is frozen; use `set` to change it. */
   get<Key extends keyof State & string>(key: Key): State[Key];
-  /** Changes the state on both sides. */
+  /** Updates the state in both the kernel and the page. */
   set(changes: Partial<State>): void;
-  /** Calls `changed` whenever `key` gets another value, whoever set it. What is returned ends that. */
+  /** Calls `changed` when either side changes `key`. Returns a function that removes the listener. */
   on<Key extends keyof State & string>(key: Key, changed: (value: State[Key]) => void): () => void;
-  /** Calls `changed` with all that gets another value at once. */
+  /** Calls `changed` once per update, with all changed keys. Returns a function that removes the listener. */
   on(changed: (changes: Partial<State>) => void): () => void;
-  /** Sends `content`, a JSON value, to the module: `model.on('msg:custom', …)`. Unseen where no page shows it. */
+  /** Sends a JSON value to the module's `model.on('msg:custom', …)`. Does nothing unless the widget is displayed. */
   send(content: unknown, buffers?: readonly Uint8Array[]): void;
-  /** Calls `heard` with what the module sends by `model.send(content)`. What is returned ends that. */
-  onMessage(heard: (content: unknown, buffers: readonly Uint8Array[]) => void): () => void;
-  /** Takes it from the page. Shown again, it is a new one with the same state. */
+  /** Calls `listener` for each `model.send(content)` in the module. Returns a function that removes the listener. */
+  onMessage(listener: (content: unknown, buffers: readonly Uint8Array[]) => void): () => void;
+  /** Removes the widget from the page. Displaying it again creates a new view with the same state. */
   close(): void;
 }
 
 /**
- * A picture one can touch: a module that runs in the page draws it and takes what the reader does; the cell
- * computes. Both share `state`, and hear when the other sets something. It shows itself, as a cell's last
- * expression or by `show`; elsewhere than in a live notebook its text is seen.
+ * Creates an interactive widget. A module in the page renders it and handles input, and the cell does the computing.
+ * Both share `state` and are notified of changes. Display it as a cell's last expression or with `show`. Outside a live
+ * notebook, it appears as text.
  *
- * The module is one of anywidget's, so that it also works in other pages: `model.get('loss')`,
- * `model.set('loss', 0.3)` and then `model.save_changes()`, `model.on('change:svg', …)`. Bytes are DataViews there.
+ * The module follows the anywidget specification, so it also works in other pages: `model.get('loss')`,
+ * `model.set('loss', 0.3)` followed by `model.save_changes()`, and `model.on('change:svg', …)`. Binary values arrive
+ * there as DataViews.
  *
- * @throws ArgumentError for an `esm` that is no module's text, a state that is not JSON values and bytes, or a
- *   name that the state does not have
+ * @throws ArgumentError if `esm` has no default export, or `state` has a reserved key or a value that is neither JSON
+ *   nor a Uint8Array
  * @example
  * import { paxosRound, show, widget } from 'quorumlab';
  * const round = widget({
@@ -74,7 +75,7 @@ export function widget<State extends object>(options: WidgetOptions<State>): Wid
   checkString('esm of widget', esm);
   if (!/\bexport\s+default\b|\bas\s+default\b|\bexport\s*\{\s*default\b/.test(esm)) {
     throw new ArgumentError(
-      `esm of widget must be the text of an ES module with \`export default { render({ model, el }) { … } }\`, but is ${formatValue(esm)}.`,
+      `esm of widget must be the source of an ES module with \`export default { render({ model, el }) { … } }\`, but is ${formatValue(esm)}.`,
     );
   }
   for (const [name, given] of Object.entries({ css, about })) {
@@ -84,115 +85,121 @@ export function widget<State extends object>(options: WidgetOptions<State>): Wid
     esm,
     css ?? '',
     about,
-    packAll('state of widget must be', state),
+    packAll('state of widget', state),
   ) as unknown as Widget<State>;
 }
 
-/** Names that the page's side gives a meaning of its own. */
-const TAKEN = ['layout', 'tabbable', 'tooltip'];
+/** State keys that the front end reserves. */
+const RESERVED_KEYS = ['layout', 'tabbable', 'tooltip'];
 
 type Handler = (...given: never[]) => void;
 
-/** The widget, without the types of its state. */
+/** The untyped implementation of `Widget`. */
 class SharedState implements Displayable {
   readonly #values: Map<string, Packed>;
   readonly #about: string | undefined;
-  readonly #model: Model;
+  readonly #comm: WidgetComm;
   readonly #byKey = new Map<string, Set<Handler>>();
-  readonly #anything = new Set<Handler>();
+  readonly #onAnyChange = new Set<Handler>();
   readonly #messages = new Set<Handler>();
 
   constructor(esm: string, css: string, about: string | undefined, values: Map<string, Packed>) {
     this.#values = values;
     this.#about = about;
-    this.#model = new Model(tellingModule(esm), css, values, {
-      set: (given) => this.#changed(this.#take(given)),
-      sent: (content, buffers) => call(this.#messages, content, buffers),
-      unknown: (key) => console.warn(this.#without(key, 'The page set it, and nothing came of it.')),
+    this.#comm = new WidgetComm(withErrorBoundary(esm), css, values, {
+      onUpdate: (given) => this.#notify(this.#store(given)),
+      onMessage: (content, buffers) => emit(this.#messages, content, buffers),
+      onUnknownKey: (key) =>
+        console.warn(this.#unknownKeyMessage(key, 'The page tried to set it, and the update was ignored.')),
     });
   }
 
   get(key: string): unknown {
-    return unpack(this.#values.get(this.#known(key)) as Packed);
+    return unpack(this.#values.get(this.#checkKey(key)) as Packed);
   }
 
   set(changes: object): void {
-    const given = packAll('set of widget takes', changes);
-    for (const key of given.keys()) this.#known(key);
-    const changed = this.#take(given);
-    this.#model.tell(changed);
-    this.#changed(changed);
+    const given = packAll('The argument of widget.set', changes);
+    for (const key of given.keys()) this.#checkKey(key);
+    const changed = this.#store(given);
+    this.#comm.queueUpdate(changed);
+    this.#notify(changed);
   }
 
   on(...given: [key: string, changed: Handler] | [changed: Handler]): () => void {
     const changed = given.at(-1);
-    checkFunction('changed of widget.on', changed, "('loss', (loss) => …)");
-    if (given.length < 2) return listen(this.#anything, changed as Handler);
-    const key = this.#known(given[0] as string);
-    const heard = this.#byKey.get(key) ?? new Set();
-    this.#byKey.set(key, heard);
-    return listen(heard, changed as Handler);
+    checkFunction('The listener of widget.on', changed, "('loss', (loss) => …)");
+    if (given.length < 2) return listen(this.#onAnyChange, changed as Handler);
+    const key = this.#checkKey(given[0] as string);
+    const listeners = this.#byKey.get(key) ?? new Set();
+    this.#byKey.set(key, listeners);
+    return listen(listeners, changed as Handler);
   }
 
   send(content: unknown, buffers: readonly Uint8Array[] = []): void {
-    this.#model.send(pack('content', 'widget.send', content).data, buffers);
+    this.#comm.send(pack('content', 'widget.send', content).data, buffers);
   }
 
-  onMessage(heard: Handler): () => void {
-    checkFunction('heard of widget.onMessage', heard, '(content) => …');
-    return listen(this.#messages, heard);
+  onMessage(listener: Handler): () => void {
+    checkFunction('The listener of widget.onMessage', listener, '(content) => …');
+    return listen(this.#messages, listener);
   }
 
   close(): void {
-    this.#model.close();
+    this.#comm.close();
   }
 
   [displaySymbol](): MimeBundle {
-    const model_id = this.#model.open();
-    const words = { 'text/plain': this.#about ?? this.#words() };
-    if (model_id === undefined) return words;
+    const model_id = this.#comm.open();
+    const plainText = { 'text/plain': this.#about ?? this.#summarize() };
+    if (model_id === undefined) return plainText;
     const view = { version_major: 2, version_minor: 0, model_id };
-    return { 'application/vnd.jupyter.widget-view+json': view, ...words };
+    return { 'application/vnd.jupyter.widget-view+json': view, ...plainText };
   }
 
-  /** Keeps what is another value than before, and says which. */
-  #take(given: ReadonlyMap<string, Packed>): string[] {
-    const changed = [...given].filter(([key, value]) => !same(value, this.#values.get(key) as Packed));
+  /** Stores the values that differ from the current ones, and returns their keys. */
+  #store(given: ReadonlyMap<string, Packed>): string[] {
+    const changed = [...given].filter(
+      ([key, value]) => !isSamePacked(value, this.#values.get(key) as Packed),
+    );
     for (const [key, value] of changed) this.#values.set(key, value);
     return changed.map(([key]) => key);
   }
 
-  #changed(keys: readonly string[]): void {
+  #notify(keys: readonly string[]): void {
     if (keys.length === 0) return;
-    for (const key of keys) call(this.#byKey.get(key) ?? [], this.get(key));
-    call(this.#anything, Object.fromEntries(keys.map((key) => [key, this.get(key)])));
+    for (const key of keys) emit(this.#byKey.get(key) ?? [], this.get(key));
+    emit(this.#onAnyChange, Object.fromEntries(keys.map((key) => [key, this.get(key)])));
   }
 
-  #known(key: string): string {
+  #checkKey(key: string): string {
     if (this.#values.has(key)) return key;
-    throw new ArgumentError(this.#without(key, ''));
+    throw new ArgumentError(this.#unknownKeyMessage(key, ''));
   }
 
-  #without(key: string, more: string): string {
-    const names = this.#values.size > 0 ? `it has ${[...this.#values.keys()].join(', ')}` : 'it is empty';
-    return `The state of this widget has no ${formatValue(key)}: ${names}. ${more}`.trim();
+  #unknownKeyMessage(key: string, more: string): string {
+    const names =
+      this.#values.size > 0 ? `Its keys are ${[...this.#values.keys()].join(', ')}` : 'It is empty';
+    return `The state of this widget has no key ${formatValue(key)}. ${names}. ${more}`.trim();
   }
 
-  #words(): string {
+  #summarize(): string {
     const pairs = [...this.#values.keys()].map((key) => `${key}: ${formatValue(this.get(key))}`);
     return `A widget with ${pairs.length > 0 ? pairs.join(', ') : 'no state'}`;
   }
 }
 
-function packAll(rule: string, values: unknown): Map<string, Packed> {
+function packAll(what: string, values: unknown): Map<string, Packed> {
   if (typeof values !== 'object' || values === null || Array.isArray(values) || ArrayBuffer.isView(values)) {
-    throw new ArgumentError(`${rule} an object such as { loss: 0.2 }, but is ${formatValue(values)}.`);
+    throw new ArgumentError(
+      `${what} must be an object such as { loss: 0.2 }, but is ${formatValue(values)}.`,
+    );
   }
   return new Map(
     Object.entries(values).map(([key, value]) => {
-      if (key.startsWith('_') || TAKEN.includes(key)) {
+      if (key.startsWith('_') || RESERVED_KEYS.includes(key)) {
         throw new ArgumentError(
-          `A widget's state cannot have '${key}': the page uses names that begin with _, and ${TAKEN.join(', ')}, itself.`,
+          `A widget's state cannot have the key '${key}'. The front end reserves ${RESERVED_KEYS.join(', ')} and keys that begin with _, so choose another name.`,
         );
       }
       return [key, pack(key, 'widget', value)];
@@ -200,14 +207,14 @@ function packAll(rule: string, values: unknown): Map<string, Packed> {
   );
 }
 
-/** Has `handler` called from now on, as part of the cell that is running. */
+/** Adds a listener, bound to the running cell, and returns a function that removes it. */
 function listen(handlers: Set<Handler>, handler: Handler): () => void {
-  const own = kernel()?.comms?.guarded(handler) ?? ((...given: never[]) => handler(...given));
+  const own = getKernel()?.comms?.guarded(handler) ?? ((...given: never[]) => handler(...given));
   handlers.add(own);
   return () => void handlers.delete(own);
 }
 
-function call(handlers: Iterable<Handler>, ...given: unknown[]): void {
-  // One may end itself or another.
+function emit(handlers: Iterable<Handler>, ...given: unknown[]): void {
+  // Iterate over a copy, since a handler may remove listeners.
   for (const handler of [...handlers]) (handler as (...all: unknown[]) => void)(...given);
 }

@@ -198,7 +198,7 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     [() => call.chainOfRuns({ chain: [] }), /^chainOfRuns needs at least one run/],
     [
       () => call.chainOfRuns(library.lastMessage(library.general(1)), { names: ['A'] }),
-      /^names must be an array of 2/,
+      /^names must be an array of length 2/,
     ],
   ],
   coveringRing: [
@@ -1237,12 +1237,12 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     [() => call.clearOutput(null), /clearOutput.*null/],
   ],
   html: [
-    [() => call.html(), /html takes a text.*undefined/],
-    [() => call.html(3), /html takes a text.*3/],
+    [() => call.html(), /html takes a string.*undefined/],
+    [() => call.html(3), /html takes a string.*3/],
   ],
   markdown: [
-    [() => call.markdown(), /markdown takes a text.*undefined/],
-    [() => call.markdown(['a']), /markdown takes a text.*an array of length 1/],
+    [() => call.markdown(), /markdown takes a string.*undefined/],
+    [() => call.markdown(['a']), /markdown takes a string.*an array of length 1/],
   ],
   myPoints: 'takes nothing',
   newDisplay: 'takes nothing, and shows anything',
@@ -1265,7 +1265,7 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     [() => call.withProgress(swept), /withProgress takes.*an object/],
   ],
   guessed: [
-    [() => call.guessed(0.5, '50 %'), /guessed compares two numbers or two texts.*0\.5 and '50 %'/],
+    [() => call.guessed(0.5, '50 %'), /guessed compares two numbers or two strings.*0\.5 and '50 %'/],
     [() => call.guessed(1, 2, { unit: 3 }), /`unit` of guessed must be a non-empty string, but is 3/],
   ],
   decisions: [
@@ -1276,7 +1276,7 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
   counterexample: [
     [
       () => call.counterexample(paxosRound(), library.consistency),
-      /No run speaks against 'consistency': .*'holds'/,
+      /No counterexample to 'consistency' was found: .*'holds'/,
     ],
     [() => call.counterexample(3, library.consistency), /3/],
   ],
@@ -1311,8 +1311,14 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
   sliders: [
     [() => call.sliders(3), /^sliders takes an experiment, such as paxosRound, but was given 3\.$/],
     [() => call.sliders(paxosRound, { nodes: 3 }), /^`nodes` of sliders must be an array, but is 3\.$/],
-    [() => call.sliders(paxosRound, { nodes: [] }), /needs a value at least .*look at nodes/],
-    [() => call.sliders(paxosRound, { loss: [0.1] }), /but loss, which has a slider anyway/],
+    [
+      () => call.sliders(paxosRound, { nodes: [] }),
+      /needs at least one value for nodes, but its array is empty/,
+    ],
+    [
+      () => call.sliders(paxosRound, { loss: [0.1] }),
+      /always has a slider for loss\. Remove loss from the grid/,
+    ],
     [() => call.sliders(paxosRound, { nodes: Array(101).fill(3) }), /100 curves at most, but these are 101/],
     [
       () => call.sliders(paxosRound, { nodes: [3] }, { outcomes: ['win'] }),
@@ -1334,7 +1340,7 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     ],
     [
       () => call.playGenerals({ nodes: 3, depth: 1, traitors: [1, 2] }),
-      /needs a lieutenant that is loyal, but all of them are traitors/,
+      /needs at least one loyal lieutenant. Remove a lieutenant from traitors/,
     ],
   ],
   challenge: [

@@ -184,7 +184,10 @@ game`,
     await run(page, 1);
     expect(await outputs(page, 1).textContent()).toBe("'start'");
     await page.locator('.ql-play .asks').click();
-    await page.locator('.ql-play .said').filter({ hasText: 'Yes, in 9 more moves' }).waitFor();
+    await page
+      .locator('.ql-play .said')
+      .filter({ hasText: 'Yes, the shortest way takes 9 more moves' })
+      .waitFor();
     await page.keyboard.press('End');
     await page.locator('.ql-play .ended').filter({ hasText: 'Broken: consistency' }).waitFor();
     await run(page, 2);
@@ -210,7 +213,10 @@ test('what a student played is saved, and the export menu turns it into a report
 
   await run(page, 0);
   await page.locator('.ql-play .asks').click();
-  await page.locator('.ql-play .said').filter({ hasText: 'Yes, in 4 more moves' }).waitFor();
+  await page
+    .locator('.ql-play .said')
+    .filter({ hasText: 'Yes, the shortest way takes 4 more moves' })
+    .waitFor();
   await page.keyboard.press('ArrowRight');
   await picture(0).toContain('Propose');
   // Storing the picture has not rebuilt the widget: it still has the focus and the remaining moves.

@@ -8,7 +8,7 @@ import { css } from '../../dist/widgets/game/game-bundle.js';
 import { root } from '../notebooks/load-notebooks.js';
 import { openBrowser } from './launch-browser.js';
 
-const source = join(root, 'src', 'play', 'page');
+const source = join(root, 'src');
 let browser: Browser;
 let page: Page;
 let script: string;
@@ -29,12 +29,14 @@ beforeAll(async () => {
   const { outputFiles } = await build({
     stdin: {
       contents: `
-        import { mount } from './alone.js';
-        import { always, consistency } from '../../engines/explore/properties.js';
-        import { referencePaxos } from '../../experiments/reference-paxos.js';
+        import { gameOf } from './play/game.js';
+        import { mountGame } from './widgets/game/page/run-without-kernel.js';
+        import { consistency } from './engines/state-space/properties.js';
+        import { referencePaxos } from './experiments/paxos/reference-paxos.js';
         const system = referencePaxos({ leaders: 2, acceptors: 2, mutant: 'half-quorum' });
         globalThis.begin = (faults) => {
-          globalThis.model = mount(document.querySelector('main'), system, { faults, properties: [consistency] });
+          const game = gameOf(system, { faults, properties: [consistency] });
+          globalThis.model = mountGame(document.querySelector('main'), game, []);
         };`,
       resolveDir: source,
       loader: 'ts',
@@ -125,7 +127,7 @@ test('a node crashes and comes back, a message is duplicated, where the faults a
 test('whether it can still go wrong: the way is played with the arrow key, and ends the game', async () => {
   await choice('start').locator('.go').click();
   await page.keyboard.press('w');
-  await expect.poll(said).toMatch(/^Yes, in 9 more moves at least \([\d,]+ states looked at\)/);
+  await expect.poll(said).toMatch(/^Yes, the shortest way takes 9 more moves \([\d,]+ states searched\)/);
   await page.keyboard.press('End');
   expect(await page.locator('.ended').textContent()).toBe('Broken: consistency');
   expect(await page.locator('.decided:visible').allTextContents()).toContain('decides 1');

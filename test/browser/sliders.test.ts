@@ -7,7 +7,8 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { css } from '../../dist/widgets/sliders/sliders-bundle.js';
 import { paxosRound, playGenerals, sliders } from '../../src/index.js';
 import { displaySymbol } from '../../src/jupyter/display.js';
-import { curvesOf, type SlidersState } from '../../src/widgets/sliders/sliders.js';
+import { solveCurves } from '../../src/widgets/sliders/sliders.js';
+import type { SlidersState } from '../../src/widgets/sliders/static-figure.js';
 import { root } from '../notebooks/load-notebooks.js';
 import { openBrowser } from './launch-browser.js';
 
@@ -20,7 +21,7 @@ afterAll(() => browser?.close());
 const source = join(root, 'src', 'widgets', 'sliders', 'page');
 
 test('the curves are the closed forms; a slider moves the curve, and the numbers say what it shows', async () => {
-  const data = curvesOf(paxosRound, { nodes: [3, 5] });
+  const data = solveCurves(paxosRound, { nodes: [3, 5] });
   for (const nodes of [3, 5]) {
     for (const [i, share] of (data.curves[nodes]?.rows[0] ?? []).entries()) {
       expect(share).toBeCloseTo(paxosRound({ nodes, loss: i / 100 }).exact.success as number, 12);
@@ -29,11 +30,10 @@ test('the curves are the closed forms; a slider moves the curve, and the numbers
   const state: SlidersState = { data, values: sliders(paxosRound, { nodes: [3, 5] }).values };
   const { outputFiles } = await build({
     stdin: {
-      contents: `import page from './index.js';
+      contents: `import page, { createLocalModel } from './index.js';
         const state = ${JSON.stringify(state)};
         globalThis.state = state;
-        const model = { get: (key) => state[key], set: (key, value) => { state[key] = value; }, save_changes() {} };
-        page.render({ model, el: document.querySelector('main') });`,
+        page.render({ model: createLocalModel(state), el: document.querySelector('main') });`,
       resolveDir: source,
       loader: 'ts',
     },

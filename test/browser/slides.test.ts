@@ -48,7 +48,7 @@ async function opened(file: string): Promise<Page> {
 async function loseLetter(page: Page): Promise<string> {
   const play = page.locator('.ql-play');
   await play.locator('.asks').click();
-  await play.locator('.said').filter({ hasText: 'Yes, in 4 more moves' }).waitFor();
+  await play.locator('.said').filter({ hasText: 'Yes, the shortest way takes 4 more moves' }).waitFor();
   for (let move = 0; move < 4; move++) await page.keyboard.press('ArrowRight');
   return (await play.locator('.ended').textContent()) ?? '';
 }

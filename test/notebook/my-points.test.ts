@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { pointsIn } from '../../src/notebook/my-points.js';
+import { tallyPoints } from '../../src/notebook/my-points.js';
 
 const task = (name: string, points: number) => ({
   cell_type: 'markdown',
@@ -30,7 +30,7 @@ test('the points of each notebook, what is still to do, and the sum', () => {
     saved('00-without.ipynb', answered('hello')),
     { file: 'being-written.ipynb', bytes: bytesOf('{"cells": [') },
   ];
-  expect(pointsIn([...rest, first, second])).toEqual([
+  expect(tallyPoints([...rest, first, second])).toEqual([
     { notebook: '03-first', points: '4 of 7', 'still to do': '3.10' },
     { notebook: '07b-second', points: '0 of 1', 'still to do': '7b.1' },
     { notebook: 'all', points: '4 of 8', 'still to do': '2' },

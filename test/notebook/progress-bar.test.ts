@@ -103,7 +103,7 @@ test('a sweep in steps is the sweep, with a kernel and without', async () => {
 test('what has no steps is refused, with what has', async () => {
   const whole = sweep(paxosRound, { loss: [0.1] }, { trials: 1 });
   await expect(withProgress(whole as never)).rejects.toThrow(
-    /takes work in steps, such as sweepSteps\(…\) in the place of sweep\(…\), but was given an object/,
+    /takes a generator, such as sweepSteps\(…\) instead of sweep\(…\), but was given an object/,
   );
   await expect(withProgress(undefined as never)).rejects.toThrow(/was given undefined/);
 });

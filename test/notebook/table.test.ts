@@ -76,7 +76,7 @@ describe('refused:', () => {
     [
       'a column that the first row has not',
       [{ nodes: 3 }, { nodes: 5, los: 0 }],
-      /Row 2 of a table has a column 'los', but the first row only nodes/,
+      /Row 2 of a table has a column 'los', but the first row has only nodes/,
     ],
   ])('%s', (_, rows, message) => {
     expect(() => table(rows as never)).toThrow(message);
@@ -93,7 +93,7 @@ describe('a share in per cent', () => {
 
   test('is a number, and so are its digits', () => {
     expect(() => percent('0.5' as never)).toThrow(
-      /takes a share, a finite number such as 0.746, but was given '0.5'/,
+      /takes a finite number, such as 0.746, but was given '0.5'/,
     );
     expect(() => percent(Number.NaN)).toThrow(/was given NaN/);
     expect(() => percent({ rate: 0.5 } as never)).toThrow(/was given an object/);

@@ -3,19 +3,19 @@ import { describe, expect, test } from 'vitest';
 import { always, broadcast, type Move, possibleMoves, role, setTimer, system } from '../../src/index.js';
 import { type GameOptions, gameOf } from '../../src/play/game.js';
 import { wayOn } from '../../src/play/hint-search.js';
-import { gameFrom, type Saved, savedOf } from '../../src/play/saved-game.js';
+import { restoreGame, type SavedGame, saveGame } from '../../src/play/saved-game.js';
 import { stageOf } from '../../src/play/stage-view-model.js';
 import { challenges } from '../../src/widgets/game/challenges.js';
 
 /** Through a file and back. */
-const restored = (saved: Saved) => gameFrom(JSON.parse(JSON.stringify(saved)));
+const restored = (saved: SavedGame) => restoreGame(JSON.parse(JSON.stringify(saved)));
 
 describe('a saved challenge', () => {
   test.each(Object.entries(challenges))(
     '%s: every move shows the same as with the protocol itself',
     (_, one) => {
       const game = gameOf(one.system, one.options as GameOptions);
-      const saved = savedOf(game, []);
+      const saved = saveGame(game, []);
       expect(saved.system.isAll).toBe(true);
       const { game: again, lost } = restored(saved);
       expect(lost).toEqual([]);
@@ -46,7 +46,7 @@ test('of a protocol without an end, the first part can be played; then the page 
   const game = gameOf(system({ nodes: 2, role: endless }), {
     properties: [always('nobody counts to a million', ({ nodes }) => nodes.every((n) => n.decided !== 1e6))],
   });
-  const { game: again } = restored(savedOf(game, []));
+  const { game: again } = restored(saveGame(game, []));
   expect(again.isAll).toBe(false);
   const moves: Move[] = [];
   const known = () => !JSON.stringify(stageOf(again, moves).nodes).includes('not in this page');
@@ -71,7 +71,7 @@ test('a property that uses something from elsewhere is named, and the play goes 
   );
   const whole = always('nobody has counted', ({ nodes }) => nodes.every((n) => n.decided === undefined));
   const game = gameOf(system({ nodes: 2, role: endless }), { properties: [few, whole] });
-  const { game: again, lost } = restored(savedOf(game, []));
+  const { game: again, lost } = restored(saveGame(game, []));
   expect(lost).toEqual(['few have counted']);
   expect(again.properties.map(({ name }) => name)).toEqual(['nobody has counted']);
 });

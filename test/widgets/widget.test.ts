@@ -200,7 +200,9 @@ describe('what the page sets', () => {
     pageSets({ los: 0.5, _view_count: 1 });
     expect(sent).toEqual([]);
     expect(warned.mock.calls).toEqual([
-      ["The state of this widget has no 'los': it has loss, svg. The page set it, and nothing came of it."],
+      [
+        "The state of this widget has no key 'los'. Its keys are loss, svg. The page tried to set it, and the update was ignored.",
+      ],
     ]);
   });
 
@@ -393,23 +395,27 @@ describe('a mistake is named', () => {
     [
       'a function in it',
       made({ esm, state: { f: () => 3 } }),
-      'f of widget is a function; both sides can hold null',
+      'f of widget is a function. A widget can only hold null',
     ],
     ['a date deep in it', made({ esm, state: { a: [{ b: new Date(0) }] } }), 'a[0].b of widget is a Date'],
     ['no number', made({ esm, state: { loss: Number.NaN } }), 'loss of widget is NaN'],
     ['floats as bytes', made({ esm, state: { xs: new Float64Array(2) } }), 'xs of widget is a Float64Array'],
     ['itself in itself', made({ esm, state: { loop } }), 'nested more than 200 deep'],
-    ["a name of the page's", made({ esm, state: { _esm: '' } }), "cannot have '_esm'"],
-    ["another name of the page's", made({ esm, state: { layout: 1 } }), "cannot have 'layout'"],
+    ["a name of the page's", made({ esm, state: { _esm: '' } }), "cannot have the key '_esm'"],
+    ["another name of the page's", made({ esm, state: { layout: 1 } }), "cannot have the key 'layout'"],
     ['an option there is not', made({ esm, state: {}, html: '' }), "widget has no option 'html'"],
     [
       'css that is no text',
       made({ esm, state: {}, css: 3 }),
       '`css` of widget must be a non-empty string, but is 3.',
     ],
-    ['a name that is not in the state', () => w.set({ los: 1 } as object), "has no 'los': it has loss, svg."],
-    ['one to get', () => w.get('los' as 'loss'), "has no 'los'"],
-    ['one to hear', () => w.on('los' as 'loss', () => {}), "has no 'los'"],
+    [
+      'a name that is not in the state',
+      () => w.set({ los: 1 } as object),
+      "has no key 'los'. Its keys are loss, svg.",
+    ],
+    ['one to get', () => w.get('los' as 'loss'), "has no key 'los'"],
+    ['one to hear', () => w.on('los' as 'loss', () => {}), "has no key 'los'"],
     [
       'undefined',
       () => w.set({ svg: undefined } as never),
@@ -418,13 +424,13 @@ describe('a mistake is named', () => {
     [
       'nothing set',
       () => w.set(3 as never),
-      'set of widget takes an object such as { loss: 0.2 }, but is 3.',
+      'The argument of widget.set must be an object such as { loss: 0.2 }, but is 3.',
     ],
-    ['no handler', () => w.on('loss', 3 as never), '`changed` of widget.on must be a function'],
+    ['no handler', () => w.on('loss', 3 as never), 'The listener of widget.on must be a function'],
     [
       'no handler of messages',
       () => w.onMessage(3 as never),
-      '`heard` of widget.onMessage must be a function',
+      'The listener of widget.onMessage must be a function',
     ],
     ['a message that is no JSON', () => w.send(() => 3), 'content of widget.send is a function'],
   ])('%s', (_, mistake, says) => {

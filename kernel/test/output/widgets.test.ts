@@ -140,6 +140,6 @@ test('a mistake is shown as an error of the cell', async () => {
   expect(reply).toMatchObject({
     status: 'error',
     ename: 'ArgumentError',
-    evalue: "The state of this widget has no 'los': it has loss, twice, bytes.",
+    evalue: "The state of this widget has no key 'los'. Its keys are loss, twice, bytes.",
   });
 });

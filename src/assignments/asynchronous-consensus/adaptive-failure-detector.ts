@@ -4,38 +4,41 @@ import { type AnyRole, checkRole } from '../../model/role.js';
 import { system } from '../../model/system.js';
 import { heartbeatSender } from '../../protocols/failure-detector.js';
 import { formatValue } from '../../util/argument-checks.js';
-import { type Feedback, type Finding, feedback } from '../shared/feedback.js';
+import { type Feedback, type Finding, scoreCheck } from '../shared/feedback.js';
 
 const DETECTOR = 1;
-/** So many heartbeats, each so many ms after the last: far apart for a timeout of 1 ms. */
+/** The number of heartbeats, and their interval in ms, which is well above the initial timeout of 1 ms. */
 const BEATS = 20;
 const EVERY = 4;
-/** By then anybody has learnt that: half of the heartbeats have come. */
-const LEARNT = (BEATS / 2) * EVERY;
+/** The time by which the detector must have adapted: after half of the heartbeats. */
+const ADAPTED_AT = (BEATS / 2) * EVERY;
 const LAST = (BEATS - 1) * EVERY;
-/** After so many, a timeout that grows for ever is far too long. */
+/** Enough heartbeats to expose a timeout that grows without bound. */
 const MANY_BEATS = 600;
-/** A crash must be noticed so soon after the last heartbeat, in ms. */
-const SOON = 50;
+/** The time in ms after the last heartbeat within which a crash must be detected. */
+const MAX_DETECTION_MS = 50;
 
 /**
- * 8.3: a failure detector that learns. Node 0 sends a heartbeat every 4 ms, and the detector begins with a timeout of 1 ms. It is
- * right if after some time it does not suspect a live node any more, and if it notices a crash within 50 ms, however long the node
- * has worked before.
+ * 8.3: an adaptive failure detector. Node 0 sends a heartbeat every 4 ms, and the detector starts with a timeout of 1
+ * ms. It must eventually stop suspecting a live node, and must detect a crash within 50 ms however long it has run.
  */
 export function learning(answer: AnyRole): Feedback {
-  return feedback('8.3', 4, () => {
+  return scoreCheck('8.3', 4, () => {
     const role = checkRole('Your failure detector', answer);
-    const alive = watched(role);
-    const shape = shapeOf(alive);
+    const alive = runDetector(role);
+    const shape = checkShape(alive);
     if (shape !== null) return shape;
-    const crashed = watched(role, { crashAt: LEARNT });
-    return findingOn(alive, crashed) ?? findingOnLong(watched(role, { beats: MANY_BEATS })) ?? right(crashed);
+    const crashed = runDetector(role, { crashAt: ADAPTED_AT });
+    return (
+      checkShortRuns(alive, crashed) ??
+      checkLongRun(runDetector(role, { beats: MANY_BEATS })) ??
+      right(crashed)
+    );
   });
 }
 
-/** A run with that detector; node 0 crashes where a time is given, and is silent after its last heartbeat. */
-function watched(
+/** Runs the detector. Node 0 falls silent after its last heartbeat, or crashes at `crashAt`. */
+function runDetector(
   role: AnyRole,
   { beats = BEATS, crashAt }: { readonly beats?: number; readonly crashAt?: number } = {},
 ): Run {
@@ -52,69 +55,69 @@ function watched(
   return run(pair, { mostEvents: 100 * beats });
 }
 
-/** Whether node 1 suspects node 0, from each of its events on. */
-const opinions = ({ events }: Run): { readonly time: number; readonly suspects: unknown }[] =>
+/** Returns the detector's `suspects` after each of its events. */
+const listSuspicions = ({ events }: Run): { readonly time: number; readonly suspects: unknown }[] =>
   events
     .filter(({ node }) => node === DETECTOR)
     .map(({ time, after }) => ({ time, suspects: (after as { suspects?: unknown } | null)?.suspects }));
 
-/** How long it takes to suspect node 0 after its last sign of life; null where that never happens. */
-function noticedAfter(one: Run): number | null {
-  const thinks = opinions(one);
-  const trusted = thinks.findLastIndex(({ suspects }) => suspects === false);
-  const [last, next] = [thinks[trusted], thinks[trusted + 1]];
+/** Returns the time from the last event at which node 0 was trusted until it is suspected, or null. */
+function detectionDelay(one: Run): number | null {
+  const suspicions = listSuspicions(one);
+  const trusted = suspicions.findLastIndex(({ suspects }) => suspects === false);
+  const [last, next] = [suspicions[trusted], suspicions[trusted + 1]];
   return last === undefined || next === undefined ? null : next.time - last.time;
 }
 
-function shapeOf(alive: Run): Finding | null {
-  const odd = opinions(alive).find(({ suspects }) => typeof suspects !== 'boolean');
-  if (odd !== undefined) {
+function checkShape(alive: Run): Finding | null {
+  const malformed = listSuspicions(alive).find(({ suspects }) => typeof suspects !== 'boolean');
+  if (malformed !== undefined) {
     return {
       verdict: 'wrong shape',
-      message: `suspects of its state must be true or false, but at ${odd.time} ms it is ${formatValue(odd.suspects)}.`,
+      message: `The field suspects of the detector's state must be true or false, but at ${malformed.time} ms it is ${formatValue(malformed.suspects)}.`,
     };
   }
   if (alive.finished) return null;
   return {
     verdict: 'wrong shape',
-    message: 'It never comes to rest: it goes on and on without waiting. Does it set a timer of 0 ms?',
+    message: 'The detector keeps handling events, and the run never ends. Does it set a timer of 0 ms?',
   };
 }
 
-/** What is wrong with a detector, as a short run shows it. */
-function findingOn(alive: Run, crashed: Run): Finding | null {
+/** Checks the detector on two short runs. */
+function checkShortRuns(alive: Run, crashed: Run): Finding | null {
   const names = ['A', 'B'];
-  const thinks = opinions(alive).filter(({ time }) => time <= LAST);
+  const suspicions = listSuspicions(alive).filter(({ time }) => time <= LAST);
   const shows = { run: alive, names };
-  const neverWrong = thinks.every(({ suspects }) => suspects === false);
-  const notices = opinions(crashed).at(-1)?.suspects === true;
+  const neverWrong = suspicions.every(({ suspects }) => suspects === false);
+  const notices = listSuspicions(crashed).at(-1)?.suspects === true;
   if (neverWrong) {
     return {
       verdict: 'known mistake',
       message: notices
-        ? 'It begins with a timeout that is long enough. But B does not know how often A sends a heartbeat: begin with 1 ms, and learn.'
-        : 'B never suspects A. When the timer runs out, there was silence for too long: then B must suspect it.',
+        ? 'Your detector starts with a timeout that is already long enough. But B does not know how often A sends a heartbeat. Start with 1 ms, and adapt.'
+        : 'B never suspects A. When the timer expires, A has been silent for too long, and B must suspect it.',
       ...shows,
     };
   }
   if (!notices) {
     return {
       verdict: 'known mistake',
-      message: `A crashes at ${LEARNT} ms, and B does not notice. Does B start the timer again with each heartbeat?`,
+      message: `A crashes at ${ADAPTED_AT} ms, and B does not notice. Does B start the timer again with each heartbeat?`,
       run: crashed,
       names,
     };
   }
-  const first = thinks.findIndex(({ suspects }) => suspects === true);
-  if (thinks.slice(first).every(({ suspects }) => suspects === true)) {
+  const first = suspicions.findIndex(({ suspects }) => suspects === true);
+  if (suspicions.slice(first).every(({ suspects }) => suspects === true)) {
     return {
       verdict: 'known mistake',
       message:
-        'Once B suspects A, it suspects it for ever, although more heartbeats arrive. A heartbeat says that A is alive.',
+        'Once B suspects A, it suspects it forever, although more heartbeats arrive. A heartbeat says that A is alive.',
       ...shows,
     };
   }
-  const late = thinks.find(({ time, suspects }) => time > LEARNT && suspects === true);
+  const late = suspicions.find(({ time, suspects }) => time > ADAPTED_AT && suspects === true);
   if (late !== undefined) {
     return {
       verdict: 'known mistake',
@@ -122,11 +125,11 @@ function findingOn(alive: Run, crashed: Run): Finding | null {
       ...shows,
     };
   }
-  const after = noticedAfter(crashed);
-  if (after !== null && after > SOON) {
+  const after = detectionDelay(crashed);
+  if (after !== null && after > MAX_DETECTION_MS) {
     return {
       verdict: 'known mistake',
-      message: `A crashes at ${LEARNT} ms, and B notices it more than ${SOON} ms later. A sends a heartbeat every ${EVERY} ms, so a much shorter timeout is enough.`,
+      message: `A crashes at ${ADAPTED_AT} ms, and B notices it more than ${MAX_DETECTION_MS} ms later. A sends a heartbeat every ${EVERY} ms, so a much shorter timeout is enough.`,
       run: crashed,
       names,
     };
@@ -134,17 +137,17 @@ function findingOn(alive: Run, crashed: Run): Finding | null {
   return null;
 }
 
-/** What is wrong with a detector that is right for a while. */
-function findingOnLong(long: Run): Finding | null {
-  const after = noticedAfter(long);
-  if (after === null || after > SOON) {
+/** Checks that the detector is still correct after a long run. */
+function checkLongRun(long: Run): Finding | null {
+  const after = detectionDelay(long);
+  if (after === null || after > MAX_DETECTION_MS) {
     return {
       verdict: 'known mistake',
-      message: `After ${MANY_BEATS.toLocaleString('en')} heartbeats A crashes, and B ${after === null ? 'never notices' : `needs more than ${SOON} ms to notice`}. The timeout grows with each heartbeat: let it grow only when B has made a mistake.`,
+      message: `After ${MANY_BEATS.toLocaleString('en')} heartbeats A crashes, and B ${after === null ? 'never notices' : `needs more than ${MAX_DETECTION_MS} ms to notice`}. The timeout grows with each heartbeat: let it grow only when B has made a mistake.`,
     };
   }
-  const late = opinions(long).find(
-    ({ time, suspects }) => time > LEARNT && time <= (MANY_BEATS - 1) * EVERY && suspects === true,
+  const late = listSuspicions(long).find(
+    ({ time, suspects }) => time > ADAPTED_AT && time <= (MANY_BEATS - 1) * EVERY && suspects === true,
   );
   if (late === undefined) return null;
   return {

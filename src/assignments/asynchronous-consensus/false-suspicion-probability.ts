@@ -1,28 +1,28 @@
-import { type AskedChance, chanceFinding } from '../shared/check-probability-formula.js';
-import { type Feedback, feedback } from '../shared/feedback.js';
+import { checkProbabilityFormula, type ProbabilityQuestion } from '../shared/check-probability-formula.js';
+import { type Feedback, scoreCheck } from '../shared/feedback.js';
 
 /**
- * 8.1: the chance that a live node is suspected, where a message takes 1 ms on average (an exponential law), and is lost with
- * probability `loss`. Right is loss + (1 − loss) e^(−timeout).
+ * 8.1: the probability that a live node is suspected, if a heartbeat is lost with probability `loss` and otherwise has
+ * an exponential delay with a mean of 1 ms. The answer is loss + (1 − loss) e^(−timeout).
  */
 export function wronglySuspected(answer: (timeout: number, loss: number) => number): Feedback {
-  return feedback('8.1', 2, () =>
-    chanceFinding(answer, {
+  return scoreCheck('8.1', 2, () =>
+    checkProbabilityFormula(answer, {
       call: 'wronglySuspected(timeout, loss)',
       points: [0, 0.1, 1, 2.5, 6].flatMap((timeout) => [0, 0.1, 0.377, 1].map((loss) => [timeout, loss])),
       exact: (timeout, loss) => loss + (1 - loss) * Math.exp(-timeout),
       mistakes: MISTAKES,
-      right: 'A heartbeat is lost, or else it is slow. A longer timeout helps against the second only.',
-      hint: 'In which two ways can a heartbeat fail to come in time? The second needs that the first has not happened.',
+      right: 'A heartbeat is lost, or else it is slow. A longer timeout helps only with slow heartbeats.',
+      hint: 'In which two ways can a heartbeat fail to arrive in time? The second can happen only if the first has not.',
     }),
   );
 }
 
-const MISTAKES: AskedChance['mistakes'] = [
+const MISTAKES: ProbabilityQuestion['mistakes'] = [
   {
     formula: (timeout) => Math.exp(-timeout),
     message:
-      'That is the chance that a message is slow, if none is lost. A lost one does not come in time either.',
+      'That is the chance that a message is slow, if none is lost. A lost one does not arrive in time either.',
   },
   {
     formula: (timeout, loss) => loss + Math.exp(-timeout),
@@ -30,15 +30,15 @@ const MISTAKES: AskedChance['mistakes'] = [
   },
   {
     formula: (timeout, loss) => (1 - loss) * Math.exp(-timeout),
-    message: 'That is the chance that it was only slow. The lost ones are missing.',
+    message: 'That is the chance that the heartbeat is slow but not lost. Add the lost ones.',
   },
   {
     formula: (timeout, loss) => loss * Math.exp(-timeout),
-    message: 'That would be lost and slow at once. Either of them is enough.',
+    message: 'That is the chance of being both lost and slow. Either one is enough.',
   },
   {
     formula: (timeout, loss) => (1 - loss) * (1 - Math.exp(-timeout)),
-    message: 'That is the chance that the heartbeat comes in time: the other way round.',
+    message: 'That is the chance that the heartbeat arrives in time. You need the opposite.',
   },
   {
     formula: (_, loss) => loss,
@@ -51,6 +51,6 @@ const MISTAKES: AskedChance['mistakes'] = [
   },
   {
     formula: (timeout, loss) => 100 * (loss + (1 - loss) * Math.exp(-timeout)),
-    message: 'That is right in per cent. A probability is asked for: a number from 0 to 1.',
+    message: 'That is correct as a percentage, but a probability is a number from 0 to 1.',
   },
 ];

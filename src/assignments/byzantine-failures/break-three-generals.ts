@@ -1,19 +1,18 @@
 import { run } from '../../engines/simulate/run.js';
 import { type GeneralsTraitor, generals } from '../../experiments/byzantine/oral-messages.js';
-import { answered, type Feedback, feedback } from '../shared/feedback.js';
+import { describeResult, type Feedback, scoreCheck } from '../shared/feedback.js';
 
 const NAMES = ['commander', 'lieutenant 1', 'lieutenant 2'];
 
 /**
- * 9.3: a traitor, in the place of lieutenant 2, that breaks OM(1) among three generals: it is tried with both orders, and a few
- * times where it tosses.
+ * 9.3: a traitor that breaks OM(1) among three generals as lieutenant 2. Tries both orders, each with several seeds.
  */
 export function breakThree(answer: GeneralsTraitor): Feedback {
-  return feedback('9.3', 2, () => {
+  return scoreCheck('9.3', 2, () => {
     if (typeof answer !== 'function' && (typeof answer !== 'object' || answer === null)) {
       return {
         verdict: 'wrong shape',
-        message: `The check needs a traitor: a role, or a function from a loyal general to one, such as (general) => lying(general, …); it got ${answered(answer)}.`,
+        message: `The check needs a traitor: a role, or a function that turns a loyal general into one, such as (general) => lying(general, …). It got ${describeResult(answer)}.`,
       };
     }
     const runs = ([1, 0] as const).flatMap((order) => {
@@ -25,7 +24,7 @@ export function breakThree(answer: GeneralsTraitor): Feedback {
       return {
         verdict: 'right',
         message:
-          'The commander is loyal, and lieutenant 1 does not obey it: it has one word against another, and cannot know whose is the lie.',
+          'The commander is loyal, and lieutenant 1 does not obey it. Lieutenant 1 hears two conflicting orders, and cannot know which of them is the lie.',
         run: broken,
         names: NAMES,
       };
@@ -38,18 +37,18 @@ export function breakThree(answer: GeneralsTraitor): Feedback {
       return {
         verdict: 'known mistake',
         message:
-          'It tells lieutenant 1 the truth, at least when the order is 1. What should lieutenant 1 hear instead?',
+          'Your traitor tells lieutenant 1 the truth, at least when the order is 1. What should lieutenant 1 hear instead?',
         ...shows,
       };
     }
     return {
       verdict: 'wrong',
       message:
-        'Lieutenant 1 obeys its commander all the same. It has two votes, and a tie is a 0: with which order does one lie matter?',
+        'Lieutenant 1 still obeys its commander. It has two votes, and a tie counts as 0. With which order does one lie change the result?',
       ...shows,
     };
   });
 }
 
-/** For traitors that leave it to chance. */
+/** Randomized traitors need several trials. */
 const TRIALS = 20;

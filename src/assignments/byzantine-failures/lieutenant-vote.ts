@@ -9,42 +9,41 @@ import { COMMANDER, lieutenants } from '../../protocols/byzantine/relay-paths.js
 import { anything } from '../../protocols/byzantine/traitors.js';
 import { formatValue } from '../../util/argument-checks.js';
 import {
-  answered,
-  answerTo,
+  callAnswer,
+  checkIsFunction,
+  describeResult,
   type Feedback,
   type Finding,
-  feedback,
-  notAFunction,
+  scoreCheck,
 } from '../shared/feedback.js';
 
 type Vote = (own: 0 | 1, others: readonly (0 | 1)[]) => number;
 
 /**
- * 9.2: how a lieutenant of OM(1) votes, from what the commander told it, and what the others say that they were told. It is put
- * into a lieutenant, and everything that one traitor can say among four and five generals is tried on it.
+ * 9.2: the vote of a lieutenant in OM(1). Runs it against every behaviour of one traitor among four and five generals.
  */
 export function orderVote(answer: Vote): Feedback {
-  return feedback('9.2', 3, () => {
-    const shape = notAFunction(answer, 'vote(1, [0, 1])');
+  return scoreCheck('9.2', 3, () => {
+    const shape = checkIsFunction(answer, 'vote(1, [0, 1])');
     if (shape !== null) return shape;
-    // A list of its own each time, here and below, as some sort it or add their own vote.
+    // Always pass a copy, since some answers sort the array or append to it.
     const ask = (own: number, others: readonly number[]) =>
-      answerTo('vote', answer as unknown as (...given: (number | readonly number[])[]) => unknown, own, [
+      callAnswer('vote', answer as unknown as (...given: (number | readonly number[])[]) => unknown, own, [
         ...others,
       ]);
-    for (const [own, others] of ASKED) {
+    for (const [own, others] of VOTE_CASES) {
       const bit = ask(own, others);
       if (bit === 0 || bit === 1) continue;
       return {
         verdict: 'wrong shape',
-        message: `vote(${own}, [${others.join(', ')}]) must be 0 or 1, but is ${answered(bit)}.`,
+        message: `vote(${own}, [${others.join(', ')}]) must be 0 or 1, but is ${describeResult(bit)}.`,
       };
     }
     const mistake = MISTAKES.find(({ vote }) =>
-      ASKED.every(([own, others]) => vote(own, others) === ask(own, others)),
+      VOTE_CASES.every(([own, others]) => vote(own, others) === ask(own, others)),
     );
-    const broken = brokenBy(() => answer) ?? brokenBy((id) => (id === ODD_ONE ? answer : majority));
-    const other = ASKED.find(([own, others]) => majority(own, others) !== ask(own, others));
+    const broken = findViolation(() => answer) ?? findViolation((id) => (id === ODD_ONE ? answer : majority));
+    const other = VOTE_CASES.find(([own, others]) => majority(own, others) !== ask(own, others));
     if (broken === null && other !== undefined) {
       const [own, others] = other;
       return {
@@ -56,25 +55,29 @@ export function orderVote(answer: Vote): Feedback {
       return {
         verdict: 'right',
         message:
-          'Whatever one traitor says among four or five generals, the loyal ones obey the same order, and a loyal commander’s.',
+          'Whatever one traitor says among four or five generals, the loyal lieutenants obey the same order. If the commander is loyal, they obey its order.',
       };
     }
-    const story = `Below, ${broken.outcomes.ic1 ? 'a loyal lieutenant does not obey its loyal commander' : 'two loyal lieutenants do different things'}.`;
+    const explanation = `Below, ${broken.outcomes.ic1 ? 'a loyal lieutenant does not obey its loyal commander' : 'two loyal lieutenants do different things'}.`;
     const shows = {
       run: broken,
       names: broken.end.nodes.map((_, id) => (id === 0 ? 'commander' : `lieutenant ${id}`)),
     };
     return mistake === undefined
-      ? { verdict: 'wrong', message: `${RULE} ${story}`, ...shows }
-      : ({ verdict: 'known mistake', message: `${mistake.message} ${story}`, ...shows } satisfies Finding);
+      ? { verdict: 'wrong', message: `${RULE} ${explanation}`, ...shows }
+      : ({
+          verdict: 'known mistake',
+          message: `${mistake.message} ${explanation}`,
+          ...shows,
+        } satisfies Finding);
   });
 }
 
 const bits = (count: number): (0 | 1)[][] =>
   count === 0 ? [[]] : bits(count - 1).flatMap((rest) => ([0, 1] as const).map((bit) => [...rest, bit]));
 
-/** What the vote is asked with: everything that can be heard among four, five and six generals. */
-const ASKED = [2, 3, 4].flatMap((count) =>
+/** Every combination of votes among four, five and six generals. */
+const VOTE_CASES = [2, 3, 4].flatMap((count) =>
   bits(count).flatMap((others) => ([0, 1] as const).map((own) => [own, others] as const)),
 );
 
@@ -84,29 +87,32 @@ const ones = (votes: readonly number[]): number => votes.filter((bit) => bit ===
 const majority: Vote = (own, others) => (ones([own, ...others]) > (others.length + 1) / 2 ? 1 : 0);
 
 const RULE =
-  'Count the votes for 1, that of the commander among them. Decide 1 only if they are more than half of all votes.';
+  'Count the votes for 1, including the commander’s. Decide 1 only if they are more than half of all votes.';
 
-/** A lieutenant that votes in its own way, while all others keep to the rule. */
+/** The lieutenant that uses the student's vote while the others use the correct one. */
 const ODD_ONE = 1;
 
 const MISTAKES: readonly { readonly vote: Vote; readonly message: string }[] = [
-  { vote: (own) => own, message: 'That obeys the commander, whatever the others say. It may be a traitor.' },
+  {
+    vote: (own) => own,
+    message: 'That obeys the commander, whatever the others say. But the commander may be a traitor.',
+  },
   {
     vote: (_, others) => (ones(others) > others.length / 2 ? 1 : 0),
     message: 'That leaves out what the commander told the lieutenant itself. It is a vote like the others.',
   },
   {
     vote: (own, others) => (ones([own, ...others]) === others.length + 1 ? 1 : 0),
-    message: 'That asks for all votes. A single traitor can always spoil one.',
+    message: 'That requires all votes to be 1. A single traitor can always prevent that.',
   },
   {
     vote: (own, others) => (ones([own, ...others]) > 0 ? 1 : 0),
-    message: 'That is content with a single vote for 1. A traitor has one, too.',
+    message: 'That accepts a single vote for 1, which may be the traitor’s.',
   },
   {
     vote: (own, others) => (ones([own, ...others]) >= (others.length + 1) / 2 ? 1 : 0),
     message:
-      'In a tie that decides 1. By the rule of OM(m) a tie is a 0, and the other lieutenants keep to it.',
+      'That decides 1 in a tie. In OM(m) a tie counts as 0, and the other lieutenants follow that rule.',
   },
   {
     vote: (own, others) => {
@@ -114,18 +120,18 @@ const MISTAKES: readonly { readonly vote: Vote; readonly message: string }[] = [
       return votes === of / 2 ? own : votes > of / 2 ? 1 : 0;
     },
     message:
-      'In a tie that obeys the commander. But it may have told others otherwise: in a tie, all must do the same.',
+      'That obeys the commander in a tie. But the commander may have given others a different order, and all must resolve a tie in the same way.',
   },
 ];
 
 interface Lieutenant {
   readonly own: number;
-  /** By their numbers, without its own. */
+  /** The orders relayed by the other lieutenants, in the order of their ids. */
   readonly others: readonly number[];
 }
 
-/** OM(1), in which a lieutenant votes as it is told to. */
-const voting = (vote: Vote): AnyRole =>
+/** Creates an OM(1) general that uses the given vote. */
+const createGeneral = (vote: Vote): AnyRole =>
   role<Lieutenant, OrdersMessage, 0 | 1>({
     start: ({ id, nodes, input }) =>
       id === COMMANDER
@@ -154,9 +160,9 @@ const voting = (vote: Vote): AnyRole =>
     },
   });
 
-/** A run in which one traitor breaks it, with as few lies as there can be; from each lieutenant to how it votes. */
-function brokenBy(voteOf: (id: number) => Vote): Run | null {
-  const general = (id: number) => voting(voteOf(id));
+/** Returns a run in which one traitor breaks agreement with the fewest lies, or null. */
+function findViolation(voteOf: (id: number) => Vote): Run | null {
+  const general = (id: number) => createGeneral(voteOf(id));
   for (const nodes of [4, 5]) {
     for (const traitor of Array.from({ length: nodes }, (_, id) => id)) {
       for (const order of [1, 0]) {

@@ -1,11 +1,11 @@
 import { formatValue } from '../../util/argument-checks.js';
-import { answered, type Feedback, type Finding, notAFunction } from '../shared/feedback.js';
-import { inOwnCase } from '../shared/per-student-cases.js';
+import { checkIsFunction, describeResult, type Feedback, type Finding } from '../shared/feedback.js';
+import { checkStudentCase } from '../shared/per-student-cases.js';
 
 type Votes = readonly number[];
 
-/** What lieutenant 1 heard about the orders of 2, 3, 4 and 5, the first of each from themselves. Two of them are ties. */
-const USUAL: readonly Votes[] = [
+/** What lieutenant 1 heard about the orders of lieutenants 2 to 5, the direct report first. Two rows are ties. */
+const DEFAULT_CASE: readonly Votes[] = [
   [1, 0, 0, 1],
   [1, 1, 0, 1],
   [0, 1, 1, 0],
@@ -16,19 +16,20 @@ const ones = (heard: Votes): number => heard.filter((bit) => bit === 1).length;
 const majority = (heard: Votes): number => (ones(heard) > 2 ? 1 : 0);
 
 /**
- * 9.1: one level of a tree of orders, folded by hand: a majority for each of four lieutenants.
+ * 9.1: the majorities at one level of an OM(2) order tree, computed by hand for four lieutenants.
  *
- * @param name of the student, for a case of their own
+ * @param name the student's name, which selects the case
  */
 export function folded(given: () => readonly number[], name?: string): Feedback {
-  return inOwnCase<readonly Votes[]>('9.1', 1, name, {
-    usual: USUAL,
+  return checkStudentCase<readonly Votes[]>('9.1', 1, name, {
+    usual: DEFAULT_CASE,
     own: (draw) => {
       for (;;) {
-        const all = USUAL.map(() => heardFor(draw(2), draw));
-        // A wrong rule must show, and so must the answer to the usual case.
-        const isTold = (answer: Votes) => all.some((heard, i) => majority(heard) !== answer[i]);
-        if (isTold(USUAL.map(majority)) && MISTAKES.every(({ rule }) => isTold(all.map(rule)))) return all;
+        const all = DEFAULT_CASE.map(() => drawVotes(draw(2), draw));
+        // Redraw until every known mistake, and the answer to the default case, gives a wrong result.
+        const refutes = (answer: Votes) => all.some((heard, i) => majority(heard) !== answer[i]);
+        if (refutes(DEFAULT_CASE.map(majority)) && MISTAKES.every(({ rule }) => refutes(all.map(rule))))
+          return all;
       }
     },
     task: (all) => ({
@@ -40,37 +41,37 @@ export function folded(given: () => readonly number[], name?: string): Feedback 
       })),
     }),
     finding: (all) => {
-      const shape = notAFunction(given, 'folded()');
+      const shape = checkIsFunction(given, 'folded()');
       if (shape !== null) return shape;
       const answer: unknown = given();
-      return shapeOf(answer) ?? findingOn(answer as Votes, all);
+      return checkShape(answer) ?? checkMajorities(answer as Votes, all);
     },
   });
 }
 
-/** Four votes with this majority, so that both are as likely. */
-function heardFor(bit: number, draw: (below: number) => number): Votes {
+/** Draws four votes with the given majority, so that both majorities are equally likely. */
+function drawVotes(bit: number, draw: (below: number) => number): Votes {
   for (;;) {
     const heard = [draw(2), draw(2), draw(2), draw(2)];
     if (majority(heard) === bit) return heard;
   }
 }
 
-function shapeOf(answer: unknown): Finding | null {
+function checkShape(answer: unknown): Finding | null {
   const isBit = (bit: unknown) => bit === 0 || bit === 1;
-  if (Array.isArray(answer) && answer.length === USUAL.length && answer.every(isBit)) return null;
-  const said = Array.isArray(answer)
+  if (Array.isArray(answer) && answer.length === DEFAULT_CASE.length && answer.every(isBit)) return null;
+  const description = Array.isArray(answer)
     ? `[${answer.map((bit) => formatValue(bit)).join(', ')}]`
-    : answered(answer);
+    : describeResult(answer);
   return {
     verdict: 'wrong shape',
-    message: `Four majorities are asked for, 0 or 1 each, such as [0, 0, 0, 0], but there is ${said}.`,
+    message: `The check needs four majorities, each 0 or 1, such as [0, 0, 0, 0], but got ${description}.`,
   };
 }
 
-function findingOn(answer: Votes, all: readonly Votes[]): Finding {
-  const off = all.findIndex((heard, i) => majority(heard) !== answer[i]);
-  if (off === -1) {
+function checkMajorities(answer: Votes, all: readonly Votes[]): Finding {
+  const mismatch = all.findIndex((heard, i) => majority(heard) !== answer[i]);
+  if (mismatch === -1) {
     const votes = [1, ...answer];
     return {
       verdict: 'right',
@@ -81,7 +82,7 @@ function findingOn(answer: Votes, all: readonly Votes[]): Finding {
   if (mistake !== undefined) return { verdict: 'known mistake', message: mistake.message };
   return {
     verdict: 'wrong',
-    message: `About ${off + 2}’s order, lieutenant 1 heard ${all[off]?.join(', ')}. Is more than half of that 1?`,
+    message: `About ${mismatch + 2}’s order, lieutenant 1 heard ${all[mismatch]?.join(', ')}. Are more than half of those votes 1?`,
   };
 }
 
@@ -89,15 +90,15 @@ const MISTAKES: readonly { readonly rule: (heard: Votes) => number; readonly mes
   {
     rule: (heard) => (ones(heard) >= 2 ? 1 : 0),
     message:
-      'Two of four are no majority. A tie is a 0: who is not sure retreats, and all lieutenants do it alike.',
+      'Two of four votes are not a majority. A tie counts as 0, so that all lieutenants retreat in the same way.',
   },
   {
     rule: (heard) => heard[0] as number,
     message:
-      'That is what each said itself. It may be a traitor: what the others heard from it counts as much.',
+      'That uses only what each lieutenant said directly. It may be a traitor, so what the others heard from it counts equally.',
   },
   {
     rule: (heard) => (ones(heard.slice(1)) > 1.5 ? 1 : 0),
-    message: 'That leaves out what each said itself. It is one of the four votes.',
+    message: 'That leaves out what each lieutenant said directly, which is one of the four votes.',
   },
 ];

@@ -3,72 +3,74 @@ import { lockedCounter } from '../../experiments/locked-counter.js';
 import { exponential } from '../../model/network.js';
 import { fenced } from '../../protocols/services/lock-client-and-store.js';
 import {
-  answered,
-  answerTo,
+  callAnswer,
+  checkIsFunction,
+  describeResult,
   type Feedback,
   type Finding,
-  feedback,
-  notAFunction,
+  scoreCheck,
 } from '../shared/feedback.js';
-import { questionsWith } from '../shared/per-student-questions.js';
+import { addStudentQuestions } from '../shared/per-student-questions.js';
 
 /**
- * 2.3: which tokens a store should serve, that it be used by one at a time though a lock with a timeout lets in two. Right
- * is whoever comes with a token at least as new as the newest one seen; told by every pair of small tokens.
+ * 2.3: the fencing rule of a store behind a lock with a timeout. The store must serve a token that is at least as new
+ * as the newest that it has seen. Tests every pair of small tokens.
  */
 export function accepts(answer: (token: number, newest: number) => boolean): Feedback {
-  return feedback('2.3', 3, () => {
-    const shape = notAFunction(answer, 'accepts(token, newest)');
+  return scoreCheck('2.3', 3, () => {
+    const shape = checkIsFunction(answer, 'accepts(token, newest)');
     if (shape !== null) return shape;
     const ask = (token: number, newest: number): unknown =>
-      answerTo('accepts', answer as (...given: number[]) => unknown, token, newest);
-    const pairs = questionsWith(PAIRS, (draw) => {
+      callAnswer('accepts', answer as (...given: number[]) => unknown, token, newest);
+    const pairs = addStudentQuestions(PAIRS, (draw) => {
       const newest = 6 + draw(100);
       return [newest - 2 + draw(5), newest] as const;
     });
     const given = pairs.map(([token, newest]) => ({ token, newest, said: ask(token, newest) }));
-    const shapeless = given.find(({ said }) => typeof said !== 'boolean');
-    if (shapeless !== undefined) {
-      const { token, newest, said } = shapeless;
+    const malformed = given.find(({ said }) => typeof said !== 'boolean');
+    if (malformed !== undefined) {
+      const { token, newest, said } = malformed;
       return {
         verdict: 'wrong shape',
-        message: `accepts(${token}, ${newest}) must be true or false, but is ${answered(said)}.`,
+        message: `accepts(${token}, ${newest}) must be true or false, but is ${describeResult(said)}.`,
       };
     }
-    const unsteady = given.find(({ token, newest, said }) => ask(token, newest) !== said);
-    if (unsteady !== undefined) {
+    const unstable = given.find(({ token, newest, said }) => ask(token, newest) !== said);
+    if (unstable !== undefined) {
       return {
         verdict: 'known mistake',
-        message: `Asked twice, accepts(${unsteady.token}, ${unsteady.newest}) answers differently. It may look at its two numbers only.`,
+        message: `Two calls of accepts(${unstable.token}, ${unstable.newest}) return different results. The result must depend only on the two arguments.`,
       };
     }
-    const does = (rule: Rule) => given.every(({ token, newest, said }) => said === rule(token, newest));
-    if (does(fenced)) {
+    const matches = (rule: Rule) => given.every(({ token, newest, said }) => said === rule(token, newest));
+    if (matches(fenced)) {
       return {
         verdict: 'right',
         message:
           'A node with an older token has lost the lock, even if it does not know that. So two nodes may think that they have the lock, but the store serves only the newer one.',
       };
     }
-    // A table of what it said: a function that keeps something in a variable outside cannot do so in the runs below.
+    // Run on a table of the results, so that a function with hidden state cannot affect the runs.
     const said = new Map(given.map((one) => [`${one.token} ${one.newest}`, one.said as boolean]));
-    const shown = harm((token, newest) => said.get(`${token} ${newest}`) ?? fenced(token, newest));
-    const mistake = MISTAKES.find(({ rule }) => does(rule));
-    if (mistake !== undefined) return { verdict: 'known mistake', message: mistake.message, ...shown };
-    const off = given.find(
+    const evidence = findLostUpdate(
+      (token, newest) => said.get(`${token} ${newest}`) ?? fenced(token, newest),
+    );
+    const mistake = MISTAKES.find(({ rule }) => matches(rule));
+    if (mistake !== undefined) return { verdict: 'known mistake', message: mistake.message, ...evidence };
+    const mismatch = given.find(
       ({ token, newest, said }) => said !== fenced(token, newest),
     ) as (typeof given)[number];
     return {
       verdict: 'wrong',
-      message: `accepts(${off.token}, ${off.newest}) is ${off.said}: the store has seen token ${off.newest}, and token ${off.token} comes. Who of the two has the lock now?`,
-      ...shown,
+      message: `accepts(${mismatch.token}, ${mismatch.newest}) is ${mismatch.said}: the store has seen token ${mismatch.newest}, and token ${mismatch.token} arrives. Which of the two belongs to the current holder of the lock?`,
+      ...evidence,
     };
   });
 }
 
 type Rule = (token: number, newest: number) => boolean;
 
-/** Tokens begin at 1; a store that has seen none has seen 0. */
+/** Tokens start at 1. A store that has seen none has `newest` 0. */
 const PAIRS = [1, 2, 3, 4, 5].flatMap((token) =>
   [0, 1, 2, 3, 4, 5].map((newest) => [token, newest] as const),
 );
@@ -77,11 +79,11 @@ const MISTAKES: readonly { readonly rule: Rule; readonly message: string }[] = [
   {
     rule: () => true,
     message:
-      'That serves everybody. A holder whose lock was taken away writes over what the next one has written.',
+      'That serves every node. A node that has lost the lock can overwrite what the next holder has written.',
   },
   {
     rule: () => false,
-    message: 'That serves nobody, not even who has the lock.',
+    message: 'That serves no node, not even the holder of the lock.',
   },
   {
     rule: (token, newest) => token > newest,
@@ -90,38 +92,38 @@ const MISTAKES: readonly { readonly rule: Rule; readonly message: string }[] = [
   },
   {
     rule: (token, newest) => token <= newest,
-    message: 'That is the wrong way round: the newest token is that of who has the lock now.',
+    message: 'That is the wrong way round: the newest token belongs to the current holder of the lock.',
   },
   {
     rule: (token, newest) => token < newest,
-    message: 'That is the wrong way round: it serves only those who have lost the lock.',
+    message: 'That is the wrong way round: it serves only nodes that have lost the lock.',
   },
   {
     rule: (token, newest) => token === newest,
-    message: 'That serves whoever has been here last, and so nobody who comes for the first time.',
+    message: 'That serves only the node that was served last, so it refuses every new holder of the lock.',
   },
   {
     rule: (token, newest) => token === newest || token === newest + 1,
     message:
-      'Nearly. A node may crash before it comes to the store. Then the store never sees its token, and one number is missing.',
+      'Nearly. A node may crash before it reaches the store. Then the store never sees its token, and one number is missing.',
   },
   {
     rule: (token, newest) => token === newest + 1,
     message:
-      'A node reads first, and then writes with the same token. And if a node crashes before it comes to the store, one number is missing.',
+      'A node reads first, and then writes with the same token. And if a node crashes before it reaches the store, one number is missing.',
   },
 ];
 
 const NAMES = ['lock', 'A', 'B', 'store'];
-/** A picture of more shows nothing. */
-const MOST_EVENTS = 60;
+/** A diagram with more events is unreadable. */
+const MAX_EVENTS = 60;
 
-/** A run in which one of the additions is lost, the shortest of some; nothing where there is none among them. */
-function harm(rule: Rule): Pick<Finding, 'run' | 'names'> {
-  const runOnce = createRunner(lockedCounter({ accepts: rule, delay: exponential(2) }), MOST_EVENTS);
+/** Samples 200 runs and returns the shortest one that loses an update, if any does. */
+function findLostUpdate(rule: Rule): Pick<Finding, 'run' | 'names'> {
+  const runOnce = createRunner(lockedCounter({ accepts: rule, delay: exponential(2) }), MAX_EVENTS);
   const runs = Array.from({ length: 200 }, (_, trial) => runOnce({ trial }));
-  const harmed = runs.filter(({ outcomes }) => outcomes.lost);
-  const shortest = harmed.reduce<Run | null>(
+  const failing = runs.filter(({ outcomes }) => outcomes.lost);
+  const shortest = failing.reduce<Run | null>(
     (best, one) => (best === null || one.events.length < best.events.length ? one : best),
     null,
   );

@@ -4,82 +4,83 @@ import { system } from '../../model/system.js';
 import { ringElection } from '../../protocols/election/ring-election.js';
 import { formatValue } from '../../util/argument-checks.js';
 import {
-  answered,
-  answerTo,
-  called,
+  callAnswer,
+  checkIsFunction,
+  describeResult,
   type Feedback,
   type Finding,
-  feedback,
-  notAFunction,
+  formatCall,
+  scoreCheck,
 } from '../shared/feedback.js';
-import { questionsWith } from '../shared/per-student-questions.js';
+import { addStudentQuestions } from '../shared/per-student-questions.js';
 
 /**
- * 2.2: how many messages with candidates' names an election in Chang and Roberts's ring takes, for nodes with these names in
- * this order, which all begin at once. Right is the sum of the ways to the next larger name, in any form; compared for all
- * orders of up to four names, and some of more.
+ * 2.2: the number of candidate messages in a Chang-Roberts ring election in which all nodes start at once. The answer
+ * is the sum of the distances from each id to the next larger one. Tests all orders of up to four ids, and some longer
+ * rings.
  */
 export function ringMessages(answer: (names: readonly number[]) => number): Feedback {
-  return feedback('2.2', 3, () => {
-    const shape = notAFunction(answer, 'ringMessages([3, 1, 2])');
+  return scoreCheck('2.2', 3, () => {
+    const shape = checkIsFunction(answer, 'ringMessages([3, 1, 2])');
     if (shape !== null) return shape;
-    // A list of its own each time, as some sort it.
-    const ask = (names: readonly number[]) => answerTo('ringMessages', answer, [...names]);
-    const all = questionsWith(RINGS, (draw) => {
+    // Pass a copy, since some answers sort the array.
+    const ask = (names: readonly number[]) => callAnswer('ringMessages', answer, [...names]);
+    const all = addStudentQuestions(RINGS, (draw) => {
       const names = new Set<number>();
       while (names.size < 6) names.add(1 + draw(100));
       return [...names];
     });
     const rings = all.map((names) => ({ names, given: ask(names) as number }));
     const noNumber = rings.find(({ given }) => typeof given !== 'number' || Number.isNaN(given));
-    if (noNumber !== undefined) return wrongShape(noNumber.names, answered(noNumber.given));
+    if (noNumber !== undefined) return wrongShape(noNumber.names, describeResult(noNumber.given));
 
     const misses =
       (count: Count) =>
       ({ names, given }: (typeof rings)[number]) =>
         !(Math.abs(given - count(names)) < 1e-9);
-    const off = rings.find(misses(exact));
-    if (off === undefined) {
+    const mismatch = rings.find(misses(exact));
+    if (mismatch === undefined) {
       return {
         verdict: 'right',
-        message: 'Each name goes as far as the next larger one, and the largest all the way round.',
+        message:
+          'Each number travels as far as the next larger one, and the largest travels around the whole ring.',
       };
     }
-    const unsteady = rings.find(({ names, given }) => ask(names) !== given);
-    if (unsteady !== undefined) {
+    const unstable = rings.find(({ names, given }) => ask(names) !== given);
+    if (unstable !== undefined) {
       return {
         verdict: 'known mistake',
-        message: `Asked twice, ${call(unsteady.names)} answers differently: it keeps something in a variable outside.`,
+        message: `Two calls of ${call(unstable.names)} return different results. The function must not keep state in an outside variable.`,
       };
     }
-    const one = election(off.names);
-    const shows = { run: one, names: off.names.map((name) => `node ${name}`) };
-    const story = `${call(off.names)} is ${off.given}, but below, ${one.messages.length} are sent.`;
+    const one = runElection(mismatch.names);
+    const shows = { run: one, names: mismatch.names.map((name) => `node ${name}`) };
+    const summary = `${call(mismatch.names)} is ${mismatch.given}, but the run below sends ${one.messages.length} messages.`;
     const mistake = MISTAKES.find(({ count }) => !rings.some(misses(count)));
     if (mistake !== undefined) {
-      return { verdict: 'known mistake', message: `${mistake.message} ${story}`, ...shows };
+      return { verdict: 'known mistake', message: `${mistake.message} ${summary}`, ...shows };
     }
     const noCount = rings.find(({ given }) => !Number.isInteger(given) || given < 0);
     if (noCount !== undefined) return wrongShape(noCount.names, formatValue(noCount.given));
     return {
       verdict: 'wrong',
-      message: `${story} Follow one name after the other: where does it stop?`,
+      message: `${summary} Follow each number in turn: where does it stop?`,
       ...shows,
     };
   });
 }
 
-const call = (names: readonly number[]) => called('ringMessages', names);
+const call = (names: readonly number[]) => formatCall('ringMessages', names);
 
-const wrongShape = (names: readonly number[], said: string): Finding => ({
+const wrongShape = (names: readonly number[], description: string): Finding => ({
   verdict: 'wrong shape',
-  message: `${call(names)} must be a number of messages, such as 5, but is ${said}.`,
+  message: `${call(names)} must be a number of messages, such as 5, but is ${description}.`,
 });
 
-/** An election that ends when the leader knows: nothing is in the picture but what is to be counted. */
-function election(names: readonly number[]): Run {
+/** Runs an election without the final announcement, so that the diagram shows only the messages to count. */
+function runElection(names: readonly number[]): Run {
   const role: AnyRole = ringElection();
-  const untold: AnyRole = {
+  const silentLeader: AnyRole = {
     ...role,
     on: {
       Candidate: (me, message, from, self) =>
@@ -88,17 +89,19 @@ function election(names: readonly number[]): Run {
           : role.on?.Candidate?.(me, message, from, self),
     },
   };
-  return run(system({ nodes: names.length, role: untold, inputs: names }));
+  return run(system({ nodes: names.length, role: silentLeader, inputs: names }));
 }
 
-const orders = (names: readonly number[]): number[][] =>
+const permutations = (names: readonly number[]): number[][] =>
   names.length === 0
     ? [[]]
-    : names.flatMap((name) => orders(names.filter((one) => one !== name)).map((rest) => [name, ...rest]));
+    : names.flatMap((name) =>
+        permutations(names.filter((one) => one !== name)).map((rest) => [name, ...rest]),
+      );
 
-/** The smallest first, as the first that is answered wrong is shown. */
+/** Smallest first, because the feedback shows the first ring with a wrong answer. */
 const RINGS: readonly (readonly number[])[] = [
-  ...[2, 3, 4].flatMap((nodes) => orders(Array.from({ length: nodes }, (_, i) => i + 1))),
+  ...[2, 3, 4].flatMap((nodes) => permutations(Array.from({ length: nodes }, (_, i) => i + 1))),
   [40, 7, 23, 91, 12],
   [6, 2, 9, 4, 1, 8, 3, 7, 5],
 ];
@@ -107,8 +110,8 @@ type Count = (names: readonly number[]) => number;
 
 const sum = (numbers: readonly number[]): number => numbers.reduce((total, one) => total + one, 0);
 
-/** For each node, how far its name goes from node to node until one stops it: n where none does but its own. */
-const ways = (names: readonly number[], stops: (other: number, name: number) => boolean): number[] =>
+/** Returns the number of hops that each id travels until a node stops it, or n if it returns to its sender. */
+const countHops = (names: readonly number[], stops: (other: number, name: number) => boolean): number[] =>
   names.map((name, i) => {
     const ahead = [...names.slice(i + 1), ...names.slice(0, i)];
     const stop = ahead.findIndex((other) => stops(other, name));
@@ -117,55 +120,62 @@ const ways = (names: readonly number[], stops: (other: number, name: number) => 
 
 const isLarger = (other: number, name: number): boolean => other > name;
 
-const exact: Count = (names) => sum(ways(names, isLarger));
+const exact: Count = (names) => sum(countHops(names, isLarger));
 
 const MISTAKES: readonly { readonly count: Count; readonly message: string }[] = [
   {
     count: ({ length }) => length ** 2,
-    message: 'That lets every name go all the way round. A node with a larger name does not send it on.',
+    message:
+      'That lets every number travel around the whole ring. A node with a larger number does not forward it.',
   },
   {
     count: ({ length }) => (length * (length + 1)) / 2,
-    message: 'That is the most there can be, where names fall from node to node. Other orders take fewer.',
+    message:
+      'That is the worst case, in which the numbers decrease along the ring. Other orders need fewer messages.',
   },
   {
     count: ({ length }) => 2 * length - 1,
-    message: 'That is the least there can be, where names rise from node to node. Other orders take more.',
+    message:
+      'That is the best case, in which the numbers increase along the ring. Other orders need more messages.',
   },
   {
     count: ({ length }) => sum(Array.from({ length }, (_, i) => length / (i + 1))),
     message: 'That is the average over all orders. Here the order is given.',
   },
-  { count: ({ length }) => length, message: 'That is one message a node. Most names are sent on, too.' },
+  {
+    count: ({ length }) => length,
+    message: 'That is one message per node. Most numbers are also forwarded.',
+  },
   {
     count: (names) => exact(names) + names.length,
     message:
-      'That has the news of who is the leader in it. Only messages with candidates’ names are asked for.',
+      'That includes the messages that announce the leader. Count only the messages with the numbers of candidates.',
   },
   {
     count: (names) => exact(names) - names.length,
     message:
-      'That is one too few for each node: a message to the node that stops a name is sent, too. (Or the largest name is missing, which goes all the way round.)',
+      'That is one too few per node. Either you left out the message to the node that stops a number, or you left out the largest number, which travels around the whole ring.',
   },
   {
     count: (names) => exact(names) - (names.length - 1),
-    message: 'A message to the node that stops a name is sent, too.',
+    message: 'The message to the node that stops a number also counts.',
   },
   {
     count: (names) => exact(names) - 1,
     message:
-      'The largest name has to come back to its own node: before that, nobody knows that it is the largest.',
+      'The largest number must return to its own node. Until then, nobody knows that it is the largest.',
   },
   {
     count: (names) => exact([...names].reverse()),
-    message: 'That is the other way round the ring. names[0] is sent to the node of names[1].',
+    message:
+      'That goes around the ring in the wrong direction. The first node in the list sends to the second.',
   },
   {
-    count: (names) => sum(ways(names, (other, name) => other < name)),
-    message: 'That lets a smaller name stop a larger one. It is the other way round: the largest wins.',
+    count: (names) => sum(countHops(names, (other, name) => other < name)),
+    message: 'That lets a smaller number stop a larger one. It is the other way round: the largest wins.',
   },
   {
-    count: (names) => sum(ways(names, isLarger).map((way, i) => Math.min(way, names.length - 1 - i))),
-    message: 'That stops at the end of the list. The nodes stand in a ring: the last one sends to the first.',
+    count: (names) => sum(countHops(names, isLarger).map((hops, i) => Math.min(hops, names.length - 1 - i))),
+    message: 'That stops at the end of the list. The nodes form a ring: the last one sends to the first.',
   },
 ];

@@ -11,31 +11,30 @@ import {
   type Decision,
   participant,
 } from '../../protocols/commit/two-phase-commit.js';
-import { answered, type Feedback, feedback, notAFunction } from '../shared/feedback.js';
+import {
+  checkIsFunction,
+  describeResult,
+  type Feedback,
+  ignoreRejection,
+  scoreCheck,
+} from '../shared/feedback.js';
 
-/** What a node does by itself. */
-type Alone = Decision | 'wait';
+type TimeoutAction = Decision | 'wait';
 
 /**
- * 2.1: what a node of two-phase commit may do by itself when it has waited in vain, at each of the three places where one
- * waits. Every wrong answer is shown by a run of the protocol with it: two participants do different things, or wait
- * for ever and need not.
+ * 2.1: what a node of two-phase commit may do after a timeout, at each of the three points where it waits. Each wrong
+ * answer comes with a run in which the participants disagree or block unnecessarily.
  */
-export function onTimeout(answer: (awaited: Awaited) => Alone): Feedback {
-  return feedback('2.1', 3, () => {
-    const shape = notAFunction(answer, "onTimeout('decision')");
+export function onTimeout(answer: (awaited: Awaited) => TimeoutAction): Feedback {
+  return scoreCheck('2.1', 3, () => {
+    const shape = checkIsFunction(answer, "onTimeout('decision')");
     if (shape !== null) return shape;
-    const given = PLACES.map((awaited) => {
-      const does: unknown = answer(awaited);
-      // A promise's failure is not the news: unhandled, it would end the process.
-      if (typeof does !== 'string') Promise.resolve(does).catch(() => {});
-      return { awaited, does };
-    });
-    const shapeless = given.find(({ does }) => !['abort', 'commit', 'wait'].includes(does as string));
-    if (shapeless !== undefined) {
+    const given = PLACES.map((awaited) => ({ awaited, does: ignoreRejection(answer(awaited)) }));
+    const malformed = given.find(({ does }) => !['abort', 'commit', 'wait'].includes(does as string));
+    if (malformed !== undefined) {
       return {
         verdict: 'wrong shape',
-        message: `onTimeout('${shapeless.awaited}') must be 'abort', 'commit' or 'wait', one of them, but is ${answered(shapeless.does)}.`,
+        message: `onTimeout('${malformed.awaited}') must be 'abort', 'commit' or 'wait', but is ${describeResult(malformed.does)}.`,
       };
     }
     const mistake = MISTAKES.find(({ awaited, does }) =>
@@ -45,17 +44,17 @@ export function onTimeout(answer: (awaited: Awaited) => Alone): Feedback {
       return {
         verdict: 'right',
         message:
-          'Who has promised nothing may abort: without its yes, or without all votes, nobody can have committed. Who has said yes can only wait.',
+          'A node that has promised nothing may abort, because nobody can commit without its yes or without all votes. A node that has voted yes can only wait.',
       };
     }
-    // Who says the same everywhere has not looked at the places.
+    // A constant answer gets no partial credit.
     const right = given.filter(({ awaited, does }) => does === RIGHT[awaited]).length;
     const share = new Set(given.map(({ does }) => does)).size > 1 ? right / PLACES.length : 0;
     return {
       verdict: 'known mistake',
       share,
-      message: `Waiting for ${NAMES[mistake.awaited]}, yours says '${mistake.does}'. ${mistake.why}`,
-      run: shownBy(mistake),
+      message: `While waiting for ${NAMES[mistake.awaited]}, your node chooses '${mistake.does}'. ${mistake.why}`,
+      run: findCounterexample(mistake),
       names: ['coordinator', 'participant A', 'participant B'],
     };
   });
@@ -67,7 +66,7 @@ const NAMES: { readonly [awaited in Awaited]: string } = {
   decision: 'the decision',
 };
 const PLACES = Object.keys(NAMES) as Awaited[];
-const RIGHT: { readonly [awaited in Awaited]: Alone } = {
+const RIGHT: { readonly [awaited in Awaited]: TimeoutAction } = {
   Prepare: 'abort',
   votes: 'abort',
   decision: 'wait',
@@ -75,58 +74,58 @@ const RIGHT: { readonly [awaited in Awaited]: Alone } = {
 
 interface Mistake {
   readonly awaited: Awaited;
-  readonly does: Alone;
+  readonly does: TimeoutAction;
   readonly why: string;
-  /** What A and B vote in the run that shows it. */
+  /** The votes of A and B in the counterexample. */
   readonly votes: readonly [CommitVote, CommitVote];
-  /** Who crashes in it. */
+  /** The crash in the counterexample. */
   readonly crash?: Crash;
 }
 
-/** All that can be wrong, the worst first. */
+/** All wrong answers, the most serious first. */
 const MISTAKES: readonly Mistake[] = [
   {
     awaited: 'decision',
     does: 'abort',
     votes: ['yes', 'yes'],
-    why: 'But it has said yes, and the coordinator may have counted on it. Below, one participant aborts and the other one commits.',
+    why: 'But it has voted yes, and the coordinator may have relied on that. Below, one participant aborts and the other commits.',
   },
   {
     awaited: 'decision',
     does: 'commit',
     votes: ['yes', 'no'],
-    why: 'But its own yes is not everybody’s. Below, A commits, and B has said no.',
+    why: 'But its own yes does not mean that everybody voted yes. Below, A commits although B has voted no.',
   },
   {
     awaited: 'votes',
     does: 'commit',
     votes: ['yes', 'no'],
-    why: 'But the vote that is missing may be a no. Below it is, and B aborts while A is told to commit.',
+    why: 'But the missing vote may be a no. Below, B votes no and aborts, while A is told to commit.',
   },
   {
     awaited: 'Prepare',
     does: 'commit',
     votes: ['yes', 'no'],
-    why: 'But it knows nothing of the others. Below, A commits, and B says no.',
+    why: 'But it knows nothing about the other votes. Below, A commits although B votes no.',
   },
   {
     awaited: 'votes',
     does: 'wait',
     votes: ['yes', 'yes'],
     crash: { node: 2, at: 0.5 },
-    why: 'That is safe, but goes on for ever where a participant has crashed, as B has below. Can anybody have committed before the coordinator says so?',
+    why: 'That is safe, but it waits forever if a participant has crashed, as B has below. Can anybody commit before the coordinator says so?',
   },
   {
     awaited: 'Prepare',
     does: 'wait',
     votes: ['yes', 'yes'],
     crash: { node: COORDINATOR, at: 0 },
-    why: 'That is safe, but goes on for ever where the coordinator has crashed, as below. Can anybody have committed without the yes of this participant?',
+    why: 'That is safe, but it waits forever if the coordinator has crashed, as below. Can anybody commit without this participant’s yes?',
   },
 ];
 
-/** A run of the protocol in which nobody does anything by himself but what is wrong. */
-function shownBy({ awaited, does, votes, crash }: Mistake): Run | null {
+/** Finds a run in which the mistake is the only action taken on a timeout. */
+function findCounterexample({ awaited, does, votes, crash }: Mistake): Run | null {
   const options = { timeout: 10, onTimeout: (now: Awaited) => (now === awaited ? does : 'wait') };
   const [asks, answers] = [coordinator(options), participant(options)];
   const nodes = system({
@@ -136,9 +135,9 @@ function shownBy({ awaited, does, votes, crash }: Mistake): Run | null {
     faults: { crash: crash === undefined ? [] : [crash] },
   });
   if (crash !== undefined) return run(nodes);
-  const alike = always(
+  const agreement = always(
     'A and B do the same',
     ({ nodes: [, a, b] }) => a?.decided === undefined || b?.decided === undefined || a.decided === b.decided,
   );
-  return explore(nodes, { properties: [alike] }).properties[0]?.run ?? null;
+  return explore(nodes, { properties: [agreement] }).properties[0]?.run ?? null;
 }

@@ -8,58 +8,62 @@ import {
 import { type AnyRole, checkRole } from '../../model/role.js';
 import { system } from '../../model/system.js';
 import { formatValue } from '../../util/argument-checks.js';
-import { type Feedback, type Finding, feedback } from '../shared/feedback.js';
+import { type Feedback, type Finding, scoreCheck } from '../shared/feedback.js';
 
 const YOURS = 'yours';
 
 /**
- * 3.3: a candidate of one's own, for three nodes. It is right with eight of the nine signs that a candidate can have in
- * the matrix: all but termination with one crash, which no candidate has beside the others (Fischer, Lynch and Paterson
- * 1985). None of the five in the gallery gets so far.
+ * 3.3: a consensus protocol for three nodes. It must satisfy eight of the nine cells of the verdict matrix, which none
+ * of the notebook's five candidates does. The ninth, termination with one crash, is impossible together with the others
+ * (Fischer, Lynch and Paterson 1985).
  *
- * @param others what was judged before, to stand above it in the matrix
+ * @param others earlier judgements, displayed above the answer in the matrix
  */
 export function candidate(answer: AnyRole, others: readonly Judgement[] = []): Feedback {
-  return feedback('3.3', 5, () => {
+  return scoreCheck('3.3', 5, () => {
     const role = checkRole('Your candidate', answer);
-    const noBit = decidesNoBit(role);
+    const noBit = checkDecidesBit(role);
     if (noBit !== null) return noBit;
     const judged = judge({ [YOURS]: role });
     return {
-      ...findingOn(judged),
+      ...toFinding(judged),
       judged: [...others.filter(({ candidate }) => candidate !== YOURS), ...judged],
     };
   });
 }
 
-function findingOn(judged: readonly Judgement[]): Finding {
-  const of = (claim: Claim, fault: Fault) =>
+function toFinding(judged: readonly Judgement[]): Finding {
+  const judgementOf = (claim: Claim, fault: Fault) =>
     judged.find((one) => one.claim === claim && one.fault === fault) as Judgement;
-  const asked = judged.filter(({ claim, fault }) => claim !== 'termination' || fault !== 'one crash');
-  const broken = ORDER.find(({ claim, fault }) => of(claim, fault).verdict === 'violated');
+  const required = judged.filter(({ claim, fault }) => claim !== 'termination' || fault !== 'one crash');
+  const broken = ORDER.find(({ claim, fault }) => judgementOf(claim, fault).verdict === 'violated');
   if (broken !== undefined) {
-    return { verdict: broken.verdict, message: broken.message, ...shownBy(of(broken.claim, broken.fault)) };
+    return {
+      verdict: broken.verdict,
+      message: broken.message,
+      ...getEvidence(judgementOf(broken.claim, broken.fault)),
+    };
   }
-  if (asked.some(({ verdict }) => verdict === 'open')) {
+  if (required.some(({ verdict }) => verdict === 'open')) {
     return {
       verdict: 'wrong',
       message:
-        'It can come to too many states to look at them all. Let it send fewer messages, and only so many in any run.',
+        'Your candidate has too many states to explore. Make it send fewer messages, and a bounded number in every run.',
     };
   }
   return {
     verdict: 'right',
     message:
       'Eight of nine: more than any of the five candidates. No candidate can have all nine, because a node that seems to have crashed may only be slow. In this run a node waits forever.',
-    ...shownBy(of('termination', 'one crash')),
+    ...getEvidence(judgementOf('termination', 'one crash')),
   };
 }
 
-/** A run, with the bits that its nodes have for names. */
-const shownBy = ({ run, bits }: Judgement): Pick<Finding, 'run' | 'names'> =>
+/** Returns a judgement's run, with each node's input bit in its name. */
+const getEvidence = ({ run, bits }: Judgement): Pick<Finding, 'run' | 'names'> =>
   run === null || bits === null ? {} : { run, names: bits.map((bit, id) => `${'ABC'[id]}, bit ${bit}`) };
 
-/** What can be wrong, the simplest first. */
+/** The possible violations, simplest first. */
 const ORDER: readonly {
   readonly claim: Claim;
   readonly fault: Fault;
@@ -71,44 +75,44 @@ const ORDER: readonly {
     fault: 'no fault',
     verdict: 'known mistake',
     message:
-      'It gives up non-triviality: whatever bits the nodes have, 0 and 1 do not both come out. So it is no better than "always 0".',
+      'Your candidate violates non-triviality: over all initial bits, it does not decide both 0 and 1. So it is no better than "always 0".',
   },
   {
     claim: 'consistency',
     fault: 'no fault',
     verdict: 'known mistake',
     message:
-      'It gives up consistency, though nothing is lost and nobody crashes. A node decides before it knows what the others will decide. A message may be slow, and a timer cannot tell.',
+      'Your candidate violates consistency even without loss or crashes. A node decides before it knows what the others will decide. A timer cannot tell a slow message from a lost one.',
   },
   {
     claim: 'termination',
     fault: 'no fault',
     verdict: 'wrong',
-    message: 'Nothing goes wrong, and still somebody never decides. What does that node wait for?',
+    message: 'There is no fault, but one node never decides. What does that node wait for?',
   },
   {
     claim: 'consistency',
     fault: 'one loss',
     verdict: 'wrong',
-    message: 'One message is lost, and two values are decided. Who decides without knowing enough?',
+    message: 'One message is lost, and two values are decided. Which node decides before it knows enough?',
   },
   {
     claim: 'consistency',
     fault: 'one crash',
     verdict: 'wrong',
-    message: 'One node crashes, and two values are decided. Who decides without knowing enough?',
+    message: 'One node crashes, and two values are decided. Which node decides before it knows enough?',
   },
   {
     claim: 'termination',
     fault: 'one loss',
     verdict: 'known mistake',
     message:
-      'It gives up termination as soon as one message is lost, as "wait for all" and "leader decides" do. A message that is sent only once can be lost.',
+      'Your candidate violates termination as soon as one message is lost, as "wait for all" and "leader decides" do. A message that is sent only once can be lost.',
   },
 ];
 
-/** What all nodes decide by themselves has to be a bit. */
-function decidesNoBit(role: AnyRole): Finding | null {
+/** Returns a finding if a run without faults decides something other than 0 or 1. */
+function checkDecidesBit(role: AnyRole): Finding | null {
   for (const bits of [
     [0, 0, 0],
     [1, 0, 1],
@@ -121,7 +125,7 @@ function decidesNoBit(role: AnyRole): Finding | null {
     if (other === undefined) continue;
     return {
       verdict: 'wrong shape',
-      message: `A node decides ${formatValue(other)}; a decision is a bit: decide(0) or decide(1).`,
+      message: `A node decides ${formatValue(other)}, but a decision must be a bit. Use decide(0) or decide(1).`,
     };
   }
   return null;

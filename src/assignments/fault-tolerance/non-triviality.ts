@@ -1,52 +1,57 @@
-import { answered, type Feedback, type Finding, feedback, notAFunction } from '../shared/feedback.js';
-import { questionsWith } from '../shared/per-student-questions.js';
+import {
+  checkIsFunction,
+  describeResult,
+  type Feedback,
+  type Finding,
+  ignoreRejection,
+  scoreCheck,
+} from '../shared/feedback.js';
+import { addStudentQuestions } from '../shared/per-student-questions.js';
 
-/** For each row of bits that the nodes may have, the values that are decided in some run. */
+/** For each assignment of input bits, the values that some run decides. */
 export type MayDecide = readonly (readonly number[])[];
 
-/** 3.2: whether a candidate is non-trivial, by what may be decided with each row of bits. Asked about twelve candidates. */
+/** 3.2: tests whether a protocol is non-trivial, given what it may decide for each input. Tries twelve protocols. */
 export function nonTrivial(answer: (mayDecide: MayDecide) => boolean): Feedback {
-  return feedback('3.2', 3, () => {
-    const shape = notAFunction(answer, 'isNonTrivial([[0], [0, 1], [0, 1], [1]])');
+  return scoreCheck('3.2', 3, () => {
+    const shape = checkIsFunction(answer, 'isNonTrivial([[0], [0, 1], [0, 1], [1]])');
     if (shape !== null) return shape;
-    const cases = questionsWith(CASES, drawnCandidate);
-    const given = cases.map(({ mayDecide }): unknown => {
-      // A list of its own, as some sort it or take things out.
-      const said: unknown = answer(mayDecide.map((values) => [...values]));
-      // A promise's failure is not the news: unhandled, it would end the process.
-      if (typeof said !== 'boolean') Promise.resolve(said).catch(() => {});
-      return said;
-    });
-    const shapeless = given.findIndex((said) => typeof said !== 'boolean');
-    if (shapeless >= 0) {
-      const asked = JSON.stringify(cases[shapeless]?.mayDecide);
+    const cases = addStudentQuestions(CASES, drawCandidate);
+    // Pass a copy, since some answers modify the arrays.
+    const given = cases.map(({ mayDecide }) =>
+      ignoreRejection(answer(mayDecide.map((values) => [...values]))),
+    );
+    const malformed = given.findIndex((result) => typeof result !== 'boolean');
+    if (malformed >= 0) {
+      const asked = JSON.stringify(cases[malformed]?.mayDecide);
       return {
         verdict: 'wrong shape',
-        message: `isNonTrivial(${asked}) must be true or false, but is ${answered(given[shapeless])}.`,
+        message: `isNonTrivial(${asked}) must be true or false, but is ${describeResult(given[malformed])}.`,
       };
     }
-    const off = cases.findIndex(({ mayDecide }, i) => given[i] !== isNonTrivial(mayDecide));
-    if (off < 0) {
+    const mismatch = cases.findIndex(({ mayDecide }, i) => given[i] !== isNonTrivial(mayDecide));
+    if (mismatch < 0) {
       return {
         verdict: 'right',
-        message: 'Each bit comes out somewhere, maybe with other bits to begin with. More is not asked.',
+        message:
+          'Each of the two values is decided in some run, possibly from different initial bits. Non-triviality requires no more.',
       };
     }
     const mistake = MISTAKES.find(({ holds }) =>
       cases.every(({ mayDecide }, i) => given[i] === holds(mayDecide)),
     );
     return mistake === undefined
-      ? wrong(cases[off] as Case, given[off])
+      ? explainMismatch(cases[mismatch] as Case, given[mismatch])
       : { verdict: 'known mistake', message: mistake.message };
   });
 }
 
-function wrong({ candidate, mayDecide }: Case, said: unknown): Finding {
+function explainMismatch({ candidate, mayDecide }: Case, result: unknown): Finding {
   return {
     verdict: 'wrong',
     message:
-      `A candidate of two nodes: ${candidate}. With the bits 00, 10, 01 and 11 may be decided: ` +
-      `${mayDecide.map((values) => values.join(' or ') || 'nothing').join('; ')}. You say ${said}, and it is ${!said}.`,
+      `Take this candidate for two nodes: ${candidate}. With the bits 00, 10, 01 and 11 it may decide: ` +
+      `${mayDecide.map((values) => values.join(' or ') || 'nothing').join('; ')}. Your function returns ${result}, but should return ${!result}.`,
   };
 }
 
@@ -58,15 +63,15 @@ interface Case {
   readonly mayDecide: MayDecide;
 }
 
-const drawnCandidate = (draw: (below: number) => number): Case => ({
-  candidate: 'one that was drawn by lot',
+const drawCandidate = (draw: (below: number) => number): Case => ({
+  candidate: 'a randomly generated one',
   mayDecide: Array.from({ length: 4 }, () => [[], [0], [1], [0, 1]][draw(4)] as number[]),
 });
 
 const CASES: readonly Case[] = [
   { candidate: 'always 0', mayDecide: [[0], [0], [0], [0]] },
   { candidate: 'always 1', mayDecide: [[1], [1], [1], [1]] },
-  { candidate: 'everyone its own bit', mayDecide: [[0], [0, 1], [0, 1], [1]] },
+  { candidate: 'each node decides its own bit', mayDecide: [[0], [0, 1], [0, 1], [1]] },
   { candidate: '1 if both have a 1, else 0', mayDecide: [[0], [0], [0], [1]] },
   { candidate: '1 if anyone has a 1, else 0', mayDecide: [[0], [1], [1], [1]] },
   { candidate: 'nobody ever decides', mayDecide: [[], [], [], []] },
@@ -76,7 +81,7 @@ const CASES: readonly Case[] = [
   { candidate: '1 if the bits differ, else 0', mayDecide: [[0], [1], [1], [0]] },
   { candidate: 'the opposite of the bit that both have, else nothing', mayDecide: [[1], [], [], [0]] },
   {
-    candidate: 'whatever one of them tosses',
+    candidate: 'the result of one node’s coin toss',
     mayDecide: [
       [0, 1],
       [0, 1],
@@ -92,39 +97,40 @@ const hasBoth = (values: readonly number[]): boolean => has(0)(values) && has(1)
 const MISTAKES: readonly { readonly holds: (mayDecide: MayDecide) => boolean; readonly message: string }[] = [
   {
     holds: (all) => all.every(hasBoth),
-    message: 'That asks for both with every row of bits. Where all have a 0, no 1 need ever come out.',
+    message:
+      'That requires both values for every row of bits. But if all nodes start with 0, no run needs to decide 1.',
   },
   {
     holds: (all) => all.some(hasBoth),
     message:
-      'That asks for both with the same bits. A candidate that settles everything by its bits has none such, and is not trivial for that.',
+      'That requires both values for the same row of bits. A candidate whose decision depends only on the bits has no such row, and can still be non-trivial.',
   },
   {
     holds: (all) => has(0)(all[0] ?? []) && has(1)(all.at(-1) ?? []),
     message:
-      'That asks for a 0 where all have a 0, and for a 1 where all have a 1. It is a stronger claim, called validity. Non-triviality does not say with which bits each value comes out.',
+      'That requires a 0 if all nodes start with 0, and a 1 if all start with 1. This is a stronger property, called validity. Non-triviality does not say which bits lead to which value.',
   },
   {
     holds: (all) => all.some(has(1)),
-    message: 'That asks for the 1 only. Always 1 is as trivial as always 0.',
+    message: 'That only requires that 1 can be decided. "Always 1" is as trivial as "always 0".',
   },
   {
     holds: (all) => all.some(has(0)),
-    message: 'That asks for the 0 only. Always 0 is what is to be ruled out.',
+    message: 'That only requires that 0 can be decided. "Always 0" is exactly what non-triviality rules out.',
   },
   {
     holds: (all) => all.some((values) => values.length > 0),
-    message: 'That asks whether anything is ever decided. Always 0 decides, too.',
+    message: 'That tests whether anything is ever decided. "Always 0" also decides.',
   },
   {
     holds: (all) => new Set(all.map((values) => values.join())).size > 1,
     message:
-      'That asks whether the bits make a difference. They do where a 0 or nothing is decided, and there a 1 never comes out.',
+      'That tests whether the bits make a difference. They do for a candidate that decides either 0 or nothing, although it never decides 1.',
   },
   {
     holds: (all) => !isNonTrivial(all),
-    message: 'That is the other way round: it is true of the trivial ones.',
+    message: 'That is the other way round: it is true for the trivial candidates.',
   },
-  { holds: () => true, message: 'It is true of every candidate, of always 0 as well.' },
-  { holds: () => false, message: 'It is true of no candidate, not even of everyone its own bit.' },
+  { holds: () => true, message: 'Your function is true for every candidate, even for "always 0".' },
+  { holds: () => false, message: 'Your function is false for every candidate, even for "own bit".' },
 ];

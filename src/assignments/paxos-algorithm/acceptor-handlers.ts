@@ -5,19 +5,19 @@ import type { Value } from '../../model/value.js';
 import { type Acceptor, acceptor, Begin, Collect, type PaxosMessage } from '../../protocols/paxos/paxos.js';
 import { formatValue } from '../../util/argument-checks.js';
 import {
+  checkIsFunction,
   type Feedback,
   type Finding,
-  feedback,
   isNotStarted,
-  isRight,
-  notAFunction,
+  passes,
+  scoreCheck,
 } from '../shared/feedback.js';
-import { ownDraws } from '../shared/per-student-questions.js';
-import { MUTANTS, TO_THE_LETTER } from './acceptor-mistakes.js';
-import { LEADERS, twoDecided } from './find-conflicting-decisions.js';
-import { type Sent, said, text } from './format-paxos-message.js';
+import { getStudentRandom } from '../shared/per-student-questions.js';
+import { LAMPORT_ACCEPTOR, MUTANTS } from './acceptor-mistakes.js';
+import { findConflictingDecisions, NODE_NAMES } from './find-conflicting-decisions.js';
+import { describeReplies, formatMessage, type Sent } from './format-paxos-message.js';
 
-/** The two handlers that the student writes. */
+/** The two handlers of a Paxos acceptor, which the student writes in assignment 6.2. */
 export interface AcceptorHandlers {
   readonly Collect: (me: Acceptor, message: { readonly round: number }, from: number) => unknown;
   readonly Begin: (
@@ -28,105 +28,108 @@ export interface AcceptorHandlers {
 }
 
 /**
- * 6.2: the acceptor. Its answers are compared with the slide's acceptor, and with that of "Paxos made simple", over every sequence of up to
- * four messages of rounds 1 to 3, led by two nodes, the shortest first, and of up to three messages of
- * rounds far apart. What it keeps in its state is its own affair, as long as it begins as the slide's does.
+ * 6.2: the Paxos acceptor. Compares its replies with those of the slide's acceptor and of the one in "Paxos made
+ * simple". Tests every sequence of up to four messages of rounds 1 to 3 from two leaders, and of up to three messages
+ * of widely spaced rounds. Only the initial state is prescribed.
  */
 export function acceptorHandlers(answer: AcceptorHandlers): Feedback {
-  return feedback('6.2', 5, () => {
+  return scoreCheck('6.2', 5, () => {
     for (const name of ['Collect', 'Begin'] as const) {
-      const shape = notAFunction((answer as AcceptorHandlers | null)?.[name], `${name}(me, message, from)`);
+      const shape = checkIsFunction(
+        (answer as AcceptorHandlers | null)?.[name],
+        `${name}(me, message, from)`,
+      );
       if (shape !== null) return { ...shape, message: `${name}: ${shape.message}` };
     }
     const yours = role<Acceptor, PaxosMessage>({ ...acceptor, on: answer as never });
-    /** One of the two handlers may be right by itself, beside the slide's other one. */
-    const half = () => {
+    /** For partial credit, tests each handler together with the correct other one. */
+    const scoreHalf = () => {
       const right = (['Collect', 'Begin'] as const).find((name) =>
-        isRight(() => {
+        passes(() => {
           const on = { ...acceptor.on, [name]: answer[name] } as never;
-          return firstDifference(role<Acceptor, PaxosMessage>({ ...acceptor, on }), acceptor) === null;
+          return findDifference(role<Acceptor, PaxosMessage>({ ...acceptor, on }), acceptor) === null;
         }),
       );
       return right === undefined
         ? { says: '', gives: {} }
-        : { says: ` Your ${right} is right: that is half of the task.`, gives: { share: 1 / 2 } };
+        : { says: ` Your ${right} is correct, which is half of the task.`, gives: { share: 1 / 2 } };
     };
-    let difference: ReturnType<typeof firstDifference>;
+    let difference: ReturnType<typeof findDifference>;
     try {
-      difference = firstDifference(yours, acceptor);
+      difference = findDifference(yours, acceptor);
     } catch (error) {
-      const started = isNotStarted(error) ? halfStarted(yours) : null;
+      const started = isNotStarted(error) ? findMissingHandler(yours) : null;
       if (started === null) throw error;
-      const { says, gives } = half();
+      const { says, gives } = scoreHalf();
       return { ...started, message: `${started.message}${says}`, ...gives };
     }
     if (difference === null) {
       return {
         verdict: 'right',
-        message: `Your acceptor answers as the slide's does, with the promise kept, on all ${COUNT} sequences of up to ${LONGEST} messages.`,
+        message: `Your acceptor keeps its promise and answers like the slide's acceptor on all ${COUNT} sequences of up to ${LONGEST} messages.`,
       };
     }
-    if (firstDifference(yours, { ...acceptor, on: TO_THE_LETTER }) === null) {
+    if (findDifference(yours, { ...acceptor, on: LAMPORT_ACCEPTOR }) === null) {
       return {
         verdict: 'right',
-        message: `Your acceptor answers as that of "Paxos made simple" does, on all ${COUNT} sequences of up to ${LONGEST} messages: only a Collect raises its promise, and it keeps the value of the newest round.`,
+        message: `Your acceptor answers like the one in "Paxos made simple" on all ${COUNT} sequences of up to ${LONGEST} messages: only a Collect raises its promise, and it keeps the value of the newest round.`,
       };
     }
     if (difference.remembers()) {
       return {
         verdict: 'known mistake',
         message:
-          'Your acceptor keeps something in a variable outside its handlers: in the same state, it answers the same message otherwise than before. All that it is to remember belongs into its state, me.',
+          'Your acceptor gives different answers to the same message in the same state, so it uses a variable outside its handlers. Keep everything that it must remember in its state, me.',
       };
     }
-    const { says, gives } = half();
+    const { says, gives } = scoreHalf();
     const { got, wanted, sequence } = difference;
     const last = sequence.at(-1) as PaxosMessage;
     if (got.decided !== undefined) {
       return {
         verdict: 'known mistake',
-        message: `On ${text(last)} yours decides ${formatValue(got.decided)}. An acceptor accepts and does not decide: it cannot know whether a majority has accepted. The leader, who counts the Accepts, decides.${says}`,
+        message: `On ${formatMessage(last)}, your acceptor decides ${formatValue(got.decided)}. An acceptor accepts and does not decide: it cannot know whether a majority has accepted. The leader counts the Accepts and decides.${says}`,
         ...gives,
       };
     }
-    const story = `After ${sequence.slice(0, -1).map(text).join(', then ') || 'nothing else'}, it gets ${text(last)} from node ${leaderOf(last)}: yours ${said(got.sent)}; it should have ${said(wanted.sent, 'answered', 'stayed silent')}.`;
-    const mistake = MUTANTS.find(({ on }) => firstDifference(yours, { ...acceptor, on }) === null);
-    if (mistake === undefined) return { verdict: 'wrong', message: `${story}${says}`, ...gives };
+    const earlier = sequence.slice(0, -1).map(formatMessage).join(', then ');
+    const explanation = `${earlier ? `After ${earlier}` : 'In its initial state'}, your acceptor gets ${formatMessage(last)} from node ${leaderOf(last)} and ${describeReplies(got.sent)}. It should have ${describeReplies(wanted.sent, 'answered', 'stayed silent')}.`;
+    const mistake = MUTANTS.find(({ on }) => findDifference(yours, { ...acceptor, on }) === null);
+    if (mistake === undefined) return { verdict: 'wrong', message: `${explanation}${says}`, ...gives };
     const named = {
       verdict: 'known mistake',
-      message: `${mistake.message} ${story}${says}`,
+      message: `${mistake.message} ${explanation}${says}`,
       ...gives,
     } as const;
-    const run = mistake.agrees === false ? twoDecided(yours) : null;
+    const run = mistake.agrees === false ? findConflictingDecisions(yours) : null;
     if (run === null) return named;
-    const shows = 'Below, two leaders with three acceptors like yours decide, and not the same.';
-    return { ...named, message: `${named.message} ${shows}`, run, names: LEADERS };
+    const shows = 'Below, two leaders decide different values with three acceptors like yours.';
+    return { ...named, message: `${named.message} ${shows}`, run, names: NODE_NAMES };
   });
 }
 
-/** Rounds 1 and 3 are led by node 0, round 2 by node 1, so that it shows whom an acceptor answers. */
+/** Node 0 leads odd rounds and node 1 even rounds, which exposes replies to the wrong leader. */
 const leaderOf = ({ round }: PaxosMessage): number => (round + 1) % 2;
 
-/** The acceptor is a third node, beside the two that lead. */
 const ACCEPTOR = 2;
 
-/** A round has one value, as one leader has one. */
+/** Each round has one leader, and therefore one value. */
 const messagesOf = (values: { readonly [round: number]: string }): PaxosMessage[] =>
   Object.entries(values).flatMap(([round, value]) => [Collect(Number(round)), Begin(Number(round), value)]);
 
 const LONGEST = 4;
 
-/** Of these messages every sequence is tried, up to a length. */
-const TRIED: readonly { readonly messages: readonly PaxosMessage[]; readonly longest: number }[] = [
+/** Every sequence of `messages` up to the length `longest` is tested. */
+const TEST_GROUPS: readonly { readonly messages: readonly PaxosMessage[]; readonly longest: number }[] = [
   { messages: messagesOf({ 1: 'tea', 2: 'coffee', 3: 'milk' }), longest: LONGEST },
   { messages: messagesOf({ 1: 'coffee', 7: 'tea', 40: 'coffee', 1000: 'water' }), longest: 3 },
 ];
 
-/** A student has rounds and values of his own in the second part. */
-function tried(): typeof TRIED {
-  const draw = ownDraws();
-  const [first, second] = TRIED as [(typeof TRIED)[number], (typeof TRIED)[number]];
-  if (draw === null) return TRIED;
+/** During grading, the second group uses rounds and values drawn for the student. */
+function getTestGroups(): typeof TEST_GROUPS {
+  const draw = getStudentRandom();
+  const [first, second] = TEST_GROUPS as [(typeof TEST_GROUPS)[number], (typeof TEST_GROUPS)[number]];
+  if (draw === null) return TEST_GROUPS;
   const values: { [round: number]: string } = {};
   for (let round = 1; Object.keys(values).length < 4; round += 1 + Math.floor(30 * draw())) {
     values[round] = `drink ${Math.floor(100 * draw())}`;
@@ -134,18 +137,18 @@ function tried(): typeof TRIED {
   return [first, { ...second, messages: messagesOf(values) }];
 }
 
-const COUNT = TRIED.flatMap(({ messages, longest }) =>
+const COUNT = TEST_GROUPS.flatMap(({ messages, longest }) =>
   Array.from({ length: longest }, (_, i) => messages.length ** (i + 1)),
 ).reduce((sum, count) => sum + count);
 
-interface Answered {
+interface Reply {
   readonly local: Local;
   readonly sent: readonly Sent[];
   readonly decided: Value | undefined;
 }
 
-/** An acceptor's next state and what it does, as a function of its state and a message. */
-function answering(one: AnyRole): { start: Local; on: (local: Local, message: PaxosMessage) => Answered } {
+/** Wraps an acceptor role as an initial state and a step function. */
+function createStepper(one: AnyRole): { start: Local; on: (local: Local, message: PaxosMessage) => Reply } {
   const three = system({ nodes: 3, role: one });
   return {
     start: localStep(three, ACCEPTOR, UNSTARTED, { event: 'start' }).after,
@@ -164,9 +167,9 @@ function answering(one: AnyRole): { start: Local; on: (local: Local, message: Pa
   };
 }
 
-/** Where one of the two handlers is written and the other is not: which. */
-function halfStarted(yours: AnyRole): Finding | null {
-  const { start, on } = answering(yours);
+/** Names the missing handler if exactly one of the two is still `todo()`. */
+function findMissingHandler(yours: AnyRole): Finding | null {
+  const { start, on } = createStepper(yours);
   const open = [Collect(1), Begin(1, 'tea')].filter((message) => {
     try {
       on(start, message);
@@ -179,21 +182,21 @@ function halfStarted(yours: AnyRole): Finding | null {
   if (only === undefined || open.length === 2) return null;
   return {
     verdict: 'not started',
-    message: `${only.type} is yours to write, too: put your answer in the place of its todo().`,
+    message: `The ${only.type} handler is still missing. Replace its todo() with your answer.`,
   };
 }
 
 /**
- * The shortest sequence after which two acceptors answer differently, and both answers; null where there is none.
- * `remembers` says whether the first answers otherwise when it is asked all again.
+ * Finds the shortest sequence on which two acceptors reply differently, by breadth-first search, or returns null.
+ * `remembers` repeats the calls to detect hidden state in `yours`.
  */
-function firstDifference(yours: AnyRole, model: AnyRole) {
-  const [one, other] = [answering(yours), answering(model)];
+function findDifference(yours: AnyRole, model: AnyRole) {
+  const [one, other] = [createStepper(yours), createStepper(model)];
   const asked: { readonly mine: Local; readonly message: PaxosMessage; readonly did: string }[] = [];
   const remembers = () =>
     asked.some((earlier) => JSON.stringify(one.on(earlier.mine, earlier.message)) !== earlier.did);
-  for (const { messages, longest } of tried()) {
-    // Where both have stood before, they answer as before: the first way there is a shortest one.
+  for (const { messages, longest } of getTestGroups()) {
+    // A pair of states that was already reached by a shorter sequence needs no second visit.
     const seen = new Set<string>();
     let level = [{ sequence: [] as readonly PaxosMessage[], mine: one.start, its: other.start }];
     for (let length = 1; length <= longest; length++) {

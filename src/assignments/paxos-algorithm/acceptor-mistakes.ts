@@ -6,15 +6,15 @@ type Handlers = NonNullable<(typeof acceptor)['on']>;
 interface Mutant {
   readonly on: Handlers;
   readonly message: string;
-  /** False where two leaders can have different values decided, as a run is to show. */
+  /** False if the mistake lets two leaders decide different values. The feedback then shows such a run. */
   readonly agrees?: false;
 }
 
 /**
- * The acceptor of L. Lamport, "Paxos made simple" (2001), section 2.2, to the letter: only a Collect raises the promise, and
- * of all values that it has accepted it keeps the one of the newest round. It is as safe as the slide's with the promise.
+ * The acceptor of L. Lamport, "Paxos made simple" (2001), section 2.2. Only a Collect raises the promise, and the
+ * accepted value of the newest round is kept. It is as safe as the slide's acceptor with the promise check.
  */
-export const TO_THE_LETTER: Handlers = {
+export const LAMPORT_ACCEPTOR: Handlers = {
   ...acceptor.on,
   Begin: (me, { round, value }, from) => {
     if (round < me.promised) return me;
@@ -23,11 +23,11 @@ export const TO_THE_LETTER: Handlers = {
   },
 };
 
-/** Acceptors that are wrong in ways that many first ones are. */
+/** Common wrong acceptors. */
 export const MUTANTS: readonly Mutant[] = [
   {
     message:
-      'This is the slide to the letter: its step 4 accepts every Begin. An older round must be turned away, else its value could still be accepted by a majority after a newer round has had another one accepted by a majority.',
+      'This follows the slide literally: its step 4 accepts every Begin. But a Begin of an older round must be ignored. Otherwise a majority could accept its value after a majority has accepted another value in a newer round.',
     agrees: false,
     on: {
       ...acceptor.on,
@@ -38,7 +38,7 @@ export const MUTANTS: readonly Mutant[] = [
     },
   },
   {
-    message: 'Collect is answered, but the promise is not kept in the state.',
+    message: 'Collect is answered, but the promise is not stored in the state.',
     on: {
       ...acceptor.on,
       Collect: (me, { round }, from) =>
@@ -46,7 +46,7 @@ export const MUTANTS: readonly Mutant[] = [
     },
   },
   {
-    message: 'Every Collect is answered, also one of an older round than was promised.',
+    message: 'Every Collect is answered, even one of a round older than the promised round.',
     on: {
       ...acceptor.on,
       Collect: (me, { round }, from) => [
@@ -57,7 +57,7 @@ export const MUTANTS: readonly Mutant[] = [
   },
   {
     message:
-      'Last never says what was accepted before: either Begin does not keep it in the state, or Collect does not send it.',
+      'Last never reports the accepted value: either Begin does not store it in the state, or Collect does not send it.',
     on: {
       ...acceptor.on,
       Collect: (me, { round }, from) =>
@@ -65,7 +65,7 @@ export const MUTANTS: readonly Mutant[] = [
     },
   },
   {
-    message: 'A Begin of the very round that was promised is turned away: compare with <, not with <=.',
+    message: 'A Begin of exactly the promised round is ignored. Compare with <, not with <=.',
     on: {
       ...acceptor.on,
       Begin: (me, { round, value }, from) =>
@@ -76,7 +76,7 @@ export const MUTANTS: readonly Mutant[] = [
   },
   {
     message:
-      'A Begin of a newer round than was promised is turned away. Its Collect may have been lost, and nothing newer was promised: it is accepted.',
+      'A Begin of a round newer than the promised round is ignored. It must be accepted: its Collect may have been lost, and it breaks no promise.',
     on: {
       ...acceptor.on,
       Begin: (me, { round, value }, from) =>
@@ -87,7 +87,7 @@ export const MUTANTS: readonly Mutant[] = [
   },
   {
     message:
-      'A Collect of the very round that was promised is answered once more: only a newer one is. A leader who counts voices would count this one twice.',
+      'A repeated Collect of the promised round is answered again. Answer only newer rounds, or a leader that counts answers would count this acceptor twice.',
     on: {
       ...acceptor.on,
       Collect: (me, { round }, from) =>
@@ -96,7 +96,7 @@ export const MUTANTS: readonly Mutant[] = [
   },
   {
     message:
-      'A Begin that comes again is not answered again. It is accepted unless a newer round was promised, and none was.',
+      'A repeated Begin is not answered again. It must be accepted unless a newer round has been promised.',
     on: {
       ...acceptor.on,
       Begin: (me, { round, value }, from) =>
@@ -106,7 +106,7 @@ export const MUTANTS: readonly Mutant[] = [
     },
   },
   {
-    message: 'Last brings the accepted value without its round, so the leader cannot tell which is newest.',
+    message: 'Last reports the accepted value without its round, so the leader cannot tell which is newest.',
     on: {
       ...acceptor.on,
       Collect: (me, { round }, from) =>
@@ -119,7 +119,7 @@ export const MUTANTS: readonly Mutant[] = [
     },
   },
   {
-    message: 'The answers go to node 0 whoever asked: each leader waits for its own.',
+    message: 'The answers always go to node 0. They must go to the leader that asked.',
     on: {
       Collect: (me, { round }) =>
         round <= me.promised ? me : [{ ...me, promised: round }, send(0, Last(round, me.accepted))],
@@ -130,7 +130,7 @@ export const MUTANTS: readonly Mutant[] = [
     },
   },
   {
-    message: 'The answers go to everyone: only the leader who asked waits for them.',
+    message: 'The answers go to all nodes. They must go only to the leader that asked.',
     on: {
       Collect: (me, { round }) =>
         round <= me.promised ? me : [{ ...me, promised: round }, broadcast(Last(round, me.accepted))],
@@ -141,7 +141,7 @@ export const MUTANTS: readonly Mutant[] = [
     },
   },
   {
-    message: 'A Collect of a newer round makes it forget what it had accepted.',
+    message: 'A Collect of a newer round makes the acceptor forget what it had accepted.',
     on: {
       ...acceptor.on,
       Collect: (me, { round }, from) =>

@@ -6,17 +6,15 @@ import type { AnyRole } from '../../model/role.js';
 import { system } from '../../model/system.js';
 import { Collect, leader, startOfRound } from '../../protocols/paxos/paxos.js';
 
-/** What the nodes of that run are called. */
-export const LEADERS = ['Leader 1', 'Leader 2', 'Acceptor'];
+export const NODE_NAMES = ['Leader 1', 'Leader 2', 'Acceptor'];
 
-/** Among so many trials there is one, or it was not to be. */
-const MOST_TRIALS = 2000;
+const MAX_TRIALS = 2000;
 
 /**
- * A run of two leaders, of rounds 1 and 2, at three nodes with an acceptor each, in which two different values
- * are decided; null where no trial has one. Messages take 1 to 20 ms, so that some of the older round are late.
+ * Samples runs of three acceptors, two of which also lead rounds 1 and 2, and returns one that decides two values, or
+ * null. Delays of 1 to 20 ms make some messages of the older round arrive late.
  */
-export function twoDecided(acceptor: AnyRole): Run | null {
+export function findConflictingDecisions(acceptor: AnyRole): Run | null {
   const leading = (round: number): AnyRole => {
     const once: AnyRole = leader(1, 100);
     return together({
@@ -34,7 +32,7 @@ export function twoDecided(acceptor: AnyRole): Run | null {
         first?.decided !== undefined && second?.decided !== undefined && first.decided !== second.decided,
     },
   });
-  for (let trial = 0; trial < MOST_TRIALS; trial++) {
+  for (let trial = 0; trial < MAX_TRIALS; trial++) {
     const one = run(three, { trial });
     if (one.outcomes.two) return one;
   }

@@ -1,16 +1,16 @@
-import { wholeFinding } from '../shared/check-integer-formula.js';
-import { type Feedback, feedback } from '../shared/feedback.js';
+import { checkIntegerFormula } from '../shared/check-integer-formula.js';
+import { type Feedback, scoreCheck } from '../shared/feedback.js';
 
 /**
- * 6.4: how many rounds it takes to succeed with probability `sure` at least, where each succeeds with `success`. Right is
- * the least r with 1 − (1 − s)^r ≥ sure.
+ * 6.4: the number of rounds needed to succeed with probability at least `sure`, if each succeeds with probability
+ * `success`. The answer is the least r with 1 − (1 − success)^r ≥ sure.
  */
 export function roundsFor(answer: (success: number, sure: number) => number): Feedback {
-  return feedback('6.4', 3, () =>
-    wholeFinding(answer, {
+  return scoreCheck('6.4', 3, () =>
+    checkIntegerFormula(answer, {
       call: 'roundsFor(success, sure)',
       counts: 'a number of rounds',
-      // None of them is a tie, where rounding would decide.
+      // No point is a tie, in which rounding errors would decide.
       points: [0.05, 0.3, 0.746, 0.88, 0.97].flatMap((success) =>
         [0.5, 0.93, 0.995, 0.99999].map((sure) => [success, sure]),
       ),
@@ -18,15 +18,15 @@ export function roundsFor(answer: (success: number, sure: number) => number): Fe
       mistakes: [
         {
           formula: (success, sure) => Math.log(1 - sure) / Math.log(1 - success),
-          message: 'That is the right idea. But there is no part of a round: take the next whole number.',
+          message: 'That is the right idea. But the number of rounds must be a whole number, so round up.',
         },
         {
           formula: (success, sure) => Math.floor(Math.log(1 - sure) / Math.log(1 - success)),
-          message: 'Rounded down it is one too few: it is not yet as sure as asked for.',
+          message: 'Rounding down gives one round too few to reach the required probability.',
         },
         {
           formula: (success, sure) => Math.round(Math.log(1 - sure) / Math.log(1 - success)),
-          message: 'Rounded to the nearest it is sometimes one too few. Round up.',
+          message: 'Rounding to the nearest whole number sometimes gives one round too few. Round up.',
         },
         {
           formula: (success, sure) => Math.ceil(sure / success),
@@ -39,17 +39,18 @@ export function roundsFor(answer: (success: number, sure: number) => number): Fe
         },
         {
           formula: (success, sure) => Math.ceil(Math.log(sure) / Math.log(success)),
-          message: 'That is for rounds that all succeed. One is enough: think of all that fail.',
+          message:
+            'That is about all rounds succeeding, but one success is enough. Start from the chance that all rounds fail.',
         },
       ],
       right:
-        'All rounds fail with (1 − success)^rounds: each one more takes the same share off what is left of the risk.',
+        'All rounds fail with probability (1 − success)^rounds, so each extra round reduces the remaining risk by the same factor.',
       story: ([success = 0, sure = 0], given) => {
-        if (given < 1) return 'Without a round nothing succeeds.';
+        if (given < 1) return 'At least one round is needed.';
         const chance = 1 - (1 - success) ** given;
         return chance < sure
-          ? `So many succeed with ${chance.toPrecision(4)}: not sure enough.`
-          : `One round fewer would do: ${(1 - (1 - success) ** (given - 1)).toPrecision(4)}.`;
+          ? `That many rounds succeed with probability ${chance.toPrecision(4)}, which is not enough.`
+          : `One round fewer is enough, with probability ${(1 - (1 - success) ** (given - 1)).toPrecision(4)}.`;
       },
     }),
   );

@@ -2,37 +2,44 @@ import { explore } from '../../engines/explore/explore.js';
 import type { Run } from '../../engines/simulate/run.js';
 import { consistency } from '../../engines/state-space/properties.js';
 import { referencePaxos } from '../../experiments/paxos/reference-paxos.js';
-import { answered, type Feedback, type Finding, feedback, notAFunction } from '../shared/feedback.js';
-import { questionsWith } from '../shared/per-student-questions.js';
+import {
+  checkIsFunction,
+  describeResult,
+  type Feedback,
+  type Finding,
+  ignoreRejection,
+  scoreCheck,
+} from '../shared/feedback.js';
+import { addStudentQuestions } from '../shared/per-student-questions.js';
 
-/** What a node tells a leader: what it agreed to last, and in which attempt; null: nothing yet. */
+/** The value that a node last agreed to and the attempt in which it did, or null if there is none. */
 export type Opinion = { readonly attempt: number; readonly value: string } | null;
 
 type Answer = (opinions: readonly Opinion[], own: string) => string;
 
-/** 5.3: what a leader proposes that has heard the opinions of a majority. Right is the newest one, or its own. */
+/** 5.3: the value that a leader proposes after hearing from a majority: that of the newest attempt, or else its own. */
 export function proposal(answer: Answer): Feedback {
-  return feedback('5.3', 4, () => {
-    const shape = notAFunction(answer, "proposal(opinions, 'tea')");
+  return scoreCheck('5.3', 4, () => {
+    const shape = checkIsFunction(answer, "proposal(opinions, 'tea')");
     if (shape !== null) return shape;
-    const cases = questionsWith(CASES, drawnOpinions);
-    const given = cases.map((opinions): unknown => answer(structuredClone(opinions) as Opinion[], OWN));
-    const asked = (i: number) => `proposal(${JSON.stringify(cases[i])}, '${OWN}')`;
-    const shapeless = given.findIndex((value) => typeof value !== 'string');
-    if (shapeless >= 0) {
-      // A promise's failure is not the news: unhandled, it would end the process.
-      Promise.resolve(given[shapeless]).catch(() => {});
+    const cases = addStudentQuestions(CASES, drawOpinions);
+    const given = cases.map((opinions) =>
+      ignoreRejection(answer(structuredClone(opinions) as Opinion[], OWN)),
+    );
+    const formatCase = (i: number) => `proposal(${JSON.stringify(cases[i])}, '${OWN}')`;
+    const malformed = given.findIndex((value) => typeof value !== 'string');
+    if (malformed >= 0) {
       return {
         verdict: 'wrong shape',
-        message: `${asked(shapeless)} must be a value, a text, but is ${answered(given[shapeless])}.`,
+        message: `${formatCase(malformed)} must be a string, but is ${describeResult(given[malformed])}.`,
       };
     }
-    const off = cases.findIndex((opinions, i) => given[i] !== newest(opinions, OWN));
-    if (off < 0) {
+    const mismatch = cases.findIndex((opinions, i) => given[i] !== newest(opinions, OWN));
+    if (mismatch < 0) {
       return {
         verdict: 'right',
         message:
-          'Whatever a majority has agreed to, one of those asked knows it, and nobody has agreed to anything else since.',
+          'If a majority has agreed to a value, at least one of the nodes that the leader asked knows it, and no newer attempt has used another value.',
       };
     }
     const mistake = MISTAKES.find(({ rule }) =>
@@ -42,18 +49,20 @@ export function proposal(answer: Answer): Feedback {
       return { verdict: 'known mistake', message: mistake.message, ...mistake.shows?.() };
     return {
       verdict: 'wrong',
-      message: `${asked(off)} is '${given[off]}'. ${WHY[newest(cases[off] as Opinion[], OWN) === OWN ? 'free' : 'bound']}`,
+      message: `${formatCase(mismatch)} is '${given[mismatch]}'. ${WHY[newest(cases[mismatch] as Opinion[], OWN) === OWN ? 'free' : 'bound']}`,
     };
   });
 }
 
 const OWN = 'tea';
 
-const told = (opinions: readonly Opinion[]) => opinions.filter((one) => one !== null);
+const withoutNulls = (opinions: readonly Opinion[]) => opinions.filter((one) => one !== null);
 
 const newest: Answer = (opinions, own) =>
-  told(opinions).reduce((best, one) => (one.attempt > best.attempt ? one : best), { attempt: 0, value: own })
-    .value;
+  withoutNulls(opinions).reduce((best, one) => (one.attempt > best.attempt ? one : best), {
+    attempt: 0,
+    value: own,
+  }).value;
 
 const at = (attempt: number, value: string): Opinion => ({ attempt, value });
 
@@ -71,8 +80,8 @@ const CASES: readonly (readonly Opinion[])[] = [
   [null, null, at(7, 'tea'), at(8, 'beer')],
 ];
 
-/** What a majority may tell: whoever agreed in the same attempt agreed to the same. */
-const drawnOpinions = (draw: (below: number) => number): readonly Opinion[] =>
+/** Draws consistent opinions: the same attempt always has the same value. */
+const drawOpinions = (draw: (below: number) => number): readonly Opinion[] =>
   Array.from({ length: 2 + draw(4) }, () => {
     const attempt = draw(40);
     return attempt < 10 ? null : at(attempt, `drink ${(7 * attempt) % 5}`);
@@ -85,13 +94,13 @@ const WHY = {
 } as const;
 
 const mostFrequent: Answer = (opinions, own) => {
-  const values = told(opinions).map(({ value }) => value);
+  const values = withoutNulls(opinions).map(({ value }) => value);
   const count = (value: string) => values.filter((one) => one === value).length;
   return values.reduce((best, value) => (count(value) > count(best) ? value : best), values[0] ?? own);
 };
 
-/** A shortest run of Paxos whose leaders take the first opinion that they hear, with two decided values. */
-const firstHeard = (): Pick<Finding, 'run' | 'names'> => {
+/** Finds a shortest run that decides two values when leaders adopt the first opinion that they receive. */
+const findFirstOpinionRun = (): Pick<Finding, 'run' | 'names'> => {
   const hasty = referencePaxos({ leaders: 3, mutant: 'first-last' });
   const reduce = { dropDead: true, symmetry: true };
   const [found] = explore(hasty, { properties: [consistency], reduce }).properties;
@@ -109,31 +118,32 @@ const MISTAKES: readonly {
   {
     rule: (_, own) => own,
     message:
-      'Then why ask? A majority may have agreed to a value already. If the leader proposes its own value, a second value may be decided.',
+      'That ignores the opinions. A majority may have agreed to a value already. If the leader proposes its own value, a second value may be decided.',
   },
   {
-    rule: (opinions, own) => told(opinions)[0]?.value ?? own,
+    rule: (opinions, own) => withoutNulls(opinions)[0]?.value ?? own,
     message:
       'The first value in the list may come from an attempt that failed, while a newer attempt has succeeded. This run shows what can happen.',
-    shows: firstHeard,
+    shows: findFirstOpinionRun,
   },
   {
-    rule: (opinions, own) => told(opinions).at(-1)?.value ?? own,
-    message: 'That is the last in the list. In which order opinions arrive says nothing; their attempts do.',
+    rule: (opinions, own) => withoutNulls(opinions).at(-1)?.value ?? own,
+    message:
+      'That is the last opinion in the list. The order of arrival means nothing, so compare the attempts.',
   },
   {
     rule: mostFrequent,
     message:
-      'The opinions of a majority, not the most frequent opinion! It is no vote: one node may be the only one here that knows what the newest attempt has settled.',
+      'That is the most frequent opinion, but this is not a vote. A single node may be the only one here that knows the value of the newest attempt.',
   },
   {
     rule: (opinions, own) =>
-      told(opinions).reduce<{ attempt: number; value: string } | null>(
+      withoutNulls(opinions).reduce<{ attempt: number; value: string } | null>(
         (best, one) => (best === null || one.attempt < best.attempt ? one : best),
         null,
       )?.value ?? own,
     message:
-      'That is the oldest. An old attempt may have failed, and a newer one may have succeeded with another value.',
+      'That is the oldest opinion. An old attempt may have failed, and a newer one may have succeeded with another value.',
   },
   {
     rule: (opinions, own) => (opinions.includes(null) ? own : newest(opinions, own)),

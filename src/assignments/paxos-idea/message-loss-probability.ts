@@ -1,14 +1,13 @@
-import { type AskedChance, chanceFinding } from '../shared/check-probability-formula.js';
-import { type Feedback, feedback } from '../shared/feedback.js';
+import { checkProbabilityFormula, type ProbabilityQuestion } from '../shared/check-probability-formula.js';
+import { type Feedback, scoreCheck } from '../shared/feedback.js';
 
 /**
- * 5.2: the chance that a message never arrives, where it is lost with probability `loss`, else takes exponentially
- * distributed time with the given mean, and is lost as well if it would take longer than `lifetime`. Right is
- * 1 − (1 − p)(1 − e^(−L/m)).
+ * 5.2: the probability that a message never arrives. It is lost with probability `loss`, or else has an exponential
+ * delay with the given `mean` and expires after `lifetime`. The answer is 1 − (1 − p)(1 − e^(−L/m)).
  */
 export function neverArrives(answer: (loss: number, mean: number, lifetime: number) => number): Feedback {
-  return feedback('5.2', 3, () =>
-    chanceFinding(answer, {
+  return scoreCheck('5.2', 3, () =>
+    checkProbabilityFormula(answer, {
       call: 'neverArrives(loss, mean, lifetime)',
       points: [0, 0.1, 0.5, 0.83, 1].flatMap((loss) =>
         [
@@ -22,26 +21,26 @@ export function neverArrives(answer: (loss: number, mean: number, lifetime: numb
       ),
       exact: (loss, mean, lifetime) => loss + (1 - loss) * late(mean, lifetime),
       mistakes: MISTAKES,
-      right: 'It is lost, or it is not and takes too long. Whoever waits for it cannot tell which.',
-      hint: 'Two things can go wrong, one after the other. What must hold, so that it does arrive?',
+      right: 'The message is either lost, or not lost but too slow. The receiver cannot tell which.',
+      hint: 'Two things can go wrong, one after the other. What must be true for the message to arrive?',
     }),
   );
 }
 
 const late = (mean: number, lifetime: number) => Math.exp(-lifetime / mean);
 
-const MISTAKES: AskedChance['mistakes'] = [
+const MISTAKES: ProbabilityQuestion['mistakes'] = [
   {
     formula: (loss, mean, lifetime) => loss + late(mean, lifetime),
-    message: 'A message that is lost cannot be too late as well: it is counted twice there.',
+    message: 'That counts some messages twice: a lost message cannot also be late.',
   },
   {
     formula: (loss, mean, lifetime) => Math.min(1, loss + late(mean, lifetime)),
-    message: 'A message that is lost cannot be too late as well: it is counted twice there.',
+    message: 'That counts some messages twice: a lost message cannot also be late.',
   },
   {
     formula: (loss, mean, lifetime) => (1 - loss) * (1 - late(mean, lifetime)),
-    message: 'That is the chance that it arrives. What is left to 1?',
+    message: 'That is the chance that it arrives. Subtract it from 1.',
   },
   {
     formula: (loss, mean, lifetime) => loss * late(mean, lifetime),
@@ -49,7 +48,7 @@ const MISTAKES: AskedChance['mistakes'] = [
   },
   {
     formula: (_, mean, lifetime) => late(mean, lifetime),
-    message: 'That is right where nothing is lost on the way. It may be lost, too.',
+    message: 'That is correct only if no message is lost on the way. Include the chance of loss.',
   },
   {
     formula: (loss, mean, lifetime) => (1 - loss) * late(mean, lifetime),
@@ -57,7 +56,8 @@ const MISTAKES: AskedChance['mistakes'] = [
   },
   {
     formula: (loss, mean, lifetime) => loss + (1 - loss) * Math.exp(-lifetime * mean),
-    message: 'Nearly: the mean is a time, so that lifetime / mean is a number. lifetime * mean is not.',
+    message:
+      'Nearly. The mean and the lifetime are both times, so the exponent needs lifetime / mean, not lifetime * mean.',
   },
   {
     formula: (loss, mean, lifetime) => loss + (1 - loss) * (1 - late(mean, lifetime)),

@@ -1,10 +1,10 @@
-import { wholeFinding } from '../shared/check-integer-formula.js';
-import { type Feedback, feedback } from '../shared/feedback.js';
+import { checkIntegerFormula } from '../shared/check-integer-formula.js';
+import { type Feedback, scoreCheck } from '../shared/feedback.js';
 
-/** 5.1: how many of `nodes` nodes may stop, so that a majority of all is still up. Right is ⌈n/2⌉ − 1. */
+/** 5.1: how many of `nodes` nodes may stop while a majority of all nodes stays up. The answer is ⌈n/2⌉ − 1. */
 export function mayStop(answer: (nodes: number) => number): Feedback {
-  return feedback('5.1', 2, () =>
-    wholeFinding(answer, {
+  return scoreCheck('5.1', 2, () =>
+    checkIntegerFormula(answer, {
       call: 'mayStop(nodes)',
       counts: 'a number of nodes',
       points: [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 99, 100].map((nodes) => [nodes]),
@@ -13,33 +13,34 @@ export function mayStop(answer: (nodes: number) => number): Feedback {
         {
           formula: (nodes) => Math.floor(nodes / 2),
           message:
-            'Right for odd numbers. But if two of four stop, the other two are just half of all, and half is no majority.',
+            'That is correct for odd numbers. But if two of four nodes stop, exactly half are left, and half is not a majority.',
         },
         {
           formula: (nodes) => nodes / 2,
-          message: 'Half of them may not stop: what is left is half, and no majority.',
+          message: 'If half of the nodes stop, only half are left, and that is not a majority.',
         },
         {
           formula: (nodes) => Math.floor(nodes / 2) + 1,
-          message: 'That is how many must be up. How many may be missing then?',
+          message: 'That is how many must be up. So how many may stop?',
         },
         {
           formula: (nodes) => Math.floor((nodes - 1) / 3),
-          message: 'That is for nodes that lie. Here they only stop.',
+          message: 'That is the bound for nodes that lie. Here they only stop.',
         },
         {
           formula: (nodes) => nodes - 1,
           message:
-            'Then one node is left, and decides alone. But another node may not have stopped: it may only be out of reach, and decide alone, too.',
+            'Then one node is left and decides alone. But a node that seems to have stopped may only be unreachable, and decide alone too.',
         },
       ],
-      right: 'Fewer than half may stop. So a fourth node, or a sixth, adds nothing to what may go wrong.',
+      right:
+        'Fewer than half may stop. So four nodes tolerate no more crashes than three, and six no more than five.',
       story: ([nodes = 0], given) => {
-        if (given < 0) return 'Fewer than none cannot stop.';
+        if (given < 0) return 'The number cannot be negative.';
         const left = nodes - given;
         return 2 * left > nodes
-          ? `With one more down, ${left - 1} of ${nodes} would be left, a majority still.`
-          : `Then ${left} of ${nodes} are left: no majority.`;
+          ? `If one more stopped, ${left - 1} of ${nodes} would be left, which is still a majority.`
+          : `Then ${left} of ${nodes} are left, which is not a majority.`;
       },
     }),
   );

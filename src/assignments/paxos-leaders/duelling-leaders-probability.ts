@@ -1,14 +1,14 @@
-import { type AskedChance, chanceFinding } from '../shared/check-probability-formula.js';
-import { type Feedback, feedback } from '../shared/feedback.js';
+import { checkProbabilityFormula, type ProbabilityQuestion } from '../shared/check-probability-formula.js';
+import { type Feedback, scoreCheck } from '../shared/feedback.js';
 
 /**
- * 7b.1: the chance that two leaders have not decided after `rounds` rounds of both together, where whoever is overtaken
- * waits as long as a die with `faces` faces shows, from 0. The first round is always overtaken; each later one succeeds
- * unless the die shows 0. Right is (1 / faces)^(rounds − 1).
+ * 7b.1: the probability that two duelling leaders have not decided after `rounds` rounds in total, if an overtaken
+ * leader backs off for a random time from 0 to `faces` − 1. The first round always fails, and each later one fails only
+ * after a backoff of 0. The answer is (1 / faces)^(rounds − 1).
  */
 export function stillDuelling(answer: (faces: number, rounds: number) => number): Feedback {
-  return feedback('7b.1', 3, () =>
-    chanceFinding(answer, {
+  return scoreCheck('7b.1', 3, () =>
+    checkProbabilityFormula(answer, {
       call: 'stillDuelling(faces, rounds)',
       points: [1, 2, 3, 4, 7, 16].flatMap((faces) => [1, 2, 3, 4, 7].map((rounds) => [faces, rounds])),
       exact: (faces, rounds) => faces ** (1 - rounds),
@@ -21,7 +21,7 @@ export function stillDuelling(answer: (faces: number, rounds: number) => number)
   );
 }
 
-const MISTAKES: AskedChance['mistakes'] = [
+const MISTAKES: ProbabilityQuestion['mistakes'] = [
   {
     formula: (faces, rounds) => faces ** -rounds,
     message:
@@ -33,7 +33,8 @@ const MISTAKES: AskedChance['mistakes'] = [
   },
   {
     formula: (faces, rounds) => (1 - 1 / faces) ** (rounds - 1),
-    message: 'A round fails if the other leader does not wait: if its die shows 0, which is one face of all.',
+    message:
+      'A round fails if the other leader does not wait, that is, if its die shows 0. That has probability 1 / faces.',
   },
   {
     formula: (faces) => 1 / faces,

@@ -1,13 +1,13 @@
-import { wholeFinding } from '../shared/check-integer-formula.js';
-import { type Feedback, feedback } from '../shared/feedback.js';
+import { checkIntegerFormula } from '../shared/check-integer-formula.js';
+import { type Feedback, scoreCheck } from '../shared/feedback.js';
 
 /**
- * 7b.2: the next round that a node may begin, where node 0 of three has the rounds 1, 4, 7, …, node 1 has 2, 5, 8, … and so on. Right
- * is the node's first round after `newest`.
+ * 7b.2: a node's first round after `newest`. Of three nodes, node 0 owns the rounds 1, 4, 7, …, node 1 owns 2, 5, 8, …,
+ * and so on.
  */
 export function nextRound(answer: (node: number, nodes: number, newest: number) => number): Feedback {
-  return feedback('7b.2', 3, () =>
-    wholeFinding(answer, {
+  return scoreCheck('7b.2', 3, () =>
+    checkIntegerFormula(answer, {
       call: 'nextRound(node, nodes, newest)',
       counts: 'the number of a round',
       points: [1, 2, 3, 5].flatMap((nodes) =>
@@ -16,7 +16,7 @@ export function nextRound(answer: (node: number, nodes: number, newest: number) 
         ),
       ),
       isPossible: (node = 0, nodes = 1) => node < nodes,
-      exact: first,
+      exact: firstRoundAfter,
       mistakes: [
         {
           formula: (_, _nodes, newest = 0) => newest + 1,
@@ -25,29 +25,29 @@ export function nextRound(answer: (node: number, nodes: number, newest: number) 
         {
           formula: (_, nodes = 1, newest = 0) => newest + nodes,
           message:
-            'That is right only if the newest round was its own. After a round of another node it gets a round of that node.',
+            'That is correct only if the newest round was the node’s own. Otherwise the result belongs to the owner of the newest round.',
         },
         {
           formula: (node = 0, nodes = 1, newest = 0) => node + 1 + nodes * newest,
           message:
-            'The round belongs to the node, but it leaves out many rounds: take the first one after newest.',
+            'The round belongs to the node, but it skips many rounds. Take the first one after newest.',
         },
         {
-          formula: (node = 0, nodes = 1, newest = 0) => first(node, nodes, newest - 1),
+          formula: (node = 0, nodes = 1, newest = 0) => firstRoundAfter(node, nodes, newest - 1),
           message: 'The round must be newer than the newest: that one has begun already.',
         },
         {
-          formula: (node = 0, nodes = 1, newest = 0) => first(node, nodes, newest + 1) - 1,
+          formula: (node = 0, nodes = 1, newest = 0) => firstRoundAfter(node, nodes, newest + 1) - 1,
           message: 'Nearly: node 0 begins with round 1, not with round 0.',
         },
         {
           formula: (node = 0, nodes = 1, newest = 0) => node + 1 + nodes * Math.ceil(newest / nodes),
           message:
-            'It is a round of the node, and new. But sometimes the node has an earlier one that is new, too.',
+            'The round belongs to the node and is new, but sometimes the node has an earlier round that is also new.',
         },
         {
           formula: (node = 0, nodes = 1, newest = 0) => node + 1 + nodes * Math.floor(newest / nodes),
-          message: 'It is a round of the node, but not always newer than the newest.',
+          message: 'The round belongs to the node, but is not always newer than the newest.',
         },
       ],
       right:
@@ -57,14 +57,14 @@ export function nextRound(answer: (node: number, nodes: number, newest: number) 
         const rounds = `Node ${node} of ${nodes} has the rounds ${[1, 1 + nodes, 1 + 2 * nodes].map((one) => one + node).join(', ')} and so on.`;
         if (given <= newest) return `${rounds} The next one must be newer than round ${newest}.`;
         return (given - node - 1) % nodes === 0 && given > 0
-          ? `${rounds} Round ${first(node, nodes, newest)} is newer than round ${newest}, too, and comes first.`
+          ? `${rounds} Round ${firstRoundAfter(node, nodes, newest)} is newer than round ${newest}, too, and comes first.`
           : `${rounds} Round ${given} belongs to another node.`;
       },
     }),
   );
 }
 
-function first(node: number, nodes: number, newest: number): number {
+function firstRoundAfter(node: number, nodes: number, newest: number): number {
   let round = node + 1;
   while (round <= newest) round += nodes;
   return round;

@@ -1,14 +1,14 @@
-import { wholeFinding } from '../shared/check-integer-formula.js';
-import { type Feedback, feedback } from '../shared/feedback.js';
+import { checkIntegerFormula } from '../shared/check-integer-formula.js';
+import { type Feedback, scoreCheck } from '../shared/feedback.js';
 
 /**
- * 7b.3: how many messages it takes to write `entries` entries to a log of `nodes` nodes, if nothing is lost and one node writes all of
- * them. For the first it sends Collect, Begin and Success to each other node, and gets Last and Accept; for each later one there is no
- * Collect and no Last. Right is (nodes − 1)(3 · entries + 2).
+ * 7b.3: the number of messages that one leader needs to write `entries` log entries on `nodes` nodes without loss. The
+ * first entry takes Collect, Last, Begin, Accept and Success for each other node, and later entries skip the first two.
+ * The answer is (nodes − 1)(3 · entries + 2).
  */
 export function steadyMessages(answer: (nodes: number, entries: number) => number): Feedback {
-  return feedback('7b.3', 2, () =>
-    wholeFinding(answer, {
+  return scoreCheck('7b.3', 2, () =>
+    checkIntegerFormula(answer, {
       call: 'steadyMessages(nodes, entries)',
       counts: 'a number of messages',
       points: [1, 2, 3, 5, 9, 20].flatMap((nodes) => [1, 2, 3, 10].map((entries) => [nodes, entries])),
@@ -16,23 +16,25 @@ export function steadyMessages(answer: (nodes: number, entries: number) => numbe
       mistakes: [
         {
           formula: (nodes = 1, entries = 1) => 5 * (nodes - 1) * entries,
-          message: 'That is for a leader that asks each time. A steady leader asks only for the first entry.',
+          message:
+            'That is for a leader that sends Collect for every entry. A steady leader sends it only for the first.',
         },
         {
           formula: (nodes = 1, entries = 1) => 3 * (nodes - 1) * entries,
-          message: 'It leaves out Collect and Last of the first entry. Before that entry nobody leads.',
+          message:
+            'That leaves out Collect and Last for the first entry. There is no leader before that entry.',
         },
         {
           formula: (nodes = 1, entries = 1) => nodes * (3 * entries + 2),
-          message: 'It counts the messages that the leader sends to itself. They do not travel.',
+          message: 'That includes the messages that the leader sends to itself, which do not count.',
         },
         {
           formula: (nodes = 1, entries = 1) => (nodes - 1) * (2 * entries + 2),
-          message: 'It leaves out Success, by which the leader tells the others what is decided.',
+          message: 'That leaves out Success, which tells the other nodes what is decided.',
         },
         {
           formula: (nodes = 1, entries = 1) => (nodes - 1) * (3 * entries + 1),
-          message: 'The first entry needs two kinds of messages more: Collect, and the answer Last.',
+          message: 'The first entry needs two more kinds of messages: Collect, and the answer Last.',
         },
         {
           formula: (_, entries = 1) => 3 * entries + 2,
@@ -44,7 +46,7 @@ export function steadyMessages(answer: (nodes: number, entries: number) => numbe
         'entries a steady leader saves two messages of five.',
       story: ([nodes = 1, entries = 1]) =>
         nodes === 1
-          ? 'A node alone sends nothing to others.'
+          ? 'A single node sends no messages to others.'
           : `Other nodes: ${nodes - 1}; entries: ${entries}. Count the kinds of messages in the figure, for the first entry and for a later one.`,
     }),
   );

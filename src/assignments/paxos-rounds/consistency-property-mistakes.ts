@@ -14,36 +14,37 @@ const acceptors = ({ nodes }: End, { parameters }: System) => nodes.slice(parame
 const decided = ({ nodes }: End) => nodes.flatMap(({ decisions }) => decisions);
 const oneAtMost = (values: readonly (Value | undefined)[]) => new Set(values).size < 2;
 
-/** Properties that claim something else than that one value is decided, as many first ones do. */
+/** Common wrong formulations of consistency. */
 export const MISTAKES: readonly Mistake[] = [
-  { message: 'It is true in every state, whatever is decided.', holds: () => true },
-  { message: 'It is the other way round.', holds: (at) => !oneAtMost(decided(at)) },
+  { message: 'Your property is true in every state, whatever is decided.', holds: () => true },
+  { message: 'Your property is the opposite of consistency.', holds: (at) => !oneAtMost(decided(at)) },
   {
     message:
-      'It counts undefined as a value. That is what decided is at a node that has decided nothing, as an acceptor never does.',
+      'Your property counts undefined as a value. But decided is undefined at every node that has not decided, and acceptors never decide.',
     holds: ({ nodes }) => oneAtMost(nodes.map((node) => node.decided)),
   },
   {
-    message: 'It counts undefined as a value. That is what decided is at a leader that has decided nothing.',
+    message:
+      'Your property counts undefined as a value. But decided is undefined at a leader that has not decided.',
     holds: (at, system) => oneAtMost(leaders(at, system).map((leader) => leader.decided)),
   },
   {
     message:
-      'It asks that all leaders decide, too. Every state is looked at, the first one as well, and a round may fail.',
+      'Your property also requires all leaders to decide. But it is checked in every state, including the first, and a round may fail.',
     holds: (at, system) =>
       leaders(at, system).every((leader) => leader.decided !== undefined) && oneAtMost(decided(at)),
   },
   {
-    message: 'Several leaders may decide, if it is the same value.',
+    message: 'Several leaders may decide, as long as they decide the same value.',
     holds: (at) => decided(at).length < 2,
   },
   {
-    message: 'It looks at two leaders only. There may be more.',
+    message: 'Your property looks at only two leaders. There may be more.',
     holds: ({ nodes }) => oneAtMost(decided({ nodes: nodes.slice(0, 2) })),
   },
   {
     message:
-      'It looks at what is accepted. Acceptors may well have accepted different values, of a round that failed and of a newer one; what counts is what the leaders decide.',
+      'Your property looks at accepted values. Acceptors may accept different values, for example in a failed round and in a newer one. Only the decisions of the leaders count.',
     holds: (at, system) =>
       oneAtMost(
         acceptors(at, system).flatMap(({ state }) => {

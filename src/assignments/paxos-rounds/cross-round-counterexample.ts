@@ -12,7 +12,7 @@ import {
   type PaxosMessage,
 } from '../../protocols/paxos/paxos.js';
 
-/** The acceptors, after four leaders. */
+/** The ids of the acceptors, which follow the four leaders. */
 const [A, B, C] = [4, 5, 6] as const;
 
 const deliver = (from: number, to: number, message: PaxosMessage): Move => ({
@@ -20,17 +20,17 @@ const deliver = (from: number, to: number, message: PaxosMessage): Move => ({
   message: message as unknown as Value,
 });
 
-/** A round as far as some acceptors have accepted its value. `told`: what each acceptor answers that is asked. */
+/** Returns the moves of a round in which the acceptors in `replies` answer Collect, and those in `accepting` accept. */
 function round(
   number: number,
   value: number,
-  told: readonly (readonly [acceptor: number, accepted: Accepted | null])[],
+  replies: readonly (readonly [acceptor: number, accepted: Accepted | null])[],
   accepting: readonly number[],
 ): readonly Move[] {
   const leader = number - 1;
   return [
     { move: 'start', node: leader },
-    ...told.flatMap(([acceptor, accepted]) => [
+    ...replies.flatMap(([acceptor, accepted]) => [
       deliver(leader, acceptor, Collect(number)),
       deliver(acceptor, leader, Last(number, accepted)),
     ]),
@@ -38,11 +38,8 @@ function round(
   ];
 }
 
-/**
- * A run of Paxos in which two of three acceptors accept the value 1, in different rounds, and 2 is decided: a majority for a value
- * must be of one round.
- */
-export function sameValueTwice(): { readonly run: Run; readonly names: readonly string[] } {
+/** Builds a run in which two of three acceptors accept the value 1 in different rounds, and yet 2 is decided. */
+export function buildCrossRoundRun(): { readonly run: Run; readonly names: readonly string[] } {
   const [one, two] = [1, 2].map((number) => ({ round: number, value: number })) as [Accepted, Accepted];
   const moves = [
     ...round(

@@ -1,8 +1,15 @@
 import { formatValue } from '../../util/argument-checks.js';
-import { answered, type Feedback, type Finding, feedback, notAFunction } from '../shared/feedback.js';
-import { sameValueTwice } from './cross-round-counterexample.js';
+import {
+  checkIsFunction,
+  describeResult,
+  type Feedback,
+  type Finding,
+  ignoreRejection,
+  scoreCheck,
+} from '../shared/feedback.js';
+import { buildCrossRoundRun } from './cross-round-counterexample.js';
 
-/** An Accept as somebody hears it who wants to know the result: which acceptor sent it, in which round, for which value. */
+/** An Accept message as a learner receives it. */
 export interface HeardAccept {
   readonly acceptor: string;
   readonly round: number;
@@ -12,30 +19,28 @@ export interface HeardAccept {
 type Rule = (accepts: readonly HeardAccept[], nodes: number) => string | null;
 
 /**
- * 7.2: which value is decided, from all Accepts that were sent so far. Right is the value that more than half of the acceptors
- * have accepted in one and the same round; null where there is none.
+ * 7.2: the decided value, given all Accept messages so far. It is the value that a majority of acceptors accepted in
+ * the same round, or null.
  */
 export function decidedValue(answer: Rule): Feedback {
-  return feedback('7.2', 4, () => {
-    const shape = notAFunction(answer, 'decidedValue(accepts, nodes)');
+  return scoreCheck('7.2', 4, () => {
+    const shape = checkIsFunction(answer, 'decidedValue(accepts, nodes)');
     if (shape !== null) return shape;
-    const given = CASES.map(({ accepts, nodes }): unknown => answer(structuredClone(accepts), nodes));
-    const shapeless = given.findIndex((value) => typeof value !== 'string' && value !== null);
-    if (shapeless >= 0) {
-      // A promise's failure is not the news: unhandled, it would end the process.
-      Promise.resolve(given[shapeless]).catch(() => {});
+    const given = CASES.map(({ accepts, nodes }) => ignoreRejection(answer(structuredClone(accepts), nodes)));
+    const malformed = given.findIndex((value) => typeof value !== 'string' && value !== null);
+    if (malformed >= 0) {
       return {
         verdict: 'wrong shape',
-        message: `${told(shapeless)} your function must return a value, a text, or null, but it returns ${answered(given[shapeless])}.`,
+        message: `${describeCase(malformed)} your function must return a string or null, but it returns ${describeResult(given[malformed])}.`,
       };
     }
-    const saysAs = (rule: Rule) => CASES.every(({ accepts, nodes }, i) => given[i] === rule(accepts, nodes));
-    if (saysAs(inOneRound)) return { verdict: 'right', message: RIGHT };
-    const mistake = MISTAKES.find(({ rule }) => saysAs(rule));
+    const matches = (rule: Rule) => CASES.every(({ accepts, nodes }, i) => given[i] === rule(accepts, nodes));
+    if (matches(inOneRound)) return { verdict: 'right', message: RIGHT };
+    const mistake = MISTAKES.find(({ rule }) => matches(rule));
     if (mistake !== undefined)
       return { verdict: 'known mistake', message: mistake.message, ...mistake.shows?.() };
-    const off = CASES.findIndex(({ accepts, nodes }, i) => given[i] !== inOneRound(accepts, nodes));
-    const { accepts, nodes } = CASES[off] as Case;
+    const mismatch = CASES.findIndex(({ accepts, nodes }, i) => given[i] !== inOneRound(accepts, nodes));
+    const { accepts, nodes } = CASES[mismatch] as Case;
     const wanted = inOneRound(accepts, nodes);
     const why =
       wanted === null
@@ -43,7 +48,7 @@ export function decidedValue(answer: Rule): Feedback {
         : 'In one round more than half of the acceptors have accepted it.';
     return {
       verdict: 'wrong',
-      message: `${told(off)} your function returns ${formatValue(given[off])}, and should return ${formatValue(wanted)}. ${why}`,
+      message: `${describeCase(mismatch)} your function returns ${formatValue(given[mismatch])}, and should return ${formatValue(wanted)}. ${why}`,
     };
   });
 }
@@ -57,8 +62,8 @@ interface Case {
   readonly nodes: number;
 }
 
-/** Such as 'A1 tea, B1 tea': acceptor, round and value. */
-const heard = (text: string, nodes: number): Case => ({
+/** Parses a list such as 'A1 tea, B1 tea': acceptor, round and value. */
+const parseCase = (text: string, nodes: number): Case => ({
   nodes,
   accepts: text
     .split(', ')
@@ -70,34 +75,34 @@ const heard = (text: string, nodes: number): Case => ({
     })),
 });
 
-/** Each can happen in Paxos; messages may arrive twice, and in any order. */
+/** Each case can occur in Paxos, where messages may arrive twice and in any order. */
 const CASES: readonly Case[] = [
-  heard('', 3),
-  heard('A1 tea', 3),
-  heard('A1 tea, B1 tea', 3),
-  heard('A1 tea, A1 tea', 3),
-  heard('A1 tea, B1 tea', 4),
-  heard('A1 tea, C1 tea, D1 tea', 4),
-  heard('A1 tea, C2 coffee', 3),
-  heard('A1 tea, B2 coffee, C2 coffee', 3),
-  heard('B2 coffee, A1 tea, C2 coffee', 3),
-  heard('C2 coffee, B2 coffee, A1 tea', 3),
-  heard('A1 tea, C2 coffee, B3 tea', 3),
-  heard('A1 tea, B1 tea, A2 tea', 3),
-  heard('A1 tea, B1 tea, C2 tea', 3),
-  heard('A1 tea, B1 tea, C2 tea, A2 tea, B2 tea', 3),
-  heard('A1 tea, B1 tea, D2 coffee, C3 tea', 5),
-  heard('A1 tea, B1 tea, C12 coffee, D12 coffee, E12 coffee', 5),
-  heard('A1 tea', 1),
+  parseCase('', 3),
+  parseCase('A1 tea', 3),
+  parseCase('A1 tea, B1 tea', 3),
+  parseCase('A1 tea, A1 tea', 3),
+  parseCase('A1 tea, B1 tea', 4),
+  parseCase('A1 tea, C1 tea, D1 tea', 4),
+  parseCase('A1 tea, C2 coffee', 3),
+  parseCase('A1 tea, B2 coffee, C2 coffee', 3),
+  parseCase('B2 coffee, A1 tea, C2 coffee', 3),
+  parseCase('C2 coffee, B2 coffee, A1 tea', 3),
+  parseCase('A1 tea, C2 coffee, B3 tea', 3),
+  parseCase('A1 tea, B1 tea, A2 tea', 3),
+  parseCase('A1 tea, B1 tea, C2 tea', 3),
+  parseCase('A1 tea, B1 tea, C2 tea, A2 tea, B2 tea', 3),
+  parseCase('A1 tea, B1 tea, D2 coffee, C3 tea', 5),
+  parseCase('A1 tea, B1 tea, C12 coffee, D12 coffee, E12 coffee', 5),
+  parseCase('A1 tea', 1),
 ];
 
-const told = (at: number): string => {
+const describeCase = (at: number): string => {
   const { accepts, nodes } = CASES[at] as Case;
   const list = accepts.map(({ acceptor, round, value }) => `${acceptor} accepts ${value} in round ${round}`);
   return `With ${nodes} ${nodes === 1 ? 'acceptor' : 'acceptors'}, and ${list.length === 0 ? 'no Accept yet' : list.join(', ')}:`;
 };
 
-/** The first value whose Accepts of one group, such as a round, come from enough acceptors. */
+/** Builds a rule that groups the Accepts and returns the first value whose group has enough acceptors. */
 const grouped =
   (
     groupOf: (accept: HeardAccept) => unknown,
@@ -125,7 +130,7 @@ const newest = (accepts: readonly HeardAccept[]): HeardAccept | undefined =>
   );
 
 const SAME_VALUE =
-  'It counts the acceptors of a value in different rounds together. That is not enough: a later round may still decide another ' +
+  'Your function adds up the acceptors of a value across different rounds. That is not enough: a later round may still decide another ' +
   'value. In this run A accepts 1 in round 1, and B accepts 1 in round 3. C accepts 2 in round 2. Then leader 4 hears from A and ' +
   'C, takes the newest value, and decides 2.';
 
@@ -134,15 +139,15 @@ const MISTAKES: readonly {
   readonly message: string;
   readonly shows?: () => Pick<Finding, 'run' | 'names'>;
 }[] = [
-  { rule: grouped(({ value }) => value), message: SAME_VALUE, shows: sameValueTwice },
+  { rule: grouped(({ value }) => value), message: SAME_VALUE, shows: buildCrossRoundRun },
   {
     rule: (accepts, nodes) => grouped(({ value }) => value)(newestOfEach(accepts), nodes),
     message: SAME_VALUE,
-    shows: sameValueTwice,
+    shows: buildCrossRoundRun,
   },
   {
     rule: grouped(byRound, undefined, (accepts) => accepts.length),
-    message: 'It counts messages. A message may arrive twice: count each acceptor once.',
+    message: 'Your function counts messages. A message may arrive twice: count each acceptor once.',
   },
   {
     rule: grouped(
@@ -151,7 +156,7 @@ const MISTAKES: readonly {
       (accepts) => accepts.length,
     ),
     message:
-      'It counts the messages with a value. They may come from different rounds, and a message may arrive twice: count the acceptors of one round.',
+      'Your function counts the messages with a value. They may come from different rounds, and a message may arrive twice: count the acceptors of one round.',
   },
   {
     rule: grouped(byRound, (acceptors, nodes) => acceptors >= nodes / 2),
@@ -159,12 +164,13 @@ const MISTAKES: readonly {
   },
   {
     rule: grouped(byRound, (acceptors, nodes) => acceptors === nodes),
-    message: 'It waits for all acceptors. One that has stopped never answers, and more than half are enough.',
+    message:
+      'Your function waits for all acceptors. One that has stopped never answers, and more than half are enough.',
   },
   {
     rule: (accepts, nodes) => inOneRound(newestOfEach(accepts), nodes),
     message:
-      'It looks only at the newest Accept of each acceptor. A value stays decided when an acceptor accepts it again in a later round.',
+      'Your function looks only at the newest Accept of each acceptor. A value stays decided when an acceptor accepts it again in a later round.',
   },
   {
     rule: (accepts, nodes) =>
@@ -173,7 +179,7 @@ const MISTAKES: readonly {
         nodes,
       ),
     message:
-      'It looks only at the newest round. That round may not be finished, while an older one has decided the value already.',
+      'Your function looks only at the newest round. That round may not be finished, while an older one has decided the value already.',
   },
   {
     rule: (accepts) => newest(accepts)?.value ?? null,

@@ -1,31 +1,37 @@
-import { answered, answerTo, type Feedback, feedback, notAFunction } from '../shared/feedback.js';
+import {
+  callAnswer,
+  checkIsFunction,
+  describeResult,
+  type Feedback,
+  scoreCheck,
+} from '../shared/feedback.js';
 
 type Rule = (lasts: number, accepts: number, nodes: number) => boolean;
 
 /**
- * 7.3: whether rounds never accept different values, if leaders wait for `lasts` Last messages and for `accepts` Accept messages of
- * `nodes` acceptors. Right is lasts + accepts > nodes.
+ * 7.3: whether Paxos is safe if leaders wait for `lasts` Last messages and `accepts` Accept messages from `nodes`
+ * acceptors. The answer is lasts + accepts > nodes.
  *
  * Source: H. Howard, D. Malkhi and A. Spiegelman, "Flexible Paxos: quorum intersection revisited" (2016).
  */
 export function safeQuorums(answer: Rule): Feedback {
-  return feedback('7.3', 3, () => {
-    const shape = notAFunction(answer, 'safeQuorums(lasts, accepts, nodes)');
+  return scoreCheck('7.3', 3, () => {
+    const shape = checkIsFunction(answer, 'safeQuorums(lasts, accepts, nodes)');
     if (shape !== null) return shape;
     const answers = POINTS.map((at) => ({
       at,
-      given: answerTo('safeQuorums', answer as (...given: number[]) => unknown, ...at),
+      given: callAnswer('safeQuorums', answer as (...given: number[]) => unknown, ...at),
     }));
-    const shapeless = answers.find(({ given }) => typeof given !== 'boolean');
-    if (shapeless !== undefined) {
+    const malformed = answers.find(({ given }) => typeof given !== 'boolean');
+    if (malformed !== undefined) {
       return {
         verdict: 'wrong shape',
-        message: `safeQuorums(${shapeless.at.join(', ')}) must be true or false, but is ${answered(shapeless.given)}.`,
+        message: `safeQuorums(${malformed.at.join(', ')}) must be true or false, but is ${describeResult(malformed.given)}.`,
       };
     }
-    const off = answers.filter(({ at, given }) => given !== share(...at));
-    // What is not safe is the worse mistake, and few acceptors show it best.
-    const first = off.find(({ given }) => given === true) ?? off[0];
+    const mismatches = answers.filter(({ at, given }) => given !== intersect(...at));
+    // Prefer an unsafe answer, which is the more serious mistake, and the fewest acceptors.
+    const first = mismatches.find(({ given }) => given === true) ?? mismatches[0];
     if (first === undefined) {
       return {
         verdict: 'right',
@@ -35,14 +41,14 @@ export function safeQuorums(answer: Rule): Feedback {
       };
     }
     const mistake = MISTAKES.find(({ rule }) => answers.every(({ at, given }) => given === rule(...at)));
-    const story = storyOf(first.at);
+    const explanation = explainCase(first.at);
     return mistake === undefined
-      ? { verdict: 'wrong', message: story }
-      : { verdict: 'known mistake', message: `${mistake.message} ${story}` };
+      ? { verdict: 'wrong', message: explanation }
+      : { verdict: 'known mistake', message: `${mistake.message} ${explanation}` };
   });
 }
 
-const share: Rule = (lasts, accepts, nodes) => lasts + accepts > nodes;
+const intersect: Rule = (lasts, accepts, nodes) => lasts + accepts > nodes;
 
 const upTo = (most: number): number[] => Array.from({ length: most }, (_, i) => i + 1);
 
@@ -50,17 +56,16 @@ const POINTS = upTo(7).flatMap((nodes) =>
   upTo(nodes).flatMap((lasts) => upTo(nodes).map((accepts) => [lasts, accepts, nodes] as const)),
 );
 
-/** Some acceptors by their letters, from one on. */
+/** Lists `count` consecutive acceptors by letter. */
 const lettersOf = (first: number, count: number): string =>
   [...'ABCDEFG'].slice(first, first + count).join(', ');
 
-/** Why an answer is wrong, told of one case. */
-function storyOf([lasts, accepts, nodes]: readonly [number, number, number]): string {
+function explainCase([lasts, accepts, nodes]: readonly [number, number, number]): string {
   const call = `safeQuorums(${lasts}, ${accepts}, ${nodes})`;
-  if (share(lasts, accepts, nodes)) {
+  if (intersect(lasts, accepts, nodes)) {
     return (
       `${call} should be true: any ${lasts} and any ${accepts} of ${nodes} acceptors share one. ` +
-      'It has accepted the older value, and tells the next leader.'
+      'That acceptor has accepted the older value, and tells the next leader.'
     );
   }
   return (
@@ -80,11 +85,11 @@ const MISTAKES: readonly { readonly rule: Rule; readonly message: string }[] = [
   },
   {
     rule: (_, accepts, nodes) => accepts > nodes / 2,
-    message: 'It does not look at the number of Last messages.',
+    message: 'Your function ignores the number of Last messages.',
   },
   {
     rule: (lasts, _, nodes) => lasts > nodes / 2,
-    message: 'It does not look at the number of Accept messages.',
+    message: 'Your function ignores the number of Accept messages.',
   },
   {
     rule: (lasts, accepts, nodes) => lasts > nodes / 2 || accepts > nodes / 2,
@@ -96,6 +101,6 @@ const MISTAKES: readonly { readonly rule: Rule; readonly message: string }[] = [
   },
   {
     rule: (lasts, accepts, nodes) => lasts + accepts <= nodes,
-    message: 'It is the other way round.',
+    message: 'Your function returns the opposite of the correct answer.',
   },
 ];

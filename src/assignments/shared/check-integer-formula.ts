@@ -1,55 +1,55 @@
-import { answered, answerTo, called, type Finding, notAFunction } from './feedback.js';
-import { pointsFor } from './per-student-questions.js';
+import { callAnswer, checkIsFunction, describeResult, type Finding, formatCall } from './feedback.js';
+import { addStudentPoints } from './per-student-questions.js';
 
 type Formula = (...given: number[]) => number;
 
-/** A formula that is asked for, whose answers are whole numbers. */
-export interface AskedWhole {
-  /** How the answer is called, such as 'mayStop(nodes)'. */
+/** An assignment that asks for a formula with integer results. */
+export interface IntegerQuestion {
+  /** The signature of the answer, such as 'mayStop(nodes)'. */
   readonly call: string;
-  /** What it counts, such as 'a number of nodes'. */
+  /** What the result counts, such as 'a number of nodes'. */
   readonly counts: string;
-  /** What it is asked at. */
+  /** The argument lists to test. */
   readonly points: readonly (readonly number[])[];
-  /** Which points make sense, where not all do: a student's own questions are drawn near the others. */
+  /** Filters out invalid argument lists, which per-student questions may produce. */
   readonly isPossible?: (...given: number[]) => boolean;
   readonly exact: Formula;
-  /** Formulas that are wrong as many first ones are. */
+  /** Common wrong formulas. */
   readonly mistakes: readonly { readonly formula: Formula; readonly message: string }[];
-  /** Why it is right. */
+  /** The explanation of a right answer. */
   readonly right: string;
-  /** Why an answer cannot be: what would follow from it. */
+  /** Explains what would follow from a wrong result. */
   readonly story: (at: readonly number[], given: number) => string;
 }
 
-/** Compares a student's formula with the right one, in whatever form, at many points. */
-export function wholeFinding(answer: unknown, asked: AskedWhole): Finding {
-  const { call, counts, points, isPossible = () => true, exact, mistakes, right, story } = asked;
-  const shape = notAFunction(answer, call);
+/** Compares a student's formula with the exact one at many points. */
+export function checkIntegerFormula(answer: unknown, question: IntegerQuestion): Finding {
+  const { call, counts, points, isPossible = () => true, exact, mistakes, right, story } = question;
+  const shape = checkIsFunction(answer, call);
   if (shape !== null) return shape;
   const name = call.slice(0, call.indexOf('('));
-  const possible = pointsFor(points).filter((at) => isPossible(...at));
+  const possible = addStudentPoints(points).filter((at) => isPossible(...at));
   const answers = possible.map((at) => ({
     at,
-    given: answerTo(name, answer as (...given: number[]) => unknown, ...at),
+    given: callAnswer(name, answer as (...given: number[]) => unknown, ...at),
   }));
-  const shapeless = answers.find(({ given }) => typeof given !== 'number' || Number.isNaN(given));
-  if (shapeless !== undefined) {
+  const malformed = answers.find(({ given }) => typeof given !== 'number' || Number.isNaN(given));
+  if (malformed !== undefined) {
     return {
       verdict: 'wrong shape',
-      message: `${called(name, ...shapeless.at)} must be ${counts}, but is ${answered(shapeless.given)}.`,
+      message: `${formatCall(name, ...malformed.at)} must be ${counts}, but is ${describeResult(malformed.given)}.`,
     };
   }
-  const off = answers.find(({ at, given }) => given !== exact(...at));
-  if (off === undefined) return { verdict: 'right', message: right };
-  const said = `${called(name, ...off.at)} is ${String(off.given)}.`;
+  const mismatch = answers.find(({ at, given }) => given !== exact(...at));
+  if (mismatch === undefined) return { verdict: 'right', message: right };
+  const summary = `${formatCall(name, ...mismatch.at)} is ${String(mismatch.given)}.`;
   const mistake = mistakes.find(({ formula }) => answers.every(({ at, given }) => given === formula(...at)));
-  if (mistake !== undefined) return { verdict: 'known mistake', message: `${said} ${mistake.message}` };
-  if (!Number.isInteger(off.given)) {
+  if (mistake !== undefined) return { verdict: 'known mistake', message: `${summary} ${mistake.message}` };
+  if (!Number.isInteger(mismatch.given)) {
     return {
       verdict: 'known mistake',
-      message: `${said} But it is to be ${counts}: there is no half of one.`,
+      message: `${summary} But ${counts} must be a whole number.`,
     };
   }
-  return { verdict: 'wrong', message: `${said} ${story(off.at, off.given as number)}` };
+  return { verdict: 'wrong', message: `${summary} ${story(mismatch.at, mismatch.given as number)}` };
 }

@@ -1,67 +1,67 @@
 import { formatValue } from '../../util/argument-checks.js';
-import { answered, answerTo, called, type Finding, notAFunction } from './feedback.js';
-import { pointsFor } from './per-student-questions.js';
+import { callAnswer, checkIsFunction, describeResult, type Finding, formatCall } from './feedback.js';
+import { addStudentPoints } from './per-student-questions.js';
 
 export type Formula = (...given: number[]) => number;
 
-/** A formula that is asked for: the chance of something. */
-export interface AskedChance {
-  /** How the answer is called, such as 'bothAttack(messages, loss)'. */
+/** An assignment that asks for the formula of a probability. */
+export interface ProbabilityQuestion {
+  /** The signature of the answer, such as 'bothAttack(messages, loss)'. */
   readonly call: string;
-  /** What it is asked at. */
+  /** The argument lists to test. */
   readonly points: readonly (readonly number[])[];
   readonly exact: Formula;
-  /** Formulas that are wrong as many first ones are. */
+  /** Common wrong formulas. */
   readonly mistakes: readonly { readonly formula: Formula; readonly message: string }[];
-  /** Why it is right. */
+  /** The explanation of a right answer. */
   readonly right: string;
-  /** What to think of, where it is wrong in no known way. */
+  /** The hint for a wrong answer that matches no known mistake. */
   readonly hint: string;
 }
 
-/** A value rounded to two digits, or the share of a thousand runs, is about as near as this. */
+/** The typical error of rounding to two digits, or of simulating a thousand runs. */
 const NEAR = 0.05;
 
-/** Compares a student's formula for a chance with the right one, in whatever form, at many points and to nine digits. */
-export function chanceFinding(
+/** Compares a student's formula with the exact one at many points, to nine digits. */
+export function checkProbabilityFormula(
   answer: unknown,
-  { call, points, exact, mistakes, right, hint }: AskedChance,
+  { call, points, exact, mistakes, right, hint }: ProbabilityQuestion,
 ): Finding {
-  const shape = notAFunction(answer, call);
+  const shape = checkIsFunction(answer, call);
   if (shape !== null) return shape;
   const name = call.slice(0, call.indexOf('('));
-  const ask = (at: readonly number[]) => answerTo(name, answer as (...given: number[]) => unknown, ...at);
-  const answers = pointsFor(points).map((at) => ({ at, given: ask(at) as number }));
-  const shapeless = (at: readonly number[], said: string): Finding => ({
+  const ask = (at: readonly number[]) => callAnswer(name, answer as (...given: number[]) => unknown, ...at);
+  const answers = addStudentPoints(points).map((at) => ({ at, given: ask(at) as number }));
+  const wrongShape = (at: readonly number[], description: string): Finding => ({
     verdict: 'wrong shape',
-    message: `${called(name, ...at)} must be a probability, a number from 0 to 1, but is ${said}.`,
+    message: `${formatCall(name, ...at)} must be a probability, a number from 0 to 1, but is ${description}.`,
   });
   const noNumber = answers.find(({ given }) => typeof given !== 'number' || Number.isNaN(given));
-  if (noNumber !== undefined) return shapeless(noNumber.at, answered(noNumber.given));
+  if (noNumber !== undefined) return wrongShape(noNumber.at, describeResult(noNumber.given));
 
   const misses =
-    (formula: Formula, by = 1e-9) =>
+    (formula: Formula, tolerance = 1e-9) =>
     ({ at, given }: (typeof answers)[number]) =>
-      !(Math.abs(given - formula(...at)) < by);
-  const off = answers.find(misses(exact));
-  if (off === undefined) return { verdict: 'right', message: right };
+      !(Math.abs(given - formula(...at)) < tolerance);
+  const mismatch = answers.find(misses(exact));
+  if (mismatch === undefined) return { verdict: 'right', message: right };
   const mistake = mistakes.find(({ formula }) => !answers.some(misses(formula)));
   if (mistake !== undefined) return { verdict: 'known mistake', message: mistake.message };
-  const unsteady = answers.find(({ at, given }) => !Object.is(ask(at), given));
-  if (unsteady !== undefined) {
+  const unstable = answers.find(({ at, given }) => !Object.is(ask(at), given));
+  if (unstable !== undefined) {
     return {
       verdict: 'known mistake',
-      message: `Asked twice, ${called(name, ...unsteady.at)} answers differently: it simulates. The exact chance is asked for, by a formula.`,
+      message: `Two calls of ${formatCall(name, ...unstable.at)} return different results, so it seems to simulate. Compute the exact probability with a formula.`,
     };
   }
-  const story = `${called(name, ...off.at)} is ${off.given}`;
+  const summary = `${formatCall(name, ...mismatch.at)} is ${mismatch.given}`;
   if (!answers.some(misses(exact, NEAR))) {
     return {
       verdict: 'known mistake',
-      message: `${story}: nearly right, but the exact chance is asked for. Round nothing, and simulate nothing.`,
+      message: `${summary}. That is close, but the exact probability is required. Do not round or simulate.`,
     };
   }
-  const beyond = answers.find(({ given }) => given < 0 || given > 1);
-  if (beyond !== undefined) return shapeless(beyond.at, formatValue(beyond.given));
-  return { verdict: 'wrong', message: `${story}. ${hint}` };
+  const outOfRange = answers.find(({ given }) => given < 0 || given > 1);
+  if (outOfRange !== undefined) return wrongShape(outOfRange.at, formatValue(outOfRange.given));
+  return { verdict: 'wrong', message: `${summary}. ${hint}` };
 }

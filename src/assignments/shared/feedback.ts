@@ -3,53 +3,53 @@ import type { Judgement } from '../../experiments/consensus/judge-candidates.js'
 import { formatValue } from '../../util/argument-checks.js';
 import { ArgumentError, ProtocolError } from '../../util/errors.js';
 
-/** How an answer stands, from nothing to right. */
+/** The verdict of a check. Notebooks, reports and the grader match on these labels. */
 export type Verdict = 'not started' | 'wrong shape' | 'known mistake' | 'wrong' | 'right';
 
-/** What a check finds out. */
+/** The result of checking one answer, before it is scored. */
 export interface Finding {
   readonly verdict: Verdict;
-  /** What is right or wrong, in one to three sentences. */
+  /** The explanation, in one to three sentences. */
   readonly message: string;
-  /** A run that shows it. */
+  /** A run that illustrates the message. */
   readonly run?: Run | null;
-  /** What to call the nodes of that run. */
+  /** The names of the nodes in `run`. */
   readonly names?: readonly string[];
-  /** What was found of candidates for consensus, to be shown as a matrix. */
+  /** Judgements of consensus protocols, displayed as a matrix. */
   readonly judged?: readonly Judgement[];
-  /** Of an answer that is not right, the share that is: of two rules one, say, is 1/2. */
+  /** Partial credit for an answer that is not right, from 0 to 1. */
   readonly share?: number;
 }
 
-/** What an assignment cell says at once. */
+/** A scored finding. */
 export interface Feedback extends Finding {
-  /** Such as `4.1`. */
+  /** The assignment's id, such as `4.1`. */
   readonly assignment: string;
   readonly points: number;
   readonly of: number;
-  /** The student's own numbers, where the text of the assignment has none. */
+  /** The student's own case, for assignments whose data differ between students. */
   readonly task?: Task;
 }
 
-/** What is asked, to be read after 'Your case:'; and what is given, as a table. */
+/** A per-student case: the text that follows "Your case:", and its data as table rows. */
 export interface Task {
   readonly text: string;
   readonly given?: readonly { readonly [column: string]: string | number }[];
 }
 
-const NOT_STARTED = 'This is yours to write: put your answer in the place of todo().';
+const NOT_STARTED = 'Replace todo() with your answer.';
 
 class NotStarted extends Error {
   override readonly name = 'NotStarted';
 }
 
-/** An answer that broke off: where, and by what. */
-class Broken extends Error {
-  override readonly name = 'Broken';
+/** An exception from a student's function, with the call that caused it. */
+class AnswerError extends Error {
+  override readonly name = 'AnswerError';
 }
 
 /**
- * What stands in an assignment's stub until it is written. The check under it then says "not started",
+ * Marks the place where a student writes an answer. Until it is replaced, the assignment's check reports "not started"
  * and gives no points.
  *
  * @throws NotStarted always
@@ -61,27 +61,28 @@ export function todo(): never {
   throw new NotStarted(NOT_STARTED);
 }
 
-/**
- * Runs a check. Whatever the answer does (throw, return nonsense, not be there at all) becomes
- * feedback, never a stack trace.
- */
-export function feedback(assignment: string, of: number, check: () => Finding): Feedback {
-  const { share = 0, ...found } = caught(check);
+/** Runs a check and scores it. Any exception from the answer becomes feedback, never a stack trace. */
+export function scoreCheck(assignment: string, of: number, check: () => Finding): Feedback {
+  const { share = 0, ...found } = runCheck(check);
   return { assignment, of, points: found.verdict === 'right' ? of : Math.floor(share * of), ...found };
 }
 
-function caught(check: () => Finding): Finding {
+function runCheck(check: () => Finding): Finding {
   try {
     return check();
   } catch (error) {
     if (isNotStarted(error)) return { verdict: 'not started', message: NOT_STARTED };
-    const said = error instanceof ProtocolError || error instanceof ArgumentError || error instanceof Broken;
-    return { verdict: 'wrong shape', message: said ? error.message : `Your code threw ${thrown(error)}` };
+    const isExplained =
+      error instanceof ProtocolError || error instanceof ArgumentError || error instanceof AnswerError;
+    return {
+      verdict: 'wrong shape',
+      message: isExplained ? error.message : `Your code threw ${formatThrown(error)}`,
+    };
   }
 }
 
-/** Whether a part of an answer is right, where the whole is not. One that throws is not. */
-export function isRight(check: () => boolean): boolean {
+/** Tests one part of an answer for partial credit. An exception counts as failure. */
+export function passes(check: () => boolean): boolean {
   try {
     return check();
   } catch {
@@ -89,13 +90,13 @@ export function isRight(check: () => boolean): boolean {
   }
 }
 
-/** Whether it was a `todo()` that threw this, in a handler or by itself. */
+/** Tests whether `todo()` threw the error, directly or inside a handler. */
 export function isNotStarted(error: unknown): boolean {
   return error instanceof NotStarted || (error instanceof ProtocolError && error.cause instanceof NotStarted);
 }
 
-/** What was thrown, in words. Anything can be thrown, also what has no text. */
-export function thrown(error: unknown): string {
+/** Formats any thrown value, including one that cannot be converted to a string. */
+export function formatThrown(error: unknown): string {
   try {
     return error instanceof Error ? `${error.name}: ${error.message}` : String(error);
   } catch {
@@ -103,42 +104,44 @@ export function thrown(error: unknown): string {
   }
 }
 
-/** A check's answer where what was handed in is not even a function. */
-export function notAFunction(given: unknown, call: string): Finding | null {
+/** Returns a "wrong shape" finding if the answer is not a function, and otherwise null. */
+export function checkIsFunction(given: unknown, call: string): Finding | null {
   if (typeof given === 'function') return null;
   return {
     verdict: 'wrong shape',
-    message: `The check needs a function, to be called as ${call}; it got ${formatValue(given)}.`,
+    message: `The check needs a function that it can call as ${call}, but got ${formatValue(given)}.`,
   };
 }
 
-/** Calls a student's function of numbers, or lists of them; where it throws, the feedback says at which. */
-export function answerTo<Given extends number | readonly number[]>(
+/** Calls a student's function. If it throws, the feedback names the arguments. */
+export function callAnswer<Given extends number | readonly number[]>(
   name: string,
   answer: (...given: Given[]) => unknown,
   ...given: Given[]
 ): unknown {
-  let answered: unknown;
   try {
-    answered = answer(...given);
+    return ignoreRejection(answer(...given));
   } catch (error) {
     if (error instanceof NotStarted) throw error;
-    throw new Broken(`${called(name, ...given)} threw ${thrown(error)}`);
+    throw new AnswerError(`${formatCall(name, ...given)} threw ${formatThrown(error)}`);
   }
-  // A promise's failure is not the news: unhandled, it would end the process.
-  if (isThenable(answered)) Promise.resolve(answered).catch(() => {});
-  return answered;
 }
 
-/** A call as it would be typed: `harmsFrom(3)`, `ringMessages([2, 1])`. */
-export const called = (name: string, ...given: readonly (number | readonly number[])[]): string =>
+/** Returns `result`. If a student's function was async, its unhandled rejection would otherwise end the process. */
+export function ignoreRejection(result: unknown): unknown {
+  if (isThenable(result)) Promise.resolve(result).catch(() => {});
+  return result;
+}
+
+/** Formats a call as source code: `harmsFrom(3)`, `ringMessages([2, 1])`. */
+export const formatCall = (name: string, ...given: readonly (number | readonly number[])[]): string =>
   `${name}(${given.map((one) => (typeof one === 'number' ? one : `[${one.join(', ')}]`)).join(', ')})`;
 
-/** What was answered instead of what was asked for. */
-export function answered(value: unknown): string {
+/** Describes a result of the wrong type, with the likely cause. */
+export function describeResult(value: unknown): string {
   if (value === undefined) return 'undefined (is a return missing?)';
   if (typeof value === 'string') return `${formatValue(value)}, a string`;
-  return isThenable(value) ? 'a Promise (the function may not be async)' : formatValue(value);
+  return isThenable(value) ? 'a Promise (the function must not be async)' : formatValue(value);
 }
 
 function isThenable(value: unknown): value is PromiseLike<unknown> {

@@ -8,32 +8,32 @@ import { exponential } from '../../model/network.js';
 import { checkRole } from '../../model/role.js';
 import { system } from '../../model/system.js';
 import { formatValue } from '../../util/argument-checks.js';
-import { type Feedback, type Finding, feedback } from './feedback.js';
+import { type Feedback, type Finding, scoreCheck } from './feedback.js';
 
-/** What cannot be done, and who tries it. */
+/** An impossibility theorem, and the adversary that applies it to a protocol. */
 interface Challenge {
   readonly assignment: string;
   readonly names: readonly string[];
   readonly refute: (protocol: Roles) => Refutation & {
-    /** Whether it is a mistake that many make. */
+    /** Whether the protocol makes a common mistake. */
     readonly isKnown?: boolean;
   };
 }
 
-const tried: Challenge['refute'] = (plan) => {
+const refutePlan: Challenge['refute'] = (plan) => {
   const found = lastMessage(plan);
   return { ...found, isKnown: neverAttacks(found) };
 };
 
 const challenges: { readonly [theorem in 'last-message' | 'bivalence' | 'covering']: Challenge } = {
-  'last-message': { assignment: '4.4', names: ['A', 'B'], refute: tried },
+  'last-message': { assignment: '4.4', names: ['A', 'B'], refute: refutePlan },
   bivalence: {
     assignment: '8.5',
     names: ['A', 'B', 'C'],
     refute: (protocol) => {
-      // Long enough to see that it goes on, and short enough to be drawn.
+      // Long enough to show that the run never decides, and short enough to draw.
       const found = bivalence(protocol, { nodes: 3, steps: 24 });
-      return found.assumption === 'deterministic' ? (brokenByChance(protocol) ?? found) : found;
+      return found.assumption === 'deterministic' ? (sampleViolation(protocol) ?? found) : found;
     },
   },
   covering: {
@@ -43,14 +43,13 @@ const challenges: { readonly [theorem in 'last-message' | 'bivalence' | 'coverin
   },
 };
 
-/** So many runs for each row of bits, and each node that is down. */
+/** The number of runs for each combination of inputs and crashed node. */
 const TRIALS = 10;
 
 /**
- * The theorem says nothing of a protocol that tosses coins, and it may be wrong all the same: a run that breaks what is asked for;
- * null where none is found.
+ * Samples runs of a randomized protocol, to which the theorem does not apply, and returns the first violation or null.
  */
-function brokenByChance(protocol: Roles): Refutation | null {
+function sampleViolation(protocol: Roles): Refutation | null {
   for (const inputs of [
     [0, 0, 0],
     [1, 1, 1],
@@ -63,7 +62,7 @@ function brokenByChance(protocol: Roles): Refutation | null {
       const three = system({ name: 'protocol', nodes: 3, role: protocol, inputs, network, faults });
       for (let trial = 0; trial < TRIALS; trial++) {
         const one = run(three, { trial });
-        const broken = brokenIn(one, inputs);
+        const broken = findViolation(one, inputs);
         if (broken !== null)
           return createRefutation({ verdict: 'defeated', ...broken, steps: trial + 1, run: one });
       }
@@ -72,7 +71,10 @@ function brokenByChance(protocol: Roles): Refutation | null {
   return null;
 }
 
-function brokenIn({ end }: Run, inputs: readonly number[]): Pick<Refutation, 'condition' | 'why'> | null {
+function findViolation(
+  { end }: Run,
+  inputs: readonly number[],
+): Pick<Refutation, 'condition' | 'why'> | null {
   const [first, second] = decisionsIn(end);
   if (second !== undefined) {
     const why = `It tosses a coin, but it can decide two values: ${formatValue(first)} and ${formatValue(second)}.`;
@@ -90,12 +92,13 @@ function brokenIn({ end }: Run, inputs: readonly number[]): Pick<Refutation, 'co
 }
 
 /**
- * 4.4, 8.5 and 9.6: write one that survives. The answer is a plan for two generals, a protocol for three nodes without a clock, or one
- * for three nodes with a traitor; the feedback is the run that defeats it. Right is who has seen which assumption to give up.
+ * 4.4, 8.5 and 9.6: tries to defeat a student's protocol with an impossibility theorem. The answer is a plan for two
+ * generals, an asynchronous protocol for three nodes, or a protocol for three nodes with a traitor. It is right if it
+ * gives up one of the theorem's assumptions.
  */
 export function survives(theorem: keyof typeof challenges, protocol: Roles): Feedback {
   const challenge = Object.hasOwn(challenges, theorem) ? challenges[theorem] : undefined;
-  return feedback(challenge?.assignment ?? 'survives', 0, () => {
+  return scoreCheck(challenge?.assignment ?? 'survives', 0, () => {
     if (challenge === undefined) {
       const names = Object.keys(challenges).join(', ');
       return {
@@ -104,11 +107,11 @@ export function survives(theorem: keyof typeof challenges, protocol: Roles): Fee
       };
     }
     if (typeof protocol !== 'function') checkRole('Your protocol', protocol);
-    return findingOn(challenge.refute(protocol), challenge.names);
+    return toFinding(challenge.refute(protocol), challenge.names);
   });
 }
 
-function findingOn(
+function toFinding(
   { verdict, condition, assumption, why, run, isKnown = false }: ReturnType<Challenge['refute']>,
   names: readonly string[],
 ): Finding {
@@ -117,21 +120,21 @@ function findingOn(
     case 'defeated':
       return {
         verdict: isKnown ? 'known mistake' : 'wrong',
-        message: `${why} That breaks ${condition}, as you see below.`,
+        message: `${why} That violates ${condition}, as the run below shows.`,
         ...shows,
       };
     case 'undecided':
       return {
         verdict: 'wrong',
-        message: `${why} Below is how it begins; it could go on like this.`,
+        message: `${why} The run below shows the beginning, and could continue in the same way.`,
         ...shows,
       };
     case 'outside':
       return {
         verdict: 'right',
-        message: `${why} The theorem assumes: ${assumption}. Yours gives that up, and so it survives.`,
+        message: `${why} The theorem assumes: ${assumption}. Your protocol gives up that assumption, so it survives.`,
       };
     case 'open':
-      return { verdict: 'wrong shape', message: `${why} Write one that comes to its end sooner.` };
+      return { verdict: 'wrong shape', message: `${why} Write a protocol that finishes in fewer steps.` };
   }
 }

@@ -1,60 +1,66 @@
-import { drawFrom, trialStreams } from '../../engines/simulate/random-streams.js';
 import { formatValue } from '../../util/argument-checks.js';
-import { type Feedback, type Finding, feedback, type Task } from './feedback.js';
-import { graded } from './per-student-questions.js';
+import { type Feedback, type Finding, scoreCheck, type Task } from './feedback.js';
+import { createRandom, getGradedStudent } from './per-student-questions.js';
 import { NAME_PLACEHOLDER } from './student-name.js';
 
-/** An assignment that asks for a value, and no function: with the same numbers for all, a neighbour's answer would fit. */
+/** An assignment whose answer is a value. Each student gets different data, so that a copied answer fails. */
 export interface Cases<Case> {
-  /** That of a notebook without a name. */
+  /** The case of a notebook that gives no student name. */
   readonly usual: Case;
-  /** Draws one for a student. */
+  /** Draws a student's case. */
   readonly own: (draw: (below: number) => number) => Case;
   readonly task: (one: Case) => Task;
   readonly finding: (one: Case) => Finding;
 }
 
 /**
- * Checks an answer in the case of one student.
+ * Checks an answer against one student's case.
  *
- * @param name as the cell has it. The grader believes the name of the folder instead.
+ * @param name the name written in the cell. The grader uses the name of the submission's folder instead.
  */
-export function inOwnCase<Case>(assignment: string, of: number, name: unknown, cases: Cases<Case>): Feedback {
-  const student = whose(name);
+export function checkStudentCase<Case>(
+  assignment: string,
+  of: number,
+  name: unknown,
+  cases: Cases<Case>,
+): Feedback {
+  const student = resolveStudent(name);
   if (student === null) {
-    return feedback(assignment, of, () => ({
+    return scoreCheck(assignment, of, () => ({
       verdict: 'not started',
-      message: `Write your name in the place of '${NAME_PLACEHOLDER}', as your teacher has it, and run the cell: it shows your case.`,
+      message: `Replace '${NAME_PLACEHOLDER}' with your name, as it appears on your teacher's list. Then run the cell to see your case.`,
     }));
   }
-  const checked = (who: string): Feedback => {
-    const one = caseOf(assignment, who, cases);
-    return { ...feedback(assignment, of, () => cases.finding(one)), task: cases.task(one) };
+  const checkFor = (candidate: string): Feedback => {
+    const one = drawCase(assignment, candidate, cases);
+    return { ...scoreCheck(assignment, of, () => cases.finding(one)), task: cases.task(one) };
   };
-  const found = checked(student);
+  const found = checkFor(student);
   if (found.verdict === 'right' || found.verdict === 'not started') return found;
-  const another = ['', plain(name)].find((who) => who !== student && checked(who).verdict === 'right');
+  const another = ['', normalizeName(name)].find(
+    (candidate) => candidate !== student && checkFor(candidate).verdict === 'right',
+  );
   if (another === undefined) return found;
   const { run: _, names: __, ...rest } = found;
-  const whom = another === '' ? 'a notebook without a name' : formatValue(another);
+  const owner = another === '' ? 'a notebook without a name' : formatValue(another);
   return {
     ...rest,
     verdict: 'known mistake',
-    message: `That is right in the case of ${whom}, but not in that of ${formatValue(student)}.`,
+    message: `That answer fits the case of ${owner}, but not the case of ${formatValue(student)}.`,
   };
 }
 
-/** Whose case it is: '' is the usual one; null where the student has yet to say. */
-function whose(name: unknown): string | null {
-  const grading = graded();
-  if (grading !== null) return name === undefined && !grading.ownCases ? '' : plain(grading.student);
-  if (name !== NAME_PLACEHOLDER) return plain(name);
-  // On a JupyterHub everybody has logged in.
-  return plain(globalThis.process?.env?.JUPYTERHUB_USER) || null;
+/** Returns the normalized student name: '' for the default case, or null if the name is still missing. */
+function resolveStudent(name: unknown): string | null {
+  const grading = getGradedStudent();
+  if (grading !== null) return name === undefined && !grading.ownCases ? '' : normalizeName(grading.student);
+  if (name !== NAME_PLACEHOLDER) return normalizeName(name);
+  // On JupyterHub, the login name identifies the student.
+  return normalizeName(globalThis.process?.env?.JUPYTERHUB_USER) || null;
 }
 
-/** The same name, however it is typed: `Lovelace, Ada` is `lovelaceada` in Canvas. */
-const plain = (name: unknown): string =>
+/** Ignores case, spaces and punctuation: Canvas exports `Lovelace, Ada` as `lovelaceada`. */
+const normalizeName = (name: unknown): string =>
   typeof name === 'string' && name !== NAME_PLACEHOLDER
     ? name
         .normalize('NFC')
@@ -62,9 +68,8 @@ const plain = (name: unknown): string =>
         .replace(/[^\p{L}\p{N}]/gu, '')
     : '';
 
-function caseOf<Case>(assignment: string, student: string, { usual, own }: Cases<Case>): Case {
+function drawCase<Case>(assignment: string, student: string, { usual, own }: Cases<Case>): Case {
   if (student === '') return usual;
-  const stream = { s0: 0, s1: 0, s2: 0, c: 1 };
-  trialStreams(`${assignment} ${student}`)(0, stream);
-  return own((below) => Math.floor(below * drawFrom(stream)));
+  const random = createRandom(`${assignment} ${student}`);
+  return own((below) => Math.floor(below * random()));
 }

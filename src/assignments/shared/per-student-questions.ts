@@ -1,65 +1,72 @@
 import { drawFrom, trialStreams } from '../../engines/simulate/random-streams.js';
 
-/** Whose answer a grader checks. */
-export interface Graded {
+/** The student whose answer the grader is checking. */
+export interface GradedStudent {
   readonly student: string;
-  /** Whether the course asks for each student's own case, where an assignment has cases. */
+  /** Whether the course requires per-student cases in the assignments that have them. */
   readonly ownCases?: boolean;
 }
 
-/** Null in a notebook, where everybody is asked the same. */
-let now: Graded | null = null;
+/** Null in a notebook, where all students get the same questions. */
+let current: GradedStudent | null = null;
 
-export const graded = (): Graded | null => now;
+export const getGradedStudent = (): GradedStudent | null => current;
 
-/** Runs a check with some questions more, which are this student's own: nobody has a table of the answers to them. */
-export function withStudentQuestions<Result>(whose: Graded, check: () => Result): Result {
-  const before = now;
-  now = whose;
+/** Runs a check with extra questions drawn for one student, so that a lookup table of answers fails. */
+export function withStudentQuestions<Result>(student: GradedStudent, check: () => Result): Result {
+  const before = current;
+  current = student;
   try {
     return check();
   } finally {
-    now = before;
+    current = before;
   }
 }
 
-/** So many are added. */
-const OWN = 8;
+const EXTRA_QUESTIONS = 8;
 
-/** Draws numbers from 0 up to 1 that are this student's own; null in a notebook. */
-export function ownDraws(): (() => number) | null {
-  if (now === null) return null;
+/** Returns a generator of numbers in [0, 1) that is seeded by the student, or null in a notebook. */
+export function getStudentRandom(): (() => number) | null {
+  return current === null ? null : createRandom(current.student);
+}
+
+export function createRandom(seed: string): () => number {
   const stream = { s0: 0, s1: 0, s2: 0, c: 1 };
-  trialStreams(now.student)(0, stream);
+  trialStreams(seed)(0, stream);
   return () => drawFrom(stream);
 }
 
-/** The fixed questions of a check, and some of this student's own; in a notebook the fixed ones alone. */
-export function questionsWith<Question>(
+/** Returns the fixed questions, followed during grading by some drawn for the student. */
+export function addStudentQuestions<Question>(
   fixed: readonly Question[],
   own: (draw: (below: number) => number) => Question,
 ): readonly Question[] {
-  const draw = ownDraws();
+  const draw = getStudentRandom();
   if (draw === null) return fixed;
-  return [...fixed, ...Array.from({ length: OWN }, () => own((below) => Math.floor(below * draw())))];
+  return [
+    ...fixed,
+    ...Array.from({ length: EXTRA_QUESTIONS }, () => own((below) => Math.floor(below * draw()))),
+  ];
 }
 
 /**
- * What a formula is asked at: `points`, and some near them. There whole numbers are a little larger, and all others up to a fifth more or
- * less; a probability stays one.
+ * Returns `points`, followed during grading by some drawn near them. Integers from 2 upwards grow by up to 9, and
+ * fractions change by up to a fifth. A probability stays within 0 to 1.
  */
-export function pointsFor<Point extends readonly number[]>(points: readonly Point[]): readonly Point[] {
-  const draw = ownDraws();
+export function addStudentPoints<Point extends readonly number[]>(
+  points: readonly Point[],
+): readonly Point[] {
+  const draw = getStudentRandom();
   if (draw === null) return points;
-  const like = (value: number): number => {
+  const perturb = (value: number): number => {
     const share = draw();
     if (Number.isInteger(value)) return value < 2 ? value : value + Math.floor(10 * share);
-    const room = value < 1 ? Math.min(value, 1 - value) : value;
-    return value + 0.4 * (share - 0.5) * room;
+    const range = value < 1 ? Math.min(value, 1 - value) : value;
+    return value + 0.4 * (share - 0.5) * range;
   };
-  const own = Array.from({ length: OWN }, () => {
+  const own = Array.from({ length: EXTRA_QUESTIONS }, () => {
     const model = points[Math.floor(draw() * points.length)] as Point;
-    return model.map(like) as readonly number[] as Point;
+    return model.map(perturb) as readonly number[] as Point;
   });
   return [...points, ...own];
 }

@@ -1,5 +1,5 @@
-/** The checks that take a student's name, for a case of their own: see own-case.ts. */
+/** The checks that take a student's name to draw a per-student case. */
 export const PER_STUDENT_CHECKS = ['chain', 'folded'] as const;
 
-/** Stands in the place of the name, until the student replaces it. */
+/** The text that a student replaces with their name. */
 export const NAME_PLACEHOLDER = 'your name';

@@ -2,23 +2,23 @@ import { broadcast, setTimer } from '../../model/actions.js';
 import { type AnyRole, role, type Self } from '../../model/role.js';
 import { type System, system } from '../../model/system.js';
 
-/** The account of notebook 01, with what it has recorded. */
+/** The state of an account in notebook 01, including its part of the snapshot. */
 export interface MarkedAccount {
   readonly balance: number;
   readonly toPay: number;
-  /** Its own state in the snapshot; null until it is recorded. */
+  /** The recorded balance, or null until it is recorded. */
   readonly recorded: number | null;
-  /** The channels that are being recorded, by their senders. */
+  /** The senders whose channels are being recorded. */
   readonly recording: readonly number[];
-  /** The amounts that were recorded on them. */
+  /** The payments that were recorded on those channels. */
   readonly kept: readonly number[];
 }
 
-/** What the student writes: what an account does with a marker. */
+/** The marker handler, which the student writes. */
 export type MarkerRule = (me: MarkedAccount, marker: { type: 'Marker' }, from: number, self: Self) => unknown;
 
-/** Records its own state, and sends a marker into each channel. */
-export const record = (me: MarkedAccount, { id, nodes }: Self) =>
+/** Records the balance and sends a marker on every channel. */
+export const recordState = (me: MarkedAccount, { id, nodes }: Self) =>
   [
     {
       ...me,
@@ -28,27 +28,27 @@ export const record = (me: MarkedAccount, { id, nodes }: Self) =>
     broadcast({ type: 'Marker' as const }),
   ] as const;
 
-/** Records a channel no longer. */
-export const stop = (me: MarkedAccount, channel: number): MarkedAccount => ({
+/** Stops recording one channel. */
+export const stopRecording = (me: MarkedAccount, channel: number): MarkedAccount => ({
   ...me,
   recording: me.recording.filter((from) => from !== channel),
 });
 
-/** The slide's rule, in its two cases, with the channel of the first marker closed. */
-export const rule: MarkerRule = (me, _, from, self) => {
-  if (me.recorded !== null) return stop(me, from);
-  const [after, markers] = record(me, self);
-  return [stop(after, from), markers];
+/** The correct rule: the slide's, except that the first marker also closes its own channel. */
+export const correctRule: MarkerRule = (me, _, from, self) => {
+  if (me.recorded !== null) return stopRecording(me, from);
+  const [after, markers] = recordState(me, self);
+  return [stopRecording(after, from), markers];
 };
 
-/** An account with a marker rule. Node 0 begins a snapshot after a ms. */
-const accountWith = (onMarker: MarkerRule, balance: number): AnyRole =>
+/** Creates an account role. Node 0 starts a snapshot after 1 ms. */
+const createAccount = (onMarker: MarkerRule, balance: number): AnyRole =>
   role<MarkedAccount, { type: 'Marker' } | { type: 'Pay'; amount: number }>({
     start: ({ id }) => {
       const opened = { balance, toPay: 0, recorded: null, recording: [], kept: [] };
       return id === 0 ? [opened, setTimer('begin', 1)] : opened;
     },
-    timer: { begin: record },
+    timer: { begin: recordState },
     on: {
       Marker: onMarker as never,
       Pay: (me, { amount }, from) => ({
@@ -59,6 +59,6 @@ const accountWith = (onMarker: MarkerRule, balance: number): AnyRole =>
     },
   });
 
-/** Three such accounts, all connected, each with that balance. */
-export const bankWith = (onMarker: MarkerRule, balance = 10): System =>
-  system({ nodes: 3, role: accountWith(onMarker, balance), network: { fifo: true } });
+/** Creates three fully connected accounts with the given marker rule. */
+export const createBank = (onMarker: MarkerRule, balance = 10): System =>
+  system({ nodes: 3, role: createAccount(onMarker, balance), network: { fifo: true } });

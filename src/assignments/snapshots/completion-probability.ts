@@ -1,13 +1,13 @@
-import { type AskedChance, chanceFinding } from '../shared/check-probability-formula.js';
-import { type Feedback, feedback } from '../shared/feedback.js';
+import { checkProbabilityFormula, type ProbabilityQuestion } from '../shared/check-probability-formula.js';
+import { type Feedback, scoreCheck } from '../shared/feedback.js';
 
 /**
- * 1.1: the chance that a snapshot finishes, where each of `nodes` nodes has a channel to every other and a marker is
- * lost with probability `loss`. Right is q^(n(n − 1)).
+ * 1.1: the probability that a snapshot finishes in a complete graph of `nodes` nodes, if each marker is lost with
+ * probability `loss`. The answer is (1 − loss)^(n(n − 1)).
  */
 export function allRecorded(answer: (nodes: number, loss: number) => number): Feedback {
-  return feedback('1.1', 2, () =>
-    chanceFinding(answer, {
+  return scoreCheck('1.1', 2, () =>
+    checkProbabilityFormula(answer, {
       call: 'allRecorded(nodes, loss)',
       points: [2, 3, 4, 5, 7, 12, 40].flatMap((nodes) =>
         [0, 0.01, 0.1, 0.377, 0.5, 1].map((loss) => [nodes, loss]),
@@ -21,7 +21,7 @@ export function allRecorded(answer: (nodes: number, loss: number) => number): Fe
   );
 }
 
-const MISTAKES: AskedChance['mistakes'] = [
+const MISTAKES: ProbabilityQuestion['mistakes'] = [
   {
     formula: (nodes, loss) => (1 - loss) ** (nodes - 1),
     message: "That counts only the initiator's markers. All other nodes send markers, too.",
@@ -56,17 +56,17 @@ const MISTAKES: AskedChance['mistakes'] = [
     formula: (nodes, loss) => loss ** (nodes * (nodes - 1)),
     message: 'That is the chance that every marker is lost.',
   },
-  ...[(share: number) => share, (share: number) => Math.max(0, share)].map((kept) => ({
-    formula: (nodes: number, loss: number) => kept(1 - loss * nodes * (nodes - 1)),
+  ...[(share: number) => share, (share: number) => Math.max(0, share)].map((clamp) => ({
+    formula: (nodes: number, loss: number) => clamp(1 - loss * nodes * (nodes - 1)),
     message:
       'You cannot add up the chances of losing one marker each, because two markers can be lost in one run. Multiply the chances that they arrive.',
   })),
   {
     formula: (_, loss) => 1 - loss,
-    message: 'That is right for one marker, but it is the same for any number of markers.',
+    message: 'That is correct for one marker, but it does not depend on the number of markers.',
   },
   {
     formula: (nodes, loss) => 100 * (1 - loss) ** (nodes * (nodes - 1)),
-    message: 'That is right in per cent. But a probability is a number from 0 to 1.',
+    message: 'That is correct as a percentage, but a probability is a number from 0 to 1.',
   },
 ];

@@ -3,46 +3,47 @@ import { type Local, localStep, UNSTARTED } from '../../model/local-step.js';
 import type { System } from '../../model/system.js';
 import type { Value } from '../../model/value.js';
 import {
+  checkIsFunction,
   type Feedback,
   type Finding,
-  feedback,
   isNotStarted,
-  isRight,
-  notAFunction,
+  passes,
+  scoreCheck,
 } from '../shared/feedback.js';
-import { bankWith, type MarkedAccount, type MarkerRule, rule } from './bank-account-role.js';
+import { correctRule, createBank, type MarkedAccount, type MarkerRule } from './bank-account-role.js';
 import { MARKER_MUTANTS } from './marker-rule-mistakes.js';
 
-/** The node that is watched, and those that send it something. */
+/** The node under test, and its two neighbours. */
 const WATCHED = 1;
 const SENDERS = [0, 2];
 
 /**
- * 1.2: the marker rule. What an account of three does with it is compared with the slide's rule after every sequence
- * of up to five things that may happen to it: it begins a snapshot, a marker comes, a payment comes.
+ * 1.2: the marker rule. Compares it with the correct rule on every sequence of up to five events at one of three
+ * accounts: starting a snapshot, receiving a marker, and receiving a payment.
  */
 export function markerRule(answer: MarkerRule): Feedback {
-  return feedback('1.2', 5, () => {
-    const shape = notAFunction(answer, 'myMarkerRule(me, marker, from, self)');
+  return scoreCheck('1.2', 5, () => {
+    const shape = checkIsFunction(answer, 'myMarkerRule(me, marker, from, self)');
     if (shape !== null) return shape;
-    const half = () => HALVES.find((one) => isRight(() => firstDifference(one.with(answer), rule) === null));
-    let difference: ReturnType<typeof firstDifference>;
+    const findCorrectHalf = () =>
+      HALVES.find((one) => passes(() => findDifference(one.with(answer), correctRule) === null));
+    let difference: ReturnType<typeof findDifference>;
     try {
-      difference = firstDifference(answer, rule);
+      difference = findDifference(answer, correctRule);
     } catch (error) {
-      const written = isNotStarted(error) ? half() : undefined;
+      const written = isNotStarted(error) ? findCorrectHalf() : undefined;
       if (written === undefined) throw error;
-      const message = `${written.message} The other case is yours to write, too.`;
+      const message = `${written.message} Now write the other case.`;
       return { verdict: 'not started', message, share: 1 / 2 };
     }
-    const empty = difference === null ? firstDifference(answer, rule, 0) : null;
+    const empty = difference === null ? findDifference(answer, correctRule, 0) : null;
     if (empty !== null) {
       return {
         verdict: 'known mistake',
         message:
-          'Your rule takes a recorded balance of 0 for no record. Compare `recorded` with null. ' +
-          `An account with a balance of 0: ${empty.sequence.map(told).join(', then ')}. ${empty.what}`,
-        run: run(bankWith(answer, 0), { mostEvents: 40 }),
+          'Your rule treats a recorded balance of 0 as "not recorded". Compare `recorded` with null. ' +
+          `An account with a balance of 0: ${empty.sequence.map(describeEvent).join(', then ')}. ${empty.what}`,
+        run: run(createBank(answer, 0), { mostEvents: 40 }),
         names: ACCOUNTS,
         share: 1 / 2,
       };
@@ -53,63 +54,62 @@ export function markerRule(answer: MarkerRule): Feedback {
         message: `Your rule does the same as the rule of section 2, in all ${SEQUENCES.length} sequences of up to ${LONGEST} events.`,
       };
     }
-    const mistake = MARKER_MUTANTS.find((one) => firstDifference(answer, one.rule) === null);
-    const story = `Node ${WATCHED} of three: ${difference.sequence.map(told).join(', then ')}. ${difference.what}`;
-    // The story may be all there is to see: a wrong rule can also send without end.
-    const shows = { run: run(bankWith(answer), { mostEvents: 40 }), names: ACCOUNTS };
+    const mistake = MARKER_MUTANTS.find((one) => findDifference(answer, one.rule) === null);
+    const explanation = `Node ${WATCHED} of three: ${difference.sequence.map(describeEvent).join(', then ')}. ${difference.what}`;
+    // A wrong rule may send markers forever, so the run is limited.
+    const shows = { run: run(createBank(answer), { mostEvents: 40 }), names: ACCOUNTS };
     const finding: Finding =
       mistake === undefined
-        ? { verdict: 'wrong', message: story }
-        : { verdict: 'known mistake', message: `${mistake.message} ${story}` };
-    const right = half();
+        ? { verdict: 'wrong', message: explanation }
+        : { verdict: 'known mistake', message: `${mistake.message} ${explanation}` };
+    const right = findCorrectHalf();
     const partly = right === undefined ? {} : { share: 1 / 2 };
     const said = [finding.message, ...(right ? [right.message] : [])].join(' ');
     return {
       ...finding,
-      message: `${said} Below, A begins a snapshot of your accounts.`,
+      message: `${said} In the run below, A begins a snapshot with your rule.`,
       ...partly,
       ...shows,
     };
   });
 }
 
-/** The two cases of the rule: the slide's does the other one, to see whether the answer's own is right. */
+/** For partial credit: the answer handles one case, and the correct rule handles the other. */
 const HALVES: readonly { readonly with: (answer: MarkerRule) => MarkerRule; readonly message: string }[] = [
   {
     with: (answer) => (me, marker, from, self) =>
-      (me.recorded === null ? answer : rule)(me, marker, from, self),
-    message: 'What it does at its first marker is right: that is half of the task.',
+      (me.recorded === null ? answer : correctRule)(me, marker, from, self),
+    message: 'Your rule handles the first marker correctly, which is half of the task.',
   },
   {
     with: (answer) => (me, marker, from, self) =>
-      (me.recorded === null ? rule : answer)(me, marker, from, self),
-    message: 'What it does at a later marker is right: that is half of the task.',
+      (me.recorded === null ? correctRule : answer)(me, marker, from, self),
+    message: 'Your rule handles later markers correctly, which is half of the task.',
   },
 ];
 
 const ACCOUNTS = ['account A', 'account B', 'account C'];
 
-/** What may happen to the account. */
-type Happening = { readonly begins: true } | { readonly marker: number } | { readonly pays: number };
+type AccountEvent = { readonly begins: true } | { readonly marker: number } | { readonly pays: number };
 
 const LONGEST = 5;
 
-const told = (one: Happening): string =>
+const describeEvent = (one: AccountEvent): string =>
   'begins' in one
     ? 'it begins a snapshot'
     : 'marker' in one
       ? `a marker comes from node ${one.marker}`
       : `a payment comes from node ${one.pays}`;
 
-/** The shortest first. A snapshot begins once, and not where it has begun; a marker goes through a channel once. */
-const SEQUENCES: readonly (readonly Happening[])[] = (() => {
-  let level: (readonly Happening[])[] = [[]];
-  const all: (readonly Happening[])[] = [];
+/** All valid sequences, shortest first. A snapshot starts at most once, and each channel carries one marker. */
+const SEQUENCES: readonly (readonly AccountEvent[])[] = (() => {
+  let level: (readonly AccountEvent[])[] = [[]];
+  const all: (readonly AccountEvent[])[] = [];
   for (let length = 1; length <= LONGEST; length++) {
     level = level.flatMap((before) => {
       const came = before.flatMap((one) => ('marker' in one ? [one.marker] : []));
       const hasBegun = came.length > 0 || before.some((one) => 'begins' in one);
-      const next: Happening[] = [
+      const next: AccountEvent[] = [
         ...(hasBegun ? [] : [{ begins: true } as const]),
         ...SENDERS.filter((from) => !came.includes(from)).map((marker) => ({ marker })),
         ...SENDERS.map((pays) => ({ pays })),
@@ -121,8 +121,12 @@ const SEQUENCES: readonly (readonly Happening[])[] = (() => {
   return all;
 })();
 
-/** What is compared of an account after a step: its book, in words, and what it sends. */
-function doing(three: System, before: Local, one: Happening): { after: Local; facts: readonly Fact[] } {
+/** Applies one event, and describes the resulting snapshot state and the messages sent. */
+function applyEvent(
+  three: System,
+  before: Local,
+  one: AccountEvent,
+): { after: Local; facts: readonly Fact[] } {
   const event =
     'begins' in one
       ? ({ event: 'timer', name: 'begin' } as const)
@@ -137,42 +141,45 @@ function doing(three: System, before: Local, one: Happening): { after: Local; fa
     effect.action === 'send' ? [`${(effect.message as { type: string }).type} to node ${effect.to}`] : [],
   );
   const facts: Fact[] = [
-    ['its recorded state is', recorded === null ? 'not there' : `${recorded}`],
-    ['it still records the channels from', listed(Array.isArray(recording) ? recording : [`${recording}`])],
-    ['it has kept', listed(Array.isArray(kept) ? kept : [`${kept}`])],
-    ['it sends', listed(sent)],
+    ['its recorded state is', recorded === null ? 'null' : `${recorded}`],
+    [
+      'it still records the channels from',
+      formatSorted(Array.isArray(recording) ? recording : [`${recording}`]),
+    ],
+    ['it has kept', formatSorted(Array.isArray(kept) ? kept : [`${kept}`])],
+    ['it sends', formatSorted(sent)],
   ];
   return { after, facts };
 }
 
 type Fact = readonly [what: string, said: string];
 
-/** In no order: markers may be sent, and channels noted, in any. */
-const listed = (parts: readonly unknown[]): string =>
+/** Sorts the parts, since the order of markers and channels does not matter. */
+const formatSorted = (parts: readonly unknown[]): string =>
   parts.length === 0 ? 'nothing' : parts.map(String).sort().join(' and ');
 
-/** What an account does, worked out once for all sequences that begin alike. */
-function remembering(three: System) {
-  const known = new Map<Local, Map<string, ReturnType<typeof doing>>>();
+/** Caches steps, so that sequences with a common prefix share them. */
+function memoizeSteps(three: System) {
+  const known = new Map<Local, Map<string, ReturnType<typeof applyEvent>>>();
   return {
     start: localStep(three, WATCHED, UNSTARTED, { event: 'start' }).after,
-    does: (before: Local, happening: Happening): ReturnType<typeof doing> => {
-      const done = known.get(before) ?? new Map<string, ReturnType<typeof doing>>();
+    does: (before: Local, happening: AccountEvent): ReturnType<typeof applyEvent> => {
+      const done = known.get(before) ?? new Map<string, ReturnType<typeof applyEvent>>();
       known.set(before, done);
-      const found = done.get(told(happening)) ?? doing(three, before, happening);
-      done.set(told(happening), found);
+      const found = done.get(describeEvent(happening)) ?? applyEvent(three, before, happening);
+      done.set(describeEvent(happening), found);
       return found;
     },
   };
 }
 
-/** The shortest sequence after which two rules have done different things; null where there is none. */
-function firstDifference(
+/** Returns the shortest sequence on which two rules differ, or null. */
+function findDifference(
   yours: MarkerRule,
   model: MarkerRule,
   balance?: number,
-): { sequence: readonly Happening[]; what: string } | null {
-  const [mine, its] = [remembering(bankWith(yours, balance)), remembering(bankWith(model, balance))];
+): { sequence: readonly AccountEvent[]; what: string } | null {
+  const [mine, its] = [memoizeSteps(createBank(yours, balance)), memoizeSteps(createBank(model, balance))];
   for (const sequence of SEQUENCES) {
     let [one, other] = [mine.start, its.start];
     for (const happening of sequence) {

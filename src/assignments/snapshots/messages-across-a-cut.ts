@@ -1,31 +1,32 @@
-import { answered, type Feedback, feedback, notAFunction } from '../shared/feedback.js';
+import {
+  checkIsFunction,
+  describeResult,
+  type Feedback,
+  ignoreRejection,
+  scoreCheck,
+} from '../shared/feedback.js';
 
-/** On which side of a cut something happened. */
+/** The side of a cut on which an event happened. */
 export type CutSide = 'before' | 'after';
 
-/** What a message is to a cut: in its way, part of a channel's state, or neither. */
+/** How a message relates to a cut. */
 export type CutRole = 'orphan' | 'in channel' | 'neither';
 
-/** 1.3: what a message is to a cut, by where it was sent and received. Asked about all four cases. */
+/** 1.3: classifies a message by the sides of a cut on which it was sent and received. Tests all four cases. */
 export function cutRole(answer: (sent: CutSide, received: CutSide) => CutRole): Feedback {
-  return feedback('1.3', 3, () => {
-    const shape = notAFunction(answer, "roleOf('before', 'after')");
+  return scoreCheck('1.3', 3, () => {
+    const shape = checkIsFunction(answer, "roleOf('before', 'after')");
     if (shape !== null) return shape;
-    const given = CASES.map(({ sent, received }): unknown => {
-      const role: unknown = answer(sent, received);
-      // A promise's failure is not the news: unhandled, it would end the process.
-      if (typeof role !== 'string') Promise.resolve(role).catch(() => {});
-      return role;
-    });
-    const shapeless = given.findIndex((role) => !ROLES.includes(role as CutRole));
-    if (shapeless >= 0) {
+    const given = CASES.map(({ sent, received }) => ignoreRejection(answer(sent, received)));
+    const malformed = given.findIndex((role) => !ROLES.includes(role as CutRole));
+    if (malformed >= 0) {
       return {
         verdict: 'wrong shape',
-        message: `${called(shapeless)} must be ${ROLES.map((role) => `'${role}'`).join(', ')}, one of them, but is ${answered(given[shapeless])}.`,
+        message: `${formatCase(malformed)} must be 'orphan', 'in channel' or 'neither', but is ${describeResult(given[malformed])}.`,
       };
     }
-    const off = CASES.findIndex(({ role }, i) => role !== given[i]);
-    if (off < 0) {
+    const mismatch = CASES.findIndex(({ role }, i) => role !== given[i]);
+    if (mismatch < 0) {
       return {
         verdict: 'right',
         message:
@@ -34,10 +35,10 @@ export function cutRole(answer: (sent: CutSide, received: CutSide) => CutRole): 
     }
     const mistake = MISTAKES.find(({ roles }) => roles.every((role, i) => role === given[i]));
     if (mistake !== undefined) return { verdict: 'known mistake', message: mistake.message };
-    const { sent, received, why } = CASES[off] as (typeof CASES)[number];
+    const { sent, received, why } = CASES[mismatch] as (typeof CASES)[number];
     return {
       verdict: 'wrong',
-      message: `A message sent ${sent} the cut and received ${received} it: you say '${given[off]}'. ${why}`,
+      message: `A message sent ${sent} the cut and received ${received} it: you say '${given[mismatch]}'. ${why}`,
     };
   });
 }
@@ -48,7 +49,7 @@ const CASES: readonly {
   readonly sent: CutSide;
   readonly received: CutSide;
   readonly role: CutRole;
-  /** What to think of. */
+  /** The hint for a wrong answer. */
   readonly why: string;
 }[] = [
   {
@@ -77,14 +78,14 @@ const CASES: readonly {
   },
 ];
 
-const called = (i: number): string => `roleOf('${CASES[i]?.sent}', '${CASES[i]?.received}')`;
+const formatCase = (i: number): string => `roleOf('${CASES[i]?.sent}', '${CASES[i]?.received}')`;
 
-/** Answers to the four cases, in their order, that are wrong as many first ones are. */
+/** Common wrong answers, in the order of `CASES`. */
 const MISTAKES: readonly { readonly roles: readonly CutRole[]; readonly message: string }[] = [
   {
     roles: ['neither', 'orphan', 'in channel', 'neither'],
     message:
-      'You have exchanged the two cases. A message that is sent and not yet received is in the channel. A message that is received but not yet sent is impossible.',
+      'You have swapped the two cases. A message that is sent and not yet received is in the channel. A message that is received but not yet sent is impossible.',
   },
   {
     roles: ['neither', 'orphan', 'orphan', 'neither'],

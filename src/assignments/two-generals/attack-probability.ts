@@ -1,10 +1,12 @@
-import { type AskedChance, chanceFinding } from '../shared/check-probability-formula.js';
-import { type Feedback, feedback } from '../shared/feedback.js';
+import { checkProbabilityFormula, type ProbabilityQuestion } from '../shared/check-probability-formula.js';
+import { type Feedback, scoreCheck } from '../shared/feedback.js';
 
-/** 4.1: the chance that both attack with `messages` messages at a loss rate of `loss`. Right is q^m. */
+/**
+ * 4.1: the probability that both generals attack in a plan of `messages` messages. The answer is (1 − loss)^messages.
+ */
 export function bothAttack(answer: (messages: number, loss: number) => number): Feedback {
-  return feedback('4.1', 2, () =>
-    chanceFinding(answer, {
+  return scoreCheck('4.1', 2, () =>
+    checkProbabilityFormula(answer, {
       call: 'bothAttack(messages, loss)',
       points: [1, 2, 3, 4, 5, 7, 8, 13].flatMap((messages) =>
         [0, 0.1, 0.2, 0.377, 0.5, 0.9, 1].map((loss) => [messages, loss]),
@@ -17,7 +19,7 @@ export function bothAttack(answer: (messages: number, loss: number) => number): 
   );
 }
 
-const MISTAKES: AskedChance['mistakes'] = [
+const MISTAKES: ProbabilityQuestion['mistakes'] = [
   {
     formula: (messages, loss) => 1 - loss ** messages,
     message: 'That is the chance that at least one message arrives. But the generals wait for all of them.',
@@ -34,8 +36,8 @@ const MISTAKES: AskedChance['mistakes'] = [
     formula: (messages, loss) => loss * (1 - loss) ** (messages - 1),
     message: 'That is the chance that only the last message is lost. Then one general attacks alone.',
   },
-  ...[(share: number) => share, (share: number) => Math.max(0, share)].map((kept) => ({
-    formula: (messages: number, loss: number) => kept(1 - loss * messages),
+  ...[(share: number) => share, (share: number) => Math.max(0, share)].map((clamp) => ({
+    formula: (messages: number, loss: number) => clamp(1 - loss * messages),
     message:
       'You cannot add up the chances of losing one message each, because two messages can be lost in one run. Multiply the chances that they arrive.',
   })),
@@ -49,7 +51,7 @@ const MISTAKES: AskedChance['mistakes'] = [
   },
   {
     formula: (_, loss) => 1 - loss,
-    message: 'That is right for one message, but it is the same for any number of messages.',
+    message: 'That is correct for one message, but it does not depend on the number of messages.',
   },
   {
     formula: (messages, loss) => messages * (1 - loss),
@@ -57,6 +59,6 @@ const MISTAKES: AskedChance['mistakes'] = [
   },
   {
     formula: (messages, loss) => 100 * (1 - loss) ** messages,
-    message: 'That is right in per cent. But a probability is a number from 0 to 1.',
+    message: 'That is correct as a percentage, but a probability is a number from 0 to 1.',
   },
 ];

@@ -11,17 +11,17 @@ import { type Account, bank, type Transfer } from '../../protocols/snapshots/ban
 import type { Snapshotting } from '../../protocols/snapshots/chandy-lamport.js';
 import { mutantSnapshotting } from '../../protocols/snapshots/chandy-lamport-mutants.js';
 import { topology } from '../../protocols/topology.js';
-import type { PlayOptions } from './play.js';
+import { checkChoice } from '../../util/argument-checks.js';
+import { type Play, type PlayOptions, play } from './play.js';
 
 /*
- * The challenges: what is played, and what is wrong with it. A property here uses nothing from outside, so that a page without a
- * kernel can ask it.
+ * The properties below must be self-contained, because a page without a kernel restores them from their source text.
  */
 
 export interface Challenge {
   readonly system: System;
   readonly options: PlayOptions & { readonly goal: string };
-  /** The fewest moves that there are: the test looks for them. */
+  /** The length of the shortest solution, which a test verifies. */
   readonly fewest: number;
 }
 
@@ -32,7 +32,7 @@ const paxosNames = (acceptors: string): string[] => [
 ];
 const forgetful = referencePaxos({ leaders: 2, acceptors: 3, mutant: 'forget-promise' });
 
-/** Without the rule that would save it: markers may be overtaken. */
+/** A snapshot over channels that are not FIFO, so messages can overtake markers. */
 const pair = topology('complete', 2);
 const accounts = mutantSnapshotting(
   'none',
@@ -40,7 +40,7 @@ const accounts = mutantSnapshotting(
   { topology: pair, initiators: [{ node: 0, at: 1 }] },
 );
 
-/** Waits for a vote of everyone, and hears nobody twice. */
+/** Waits for one vote from every node, and decides by majority. */
 const voter = role<{ readonly votes: readonly (Bit | null)[] }, Vote, Bit>({
   start: ({ id, nodes, input }) => [
     { votes: Array.from({ length: nodes }, (_, node) => (node === id ? input : null)) },
@@ -56,7 +56,7 @@ const voter = role<{ readonly votes: readonly (Bit | null)[] }, Vote, Bit>({
   },
 });
 
-/** The easiest first. Each is won by a run that the engine accepts. */
+/** Ordered from easiest to hardest. */
 export const challenges = {
   'lone attack': {
     system: twoGenerals({ messages: 3 }),
@@ -70,7 +70,7 @@ export const challenges = {
   'money from nowhere': {
     system: system({ nodes: 2, role: accounts }),
     options: {
-      goal: 'Two accounts have 2 each. Messages may overtake each other. Make a snapshot that does not show 4.',
+      goal: 'Two accounts hold 2 each, and messages may overtake each other. Make a snapshot whose total is not 4.',
       names: ['account A', 'account B'],
       shows: {
         balance: 'own.balance',
@@ -97,7 +97,7 @@ export const challenges = {
   'a traitor counts twice': {
     system: system({ nodes: 3, role: voter, inputs: [1, 0, 0] }),
     options: {
-      goal: 'Three vote, and the majority wins. You speak for C, a traitor. Make A and B decide different things.',
+      goal: 'Three nodes vote, and the majority wins. You speak for C, a traitor. Make A and B decide different values.',
       names: ['A', 'B', 'traitor C'],
       faults: { byzantine: { 2: [0, 1].map((bit) => ({ type: 'Vote', bit })) } },
       properties: [consistency],
@@ -148,7 +148,7 @@ export const challenges = {
   'the slide to the letter': {
     system: referencePaxos({ leaders: 2, acceptors: 3, mutant: 'literal-accept' }),
     options: {
-      goal: 'Acceptors accept whatever they get, as step 4 of the slide says. Make the leaders decide different values.',
+      goal: 'Acceptors accept every Begin, as step 4 of the slide says. Make the leaders decide different values.',
       names: paxosNames('ABC'),
       properties: [consistency],
     },
@@ -157,7 +157,7 @@ export const challenges = {
   'a promise forgotten': {
     system: forgetful,
     options: {
-      goal: 'One acceptor may crash, and comes back without its promise. Make the leaders decide different values.',
+      goal: 'One acceptor may crash, and recovers without its promise. Make the leaders decide different values.',
       names: paxosNames('ABC'),
       faults: { lose: 'any', ...referencePaxosFaults(forgetful) },
       properties: [consistency],
@@ -178,3 +178,21 @@ export const challenges = {
     fewest: 20,
   },
 } as const satisfies Readonly<Record<string, Challenge>>;
+
+/**
+ * Starts a predefined game in which you break a protocol by hand; see {@link play}. The goal states the length of the
+ * shortest solution.
+ *
+ * @param name from easiest to hardest: `'lone attack'`, `'money from nowhere'`, `'a traitor counts twice'`,
+ *   `'two leaders'`, `'half is enough'`, `'a traitor votes'`, `'the slide to the letter'`, `'a promise forgotten'` or
+ *   `'nobody decides'`
+ * @throws ArgumentError for any other name
+ * @example
+ * challenge('lone attack').moves   // []: nothing has been played yet
+ */
+export function challenge(name: keyof typeof challenges): Play {
+  checkChoice('The challenge', name, Object.keys(challenges));
+  const { system, options, fewest }: Challenge = challenges[name];
+  const moves = options.lasting === undefined ? ` Fewest moves: ${fewest}.` : '';
+  return play(system, { ...options, goal: `${options.goal}${moves}` });
+}

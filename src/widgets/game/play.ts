@@ -9,38 +9,40 @@ import type { System } from '../../model/system.js';
 import { type GameOptions, gameOf } from '../../play/game.js';
 import { wayOn } from '../../play/hint-search.js';
 import { linkOf, movesOf } from '../../play/move-link.js';
-import { type Saved, savedOf } from '../../play/saved-game.js';
+import { type SavedGame, saveGame } from '../../play/saved-game.js';
 import { stageOf } from '../../play/stage-view-model.js';
 import { checkOptionNames } from '../../util/argument-checks.js';
 import { snapshotWidget } from '../snapshot-widget.js';
+import { embedState } from '../standalone-html.js';
 import { css, esm } from './game-bundle.js';
-import { savedPage } from './saved-game-html.js';
-import { endedText } from './status-text.js';
-import type { Shared } from './widget-state.js';
+import { script } from './saved-game-bundle.js';
+import { describeEnding } from './status-text.js';
+import { createGameState, type GameState } from './widget-state.js';
 
+/** Options of {@link play}. */
 export interface PlayOptions extends GameOptions {
-  /** What has been played already: moves, or the `link` of a play of the same system. Default: nothing. */
+  /** The moves to start from, or the `link` of a game of the same system. Default: none. */
   readonly from?: readonly Move[] | string;
 }
 
-/** A run that one plays by hand. */
+/** An interactive game in which the player schedules the events of a run. */
 export interface Play<Outcome extends string = string> extends Displayable {
-  /** What has been played so far: plain data, for `replay` and `explore`, or for a file. */
+  /** The moves so far, as plain data for `replay`, `explore` or a file. */
   readonly moves: readonly Move[];
-  /** The run that it makes, for `spaceTime`, `explain` and all else that takes one. */
+  /** The run that the moves produce, for `spaceTime`, `explain` and other functions. */
   readonly run: Run<Outcome>;
-  /** The same as a short text: `play(system, { from: link })` goes on from there. */
+  /** The moves as a short string. `play(system, { from: link })` resumes the game. */
   readonly link: string;
-  /** The same to be played in any page: HTML that needs neither a kernel nor anything else. */
+  /** The game as self-contained HTML, which works in any page without a kernel. */
   readonly html: string;
 }
 
 /**
- * A run in which you are the network: in the cell's output you choose which message arrives next, which one is lost and who crashes,
- * for any system, also one that you have just written. What can be clicked is what `explore` searches, so it can say whether it can
- * still go wrong from where you are, and show you how.
+ * Creates a game in which you are the network: you choose which message arrives next, which is lost, and which node
+ * crashes. It works for any system. The available moves are those that `explore` searches, so the game can tell you
+ * whether a property can still be violated, and show you how.
  *
- * @throws ArgumentError for an option that is unknown or out of range
+ * @throws ArgumentError if an option is unknown or out of range
  * @example
  * const game = play(referencePaxos({ leaders: 2, acceptors: 3, mutant: 'literal-accept' }), {
  *   properties: [consistency],
@@ -57,28 +59,19 @@ export function play<Outcome extends string>(
   ]);
   const { from = [], ...others } = options;
   const game = gameOf(system, others);
-  const begun = stageOf(
+  const state = createGameState(
     game,
     typeof from === 'string' ? movesOf(game, from) : checkMoves(from, system, 'play'),
   );
-  const state: Shared = {
-    moves: begun.moves,
-    stage: begun,
-    goal: game.goal,
-    asks: game.asks,
-    note: '',
-    asked: null,
-    answer: null,
-  };
   const replayMoves = (moves: readonly Move[]): Run<Outcome> =>
     replay(system, moves, { faults: game.faults });
   // Recording the protocol is expensive, and does not depend on the moves.
-  let saved: Saved | undefined;
+  let saved: SavedGame | undefined;
   const renderHtml = (moves: readonly Move[]): string => {
-    saved ??= savedOf(game, []);
-    return savedPage({ ...saved, moves });
+    saved ??= saveGame(game, []);
+    return embedState('saved', { ...saved, moves }, { about: invite(game.goal), css, script });
   };
-  const page = snapshotWidget<Shared>(
+  const page = snapshotWidget<GameState>(
     { esm, css, state },
     {
       input: 'stage',
@@ -108,8 +101,10 @@ export function play<Outcome extends string>(
   };
 }
 
-function describeGame({ goal, stage }: Shared): string {
-  if (stage.moves.length === 0) return `To be played: run this cell. ${goal}`.trimEnd();
-  const result = stage.ended ? `${endedText(stage)}.` : '';
+const invite = (goal: string): string => `Run this cell to play. ${goal}`.trimEnd();
+
+function describeGame({ goal, stage }: GameState): string {
+  if (stage.moves.length === 0) return invite(goal);
+  const result = stage.ended ? `${describeEnding(stage)}.` : '';
   return `${goal} Moves played: ${stage.moves.length}. ${result}`.trim();
 }

@@ -1,2 +1,2 @@
-/** The script of a play that needs no kernel (`page/saved.ts`), bundled: made when the library is built. */
+/** The bundle of `page/mount-saved-games.ts`. The build generates this module. */
 export const script: string;

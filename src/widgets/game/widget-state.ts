@@ -1,28 +1,25 @@
 import type { Move } from '../../engines/state-space/moves.js';
+import type { Game } from '../../play/game.js';
 import type { WayOn } from '../../play/hint-search.js';
-import type { Stage } from '../../play/stage-view-model.js';
+import { type Stage, stageOf } from '../../play/stage-view-model.js';
 
-/** What the page and the one who computes for it both hold. */
-export interface Shared {
-  /** What has been played: the page sets it, and gets the `stage` for it. */
+/** The state that a game's front end shares with its engine, which runs in the kernel or in the page. */
+export interface GameState {
+  /** The moves so far. The front end sets them, and the engine replies with `stage`. */
   readonly moves: readonly Move[];
   readonly stage: Stage;
   readonly goal: string;
-  /** What the button says that asks for a way on; empty where nothing ends the game. */
+  /** The label of the hint button. Empty if nothing ends the game. */
   readonly asks: string;
-  /** What cannot be had here, such as in a page without a kernel; empty as a rule. */
+  /** A notice about features that are unavailable without a kernel. Usually empty. */
   readonly note: string;
-  /** The moves from where the page asks for a way on. */
+  /** The position for which the front end requests a hint. */
   readonly asked: readonly Move[] | null;
-  /** The way from there. */
+  /** The hint, and the position that it is for. */
   readonly answer: (WayOn & { readonly from: readonly Move[] }) | null;
 }
 
-/** anywidget's model: https://anywidget.dev/en/afm */
-export interface Model {
-  get<Key extends keyof Shared>(key: Key): Shared[Key];
-  set<Key extends keyof Shared>(key: Key, value: Shared[Key]): void;
-  save_changes(): void;
-  on(event: `change:${keyof Shared}`, changed: () => void): void;
-  off(event: `change:${keyof Shared}`, changed: () => void): void;
+export function createGameState(game: Game, moves: readonly Move[], note = ''): GameState {
+  const { goal, asks } = game;
+  return { moves, stage: stageOf(game, moves), goal, asks, note, asked: null, answer: null };
 }

@@ -2,40 +2,39 @@ import { COMMANDER, lieutenants, type Path } from '../../protocols/byzantine/rel
 import type { Bit } from '../../protocols/consensus/candidates.js';
 
 /*
- * The orders of OM(m) without a run: what each lieutenant hears, and what it makes of it, from what traitors tell whom.
+ * Computes each lieutenant's tree of orders in OM(m) directly from the traitors' lies, without simulating a run.
  */
 
 export interface OrdersPlan {
-  /** With the commander, which is node 0. */
+  /** The number of generals, including the commander (node 0). */
   readonly nodes: number;
-  /** The m of OM(m): how often orders are passed on. */
+  /** The m of OM(m): how often orders are relayed. */
   readonly depth: number;
   readonly order: Bit;
   readonly traitors: readonly number[];
 }
 
-/** What the page and the cell both hold. */
+/** The state that the page and the kernel share. */
 export interface GeneralsState {
   readonly plan: OrdersPlan;
-  /** The tellings that a traitor has turned round. */
+  /** The keys of the messages in which a traitor flips the order. */
   readonly lies: readonly string[];
 }
 
-/** An order as a lieutenant heard it, and what it takes it for when it has asked the others. */
+/** A node of a lieutenant's tree: one order that it received, and the other lieutenants' reports of it. */
 export interface HeardOrder {
-  /** Who has passed it on, the commander first. */
+  /** The generals that relayed the order, starting with the commander. */
   readonly path: Path;
-  /** Names the telling, in the list of lies. */
+  /** Identifies the message in `lies`. */
   readonly key: string;
   readonly said: Bit;
   readonly isLie: boolean;
-  /** The majority of what was said and of what the others make of it; in the last round, what was said. */
+  /** The majority of `said` and the children's `bit`. At a leaf, it equals `said`. */
   readonly bit: Bit;
   readonly others: readonly HeardOrder[];
 }
 
-/** @param lies the tellings in which a traitor turns round what it has heard: see `key` */
-export function heardBy(
+export function buildOrderTree(
   lieutenant: number,
   { nodes, depth, order, traitors }: OrdersPlan,
   lies: readonly string[],
@@ -48,8 +47,8 @@ export function heardBy(
     return isLie(path, to) ? ((1 - heard) as Bit) : heard;
   };
   const heard = (path: Path): HeardOrder => {
-    const tellers = path.length > depth ? [] : lieutenants(nodes, lieutenant, ...path);
-    const others = tellers.map((teller) => heard([...path, teller]));
+    const relays = path.length > depth ? [] : lieutenants(nodes, lieutenant, ...path);
+    const others = relays.map((relay) => heard([...path, relay]));
     const own = said(path, lieutenant);
     const ones = others.reduce<number>((sum, { bit }) => sum + bit, own);
     return {
@@ -60,5 +59,5 @@ export function heardBy(
   return heard([COMMANDER]);
 }
 
-/** Those who keep to the protocol, but for the commander. */
-export const loyalOf = ({ nodes, traitors }: OrdersPlan): number[] => lieutenants(nodes, ...traitors);
+/** Returns the loyal lieutenants, excluding the commander. */
+export const listLoyal = ({ nodes, traitors }: OrdersPlan): number[] => lieutenants(nodes, ...traitors);

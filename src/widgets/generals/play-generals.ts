@@ -2,36 +2,36 @@ import { type Displayable, displaySymbol } from '../../jupyter/display.js';
 import type { Bit } from '../../protocols/consensus/candidates.js';
 import { checkArray, checkInteger, checkOptionNames } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';
-import { standingWidget } from '../standalone-html.js';
+import { standaloneWidget } from '../standalone-html.js';
 import { css, esm } from './generals-bundle.js';
-import { type GeneralsState, heardBy, loyalOf, type OrdersPlan } from './order-tree.js';
+import { buildOrderTree, type GeneralsState, listLoyal, type OrdersPlan } from './order-tree.js';
 import { describeGenerals, drawGenerals } from './static-figure.js';
 
+/** Options of {@link playGenerals}. */
 export interface PlayGeneralsOptions {
-  /** With the commander, which is node 0. 3 to 7. */
+  /** The number of generals, from 3 to 7, including the commander (node 0). */
   readonly nodes: number;
-  /** The m of OM(m): how often orders are passed on. Up to 2, and to nodes − 2. */
+  /** The m of OM(m): how often orders are relayed. At most 2, and at most `nodes` − 2. */
   readonly depth: number;
   /** The commander's order. Default 1. */
   readonly order?: Bit;
-  /** The nodes that you speak for. */
+  /** The nodes that the player controls. */
   readonly traitors: readonly number[];
 }
 
-/** Generals with oral messages, of whom some are yours. */
+/** An interactive run of the oral-messages algorithm, in which the player controls the traitors. */
 export interface PlayedGenerals extends Displayable {
-  /** What each loyal lieutenant does by now, by its number: 1 is attack. */
+  /** The current decision of each loyal lieutenant, by node id. 1 means attack. */
   readonly decided: { readonly [lieutenant: number]: Bit };
 }
 
 /**
- * The Byzantine generals with oral messages, where you choose what each traitor tells whom. The orders that a lieutenant hears make
- * a tree; its majorities follow at once, up to what it does.
+ * Creates a game of the Byzantine generals with oral messages, in which you choose what each traitor tells whom. It
+ * shows each loyal lieutenant's tree of orders, and updates the majorities and decisions after every click.
  *
- * @param options `nodes` and `depth`: n and m of OM(m); `order`: the commander's; `traitors`: the nodes that you speak for
- * @throws ArgumentError for an option that is unknown or out of range, or where nobody is loyal
+ * @throws ArgumentError if an option is unknown or out of range, or no lieutenant is loyal
  * @example
- * playGenerals({ nodes: 4, depth: 1, traitors: [3] }).decided   // { 1: 1, 2: 1 }: nobody has lied yet
+ * playGenerals({ nodes: 4, depth: 1, traitors: [3] }).decided   // { 1, 2: 1 }: nobody has lied yet
  */
 export function playGenerals(options: PlayGeneralsOptions): PlayedGenerals {
   checkOptionNames('playGenerals', options, ['nodes', 'depth', 'order', 'traitors']);
@@ -44,11 +44,13 @@ export function playGenerals(options: PlayGeneralsOptions): PlayedGenerals {
       checkInteger('A traitor of playGenerals', one, 0, nodes - 1),
     ),
   };
-  if (loyalOf(plan).length === 0) {
-    throw new ArgumentError('playGenerals needs a lieutenant that is loyal, but all of them are traitors.');
+  if (listLoyal(plan).length === 0) {
+    throw new ArgumentError(
+      'playGenerals needs at least one loyal lieutenant. Remove a lieutenant from traitors.',
+    );
   }
-  const about = `Generals with oral messages, to be played: run this cell, and choose what the traitors (${plan.traitors.join(', ')}) tell.`;
-  const page = standingWidget<GeneralsState>(
+  const about = `Generals with oral messages. Run this cell to play, and choose what the traitors (${plan.traitors.join(', ')}) say.`;
+  const page = standaloneWidget<GeneralsState>(
     'generals',
     { esm, css, state: { plan, lies: [] }, about },
     { input: 'lies', describe: describeGenerals, draw: drawGenerals },
@@ -56,7 +58,7 @@ export function playGenerals(options: PlayGeneralsOptions): PlayedGenerals {
   return {
     get decided() {
       const lies = page.get('lies');
-      return Object.fromEntries(loyalOf(plan).map((one) => [one, heardBy(one, plan, lies).bit]));
+      return Object.fromEntries(listLoyal(plan).map((one) => [one, buildOrderTree(one, plan, lies).bit]));
     },
     [displaySymbol]: page[displaySymbol],
   };

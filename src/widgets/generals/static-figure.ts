@@ -1,14 +1,14 @@
 import { Figure } from '../../figures/core/figure.js';
 import { applyTheme, FAINT, FONT_SIZE, INK, PAPER, WIDTH } from '../../figures/core/theme.js';
-import { type GeneralsState, heardBy, loyalOf } from './order-tree.js';
-import { HALF, judgeDecisions, layOutTree, type Placed } from './tree-layout.js';
+import { buildOrderTree, type GeneralsState, listLoyal } from './order-tree.js';
+import { HALF, judgeDecisions, layOutTree, type PlacedNode } from './tree-layout.js';
 
 /** In px: the space for a tree's title, and the narrowest column that holds the title. */
 const [TITLE_HEIGHT, MIN_COLUMN] = [34, 200];
 const LIE_FILL = '#fbd9c3';
 
 export function describeGenerals({ plan, lies }: GeneralsState): string {
-  const bits = loyalOf(plan).map((lieutenant) => heardBy(lieutenant, plan, lies).bit);
+  const bits = listLoyal(plan).map((lieutenant) => buildOrderTree(lieutenant, plan, lies).bit);
   return [
     `OM(${plan.depth}) with ${plan.nodes} generals.`,
     `Traitors: ${plan.traitors.join(', ') || 'none'}. Lies told: ${lies.length}.`,
@@ -20,7 +20,7 @@ export function describeGenerals({ plan, lies }: GeneralsState): string {
 /** The tree of orders of each loyal lieutenant, in a grid. */
 export function drawGenerals(state: GeneralsState): Figure {
   const { plan, lies } = state;
-  const trees = loyalOf(plan).map((id) => ({ id, ...layOutTree(heardBy(id, plan, lies)) }));
+  const trees = listLoyal(plan).map((id) => ({ id, ...layOutTree(buildOrderTree(id, plan, lies)) }));
   const columnWidth = Math.max(MIN_COLUMN, ...trees.map((tree) => tree.width + 2 * HALF));
   const rowHeight = TITLE_HEIGHT + Math.max(...trees.map((tree) => tree.height)) + FONT_SIZE;
   const width = Math.max(WIDTH, columnWidth);
@@ -35,9 +35,9 @@ export function drawGenerals(state: GeneralsState): Figure {
     const top = Math.floor(i / columns) * rowHeight + TITLE_HEIGHT;
     const title = `Lieutenant ${tree.id} ${tree.top.bit === 1 ? 'attacks' : 'retreats'}`;
     labels.push({ x: centre, y: top - TITLE_HEIGHT / 2, text: title });
-    const drawNode = (node: Placed): void => {
+    const drawNode = (node: PlacedNode): void => {
       const [x, y] = [left + node.x, top + node.y];
-      for (const part of node.parts) {
+      for (const part of node.children) {
         shapes.push({
           type: 'line',
           x0: x,
@@ -48,7 +48,7 @@ export function drawGenerals(state: GeneralsState): Figure {
         });
         drawNode(part);
       }
-      const { told, bit } = node;
+      const { order: told, bit } = node;
       const box = { x0: x - HALF, x1: x + HALF, y0: y - HALF, y1: y + HALF };
       const fillcolor = told?.isLie ? LIE_FILL : PAPER;
       shapes.push({ type: told ? 'circle' : 'rect', ...box, fillcolor, line: { color: INK } });

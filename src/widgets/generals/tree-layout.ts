@@ -6,27 +6,27 @@ const [LEAF, LEVEL, ABOVE, BELOW] = [40, 74, 18, 40];
 /** Half the size of a circle or square, in px. */
 export const HALF = 15;
 
-export interface Placed {
+export interface PlacedNode {
   readonly x: number;
   readonly y: number;
-  /** Null for a majority. */
-  readonly told: HeardOrder | null;
+  /** The received order, or null for a majority node. */
+  readonly order: HeardOrder | null;
   readonly bit: number;
-  readonly parts: readonly Placed[];
+  readonly children: readonly PlacedNode[];
 }
 
-export function layOutTree(tree: HeardOrder): { top: Placed; width: number; height: number } {
+export function layOutTree(tree: HeardOrder): { top: PlacedNode; width: number; height: number } {
   let leaves = 0;
   let deepest = 0;
-  const placed = (one: HeardOrder, level: number): Placed => {
-    const leaf = (at: number): Placed => {
+  const placed = (one: HeardOrder, level: number): PlacedNode => {
+    const leaf = (at: number): PlacedNode => {
       deepest = Math.max(deepest, at);
-      return { x: (leaves++ + 0.5) * LEAF, y: ABOVE + at * LEVEL, told: one, bit: one.said, parts: [] };
+      return { x: (leaves++ + 0.5) * LEAF, y: ABOVE + at * LEVEL, order: one, bit: one.said, children: [] };
     };
     if (one.others.length === 0) return leaf(level);
     const parts = [leaf(level + 1), ...one.others.map((other) => placed(other, level + 1))];
-    const x = ((parts[0] as Placed).x + (parts.at(-1) as Placed).x) / 2;
-    return { x, y: ABOVE + level * LEVEL, told: null, bit: one.bit, parts };
+    const x = ((parts[0] as PlacedNode).x + (parts.at(-1) as PlacedNode).x) / 2;
+    return { x, y: ABOVE + level * LEVEL, order: null, bit: one.bit, children: parts };
   };
   const top = placed(tree, 0);
   return { top, width: leaves * LEAF, height: ABOVE + deepest * LEVEL + BELOW };

@@ -1,3 +1,5 @@
+import type { Model } from './model.js';
+
 /*
  * Writes a widget's current state into the notebook's stored output. `update_display_data` cannot do this: it rebuilds
  * the widget under the player's pointer, and no longer reaches the cell once the page has been reloaded.
@@ -26,16 +28,14 @@ interface NotebookModel {
   };
 }
 
-interface WidgetModel {
-  get(key: 'snapshot'): Snapshot | null;
-  on(event: 'change:snapshot', listener: () => void): void;
+interface LabModel extends Model<{ snapshot: Snapshot | null }> {
   readonly widget_manager?: {
     readonly context?: { readonly ready: Promise<void>; readonly model: NotebookModel };
   };
 }
 
 /** An anywidget `initialize` hook. It does nothing in a front end that is not built on JupyterLab. */
-export function storeSnapshots({ model }: { readonly model: WidgetModel }): void {
+export function storeSnapshots({ model }: { readonly model: LabModel }): void {
   const context = model.widget_manager?.context;
   if (!context?.ready) return;
   const store = (): void => {

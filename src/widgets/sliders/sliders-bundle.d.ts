@@ -1,3 +1,3 @@
-/** The page of `sliders` (`sliders-page/`), bundled, and its style sheet: made when the library is built. */
+/** The bundled module and style sheet of `page/`. The build generates this module. */
 export const esm: string;
 export const css: string;

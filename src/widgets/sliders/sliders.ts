@@ -5,34 +5,33 @@ import { type Displayable, displaySymbol } from '../../jupyter/display.js';
 import type { Parameters } from '../../model/system.js';
 import { checkArray, checkChoice, checkOptionNames, formatValue } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';
-import { standingWidget } from '../standalone-html.js';
+import { standaloneWidget } from '../standalone-html.js';
 import { css, esm } from './sliders-bundle.js';
 import { type Curves, describeSliders, drawSliders, type SlidersState } from './static-figure.js';
 
+/** Options of {@link sliders}. */
 export interface SlidersOptions<Outcome extends string = string> {
-  /** The outcomes that are drawn. Default: all. */
+  /** The outcomes to plot. Default: all. */
   readonly outcomes?: readonly Outcome[];
 }
 
-/** Curves that follow the reader's sliders. */
+/** A plot whose curves follow the reader's sliders. */
 export interface Sliders extends Displayable {
-  /** Where the sliders stand: `{ loss: 0.2, nodes: 5 }`. */
+  /** The current slider values, such as `{ loss: 0.2, nodes: 5 }`. */
   readonly values: { readonly [parameter: string]: number };
 }
 
-export type { Curves, SlidersState };
-
-/** Loss rates at every per cent. */
+/** Loss rates from 0 to 1 in steps of 1 %. */
 const LOSSES: readonly number[] = Array.from({ length: 101 }, (_, i) => i / 100);
 
-const MOST_CURVES = 100;
+const MAX_CURVES = 100;
 
 /**
- * Exact curves against the loss rate, with a slider for the loss and one for each parameter: they follow at once, since all of them
- * are solved before.
+ * Plots an experiment's exact outcome probabilities against the loss rate, with one slider for the loss and one per
+ * parameter. All curves are solved in advance, so the sliders respond immediately and need no kernel.
  *
  * @param grid the values of each slider, such as `{ nodes: [3, 5, 7] }`
- * @throws ArgumentError for an unknown parameter or outcome, or more than 100 combinations
+ * @throws ArgumentError for an unknown parameter or outcome, or more than 100 combinations of values
  * @example
  * const success = sliders(paxosRound, { nodes: [3, 5] });
  * success.values   // { loss: 0.2, nodes: 3 }
@@ -42,9 +41,9 @@ export function sliders<Values extends Parameters, Outcome extends string>(
   grid: { readonly [name in keyof Values]?: readonly number[] },
   options: SlidersOptions<Outcome> = {},
 ): Sliders {
-  const data = curvesOf(experiment, grid, options);
+  const data = solveCurves(experiment, grid, options);
   const first = Object.fromEntries(data.parameters.map(({ name, values }) => [name, values[0] as number]));
-  const page = standingWidget<SlidersState>(
+  const page = standaloneWidget<SlidersState>(
     'sliders',
     {
       ...{ esm, css, about: `${experiment.about}: run this cell, and move the sliders.` },
@@ -64,8 +63,8 @@ export function sliders<Values extends Parameters, Outcome extends string>(
   };
 }
 
-/** Solves all that the sliders can ask for. */
-export function curvesOf<Values extends Parameters, Outcome extends string>(
+/** Solves the experiment for every combination of slider values. */
+export function solveCurves<Values extends Parameters, Outcome extends string>(
   experiment: Experiment<Values, Outcome>,
   grid: { readonly [name in keyof Values]?: readonly number[] },
   options: SlidersOptions<Outcome> = {},
@@ -80,19 +79,21 @@ export function curvesOf<Values extends Parameters, Outcome extends string>(
     name,
     values: checkArray(`${name} of sliders`, values) as readonly number[],
   }));
-  const empty = parameters.find(({ name, values }) => values.length === 0 || name === 'loss');
-  if (empty) {
+  const invalid = parameters.find(({ name, values }) => values.length === 0 || name === 'loss');
+  if (invalid) {
     throw new ArgumentError(
-      `sliders needs a value at least for each parameter but loss, which has a slider anyway: look at ${empty.name}.`,
+      invalid.name === 'loss'
+        ? 'sliders always has a slider for loss. Remove loss from the grid.'
+        : `sliders needs at least one value for ${invalid.name}, but its array is empty.`,
     );
   }
   const combinations = parameters.reduce<readonly (readonly number[])[]>(
     (all, { values }) => all.flatMap((some) => values.map((value) => [...some, value])),
     [[]],
   );
-  if (combinations.length > MOST_CURVES) {
+  if (combinations.length > MAX_CURVES) {
     throw new ArgumentError(
-      `sliders solves ${MOST_CURVES} curves at most, but these are ${combinations.length}: give fewer values.`,
+      `sliders can solve at most ${MAX_CURVES} combinations of values, but the grid has ${combinations.length}. Use fewer values.`,
     );
   }
   let names: readonly string[] = options.outcomes ?? [];

@@ -2,17 +2,17 @@ import { Figure } from '../../figures/core/figure.js';
 import { escapeMarkup } from '../../figures/core/format-text.js';
 import { applyTheme, FAINT, HAIRLINE, LINE, MARKER, seriesStyle } from '../../figures/core/theme.js';
 
-/** What the page draws from: all that the sliders can ask for. */
+/** The precomputed curves for all slider positions. */
 export interface Curves {
   readonly outcomes: readonly string[];
   readonly parameters: readonly { readonly name: string; readonly values: readonly number[] }[];
-  /** For each combination of the parameters' values, such as `5,2`: what it is called, and a row of probabilities an outcome. */
+  /** By comma-separated parameter values, such as `5,2`: a label, and one row of probabilities per outcome. */
   readonly curves: {
     readonly [values: string]: { readonly words: string; readonly rows: readonly (readonly number[])[] };
   };
 }
 
-/** What the page and the cell both hold. */
+/** The state that the page and the kernel share. */
 export interface SlidersState {
   readonly data: Curves;
   readonly values: { readonly [parameter: string]: number };

@@ -42,7 +42,7 @@ describe('8.3, a failure detector that learns', () => {
     [
       'no opinion',
       role({ start: () => ({}) }),
-      /suspects of its state must be true or false, but .* undefined/,
+      /suspects of the detector's state must be true or false, but .* undefined/,
     ],
     [
       'no rest',
@@ -50,7 +50,7 @@ describe('8.3, a failure detector that learns', () => {
         () => trusting(1),
         (me) => [me, setTimer('silence', 0)],
       ),
-      /never comes to rest/,
+      /the run never ends/,
     ],
   ])('wrong shape: %s', (_, answer, message) => {
     expect(learning(answer as AnyRole)).toMatchObject({
@@ -71,14 +71,14 @@ describe('8.3, a failure detector that learns', () => {
     [
       'long from the start',
       detector((me) => trusting(me.timeout), undefined, 9),
-      /begin with 1 ms, and learn/,
+      /Start with 1 ms, and adapt/,
     ],
     [
       'no new timer',
       detector((me) => ({ ...me, suspects: false })),
       /does not notice.* start the timer again/,
     ],
-    ['never trusts again', detector((me) => [me, setTimer('silence', me.timeout)]), /suspects it for ever/],
+    ['never trusts again', detector((me) => [me, setTimer('silence', me.timeout)]), /suspects it forever/],
     ['does not learn', detector((me) => trusting(me.timeout)), /after 10 heartbeats B still suspects it/],
   ])('known mistake, with its run: %s', (_, answer, message) => {
     const found = learning(answer);

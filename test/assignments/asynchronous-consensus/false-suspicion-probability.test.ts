@@ -16,19 +16,19 @@ describe('8.1, the chance that a live node is suspected', () => {
   });
 
   test('wrong shape', () => {
-    expect(check(0.5).message).toMatch(/to be called as wronglySuspected\(timeout, loss\); it got 0\.5/);
+    expect(check(0.5).message).toMatch(/that it can call as wronglySuspected\(timeout, loss\), but got 0\.5/);
     expect(check(() => {}).message).toMatch(/must be a probability, .* undefined \(is a return missing/);
   });
 
   test.each<[string, (timeout: number, loss: number) => number, RegExp]>([
     ['slow only', (t) => Math.exp(-t), /if none is lost/],
     ['added up', (t, p) => p + Math.exp(-t), /counts some heartbeats twice/],
-    ['only slow', (t, p) => (1 - p) * Math.exp(-t), /The lost ones are missing/],
-    ['both at once', (t, p) => p * Math.exp(-t), /lost and slow at once/],
-    ['in time', (t, p) => (1 - p) * (1 - Math.exp(-t)), /the other way round/],
+    ['only slow', (t, p) => (1 - p) * Math.exp(-t), /Add the lost ones/],
+    ['both at once', (t, p) => p * Math.exp(-t), /both lost and slow/],
+    ['in time', (t, p) => (1 - p) * (1 - Math.exp(-t)), /You need the opposite/],
     ['lost only', (_, p) => p, /if delays had a bound/],
     ['the wrong tail', (t, p) => p + (1 - p) * (1 - Math.exp(-t)), /longer than the timeout/],
-    ['per cent', (t, p) => 100 * (p + (1 - p) * Math.exp(-t)), /right in per cent/],
+    ['per cent', (t, p) => 100 * (p + (1 - p) * Math.exp(-t)), /correct as a percentage/],
   ])('known mistake: %s', (_, answer, message) => {
     expect(check(answer)).toMatchObject({
       verdict: 'known mistake',

@@ -13,13 +13,13 @@ describe('8.2, two crashes that part the others', () => {
       assignment: '8.2',
     });
     expect(chain([1, 5] as never).message).toMatch(
-      /needs a function, to be called as stops\(\); it got an array/,
+      /needs a function that it can call as stops\(\), but got an array/,
     );
   });
 
   test.each([
-    [undefined, /needs two numbers, such as \[3, 3\].* It got undefined/],
-    [[1], /needs two numbers.* an array of length 1/],
+    [undefined, /needs the numbers of messages .* such as \[3, 3\], but got undefined/],
+    [[1], /needs the numbers of messages.* an array of length 1/],
     [[1, 7], /after 0 to 6 of them, but not after 7/],
     [[1.5, 5], /not after 1\.5/],
     [['1', 5], /not after '1'/],
@@ -28,10 +28,10 @@ describe('8.2, two crashes that part the others', () => {
   });
 
   test.each([
-    [[0, 5], /before it has said a word.* both decide 1/],
-    [[2, 5], /out to C itself.* both decide 0/],
+    [[0, 5], /before it sends anything.* both decide 1/],
+    [[2, 5], /directly to C.* both decide 0/],
     [[1, 3], /before round 2, and tells nobody.* both decide 1/],
-    [[1, 4], /is A, which is down.* both decide 1/],
+    [[1, 4], /only to A, which has crashed.* both decide 1/],
     [[1, 6], /to C and to D.* both decide 0/],
   ])('known mistake, with its run: %j', (answer, message) => {
     const found = check(answer);

@@ -15,12 +15,12 @@ const sum = (bits: readonly number[]) => bits.reduce((total, bit) => total + bit
 
 test.each<[string, Anything, string, RegExp]>([
   ['the four majorities', [0, 1, 0, 1], 'right', /it attacks/],
-  ['ties as 1', [1, 1, 1, 1], 'known mistake', /tie is a 0/],
+  ['ties as 1', [1, 1, 1, 1], 'known mistake', /tie counts as 0/],
   ['what each said itself', [1, 1, 0, 0], 'known mistake', /may be a traitor/],
   ['without what each said itself', [0, 1, 1, 1], 'known mistake', /leaves out/],
   ['something else', [0, 0, 0, 0], 'wrong', /About 3’s order, lieutenant 1 heard 1, 1, 0, 1/],
-  ['too few', [0, 1], 'wrong shape', /Four majorities.*there is \[0, 1\]/],
-  ['no list', 3, 'wrong shape', /there is 3/],
+  ['too few', [0, 1], 'wrong shape', /four majorities.*but got \[0, 1\]/],
+  ['no list', 3, 'wrong shape', /but got 3/],
 ])('9.1, %s', (_, answer, verdict, says) => {
   expect(folded(() => answer)).toMatchObject({
     assignment: '9.1',
@@ -72,7 +72,7 @@ test.each<[string, Anything, string, RegExp]>([
   ],
   ['no bit', () => 'attack', 'wrong shape', /vote\(0, \[0, 0\]\) must be 0 or 1, but is 'attack'/],
   ['no function', 1, 'wrong shape', /vote\(1, \[0, 1\]\)/],
-  ['nothing yet', () => todo(), 'not started', /yours to write/],
+  ['nothing yet', () => todo(), 'not started', /Replace todo\(\)/],
 ])('9.2, %s', (_, answer, verdict, says) => {
   const found = orderVote(answer);
   expect(found).toMatchObject({ assignment: '9.2', verdict, message: expect.stringMatching(says) });
@@ -93,12 +93,12 @@ test.each<[string, Anything, string, RegExp]>([
     'the opposite of the truth',
     (general: AnyRole) => lying(general, (bit) => 1 - bit),
     'right',
-    /one word against another/,
+    /two conflicting orders/,
   ],
-  ['silence', silent, 'right', /one word/],
+  ['silence', silent, 'right', /two conflicting orders/],
   ['the truth', (general: AnyRole) => general, 'known mistake', /tells lieutenant 1 the truth/],
   ['always 1', (general: AnyRole) => lying(general, () => 1), 'known mistake', /the truth/],
-  ['nothing yet', () => todo(), 'not started', /yours to write/],
+  ['nothing yet', () => todo(), 'not started', /Replace todo\(\)/],
   ['a word', 'liar', 'wrong shape', /'liar'/],
   ['a function without an answer', () => undefined, 'wrong shape', /strategy of Byzantine node 2/],
 ])('9.3, %s', (_, answer, verdict, says) => {
@@ -128,9 +128,9 @@ test.each<[string, Anything, string, RegExp]>([
   ['a third', search((nodes) => Math.floor(nodes / 3)), 'known mistake', /n > 3k/],
   ['fewer than half', search((nodes) => Math.floor((nodes - 1) / 2)), 'known mistake', /crash/],
   ['always four', () => 4, 'wrong', /nodesFor\(0\.1, 0\.97\) is 4, but with 4 nodes .* 94\.77 %/],
-  ['always many', () => 400, 'wrong', /a smaller system will do/],
+  ['always many', () => 400, 'wrong', /a smaller system is enough/],
   ['half a node', () => 0.5, 'wrong shape', /number of nodes, such as 4, but is 0\.5/],
-  ['nothing yet', () => todo(), 'not started', /yours to write/],
+  ['nothing yet', () => todo(), 'not started', /Replace todo\(\)/],
 ])('9.4, %s', (_, answer, verdict, says) => {
   expect(nodesFor(answer)).toMatchObject({
     assignment: '9.4',

@@ -18,8 +18,8 @@ test('the rule is right, however it is written', () => {
 
 describe('a known mistake is named, with a run in which an addition is lost', () => {
   test.each<[string, Rule, RegExp]>([
-    ['everybody', () => true, /serves everybody/],
-    ['nobody', () => false, /serves nobody/],
+    ['everybody', () => true, /serves every node/],
+    ['nobody', () => false, /serves no node/],
     ['each token once', (token, newest) => token > newest, /each token once/],
     ['the wrong way round', (token, newest) => token <= newest, /wrong way round/],
   ])('%s', (_, rule, says) => {
@@ -37,7 +37,7 @@ describe('a known mistake is named, with a run in which an addition is lost', ()
 
   test('a rule that remembers', () => {
     let asked = 0;
-    expect(accepts(() => asked++ < 20).message).toMatch(/Asked twice/);
+    expect(accepts(() => asked++ < 20).message).toMatch(/Two calls of .* return different results/);
   });
 });
 

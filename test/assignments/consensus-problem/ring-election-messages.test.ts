@@ -29,7 +29,7 @@ describe("2.2, the candidates' messages of a ring", () => {
   });
 
   test.each<[string, unknown, RegExp]>([
-    ['a number', 5, /needs a function, to be called as ringMessages\(\[3, 1, 2\]\); it got 5/],
+    ['a number', 5, /needs a function that it can call as ringMessages\(\[3, 1, 2\]\), but got 5/],
     [
       'no return',
       () => {},
@@ -37,7 +37,7 @@ describe("2.2, the candidates' messages of a ring", () => {
     ],
     ['NaN', () => Number.NaN, /but is NaN/],
     ['a list', (names: number[]) => names, /but is an array of length 2/],
-    ['async', async () => 3, /is a Promise \(the function may not be async\)/],
+    ['async', async () => 3, /is a Promise \(the function must not be async\)/],
     ['no whole number', (names: number[]) => names.length / 3, /but is 0\.666/],
     ['below 0', (names: number[]) => -names.length, /but is -2\.$/],
     [
@@ -57,9 +57,13 @@ describe("2.2, the candidates' messages of a ring", () => {
   let count = 0;
   const smaller: Count = (names) => sent(names.map((name) => -name));
   test.each<[string, Count, RegExp]>([
-    ['all go all the way', ({ length }) => length * length, /A node with a larger name does not send it on/],
-    ['the most', ({ length: n }) => (n * (n + 1)) / 2, /the most there can be/],
-    ['the least', ({ length }) => 2 * length - 1, /the least there can be/],
+    [
+      'all go all the way',
+      ({ length }) => length * length,
+      /A node with a larger number does not forward it/,
+    ],
+    ['the most', ({ length: n }) => (n * (n + 1)) / 2, /the worst case/],
+    ['the least', ({ length }) => 2 * length - 1, /the best case/],
     [
       'the average',
       ({ length }) => {
@@ -69,15 +73,15 @@ describe("2.2, the candidates' messages of a ring", () => {
       },
       /the average over all orders/,
     ],
-    ['one a node', ({ length }) => length, /one message a node/],
-    ['the news, too', (names) => sent(names) + names.length, /the news of who is the leader/],
-    ['no last steps', (names) => sent(names) - names.length, /one too few for each node/],
-    ['no last steps but of the largest', (names) => sent(names) - names.length + 1, /is sent, too\. ringM/],
-    ['the largest stops before its node', (names) => sent(names) - 1, /come back to its own node/],
+    ['one a node', ({ length }) => length, /one message per node/],
+    ['the news, too', (names) => sent(names) + names.length, /the messages that announce the leader/],
+    ['no last steps', (names) => sent(names) - names.length, /one too few per node/],
+    ['no last steps but of the largest', (names) => sent(names) - names.length + 1, /also counts\. ringM/],
+    ['the largest stops before its node', (names) => sent(names) - 1, /return to its own node/],
     [
       'the other way round',
       (names) => sent([...names].reverse()),
-      /names\[0\] is sent to the node of names\[1\]/,
+      /first node in the list sends to the second/,
     ],
     ['the smallest wins', smaller, /the largest wins/],
     [
@@ -100,7 +104,7 @@ describe("2.2, the candidates' messages of a ring", () => {
         count += sent(names);
         return count;
       },
-      /^Asked twice, ringMessages\(\[1, 2\]\) answers differently/,
+      /^Two calls of ringMessages\(\[1, 2\]\) return different results/,
     ],
   ])('known mistake: %s', (_, answer, message) => {
     const found = check(answer);
@@ -112,7 +116,7 @@ describe("2.2, the candidates' messages of a ring", () => {
     const found = check((names: number[]) => sent(names) + (names.length > 3 ? 2 : 0));
     expect(found).toMatchObject({ verdict: 'wrong', points: 0 });
     expect(found.message).toBe(
-      'ringMessages([1, 2, 3, 4]) is 9, but below, 7 are sent. Follow one name after the other: where does it stop?',
+      'ringMessages([1, 2, 3, 4]) is 9, but the run below sends 7 messages. Follow each number in turn: where does it stop?',
     );
     expect(found.names).toEqual(['node 1', 'node 2', 'node 3', 'node 4']);
     expect(found.run?.messages.map(({ message }) => (message as { type: string }).type)).toEqual(

@@ -20,10 +20,10 @@ describe('2.1, what a node may do that has waited in vain', () => {
   });
 
   test.each<[string, unknown, RegExp]>([
-    ['a word', 'wait', /needs a function, to be called as onTimeout\('decision'\); it got 'wait'/],
+    ['a word', 'wait', /needs a function that it can call as onTimeout\('decision'\), but got 'wait'/],
     ['no return', () => {}, /onTimeout\('Prepare'\) must be .* is undefined \(is a return missing/],
-    ['another word', () => 'Abort', /'abort', 'commit' or 'wait', one of them, but is 'Abort'/],
-    ['async, and failing', async () => todo(), /is a Promise \(the function may not be async\)/],
+    ['another word', () => 'Abort', /'abort', 'commit' or 'wait', but is 'Abort'/],
+    ['async, and failing', async () => todo(), /is a Promise \(the function must not be async\)/],
     [
       'one place without an answer',
       (awaited: string) => (awaited === 'votes' ? undefined : 'abort'),
@@ -43,10 +43,10 @@ describe('2.1, what a node may do that has waited in vain', () => {
   });
 
   test.each<[string, string[], RegExp]>([
-    ['a yes is taken back', ['abort', 'abort', 'abort'], /for the decision, yours says 'abort'/],
-    ['its own yes is enough', ['abort', 'abort', 'commit'], /for the decision, yours says 'commit'/],
-    ['a missing vote is a yes', ['abort', 'commit', 'wait'], /for the votes, yours says 'commit'/],
-    ['it commits unasked', ['commit', 'abort', 'wait'], /for Prepare, yours says 'commit'/],
+    ['a yes is taken back', ['abort', 'abort', 'abort'], /for the decision, your node chooses 'abort'/],
+    ['its own yes is enough', ['abort', 'abort', 'commit'], /for the decision, your node chooses 'commit'/],
+    ['a missing vote is a yes', ['abort', 'commit', 'wait'], /for the votes, your node chooses 'commit'/],
+    ['it commits unasked', ['commit', 'abort', 'wait'], /for Prepare, your node chooses 'commit'/],
   ])('known mistake: %s, and two participants do different things', (_, answers, message) => {
     const found = saying(...(answers as [string, string, string]));
     expect(found.message).toMatch(message);
@@ -59,10 +59,15 @@ describe('2.1, what a node may do that has waited in vain', () => {
     [
       'for a vote',
       ['abort', 'wait', 'wait'],
-      /for the votes, yours says 'wait'. That is safe/,
+      /for the votes, your node chooses 'wait'. That is safe/,
       'participant B',
     ],
-    ['to be asked', ['wait', 'abort', 'wait'], /for Prepare, yours says 'wait'. That is safe/, 'coordinator'],
+    [
+      'to be asked',
+      ['wait', 'abort', 'wait'],
+      /for Prepare, your node chooses 'wait'. That is safe/,
+      'coordinator',
+    ],
   ])('known mistake: it waits %s for ever, without need', (_, answers, message, gone) => {
     const found = saying(...(answers as [string, string, string]));
     expect(found.message).toMatch(message);

@@ -17,7 +17,7 @@ describe('3.1, the chance that three voters decide the same', () => {
   });
 
   test.each<[string, unknown, RegExp]>([
-    ['a number', 0.5, /needs a function, to be called as allAgree\(loss\); it got 0\.5/],
+    ['a number', 0.5, /needs a function that it can call as allAgree\(loss\), but got 0\.5/],
     ['no return', () => {}, /allAgree\(0\) must be a probability, .* undefined \(is a return missing/],
     ['below 0', (loss: number) => -3 * loss, /must be a probability, .* but is -0\.03/],
   ])('wrong shape: %s', (_, answer, message) => {
@@ -29,12 +29,12 @@ describe('3.1, the chance that three voters decide the same', () => {
     ['all messages', (loss) => (1 - loss) ** 6, /all six messages arrive/],
     ['any message', (loss) => 1 - loss ** 6, /any of the six/],
     ['everyone hears', (loss) => (1 - loss * loss) ** 3, /everyone hears somebody/],
-    ['the other way round', (loss) => loss * loss, /the other way round/],
+    ['the other way round', (loss) => loss * loss, /You need the opposite/],
     ['one message', (loss) => 1 - loss, /one message mattered/],
-    ['added up', (loss) => 2 - 2 * loss, /do not add up/],
+    ['added up', (loss) => 2 - 2 * loss, /cannot add the chances/],
     ['exactly one', (loss) => 2 * loss * (1 - loss), /exactly one of the others/],
-    ['per cent', (loss) => 100 - 100 * loss * loss, /right in per cent/],
-    ['rounded', (loss) => Math.round(100 * (1 - loss * loss)) / 100, /nearly right/],
+    ['per cent', (loss) => 100 - 100 * loss * loss, /correct as a percentage/],
+    ['rounded', (loss) => Math.round(100 * (1 - loss * loss)) / 100, /That is close/],
   ])('known mistake: %s', (_, answer, message) => {
     expect(check(answer)).toMatchObject({
       verdict: 'known mistake',
@@ -45,7 +45,7 @@ describe('3.1, the chance that three voters decide the same', () => {
   test('wrong: where it is off, and what to think of', () => {
     const found = check(() => 0.5);
     expect(found).toMatchObject({ verdict: 'wrong', points: 0 });
-    expect(found.message).toMatch(/^allAgree\(0\) is 0\.5\. Which of the three can go astray/);
+    expect(found.message).toMatch(/^allAgree\(0\) is 0\.5\. Which of the three nodes can decide differently/);
   });
 
   test('right: in any form, and as the protocol itself has it', () => {

@@ -26,22 +26,18 @@ describe('3.3, a candidate of one’s own', () => {
 
   test.each<[string, unknown, RegExp]>([
     ['nothing', undefined, /Your candidate must be a role, .*undefined/],
-    ['a word', role({ start: () => [{}, decide('yes')] }), /decides 'yes'; a decision is a bit/],
+    ['a word', role({ start: () => [{}, decide('yes')] }), /decides 'yes', but a decision must be a bit/],
     ['no state', { start: () => undefined }, /Node 0, start: returned nothing/],
   ])('wrong shape: %s', (_, answer, message) => {
     expect(check(answer)).toMatchObject({ verdict: 'wrong shape', message: expect.stringMatching(message) });
   });
 
   test.each<[string, unknown, RegExp]>([
-    ['always 0', alwaysZero, /gives up non-triviality/],
-    ['own bit', ownBit, /gives up consistency, though nothing is lost/],
-    [
-      'vote by deadline',
-      majorityByDeadline(50),
-      /gives up consistency, though nothing is lost.*A message may be slow/,
-    ],
-    ['wait for all', waitForAll, /gives up termination as soon as one message is lost/],
-    ['leader decides', leaderDecides, /gives up termination as soon as one message is lost/],
+    ['always 0', alwaysZero, /violates non-triviality/],
+    ['own bit', ownBit, /violates consistency even without loss/],
+    ['vote by deadline', majorityByDeadline(50), /violates consistency even without loss.*a slow message/],
+    ['wait for all', waitForAll, /violates termination as soon as one message is lost/],
+    ['leader decides', leaderDecides, /violates termination as soon as one message is lost/],
   ])('none of the gallery is right: %s', (_, answer, message) => {
     const found = check(answer);
     expect(found).toMatchObject({
@@ -56,7 +52,7 @@ describe('3.3, a candidate of one’s own', () => {
     const found = check(role({ start: ({ id, input }) => (id === 0 ? [{}, decide(input as 0)] : {}) }));
     expect(found).toMatchObject({
       verdict: 'wrong',
-      message: expect.stringContaining('somebody never decides'),
+      message: expect.stringContaining('one node never decides'),
     });
     expect(found.names).toEqual(['A, bit 0', 'B, bit 0', 'C, bit 0']);
     expect(found.run?.end.nodes[1]?.decided).toBeUndefined();

@@ -15,7 +15,7 @@ describe('3.2, non-triviality', () => {
   });
 
   test.each<[string, unknown, RegExp]>([
-    ['true', true, /needs a function, .* it got true/],
+    ['true', true, /needs a function .* but got true/],
     [
       'no return',
       () => {},
@@ -28,20 +28,20 @@ describe('3.2, non-triviality', () => {
   });
 
   test.each<[string, (all: MayDecide) => boolean, RegExp]>([
-    ['both, always', (all) => all.every((one) => one.length === 2), /with every row of bits/],
-    ['both, with the same bits', (all) => all.some((one) => one.length === 2), /with the same bits/],
+    ['both, always', (all) => all.every((one) => one.length === 2), /for every row of bits/],
+    ['both, with the same bits', (all) => all.some((one) => one.length === 2), /for the same row of bits/],
     [
       'validity',
       (all) => all[0]?.includes(0) === true && all.at(-1)?.includes(1) === true,
       /called validity/,
     ],
-    ['a 1', (all) => all.flat().includes(1), /the 1 only/],
-    ['a 0', (all) => all.flat().includes(0), /the 0 only/],
+    ['a 1', (all) => all.flat().includes(1), /only requires that 1/],
+    ['a 0', (all) => all.flat().includes(0), /only requires that 0/],
     ['anything', (all) => all.flat().length > 0, /anything is ever decided/],
     ['a difference', (all) => new Set(all.map(String)).size !== 1, /make a difference/],
     ['the other way round', (all) => new Set(all.flat()).size < 2, /other way round/],
-    ['true', () => true, /true of every candidate/],
-    ['false', () => false, /true of no candidate/],
+    ['true', () => true, /true for every candidate/],
+    ['false', () => false, /false for every candidate/],
   ])('known mistake: %s', (_, answer, message) => {
     expect(check(answer)).toMatchObject({
       verdict: 'known mistake',
@@ -54,8 +54,8 @@ describe('3.2, non-triviality', () => {
     expect(check(firstAndLast)).toMatchObject({
       verdict: 'wrong',
       message:
-        'A candidate of two nodes: 1 if the bits differ, else 0. With the bits 00, 10, 01 and 11 may be decided: ' +
-        '0; 1; 1; 0. You say false, and it is true.',
+        'Take this candidate for two nodes: 1 if the bits differ, else 0. With the bits 00, 10, 01 and 11 it may decide: ' +
+        '0; 1; 1; 0. Your function returns false, but should return true.',
     });
   });
 

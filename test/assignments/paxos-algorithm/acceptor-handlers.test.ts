@@ -27,9 +27,9 @@ describe('6.2, the acceptor', () => {
   const halfOf = (wrong: object): number => (Object.keys(wrong).length === 1 ? 2 : 0);
 
   test.each([
-    ['both', { Collect: () => todo(), Begin: () => todo() }, /^This is yours to write/],
-    ['Collect', { Collect: () => todo(), Begin }, /^Collect is yours to write, too/],
-    ['Begin', { Collect, Begin: () => todo() }, /^Begin is yours to write, too/],
+    ['both', { Collect: () => todo(), Begin: () => todo() }, /^Replace todo\(\)/],
+    ['Collect', { Collect: () => todo(), Begin }, /^The Collect handler is still missing/],
+    ['Begin', { Collect, Begin: () => todo() }, /^The Begin handler is still missing/],
   ])('not started: %s', (open, answer, message) => {
     const found = check(answer);
     const points = open === 'both' ? 0 : 2;
@@ -38,12 +38,12 @@ describe('6.2, the acceptor', () => {
   });
 
   test.each<[string, unknown, RegExp]>([
-    ['nothing', undefined, /Collect: The check needs a function, .* it got undefined/],
+    ['nothing', undefined, /Collect: The check needs a function .* but got undefined/],
     ['a text', 'acceptor', /Collect: The check needs a function/],
     [
       'no Begin',
       { Collect },
-      /Begin: The check needs a function, to be called as Begin\(me, message, from\)/,
+      /Begin: The check needs a function that it can call as Begin\(me, message, from\)/,
     ],
     [
       'something that is no handler beside them',
@@ -106,7 +106,7 @@ describe('6.2, the acceptor', () => {
           send(from, Accept(round, value)),
         ],
       },
-      /slide to the letter.* After Collect\(2\), it gets Begin\(1, tea\) from node 0: yours answers Accept\(1, tea\) to node 0; it should have stayed silent/,
+      /follows the slide literally.* After Collect\(2\), your acceptor gets Begin\(1, tea\) from node 0 and answers Accept\(1, tea\) to node 0\. It should have stayed silent/,
     ],
     [
       'the promise not kept',
@@ -114,7 +114,7 @@ describe('6.2, the acceptor', () => {
         Collect: (me: Any, { round }: Any, from: number) =>
           round > me.promised ? [me, send(from, Last(round, me.accepted))] : me,
       },
-      /promise is not kept/,
+      /promise is not stored/,
     ],
     [
       'every Collect answered',
@@ -124,7 +124,7 @@ describe('6.2, the acceptor', () => {
           send(from, Last(round, me.accepted)),
         ],
       },
-      /also one of an older round/,
+      /even one of a round older than/,
     ],
     [
       'Last says nothing',
@@ -142,7 +142,7 @@ describe('6.2, the acceptor', () => {
             ? [{ promised: round, accepted: { round, value } }, send(from, Accept(round, value))]
             : me,
       },
-      /compare with <, not with <=/,
+      /Compare with <, not with <=/,
     ],
     [
       'what was accepted not kept',
@@ -150,7 +150,7 @@ describe('6.2, the acceptor', () => {
         Begin: (me: Any, { round, value }: Any, from: number) =>
           round >= me.promised ? [{ ...me, promised: round }, send(from, Accept(round, value))] : me,
       },
-      /either Begin does not keep it/,
+      /either Begin does not store it/,
     ],
     [
       'the promise not raised',
@@ -165,7 +165,7 @@ describe('6.2, the acceptor', () => {
     [
       'only the promised round',
       { Begin: (me: Any, m: Any, from: number) => (m.round === me.promised ? Begin(me, m, from) : me) },
-      /Its Collect may have been lost/,
+      /its Collect may have been lost/,
     ],
     [
       'the promised round collected again',
@@ -173,14 +173,14 @@ describe('6.2, the acceptor', () => {
         Collect: (me: Any, { round }: Any, from: number) =>
           round >= me.promised ? [{ ...me, promised: round }, send(from, Last(round, me.accepted))] : me,
       },
-      /only a newer one is/,
+      /Answer only newer rounds/,
     ],
     [
       'a Begin answered once',
       {
         Begin: (me: Any, m: Any, from: number) => (me.accepted?.round === m.round ? me : Begin(me, m, from)),
       },
-      /comes again is not answered again/,
+      /repeated Begin is not answered again/,
     ],
     [
       'a value without its round',
@@ -201,7 +201,7 @@ describe('6.2, the acceptor', () => {
         Collect: (me: Any, m: Any) => Collect(me, m, 0),
         Begin: (me: Any, m: Any) => Begin(me, m, 0),
       },
-      /go to node 0 whoever asked/,
+      /always go to node 0/,
     ],
     [
       'to everyone',
@@ -213,7 +213,7 @@ describe('6.2, the acceptor', () => {
             ? [{ promised: round, accepted: { round, value } }, broadcast(Accept(round, value))]
             : me,
       },
-      /go to everyone/,
+      /go to all nodes/,
     ],
     [
       'forgetful',
@@ -235,7 +235,7 @@ describe('6.2, the acceptor', () => {
     [
       'silence',
       { Collect: (me: Any) => me, Begin: (me: Any) => me },
-      /After nothing else, it gets Collect\(1\) from node 0: yours stays silent; it should have answered Last\(1, nothing accepted\) to node 0/,
+      /In its initial state, your acceptor gets Collect\(1\) from node 0 and stays silent\. It should have answered Last\(1, nothing accepted\) to node 0/,
     ],
     [
       'a field too many',
@@ -245,12 +245,12 @@ describe('6.2, the acceptor', () => {
           send(from, { ...Accept(round, value), by: 2 }),
         ],
       },
-      /yours answers \{"by":2,"round":1,"type":"Accept","value":"tea"\} to node 0; it should have answered Accept\(1, tea\)/,
+      /and answers \{"by":2,"round":1,"type":"Accept","value":"tea"\} to node 0\. It should have answered Accept\(1, tea\)/,
     ],
     [
       'Last without its accepted',
       { Collect: (me: Any, { round }: Any, from: number) => [me, send(from, { type: 'Last', round })] },
-      /yours answers \{"round":1,"type":"Last"\}/,
+      /and answers \{"round":1,"type":"Last"\}/,
     ],
     [
       'answered twice',
@@ -260,7 +260,7 @@ describe('6.2, the acceptor', () => {
           send(from, Accept(m.round, m.value)),
         ],
       },
-      /Accept\(1, tea\) to node 0 and Accept\(1, tea\) to node 0; it should have answered Accept\(1, tea\) to node 0\./,
+      /Accept\(1, tea\) to node 0 and Accept\(1, tea\) to node 0\. It should have answered Accept\(1, tea\) to node 0\./,
     ],
     [
       'two mistakes at once',
@@ -268,7 +268,7 @@ describe('6.2, the acceptor', () => {
         Collect: (me: Any, { round }: Any, from: number) => [me, send(from, Last(round, null))],
         Begin: (me: Any, { round, value }: Any, from: number) => [me, send(from, Accept(round, value))],
       },
-      /yours answers/,
+      /and answers/,
     ],
   ])('wrong, with the shortest story: %s', (_, wrong, message) => {
     const found = check({ Collect, Begin, ...wrong });
@@ -284,9 +284,9 @@ describe('6.2, the acceptor', () => {
         send(from, Accept(round, value)),
       ],
     });
-    expect(found.message).toMatch(/after a newer round has had another one accepted by a majority/);
+    expect(found.message).toMatch(/after a majority has accepted another value in a newer round/);
     expect(found.message).toMatch(
-      /Below, two leaders with three acceptors like yours decide, and not the same\.$/,
+      /Below, two leaders decide different values with three acceptors like yours\.$/,
     );
     expect(found.names).toHaveLength(3);
     expect(found.run?.end.nodes.map(({ decided }) => decided)).toEqual(['tea', 'coffee', undefined]);
@@ -296,12 +296,12 @@ describe('6.2, the acceptor', () => {
     [
       'an acceptor that decides',
       { Begin: (me: Any, m: Any, from: number) => [...[Begin(me, m, from)].flat(), decide(m.value)] },
-      /^On Begin\(1, tea\) yours decides 'tea'\. An acceptor accepts and does not decide/,
+      /^On Begin\(1, tea\), your acceptor decides 'tea'\. An acceptor accepts and does not decide/,
     ],
     [
       'one that decides when asked',
       { Collect: (me: Any, m: Any, from: number) => [...[Collect(me, m, from)].flat(), decide(true)] },
-      /^On Collect\(1\) yours decides true/,
+      /^On Collect\(1\), your acceptor decides true/,
     ],
   ])('known mistake: %s', (_, wrong, message) => {
     const found = check({ Collect, Begin, ...wrong });
@@ -368,7 +368,7 @@ describe('6.2, the acceptor', () => {
     });
     expect(found.verdict).toBe('wrong');
     expect(found.message).toMatch(
-      /^After Begin\(2, coffee\), then Collect\(3\), it gets Begin\(1, tea\) from node 0: yours answers Accept\(1, tea\)/,
+      /^After Begin\(2, coffee\), then Collect\(3\), your acceptor gets Begin\(1, tea\) from node 0 and answers Accept\(1, tea\)/,
     );
   });
 

@@ -18,7 +18,7 @@ describe('6.3, from which loss rate on two more nodes harm', () => {
   });
 
   test.each<[string, unknown, RegExp]>([
-    ['no function', 0.18, /harmsFrom\(nodes\); it got 0\.18/],
+    ['no function', 0.18, /harmsFrom\(nodes\), but got 0\.18/],
     ['no return', () => {}, /harmsFrom\(3\) must be a loss rate.*is undefined \(is a return missing\?\)/],
     ['NaN', () => Number.NaN, /but is NaN/],
     ['a text', () => '18 %', /but is '18 %', a string\.$/],
@@ -45,8 +45,8 @@ describe('6.3, from which loss rate on two more nodes harm', () => {
     ['counted from the larger size', (nodes) => 1 - q(nodes - 2), /two nodes fewer/],
     ['counted from a size too large', (nodes) => 1 - q(nodes + 2), /two nodes more/],
     ['that of very many nodes', () => 1 - Math.SQRT1_2, /very many nodes/],
-    ['per cent', (nodes) => 100 * (1 - q(nodes)), /right in per cent/],
-    ['rounded', (nodes) => Number((1 - q(nodes)).toFixed(2)), /nearly right, but the exact root/],
+    ['per cent', (nodes) => 100 * (1 - q(nodes)), /correct as a percentage/],
+    ['rounded', (nodes) => Number((1 - q(nodes)).toFixed(2)), /close, but the exact value/],
   ])('known mistake: %s', (_, answer, message) => {
     const found = check(answer);
     expect(found.message).toMatch(message);

@@ -15,7 +15,7 @@ describe('6.1, what a quorum is', () => {
   });
 
   test.each<[string, unknown, RegExp]>([
-    ['no function', true, /isQuorum\(voices, nodes\); it got true/],
+    ['no function', true, /isQuorum\(voices, nodes\), but got true/],
     [
       'no return',
       () => {},
@@ -48,16 +48,16 @@ describe('6.1, what a quorum is', () => {
     [
       'half',
       (v, n) => 2 * v >= n,
-      /Half of the nodes are not enough.* With 2 nodes you call 1 a quorum. Then \{0\} is one and \{1\}/,
+      /Half of the nodes are not enough.* With 2 nodes you count 1 as a quorum. Then \{0\} and \{1\}/,
     ],
     ['half, rounded up', (v, n) => v >= Math.ceil(n / 2), /Half of the nodes are not enough/],
-    ['half, rounded down', (v, n) => v >= Math.floor(n / 2), /Rounded down/],
-    ['all', (v, n) => v === n, /All nodes .* With 3 nodes, 1 of them crashed, 2 are left/],
+    ['half, rounded down', (v, n) => v >= Math.floor(n / 2), /rounded down/],
+    ['all', (v, n) => v === n, /does not need all nodes.* With 3 nodes, 1 of them crashed, 2 are left/],
     ['all but one', (v, n) => v >= n - 1, /All but one/],
     ['one too many', (v, n) => v > n / 2 + 1, /one too many/],
     ['one too many where n is odd', (v, n) => v >= n / 2 + 1, /an odd number of nodes/],
-    ['two thirds', (v, n) => 3 * v > 2 * n, /for nodes that lie/],
-    ['anybody', (v) => v >= 1, /A single node is no quorum/],
+    ['two thirds', (v, n) => 3 * v > 2 * n, /if nodes can lie/],
+    ['anybody', (v) => v >= 1, /One node out of several is not a quorum/],
     ['the other way round', (v, n) => v < n / 2, /the other way round/],
   ])('known mistake: %s', (_, answer, message) => {
     const found = check(answer);
@@ -66,16 +66,16 @@ describe('6.1, what a quorum is', () => {
   });
 
   test.each<[string, (voices: number, nodes: number) => boolean, RegExp]>([
-    ['never', () => false, /^With 3 nodes, 1 of them crashed, 2 are left: fewer than half are gone/],
-    ['always', () => true, /^With 2 nodes you call 1 a quorum\. Then \{0\} is one and \{1\}/],
-    ['two', (v) => v === 2, /^With 4 nodes you call 2 a quorum\. Then \{0, 1\} is one and \{2, 3\}/],
-    ['right but for one node', (v, n) => n > 1 && v > n / 2, /^With 1 node up, no quorum can be found/],
-    ['right but for nobody', (v, n) => v === 0 || v > n / 2, /^With 2 nodes you call 0 voices a quorum/],
-    ['right up to nine nodes', (v, n) => n > 9 || v > n / 2, /^With 10 nodes you call 1 a quorum/],
+    ['never', () => false, /^With 3 nodes, 1 of them crashed, 2 are left\. Fewer than half have crashed/],
+    ['always', () => true, /^With 2 nodes you count 1 as a quorum\. Then \{0\} and \{1\}/],
+    ['two', (v) => v === 2, /^With 4 nodes you count 2 as a quorum\. Then \{0, 1\} and \{2, 3\}/],
+    ['right but for one node', (v, n) => n > 1 && v > n / 2, /^With 1 node up, there is no quorum/],
+    ['right but for nobody', (v, n) => v === 0 || v > n / 2, /^With 2 nodes you count 0 voices as a quorum/],
+    ['right up to nine nodes', (v, n) => n > 9 || v > n / 2, /^With 10 nodes you count 1 as a quorum/],
     [
       'right up to eleven nodes',
       (v, n) => (n > 11 ? 2 * v >= n : v > n / 2),
-      /^With 100 nodes you call 50 a quorum\. Then \{0, …, 49\} is one and \{50, …, 99\} is another/,
+      /^With 100 nodes you count 50 as a quorum\. Then \{0, …, 49\} and \{50, …, 99\} are both quorums/,
     ],
     [
       'never for an odd hundred',

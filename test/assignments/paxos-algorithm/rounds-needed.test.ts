@@ -20,18 +20,18 @@ test('6.4: right by logarithms, or by counting', () => {
 });
 
 test.each<[string, unknown, string, RegExp]>([
-  ['a stub', () => todo(), 'not started', /yours to write/],
+  ['a stub', () => todo(), 'not started', /Replace todo\(\)/],
   [
     'not rounded',
     (s: number, sure: number) => log(1 - sure) / log(1 - s),
     'known mistake',
-    /next whole number/,
+    /must be a whole number, so round up/,
   ],
   [
     'rounded down',
     (s: number, sure: number) => Math.floor(log(1 - sure) / log(1 - s)),
     'known mistake',
-    /one too few/,
+    /one round too few/,
   ],
   ['added up', (s: number, sure: number) => Math.ceil(sure / s), 'known mistake', /cannot add/],
   ['on average', (s: number) => Math.ceil(1 / s), 'known mistake', /on average/],
@@ -39,10 +39,10 @@ test.each<[string, unknown, string, RegExp]>([
     'always one',
     () => 1,
     'wrong',
-    /^roundsFor\(0\.05, 0\.5\) is 1\. So many succeed with 0\.05000: not sure/,
+    /^roundsFor\(0\.05, 0\.5\) is 1\. That many rounds succeed with probability 0\.05000, which is not enough/,
   ],
-  ['always many', () => 1000, 'wrong', /One round fewer would do/],
-  ['none', () => 0, 'wrong', /Without a round/],
+  ['always many', () => 1000, 'wrong', /One round fewer is enough/],
+  ['none', () => 0, 'wrong', /At least one round/],
 ])('6.4: %s', (_, answer, verdict, message) => {
   const found = check(answer);
   expect(found).toMatchObject({ verdict, points: 0 });

@@ -33,21 +33,16 @@ const frequent = (opinions: Opinions, own: string) => {
 };
 
 test.each<[string, unknown, string, RegExp]>([
-  ['a stub', () => todo(), 'not started', /yours to write/],
-  ['no function', 'tea', 'wrong shape', /it got 'tea'/],
-  [
-    'an opinion, not its value',
-    (opinions: Opinions) => opinions[0],
-    'wrong shape',
-    /must be a value, a text/,
-  ],
-  ['its own', (_: Opinions, own: string) => own, 'known mistake', /Then why ask\?/],
-  ['the most frequent', frequent, 'known mistake', /It is no vote/],
+  ['a stub', () => todo(), 'not started', /Replace todo\(\)/],
+  ['no function', 'tea', 'wrong shape', /but got 'tea'/],
+  ['an opinion, not its value', (opinions: Opinions) => opinions[0], 'wrong shape', /must be a string/],
+  ['its own', (_: Opinions, own: string) => own, 'known mistake', /ignores the opinions/],
+  ['the most frequent', frequent, 'known mistake', /not a vote/],
   [
     'the last in the list',
     (opinions: Opinions, own: string) => told(opinions).at(-1)?.value ?? own,
     'known mistake',
-    /last in the list/,
+    /last opinion in the list/,
   ],
   [
     'the oldest',

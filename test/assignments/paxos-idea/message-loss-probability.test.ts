@@ -27,16 +27,31 @@ test('5.2: right is what the network does', () => {
 });
 
 test.each<[string, unknown, string, RegExp]>([
-  ['a stub', () => todo(), 'not started', /yours to write/],
-  ['added up', (p: number, m: number, l: number) => p + exp(-l / m), 'known mistake', /counted twice/],
-  ['that it arrives', (p: number, m: number, l: number) => 1 - right(p, m, l), 'known mistake', /left to 1/],
+  ['a stub', () => todo(), 'not started', /Replace todo\(\)/],
+  [
+    'added up',
+    (p: number, m: number, l: number) => p + exp(-l / m),
+    'known mistake',
+    /counts some messages twice/,
+  ],
+  [
+    'that it arrives',
+    (p: number, m: number, l: number) => 1 - right(p, m, l),
+    'known mistake',
+    /Subtract it from 1/,
+  ],
   ['both at once', (p: number, m: number, l: number) => p * exp(-l / m), 'known mistake', /One is enough/],
-  ['late only', (_: number, m: number, l: number) => exp(-l / m), 'known mistake', /may be lost, too/],
+  [
+    'late only',
+    (_: number, m: number, l: number) => exp(-l / m),
+    'known mistake',
+    /Include the chance of loss/,
+  ],
   [
     'times the mean',
     (p: number, m: number, l: number) => p + (1 - p) * exp(-l * m),
     'known mistake',
-    /a time/,
+    /both times/,
   ],
   ['the loss rate', (p: number) => p, 'wrong', /Two things can go wrong/],
 ])('5.2: %s', (_, answer, verdict, message) => {

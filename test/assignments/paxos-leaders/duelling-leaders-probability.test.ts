@@ -22,14 +22,19 @@ test('7b.1: right is what the duel does, however it is written', () => {
 });
 
 test.each<[string, unknown, string, RegExp]>([
-  ['a stub', () => todo(), 'not started', /yours to write/],
+  ['a stub', () => todo(), 'not started', /Replace todo\(\)/],
   ['one too many', (f: number, r: number) => f ** -r, 'known mistake', /the first round is overtaken/],
   ['decided', (f: number, r: number) => 1 - right(f, r), 'known mistake', /they have decided/],
-  ['waits', (f: number, r: number) => (1 - 1 / f) ** (r - 1), 'known mistake', /shows 0, which is one face/],
+  [
+    'waits',
+    (f: number, r: number) => (1 - 1 / f) ** (r - 1),
+    'known mistake',
+    /shows 0\. That has probability 1 \/ faces/,
+  ],
   ['one round', (f: number) => 1 / f, 'known mistake', /single round that may fail/],
   ['added up', (f: number, r: number) => (r === 1 ? 1 : 1 / (f * (r - 1))), 'known mistake', /multiplied/],
   ['one too few', (f: number, r: number) => f ** (2 - r), 'wrong shape', /from 0 to 1, but is/],
-  ['rounded', (f: number, r: number) => Number(right(f, r).toFixed(2)), 'known mistake', /Round nothing/],
+  ['rounded', (f: number, r: number) => Number(right(f, r).toFixed(2)), 'known mistake', /Do not round/],
   ['no wait', (f: number, r: number) => (1 - 1 / f) ** r, 'wrong', /After one round nothing is decided yet/],
   ['per cent', (f: number, r: number) => 100 * right(f, r), 'wrong shape', /from 0 to 1/],
   ['at least one', (f: number, r: number) => Math.min(1, (r - 1) / f), 'wrong', /After one round/],

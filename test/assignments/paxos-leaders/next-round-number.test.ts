@@ -29,11 +29,11 @@ test.each<[string, Answer]>([
 });
 
 test.each<[string, unknown, string, RegExp]>([
-  ['a stub', () => todo(), 'not started', /yours to write/],
+  ['a stub', () => todo(), 'not started', /Replace todo\(\)/],
   ['no return', () => {}, 'wrong shape', /return missing/],
   ['one more', (_: number, __: number, r: number) => r + 1, 'known mistake', /may belong to another node/],
   ['one lap more', (_: number, n: number, r: number) => r + n, 'known mistake', /only if the newest round/],
-  ['far too new', (i: number, n: number, r: number) => i + 1 + n * r, 'known mistake', /leaves out many/],
+  ['far too new', (i: number, n: number, r: number) => i + 1 + n * r, 'known mistake', /skips many/],
   [
     'the newest itself',
     (i: number, n: number, r: number) => i + 1 + n * max(0, ceil((r - i - 1) / n)),
@@ -50,7 +50,7 @@ test.each<[string, unknown, string, RegExp]>([
     'of the next lap',
     (i: number, n: number, r: number) => i + 1 + n * ceil(r / n),
     'known mistake',
-    /an earlier one that is new/,
+    /an earlier round that is also new/,
   ],
   [
     'of this lap',
@@ -62,7 +62,12 @@ test.each<[string, unknown, string, RegExp]>([
   ['its second', (i: number, n: number) => i + 1 + n, 'wrong', /comes first/],
   ['the number of the node', (i: number) => i, 'wrong', /must be newer than round 0/],
   ['the newest and its number', (i: number, _: number, r: number) => r + i + 1, 'wrong', /another node/],
-  ['a share', (i: number, n: number, r: number) => (r + i + 1) / n, 'known mistake', /no half of one/],
+  [
+    'a share',
+    (i: number, n: number, r: number) => (r + i + 1) / n,
+    'known mistake',
+    /must be a whole number/,
+  ],
 ])('7b.2: %s', (_, answer, verdict, message) => {
   const found = check(answer);
   expect(found.message).toMatch(message);

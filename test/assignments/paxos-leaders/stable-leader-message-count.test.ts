@@ -37,18 +37,28 @@ test.each<[string, Answer]>([
 });
 
 test.each<[string, unknown, string, RegExp]>([
-  ['a stub', () => todo(), 'not started', /yours to write/],
+  ['a stub', () => todo(), 'not started', /Replace todo\(\)/],
   ['a text', () => '22', 'wrong shape', /must be a number of messages, but is '22'/],
-  ['asking each time', (n: number, e: number) => 5 * (n - 1) * e, 'known mistake', /asks each time/],
+  [
+    'asking each time',
+    (n: number, e: number) => 5 * (n - 1) * e,
+    'known mistake',
+    /sends Collect for every entry/,
+  ],
   ['never asking', (n: number, e: number) => 3 * (n - 1) * e, 'known mistake', /leaves out Collect and Last/],
   ['itself, too', (n: number, e: number) => n * (3 * e + 2), 'known mistake', /sends to itself/],
   ['without Success', (n: number, e: number) => (n - 1) * (2 * e + 2), 'known mistake', /leaves out Success/],
-  ['one kind more', (n: number, e: number) => (n - 1) * (3 * e + 1), 'known mistake', /two kinds/],
+  ['one kind more', (n: number, e: number) => (n - 1) * (3 * e + 1), 'known mistake', /two more kinds/],
   ['one other node', (_: number, e: number) => 3 * e + 2, 'known mistake', /one other node/],
-  ['the figure', () => 22, 'wrong', /nothing to others/],
-  ['all kinds for all', (n: number, e: number) => 5 * n * e, 'wrong', /nothing to others/],
+  ['the figure', () => 22, 'wrong', /no messages to others/],
+  ['all kinds for all', (n: number, e: number) => 5 * n * e, 'wrong', /no messages to others/],
   ['Begin only', (n: number, e: number) => (n - 1) * e, 'wrong', /Other nodes: 1; entries: 1/],
-  ['half of them', (n: number, e: number) => ((n - 1) * (3 * e + 2)) / 2, 'known mistake', /no half of one/],
+  [
+    'half of them',
+    (n: number, e: number) => ((n - 1) * (3 * e + 2)) / 2,
+    'known mistake',
+    /must be a whole number/,
+  ],
   ['each with each', (n: number, e: number) => n * (n - 1) * e, 'wrong', /Count the kinds/],
   ['once for all entries', (n: number) => 5 * (n - 1), 'wrong', /entries: 2/],
 ])('7b.3: %s', (_, answer, verdict, message) => {

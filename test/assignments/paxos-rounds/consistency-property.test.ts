@@ -37,11 +37,15 @@ describe('7.1, one value at most', () => {
     [
       'nothing',
       undefined,
-      /^The check needs a property, as always\('one value', …\) makes it; it got undefined/,
+      /^The check needs a property, such as always\('one value', …\), but got undefined/,
     ],
-    ['a function', () => true, /it got a function\.$/],
-    ['a verdict', { name: 'one value', verdict: 'holds' }, /it got an object/],
-    ['a kind that there is not', { name: 'one value', kind: 'never', holds: () => true }, /it got an object/],
+    ['a function', () => true, /but got a function\.$/],
+    ['a verdict', { name: 'one value', verdict: 'holds' }, /but got an object/],
+    [
+      'a kind that there is not',
+      { name: 'one value', kind: 'never', holds: () => true },
+      /but got an object/,
+    ],
   ])('wrong shape: %s', (_, answer, message) => {
     const found = check(answer);
     expect(found.message).toMatch(message);
@@ -55,7 +59,7 @@ describe('7.1, one value at most', () => {
       /^At the beginning, nobody has decided\. .* must be true or false there, but is undefined \(is a return missing\?\)/,
     ],
     ['how many', ({ nodes }) => nodes.length, /but is 5\.$/],
-    ['async', async () => true, /is a Promise \(the function may not be async\)/],
+    ['async', async () => true, /is a Promise \(the function must not be async\)/],
     ['async, and failing', async () => todo(), /is a Promise/],
     [
       'a leader that has not started',
@@ -105,41 +109,45 @@ describe('7.1, one value at most', () => {
     [
       'always true',
       ({ nodes }) => nodes.length > 0,
-      /^It is true in every state.*leader \d has decided \d and leader \d has decided \d: two values\. Your property is true there, and should be false\.$/,
+      /^Your property is true in every state.*leader \d has decided \d and leader \d has decided \d, so consistency is violated\. Your property is true there, and should be false\.$/,
     ],
     [
       'one of the wishes',
       ({ nodes }) => nodes.every(({ decided }: Any) => decided === undefined || decided <= 3),
-      /^It is true in every state/,
+      /^Your property is true in every state/,
     ],
-    ['its opposite', ({ nodes }) => !oneAtMost(nodes), /other way round/],
+    ['its opposite', ({ nodes }) => !oneAtMost(nodes), /opposite of consistency/],
     [
       'all alike',
       ({ nodes }) => nodes.every(({ decided }: Any) => decided === nodes[0].decided),
-      /^It counts undefined as a value\. .*acceptor.* leader \d has decided \d: no two values\. Your property is false there, and should be true\.$/,
+      /^Your property counts undefined as a value\. .*acceptor.* leader \d has decided \d, so consistency holds\. Your property is false there, and should be true\.$/,
     ],
-    ['one in a set', ({ nodes }) => values(nodes).size === 1, /^It counts undefined as a value\. .*acceptor/],
+    [
+      'one in a set',
+      ({ nodes }) => values(nodes).size === 1,
+      /^Your property counts undefined as a value\. .*acceptor/,
+    ],
     [
       'one in a set, of the leaders',
       ({ nodes }) => values(nodes.filter(isLeader)).size === 1,
-      /^It counts undefined .* a leader that has decided nothing/,
+      /^Your property counts undefined .* a leader that has not decided/,
     ],
     [
       'nobody is undecided',
       ({ nodes }) =>
         nodes.filter(isLeader).every(({ decided }: Any) => decided !== undefined) && oneAtMost(nodes),
-      /^It asks that all leaders decide, too/,
+      /^Your property also requires all leaders to decide/,
     ],
     [
       'one leader',
       ({ nodes }) => nodes.filter(({ decided }: Any) => decided !== undefined).length <= 1,
-      /^Several leaders may decide, if it is the same value/,
+      /^Several leaders may decide, as long as they decide the same value/,
     ],
     [
       'the first two',
       ({ nodes: [one, two] }) =>
         one.decided === undefined || two.decided === undefined || one.decided === two.decided,
-      /^It looks at two leaders only/,
+      /^Your property looks at only two leaders/,
     ],
     [
       'what is accepted',
@@ -147,7 +155,7 @@ describe('7.1, one value at most', () => {
         const accepted = nodes.flatMap(({ state }: Any) => (state?.accepted ? [state.accepted.value] : []));
         return accepted.every((value: Any) => value === accepted[0]);
       },
-      /^It looks at what is accepted/,
+      /^Your property looks at accepted values/,
     ],
   ])('known mistake: %s', (_, holds, message) => {
     const found = claim(holds);
@@ -156,7 +164,7 @@ describe('7.1, one value at most', () => {
   });
 
   test('known mistake: validity, which is true in all these states', () => {
-    expect(check(validity).message).toMatch(/^It is true in every state/);
+    expect(check(validity).message).toMatch(/^Your property is true in every state/);
   });
 
   test('known mistake: a memory outside', () => {
@@ -168,7 +176,7 @@ describe('7.1, one value at most', () => {
       return isNew ? !oneAtMost(nodes) : oneAtMost(nodes);
     });
     expect(found).toMatchObject({ verdict: 'known mistake', points: 0 });
-    expect(found.message).toMatch(/^Asked twice .* variable outside/);
+    expect(found.message).toMatch(/different results .* outside variable/);
   });
 
   test('a mistake is shown by a shortest run, its nodes named', () => {

@@ -64,8 +64,8 @@ const latest = (accepts: Accepts) =>
 const newestRound = (accepts: Accepts) => Math.max(...accepts.map(({ round }) => round));
 
 test.each<[string, unknown, string, RegExp]>([
-  ['a stub', () => todo(), 'not started', /yours to write/],
-  ['no function', 'tea', 'wrong shape', /it got 'tea'/],
+  ['a stub', () => todo(), 'not started', /Replace todo\(\)/],
+  ['no function', 'tea', 'wrong shape', /but got 'tea'/],
   [
     'no return',
     () => {},
@@ -76,21 +76,21 @@ test.each<[string, unknown, string, RegExp]>([
     'an Accept, not its value',
     (accepts: Accepts) => accepts[0] ?? null,
     'wrong shape',
-    /A accepts tea in round 1: .* a text, or null/,
+    /A accepts tea in round 1: .* a string or null/,
   ],
   [
     'rounds together',
     (accepts: Accepts, nodes: number) =>
       accepts.find(({ value }) => voters(byValue(accepts, value)) > nodes / 2)?.value ?? null,
     'known mistake',
-    /in different rounds together/,
+    /across different rounds/,
   ],
   [
     'what each has accepted last, rounds together',
     (accepts: Accepts, nodes: number) =>
       latest(accepts).find(({ value }) => voters(byValue(latest(accepts), value)) > nodes / 2)?.value ?? null,
     'known mistake',
-    /in different rounds together/,
+    /across different rounds/,
   ],
   [
     'messages',
@@ -118,7 +118,7 @@ test.each<[string, unknown, string, RegExp]>([
     (accepts: Accepts, nodes: number) =>
       accepts.find(({ round }) => voters(of(accepts, round)) === nodes)?.value ?? null,
     'known mistake',
-    /It waits for all acceptors/,
+    /Your function waits for all acceptors/,
   ],
   [
     'what each has accepted last',

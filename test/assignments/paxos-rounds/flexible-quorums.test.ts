@@ -28,8 +28,8 @@ test.each<[string, Answer]>([
 });
 
 test.each<[string, unknown, string, RegExp]>([
-  ['a stub', () => todo(), 'not started', /yours to write/],
-  ['no function', true, 'wrong shape', /it got true/],
+  ['a stub', () => todo(), 'not started', /Replace todo\(\)/],
+  ['no function', true, 'wrong shape', /but got true/],
   ['a number', (l: number, a: number, n: number) => l + a - n, 'wrong shape', /must be true or false/],
   [
     'two majorities',
@@ -47,9 +47,14 @@ test.each<[string, unknown, string, RegExp]>([
     'Accepts only',
     (_: number, a: number, n: number) => a > n / 2,
     'known mistake',
-    /not look at the number of Last/,
+    /ignores the number of Last/,
   ],
-  ['Lasts only', (l: number, _: number, n: number) => l > n / 2, 'known mistake', /at the number of Accept/],
+  [
+    'Lasts only',
+    (l: number, _: number, n: number) => l > n / 2,
+    'known mistake',
+    /ignores the number of Accept/,
+  ],
   [
     'one majority',
     (l: number, a: number, n: number) => l > n / 2 || a > n / 2,
@@ -57,12 +62,7 @@ test.each<[string, unknown, string, RegExp]>([
     /One majority alone/,
   ],
   ['two halves', (l: number, a: number, n: number) => 2 * Math.min(l, a) >= n, 'known mistake', /Two halves/],
-  [
-    'the other way round',
-    (l: number, a: number, n: number) => l + a <= n,
-    'known mistake',
-    /other way round/,
-  ],
+  ['the other way round', (l: number, a: number, n: number) => l + a <= n, 'known mistake', /the opposite/],
   ['always', () => true, 'wrong', /should be false/],
   ['never', () => false, 'wrong', /should be true: any 1 and any 1 of 1/],
   ['all of them', (l: number, a: number, n: number) => l === n && a === n, 'wrong', /should be true/],

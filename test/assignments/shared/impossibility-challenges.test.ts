@@ -18,7 +18,7 @@ describe('write one that survives', () => {
     const { verdict, run, names, message } = check(theorem, first!.role);
     expect(verdict).toBe('wrong');
     expect(run?.nodes).toBe(names?.length);
-    expect(message).toMatch(/That breaks (agreement|validity|termination), as you see below\.$/);
+    expect(message).toMatch(/That violates (agreement|validity|termination), as the run below shows\.$/);
   });
 
   test('4.4: a dozen plans are refused, each with the run that breaks it; there is no right one', () => {

@@ -47,7 +47,7 @@ test.each(both)('%s: each student has a case, and a neighbour’s answer does no
   expect(check(says(answerOf()), 'ada')).toMatchObject({
     verdict: 'known mistake',
     points: 0,
-    message: "That is right in the case of a notebook without a name, but not in that of 'ada'.",
+    message: "That answer fits the case of a notebook without a name, but not the case of 'ada'.",
   });
   const answers = students.map((student) => answerOf(student).join());
   expect(answers).not.toContain(answerOf().join());
@@ -69,7 +69,7 @@ test('a cell that asks for a name gets that of the JupyterHub, or none', () => {
   const nameless = chain(todo, NAME_PLACEHOLDER);
   expect(nameless).toMatchObject({
     verdict: 'not started',
-    message: expect.stringContaining("in the place of 'your name'"),
+    message: expect.stringContaining("Replace 'your name'"),
   });
   expect(nameless.task).toBeUndefined();
   vi.stubEnv('JUPYTERHUB_USER', 'ada');
@@ -86,7 +86,7 @@ test.each(both)('%s: the grader believes the name of the folder', (name, check) 
   for (const typed of ['ada', NAME_PLACEHOLDER]) expect(graded(false, ada, typed).verdict).toBe('right');
   expect(graded(false, bob, 'bob')).toMatchObject({
     points: 0,
-    message: "That is right in the case of 'bob', but not in that of 'ada'.",
+    message: "That answer fits the case of 'bob', but not the case of 'ada'.",
   });
   // Whether a notebook without a name counts is for the course to say.
   expect(graded(false, usual).verdict).toBe('right');
@@ -100,7 +100,7 @@ test.each(both)('%s: the grader believes the name of the folder', (name, check) 
 test('a cell shows the case under what it says', async () => {
   const shown = await check.folded(todo)[displaySymbol]();
   expect(shown['text/plain']).toMatch(
-    /todo\(\)\.\nYour case: lieutenant 1 heard this .*\norder of +from itself/,
+    /todo\(\) with your answer\.\nYour case: lieutenant 1 heard this .*\norder of +from itself/,
   );
   expect(shown['text/html']).toMatch(/<p>Your case: .*<td[^>]*>lieutenant 5<\/td>/);
 });

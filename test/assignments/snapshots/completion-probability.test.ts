@@ -15,14 +15,14 @@ describe('1.1, the chance that a snapshot finishes', () => {
   });
 
   test.each<[string, unknown, RegExp]>([
-    ['a number', 0.5, /needs a function, to be called as allRecorded\(nodes, loss\); it got 0\.5/],
+    ['a number', 0.5, /needs a function that it can call as allRecorded\(nodes, loss\), but got 0\.5/],
     [
       'no return',
       () => {},
       /allRecorded\(2, 0\) must be a probability, .* is undefined \(is a return missing/,
     ],
     ['NaN', () => Number.NaN, /but is NaN/],
-    ['async', async () => 1, /is a Promise \(the function may not be async\)/],
+    ['async', async () => 1, /is a Promise \(the function must not be async\)/],
     ['more than 1', () => 7, /must be a probability, .* but is 7/],
     [
       'throwing',
@@ -48,9 +48,9 @@ describe('1.1, the chance that a snapshot finishes', () => {
     ['one is lost', (n, loss) => 1 - (1 - loss) ** (n * (n - 1)), /at least one marker is lost/],
     ['all are lost', (n, loss) => loss ** (n * (n - 1)), /every marker is lost/],
     ['added up', (n, loss) => 1 - n * (n - 1) * loss, /cannot add up/],
-    ['one marker', (_, loss) => 1 - loss, /the same for any number/],
-    ['per cent', (n, loss) => 100 * (1 - loss) ** (n * (n - 1)), /right in per cent/],
-    ['another each time', (n, loss) => (1 - loss) ** (n * (n - 1)) - ++calls / 1e6, /it simulates/],
+    ['one marker', (_, loss) => 1 - loss, /does not depend on the number/],
+    ['per cent', (n, loss) => 100 * (1 - loss) ** (n * (n - 1)), /correct as a percentage/],
+    ['another each time', (n, loss) => (1 - loss) ** (n * (n - 1)) - ++calls / 1e6, /seems to simulate/],
   ])('known mistake: %s', (_, answer, message) => {
     const found = check(answer);
     expect(found.message).toMatch(message);

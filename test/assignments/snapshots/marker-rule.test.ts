@@ -35,7 +35,7 @@ describe('1.2, the marker rule', () => {
   });
 
   test.each<[string, unknown, RegExp]>([
-    ['no function', {}, /myMarkerRule\(me, marker, from, self\); it got an object/],
+    ['no function', {}, /myMarkerRule\(me, marker, from, self\), but got an object/],
     ['no return', () => {}, /returned nothing|returned is undefined/],
     ['async', async (me: Any) => me, /may not be async/],
     [
@@ -123,7 +123,7 @@ describe('1.2, the marker rule', () => {
       'the other way round',
       (me: Any, _: Any, from: number, self: Any) =>
         me.recorded !== null ? [stop(recorded(me, self), from), broadcast(marker)] : stop(me, from),
-      /exchanged the two cases/,
+      /swapped the two cases/,
       false,
     ],
     ['nothing', (me: Any) => me, /does nothing: the state stays/, false],
@@ -131,7 +131,7 @@ describe('1.2, the marker rule', () => {
       'a balance of 0 taken for no record',
       (me: Any, _: Any, from: number, self: Any) =>
         me.recorded ? stop(me, from) : [stop(recorded(me, self), from), broadcast(marker)],
-      /takes a recorded balance of 0 for no record.*An account with a balance of 0/,
+      /treats a recorded balance of 0 as "not recorded".*An account with a balance of 0/,
       true,
     ],
   ])('known mistake: %s', (_, answer, message, isHalfRight) => {

@@ -17,11 +17,15 @@ describe('1.3, what a message is to a cut', () => {
   });
 
   test.each<[string, unknown, RegExp]>([
-    ['a text', 'orphan', /needs a function, to be called as roleOf\('before', 'after'\); it got 'orphan'/],
+    [
+      'a text',
+      'orphan',
+      /needs a function that it can call as roleOf\('before', 'after'\), but got 'orphan'/,
+    ],
     ['no return', () => {}, /roleOf\('before', 'before'\) must be .* is undefined \(is a return missing/],
     ['true', () => true, /but is true/],
-    ['another word', () => 'Orphan', /'orphan', 'in channel', 'neither', one of them, but is 'Orphan'/],
-    ['async, and failing', async () => todo(), /is a Promise \(the function may not be async\)/],
+    ['another word', () => 'Orphan', /'orphan', 'in channel' or 'neither', but is 'Orphan'/],
+    ['async, and failing', async () => todo(), /is a Promise \(the function must not be async\)/],
     [
       'throwing',
       () => {
@@ -47,7 +51,7 @@ describe('1.3, what a message is to a cut', () => {
     [
       'the other way round',
       (sent: string, received: string) => right(received, sent),
-      /exchanged the two cases\. A message that is sent and not yet received is in the channel/,
+      /swapped the two cases\. A message that is sent and not yet received is in the channel/,
     ],
     ['all that crosses is in the way', but('before', 'after', 'orphan'), /is allowed: it is in the channel/],
     ['all that crosses is in channels', but('after', 'before', 'in channel'), /cannot be in a channel/],

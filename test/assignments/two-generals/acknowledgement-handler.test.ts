@@ -24,7 +24,7 @@ describe('4.2, what B does with a proposal', () => {
   });
 
   test.each<[string, unknown, RegExp]>([
-    ['no function', { Propose: 1 }, /onPropose\(me, letter, from\); it got an object/],
+    ['no function', { Propose: 1 }, /onPropose\(me, letter, from\), but got an object/],
     ['no return', () => {}, /returned nothing|returned is undefined/],
     ['NaN', () => Number.NaN, /NaN/],
     ['async', async (me: Any) => me, /may not be async/],
@@ -91,14 +91,14 @@ describe('4.2, what B does with a proposal', () => {
     [
       'a capital letter',
       (me: Any) => [next(me), send(0, ack), decide('Attack')],
-      /decides 'Attack'\. To attack, it must do decide\('attack'\)/,
+      /decides 'Attack'\. To attack, it must return decide\('attack'\)/,
       0,
     ],
     ['a yes', (me: Any) => [next(me), send(0, ack), decide(true)], /decides true\. To attack/, 0],
     [
       'an acknowledgement and another letter',
       (me: Any) => [next(me), send(0, ack), send(0, { type: 'Thanks' }), decide('attack')],
-      /got 1 copy of the proposal and sent 2 letters/,
+      /got 1 copy of the proposal and sent 2 messages/,
       0,
     ],
     [

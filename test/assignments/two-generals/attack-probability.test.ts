@@ -19,14 +19,14 @@ describe('4.1, the chance that both attack', () => {
   });
 
   test.each<[string, unknown, RegExp]>([
-    ['a number', 0.5, /needs a function, to be called as bothAttack\(messages, loss\); it got 0.5/],
-    ['nothing', undefined, /it got undefined/],
+    ['a number', 0.5, /needs a function that it can call as bothAttack\(messages, loss\), but got 0.5/],
+    ['nothing', undefined, /but got undefined/],
     ['NaN', () => Number.NaN, /bothAttack\(1, 0\) must be a probability, a number from 0 to 1, but is NaN/],
     ['no return', () => {}, /is undefined \(is a return missing\?\)/],
     ['a text', () => '0.5', /but is '0\.5', a string\.$/],
     ['an object without a text', () => Object.create(null), /but is an object/],
     ['a big integer', () => 1n, /must be a probability/],
-    ['async', async () => 1, /is a Promise \(the function may not be async\)/],
+    ['async', async () => 1, /is a Promise \(the function must not be async\)/],
     ['async, and failing', async () => todo(), /is a Promise/],
     ['more than 1', () => 7, /must be a probability, .* but is 7/],
     ['less than 0', (m: number) => -m, /but is -1/],
@@ -68,9 +68,9 @@ describe('4.1, the chance that both attack', () => {
     ['losses added up, not below 0', (m, loss) => Math.max(1 - m * loss, 0), /cannot add up/],
     ['the last not counted', (m, loss) => (1 - loss) ** (m - 1), /The last one must arrive, too/],
     ['one too many', (m, loss) => (1 - loss) ** (m + 1), /one message too many/],
-    ['one message only', (_, loss) => 1 - loss, /the same for any number/],
+    ['one message only', (_, loss) => 1 - loss, /does not depend on the number/],
     ['an average', (m, loss) => m * (1 - loss), /on average/],
-    ['per cent', (m, loss) => 100 * (1 - loss) ** m, /right in per cent/],
+    ['per cent', (m, loss) => 100 * (1 - loss) ** m, /correct as a percentage/],
   ])('known mistake: %s', (_, answer, message) => {
     const found = check(answer);
     expect(found.message).toMatch(message);
@@ -80,8 +80,8 @@ describe('4.1, the chance that both attack', () => {
   let calls = 0;
   const digits = (value: number, places: number) => Number(value.toFixed(places));
   test.each<[string, (m: number, loss: number) => number, RegExp]>([
-    ['rounded', (m, loss) => digits((1 - loss) ** m, 2), /nearly right, but the exact chance is asked for/],
-    ['rounded to six digits', (m, loss) => digits((1 - loss) ** m, 6), /nearly right/],
+    ['rounded', (m, loss) => digits((1 - loss) ** m, 2), /close, but the exact probability is required/],
+    ['rounded to six digits', (m, loss) => digits((1 - loss) ** m, 6), /That is close/],
     [
       'simulated',
       (m, loss) => {
@@ -89,9 +89,9 @@ describe('4.1, the chance that both attack', () => {
         for (let i = 0; i < 1000; i++) if (Array.from({ length: m }).every(() => random() >= loss)) both++;
         return both / 1000;
       },
-      /answers differently: it simulates/,
+      /return different results, so it seems to simulate/,
     ],
-    ['another each time', (m, loss) => (1 - loss) ** m + ++calls / 1e6, /answers differently/],
+    ['another each time', (m, loss) => (1 - loss) ** m + ++calls / 1e6, /return different results/],
   ])('known mistake: %s', (_, answer, message) => {
     const found = check(answer);
     expect(found.message).toMatch(message);

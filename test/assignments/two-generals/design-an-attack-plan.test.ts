@@ -33,11 +33,15 @@ describe('4.3, a plan of one’s own', () => {
   });
 
   test.each<[string, unknown, RegExp]>([
-    ['nothing', undefined, /A plan is \{ A: role\(…\), B: role\(…\) \}; general A is no role/],
-    ['null', null, /general A is no role/],
-    ['a function', () => {}, /general A is no role/],
-    ['B left out', { A: believer }, /general B is no role/],
-    ['a role without a start', { A: { on: {} }, B: believer }, /general A is no role/],
+    [
+      'nothing',
+      undefined,
+      /A plan has the form \{ A: role\(…\), B: role\(…\) \}, but general A is not a role/,
+    ],
+    ['null', null, /general A is not a role/],
+    ['a function', () => {}, /general A is not a role/],
+    ['B left out', { A: believer }, /general B is not a role/],
+    ['a role without a start', { A: { on: {} }, B: believer }, /general A is not a role/],
     ['a role with a misspelt part', { A: believer, B: { ...believer, timers: {} } }, /no option 'timers'/],
     [
       'a toss',
@@ -92,7 +96,7 @@ describe('4.3, a plan of one’s own', () => {
         'another word',
         sends(6, decide('Attack')),
         believer,
-        /General A decides 'Attack'\. To attack, it must do decide\('attack'\)/,
+        /General A decides 'Attack'\. To attack, it must return decide\('attack'\)/,
       ],
       ['both attack at the start', eager, eager, /B attacks before it has a message from A/],
       ['both attack at dawn', timed, timed, /does not know it yet/],
@@ -192,7 +196,7 @@ describe('4.3, a plan of one’s own', () => {
 
     test('seven messages', () => {
       const found = check(sends(7, decide('attack')), believer);
-      expect(found.message).toMatch(/may use 6 messages in any run, but one uses 7\./);
+      expect(found.message).toMatch(/may use 6 messages in any run, but one run uses 7\./);
       expect(found.run?.messages).toHaveLength(7);
     });
 
@@ -226,7 +230,7 @@ describe('4.3, a plan of one’s own', () => {
         on(() => ({}), { Go: (me: Any, _: Any, from: number) => [me, send(from, go), decide('attack')] }),
       );
       expect(found.verdict).toBe('wrong');
-      expect(found.message).toMatch(/may use 6 messages in any run, but one uses \d+ and more/);
+      expect(found.message).toMatch(/may use 6 messages in any run, but one run uses \d+ or more/);
       expect(found.run).toBeUndefined();
     });
 
@@ -234,7 +238,7 @@ describe('4.3, a plan of one’s own', () => {
       const tick = (me: Any) => [me, setTimer('tick', 1)];
       const A = on(() => [{}, send(1, go), decide('attack'), setTimer('tick', 1)], {}, { timer: { tick } });
       expect(check(A, believer)).toMatchObject({ verdict: 'wrong', points: 0 });
-      expect(check(A, believer).message).toMatch(/run without end/);
+      expect(check(A, believer).message).toMatch(/run that does not end/);
     });
   });
 

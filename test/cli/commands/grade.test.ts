@@ -82,7 +82,7 @@ test('a course has deadlines, and shows answers that are the same but for names 
 ada,paxos,6.2,5,5,right,,0
 bob,paxos,6.2,2.5,5,right,,3
 eve,paxos,6.2,5,5,right,,0
-zoe,paxos,6.2,0,5,by hand,"The saved notebook shows this answer as right, but the grader disagrees: Collect: The check needs a function, to be called as Collect(me, message, from); it got undefined.",0
+zoe,paxos,6.2,0,5,by hand,"The saved notebook shows this answer as right, but the grader disagrees: Collect: The check needs a function that it can call as Collect(me, message, from), but got undefined.",0
 `);
   expect(read('canvas.csv')).toBe(`Student,ID,SIS User ID,SIS Login ID,Section,paxos
 Points Possible,,,,,5
@@ -213,7 +213,7 @@ test('a class is graded: right and wrong, half and empty, broken and hostile', a
   ]);
   expect(read('totals.csv').split('\n')[0]).toBe('student,my homework,two-generals,total');
   expect(read('totals.csv')).toContain('\nold,0,5,5\n');
-  expect(read('class.html')).toContain('conflict marks (&lt;&lt;&lt;&lt;&lt;&lt;&lt;)');
+  expect(read('class.html')).toContain('conflict markers (&lt;&lt;&lt;&lt;&lt;&lt;&lt;)');
   expect(read('class.html')).not.toContain('<b>');
   expect(read('pages/half.html')).toContain('3 of 5 points.');
   expect(read('pages/=1+1.html')).not.toContain('<b>');

@@ -23,7 +23,7 @@ import { gameOf } from '../../../src/play/game.js';
 import { wayOn } from '../../../src/play/hint-search.js';
 import { stageOf } from '../../../src/play/stage-view-model.js';
 import { type Challenge, challenges } from '../../../src/widgets/game/challenges.js';
-import { keepPlaces } from '../../../src/widgets/game/page/node-lanes.js';
+import { assignSlots } from '../../../src/widgets/game/page/node-lanes.js';
 import type { PlayOptions } from '../../../src/widgets/game/play.js';
 
 describe('a challenge', () => {
@@ -171,24 +171,24 @@ test('a link holds a whole play', () => {
   expect(play(round, { from: played.link }).moves).toEqual(moves);
   expect(played.run.messages.length).toBeGreaterThan(0);
   expect(() => play(round, { from: '0.99' })).toThrow(
-    /'0\.99' is no play of this system: .*'99' after 1 of them/,
+    /'0\.99' is not a link to a game of this system: move 2 \('99'\) is not possible/,
   );
 });
 
 test('what cannot end a play is refused', () => {
   const never = eventually('somebody decides', () => false);
-  expect(() => play(twoGenerals(), { properties: [never] })).toThrow(/use always or sometimes/);
+  expect(() => play(twoGenerals(), { properties: [never] })).toThrow(/Use always or sometimes/);
   expect(() => play(twoGenerals(), { names: ['A'] })).toThrow(/names must be an array of 2 strings/);
 });
 
 test('a button keeps its place as long as it is there', () => {
   const places = new Map<string, number>();
-  keepPlaces(places, ['a', 'b', 'c']);
-  keepPlaces(places, ['b', 'c']);
+  assignSlots(places, ['a', 'b', 'c']);
+  assignSlots(places, ['b', 'c']);
   expect([...places]).toEqual([
     ['b', 1],
     ['c', 2],
   ]);
-  keepPlaces(places, ['b', 'c', 'd', 'e']);
+  assignSlots(places, ['b', 'c', 'd', 'e']);
   expect(Object.fromEntries(places)).toEqual({ b: 1, c: 2, d: 0, e: 3 });
 });

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { type Action, type AnyRole, generals, run, type Self } from '../../../src/index.js';
 import { normalizeStep } from '../../../src/model/role.js';
 import { indexesFrom, type Path, pathsTo } from '../../../src/protocols/byzantine/relay-paths.js';
-import { heardBy, loyalOf, type OrdersPlan } from '../../../src/widgets/generals/order-tree.js';
+import { buildOrderTree, listLoyal, type OrdersPlan } from '../../../src/widgets/generals/order-tree.js';
 
 /** Turns round the orders that `lies` names, in the messages of a loyal general. */
 function telling(general: AnyRole, lies: readonly string[]): AnyRole {
@@ -42,7 +42,7 @@ const plans: OrdersPlan[] = [
 
 test.each(plans)('$nodes generals, depth $depth, traitors $traitors', (plan) => {
   const { nodes, depth, order, traitors } = plan;
-  const tellings = loyalOf(plan).flatMap((to) => keysIn(heardBy(to, plan, [])));
+  const tellings = listLoyal(plan).flatMap((to) => keysIn(buildOrderTree(to, plan, [])));
   const outcomes = new Set<string>();
   for (let trial = 0; trial < 60; trial++) {
     const lies = tellings.filter((_, i) => ((trial * 2654435761 + i * 40503 * (trial + 7)) >>> 9) % 2 === 1);
@@ -50,11 +50,14 @@ test.each(plans)('$nodes generals, depth $depth, traitors $traitors', (plan) => 
       traitors.map((one) => [one, (general: AnyRole) => telling(general, lies)]),
     );
     const { end } = run(generals({ nodes, depth, order, traitors: roles }));
-    const decided = loyalOf(plan).map((one) => end.nodes[one]?.decided);
-    expect(loyalOf(plan).map((one) => heardBy(one, plan, lies).bit)).toEqual(decided);
+    const decided = listLoyal(plan).map((one) => end.nodes[one]?.decided);
+    expect(listLoyal(plan).map((one) => buildOrderTree(one, plan, lies).bit)).toEqual(decided);
     outcomes.add(decided.join());
   }
   expect(outcomes.size).toBeGreaterThan(1);
 });
 
-const keysIn = ({ key, others }: ReturnType<typeof heardBy>): string[] => [key, ...others.flatMap(keysIn)];
+const keysIn = ({ key, others }: ReturnType<typeof buildOrderTree>): string[] => [
+  key,
+  ...others.flatMap(keysIn),
+];

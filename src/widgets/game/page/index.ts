@@ -1,102 +1,111 @@
 import type { Move } from '../../../engines/state-space/moves.js';
 import type { Choice } from '../../../play/next-choices.js';
-import { html, say } from '../../page/dom.js';
+import { html, setText } from '../../page/dom.js';
+import type { RenderContext } from '../../page/model.js';
 import { storeSnapshots } from '../../page/store-snapshots.js';
-import { answerText, EARLY, endedText, HOW, KEYS, LOOKING, TAPPED, wouldText } from '../status-text.js';
-import type { Model } from '../widget-state.js';
-import { waysOf } from './history-bar.js';
-import { lanesOf } from './node-lanes.js';
-import { linesOver } from './space-time-diagram.js';
+import {
+  CONFIRM_EARLY_TIMER,
+  CONFIRM_TAP,
+  describeEnding,
+  describeHint,
+  INSTRUCTIONS,
+  KEYS,
+  previewChoice,
+  SEARCHING,
+} from '../status-text.js';
+import type { GameState } from '../widget-state.js';
+import { createHistoryBar } from './history-bar.js';
+import { createLanes } from './node-lanes.js';
+import { createDiagram } from './space-time-diagram.js';
 
 /*
- * The page of a play. It draws a stage, and tells which moves are made; what a move does is worked out elsewhere: by the kernel, or in
- * the page itself.
+ * The front end of `play`. It draws a stage and reports the player's moves, whose effects the engine computes.
  */
 
-const textOf = (moves: readonly Move[]): string => JSON.stringify(moves);
+const keyOf = (moves: readonly Move[]): string => JSON.stringify(moves);
 const isIn = (target: EventTarget | null, name: string): boolean =>
   (target as Element | null)?.closest(`.${name}`) != null;
 
-function render({ model, el }: { readonly model: Model; readonly el: HTMLElement }): () => void {
-  const begun = model.get('stage');
-  const names = begun.nodes.map(({ name }) => name);
+function render({ model, el }: RenderContext<GameState>): () => void {
+  const initial = model.get('stage');
+  const names = initial.nodes.map(({ name }) => name);
   const root = html('div', 'ql-page ql-play');
-  // JupyterLab's own keys would delete the cell.
+  // JupyterLab's shortcuts could otherwise delete the cell.
   root.dataset.lmSuppressShortcuts = 'true';
   root.tabIndex = -1;
   const [goal, ended] = [html('p', 'goal', model.get('goal')), html('span', 'ended')];
   goal.append(ended);
   const note = html('p', 'note', model.get('note'));
-  const lanes = lanesOf(names.length);
-  const lines = linesOver(lanes);
+  const lanes = createLanes(names.length);
+  const diagram = createDiagram(lanes);
   const stage = html('div', 'stage');
-  stage.append(lanes.root, lines.root);
-  const [said, would] = [html('p', 'said'), html('p', 'would')];
-  said.setAttribute('aria-live', 'polite');
+  stage.append(lanes.root, diagram.root);
+  const [status, previewLine] = [html('p', 'said'), html('p', 'would')];
+  status.setAttribute('aria-live', 'polite');
   const controls = html('div', 'steps');
-  const [undo, redo] = [html('button', 'undo', '← Back'), html('button', 'redo', 'Forth →')];
-  const ways = waysOf();
+  const [undo, redo] = [html('button', 'undo', '← Back'), html('button', 'redo', 'Forward →')];
+  const history = createHistoryBar();
   const asks = html('button', 'asks', model.get('asks'));
   asks.hidden = model.get('asks') === '';
-  controls.append(undo, redo, ways.root, asks);
+  controls.append(undo, redo, history.root, asks);
   const keys = html('p', 'keys');
-  for (const [key, does] of KEYS) keys.append(html('kbd', '', key), ` ${does} \u2003`);
-  root.append(goal, note, stage, said, would, controls, keys);
+  for (const [key, shortcuts] of KEYS) keys.append(html('kbd', '', key), ` ${shortcuts} \u2003`);
+  root.append(goal, note, stage, status, previewLine, controls, keys);
   el.replaceChildren(root);
 
-  const stages = new Map([[textOf(begun.moves), begun]]);
-  let shown = begun;
-  let moves = begun.moves;
-  /** What was taken back, or the way that was asked for: going forth plays it. */
+  const stages = new Map([[keyOf(initial.moves), initial]]);
+  let shown = initial;
+  let moves = initial.moves;
+  /** The redo stack: undone moves, or the moves of a hint. */
   let future: readonly Move[] = [];
-  /** What is said instead of what the last move did. */
-  let told = '';
-  /** The choice that was chosen once, and has to be chosen again. */
-  let insisted = '';
+  /** A message that replaces the description of the last move. */
+  let notice = '';
+  /** The key of the choice that awaits confirmation. */
+  let unconfirmed = '';
 
-  const isWaiting = (): boolean => !stages.has(textOf(moves));
+  const isWaiting = (): boolean => !stages.has(keyOf(moves));
 
   function go(to: readonly Move[], next: readonly Move[]): void {
     if (isWaiting()) return;
-    [moves, future, told, insisted] = [to, next, '', ''];
+    [moves, future, notice, unconfirmed] = [to, next, '', ''];
     model.set('moves', moves);
     model.save_changes();
     draw();
   }
-  function make(move: Move): void {
+  function makeMove(move: Move): void {
     const [next, ...rest] = future;
-    go([...moves, move], next && textOf([next]) === textOf([move]) ? rest : []);
+    go([...moves, move], next && keyOf([next]) === keyOf([move]) ? rest : []);
   }
-  /** To where so many moves are made, of those that were made or taken back. */
+  /** Jumps to the position after `made` moves, counting undone ones. */
   function goTo(made: number): void {
     const all = [...moves, ...future];
     if (made >= 0 && made <= all.length && made !== moves.length) go(all.slice(0, made), all.slice(made));
   }
-  function ask(): void {
+  function requestHint(): void {
     if (asks.hidden || isWaiting()) return;
-    told = LOOKING;
+    notice = SEARCHING;
     model.set('asked', moves);
     model.save_changes();
     draw();
   }
 
   function draw(): void {
-    const now = stages.get(textOf(moves));
+    const now = stages.get(keyOf(moves));
     if (!now) return;
     const active = document.activeElement;
     const hadFocus = root.contains(active);
     const focused = buttons().findIndex((button) => button.parentElement === active?.parentElement);
     shown = now;
     lanes.draw(now);
-    lines.draw(now);
-    ways.draw(moves.length, moves.length + future.length);
-    say(ended, endedText(now));
-    say(said, told || now.said || HOW);
-    say(would, '');
+    diagram.draw(now);
+    history.draw(moves.length, moves.length + future.length);
+    setText(ended, describeEnding(now));
+    setText(status, notice || now.said || INSTRUCTIONS);
+    setText(previewLine, '');
     undo.disabled = moves.length === 0;
     redo.disabled = future.length === 0;
     const all = buttons();
-    // The focus stays here, where what had it is gone or asleep: the notebook would take the next key for a command.
+    // If the focused button was removed or disabled, refocus: the notebook would treat the next key as a command.
     const holder = document.activeElement as HTMLButtonElement | null;
     if (hadFocus && (!root.contains(holder) || holder?.disabled)) {
       (all[Math.max(0, Math.min(focused, all.length - 1))] ?? root).focus({ preventScroll: true });
@@ -105,7 +114,7 @@ function render({ model, el }: { readonly model: Model; readonly el: HTMLElement
     for (const button of all) button.tabIndex = button === first ? 0 : -1;
   }
 
-  /** What can happen next, from top to bottom. (By their places: to ask where they are would lay the page out.) */
+  /** The choice buttons from top to bottom. Sorting by slot instead of by coordinates avoids forcing a layout. */
   const buttons = (): HTMLButtonElement[] =>
     lanes.lanes.flatMap(({ root: lane }) =>
       [...lane.querySelectorAll<HTMLButtonElement>('.go')].sort((a, b) => placeOf(a) - placeOf(b)),
@@ -118,28 +127,28 @@ function render({ model, el }: { readonly model: Model; readonly el: HTMLElement
   const buttonAt = (target: EventTarget | null) =>
     isIn(target, 'lose') ? 'lose' : isIn(target, 'twice') ? 'twice' : 'go';
 
-  /** Says what would happen, and shows the message on its way. */
-  function look(target: EventTarget | null): void {
+  /** Previews a choice and highlights its message. */
+  function preview(target: EventTarget | null): void {
     const choice = choiceAt(target);
-    say(would, choice ? wouldText(choice, buttonAt(target), names) : '');
+    setText(previewLine, choice ? previewChoice(choice, buttonAt(target), names) : '');
     for (const arrow of root.querySelectorAll<SVGElement>('.flying')) {
       arrow.classList.toggle('hot', choice?.numbers.includes(Number(arrow.dataset.number)) === true);
     }
   }
 
-  /** @param isTapped where nothing shows what it would do before it is done, it is done the second time */
+  /** Makes a move. Touch screens have no hover preview, so a tap needs confirmation, as does an early timer. */
   function choose(target: EventTarget | null, choice: Choice, isTapped: boolean): void {
     const button = buttonAt(target);
     const move = { go: choice.move, lose: choice.lose, twice: choice.duplicate }[button];
     const isEarly = button === 'go' && choice.early;
-    if (move !== null && (insisted === choice.key || !(isTapped || isEarly))) {
-      make(move);
+    if (move !== null && (unconfirmed === choice.key || !(isTapped || isEarly))) {
+      makeMove(move);
       return;
     }
-    look(target);
+    preview(target);
     if (move === null) return;
-    insisted = choice.key;
-    say(said, isEarly ? EARLY : TAPPED);
+    unconfirmed = choice.key;
+    setText(status, isEarly ? CONFIRM_EARLY_TIMER : CONFIRM_TAP);
   }
 
   let isTouched = false;
@@ -152,17 +161,17 @@ function render({ model, el }: { readonly model: Model; readonly el: HTMLElement
     const crash = shown.nodes[Number(element.dataset.crash)]?.crash;
     const point = element.closest<SVGElement>('[data-after]');
     if (choice) choose(element, choice, isTouched);
-    else if (crash) make(crash);
-    else goTo(point ? Number(point.dataset.after) : ways.at(element));
+    else if (crash) makeMove(crash);
+    else goTo(point ? Number(point.dataset.after) : history.at(element));
   });
   undo.addEventListener('click', () => goTo(moves.length - 1));
   redo.addEventListener('click', () => goTo(moves.length + 1));
-  asks.addEventListener('click', ask);
+  asks.addEventListener('click', requestHint);
   root.addEventListener('pointerover', ({ target, pointerType }) => {
-    if (pointerType !== 'touch') look(target);
+    if (pointerType !== 'touch') preview(target);
   });
   root.addEventListener('focusin', ({ target }) => {
-    if ((target as Element).matches(':focus-visible')) look(target);
+    if ((target as Element).matches(':focus-visible')) preview(target);
   });
 
   const step = (by: number) => (): void => {
@@ -172,9 +181,9 @@ function render({ model, el }: { readonly model: Model; readonly el: HTMLElement
   };
   const lose = (): void => {
     const move = choiceAt(document.activeElement)?.lose;
-    if (move) make(move);
+    if (move) makeMove(move);
   };
-  const does: Readonly<Record<string, () => void>> = {
+  const shortcuts: Readonly<Record<string, () => void>> = {
     ArrowLeft: () => goTo(moves.length - 1),
     ArrowRight: () => goTo(moves.length + 1),
     ArrowDown: step(1),
@@ -183,34 +192,34 @@ function render({ model, el }: { readonly model: Model; readonly el: HTMLElement
     End: () => goTo(moves.length + future.length),
     x: lose,
     Delete: lose,
-    w: ask,
+    w: requestHint,
   };
   root.addEventListener('keydown', (event) => {
     if (event.ctrlKey || event.metaKey || event.altKey) return;
-    // The notebook must hear of no key: they are its commands.
+    // Keep every key from the notebook, which would treat it as a command.
     event.stopPropagation();
-    if (!Object.hasOwn(does, event.key)) return;
+    if (!Object.hasOwn(shortcuts, event.key)) return;
     event.preventDefault();
-    does[event.key]?.();
+    shortcuts[event.key]?.();
   });
 
   function onStage(): void {
     const now = model.get('stage');
-    stages.set(textOf(now.moves), now);
-    // Somebody else has moved: another view of the same play.
-    if (textOf(model.get('moves')) !== textOf(moves)) [moves, future, told] = [now.moves, [], ''];
+    stages.set(keyOf(now.moves), now);
+    // Another view of the same game has made a move.
+    if (keyOf(model.get('moves')) !== keyOf(moves)) [moves, future, notice] = [now.moves, [], ''];
     draw();
   }
   function onAnswer(): void {
     const answer = model.get('answer');
-    if (!answer || textOf(answer.from) !== textOf(moves)) return;
+    if (!answer || keyOf(answer.from) !== keyOf(moves)) return;
     if (answer.moves) future = answer.moves;
-    told = answerText(answer);
+    notice = describeHint(answer);
     draw();
   }
   model.on('change:stage', onStage);
   model.on('change:answer', onAnswer);
-  const resized = new ResizeObserver(() => lines.draw(shown));
+  const resized = new ResizeObserver(() => diagram.draw(shown));
   resized.observe(stage);
   draw();
   return () => {

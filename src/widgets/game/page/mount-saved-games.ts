@@ -1,15 +1,14 @@
-import { gameFrom, type Saved } from '../../../play/saved-game.js';
-import { lostText } from '../status-text.js';
+import { restoreGame, type SavedGame } from '../../../play/saved-game.js';
+import { describeMissingProperties } from '../status-text.js';
 import { mountGame } from './run-without-kernel.js';
 
 /*
- * What a saved notebook has beside each play: it makes all plays of the page that are not yet there, so it does not matter how often
- * the page has it.
+ * Embedded after each saved game. It mounts every game that is not yet mounted, so running it again is harmless.
  */
 
 for (const el of document.querySelectorAll<HTMLElement>('[data-ql-saved]')) {
-  const saved: Saved = JSON.parse(el.dataset.qlSaved as string);
+  const saved: SavedGame = JSON.parse(el.dataset.qlSaved as string);
   delete el.dataset.qlSaved;
-  const { game, lost } = gameFrom(saved);
-  mountGame(el, game, saved.moves, lostText(lost));
+  const { game, lost } = restoreGame(saved);
+  mountGame(el, game, saved.moves, describeMissingProperties(lost));
 }

@@ -1,14 +1,14 @@
 import type { Choice } from '../../../play/next-choices.js';
 import type { Stage, StageNode } from '../../../play/stage-view-model.js';
-import { html, Kept, put, say } from '../../page/dom.js';
+import { html, KeyedElements, setAttributes, setText } from '../../page/dom.js';
 
 /*
- * A line for each node: what it is called and knows, room for what has happened, and at the end all that can happen to it next.
+ * One lane per node: its name and state, a track for its past events, and buttons for its next events.
  */
 
 export interface Lane {
   readonly root: HTMLElement;
-  /** What has happened is drawn over it. */
+  /** The element over which the space-time diagram is drawn. */
   readonly room: HTMLElement;
 }
 
@@ -18,30 +18,30 @@ export interface Lanes {
   draw(stage: Stage): void;
 }
 
-/** How a colour is named in the style sheet. */
+/** Returns the CSS class of a message's colour. */
 export const colour = (thread: number): string => `thread-${thread % 6}`;
 
-export function lanesOf(nodes: number): Lanes {
+export function createLanes(nodes: number): Lanes {
   const root = html('div', 'lanes');
-  const lanes = Array.from({ length: nodes }, (_, node) => laneOf(node));
+  const lanes = Array.from({ length: nodes }, (_, node) => createLane(node));
   root.append(...lanes.map((lane) => lane.root));
   return {
     root,
     lanes,
     draw({ nodes, choices }) {
-      const shorts = nodes.map(({ short }) => short);
+      const shortNames = nodes.map(({ short }) => short);
       for (const [node, lane] of lanes.entries()) {
         lane.draw(
           nodes[node] as StageNode,
           choices.filter((choice) => choice.node === node),
-          shorts,
+          shortNames,
         );
       }
     },
   };
 }
 
-function laneOf(node: number) {
+function createLane(node: number) {
   const root = html('div', 'lane');
   const about = html('div', 'node');
   const title = html('div', 'title');
@@ -57,16 +57,16 @@ function laneOf(node: number) {
   end.append(waiting, lies);
   root.append(about, room, end);
 
-  const choices = new Kept((key) => {
-    const made = choiceOf(key);
+  const choices = new KeyedElements((key) => {
+    const made = createChoiceButton(key);
     waiting.append(made.root);
     return made;
   });
   const places = new Map<string, number>();
   let shown = '';
-  /** What a traitor may say, a line each, with a button for each whom it may tell. */
-  const told = new Kept((label) => {
-    const made = lieOf(label);
+  /** One row per message that a traitor can send, with a button per recipient. */
+  const lieRows = new KeyedElements((label) => {
+    const made = createLieRow(label);
     lies.append(made.root);
     return made;
   });
@@ -74,38 +74,38 @@ function laneOf(node: number) {
   return {
     root,
     room,
-    draw(of: StageNode, all: readonly Choice[], shorts: readonly string[]): void {
-      say(name, of.name);
-      say(decided, of.decided === null ? '' : `decides ${of.decided}`);
+    draw(of: StageNode, all: readonly Choice[], shortNames: readonly string[]): void {
+      setText(name, of.name);
+      setText(decided, of.decided === null ? '' : `decides ${of.decided}`);
       down.hidden = of.up;
       crash.hidden = of.crash === null;
-      put(crash, { 'aria-label': `Crash ${of.name}`, title: `Crash ${of.name}` });
-      put(end, { 'aria-label': `What can happen to ${of.name}` });
+      setAttributes(crash, { 'aria-label': `Crash ${of.name}`, title: `Crash ${of.name}` });
+      setAttributes(end, { 'aria-label': `What can happen to ${of.name}` });
       const known = JSON.stringify([of.started, of.state]);
       if (known !== shown) {
-        state.replaceChildren(...(of.started ? of.state.map(partOf) : [html('i', '', 'not started')]));
+        state.replaceChildren(...(of.started ? of.state.map(renderField) : [html('i', '', 'not started')]));
       }
       shown = known;
       const waits = all.filter(({ to }) => to === null);
       const keys = waits.map(({ key }) => key);
-      keepPlaces(places, keys);
-      for (const [i, part] of choices.only(keys).entries()) {
-        part.draw(waits[i] as Choice, places.get(keys[i] as string) as number, shorts);
+      assignSlots(places, keys);
+      for (const [i, part] of choices.reconcile(keys).entries()) {
+        part.draw(waits[i] as Choice, places.get(keys[i] as string) as number, shortNames);
       }
-      const may = all.filter(({ to }) => to !== null);
-      const labels = [...new Set(may.map(({ label }) => label))];
-      for (const [i, line] of told.only(labels).entries()) {
+      const possibleLies = all.filter(({ to }) => to !== null);
+      const labels = [...new Set(possibleLies.map(({ label }) => label))];
+      for (const [i, line] of lieRows.reconcile(labels).entries()) {
         line.draw(
-          may.filter(({ label }) => label === labels[i]),
-          shorts,
+          possibleLies.filter(({ label }) => label === labels[i]),
+          shortNames,
         );
       }
     },
   };
 }
 
-/** What waits keeps its place, and what is new takes the first free one: no button moves under the reader's hand. */
-export function keepPlaces(places: Map<string, number>, keys: readonly string[]): void {
+/** Assigns slots to choices. Existing choices keep theirs, so that no button moves under the pointer. */
+export function assignSlots(places: Map<string, number>, keys: readonly string[]): void {
   for (const key of places.keys()) if (!keys.includes(key)) places.delete(key);
   const taken = new Set(places.values());
   for (const key of keys) {
@@ -117,7 +117,7 @@ export function keepPlaces(places: Map<string, number>, keys: readonly string[])
   }
 }
 
-function partOf({ name, text, was }: StageNode['state'][number]): HTMLElement {
+function renderField({ name, text, was }: StageNode['state'][number]): HTMLElement {
   const part = html('span', was === undefined ? '' : 'new');
   if (name) part.append(html('i', '', name), ' ');
   if (was && was.length + text.length < 18) part.append(html('s', '', was), ' ');
@@ -126,9 +126,9 @@ function partOf({ name, text, was }: StageNode['state'][number]): HTMLElement {
   return part;
 }
 
-function lieOf(label: string) {
+function createLieRow(label: string) {
   const root = html('span', 'lie');
-  const buttons = new Kept((key) => {
+  const buttons = new KeyedElements((key) => {
     const root = html('span', 'choice own');
     root.dataset.key = key;
     const go = root.appendChild(html('button', 'go'));
@@ -139,18 +139,18 @@ function lieOf(label: string) {
   root.append(html('b', '', label), ' \u2192 ', line);
   return {
     root,
-    draw(choices: readonly Choice[], shorts: readonly string[]): void {
-      for (const [i, { root: one, go }] of buttons.only(choices.map(({ key }) => key)).entries()) {
+    draw(choices: readonly Choice[], shortNames: readonly string[]): void {
+      for (const [i, { root: one, go }] of buttons.reconcile(choices.map(({ key }) => key)).entries()) {
         const { to, idle, thread } = choices[i] as Choice;
-        put(one, { class: `choice own ${colour(thread)}${idle ? ' idle' : ''}` });
-        put(go, { 'aria-label': `${label} to ${shorts[to as number]}`, tabindex: -1 });
-        say(go, shorts[to as number] as string);
+        setAttributes(one, { class: `choice own ${colour(thread)}${idle ? ' idle' : ''}` });
+        setAttributes(go, { 'aria-label': `${label} to ${shortNames[to as number]}`, tabindex: -1 });
+        setText(go, shortNames[to as number] as string);
       }
     },
   };
 }
 
-function choiceOf(key: string) {
+function createChoiceButton(key: string) {
   const root = html('span', 'choice');
   root.dataset.key = key;
   const [go, label, from] = [html('button', 'go'), html('b'), html('small')];
@@ -162,26 +162,26 @@ function choiceOf(key: string) {
   root.append(go, twice, lose);
   return {
     root,
-    draw(choice: Choice, place: number, shorts: readonly string[]): void {
+    draw(choice: Choice, place: number, shortNames: readonly string[]): void {
       const { thread, idle, early, move, numbers } = choice;
-      const look = [
+      const classes = [
         idle && 'idle',
         early && 'early',
         move === null && 'waits',
         choice.from === null && 'own',
       ];
-      put(root, { class: ['choice', colour(thread), ...look.filter(Boolean)].join(' ') });
-      put(root, {
+      setAttributes(root, { class: ['choice', colour(thread), ...classes.filter(Boolean)].join(' ') });
+      setAttributes(root, {
         'data-place': place,
         style: `--row: ${Math.floor(place / 2) + 1}; --column: ${(place % 2) + 1}`,
       });
-      say(label, `${choice.label}${numbers.length > 1 ? ` (${numbers.length})` : ''}`);
-      say(from, choice.from === null ? '' : ` \u2190 ${shorts[choice.from]}`);
-      put(go, { 'aria-disabled': String(move === null) });
+      setText(label, `${choice.label}${numbers.length > 1 ? ` (${numbers.length})` : ''}`);
+      setText(from, choice.from === null ? '' : ` \u2190 ${shortNames[choice.from]}`);
+      setAttributes(go, { 'aria-disabled': String(move === null) });
       twice.hidden = choice.duplicate === null;
       lose.hidden = choice.lose === null;
-      put(lose, { 'aria-label': `Lose ${choice.label}` });
-      put(twice, { 'aria-label': `Duplicate ${choice.label}` });
+      setAttributes(lose, { 'aria-label': `Lose ${choice.label}` });
+      setAttributes(twice, { 'aria-label': `Duplicate ${choice.label}` });
     },
   };
 }

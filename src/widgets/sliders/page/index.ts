@@ -1,25 +1,20 @@
 import { formatPercent } from '../../../util/format-percent.js';
-import { html, put, say, svg } from '../../page/dom.js';
+import { html, setAttributes, setText, svg } from '../../page/dom.js';
+import type { RenderContext } from '../../page/model.js';
 import { storeSnapshots } from '../../page/store-snapshots.js';
-import type { SlidersState } from '../sliders.js';
+import type { SlidersState } from '../static-figure.js';
 
 /*
- * Curves against the loss rate, and below them the sliders. All curves are here from the beginning, so nobody has to be asked.
+ * The front end of `sliders`. All curves are in the state, so it never calls the kernel.
  */
 
-interface Model {
-  get<Key extends keyof SlidersState>(key: Key): SlidersState[Key];
-  set<Key extends keyof SlidersState>(key: Key, value: SlidersState[Key]): void;
-  save_changes(): void;
-}
-
-/** The plot's frame, in the picture's own units. */
+/** The plot area, in SVG user units. */
 const [LEFT, TOP, WIDE, HIGH] = [56, 12, 560, 260];
 const x = (share: number): number => LEFT + share * WIDE;
 const y = (share: number): number => TOP + (1 - share) * HIGH;
 const percent = (share: number, digits = 1): string => formatPercent(share, digits, { trimZeros: true });
 
-function render({ model, el }: { readonly model: Model; readonly el: HTMLElement }): void {
+function render({ model, el }: RenderContext<SlidersState>): void {
   const { outcomes, parameters, curves } = model.get('data');
   let values = model.get('values');
   const root = html('div', 'ql-page ql-sliders');
@@ -27,20 +22,20 @@ function render({ model, el }: { readonly model: Model; readonly el: HTMLElement
   root.addEventListener('keydown', (event) => event.stopPropagation());
 
   const picture = svg('svg');
-  put(picture, { viewBox: `0 0 ${LEFT + WIDE + 24} ${TOP + HIGH + 44}`, role: 'img' });
+  setAttributes(picture, { viewBox: `0 0 ${LEFT + WIDE + 24} ${TOP + HIGH + 44}`, role: 'img' });
   for (const share of [0, 0.25, 0.5, 0.75, 1]) {
     const [across, up] = [picture.appendChild(svg('text', 'across')), picture.appendChild(svg('text', 'up'))];
-    put(picture.appendChild(svg('path', 'grid')), {
+    setAttributes(picture.appendChild(svg('path', 'grid')), {
       d: `M${x(0)} ${y(share)}H${x(1)}M${x(share)} ${y(0)}v5`,
     });
-    put(across, { x: x(share), y: y(0) + 20 });
-    put(up, { x: x(0) - 8, y: y(share) + 5 });
-    say(across, percent(share));
-    say(up, percent(share));
+    setAttributes(across, { x: x(share), y: y(0) + 20 });
+    setAttributes(up, { x: x(0) - 8, y: y(share) + 5 });
+    setText(across, percent(share));
+    setText(up, percent(share));
   }
   const title = picture.appendChild(svg('text', 'across'));
-  put(title, { x: x(0.5), y: y(0) + 40 });
-  say(title, 'messages lost');
+  setAttributes(title, { x: x(0.5), y: y(0) + 40 });
+  setText(title, 'messages lost');
   const at = picture.appendChild(svg('path', 'at'));
   const drawn = outcomes.map((_, i) => ({
     before: picture.appendChild(svg('path', `curve before thread-${i % 6}`)),
@@ -49,16 +44,16 @@ function render({ model, el }: { readonly model: Model; readonly el: HTMLElement
   }));
   const reading = html('p', 'reading');
   reading.setAttribute('aria-live', 'polite');
-  const told = outcomes.map((name, i) => ({ name, part: html('b', `thread-${i % 6}`) }));
+  const readings = outcomes.map((name, i) => ({ name, part: html('b', `thread-${i % 6}`) }));
   const where = html('span');
-  reading.append(where, ...told.map(({ part }) => part));
+  reading.append(where, ...readings.map(({ part }) => part));
 
   const controls = html('div', 'sliders');
-  const slider = (name: string, of: readonly number[], word: (value: number) => string): void => {
+  const slider = (name: string, of: readonly number[], format: (value: number) => string): void => {
     const [label, input, value] = [html('label'), html('input'), html('output')];
     const start = of.indexOf(values[name] as number);
-    put(input, { type: 'range', min: 0, max: of.length - 1, step: 1, value: Math.max(0, start) });
-    const show = (): void => say(value, word(values[name] as number));
+    setAttributes(input, { type: 'range', min: 0, max: of.length - 1, step: 1, value: Math.max(0, start) });
+    const show = (): void => setText(value, format(values[name] as number));
     input.addEventListener('input', () => {
       values = { ...values, [name]: of[Number(input.value)] as number };
       model.set('values', values);
@@ -84,21 +79,24 @@ function render({ model, el }: { readonly model: Model; readonly el: HTMLElement
     const loss = values.loss as number;
     for (const [i, { before, curve, point }] of drawn.entries()) {
       const row = rows[i] as readonly number[];
-      // The curve before stays, pale: what the slider has changed is what lies between the two.
-      if (key !== next) put(before, { d: curve.getAttribute('d') ?? '' });
-      put(curve, { d: `M${row.map((share, at) => `${x(at / 100)} ${y(share).toFixed(1)}`).join('L')}` });
+      // The previous curve stays visible in a pale colour, to show what the slider changed.
+      if (key !== next) setAttributes(before, { d: curve.getAttribute('d') ?? '' });
+      setAttributes(curve, {
+        d: `M${row.map((share, at) => `${x(at / 100)} ${y(share).toFixed(1)}`).join('L')}`,
+      });
       const share = row[Math.round(100 * loss)] as number;
-      put(point, { cx: x(loss), cy: y(share), r: 5 });
-      const { name, part } = told[i] as (typeof told)[number];
-      say(part, `${name} ${percent(share)}`);
+      setAttributes(point, { cx: x(loss), cy: y(share), r: 5 });
+      const { name, part } = readings[i] as (typeof readings)[number];
+      setText(part, `${name} ${percent(share)}`);
     }
     key = next;
-    put(at, { d: `M${x(loss)} ${y(0)}V${y(1)}` });
-    say(where, `${percent(loss)} lost${words ? `, ${words}` : ''}:`);
+    setAttributes(at, { d: `M${x(loss)} ${y(0)}V${y(1)}` });
+    setText(where, `${percent(loss)} lost${words ? `, ${words}` : ''}:`);
   }
   draw();
   root.append(reading, picture, controls);
   el.replaceChildren(root);
 }
 
+export { createLocalModel } from '../../page/model.js';
 export default { initialize: storeSnapshots, render };
