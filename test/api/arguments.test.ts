@@ -738,7 +738,7 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     ],
     [
       () => call.solve(paxosRound({ delay: library.exponential(1) })),
-      /^solve needs messages that all take the same time: delay: constant\(ms\)\..*an exponential delay/,
+      /^solve needs constant message delays, .* exponential delays\. Set delay: constant\(ms\)/,
     ],
     [() => call.solve(system({ nodes: 1, role: role({ start }) })), /^solve needs an outcome/],
     [() => call.solve(paxosRound(), { outcomes: {} }), /^solve needs an outcome/],
@@ -764,19 +764,19 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     ],
     [
       () => call.solve(paxosRound(), { unknowns: ['lost'] }),
-      /^unknowns of solve names 'lost', which it does not know; it takes such as 'loss', /,
+      /^Cannot solve for 'lost': it is not a valid unknown\. Use a name such as 'loss', /,
     ],
     [
       () => call.solve(paxosRound({ loss: 0.1 }), { unknowns: ['loss 0.2'] }),
-      /^unknowns of solve names 'loss 0\.2', but no link has that loss rate: there is 0\.1\.$/,
+      /^Cannot solve for 'loss 0\.2': no link has that loss rate\. The rates are: 0\.1\.$/,
     ],
     [
       () => call.solve(paxosRound(), { unknowns: ['crash'] }),
-      /^unknowns of solve names 'crash', but no crash of this system is random/,
+      /^Cannot solve for 'crash': this system has no random crash/,
     ],
     [
       () => call.solve(paxosRound(), { unknowns: ['toss coin'] }),
-      /^unknowns of solve names 'toss coin', but no node ever makes flip\('coin', …\): nothing is flipped\.$/,
+      /^Cannot solve for 'toss coin': no node calls flip\('coin', …\)\. This protocol has no flips\.$/,
     ],
     [
       () => call.solve(paxosRound(), { limits: { depth: 3 } }),
@@ -784,16 +784,16 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     ],
     [
       () => call.solve(paxosRound(), { limits: { remainder: 2 } }),
-      /^`remainder` of limits must be a number from 0 to 1, but is 2\.$/,
+      /^`limits\.remainder` must be a number from 0 to 1, but is 2\.$/,
     ],
     [() => call.solve(paxosRound(), { counts: 3 }), /^`counts` of solve takes its options as an object/],
     [
       () => call.solve(paxosRound(), { counts: { sent: 3 } }),
-      /^The count 'sent' must be a function of what happens that gives a number, but is 3\.$/,
+      /^The count 'sent' must be a function that returns a number for each event, but is 3\.$/,
     ],
     [
       () => call.solve(paxosRound(), { counts: { sent: () => 'many' } }),
-      /^The count 'sent' must give a number of each thing that happens, but gave 'many' of start at node 0\.$/,
+      /^The count 'sent' must return a finite number for every event, but returned 'many' for start at node 0\.$/,
     ],
     [
       () => call.solve(paxosRound(), { given: true }),
@@ -801,35 +801,35 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     ],
     [
       () => call.solve(paxosRound(), { given: () => 1 }),
-      /^The condition given must answer true or false, but answered 1\.$/,
+      /^The given condition must answer true or false, but answered 1\.$/,
     ],
     [
       () => call.solve(paxosRound(), { given: () => false }),
-      /^given holds at no end that a run can come to, so nothing can be said/,
+      /^The given condition is false at the end of every run, so conditional/,
     ],
     [
       () => call.solve(paxosRound(), { given: () => true, counts: { sent: library.messagesSent } }),
-      /^solve averages counts over all runs.*: ask for sent without given\.$/,
+      /^solve cannot combine counts with given.* Compute sent in a separate call without given\.$/,
     ],
     [
       () => call.solve(paxosRound(), { limits: { states: 0 } }),
-      /^`states` of limits .* of at least 1, but is 0\.$/,
+      /^`limits\.states` .* of at least 1, but is 0\.$/,
     ],
     [
       () => call.solve(paxosRound(), { limits: { draws: 1e6 } }),
-      /^`draws` of limits must be a whole number from 1 to 30000, but is 1000000\.$/,
+      /^`limits\.draws` must be a whole number from 1 to 30000, but is 1000000\.$/,
     ],
     [
       () => call.solve(paxosRound({ nodes: 2 })).outcomes.success.at(20),
-      /^The loss rate of at must be a number from 0 to 1, but is 20\. For 20%, write 0\.2\.$/,
+      /^The loss rate passed to at\(\) must be a number from 0 to 1, but is 20\. For 20%, write 0\.2\.$/,
     ],
     [
       () => call.solve(paxosRound({ nodes: 2 })).outcomes.success.toLatex('x'),
-      /^The letter of toLatex must be one of p, q, but is 'x'\.$/,
+      /^The argument of toLatex\(\) must be one of p, q, but is 'x'\.$/,
     ],
     [
       () => call.solve(paxosRound(), { limits: { states: 1 } }).outcomes.success.at(0.2),
-      /^solve stopped after 1 states, .* knows lower and upper/,
+      /^solve stopped at the state limit \(limits\.states is 1\), .* \.lower and \.upper bounds/,
     ],
   ],
   solveSteps: [

@@ -1,6 +1,6 @@
 import type { Local } from '../../model/local-step.js';
-import type { System } from '../../model/system.js';
-import { buildEnd } from '../end-state.js';
+import type { End, System } from '../../model/system.js';
+import { buildEnd, callPredicate, evaluateOutcomes } from '../end-state.js';
 import { constantPolynomial, evaluate } from './algebra/polynomial.js';
 import {
   lowestTerms,
@@ -12,25 +12,47 @@ import {
   ZERO_FUNCTION,
 } from './algebra/rational-function.js';
 import type { Rational } from './algebra/rational-number.js';
-import { CONDITION_KEY, type Condition, createClassifier, outcomeKey } from './condition.js';
+import { NoSolutionError } from './errors.js';
 import { type Counts, createStepCounter, type StepCounter } from './event-counts.js';
-import { NoSolutionError } from './no-solution-error.js';
 import type { Distribution, Limits } from './propagate-probabilities.js';
 import { boundedSolution, exactSolution, type Solution } from './solution.js';
+import type { Classifier } from './symmetry/outcome-shares.js';
 import type { Symmetry } from './symmetry/reduction.js';
 import type { Transitions } from './transitions.js';
 import { chargeWork } from './work-limit.js';
 
-/** What is asked of a system. */
+/** A condition on the end of a run, for conditional probabilities. */
+export type Condition = (end: End) => boolean;
+
+/** The keys of a classification. The prefix keeps an outcome named 'given' distinct from the condition. */
+const CONDITION_KEY = 'given';
+const outcomeKey = (outcome: string): string => `outcome ${outcome}`;
+
+/** Evaluates the condition and the outcomes on a final state. If the condition fails, every outcome is false. */
+const createClassifier =
+  (system: System, given: Condition | undefined): Classifier =>
+  (end) => {
+    const holds = given === undefined || callPredicate('The given condition', given, end);
+    const outcomes = Object.entries(
+      holds
+        ? evaluateOutcomes(system, end)
+        : Object.fromEntries(Object.keys(system.outcomes).map((name) => [name, false])),
+    );
+    return {
+      [CONDITION_KEY]: holds,
+      ...Object.fromEntries(outcomes.map(([name, is]) => [outcomeKey(name), is])),
+    };
+  };
+
+/** What the caller wants to know about a system. */
 export interface Questions {
   readonly system: System;
   readonly given: Condition | undefined;
   readonly counts: Counts;
-  /** By name. The index of each is its number in polynomials. */
+  /** The names of the unknowns, in the order that polynomials use. */
   readonly unknowns: readonly string[];
 }
 
-/** What a walk answers. */
 export interface Answers {
   readonly outcomes: { readonly [name: string]: Solution };
   readonly expected: { readonly [name: string]: Solution };
@@ -39,36 +61,36 @@ export interface Answers {
 export function buildSolutions(
   questions: Questions,
   steps: Transitions,
-  walked: Distribution,
+  distribution: Distribution,
   limits: Limits,
   symmetry: Symmetry,
 ): Answers {
-  const why = reasonOf(walked, limits);
+  const why = describeStop(distribution, limits);
   return {
-    outcomes: outcomesOf(questions, steps, walked, why, symmetry),
-    expected: expectedOf(questions, steps, walked, why),
+    outcomes: outcomesOf(questions, steps, distribution, why, symmetry),
+    expected: expectedOf(questions, steps, distribution, why),
   };
 }
 
-function reasonOf({ stopped }: Distribution, limits: Limits): string | null {
+function describeStop({ stopped }: Distribution, limits: Limits): string | null {
   switch (stopped) {
     case null:
       return null;
     case 'states':
-      return `stopped after ${limits.states} states, its limit (limits: { states })`;
+      return `stopped at the state limit (limits.states is ${limits.states})`;
     case 'draws':
-      return `left off where chance had decided ${limits.draws} times, its limit (limits: { draws })`;
+      return `stopped at the limit on random choices per run (limits.draws is ${limits.draws})`;
     case 'remainder':
-      return `stopped where less than ${limits.remainder} was undecided, its limit (limits: { remainder })`;
+      return `stopped once the unfinished runs were unlikely enough (limits.remainder is ${limits.remainder})`;
     case 'interrupted':
-      return 'was told to stop';
+      return 'was interrupted';
   }
 }
 
 function outcomesOf(
   { system, given, unknowns }: Questions,
   { tables }: Transitions,
-  { ends, undecided, hasTrap }: Distribution,
+  { ends, undecided, mayNotTerminate }: Distribution,
   why: string | null,
   symmetry: Symmetry,
 ): Answers['outcomes'] {
@@ -88,62 +110,65 @@ function outcomesOf(
     }
   }
   const sumOf = (name: string) => sums.get(name) ?? ZERO_FUNCTION;
-  const left = ratioOf(undecided);
-  const trap = (point: readonly Rational[]) => (hasTrap(point) ? NEVER_ENDS : null);
+  const unfinished = ratioOf(undecided);
+  const whyNonTerminating = (point: readonly Rational[]) => (mayNotTerminate(point) ? NEVER_ENDS : null);
   if (given === undefined) {
-    return named(Object.keys(system.outcomes), (name) => {
+    return mapNames(Object.keys(system.outcomes), (name) => {
       const known = lowestTerms(sumOf(outcomeKey(name)));
-      if (why === null) return exactSolution(known, { unknowns, trouble: trap });
-      return boundedSolution(known, lowestTerms(plus(known, left)), why, { unknowns });
+      if (why === null) return exactSolution(known, { unknowns, whyUndefined: whyNonTerminating });
+      return boundedSolution(known, lowestTerms(plus(known, unfinished)), why, { unknowns });
     });
   }
   const holds = lowestTerms(sumOf(CONDITION_KEY));
   if (why === null && holds.numerator.terms.size === 0) {
     throw new NoSolutionError(
-      'given holds at no end that a run can come to, so nothing can be said of the runs in which it does.',
+      'The given condition is false at the end of every run, so conditional probabilities are undefined. Check the condition.',
     );
   }
-  const never = (point: readonly Rational[]) =>
-    trap(point) ??
-    (evaluate(holds.numerator, point).numerator === 0n ? 'the condition never holds there' : null);
-  const most = plus(holds, left);
-  return named(Object.keys(system.outcomes), (name) => {
+  const whyUndefined = (point: readonly Rational[]) =>
+    whyNonTerminating(point) ??
+    (evaluate(holds.numerator, point).numerator === 0n ? 'the given condition has probability 0' : null);
+  const maxHolds = plus(holds, unfinished);
+  return mapNames(Object.keys(system.outcomes), (name) => {
     const both = sumOf(outcomeKey(name));
-    if (why === null) return exactSolution(quotient(both, holds), { unknowns, trouble: never });
-    // All undecided runs may meet the condition: none of them with the outcome (lower bound), or all of them (upper bound).
-    return boundedSolution(quotient(both, most), quotient(plus(both, left), most), why, { unknowns });
+    if (why === null) return exactSolution(quotient(both, holds), { unknowns, whyUndefined });
+    // The extremes: all unfinished runs meet the condition, and none (lower bound) or all (upper bound) have the
+    // outcome.
+    return boundedSolution(quotient(both, maxHolds), quotient(plus(both, unfinished), maxHolds), why, {
+      unknowns,
+    });
   });
 }
 
-const NEVER_ENDS = 'there runs may never end';
+const NEVER_ENDS = 'runs may never terminate';
 
 function expectedOf(
   { system, counts, unknowns }: Questions,
   steps: Transitions,
-  walked: Distribution,
+  distribution: Distribution,
   why: string | null,
 ): Answers['expected'] {
-  const about = {
+  const context = {
     unknowns,
-    trouble: (point: readonly Rational[]) => (walked.hasTrap(point) ? NEVER_ENDS : null),
+    whyUndefined: (point: readonly Rational[]) => (distribution.mayNotTerminate(point) ? NEVER_ENDS : null),
   };
   const tally: StepCounter = createStepCounter(system, steps, counts);
   const names = Object.keys(counts);
-  return named(names, (name) => {
+  return mapNames(names, (name) => {
     const at = names.indexOf(name);
     let sum = ZERO_FUNCTION;
-    let falls = false;
-    for (const [step, often] of walked.steps) {
+    let decreases = false;
+    for (const [step, frequency] of distribution.steps) {
       const count = tally(step)[at];
       if (count === undefined || count.numerator === 0n) continue;
-      if (count.numerator < 0n) falls = true;
-      sum = plus(sum, times(often, ratioOf(constantPolynomial(count))));
+      if (count.numerator < 0n) decreases = true;
+      sum = plus(sum, times(frequency, ratioOf(constantPolynomial(count))));
     }
     const known = lowestTerms(sum);
-    if (why === null) return exactSolution(known, about);
-    return boundedSolution(falls ? null : known, null, why, about);
+    if (why === null) return exactSolution(known, context);
+    return boundedSolution(decreases ? null : known, null, why, context);
   });
 }
 
-const named = (names: readonly string[], solution: (name: string) => Solution): Answers['outcomes'] =>
+const mapNames = (names: readonly string[], solution: (name: string) => Solution): Answers['outcomes'] =>
   Object.fromEntries(names.map((name) => [name, solution(name)]));

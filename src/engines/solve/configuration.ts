@@ -2,19 +2,19 @@ import type { StepCache } from '../simulate/step-cache.js';
 import { chargeWork } from './work-limit.js';
 
 /**
- * The state of a system between two events, in numbers of its tables. Pending events are sorted by when they happen:
- * first those that happen at once, then by time, and at the same time in the order in which they were caused.
+ * The global state between two events, as indices into the step cache. Pending events are in execution order: immediate
+ * events first, then by due time, with ties in the order in which they were scheduled.
  */
 export interface Configuration {
   /** Each node's local state. */
   readonly locals: number[];
   /** The pending events; `~i` is the toss `specials[i]`. A message may still turn out to be lost. */
   readonly items: number[];
-  /** When each is due, in ms since the start. */
+  /** The due time of each pending event, in ms. */
   readonly dues: number[];
-  /** How many of the first ones happen at once, before all others. */
+  /** The number of immediate events at the front of `items`. */
   urgent: number;
-  /** How many events each node has left before it crashes; empty where no crash counts events. */
+  /** The number of events each node handles before it crashes. Empty if no crash uses `afterEvents`. */
   readonly left: number[];
 }
 
@@ -26,11 +26,11 @@ export const copyConfiguration = ({ locals, items, dues, urgent, left }: Configu
   left: left.slice(),
 });
 
-/** Equal configurations, and no others, have the same key. */
+/** Returns a key that is equal exactly for equal configurations. */
 export const configurationKey = ({ locals, items, dues, urgent, left }: Configuration): string =>
   `${locals.join()};${items.join()};${dues.join()};${urgent};${left.join()}`;
 
-/** A 53-bit hash, made of two multiplicative ones. */
+/** Returns a 53-bit hash that combines two multiplicative hashes. */
 export function hashConfiguration({ locals, items, dues, urgent, left }: Configuration): number {
   let low = urgent + 1;
   let high = items.length;
@@ -43,7 +43,7 @@ export function hashConfiguration({ locals, items, dues, urgent, left }: Configu
   return (high >>> 11) * 2 ** 32 + (low >>> 0);
 }
 
-/** Adds a pending event, behind all that are due no later. */
+/** Inserts a pending event after all events that are due at or before `due`. */
 export function schedule({ items, dues, urgent }: Configuration, item: number, due: number): void {
   let at = items.length;
   while (at > urgent && (dues[at - 1] as number) > due) at--;
@@ -52,7 +52,7 @@ export function schedule({ items, dues, urgent }: Configuration, item: number, d
   dues.splice(at, 0, due);
 }
 
-/** Adds an event that happens at once: after the others that do, or before them. */
+/** Inserts an immediate event after the other immediate events, or before them if `first` is set. */
 export function scheduleImmediate(
   configuration: Configuration,
   item: number,
@@ -65,10 +65,10 @@ export function scheduleImmediate(
   configuration.urgent++;
 }
 
-/** Added to the number of a message that surely arrives: the second copy of a duplicated one. */
+/** An offset that marks a message as the second copy of a duplicate, which is certain to arrive. */
 export const DUPLICATE = 2 ** 30;
 
-/** Puts the second copy of a message right behind what happens at once. */
+/** Inserts the second copy of a message directly after the immediate events. */
 export function scheduleDuplicate(
   { items, dues, urgent }: Configuration,
   message: number,
@@ -78,14 +78,13 @@ export function scheduleDuplicate(
   dues.splice(urgent, 0, now);
 }
 
-/** Removes the event that happens first. */
 export function removeFirstEvent(configuration: Configuration): void {
   configuration.items.shift();
   configuration.dues.shift();
   if (configuration.urgent > 0) configuration.urgent--;
 }
 
-/** Stops a timer, where it runs. */
+/** Removes a timer if it is pending. */
 export function removeTimer({ items, dues }: Configuration, timer: number): void {
   const at = items.indexOf(timer);
   if (at < 0) return;
@@ -93,10 +92,25 @@ export function removeTimer({ items, dues }: Configuration, timer: number): void
   dues.splice(at, 1);
 }
 
-/** Stops all timers of a node. */
 export function removeNodeTimers(configuration: Configuration, node: number, tables: StepCache): void {
   const running = configuration.items.filter(
     (item) => item >= 0 && tables.to[item] === node && tables.events[item]?.event === 'timer',
   );
   for (const timer of running) removeTimer(configuration, timer);
+}
+
+/** The significant digits kept in a time difference. The rest is rounding error. */
+const TIME_DIGITS = 12;
+
+/**
+ * Shifts a configuration back in time so that its next event is due at `since`; an earlier one is returned unchanged.
+ * This preserves its future as long as nothing after `since` depends on absolute time.
+ *
+ * @param since the end of the last partition
+ */
+export function shiftTime(configuration: Configuration, since: number): Configuration {
+  const first = configuration.dues[0] as number;
+  if (first <= since) return configuration;
+  const round = (due: number) => (Number.isInteger(due) ? due : Number(due.toPrecision(TIME_DIGITS)));
+  return { ...configuration, dues: configuration.dues.map((due) => since + round(due - first)) };
 }

@@ -12,10 +12,10 @@ import {
 import { rational, toRational } from './algebra/rational-number.js';
 import { findRoots, type Root } from './algebra/root-isolation.js';
 
-/** A place where two curves are equal: they cross there, or touch. */
+/** A point at which two curves cross or touch. */
 export type Crossing = Root;
 
-/** The parts of a curve that are needed here. */
+/** The subset of `ExactCurve` used here. */
 interface Curve {
   readonly unknowns: readonly string[];
   readonly numerator: { readonly terms: Terms };
@@ -28,32 +28,34 @@ type Terms = readonly {
 }[];
 
 /**
- * Every place strictly between 0 and 1 where a curve in one unknown is equal to another, or to a number, ascending.
+ * Finds the points strictly between 0 and 1 at which two curves in one unknown are equal, in ascending order.
  *
- * @throws ArgumentError for what is neither, for another unknown, for several, and where both are equal everywhere
+ * @throws ArgumentError if `other` is not a curve or a number, the unknowns differ, or the curves are identical
  */
 export function findCrossings(one: Curve, other: Curve | number): Crossing[] {
-  const [here, there] = [ratioOf(one), ratioOf(other)];
+  const [a, b] = [toRationalFunction(one), toRationalFunction(other)];
   const names = new Set([one, other].flatMap((of) => (typeof of === 'number' ? [] : of.unknowns)));
   if (names.size > 1) {
     throw new ArgumentError(
-      `crossings needs curves in one unknown, the same in both, but these are in ${[...names].join(' and ')}.`,
+      `crossings() needs curves in the same single unknown, but these have the unknowns ${[...names].join(' and ')}.`,
     );
   }
   const difference = add(
-    multiply(here.numerator, there.denominator),
-    negative(multiply(there.numerator, here.denominator)),
+    multiply(a.numerator, b.denominator),
+    negative(multiply(b.numerator, a.denominator)),
   );
   if (difference.terms.size > 0) return findRoots(difference);
-  throw new ArgumentError('crossings needs two different curves, but these are equal everywhere.');
+  throw new ArgumentError('crossings() needs two different curves, but these are equal everywhere.');
 }
 
-/** A curve as one polynomial over another. */
-function ratioOf(given: unknown): { readonly numerator: Polynomial; readonly denominator: Polynomial } {
+function toRationalFunction(given: unknown): {
+  readonly numerator: Polynomial;
+  readonly denominator: Polynomial;
+} {
   if (typeof given === 'number') {
     return {
       numerator: constantPolynomial(
-        toRational(checkNumber('What crossings are asked with', given, -1e300, 1e300)),
+        toRational(checkNumber('The argument of crossings()', given, -1e300, 1e300)),
       ),
       denominator: ONE,
     };
@@ -61,14 +63,14 @@ function ratioOf(given: unknown): { readonly numerator: Polynomial; readonly den
   const { numerator, denominator, unknowns } = (given ?? {}) as Partial<Curve>;
   if (numerator === undefined || denominator === undefined || !Array.isArray(unknowns)) {
     throw new ArgumentError(
-      'crossings takes another curve, such as solve(paxosRound({ nodes: 3 })).outcomes.success, or a number, ' +
+      'crossings() takes another curve, such as solve(paxosRound({ nodes: 3 })).outcomes.success, or a number, ' +
         `but was given ${formatValue(given)}.`,
     );
   }
   return { numerator: polynomialOf(numerator.terms), denominator: polynomialOf(denominator.terms) };
 }
 
-/** Turns the public form of a polynomial back into the internal one. */
+/** Converts a polynomial from its public form to the internal one. */
 const polynomialOf = (terms: Terms): Polynomial =>
   terms.reduce<Polynomial>((sum, { coefficient, powers }) => {
     const [above = '0', below = '1'] = coefficient.split('/');

@@ -7,20 +7,20 @@ import { ArgumentError } from '../../util/errors.js';
 import { type Rational, rational, sum, toRational } from './algebra/rational-number.js';
 import type { Transitions } from './transitions.js';
 
-/** An event at one node, and what the node does then. */
+/** An event at one node and the node's reaction, as passed to the `counts` of `solve`. */
 export interface Happening<State = unknown> {
   readonly node: number;
   readonly event: NodeEvent;
-  /** The node's state; null before its start. */
+  /** The node's state before the event, or null if it has not started. */
   readonly before: State;
   readonly after: State;
-  /** The messages that it sends to other nodes: a broadcast sends one to each. */
+  /** The messages sent to other nodes. A broadcast has one entry for each recipient. */
   readonly sent: readonly { readonly to: number; readonly message: Value }[];
-  /** What it decides. */
+  /** The values that the node decides in this event. */
   readonly decided: readonly Value[];
 }
 
-/** Functions by name: each gives the number that an event at a node adds to the count. */
+/** Named counters. Each function returns the amount that one event adds to its count. */
 export type Counts<Name extends string = string, State = unknown> = {
   readonly [name in Name]: (happening: Happening<State>) => number;
 };
@@ -35,49 +35,49 @@ export type Counts<Name extends string = string, State = unknown> = {
  */
 export const messagesSent = ({ sent }: Happening): number => sent.length;
 
-/** For the number of a step, the values of all counts, in the order of their names. */
+/** Returns the increment of every count for a step, in the order of the counts. */
 export type StepCounter = (step: number) => readonly Rational[];
 
-/** @throws ArgumentError for what is no function */
+/** @throws ArgumentError if a count is not a function */
 export function validateCounts(given: unknown): Counts {
   checkOptionNames('counts of solve', given, Object.keys(given ?? {}));
   for (const [name, count] of Object.entries(given as object)) {
-    checkFunction(`The count '${name}'`, count, 'of what happens that gives a number');
+    checkFunction(`The count '${name}'`, count, 'that returns a number for each event');
   }
   return given as Counts;
 }
 
 /**
- * Asks the counts about a step, once for each step. A step includes the messages that the node sends itself.
+ * Evaluates the counts once per distinct step. A step includes the messages that the node sends to itself.
  *
- * @throws ArgumentError where a count throws or gives no number
+ * @throws ArgumentError if a count throws or does not return a finite number
  */
 export function createStepCounter(
   system: System,
   { tables, causes }: Transitions,
   counts: Counts,
 ): StepCounter {
-  const known: (readonly Rational[] | undefined)[] = [];
+  const cache: (readonly Rational[] | undefined)[] = [];
   const named = Object.entries(counts);
   if (named.length === 0) return () => [];
   return (step) => {
-    const before = known[step];
+    const before = cache[step];
     if (before !== undefined) return before;
     const { local, event } = causes[step] as Transitions['causes'][number];
     const node = tables.to[event] as number;
     const state = tables.locals[local] as Local;
     const { calls } = localStep(system, node, state, tables.events[event] as NodeEvent);
-    const happenings = calls.filter(isNoticed).map((call) => happeningOf(node, call));
-    const asked = named.map(([name, count]) =>
-      happenings.map((happening) => counted(name, count, happening)).reduce(sum, rational(0n)),
+    const happenings = calls.filter(isHandled).map((call) => happeningOf(node, call));
+    const increments = named.map(([name, count]) =>
+      happenings.map((happening) => evaluateCount(name, count, happening)).reduce(sum, rational(0n)),
     );
-    known[step] = asked;
-    return asked;
+    cache[step] = increments;
+    return increments;
   };
 }
 
-/** Whether the node saw the event: a node that is down sees none but its recovery. */
-const isNoticed = ({ event, before }: HandlerCall): boolean => before.up !== (event.event === 'recover');
+/** Whether the node handled the event. A crashed node handles only its recovery. */
+const isHandled = ({ event, before }: HandlerCall): boolean => before.up !== (event.event === 'recover');
 
 const happeningOf = (node: number, { event, before, after, effects }: HandlerCall): Happening => ({
   node,
@@ -90,7 +90,7 @@ const happeningOf = (node: number, { event, before, after, effects }: HandlerCal
   decided: after.decisions.slice(before.decisions.length),
 });
 
-function counted(name: string, count: Counts[string], happening: Happening): Rational {
+function evaluateCount(name: string, count: Counts[string], happening: Happening): Rational {
   let answer: unknown;
   try {
     answer = count(happening);
@@ -99,7 +99,7 @@ function counted(name: string, count: Counts[string], happening: Happening): Rat
   }
   if (typeof answer === 'number' && Number.isFinite(answer)) return toRational(answer);
   throw new ArgumentError(
-    `The count '${name}' must give a number of each thing that happens, but gave ${formatValue(answer)} of ` +
+    `The count '${name}' must return a finite number for every event, but returned ${formatValue(answer)} for ` +
       `${handlerName(happening.event)} at node ${happening.node}.`,
   );
 }

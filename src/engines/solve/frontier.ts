@@ -6,29 +6,30 @@ import { chargeWork } from './work-limit.js';
 export interface Weighted {
   readonly configuration: Configuration;
   weight: Polynomial;
-  /** The same as a float, with the values that the unknowns have in the system. */
-  likely: number;
-  /** How often chance decided on the way here, at most. */
+  /** `weight` as a float, evaluated at the system's own rates. */
+  estimate: number;
+  /** The largest number of random choices on any path to this configuration. */
   draws: number;
 }
 
 /**
- * The configurations that were reached and not expanded yet. Equal ones are merged: their probabilities add up.
+ * A priority queue of configurations that are reached but not yet expanded. Equal ones are merged by adding their
+ * probabilities.
  *
- * They are taken in the order of their next event's time. Where that is equal, those with the most events due at that
- * time come first: then nearly all predecessors of a configuration are taken before it.
+ * They are ordered by the time of their next event, and then by the number of events due at that time, most first. That
+ * way nearly all predecessors of a configuration are expanded before it.
  */
 export class Frontier {
-  /** By time, then by how many events are due then, then by key. */
+  /** Indexed by time, then by the number of events due at that time, then by key. */
   private readonly waiting = new Map<number, Map<string, Weighted>[]>();
-  /** The times, the latest first. */
+  /** The keys of `waiting`, in descending order. */
   private readonly times: number[] = [];
   /** One iterator for each level: a new one would scan all deleted entries again, which takes quadratic time. */
   private readonly cursors = new WeakMap<object, Iterator<[string, Weighted], undefined>>();
   private peakSize = 0;
   size = 0;
 
-  add({ configuration, weight, likely, draws }: Weighted): void {
+  add({ configuration, weight, estimate, draws }: Weighted): void {
     const time = configuration.dues[0] as number;
     const due = configuration.dues.filter((other) => other === time).length;
     const levels = this.levelsAt(time);
@@ -36,7 +37,7 @@ export class Frontier {
     const key = configurationKey(configuration);
     const known = levels[due].get(key);
     if (known === undefined) {
-      levels[due].set(key, { configuration, weight, likely, draws });
+      levels[due].set(key, { configuration, weight, estimate, draws });
       this.size++;
       if (this.size > this.peakSize) {
         // Memory that stays in use is charged on top of the time.
@@ -45,7 +46,7 @@ export class Frontier {
       }
     } else {
       known.weight = add(known.weight, weight);
-      known.likely += likely;
+      known.estimate += estimate;
       known.draws = Math.max(known.draws, draws);
     }
   }
@@ -62,7 +63,7 @@ export class Frontier {
     return levels;
   }
 
-  /** Removes the first one and returns it; undefined where there is none. */
+  /** Removes and returns the first configuration, or undefined if the queue is empty. */
   take(): Weighted | undefined {
     for (;;) {
       const time = this.times.at(-1);
@@ -85,7 +86,6 @@ export class Frontier {
     }
   }
 
-  /** All of them. */
   *all(): Generator<Weighted> {
     for (const levels of this.waiting.values()) for (const level of levels) yield* level?.values() ?? [];
   }

@@ -6,80 +6,78 @@ import { Frontier, type Weighted } from './frontier.js';
 import type { Symmetry } from './symmetry/reduction.js';
 import type { Transitions } from './transitions.js';
 
-/** When to stop. */
 export interface Limits {
-  /** After so many states. */
+  /** The maximum number of states. */
   readonly states: number;
-  /** Along a path on which chance has decided so many times. */
+  /** The maximum number of random choices in one run. */
   readonly draws: number;
-  /** When less probability than this is undecided, with the values that the unknowns have in the system. */
+  /** Stop once the unfinished runs have less than this probability, at the system's own rates. */
   readonly remainder: number;
 }
 
-/** How far `solve` has come. */
+/** The progress of `solveSteps`. */
 export interface SolveProgress {
-  /** How many states have been visited. */
+  /** The number of states visited. */
   readonly states: number;
-  /** How many are known and not visited yet. */
+  /** The number of states discovered but not yet visited. */
   readonly waiting: number;
-  /** The probability, about, of the runs that are not followed to their end yet, with the system's own values. */
+  /** The approximate probability of the unfinished runs, at the system's own rates. */
   readonly undecided: number;
 }
 
-/** Work in pieces, which can be stopped between two of them. */
+/** A computation that yields its progress and can be stopped at each yield. */
 export type Resumable<Result> = Generator<SolveProgress, Result, 'stop' | undefined>;
 
-/** An end: each node's last local state, and the probability that a run ends so. */
+/** A final state, as each node's local state, with its probability. */
 export interface WeightedEnd {
   readonly locals: readonly number[];
   readonly weight: RationalFunction;
 }
 
-/** What a walk has found. */
+/** The probability distribution over final states. */
 export interface Distribution {
   readonly ends: readonly WeightedEnd[];
-  /** How often each step is taken in a run, on average; by its number. */
+  /** The expected number of times that each step is taken, by step index. */
   readonly steps: ReadonlyMap<number, RationalFunction>;
   /** The probability of the runs that a limit cut off. */
   readonly undecided: Polynomial;
   readonly states: number;
   readonly stopped: keyof Limits | 'interrupted' | null;
-  /** Whether some runs return to an earlier state, so that they may go on for any time. */
+  /** Whether the state graph has cycles, so that runs have unbounded length. */
   readonly cycles: boolean;
-  /** Whether runs may never end where the unknowns have these values. */
-  readonly hasTrap: (values: readonly Rational[]) => boolean;
+  /** Whether a run may never terminate at these values of the unknowns. */
+  readonly mayNotTerminate: (values: readonly Rational[]) => boolean;
 }
 
-/** What a walk is to do. */
 export interface SolverContext {
   readonly steps: Transitions;
   readonly limits: Limits;
   readonly symmetry: Pick<Symmetry, 'represent'>;
   /** The values that the unknowns have in the system. */
   readonly values: () => readonly Rational[];
-  /** Whether to add up how often each step is taken. */
+  /** Whether to compute `Distribution.steps`. */
   readonly counting: boolean;
 }
 
-/** Progress is reported after so many states. */
-const PIECE = 256;
+/** The number of states between progress reports. */
+const PROGRESS_INTERVAL = 256;
 
 /**
- * Goes forward in time from the beginning, along everything that chance may decide, and weighs each end with its
- * probability.
- * @param again whether a configuration was met before, at another time
- * @param otherwise what to try once when that happens; it returns null where it cannot solve the system, and 'stop'
- *   where it was stopped
+ * Propagates probability forward in time from the initial configuration, through every random choice, to the final
+ * states.
+ *
+ * @param isRepeated whether a configuration was already seen at another time
+ * @param solveCyclic tried once, at the first repetition; returns null if it cannot solve the system
  */
 export function* propagate(
   { steps, limits, symmetry: { represent }, values, counting }: SolverContext,
-  again: (configuration: Configuration) => boolean,
-  otherwise: () => Resumable<Distribution | 'stop' | null>,
+  isRepeated: (configuration: Configuration) => boolean,
+  solveCyclic: () => Resumable<Distribution | 'stop' | null>,
 ): Resumable<Distribution> {
   const frontier = new Frontier();
   const ends = new Map<string, { readonly locals: readonly number[]; weight: Polynomial }>();
-  const taken = new Map<number, Polynomial>();
-  const likelihood = likelihoods(values);
+  const stepCounts = new Map<number, Polynomial>();
+  const evaluateChance = createEvaluator(values);
   let cutOff = ZERO;
   let open = 1;
   let states = 0;
@@ -87,12 +85,12 @@ export function* propagate(
   let tried = false;
 
   const reach = (reached: Weighted): void => {
-    const { configuration, weight, likely } = reached;
+    const { configuration, weight, estimate } = reached;
     if (configuration.items.length > 0) {
       frontier.add(reached);
       return;
     }
-    open -= likely;
+    open -= estimate;
     const key = configuration.locals.join();
     const end = ends.get(key);
     if (end === undefined) ends.set(key, { locals: configuration.locals, weight });
@@ -102,26 +100,26 @@ export function* propagate(
   const undecided = (): Polynomial =>
     [...frontier.all()].reduce((sum, { weight }) => add(sum, weight), cutOff);
 
-  /** Floats add up rounding errors, so the last word is an exact sum. */
+  /** The float estimate accumulates rounding errors, so it is confirmed with an exact sum. */
   const isDecided = (): boolean => {
     if (limits.remainder === 0 || open >= limits.remainder) return false;
     open = toNumber(evaluate(undecided(), values()));
     return open < limits.remainder;
   };
 
-  reach({ configuration: represent(steps.beginning(), -1), weight: ONE, likely: 1, draws: 0 });
+  reach({ configuration: represent(steps.initial(), -1), weight: ONE, estimate: 1, draws: 0 });
   while (frontier.size > 0) {
     if (states + ends.size >= limits.states) stopped = 'states';
     else if (isDecided()) stopped = 'remainder';
-    else if (states % PIECE === PIECE - 1) {
+    else if (states % PROGRESS_INTERVAL === PROGRESS_INTERVAL - 1) {
       const request = yield { states: states + ends.size, waiting: frontier.size, undecided: open };
       if (request === 'stop') stopped = 'interrupted';
     }
     if (stopped !== null && stopped !== 'draws') break;
     const first = frontier.take() as Weighted;
-    if (!tried && again(first.configuration)) {
+    if (!tried && isRepeated(first.configuration)) {
       tried = true;
-      const found = yield* otherwise();
+      const found = yield* solveCyclic();
       if (found === 'stop') {
         stopped = 'interrupted';
         cutOff = add(cutOff, first.weight);
@@ -140,28 +138,28 @@ export function* propagate(
     const now = first.configuration.dues[0] as number;
     for (const { what, chance, step } of next) {
       const weight = multiply(first.weight, chance);
-      const likely = first.likely * likelihood(chance);
-      if (counting && step !== null) taken.set(step, add(taken.get(step) ?? ZERO, weight));
-      reach({ configuration: represent(what, now), weight, likely, draws });
+      const estimate = first.estimate * evaluateChance(chance);
+      if (counting && step !== null) stepCounts.set(step, add(stepCounts.get(step) ?? ZERO, weight));
+      reach({ configuration: represent(what, now), weight, estimate, draws });
     }
   }
   return {
     ends: Array.from(ends.values(), ({ locals, weight }) => ({ locals, weight: ratioOf(weight) })),
-    steps: new Map(Array.from(taken, ([step, weight]) => [step, ratioOf(weight)])),
+    steps: new Map(Array.from(stepCounts, ([step, weight]) => [step, ratioOf(weight)])),
     undecided: undecided(),
     states: states + ends.size,
     stopped,
     cycles: false,
-    hasTrap: () => false,
+    mayNotTerminate: () => false,
   };
 }
 
-/** Turns a probability into a float, with these values of the unknowns. */
-function likelihoods(values: () => readonly Rational[]): (chance: Polynomial) => number {
-  const known = new WeakMap<Polynomial, number>();
+/** Returns a cached function that evaluates a probability as a float. */
+function createEvaluator(values: () => readonly Rational[]): (chance: Polynomial) => number {
+  const cache = new WeakMap<Polynomial, number>();
   return (chance) => {
-    const likely = known.get(chance) ?? toNumber(evaluate(chance, values()));
-    known.set(chance, likely);
-    return likely;
+    const estimate = cache.get(chance) ?? toNumber(evaluate(chance, values()));
+    cache.set(chance, estimate);
+    return estimate;
   };
 }

@@ -5,7 +5,7 @@ import { add, complement, constantPolynomial, multiply, ONE, type Polynomial } f
 import { rational } from './algebra/rational-number.js';
 import type { Unknowns } from './unknowns.js';
 
-/** Something that may happen, and its probability as a polynomial in the unknowns. */
+/** One result of a random choice, with its probability as a polynomial in the unknowns. */
 export interface Chance<What> {
   readonly chance: Polynomial;
   readonly what: What;
@@ -14,28 +14,28 @@ export interface Chance<What> {
 const possible = <What>(chances: Chance<What>[]): Chance<What>[] =>
   chances.filter(({ chance }) => chance.terms.size > 0);
 
-/** The faces that a toss may show. */
+/** The distribution of a toss over its faces. */
 export function tossChances(
   { name, sides, chance }: Extract<LocalEffect, { action: 'toss' }>,
   unknowns: Unknowns,
 ): Chance<number>[] {
   const one = unknowns.flip(name, chance);
-  if (one !== undefined) return yesOrNo(one);
+  if (one !== undefined) return bernoulli(one);
   const each = constantPolynomial(rational(1n, BigInt(sides)));
   return Array.from({ length: sides }, (_, what) => ({ what, chance: each }));
 }
 
-/** How often a crash happens: once or never. */
+/** The distribution of a crash: 1 if it happens, 0 if not. */
 export const chancesOfCrash = (crash: Crash, unknowns: Unknowns): Chance<number>[] =>
-  yesOrNo(unknowns.crash(crash));
+  bernoulli(unknowns.crash(crash));
 
-const yesOrNo = (yes: Polynomial): Chance<number>[] =>
+const bernoulli = (yes: Polynomial): Chance<number>[] =>
   possible([
     { what: 0, chance: complement(yes) },
     { what: 1, chance: yes },
   ]);
 
-/** How many copies of a message arrive over a link. */
+/** The distribution of the number of copies of a message that arrive over a link. */
 export function arrivalChances(
   { loss }: Network,
   unknowns: Unknowns,
@@ -63,5 +63,5 @@ function copies(lost: Polynomial, twice: Polynomial): Chance<number>[] {
   ]);
 }
 
-/** A single possibility, with probability 1. */
+/** A single result with probability 1. */
 export const certainly = <What>(what: What): Chance<What>[] => [{ what, chance: ONE }];

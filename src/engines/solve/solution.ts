@@ -20,138 +20,142 @@ import {
 import { formatRational, type Rational, rational, toNumber, toRational } from './algebra/rational-number.js';
 import { type Crossing, findCrossings } from './curve-crossings.js';
 
-/** The value of a curve at one point: exactly, and as a float. */
+/** The value of a curve at one point, as an exact fraction and as a float. */
 export interface CurveValue {
   readonly numerator: bigint;
-  /** Above 0; the fraction is in lowest terms. */
+  /** Always positive. The fraction is in lowest terms. */
   readonly denominator: bigint;
   /** The nearest float. */
   readonly value: number;
 }
 
-/** A term of a polynomial: a number times powers of the unknowns. Unknowns that do not occur are left out. */
+/** A term of a polynomial: a coefficient times powers of the unknowns. `powers` omits exponents of 0. */
 export interface CurveTerm {
-  /** A whole number, or a fraction such as '1/2'. */
+  /** An integer, or a fraction such as '1/2'. */
   readonly coefficient: string;
   readonly powers: { readonly [unknown: string]: number };
 }
 
-/** An exact polynomial in the unknowns, usually the loss rate; or a quotient of two. */
+/** An exact polynomial or rational function in the unknowns, usually the loss rate. */
 export interface ExactCurve {
   /** The names of the unknowns. */
   readonly unknowns: readonly string[];
   /**
-   * For a polynomial in one unknown p, the coefficients of 1, p, p², …: whole numbers, or fractions such as '1/2'. For any
-   * other curve this throws an error that says what to use instead.
+   * The coefficients of 1, p, p², … of a polynomial in one unknown p, as integers or fractions such as '1/2'. Throws
+   * for any other curve.
    */
   readonly coefficients: readonly string[];
-  /** For a polynomial in any number of unknowns, its terms, those with the lowest powers first. */
+  /** The terms of a polynomial in any number of unknowns, lowest degree first. Throws for a rational function. */
   readonly terms: readonly CurveTerm[];
   /** The numerator in lowest terms; for a polynomial, the polynomial itself. */
   readonly numerator: ExactCurve;
   /** The denominator in lowest terms; for a polynomial, the constant 1. */
   readonly denominator: ExactCurve;
-  /** The highest sum of powers in a term, of the numerator or the denominator. */
+  /** The total degree of the numerator or the denominator, whichever is higher. */
   readonly degree: number;
   /**
-   * The value at a number from 0 to 1; with several unknowns, at a number for each, by name. Numbers are read as they are
-   * written: 0.2 is 1/5. Where there is no value it throws an error that says why: runs never end there, or the condition
-   * never holds.
+   * Evaluates the curve at `value`, a number from 0 to 1 or an object with such a number for each unknown. Numbers are
+   * read as decimals, so 0.2 is exactly 1/5. Throws if the curve is undefined at that point, because runs may never
+   * terminate or the condition has probability 0.
    */
   at(value: number | { readonly [unknown: string]: number }): CurveValue;
-  /** The derivative; with several unknowns, the partial derivative for this one. */
+  /** Returns the derivative with respect to `unknown`, which is optional if there is only one. */
   derivative(unknown?: string): ExactCurve;
   /**
-   * The formula as LaTeX, in the loss rate p or in q = 1 − p; default p. Any other single unknown is written so, too. With
-   * several unknowns, d is for duplication, c for crashes and t for tosses.
+   * Formats the curve as LaTeX in the loss rate p (the default) or in q = 1 − p. Any other single unknown is also
+   * written as p or q. With several unknowns, d is duplication, c a crash and t a toss.
    */
   toLatex(letter?: 'p' | 'q'): string;
   /**
-   * All points strictly between 0 and 1 at which the curve is equal to another one, or to a number, ascending. Both curves
-   * must have the same single unknown.
+   * Returns the points strictly between 0 and 1 at which the curve equals `other`, a curve or a number, in ascending
+   * order. Both curves must have the same single unknown.
    */
   crossings(other: ExactCurve | number): readonly Crossing[];
 }
 
 /**
- * An exact answer: the probability of an outcome, or the average of a count. Where a limit stopped `solve`, the answer lies
- * between `lower` and `upper`, for all values of the unknowns; there is no formula, and to ask for one throws an error. Where
- * it is solved, both bounds are the curve itself.
+ * The probability of an outcome or the expected value of a count. If `solve` reached a limit, only the bounds `lower`
+ * and `upper` are available, and reading the formula throws. The bounds hold for all values of the unknowns. For an
+ * exact solution, both equal the curve itself.
  */
 export interface Solution extends ExactCurve {
   readonly lower: ExactCurve;
   readonly upper: ExactCurve;
 }
 
-/** What a curve needs beside its formula. */
 export interface CurveContext {
   readonly unknowns: readonly string[];
-  /**
-   * Why there is no value at a point, in words; null where there is one. Default: there is one unless the denominator is 0.
-   */
-  readonly trouble?: (point: readonly Rational[]) => string | null;
+  /** Returns the reason why the curve is undefined at `point`, or null. A zero denominator is detected separately. */
+  readonly whyUndefined?: (point: readonly Rational[]) => string | null;
 }
 
 /** @param ratio in lowest terms */
-export function exactCurve(ratio: RationalFunction, about: CurveContext): ExactCurve {
+export function exactCurve(ratio: RationalFunction, context: CurveContext): ExactCurve {
   const { numerator, denominator } = ratio;
-  const { unknowns } = about;
-  const whole = isPolynomial(ratio);
+  const { unknowns } = context;
+  const isPoly = isPolynomial(ratio);
   const curve: ExactCurve = {
     unknowns,
     get coefficients() {
-      if (whole && unknowns.length <= 1) return coefficients(numerator).map(formatRational);
+      if (isPoly && unknowns.length <= 1) return coefficients(numerator).map(formatRational);
       throw new ArgumentError(
-        whole
-          ? `This is a polynomial in ${formatList(unknowns)}: ask for its terms in place of coefficients.`
-          : quotient('coefficients'),
+        isPoly
+          ? `This polynomial has several unknowns (${unknowns.join(', ')}), so it has no list of coefficients. Use .terms instead.`
+          : notPolynomialMessage('coefficients'),
       );
     },
     get terms() {
-      if (whole) return termsOf(numerator, unknowns);
-      throw new ArgumentError(quotient('terms'));
+      if (isPoly) return termsOf(numerator, unknowns);
+      throw new ArgumentError(notPolynomialMessage('terms'));
     },
     get numerator() {
-      return whole ? curve : exactCurve(ratioOf(numerator), { unknowns });
+      return isPoly ? curve : exactCurve(ratioOf(numerator), { unknowns });
     },
     get denominator() {
-      return exactCurve(ratioOf(whole ? ONE : denominator), { unknowns });
+      return exactCurve(ratioOf(isPoly ? ONE : denominator), { unknowns });
     },
     degree: Math.max(totalDegree(numerator), totalDegree(denominator)),
     at(value) {
-      const point = pointOf(value, unknowns);
-      const trouble = about.trouble?.(point) ?? null;
+      const point = parsePoint(value, unknowns);
+      const whyUndefined = context.whyUndefined?.(point) ?? null;
       const exact = valueAt(ratio, point);
-      if (trouble === null && exact !== null) return { ...exact, value: toNumber(exact) };
-      throw new ArgumentError(`It has no value there: ${trouble ?? 'its denominator is 0'}.`);
+      if (whyUndefined === null && exact !== null) return { ...exact, value: toNumber(exact) };
+      throw new ArgumentError(
+        `The curve is undefined at this point, because ${whyUndefined ?? 'its denominator is 0'}. Evaluate it at another point.`,
+      );
     },
-    derivative: (unknown) => exactCurve(differentiate(ratio, numberOf(unknown, unknowns)), about),
+    derivative: (unknown) => exactCurve(differentiate(ratio, indexOfUnknown(unknown, unknowns)), context),
     toLatex: (letter = 'p') =>
-      formatLatex(ratio, unknowns, checkChoice('The letter of toLatex', letter, ['p', 'q']) as 'p' | 'q'),
+      formatLatex(ratio, unknowns, checkChoice('The argument of toLatex()', letter, ['p', 'q']) as 'p' | 'q'),
     crossings: (other) => findCrossings(curve, other),
   };
-  return showing(
+  return exposeForms(
     curve,
-    whole ? [unknowns.length <= 1 ? 'coefficients' : 'terms'] : ['numerator', 'denominator'],
+    isPoly ? [unknowns.length <= 1 ? 'coefficients' : 'terms'] : ['numerator', 'denominator'],
   );
 }
 
 const FORMS = ['coefficients', 'terms', 'numerator', 'denominator'] as const;
 
 /**
- * Makes only the forms that a curve has enumerable, for printing and copying. A polynomial is its own numerator, which would
- * print without end.
+ * Makes only `forms` enumerable, for printing and copying. The other getters throw or, since a polynomial is its own
+ * numerator, recurse forever.
  */
-function showing<Curve extends ExactCurve>(curve: Curve, forms: readonly (typeof FORMS)[number][]): Curve {
+function exposeForms<Curve extends ExactCurve>(
+  curve: Curve,
+  forms: readonly (typeof FORMS)[number][],
+): Curve {
   for (const form of FORMS) {
-    const seen = forms.includes(form) ? { value: curve[form], enumerable: true } : { enumerable: false };
-    Object.defineProperty(curve, form, seen);
+    const descriptor = forms.includes(form)
+      ? { value: curve[form], enumerable: true }
+      : { enumerable: false };
+    Object.defineProperty(curve, form, descriptor);
   }
   return curve;
 }
 
-const quotient = (asked: string): string =>
-  `This is one polynomial over another: ask for numerator.${asked} and denominator.${asked}.`;
+const notPolynomialMessage = (property: string): string =>
+  `This curve is a rational function, not a polynomial. Use .numerator.${property} and .denominator.${property} instead.`;
 
 const termsOf = (polynomial: Polynomial, unknowns: readonly string[]): CurveTerm[] =>
   sortedTerms(polynomial).map(([term, coefficient]) => ({
@@ -161,68 +165,71 @@ const termsOf = (polynomial: Polynomial, unknowns: readonly string[]): CurveTerm
     ),
   }));
 
-/** @throws ArgumentError for a value out of range, an unknown without a value and a value without an unknown */
-function pointOf(given: unknown, unknowns: readonly string[]): Rational[] {
+/** @throws ArgumentError if a value is missing, out of range or not an unknown's */
+function parsePoint(given: unknown, unknowns: readonly string[]): Rational[] {
   const checked = (name: string, value: unknown) => {
-    const what = name === 'loss' ? 'The loss rate of at' : `The value of ${name} in at`;
+    const what = name === 'loss' ? 'The loss rate passed to at()' : `The value of ${name} passed to at()`;
     return toRational(checkProbability(what, value));
   };
   if (typeof given !== 'object' || given === null) {
     if (unknowns.length < 2) return [checked(unknowns[0] ?? 'loss', given)];
     const example = unknowns.map((name) => `'${name}': 0.1`).join(', ');
     throw new ArgumentError(
-      `at needs a value for each of ${formatList(unknowns)}, such as { ${example} }, but was given ${formatValue(given)}.`,
+      `at() needs a value for each of ${formatList(unknowns)}, such as { ${example} }, but was given ${formatValue(given)}.`,
     );
   }
   const values = given as { readonly [unknown: string]: unknown };
   for (const name of Object.keys(values)) {
     if (unknowns.includes(name)) continue;
-    const there = unknowns.length === 0 ? 'there is none' : `there is ${formatList(unknowns)}`;
-    throw new ArgumentError(`at was given a value for '${name}', which is no unknown: ${there}.`);
+    const hint =
+      unknowns.length === 0 ? 'This curve has no unknowns' : `The unknowns are: ${unknowns.join(', ')}`;
+    throw new ArgumentError(`at() was given a value for '${name}', which is not an unknown. ${hint}.`);
   }
   return unknowns.map((name) => {
     if (name in values) return checked(name, values[name]);
-    throw new ArgumentError(`at needs a value for '${name}', and was given none.`);
+    throw new ArgumentError(
+      `at() needs a value for the unknown '${name}'. Add it to the object, as in '${name}': 0.1.`,
+    );
   });
 }
 
-/** @throws ArgumentError for a name that is no unknown, or none where there are several */
-function numberOf(unknown: string | undefined, unknowns: readonly string[]): number {
+/** @throws ArgumentError if `unknown` is not one of `unknowns`, or is omitted although there are several */
+function indexOfUnknown(unknown: string | undefined, unknowns: readonly string[]): number {
   if (unknown === undefined && unknowns.length < 2) return 0;
-  return unknowns.indexOf(checkChoice('The unknown of derivative', unknown, unknowns));
+  return unknowns.indexOf(checkChoice('The argument of derivative()', unknown, unknowns));
 }
 
 /** @param ratio in lowest terms */
-export function exactSolution(ratio: RationalFunction, about: CurveContext): Solution {
-  const curve = exactCurve(ratio, about);
+export function exactSolution(ratio: RationalFunction, context: CurveContext): Solution {
+  const curve = exactCurve(ratio, context);
   // Spreading the curve would call the getters of forms that it does not have.
   const bound = { value: curve, enumerable: true };
-  const whole = { ...Object.getOwnPropertyDescriptors(curve), lower: bound, upper: bound };
-  return Object.defineProperties({}, whole) as Solution;
+  const descriptors = { ...Object.getOwnPropertyDescriptors(curve), lower: bound, upper: bound };
+  return Object.defineProperties({}, descriptors) as Solution;
 }
 
 /**
- * @param lower in lowest terms; null where nothing is known of it
- * @param upper the same
- * @param why what stopped the walk, in words
+ * @param lower in lowest terms, or null if there is no lower bound
+ * @param upper likewise
+ * @param why the reason why the solver stopped, as a phrase
  */
 export function boundedSolution(
   lower: RationalFunction | null,
   upper: RationalFunction | null,
   why: string,
-  about: CurveContext,
+  context: CurveContext,
 ): Solution {
   const known =
     lower !== null && upper !== null
-      ? 'of this outcome it knows lower and upper, and no polynomial between them'
+      ? 'this outcome has no exact formula. Use its .lower and .upper bounds'
       : lower !== null
-        ? 'of this count it knows lower, what was counted up to there, and nothing beyond'
-        : 'of this count, which also falls, it knows nothing beyond';
+        ? 'this count has only a lower bound. Use .lower'
+        : 'this count has no bounds, because it can decrease. Raise the limits';
   const unsolved = (): never => {
-    throw new ArgumentError(`solve ${why}: ${known}.`);
+    throw new ArgumentError(`solve ${why}, so ${known}.`);
   };
   const solution: ExactCurve = {
-    unknowns: about.unknowns,
+    unknowns: context.unknowns,
     get coefficients(): readonly string[] {
       return unsolved();
     },
@@ -244,8 +251,8 @@ export function boundedSolution(
     crossings: unsolved,
   };
   const bound = (one: RationalFunction | null) =>
-    one === null ? { get: unsolved } : { value: exactCurve(one, about), enumerable: true };
-  return Object.defineProperties(showing(solution, []), {
+    one === null ? { get: unsolved } : { value: exactCurve(one, context), enumerable: true };
+  return Object.defineProperties(exposeForms(solution, []), {
     degree: { enumerable: false },
     lower: bound(lower),
     upper: bound(upper),

@@ -4,8 +4,7 @@ import { checkFunction, checkInteger, checkNumber, checkOptionNames } from '../.
 import { drain } from '../../util/drain.js';
 import { ArgumentError } from '../../util/errors.js';
 import { describeGrowth } from '../unbounded-growth.js';
-import type { Questions } from './build-solutions.js';
-import type { Condition } from './condition.js';
+import type { Condition, Questions } from './build-solutions.js';
 import { type Counts, validateCounts } from './event-counts.js';
 import type { Resumable, SolveProgress } from './propagate-probabilities.js';
 import type { Solution } from './solution.js';
@@ -19,29 +18,32 @@ export interface SolveOptions<
   State = unknown,
   Counted extends string = string,
 > {
-  /** The outcomes whose probabilities are asked for. Default: the system's own. */
+  /** The outcomes to compute probabilities for. Default: the system's own outcomes. */
   readonly outcomes?: Outcomes<Outcome, State>;
   /**
-   * The unknowns, by name, such as 'loss', 'loss 0.02', 'duplication', 'crash' or 'toss coin'; up to three. Default: the loss
-   * rate, if all links have the same.
+   * Up to three probabilities to treat as variables, such as 'loss', 'loss 0.02', 'duplication', 'crash' or 'toss
+   * coin'. Default: the loss rate, if it is the same on all links.
    */
   readonly unknowns?: readonly string[];
-  /** What to add up over the events of a run, such as `messagesSent`; the averages are in `expected`. Default: nothing. */
+  /** Quantities to sum over the events of a run, such as `messagesSent`. Their means are returned in `expected`. */
   readonly counts?: Counts<Counted, State>;
-  /** A condition on the end of a run: all probabilities are conditional on it. Default: none. */
+  /** A condition on the final state of a run. If set, all probabilities are conditional on it. */
   readonly given?: (end: End<State>) => boolean;
-  /**
-   * When to stop: after so many `states` (default 500,000); along a path on which chance has decided `draws` times (default
-   * 1,000; where it is given, runs without an end are cut off there); when the probability of all undecided runs is below
-   * `remainder`, with the system's own values (default 0). These three give bounds.
-   *
-   * A system that needs more than `work` units of computation is refused. Default: 150 million, and proportionally more where
-   * `states` is above its default. `Infinity` turns this limit off.
-   */
+  /** Limits on the computation. When `states`, `draws` or `remainder` is reached, the result has bounds only. */
   readonly limits?: {
+    /** The maximum number of states to visit. Default: 500,000. */
     readonly states?: number;
+    /**
+     * The maximum number of random choices in one run. Default: 1,000, or 30,000 if `remainder` is set. If you set it,
+     * runs of unbounded length are cut off instead of being solved as a Markov chain.
+     */
     readonly draws?: number;
+    /** Stops once the unfinished runs have less than this probability, at the system's own rates. Default: 0. */
     readonly remainder?: number;
+    /**
+     * The maximum units of computation; a system that needs more is refused. Default: 150 million, and proportionally
+     * more if `states` is above its default. `Infinity` disables this limit.
+     */
     readonly work?: number;
   };
 }
@@ -50,57 +52,57 @@ export interface SolveOptions<
 export interface Solved<Outcome extends string = string, Counted extends string = string> {
   readonly system: string;
   readonly parameters: Parameters;
-  /** The unknowns, by name. */
+  /** The names of the unknowns. */
   readonly unknowns: readonly string[];
   readonly outcomes: { readonly [name in Outcome]: Solution };
-  /** The average of each count over all runs. */
+  /** The expected value of each count. */
   readonly expected: { readonly [name in Counted]: Solution };
   /**
-   * What the solutions are: polynomials; one polynomial over another, where runs may go on for any time or outcomes are
-   * conditional; or bounds, where a limit was reached.
+   * The form of the solutions: polynomials; rational functions, if runs have unbounded length or outcomes are
+   * conditional; or bounds, if a limit was reached.
    */
   readonly method: 'polynomial' | 'rational function' | 'bounds';
-  /** How many states were visited, ends included. */
+  /** The number of states visited, including final states. */
   readonly states: number;
   /** Whether every run was followed to its end. */
   readonly complete: boolean;
-  /** The limit that cut runs off. */
+  /** The limit that was reached, 'interrupted' if the caller stopped the solver, or null. */
   readonly stopped: 'states' | 'draws' | 'remainder' | 'interrupted' | null;
   /**
-   * Where runs are left: the number in a node's state that seems to grow without a bound, such as 'term of node 2 keeps
-   * growing: 1, 2, 3, 4, …'; null where there is none.
+   * For an incomplete result, a number in a node's state that appears to grow without bound, such as 'term of node 2
+   * keeps growing: 1, 2, 3, 4, …'. Otherwise null.
    */
   readonly growth: string | null;
-  /** Groups of interchangeable nodes that were found and used: states that only exchange these were visited once. */
+  /** The groups of interchangeable nodes used for symmetry reduction. */
   readonly symmetry: readonly (readonly number[])[];
 }
 
-const MOST_STATES = 500_000;
-const DRAWS = 1000;
-/** The degree of a polynomial is limited: each random choice adds 2 at most, for both copies of a message. */
-const MOST_DRAWS = 30_000;
+const DEFAULT_MAX_STATES = 500_000;
+const DEFAULT_MAX_DRAWS = 1000;
+/** Keeps exponents representable: each random choice raises the degree by at most 2 (both copies of a message). */
+const MAX_DRAWS = 30_000;
 
 /**
- * Works out the exact probability of each outcome, as a polynomial in the loss rate, from the protocol itself: it follows
- * every random choice, and merges equal states.
+ * Computes the exact probability of each outcome of `system`, as a polynomial in the loss rate. It follows every random
+ * choice of the protocol and merges equal states.
  *
- * Delays have to be constant; then only losses, duplicates, tosses and random crashes are left to chance. Everything
- * happens as in `run`: all nodes start at time 0, in the order of their numbers; of events due at the same time, the one
- * caused first happens first. The loss rate of the network is the unknown, whatever it is in the system. All other
- * probabilities are taken from the system, except those that `unknowns` names; so are the loss rates where links differ.
+ * Delays must be constant, so that only losses, duplicates, tosses and crashes are random. Events are ordered as in
+ * `run`: all nodes start at time 0 in the order of their numbers, and simultaneous events happen in the order in which
+ * they were scheduled. By default the loss rate is the unknown, and its value in `system` is ignored. Every probability
+ * that is not an unknown, including loss rates that differ between links, is taken from `system`.
  *
- * A protocol that may go on for any time, such as one that resends until it is acknowledged, is solved as a Markov chain:
- * then a solution is one polynomial over another. Where runs may never end, as at a loss rate of 1, it has no value.
+ * A protocol whose runs have unbounded length, such as one that resends until it is acknowledged, is solved as an
+ * absorbing Markov chain. Its solutions are rational functions, which are undefined where a run may never terminate
+ * (for example at a loss rate of 1).
  *
- * A protocol that is too large for that is followed up to the limits. Then each outcome has a `lower` and an `upper` curve,
- * and its probability lies between them at every loss rate. Of a count only `lower` is known, and only if it never falls.
+ * If a limit is reached, each outcome has a `lower` and an `upper` curve that bound its probability at every loss rate.
+ * A count then has only `lower`, and only if it never decreases.
  *
- * Source: the chain is that of J. Kemeny and J. Snell, "Finite Markov chains" (1960), chapter 3.
+ * Source: J. Kemeny and J. Snell, "Finite Markov chains" (1960), chapter 3.
  *
- * @throws ArgumentError for a system whose delays are random, or that has no outcome, or that has runs that never end; for
- *   an option that is unknown or out of range, or an unknown that appears nowhere; for a condition that never holds; for a
- *   system that exceeds the work limit
- * @throws ProtocolError where a handler breaks a rule
+ * @throws ArgumentError if the system has random delays, no outcomes or runs that never terminate, or exceeds the work
+ *   limit; if an option is invalid, an unknown does not occur in the system, or `given` never holds
+ * @throws ProtocolError if a handler breaks a rule
  * @example
  * const { success } = solve(paxosRound({ nodes: 3 })).outcomes;
  * success.coefficients    // ['1', '0', '-8', '8', '14', '-32', '24', '-8', '1']
@@ -111,19 +113,20 @@ export function solve<Outcome extends string, Asked extends string = Outcome, Co
   // biome-ignore lint/suspicious/noExplicitAny: an outcome may name the type of the states it looks at
   options: SolveOptions<Asked, any, Counted> = {},
 ): Solved<Asked, Counted> {
-  return drain(solving(system, options)) as Solved<Asked, Counted>;
+  return drain(runSolver(system, options)) as Solved<Asked, Counted>;
 }
 
 /**
- * {@link solve} in pieces, for whoever shows how far it has come: yields that every few milliseconds, and returns the
- * result. `withProgress(steps)` draws it in a cell. Told `'stop'`, it returns the bounds that it has so far.
+ * Runs {@link solve} incrementally: yields its progress every few milliseconds and returns the result.
+ * `withProgress(steps)` displays the progress in a cell. `next('stop')` ends the computation and returns the bounds
+ * found so far.
  *
  * @throws as {@link solve}
  * @example
  * const steps = solveSteps(paxosRound({ nodes: 9 }));
  * steps.next();
  * const { done } = steps.next('stop');
- * done   // true: so far and no further
+ * done   // true
  */
 export function* solveSteps<
   Outcome extends string,
@@ -134,22 +137,22 @@ export function* solveSteps<
   // biome-ignore lint/suspicious/noExplicitAny: an outcome may name the type of the states it looks at
   options: SolveOptions<Asked, any, Counted> = {},
 ): Generator<SolveProgress, Solved<Asked, Counted>, 'stop' | undefined> {
-  return (yield* solving(system, options)) as Solved<Asked, Counted>;
+  return (yield* runSolver(system, options)) as Solved<Asked, Counted>;
 }
 
 // biome-ignore lint/suspicious/noExplicitAny: as above
-function* solving(system: System, options: SolveOptions<string, any, string>): Resumable<Solved> {
+function* runSolver(system: System, options: SolveOptions<string, any, string>): Resumable<Solved> {
   checkSystem('solve', system);
   checkOptionNames('solve', options, ['outcomes', 'unknowns', 'counts', 'given', 'limits']);
   if (system.until !== undefined) {
     throw new ArgumentError(
-      `solve follows each run to its end, but ${system.name} is judged at ${system.until} ms: use sample.`,
+      `solve needs complete runs, but ${system.name} is cut off at ${system.until} ms by its until option. Use sample instead.`,
     );
   }
   const counts = validateCounts(options.counts ?? {});
-  const given = checkedGiven(options.given, Object.keys(counts));
+  const given = validateCondition(options.given, Object.keys(counts));
   const unknowns = resolveUnknowns(system, options.unknowns);
-  const outcomes = askedOutcomes(options.outcomes ?? system.outcomes, Object.keys(counts).length > 0);
+  const outcomes = validateOutcomes(options.outcomes ?? system.outcomes, Object.keys(counts).length > 0);
   const questions: Questions = {
     system: withPrintOnce({ ...system, outcomes }),
     given,
@@ -157,7 +160,7 @@ function* solving(system: System, options: SolveOptions<string, any, string>): R
     unknowns: unknowns.names,
   };
   const steps = new Transitions(questions.system, constantDelay(system), unknowns);
-  const { work, ...limits } = limitsOf(options.limits ?? {});
+  const { work, ...limits } = resolveLimits(options.limits ?? {});
   const found = yield* limitWork(
     solveWithSymmetryFallback(questions, steps, unknowns, limits),
     work,
@@ -168,47 +171,53 @@ function* solving(system: System, options: SolveOptions<string, any, string>): R
   return { system: system.name, parameters: system.parameters, unknowns: unknowns.names, growth, ...found };
 }
 
-function limitsOf(given: NonNullable<SolveOptions['limits']>): SolverLimits & { readonly work: number } {
+function resolveLimits(given: NonNullable<SolveOptions['limits']>): SolverLimits & { readonly work: number } {
   checkOptionNames('limits of solve', given, ['states', 'draws', 'remainder', 'work']);
-  const { states = MOST_STATES, draws, remainder = 0, work } = given;
+  const { states = DEFAULT_MAX_STATES, draws, remainder = 0, work } = given;
   return {
-    states: checkInteger('states of limits', states, 1),
-    draws: checkInteger('draws of limits', draws ?? (remainder > 0 ? MOST_DRAWS : DRAWS), 1, MOST_DRAWS),
-    remainder: checkNumber('remainder of limits', remainder, 0, 1),
+    states: checkInteger('limits.states', states, 1),
+    draws: checkInteger(
+      'limits.draws',
+      draws ?? (remainder > 0 ? MAX_DRAWS : DEFAULT_MAX_DRAWS),
+      1,
+      MAX_DRAWS,
+    ),
+    remainder: checkNumber('limits.remainder', remainder, 0, 1),
     chains: draws === undefined,
     work: resolveWorkLimit(work, states),
   };
 }
 
 function resolveWorkLimit(work: number | undefined, states: number): number {
-  if (work === undefined) return Math.round(DEFAULT_WORK_LIMIT * Math.max(1, states / MOST_STATES));
-  return work === Infinity ? work : checkInteger('work of limits', work, 1);
+  if (work === undefined) return Math.round(DEFAULT_WORK_LIMIT * Math.max(1, states / DEFAULT_MAX_STATES));
+  return work === Infinity ? work : checkInteger('limits.work', work, 1);
 }
 
-/** @throws ArgumentError where delays are random */
+/** @throws ArgumentError if delays are random */
 function constantDelay({ network: { delay } }: System): number {
   if (delay.law === 'constant') return delay.delay;
+  const distribution = delay.law === 'pareto' ? 'Pareto' : delay.law;
   throw new ArgumentError(
-    `solve needs messages that all take the same time: delay: constant(ms). Those of this system have ` +
-      `${delay.law === 'uniform' ? 'a uniform' : delay.law === 'pareto' ? 'a Pareto' : 'an exponential'} delay; sample can draw that.`,
+    `solve needs constant message delays, but this system has ${distribution} delays. ` +
+      'Set delay: constant(ms), or use sample instead.',
   );
 }
 
-function askedOutcomes(outcomes: Outcomes<string, unknown>, counting: boolean): System['outcomes'] {
+function validateOutcomes(outcomes: Outcomes<string, unknown>, counting: boolean): System['outcomes'] {
   checkOptionNames('outcomes of solve', outcomes, Object.keys(outcomes ?? {}));
   const named = Object.entries(outcomes);
   for (const [name, holds] of named) checkFunction(`The outcome '${name}'`, holds, 'of how the run ended');
   if (named.length > 0 || counting) return outcomes as System['outcomes'];
   throw new ArgumentError(
-    'solve needs an outcome: what to give the probability of, such as outcomes: { agreed: ({ nodes }) => … }.',
+    'solve needs an outcome to compute the probability of. Add one, such as outcomes: { agreed: ({ nodes }) => … }.',
   );
 }
 
-function checkedGiven(given: unknown, counted: readonly string[]): Condition | undefined {
+function validateCondition(given: unknown, counted: readonly string[]): Condition | undefined {
   if (given === undefined) return undefined;
   checkFunction('given of solve', given, 'of how the run ended');
   if (counted.length === 0) return given as Condition;
   throw new ArgumentError(
-    `solve averages counts over all runs, not over those that end as given says: ask for ${counted.join(', ')} without given.`,
+    `solve cannot combine counts with given, because counts are averaged over all runs. Compute ${counted.join(', ')} in a separate call without given.`,
   );
 }

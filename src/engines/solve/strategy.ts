@@ -1,18 +1,16 @@
 import { ArgumentError, ProtocolError } from '../../util/errors.js';
 import { toRational } from './algebra/rational-number.js';
 import { type Answers, buildSolutions, type Questions } from './build-solutions.js';
-import { type Configuration, hashConfiguration } from './configuration.js';
+import { type Configuration, hashConfiguration, shiftTime } from './configuration.js';
+import { AsymmetryError, NoSolutionError } from './errors.js';
 import { createStepCounter } from './event-counts.js';
 import { lastPartitionEnd, solveChain } from './markov-chain/solve-chain.js';
-import { shiftTime } from './markov-chain/time-shift.js';
-import { NoSolutionError } from './no-solution-error.js';
 import { type Distribution, type Limits, propagate, type Resumable } from './propagate-probabilities.js';
-import { AsymmetryError } from './symmetry/node-groups.js';
 import { detectSymmetry, noSymmetry, type Symmetry } from './symmetry/reduction.js';
 import type { Transitions } from './transitions.js';
 import type { Unknowns } from './unknowns.js';
 
-/** The answers, and how they were found. */
+/** The solutions and the method that produced them. */
 export interface SolverResult extends Answers {
   readonly method: 'polynomial' | 'rational function' | 'bounds';
   readonly states: number;
@@ -21,15 +19,10 @@ export interface SolverResult extends Answers {
   readonly symmetry: readonly (readonly number[])[];
 }
 
-/**
- * Limits, and whether a protocol that may run for ever may be solved as a Markov chain, whatever its number of draws.
- */
+/** `chains` allows runs of unbounded length to be solved as a Markov chain, regardless of the `draws` limit. */
 export type SolverLimits = Limits & { readonly chains: boolean };
 
-/**
- * Merges states that differ by an exchange of interchangeable nodes. Where the nodes prove different, it starts again
- * without.
- */
+/** Solves with symmetry reduction, and starts again without it if the nodes turn out not to be interchangeable. */
 export function* solveWithSymmetryFallback(
   questions: Questions,
   steps: Transitions,
@@ -41,8 +34,8 @@ export function* solveWithSymmetryFallback(
     const symmetry = detectSymmetry(questions.system, steps, tally);
     return yield* solveWith(questions, steps, unknowns, limits, symmetry);
   } catch (error) {
-    // The check of symmetry also tries steps that never happen, and a handler may have failed there. Where the step
-    // does happen, it fails again without symmetry; so does an outcome.
+    // The symmetry check also tries unreachable steps, so a handler's error may be spurious. A real error in a handler
+    // or an outcome is thrown again by the second attempt.
     const known = [AsymmetryError, ProtocolError, ArgumentError].some((kind) => error instanceof kind);
     if (!known || error instanceof NoSolutionError) throw error;
     steps.onNewStep = () => {};
@@ -51,7 +44,7 @@ export function* solveWithSymmetryFallback(
   }
 }
 
-/** Solves a system, with its symmetry or without: the answers are the same. */
+/** Solves a system. `symmetry` affects the number of states, but not the solutions. */
 export function* solveWith(
   questions: Questions,
   steps: Transitions,
@@ -60,21 +53,21 @@ export function* solveWith(
   symmetry: Symmetry,
 ): Resumable<SolverResult> {
   const { system, given, counts } = questions;
-  const plan = {
+  const context = {
     steps,
     limits,
     symmetry,
     values: () => unknowns.values.map((value) => toRational(value ?? 0)),
     counting: Object.keys(counts).length > 0,
   };
-  const walked = yield* propagate(
-    plan,
-    limits.chains ? repetition(lastPartitionEnd(system)) : () => false,
-    () => solveChain(plan, system),
+  const distribution = yield* propagate(
+    context,
+    limits.chains ? createCycleDetector(lastPartitionEnd(system)) : () => false,
+    () => solveChain(context, system),
   );
-  const { states, stopped, cycles } = walked;
+  const { states, stopped, cycles } = distribution;
   return {
-    ...buildSolutions(questions, steps, walked, limits, symmetry),
+    ...buildSolutions(questions, steps, distribution, limits, symmetry),
     method: stopped !== null ? 'bounds' : cycles || given !== undefined ? 'rational function' : 'polynomial',
     states,
     complete: stopped === null,
@@ -84,16 +77,16 @@ export function* solveWith(
 }
 
 /**
- * Whether a configuration was met before, at another time. Hashes save most of the memory, and a collision is harmless: it
- * only makes the solver try a Markov chain, which is exact too.
+ * Returns a test for whether a configuration was already seen at another time. It stores only hashes to save memory. A
+ * collision is harmless: it makes the solver try a Markov chain, which is also exact.
  */
-function repetition(since: number): (configuration: Configuration) => boolean {
-  const met = new Set<number>();
+function createCycleDetector(since: number): (configuration: Configuration) => boolean {
+  const seen = new Set<number>();
   return (configuration) => {
     if ((configuration.dues[0] as number) < since) return false;
     const key = hashConfiguration(shiftTime(configuration, since));
-    if (met.has(key)) return true;
-    met.add(key);
+    if (seen.has(key)) return true;
+    seen.add(key);
     return false;
   };
 }

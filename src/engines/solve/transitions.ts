@@ -22,38 +22,35 @@ import { arrivalChances, type Chance, certainly, chancesOfCrash, tossChances } f
 import type { Unknowns } from './unknowns.js';
 import { chargeWork } from './work-limit.js';
 
-/** One of the configurations that may follow another. */
+/** A successor configuration with its probability. */
 export interface Branch extends Chance<Configuration> {
-  /**
-   * What happened, by the number of its result in the tables; null where a message was lost, or a crash did not come.
-   */
+  /** The index of the step in the step cache, or null if a message was lost or a crash did not happen. */
   readonly step: number | null;
 }
 
 /**
- * The transitions between configurations. The events, and their order, are those of `run` with constant delays: see
- * docs/architecture.md, "The order of events".
+ * The successor function of the solver. Events and their order are those of `run` with constant delays.
  *
- * Whether a message is lost is decided when it is due, not when it is sent: until then it is in flight in every case,
- * so there are fewer configurations. The same holds for random crashes.
+ * Losses and random crashes are decided when the event is due, not when it is scheduled. Branching late keeps the
+ * number of configurations small.
  */
 export class Transitions {
   readonly tables: StepCache;
-  /** For each result in the tables the event that it comes from, and the local state of its node before. */
+  /** For each cached step, its event and the local state it starts from. */
   readonly causes: { readonly local: number; readonly event: number }[] = [];
-  /** Called when an event happens for the first time in a local state of its node. */
+  /** Called the first time that an event is applied to a local state. */
   onNewStep: (local: number, event: number) => void = () => {};
-  /** Called when an event is due at the time at which it was caused. */
+  /** Called when an event is scheduled with zero delay. */
   onSameTime: () => void = () => {};
   private readonly system: System;
   private readonly delay: number;
   private readonly arrivals: ReturnType<typeof arrivalChances>;
-  private readonly parted: ReturnType<typeof createPartitionTest>;
+  private readonly isPartitioned: ReturnType<typeof createPartitionTest>;
   private readonly unknowns: Unknowns;
-  /** By node: its crash, and whether that happens, 0 or 1 times. */
+  /** The crash of each node, and the probability that it happens. */
   private readonly crashes: ReadonlyMap<number, Crash>;
   private readonly crashChances: ReadonlyMap<number, readonly Chance<number>[]>;
-  /** By local state and face. A column for each face in the tables would take memory quadratic in the sides of a toss. */
+  /** Steps by local state and face. A cache column per face would take memory quadratic in the sides of a toss. */
   private readonly tossResults = new Map<string, number>();
 
   constructor(system: System, delay: number, unknowns: Unknowns) {
@@ -62,20 +59,19 @@ export class Transitions {
     this.tables = new StepCache(system, Number.MAX_SAFE_INTEGER, chargeLocalStep);
     this.unknowns = unknowns;
     this.arrivals = arrivalChances(system.network, unknowns);
-    this.parted = createPartitionTest(system);
+    this.isPartitioned = createPartitionTest(system);
     const { crash } = system.faults;
     this.crashes = new Map(crash.map((one) => [one.node, one]));
     this.crashChances = new Map(crash.map((one) => [one.node, chancesOfCrash(one, unknowns)]));
   }
 
-  /** Whether losses, duplicates or crashes may be left to chance. */
+  /** Whether any loss, duplication or crash may be random. */
   hasRandomFaults(): boolean {
     if (typeof this.system.network.loss !== 'number') return true;
     return [this.arrivals(0, 0), ...this.crashChances.values()].some(({ length }) => length > 1);
   }
 
-  /** The configuration before anything has happened. */
-  beginning(): Configuration {
+  initial(): Configuration {
     const { tables, system } = this;
     const nodes = Array.from({ length: system.nodes }, (_, node) => node);
     const counting = system.faults.crash.some((crash) => 'afterEvents' in crash);
@@ -97,9 +93,9 @@ export class Transitions {
   }
 
   /**
-   * The configurations that may follow once the first pending event has happened.
+   * Returns the successors that result from the first pending event.
    *
-   * @throws ProtocolError where a handler breaks a rule
+   * @throws ProtocolError if a handler breaks a rule
    */
   next(configuration: Configuration): Branch[] {
     const [item, now] = [configuration.items[0] as number, configuration.dues[0] as number];
@@ -107,19 +103,22 @@ export class Transitions {
     removeFirstEvent(taken);
     if (item < 0) return this.faces(taken, ~item, now);
     if (item >= DUPLICATE)
-      return [{ what: taken, step: this.happen(taken, item - DUPLICATE, now), chance: ONE }];
-    const chances = this.timesOf(item);
+      return [{ what: taken, step: this.applyEvent(taken, item - DUPLICATE, now), chance: ONE }];
+    const chances = this.occurrences(item);
     chargeSuccessors(taken, chances.length);
     return chances.map(({ what: times, chance }) => {
       if (times === 0) return { what: taken, step: null, chance };
       const what = copyConfiguration(taken);
       if (times === 2) scheduleDuplicate(what, item, now);
-      return { what, step: this.happen(what, item, now), chance };
+      return { what, step: this.applyEvent(what, item, now), chance };
     });
   }
 
-  /** How often an event happens: a message may be lost or come twice, and a crash may not happen. */
-  private timesOf(item: number): readonly Chance<number>[] {
+  /**
+   * The distribution of how many times an event occurs: a message may be lost or duplicated, and a crash may not
+   * happen.
+   */
+  private occurrences(item: number): readonly Chance<number>[] {
     const event = this.tables.events[item] as NodeEvent;
     if (event.event === 'crash') {
       return this.crashChances.get(this.tables.to[item] as number) as readonly Chance<number>[];
@@ -130,20 +129,20 @@ export class Transitions {
 
   private faces(configuration: Configuration, special: number, now: number): Branch[] {
     const toss = this.tables.specials[special];
-    if (toss?.action !== 'toss') throw new Error('unreachable: no toss is under way');
-    checkTossSides('solve weighs every face of a toss', toss.node, toss);
+    if (toss?.action !== 'toss') throw new Error('unreachable: the pending event is not a toss');
+    checkTossSides('solve branches on every face of a toss', toss.node, toss);
     chargeSuccessors(configuration, toss.sides);
     return tossChances(toss, this.unknowns).map(({ what: face, chance }) => {
       const what = copyConfiguration(configuration);
       const event =
         toss.faces.get(face) ?? this.tables.newEvent(toss.node, { event: 'toss', name: toss.name, face });
       toss.faces.set(face, event);
-      return { what, step: this.happen(what, event, now), chance };
+      return { what, step: this.applyEvent(what, event, now), chance };
     });
   }
 
-  /** Lets an event happen and changes the configuration in place; returns the number of the result in the tables. */
-  private happen(configuration: Configuration, event: number, now: number): number {
+  /** Applies an event to `configuration` in place and returns the index of the step. */
+  private applyEvent(configuration: Configuration, event: number, now: number): number {
     const { tables, crashes } = this;
     const node = tables.to[event] as number;
     if (tables.events[event]?.event === 'crash') {
@@ -166,7 +165,7 @@ export class Transitions {
     return result;
   }
 
-  /** The number, in the tables, of the result of an event in a local state of its node. */
+  /** Returns the index of the step that `event` causes in state `local`, computing it on first use. */
   resultOf(local: number, event: number): number {
     const { tables } = this;
     const tossKey = tables.isPassing(event) ? `${local} ${event}` : null;
@@ -188,8 +187,9 @@ export class Transitions {
     if (effect >= 0) {
       const to = this.tables.to[effect] as number;
       const never =
-        this.delay > this.system.network.lifetime || this.timesOf(effect).every(({ what }) => what === 0);
-      if (!never && this.parted?.(node, to, now) !== true) this.put(configuration, effect, now, this.delay);
+        this.delay > this.system.network.lifetime || this.occurrences(effect).every(({ what }) => what === 0);
+      if (!never && this.isPartitioned?.(node, to, now) !== true)
+        this.put(configuration, effect, now, this.delay);
       return;
     }
     const special = this.tables.specials[~effect];
@@ -211,8 +211,8 @@ export class Transitions {
 }
 
 /**
- * Charges for the successors of a configuration, by their size. A random choice costs more the more events are pending,
- * since each may split the run again: so the largest systems are refused soonest.
+ * Charges for successors by their size. A random choice costs more when more events are pending, since each may branch
+ * again. This refuses the largest systems soonest.
  */
 function chargeSuccessors({ locals, items }: Configuration, successors: number): void {
   const size = 20 + locals.length + items.length;

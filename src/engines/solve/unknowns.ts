@@ -3,103 +3,112 @@ import { rejectUnmetNeed } from '../../model/network-requirements.js';
 import type { System } from '../../model/system.js';
 import { checkArray, checkString } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';
-import { constantPolynomial, ONE, type Polynomial, unknownPolynomial } from './algebra/polynomial.js';
+import {
+  constantPolynomial,
+  MAX_UNKNOWNS,
+  ONE,
+  type Polynomial,
+  unknownPolynomial,
+} from './algebra/polynomial.js';
 import { toRational } from './algebra/rational-number.js';
 
-/** All probabilities of a system, as polynomials: an unknown where it was asked for, else the number in the system. */
+/** The probabilities of a system as polynomials: a variable for each unknown, and a constant otherwise. */
 export interface Unknowns {
-  /** As they were asked for. The index of each is its number in polynomials. */
+  /** The names of the unknowns, in the order that polynomials use. */
   readonly names: readonly string[];
-  /** The value of each unknown in the system; undefined for a flip that no node has made yet. */
+  /** The value of each unknown in the system, or undefined for a flip that has not occurred yet. */
   readonly values: readonly (number | undefined)[];
   readonly loss: (rate: number) => Polynomial;
   readonly duplication: () => Polynomial;
-  /** The probability of a crash; 1 where the crash gives none. */
+  /** The probability of a crash, or 1 if it has no `chance`. */
   readonly crash: (crash: Crash) => Polynomial;
   /**
-   * The probability that a flip shows 1; undefined for a toss whose sides are all equally likely.
+   * The probability that a flip shows 1, or undefined for a uniform toss.
    *
-   * @throws ArgumentError where an unknown has that name, and the toss has no probability, or several
+   * @throws ArgumentError if the toss is an unknown but is uniform or has several different probabilities
    */
   readonly flip: (name: string, chance: number | undefined) => Polynomial | undefined;
   /**
-   * To be called when all states were visited.
+   * Call this after all states have been visited.
    *
-   * @throws ArgumentError for an unknown that is a flip which no node makes
+   * @throws ArgumentError if an unknown names a flip that never occurred
    */
   readonly checkAllMet: () => void;
 }
 
-/** How many unknowns a polynomial may have. */
-const MOST = 3;
 const EXAMPLES = "'loss', 'loss 0.02', 'duplication', 'crash', 'crash 0.1', 'toss coin'";
 
 /**
- * Finds the unknowns in a system.
+ * Resolves the names of unknowns against a system.
  *
- * @param names default: the loss rate, where all links have one
- * @throws ArgumentError for an unknown name, or one of something that the system does not have; the error says what there is
+ * @param names default: the loss rate, if all links have the same
+ * @throws ArgumentError if a name is invalid or matches nothing in the system
  */
 export function resolveUnknowns(system: System, names: readonly string[] | undefined): Unknowns {
-  const usual = typeof system.network.loss === 'number' ? ['loss'] : [];
-  const given = checkArray('unknowns of solve', names ?? usual);
-  const asked = given.map((name, i) => named(checkString(`unknowns[${i}] of solve`, name), system));
-  if (asked.length > MOST) {
-    throw new ArgumentError(`solve takes up to ${MOST} unknowns, but was given ${asked.length}.`);
+  const defaults = typeof system.network.loss === 'number' ? ['loss'] : [];
+  const given = checkArray('unknowns of solve', names ?? defaults);
+  const unknowns = given.map((name, i) => parseUnknown(checkString(`unknowns[${i}] of solve`, name), system));
+  if (unknowns.length > MAX_UNKNOWNS) {
+    throw new ArgumentError(
+      `solve takes up to ${MAX_UNKNOWNS} unknowns, but was given ${unknowns.length}. Leave some at their values in the system.`,
+    );
   }
-  refuseTwice(asked);
-  const values = asked.map(({ value }) => value);
+  rejectDuplicates(unknowns);
+  const values = unknowns.map(({ value }) => value);
   const flipped = new Set<string>();
-  /** The unknown of that kind with that value; where there is none, the number. */
-  const either = (kind: Asked['kind'], number: number): Polynomial => {
-    const at = asked.findIndex((one) => one.kind === kind && one.value === number);
+  /** Returns the unknown of this kind and value if there is one, and otherwise the constant. */
+  const variableOrConstant = (kind: Unknown['kind'], number: number): Polynomial => {
+    const at = unknowns.findIndex((one) => one.kind === kind && one.value === number);
     return at < 0 ? constantPolynomial(toRational(number)) : unknownPolynomial(at);
   };
 
   return {
-    names: asked.map(({ name }) => name),
+    names: unknowns.map(({ name }) => name),
     values,
-    loss: (rate) => either('loss', rate),
-    duplication: () => either('duplication', system.network.duplication),
-    crash: ({ chance }) => (chance === undefined ? ONE : either('crash', chance)),
+    loss: (rate) => variableOrConstant('loss', rate),
+    duplication: () => variableOrConstant('duplication', system.network.duplication),
+    crash: ({ chance }) => (chance === undefined ? ONE : variableOrConstant('crash', chance)),
     flip: (toss, chance) => {
       if (chance !== undefined) flipped.add(toss);
-      const at = asked.findIndex((one) => one.toss === toss);
+      const at = unknowns.findIndex((one) => one.toss === toss);
       if (at < 0) return chance === undefined ? undefined : constantPolynomial(toRational(chance));
-      const { name } = asked[at] as Asked;
+      const { name } = unknowns[at] as Unknown;
       if (chance === undefined) {
-        throw refusal(
+        throw unknownError(
           name,
-          `${toss} is tossed by toss: only what is tossed by flip('${toss}', …) has a chance`,
+          `toss('${toss}', …) has equally likely faces. Use flip('${toss}', chance) to give it a probability`,
         );
       }
       const before = values[at] ?? chance;
       if (before !== chance) {
-        throw refusal(name, `${toss} is flipped with the chances ${before} and ${chance}: it needs one`);
+        throw unknownError(
+          name,
+          `it is flipped with two probabilities, ${before} and ${chance}. Give each flip its own name`,
+        );
       }
       values[at] = chance;
       return unknownPolynomial(at);
     },
     checkAllMet: () => {
-      for (const { name, toss } of asked.filter((_, i) => values[i] === undefined)) {
-        const there = flipped.size === 0 ? 'nothing is flipped' : `flipped is ${[...flipped].join(', ')}`;
-        throw refusal(name, `no node ever makes flip('${toss}', …): ${there}`);
+      for (const { name, toss } of unknowns.filter((_, i) => values[i] === undefined)) {
+        const available =
+          flipped.size === 0 ? 'This protocol has no flips' : `The flips are: ${[...flipped].join(', ')}`;
+        throw unknownError(name, `no node calls flip('${toss}', …). ${available}`);
       }
     },
   };
 }
 
-/** An unknown that is asked for. */
-interface Asked {
+interface Unknown {
   readonly name: string;
   readonly kind: 'loss' | 'duplication' | 'crash' | 'toss';
-  /** Its value in the system: it stands for all losses, or all crashes, with this number. */
+  /** Its value in the system. The unknown replaces every loss rate, or crash probability, with this value. */
   readonly value: number | undefined;
   /** The name of the toss. */
   readonly toss?: string;
 }
 
-function named(name: string, system: System): Asked {
+function parseUnknown(name: string, system: System): Unknown {
   const { network, faults } = system;
   const [kind, ...rest] = name.split(' ');
   const which = rest.length > 0 ? rest.join(' ') : null;
@@ -107,15 +116,22 @@ function named(name: string, system: System): Asked {
     const { loss } = network;
     const rates =
       typeof loss === 'number' ? [loss] : loss.flatMap((row, from) => row.filter((_, to) => to !== from));
-    if (rates.length === 0) throw refusal(name, 'this system has no links');
-    return { name, kind, value: oneOf(name, which, rates, 'link has that loss rate') };
+    if (rates.length === 0) throw unknownError(name, 'this system has no links');
+    return { name, kind, value: selectValue(name, which, rates, 'link has that loss rate. The rates are') };
   }
   if (kind === 'crash') {
     const chances = faults.crash.flatMap(({ chance }) => chance ?? []);
     if (chances.length === 0) {
-      throw refusal(name, 'no crash of this system is random: { node: 0, at: 0, chance: 0.1 } would be');
+      throw unknownError(
+        name,
+        'this system has no random crash. Add one, such as { node: 0, at: 0, chance: 0.1 }',
+      );
     }
-    return { name, kind, value: oneOf(name, which, chances, 'crash has that chance') };
+    return {
+      name,
+      kind,
+      value: selectValue(name, which, chances, 'crash has that probability. The probabilities are'),
+    };
   }
   if (kind === 'toss' && which !== null && which !== '') return { name, kind, value: undefined, toss: which };
   if (name === 'duplication') {
@@ -128,36 +144,44 @@ function named(name: string, system: System): Asked {
     return { name, kind: name, value: network.duplication };
   }
   throw new ArgumentError(
-    `unknowns of solve names '${name}', which it does not know; it takes such as ${EXAMPLES}.`,
+    `Cannot solve for '${name}': it is not a valid unknown. Use a name such as ${EXAMPLES}.`,
   );
 }
 
 /**
- * Finds the number that a name stands for.
+ * Finds the probability in the system that an unknown refers to.
  *
- * @param which the number as it is written in the name; null where the name has none
+ * @param which the number in the name, as in 'loss 0.02', or null if there is none
  */
-function oneOf(name: string, which: string | null, numbers: readonly number[], none: string): number {
-  const there = [...new Set(numbers)].sort((a, b) => a - b);
-  const found = there.find((one) =>
-    which === null ? there.length === 1 : which.trim() !== '' && one === Number(which),
+function selectValue(
+  name: string,
+  which: string | null,
+  numbers: readonly number[],
+  notFound: string,
+): number {
+  const available = [...new Set(numbers)].sort((a, b) => a - b);
+  const found = available.find((one) =>
+    which === null ? available.length === 1 : which.trim() !== '' && one === Number(which),
   );
   if (found !== undefined) return found;
-  if (which !== null) throw refusal(name, `no ${none}: there is ${there.join(', ')}`);
-  throw refusal(name, `there are several: say ${there.map((one) => `'${name} ${one}'`).join(' or ')}`);
+  if (which !== null) throw unknownError(name, `no ${notFound}: ${available.join(', ')}`);
+  throw unknownError(
+    name,
+    `it has several values in this system. Choose ${available.map((one) => `'${name} ${one}'`).join(' or ')}`,
+  );
 }
 
-/** Refuses two names for the same unknown: 'loss' and 'loss 0.2' may be one. */
-function refuseTwice(asked: readonly Asked[]): void {
-  for (const [i, { name, kind, value, toss }] of asked.entries()) {
-    const same = asked
+/** Rejects two names for the same unknown, such as 'loss' and 'loss 0.2'. */
+function rejectDuplicates(unknowns: readonly Unknown[]): void {
+  for (const [i, { name, kind, value, toss }] of unknowns.entries()) {
+    const same = unknowns
       .slice(0, i)
       .find((other) => other.kind === kind && other.value === value && other.toss === toss);
     if (same === undefined) continue;
-    const twice = same.name === name ? 'twice' : `and '${name}', which is the same`;
-    throw new ArgumentError(`unknowns of solve names '${same.name}' ${twice}.`);
+    const twice = same.name === name ? 'twice' : `and '${name}', which are the same unknown`;
+    throw new ArgumentError(`\`unknowns\` of solve lists '${same.name}' ${twice}. Remove one.`);
   }
 }
 
-const refusal = (name: string, why: string): ArgumentError =>
-  new ArgumentError(`unknowns of solve names '${name}', but ${why}.`);
+const unknownError = (name: string, why: string): ArgumentError =>
+  new ArgumentError(`Cannot solve for '${name}': ${why}.`);

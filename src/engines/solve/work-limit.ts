@@ -3,11 +3,10 @@
  * thousands of messages and its probability thousands of terms. So every loop whose length depends on the system charges
  * for it. One unit is about the cost of updating one coefficient; the other weights are relative to that.
  */
-import { NoSolutionError } from './no-solution-error.js';
+import { NoSolutionError } from './errors.js';
 
 export const DEFAULT_WORK_LIMIT = 150_000_000;
 
-/** What a call of `solve` may still spend. */
 interface Budget {
   remaining: number;
   readonly limit: number;

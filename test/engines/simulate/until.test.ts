@@ -169,7 +169,7 @@ describe('a system that says when it is judged', () => {
 
   test('is not solved, but explored, where time plays no part', () => {
     expect(() => solve(short)).toThrow(
-      'solve follows each run to its end, but system is judged at 35 ms: use sample.',
+      'solve needs complete runs, but system is cut off at 35 ms by its until option. Use sample instead.',
     );
     const twice = sometimes<{ beats: number } | null>('twice', ({ nodes }) => nodes[0]?.state?.beats === 2);
     expect(explore(short, { properties: [twice] }).properties[0]?.verdict).toBe('found');

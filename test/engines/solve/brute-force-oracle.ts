@@ -2,12 +2,12 @@ import { createRunner, type RunEvent } from '../../../src/engines/simulate/run.j
 import type { System } from '../../../src/model/system.js';
 
 /*
- * The probability of an outcome by brute force: every way in which messages can be lost and tosses can fall is run by
- * `run`, and weighed. Nothing of `solve` is used here, and no polynomials: values are whole numbers over a power of 20
- * (losses are multiples of 1/20) and of 6 (coins have two sides, and dice three).
+ * Computes outcome probabilities by brute force: `run` replays every pattern of losses and tosses, and the runs are
+ * weighted. It uses neither `solve` nor polynomials. Values are integers over a power of 20 (loss rates are multiples
+ * of 1/20) and a power of 6 (tosses have two or three sides).
  */
 
-/** How one run went: what was lost and kept by chance, link by link, and how many tosses there were. */
+/** The random choices of one run: the losses on each link and the number of tosses. */
 export interface Leaf {
   readonly outcomes: readonly string[];
   /** A message's link, and whether it was lost; without those that could not arrive. */
@@ -21,8 +21,8 @@ const SIDES: { readonly [toss: string]: number } = { coin: 2, die: 3 };
 const MOST_EVENTS = 150;
 
 /**
- * All the runs of a system, each once; null where there are more than `most` patterns of losses, or more than `most`
- * runs, or a run has no end or many tosses.
+ * Enumerates all runs of a system. Returns null if there are more than `most` loss patterns or runs, or if a run does
+ * not terminate or has too many tosses.
  */
 export function allRuns(system: System, most: number): Leaf[] | null {
   const run = createRunner(system, MOST_EVENTS);
@@ -39,7 +39,7 @@ export function allRuns(system: System, most: number): Leaf[] | null {
       // Other faces may lead to fewer messages: then this is the run of a shorter pattern.
       if (messages.length < (lose.at(-1) ?? 0)) continue;
       const named = new Set(lose);
-      // What a partition takes is lost in every case.
+      // A message dropped by a partition is not a random choice.
       if (lose.some((number) => messages[number - 1]?.lost !== true)) throw new Error('not lost');
       const byChance = messages.filter(({ number, lost }) => named.has(number) || !lost);
       leaves.push({
@@ -64,7 +64,7 @@ export function allRuns(system: System, most: number): Leaf[] | null {
 /** All tosses show their first side. */
 const PLAINEST: readonly number[] = Array(MOST_TOSSES).fill(0);
 
-/** The next way in which tosses can fall: the last one that can shows its next side, and those after it their first. */
+/** Advances to the next combination of faces, like an odometer. */
 function nextWay(tosses: readonly Pick<RunEvent, 'name' | 'face'>[]): readonly number[] | null {
   const last = tosses.findLastIndex(
     ({ name, face }) => (face as number) + 1 < (SIDES[name as string] as number),

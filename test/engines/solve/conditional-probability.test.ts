@@ -33,7 +33,9 @@ describe('outcomes on a condition', () => {
   test('have no value where the condition never holds', () => {
     const { alone } = solve(twoGenerals({ messages: 3 }), { given: someAttack }).outcomes;
     expect(() => alone.at(1)).toThrow(
-      new ArgumentError('It has no value there: the condition never holds there.'),
+      new ArgumentError(
+        'The curve is undefined at this point, because the given condition has probability 0. Evaluate it at another point.',
+      ),
     );
     expect(alone.at(0).value).toBe(0);
   });
@@ -96,14 +98,14 @@ describe('outcomes on a condition', () => {
 describe('a condition is refused', () => {
   const one = twoGenerals({ messages: 1 });
   test.each([
-    ['that never holds', () => false, /^given holds at no end that a run can come to/],
-    ['that does not answer', () => 1, /^The condition given must answer true or false, but answered 1\.$/],
+    ['that never holds', () => false, /^The given condition is false at the end of every run/],
+    ['that does not answer', () => 1, /^The given condition must answer true or false, but answered 1\.$/],
     [
       'that throws',
       (): boolean => {
         throw new Error('oh');
       },
-      /^The condition given threw Error: oh\.$/,
+      /^The given condition threw Error: oh\.$/,
     ],
   ] as [string, () => unknown, RegExp][])('%s', (_, given, says) => {
     expect(() => solve(one, { given: given as () => boolean })).toThrow(says);

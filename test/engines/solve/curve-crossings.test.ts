@@ -47,7 +47,7 @@ describe('where two curves are equal', () => {
     [
       'nothing',
       undefined,
-      /crossings takes another curve, such as .*, or a number, but was given undefined\./,
+      /crossings\(\) takes another curve, such as .*, or a number, but was given undefined\./,
     ],
     ['a solved system', solve(twoGenerals()), /but was given an object/],
     ['no number', Number.NaN, /must be a number.*but is NaN/],
@@ -67,8 +67,10 @@ describe('where two curves are equal', () => {
       outcomes: { heard: ({ nodes }: End) => (nodes[1] as { state: { heard: number } }).state.heard > 0 },
     });
     const of = (...unknowns: string[]) => solve(twice, { unknowns }).outcomes.heard;
-    expect(() => of('loss', 'duplication').crossings(0.5)).toThrow(/in one unknown.*loss and duplication/);
-    expect(() => of('loss').crossings(of('duplication'))).toThrow(/the same in both.*loss and duplication/);
+    expect(() => of('loss', 'duplication').crossings(0.5)).toThrow(/single unknown.*loss and duplication/);
+    expect(() => of('loss').crossings(of('duplication'))).toThrow(
+      /the same single unknown.*loss and duplication/,
+    );
     expect(
       of('loss')
         .crossings(of())

@@ -26,7 +26,7 @@ export const untilAcknowledged = (network: NetworkOptions = {}) =>
     outcomes: { done: ({ nodes }) => nodes[0]?.decided === 'done' },
   });
 
-/** Does nothing but to go on. */
+/** Never terminates. */
 export const ticking: System = system({
   nodes: 1,
   role: role<object, never>({
@@ -50,8 +50,8 @@ type Candidate = { readonly counts: readonly number[] };
 type Chosen = { type: 'Chosen'; number: number };
 
 /**
- * Itai and Rodeh's election in a network without loss: in each round every node chooses a number and tells it to all; the highest
- * that only one chose wins, and where there is none, there is another round.
+ * Itai and Rodeh's election without message loss. In each round every node broadcasts a random number. The highest
+ * unique number wins, and if there is none, another round starts.
  *
  * Source: A. Itai and M. Rodeh, "Symmetry breaking in distributed networks" (1990); PRISM's case study of it.
  */

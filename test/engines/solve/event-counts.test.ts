@@ -258,12 +258,12 @@ describe('a count', () => {
     [
       'gives no number',
       () => '3',
-      /^The count 'odd' must give a number of each thing that happens, but gave '3' of start at node 0\.$/,
+      /^The count 'odd' must return a finite number for every event, but returned '3' for start at node 0\.$/,
     ],
     [
       'gives no finite number',
       ({ event }: Happening) => (event.event === 'timer' ? Number.NaN : 1),
-      /but gave NaN of timer late at node 0\.$/,
+      /but returned NaN for timer late at node 0\.$/,
     ],
   ] as const)('that %s is refused, by name', (_, count, says) => {
     const ask = () => solve(talking, { counts: { odd: count as () => number } });
@@ -280,9 +280,9 @@ describe('a count', () => {
     }).expected;
     expect(messages.lower.at(0.3).value).toBeLessThan(solve(one, { counts }).expected.messages.at(0.3).value);
     expect(messages.lower.at(0.3).value).toBeGreaterThan(2);
-    expect(() => messages.at(0.3)).toThrow(
-      /of this count it knows lower, what was counted up to there, and nothing beyond\.$/,
+    expect(() => messages.at(0.3)).toThrow(/this count has only a lower bound\. Use \.lower\.$/);
+    expect(() => less.lower).toThrow(
+      /this count has no bounds, because it can decrease\. Raise the limits\.$/,
     );
-    expect(() => less.lower).toThrow(/of this count, which also falls, it knows nothing beyond\.$/);
   });
 });

@@ -31,7 +31,9 @@ describe('resending until it is acknowledged', () => {
     const { outcomes, expected } = solve(untilAcknowledged(), { counts: { messages: messagesSent } });
     for (const curve of [outcomes.done, expected.messages]) {
       expect(() => curve.at(1)).toThrow(
-        new ArgumentError('It has no value there: there runs may never end.'),
+        new ArgumentError(
+          'The curve is undefined at this point, because runs may never terminate. Evaluate it at another point.',
+        ),
       );
     }
     expect(outcomes.done.at(0).value).toBe(1);
@@ -172,7 +174,7 @@ describe('the gambler’s ruin', () => {
 describe('runs that never end', () => {
   test('are refused: it says who goes on, and what would be right', () => {
     expect(() => solve(ticking)).toThrow(
-      /^solve needs runs that end.*: node 0 \(timer tick\) goes on for ever\. .*limits: \{ states: 10_000, draws: 100 \}\.$/,
+      /^solve evaluates outcomes at the end.*never ends: node 0 \(timer tick\)\. .*limits: \{ states: 10_000, draws: 100 \}\.$/,
     );
   });
 
@@ -184,9 +186,7 @@ describe('runs that never end', () => {
       faults: { crash: [{ node: 1, at: 0, chance: 0.01 }] },
       outcomes: { done: ({ nodes }) => nodes[0]?.decided === 'done' },
     });
-    expect(() => solve(crashing)).toThrow(
-      /comes to where it never ends: node 0 \(timer again\) goes on for ever/,
-    );
+    expect(() => solve(crashing)).toThrow(/a loop that never ends: node 0 \(timer again\)\./);
     const { lower, upper } = solve(crashing, { unknowns: ['crash'], limits: { states: 1000, draws: 50 } })
       .outcomes.done;
     expect(lower.at(0.25).value).toBeCloseTo(0.75, 12);
@@ -249,7 +249,7 @@ describe('what has too many states for a chain gets bounds', () => {
       expect(apart).toBeGreaterThan(remainder / 2);
       expect(expected.tosses.lower.at(0.25).value).toBeLessThanOrEqual(4);
       expect(() => expected.tosses.upper).toThrow(
-        /^solve stopped where less than .* it knows lower, what was counted/,
+        /^solve stopped once .*limits\.remainder.* this count has only a lower bound/,
       );
     }
   });

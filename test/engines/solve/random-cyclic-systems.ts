@@ -7,8 +7,8 @@ type State = { readonly s: number };
 type Entry = { readonly next: number; readonly asks: readonly ((self: Self) => Action)[] };
 
 /**
- * A random small protocol that may go on for any time: a node does what a table says of its state and of what happens,
- * mostly sets its timer again, and rests where it has come to its last state. Losses are 0.25.
+ * A random table-driven protocol with runs of unbounded length. A node usually resets its timer, and stops in its last
+ * state. The loss rate is 0.25.
  */
 export function randomEndless(seed: number | string): System {
   const draw = new Draw(`endless ${seed}`);

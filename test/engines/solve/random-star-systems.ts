@@ -4,8 +4,8 @@ import { type System, system } from '../../../src/model/system.js';
 import { Draw } from '../draw.js';
 
 /**
- * A random protocol around a hub, node 0: the other nodes have the same role, and to some of their messages all react
- * alike. What happens at the same time mostly commutes: states are counted on, whatever came.
+ * A random protocol with node 0 as a hub and the same role on all other nodes. Most simultaneous events commute,
+ * because handlers mostly increment a counter.
  */
 export function randomStar(seed: number | string): System {
   const draw = new Draw(`star ${seed}`);

@@ -15,9 +15,8 @@ import { type System, system } from '../../../src/model/system.js';
 import { Draw } from '../draw.js';
 
 /*
- * Small protocols that make no sense, but use all there is: tables that say, for each event and state, what the next
- * state is and what is done. What a node does uses up its `fuel`, so every run ends. Coins have two sides and dice
- * three, and losses are twentieths.
+ * Random table-driven protocols that use every kind of event and action. Each action consumes a node's `fuel`, so every
+ * run terminates. Tosses have two or three sides, and loss rates are multiples of 1/20.
  */
 
 type State = { readonly s: number; readonly fuel: number; readonly events: number };
@@ -87,7 +86,7 @@ function randomCrash(draw: Draw, node: number): Crash[] {
   return [{ node, ...when, ...back } as Crash];
 }
 
-/** Questions whose answers depend on much of what happened. */
+/** Outcomes that depend on most of a run's history. */
 const outcomes: System['outcomes'] = {
   all: () => true,
   someDecide: ({ nodes }) => nodes.some(({ decided }) => decided !== undefined),

@@ -42,10 +42,12 @@ describe('a curve in one unknown', () => {
     expect(ratio.derivative().at(0.5).value).toBe(12);
     expect(ratio.toLatex('q')).toBe('\\frac{1 - q}{q^{2}}');
     expect(() => ratio.coefficients).toThrow(
-      /ask for numerator\.coefficients and denominator\.coefficients\.$/,
+      /Use \.numerator\.coefficients and \.denominator\.coefficients instead\.$/,
     );
-    expect(() => ratio.terms).toThrow(/ask for numerator\.terms and denominator\.terms\.$/);
-    expect(() => ratio.at(1)).toThrow(/^It has no value there: its denominator is 0\.$/);
+    expect(() => ratio.terms).toThrow(/Use \.numerator\.terms and \.denominator\.terms instead\.$/);
+    expect(() => ratio.at(1)).toThrow(
+      /^The curve is undefined at this point, because its denominator is 0\./,
+    );
   });
 
   test('that needed no limit is its own bounds', () => {
@@ -87,7 +89,7 @@ describe('a curve in several unknowns', () => {
     ]);
     expect(curve.degree).toBe(2);
     expect(() => curve.coefficients).toThrow(
-      /^This is a polynomial in loss and duplication: ask for its terms in place of coefficients\.$/,
+      /^This polynomial has several unknowns \(loss, duplication\), .* Use \.terms instead\.$/,
     );
   });
 
@@ -98,16 +100,14 @@ describe('a curve in several unknowns', () => {
       value: 0.42,
     });
     expect(() => curve.at(0.2)).toThrow(
-      /^at needs a value for each of loss and duplication, such as \{ 'loss': 0\.1, 'duplication': 0\.1 \}, but was given 0\.2\.$/,
+      /^at\(\) needs a value for each of loss and duplication, such as \{ 'loss': 0\.1, 'duplication': 0\.1 \}, but was given 0\.2\.$/,
     );
-    expect(() => curve.at({ loss: 0.2 })).toThrow(
-      /^at needs a value for 'duplication', and was given none\.$/,
-    );
+    expect(() => curve.at({ loss: 0.2 })).toThrow(/^at\(\) needs a value for the unknown 'duplication'\./);
     expect(() => curve.at({ loss: 0.2, duplication: 0, crash: 1 })).toThrow(
-      /^at was given a value for 'crash', which is no unknown: there is loss and duplication\.$/,
+      /^at\(\) was given a value for 'crash', which is not an unknown\. The unknowns are: loss, duplication\.$/,
     );
     expect(() => curve.at({ loss: 0.2, duplication: 1.5 })).toThrow(
-      /^The value of duplication in at must be a number from 0 to 1, but is 1\.5\.$/,
+      /^The value of duplication passed to at\(\) must be a number from 0 to 1, but is 1\.5\.$/,
     );
   });
 
@@ -116,7 +116,7 @@ describe('a curve in several unknowns', () => {
     expect(curve.derivative('loss').at(at).value).toBe(-0.3);
     expect(curve.derivative('duplication').at(at).value).toBe(0.2);
     expect(() => curve.derivative()).toThrow(
-      /^The unknown of derivative must be one of loss, duplication, but is undefined\.$/,
+      /^The argument of derivative\(\) must be one of loss, duplication, but is undefined\.$/,
     );
   });
 
@@ -127,6 +127,6 @@ describe('a curve in several unknowns', () => {
     });
     expect(ratio.toLatex()).toBe('\\frac{p}{p + d}');
     expect(ratio.at({ loss: 0.25, duplication: 0.75 }).value).toBe(0.25);
-    expect(() => ratio.at({ loss: 0, duplication: 0 })).toThrow(/^It has no value there/);
+    expect(() => ratio.at({ loss: 0, duplication: 0 })).toThrow(/^The curve is undefined at this point/);
   });
 });

@@ -31,7 +31,9 @@ test('told to stop it gives the bounds that it has', () => {
   const { done, value } = steps.next('stop');
   if (done !== true) throw new Error('it goes on');
   expect([value.method, value.complete, value.stopped]).toEqual(['bounds', false, 'interrupted']);
-  expect(() => value.outcomes.success.at(0.2)).toThrow(/^solve was told to stop: .* knows lower and upper/);
+  expect(() => value.outcomes.success.at(0.2)).toThrow(
+    /^solve was interrupted, .* Use its \.lower and \.upper bounds/,
+  );
   for (const loss of [0.05, 0.2, 0.6]) {
     const exact = paxos({ nodes: 5, rounds: 3, loss }).exact.success as number;
     expect(value.outcomes.success.lower.at(loss).value).toBeLessThanOrEqual(exact + 1e-12);

@@ -9,11 +9,11 @@ interface Options {
   readonly states?: number;
   readonly counts?: Counts;
   readonly unknowns?: readonly string[];
-  /** Whether what may go on for any time is solved as a chain; else it is cut off. Default true. */
+  /** Whether runs of unbounded length are solved as a Markov chain rather than cut off. Default: true. */
   readonly chains?: boolean;
 }
 
-/** The same as `solve`, with every node for itself. */
+/** Like `solve`, but without symmetry reduction. */
 export function withoutSymmetry(
   one: System,
   { states = 500_000, counts = {}, unknowns: names, chains = true }: Options = {},

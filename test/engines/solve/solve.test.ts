@@ -105,11 +105,11 @@ describe('links with loss rates of their own', () => {
   test('an unknown that appears nowhere is refused, with the rates that there are', () => {
     expect(() => solve(bounded(1, BRP), { unknowns: ['loss 0.3'] })).toThrow(
       new ArgumentError(
-        "unknowns of solve names 'loss 0.3', but no link has that loss rate: there is 0.01, 0.02.",
+        "Cannot solve for 'loss 0.3': no link has that loss rate. The rates are: 0.01, 0.02.",
       ),
     );
     expect(() => solve(twoGenerals({ messages: 1, loss: 0.2 }), { unknowns: ['loss 0.3'] })).toThrow(
-      /there is 0\.2\.$/,
+      /The rates are: 0\.2\.$/,
     );
   });
 });
@@ -153,7 +153,7 @@ describe('what has no end, or is too large, gets bounds', () => {
       () => success.derivative(),
     ]) {
       expect(ask).toThrow(
-        /^solve stopped after 3 states, its limit \(limits: \{ states \}\): .* knows lower and upper/,
+        /^solve stopped at the state limit \(limits\.states is 3\), .* Use its \.lower and \.upper bounds/,
       );
     }
   });
@@ -225,14 +225,14 @@ test('a message that is sent twice and lost by halves: worked by hand', () => {
 
 describe('solve refuses', () => {
   test.each([
-    [uniform(1, 2), 'a uniform'],
-    [exponential(1), 'an exponential'],
-    [pareto(1, 2), 'a Pareto'],
+    [uniform(1, 2), 'uniform'],
+    [exponential(1), 'exponential'],
+    [pareto(1, 2), 'Pareto'],
   ])('random delays, and says what it needs', (delay, what) => {
     expect(() => solve(paxosRound({ nodes: 3, delay }))).toThrow(
       new ArgumentError(
-        'solve needs messages that all take the same time: delay: constant(ms). Those of this system have ' +
-          `${what} delay; sample can draw that.`,
+        `solve needs constant message delays, but this system has ${what} delays. ` +
+          'Set delay: constant(ms), or use sample instead.',
       ),
     );
   });

@@ -5,11 +5,11 @@ import type { End, System } from '../../../src/model/system.js';
 import type { Value } from '../../../src/model/value.js';
 
 /*
- * Every way that chance may go in a small system, by brute force: what is lost, which crashes happen and what tosses show is
- * laid down beforehand, and `run` tells what comes of it. Nothing of `solve` is used here, and no polynomials.
+ * Enumerates the random choices of a small system by brute force. Losses, crashes and tosses are fixed in advance, and
+ * `run` gives the result. It uses neither `solve` nor polynomials.
  */
 
-/** One way: the decisions that chance made, and which outcomes the run belongs to. */
+/** The random choices of one run, and its outcomes. */
 export interface Way {
   readonly outcomes: readonly string[];
   /** A message's link, and whether it was lost; without those that a partition took. */
@@ -21,14 +21,14 @@ export interface Way {
 
 const MOST_EVENTS = 150;
 
-/** What is laid down: messages to lose by number, and by node and count the tosses that do not show 0. */
+/** The fixed choices: the messages to lose, by index, and the tosses that do not show 0, by node and count. */
 interface Script {
   readonly lose: readonly number[];
   readonly faces: Readonly<Record<string, number>>;
 }
 
 /**
- * All ways, each once; null where there are more than `most`, or a run has no end.
+ * Enumerates all runs. Returns null if there are more than `most`, or if one does not terminate.
  *
  * @param sides of a toss, by its name
  */
@@ -79,7 +79,7 @@ function waysOf(
       const { made, waiting } = before as unknown as Scripted;
       return [{ name: name as string, face: waiting[0] as number, key: keyOf(node, made - waiting.length) }];
     });
-    // What was laid down has to have come to pass; else this is another way.
+    // Every fixed choice must have occurred. Otherwise this repeats another run.
     const laidDown = Object.keys(faces).every((key) => shown.some((one) => one.key === key));
     const lost = messages.filter((one) => one.lost).map(({ number }) => number);
     if (!laidDown || lost.join() !== lose.join()) continue;
@@ -102,7 +102,7 @@ function waysOf(
   return ways;
 }
 
-/** Whether a partition takes a message, so that there is no chance in it. */
+/** Whether a partition drops the message, so that its loss is not random. */
 const isParted = ({ network }: System, { from, to, sent }: RunMessage): boolean =>
   network.partitions.some(({ from: begin, until, groups }) => {
     const groupOf = (node: number) => groups.findIndex((group) => group.includes(node));
@@ -112,7 +112,7 @@ const isParted = ({ network }: System, { from, to, sent }: RunMessage): boolean 
 const textOf = ({ lose, faces }: Script) => JSON.stringify([lose, Object.entries(faces).sort()]);
 const keyOf = (node: number, count: number) => `${node}/${count}`;
 
-/** The state of a node whose tosses show what is laid down. */
+/** The state of a node whose tosses are fixed in advance. */
 interface Scripted {
   readonly inner: Value;
   /** How many it has made, and what those will show that have not shown yet. */

@@ -15,8 +15,8 @@ import type { Local } from '../../../src/model/local-step.js';
 import type { System } from '../../../src/model/system.js';
 
 /*
- * The polynomials of a small system's outcomes by the steps alone: along every way that chance may go, one by one, with
- * nothing merged.
+ * Computes the polynomials of a small system by summing over every path of the solver's transitions, without merging
+ * states.
  */
 
 export function polynomialsOf(one: System, names: readonly string[]): ReadonlyMap<string, Polynomial> {
@@ -38,7 +38,7 @@ export function polynomialsOf(one: System, names: readonly string[]): ReadonlyMa
       if (holds(end)) sums.set(name, add(sums.get(name) as Polynomial, weight));
     }
   };
-  follow(steps.beginning(), ONE);
+  follow(steps.initial(), ONE);
   unknowns.checkAllMet();
   return sums;
 }

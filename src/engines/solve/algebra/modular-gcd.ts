@@ -9,105 +9,107 @@ import {
 } from './modular-polynomial.js';
 import { exponent, highestTerm, unitTerm } from './polynomial.js';
 
-/** A polynomial modulo a prime: its coefficients by exponents. None is 0. */
+/** A polynomial modulo a prime: its nonzero coefficients, by packed exponents. */
 export type Image = ReadonlyMap<number, number>;
 
 /**
- * The greatest common divisor of two polynomials modulo a prime, with the leading coefficient 1. With several unknowns the
- * last one gets several values, and the results are interpolated.
+ * Returns the monic greatest common divisor of two polynomials modulo a prime. With several unknowns, it evaluates the
+ * last one at several points, recurses and interpolates (Brown's algorithm; see polynomial-gcd.ts).
  *
- * There is a small chance that the degree is too high: the caller has to check that the result is a divisor.
+ * With a small probability the degree is too high, so the caller must check that the result is a divisor.
  *
- * Source: W. S. Brown, "On Euclid's algorithm and the computation of polynomial greatest common divisors", Journal of the ACM
- * 18 (1971).
- *
- * @param a not zero
- * @param unknown the last that they may have
+ * @param a must not be zero
+ * @param unknown the highest index of an unknown that may occur
  */
 export function modularGcd(a: Image, b: Image, unknown: number, prime: number): Image {
   chargeWork(2 * (a.size + b.size));
-  if (unknown === 0) return imageOf(new Map([[0, univariateGcd(along(a), along(b), prime)]]), 0);
-  const [left, right] = [primitive(apart(a, unknown), prime), primitive(apart(b, unknown), prime)];
+  if (unknown === 0) return imageOf(new Map([[0, univariateGcd(toDense(a), toDense(b), prime)]]), 0);
+  const [left, right] = [
+    primitive(splitByUnknown(a, unknown), prime),
+    primitive(splitByUnknown(b, unknown), prime),
+  ];
   const shared = univariateGcd(left.content, right.content, prime);
   const scale = univariateGcd(left.highest, right.highest, prime);
-  const enough = scale.length + Math.min(left.length, right.length);
+  const pointsNeeded = scale.length + Math.min(left.length, right.length);
   let highest = Infinity;
   let points: number[] = [];
   let found: Image[] = [];
-  for (let i = 1; points.length < enough; i++) {
+  for (let i = 1; points.length < pointsNeeded; i++) {
     const at = (i * SPREAD) % prime;
     const factor = valueAt(scale, at, prime);
     if (factor === 0) continue;
-    const [x, y] = [evaluated(left.parts, at, prime), evaluated(right.parts, at, prime)];
+    const [x, y] = [evaluateParts(left.parts, at, prime), evaluateParts(right.parts, at, prime)];
     if (x.size === 0 || y.size === 0) continue;
     const image = modularGcd(x, y, unknown - 1, prime);
     const top = highestTerm(image);
     if (top === 0) return imageOf(new Map([[0, shared]]), unknown);
-    // At some points the degree of the divisor is too high: the lowest degree is the right one.
+    // An unlucky point gives too high a degree. The lowest degree is correct.
     if (top > highest) continue;
     if (top < highest) [highest, points, found] = [top, [], []];
     points.push(at);
-    found.push(new Map(Array.from(image, ([term, one]) => [term, (one * factor) % prime])));
+    found.push(new Map(Array.from(image, ([term, coefficient]) => [term, (coefficient * factor) % prime])));
   }
   const terms = new Set(found.flatMap((image) => [...image.keys()]));
-  const put = createInterpolator(points, prime);
-  const whole = new Map(Array.from(terms, (term) => [term, put(found.map((image) => image.get(term) ?? 0))]));
-  const { parts } = primitive(whole, prime);
+  const interpolate = createInterpolator(points, prime);
+  const interpolated = new Map(
+    Array.from(terms, (term) => [term, interpolate(found.map((image) => image.get(term) ?? 0))]),
+  );
+  const { parts } = primitive(interpolated, prime);
   const all = imageOf(
-    new Map(Array.from(parts, ([term, one]) => [term, product(one, shared, prime)])),
+    new Map(Array.from(parts, ([term, coefficient]) => [term, product(coefficient, shared, prime)])),
     unknown,
   );
   const by = inverse(all.get(highestTerm(all)) as number, prime);
-  return new Map(Array.from(all, ([term, one]) => [term, (one * by) % prime]));
+  return new Map(Array.from(all, ([term, coefficient]) => [term, (coefficient * by) % prime]));
 }
 
-/** The points are far from each other, and not 0 or 1, at which probabilities are special. */
+/** The spacing of evaluation points. It avoids 0 and 1, where probabilities degenerate. */
 const SPREAD = 7_654_321;
 
-/** The coefficients of the powers of the other unknowns: polynomials in this one. */
+/** A polynomial in the other unknowns whose coefficients are dense polynomials in one unknown. */
 type Parts = ReadonlyMap<number, readonly number[]>;
 
-function apart(image: Image, unknown: number): Parts {
+function splitByUnknown(image: Image, unknown: number): Parts {
   const parts = new Map<number, number[]>();
-  for (const [term, one] of image) {
-    const often = exponent(term, unknown);
-    const rest = term - often * unitTerm(unknown);
+  for (const [term, coefficient] of image) {
+    const power = exponent(term, unknown);
+    const rest = term - power * unitTerm(unknown);
     const part = parts.get(rest) ?? [];
     parts.set(rest, part);
-    while (part.length <= often) part.push(0);
-    part[often] = one;
+    while (part.length <= power) part.push(0);
+    part[power] = coefficient;
   }
   return parts;
 }
 
-const along = (image: Image): readonly number[] => apart(image, 0).get(0) ?? [];
+const toDense = (image: Image): readonly number[] => splitByUnknown(image, 0).get(0) ?? [];
 
 function imageOf(parts: Parts, unknown: number): Image {
   const image = new Map<number, number>();
   for (const [rest, part] of parts) {
-    for (const [often, one] of part.entries())
-      if (one !== 0) image.set(rest + often * unitTerm(unknown), one);
+    for (const [power, coefficient] of part.entries())
+      if (coefficient !== 0) image.set(rest + power * unitTerm(unknown), coefficient);
   }
   return image;
 }
 
-/** Divides all parts by their common divisor. */
+/** Splits a polynomial into its content and its primitive part. */
 function primitive(parts: Parts, prime: number) {
   let content: readonly number[] = [];
   for (const part of parts.values()) {
     content = univariateGcd(content, part, prime);
     if (content.length === 1) break;
   }
-  const less = new Map(Array.from(parts, ([term, part]) => [term, divideExactly(part, content, prime)]));
+  const divided = new Map(Array.from(parts, ([term, part]) => [term, divideExactly(part, content, prime)]));
   return {
     content,
-    parts: less,
-    highest: less.get(highestTerm(less)) as readonly number[],
-    length: Math.max(...Array.from(less.values(), (part) => part.length)),
+    parts: divided,
+    highest: divided.get(highestTerm(divided)) as readonly number[],
+    length: Math.max(...Array.from(divided.values(), (part) => part.length)),
   };
 }
 
-function evaluated(parts: Parts, at: number, prime: number): Image {
+function evaluateParts(parts: Parts, at: number, prime: number): Image {
   const image = new Map<number, number>();
   for (const [term, part] of parts) {
     chargeWork(part.length / 4);

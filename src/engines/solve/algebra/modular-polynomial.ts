@@ -1,7 +1,6 @@
 /*
- * Polynomials whose coefficients are remainders modulo a prime. The prime is below 2^26, so that a product of two remainders
- * is exact in a float. Here an array holds the coefficients of a polynomial in one unknown, ascending; the last is not 0,
- * and zero has none.
+ * Dense univariate polynomials modulo a prime below 2^26, so that a product of two residues is exact in a float.
+ * Coefficients are in ascending order without trailing zeros, so the zero polynomial is the empty array.
  */
 
 import { chargeWork } from '../work-limit.js';
@@ -17,36 +16,35 @@ function power(base: number, exponent: number, prime: number): number {
   return result;
 }
 
-/** Divides; afterwards `a` is the remainder. */
-function divided(a: number[], b: readonly number[], prime: number): number[] {
+/** Returns the quotient and leaves the remainder in `a`. */
+function divideInPlace(a: number[], b: readonly number[], prime: number): number[] {
   const by = inverse(b.at(-1) as number, prime);
   const quotient = new Array<number>(Math.max(a.length - b.length + 1, 0)).fill(0);
   chargeWork(8 + (quotient.length * b.length) / 4);
   while (a.length >= b.length) {
-    const often = ((a.at(-1) as number) * by) % prime;
+    const factor = ((a.at(-1) as number) * by) % prime;
     const shift = a.length - b.length;
-    quotient[shift] = often;
-    for (const [i, one] of b.entries()) {
-      a[i + shift] = ((a[i + shift] as number) + (prime - often) * one) % prime;
+    quotient[shift] = factor;
+    for (const [i, coefficient] of b.entries()) {
+      a[i + shift] = ((a[i + shift] as number) + (prime - factor) * coefficient) % prime;
     }
     trim(a);
   }
   return quotient;
 }
 
-/** The quotient of a division without a remainder. */
 export const divideExactly = (a: readonly number[], b: readonly number[], prime: number): number[] =>
-  divided([...a], b, prime);
+  divideInPlace([...a], b, prime);
 
-/** The greatest common divisor, by Euclid's algorithm; its last coefficient is 1. */
+/** Returns the monic greatest common divisor, by Euclid's algorithm. */
 export function univariateGcd(a: readonly number[], b: readonly number[], prime: number): number[] {
   let [longer, shorter] = a.length >= b.length ? [[...a], [...b]] : [[...b], [...a]];
   while (shorter.length > 0) {
-    divided(longer, shorter, prime);
+    divideInPlace(longer, shorter, prime);
     [longer, shorter] = [shorter, longer];
   }
   const by = longer.length === 0 ? 0 : inverse(longer.at(-1) as number, prime);
-  return longer.map((one) => (one * by) % prime);
+  return longer.map((coefficient) => (coefficient * by) % prime);
 }
 
 export function product(a: readonly number[], b: readonly number[], prime: number): number[] {
@@ -59,17 +57,17 @@ export function product(a: readonly number[], b: readonly number[], prime: numbe
 }
 
 export const valueAt = (a: readonly number[], at: number, prime: number): number =>
-  a.reduceRight((all, one) => (all * at + one) % prime, 0);
+  a.reduceRight((all, coefficient) => (all * at + coefficient) % prime, 0);
 
 /**
- * The polynomial of the lowest degree that has these values at these points: by Newton's divided differences, whose divisors
- * are the same whatever the values.
+ * Returns a function that interpolates values at `points` by Newton's divided differences. The inverses depend only on
+ * the points, so they are computed once.
  */
 export function createInterpolator(
   points: readonly number[],
   prime: number,
 ): (values: readonly number[]) => number[] {
-  const apart = points.map((point, i) =>
+  const inverses = points.map((point, i) =>
     points.slice(0, i).map((other) => inverse((point - other + prime) % prime, prime)),
   );
   return (values) => {
@@ -78,17 +76,17 @@ export function createInterpolator(
     for (let step = 1; step < points.length; step++) {
       for (let i = points.length - 1; i >= step; i--) {
         const above = ((differences[i] as number) - (differences[i - 1] as number) + prime) % prime;
-        differences[i] = (above * (apart[i]?.[i - step] as number)) % prime;
+        differences[i] = (above * (inverses[i]?.[i - step] as number)) % prime;
       }
     }
     // Horner's scheme, from the last difference to the first.
     const all = new Array<number>(points.length).fill(0);
     for (let i = points.length - 1; i >= 0; i--) {
-      const less = prime - (points[i] as number);
+      const negatedPoint = prime - (points[i] as number);
       for (let j = points.length - 1; j > 0; j--) {
-        all[j] = ((all[j - 1] as number) + (all[j] as number) * less) % prime;
+        all[j] = ((all[j - 1] as number) + (all[j] as number) * negatedPoint) % prime;
       }
-      all[0] = ((all[0] as number) * less + (differences[i] as number)) % prime;
+      all[0] = ((all[0] as number) * negatedPoint + (differences[i] as number)) % prime;
     }
     return trim(all);
   };

@@ -2,24 +2,23 @@ import { chargeWork } from '../work-limit.js';
 import { arithmeticCost, greatestCommonDivisor, type Rational, rational } from './rational-number.js';
 
 /**
- * An exact polynomial: whole coefficients over one common denominator. The unknowns have the numbers 0 to 2. All exponents of
- * a term are packed into one number, so two terms are multiplied by adding these numbers.
+ * An exact polynomial in up to three unknowns, with integer coefficients over a common denominator. The exponents of a
+ * term are packed into one number, so multiplying terms adds these numbers.
  */
 export interface Polynomial {
-  /** The coefficients, by packed exponents. None is 0. */
+  /** The nonzero coefficients, by packed exponents. */
   readonly terms: ReadonlyMap<number, bigint>;
-  /** Above 0. */
+  /** Positive. */
   readonly denominator: bigint;
 }
 
-/** An exponent is below this. */
+/** The exclusive upper bound on an exponent. */
 const BASE = 2 ** 16;
 
-/** How many unknowns a polynomial may have. */
 export const MAX_UNKNOWNS = 3;
 const UNKNOWNS = Array.from({ length: MAX_UNKNOWNS }, (_, unknown) => unknown);
 
-/** The packed exponents of an unknown itself. */
+/** The packed exponents of the monomial x, for the unknown x. */
 export const unitTerm = (unknown: number): number => BASE ** unknown;
 
 /** The exponent of an unknown in a term. */
@@ -32,7 +31,7 @@ export const ONE: Polynomial = { terms: new Map([[0, 1n]]), denominator: 1n };
 export const constantPolynomial = ({ numerator, denominator }: Rational): Polynomial =>
   numerator === 0n ? ZERO : { terms: new Map([[0, numerator]]), denominator };
 
-/** The polynomial that is an unknown itself. */
+/** The polynomial x, for the unknown x. */
 export const unknownPolynomial = (unknown = 0): Polynomial => ({
   terms: new Map([[unitTerm(unknown), 1n]]),
   denominator: 1n,
@@ -50,18 +49,18 @@ export function add(a: Polynomial, b: Polynomial): Polynomial {
       : (a.denominator / greatestCommonDivisor(a.denominator, b.denominator)) * b.denominator;
   chargeWork((termsCost(a) + termsCost(b)) * arithmeticCost(common));
   const terms = new Map(scaled(a, common));
-  for (const [term, coefficient] of scaled(b, common)) plus(terms, term, coefficient);
+  for (const [term, coefficient] of scaled(b, common)) addTerm(terms, term, coefficient);
   return { terms, denominator: common };
 }
 
-/** A polynomial's terms over another denominator, a multiple of its own. */
+/** Rescales the terms to the denominator `to`, a multiple of the polynomial's own. */
 function scaled({ terms, denominator }: Polynomial, to: bigint): ReadonlyMap<number, bigint> {
   if (denominator === to) return terms;
   const by = to / denominator;
   return new Map(Array.from(terms, ([term, coefficient]) => [term, coefficient * by]));
 }
 
-function plus(terms: Map<number, bigint>, term: number, coefficient: bigint): void {
+function addTerm(terms: Map<number, bigint>, term: number, coefficient: bigint): void {
   const known = terms.get(term);
   const sum = known === undefined ? coefficient : known + coefficient;
   if (sum === 0n) terms.delete(term);
@@ -75,7 +74,7 @@ export function multiply(a: Polynomial, b: Polynomial): Polynomial {
   chargeWork(termsCost(a) * termsCost(b) * arithmeticCost(denominator));
   const terms = new Map<number, bigint>();
   for (const [right, y] of b.terms)
-    for (const [left, x] of a.terms) plus(terms, left + right, y === 1n ? x : x * y);
+    for (const [left, x] of a.terms) addTerm(terms, left + right, y === 1n ? x : x * y);
   return { terms, denominator };
 }
 
@@ -84,7 +83,7 @@ export const negative = ({ terms, denominator }: Polynomial): Polynomial => ({
   denominator,
 });
 
-/** The probability that something does not happen. */
+/** Returns 1 − `chance`. */
 export const complement = (chance: Polynomial): Polynomial => add(ONE, negative(chance));
 
 export function derivative({ terms, denominator }: Polynomial, unknown = 0): Polynomial {
@@ -110,25 +109,22 @@ export const totalDegree = ({ terms }: Polynomial): number =>
 const sumOfExponents = (term: number): number =>
   UNKNOWNS.reduce((sum, unknown) => sum + exponent(term, unknown), 0);
 
-/** The terms as one writes them: those with the lowest exponents first; of these, those with more of the first unknown. */
+/** Returns the terms by ascending total degree. Ties put higher powers of the first unknown first. */
 export const sortedTerms = ({ terms }: Polynomial): [number, bigint][] =>
   [...terms].sort(([a], [b]) => sumOfExponents(a) - sumOfExponents(b) || a - b);
 
-/** The coefficients of the powers of one unknown, ascending: polynomials without that unknown. */
+/** Views a polynomial as univariate in `unknown` and returns its coefficients in ascending order. */
 export function coefficientsIn(polynomial: Polynomial, unknown: number): Polynomial[] {
   const { terms, denominator } = polynomial;
-  const apart = Array.from({ length: degree(polynomial, unknown) + 1 }, () => new Map<number, bigint>());
+  const byPower = Array.from({ length: degree(polynomial, unknown) + 1 }, () => new Map<number, bigint>());
   for (const [term, coefficient] of terms) {
     const power = exponent(term, unknown);
-    apart[power]?.set(term - power * unitTerm(unknown), coefficient);
+    byPower[power]?.set(term - power * unitTerm(unknown), coefficient);
   }
-  return apart.map((one) => ({ terms: one, denominator }));
+  return byPower.map((one) => ({ terms: one, denominator }));
 }
 
-/**
- * Divides one polynomial with whole coefficients by another, which is not zero; null where the quotient has no whole
- * coefficients, or there is a remainder.
- */
+/** Divides `a` by a nonzero `b` over the integers. Returns null if the division is not exact. */
 export function divide(a: Polynomial, b: Polynomial): Polynomial | null {
   const first = highestTerm(b.terms);
   const by = b.terms.get(first) as bigint;
@@ -140,14 +136,14 @@ export function divide(a: Polynomial, b: Polynomial): Polynomial | null {
     const coefficient = rest.get(highest) as bigint;
     const fits = UNKNOWNS.every((unknown) => exponent(highest, unknown) >= exponent(first, unknown));
     if (!fits || coefficient % by !== 0n) return null;
-    const often = coefficient / by;
-    quotient.set(highest - first, often);
-    for (const [term, one] of b.terms) plus(rest, term + highest - first, -often * one);
+    const factor = coefficient / by;
+    quotient.set(highest - first, factor);
+    for (const [term, one] of b.terms) addTerm(rest, term + highest - first, -factor * one);
   }
   return { terms: quotient, denominator: 1n };
 }
 
-/** By the exponent of the last unknown, then of the one before it: the same order after a multiplication. */
+/** Returns the leading term in lexicographic order, last unknown first. Multiplication preserves this order. */
 export function highestTerm(terms: ReadonlyMap<number, unknown>): number {
   let highest = 0;
   for (const term of terms.keys()) highest = Math.max(highest, term);
@@ -162,9 +158,9 @@ export function coefficients(polynomial: Polynomial): Rational[] {
   );
 }
 
-/** The value where the unknowns have these values. */
+/** Evaluates a polynomial exactly at `values`. */
 export function evaluate({ terms, denominator }: Polynomial, values: readonly Rational[]): Rational {
-  // Only whole numbers are needed: each term is extended to the common denominator.
+  // Bring every term to a common denominator, so that the sum needs only integers.
   const highest = values.map((_, unknown) => degree({ terms, denominator }, unknown));
   const powers = values.map((value, unknown) => ({
     up: powersOf(value.numerator, highest[unknown] as number),

@@ -14,7 +14,7 @@ import {
 import { polynomialGcd } from './polynomial-gcd.js';
 import { type Rational, rational } from './rational-number.js';
 
-/** One polynomial over another: needed for runs of any length, and for conditional probabilities. */
+/** A quotient of two polynomials, needed for runs of unbounded length and for conditional probabilities. */
 export interface RationalFunction {
   readonly numerator: Polynomial;
   /** Not zero. */
@@ -27,13 +27,13 @@ export const ratioOf = (numerator: Polynomial, denominator: Polynomial = ONE): R
   denominator,
 });
 
-/** Whether the denominator is a number. */
+/** Whether the denominator is constant. */
 export const isPolynomial = ({ denominator }: RationalFunction): boolean =>
   denominator.terms.size === 1 && denominator.terms.has(0);
 
 /**
- * Reduces to lowest terms: whole coefficients without a common divisor, and the lowest one of the denominator above 0. A
- * polynomial gets the denominator 1, and keeps its own coefficients.
+ * Reduces to lowest terms: coprime polynomials with integer coefficients, where the denominator's lowest coefficient is
+ * positive. A polynomial gets the denominator 1.
  */
 export function lowestTerms(ratio: RationalFunction): RationalFunction {
   const { numerator, denominator } = ratio;
@@ -56,7 +56,7 @@ const scaled = (terms: Polynomial['terms'], by: bigint): Polynomial => ({
   denominator: 1n,
 });
 
-/** The last unknown that occurs. */
+/** The highest index of an unknown that occurs. */
 function lastUnknown(...polynomials: readonly Polynomial[]): number {
   for (let unknown = MAX_UNKNOWNS - 1; unknown > 0; unknown--) {
     if (polynomials.some((polynomial) => degree(polynomial, unknown) > 0)) return unknown;
@@ -64,7 +64,7 @@ function lastUnknown(...polynomials: readonly Polynomial[]): number {
   return 0;
 }
 
-/** The sum, over a common denominator; not in lowest terms. */
+/** Returns the sum, not reduced to lowest terms. */
 export function plus(a: RationalFunction, b: RationalFunction): RationalFunction {
   if (a.numerator.terms.size === 0) return b;
   if (b.numerator.terms.size === 0) return a;
@@ -82,15 +82,15 @@ function isSame(a: Polynomial, b: Polynomial): boolean {
   return true;
 }
 
-/** The product; not in lowest terms. */
+/** Returns the product, not reduced to lowest terms. */
 export const times = (a: RationalFunction, b: RationalFunction): RationalFunction =>
   ratioOf(multiply(a.numerator, b.numerator), multiply(a.denominator, b.denominator));
 
-/** The quotient of two; the second is not zero. */
+/** Returns a / b in lowest terms. `b` must not be zero. */
 export const quotient = (a: RationalFunction, b: RationalFunction): RationalFunction =>
   lowestTerms(ratioOf(multiply(a.numerator, b.denominator), multiply(a.denominator, b.numerator)));
 
-/** 1 / (1 − a): how often something happens on average that happens once, and after each time again with probability a. */
+/** Returns 1 / (1 − a), the expected number of visits to a state whose self-loop has probability a. */
 export const geometricSeries = ({ numerator, denominator }: RationalFunction): RationalFunction =>
   lowestTerms(ratioOf(denominator, add(denominator, negative(numerator))));
 
@@ -109,7 +109,7 @@ export const differentiate = (
     ),
   );
 
-/** The value where the unknowns have these values; null at a pole. */
+/** Evaluates at `values`. Returns null at a pole. */
 export function valueAt(
   { numerator, denominator }: RationalFunction,
   values: readonly Rational[],

@@ -1,6 +1,6 @@
 import { chargeWork } from '../work-limit.js';
 
-/** An exact fraction in lowest terms; the denominator is above 0. */
+/** An exact fraction in lowest terms, with a positive denominator. */
 export interface Rational {
   readonly numerator: bigint;
   readonly denominator: bigint;
@@ -30,7 +30,7 @@ export function rational(numerator: bigint, denominator = 1n): Rational {
 export const sum = (a: Rational, b: Rational): Rational =>
   rational(a.numerator * b.denominator + b.numerator * a.denominator, a.denominator * b.denominator);
 
-/** A number as it is written: 0.2 is 1/5, though the float is a little more. */
+/** Converts a number by its decimal representation, so that 0.2 is exactly 1/5. */
 export function toRational(value: number): Rational {
   const [digits = '0', exponent = '0'] = String(value).split('e');
   const [whole = '0', fraction = ''] = digits.split('.');
@@ -39,14 +39,14 @@ export function toRational(value: number): Rational {
   return shift < 0 ? rational(numerator, 10n ** BigInt(-shift)) : rational(numerator * 10n ** BigInt(shift));
 }
 
-/** As a text: '3', '-1/2'. */
+/** Formats a fraction, as in '3' or '-1/2'. */
 export const formatRational = ({ numerator, denominator }: Rational): string =>
   denominator === 1n ? String(numerator) : `${numerator}/${denominator}`;
 
-/** The bits of a quotient: more than a float has, so that it is rounded as the exact fraction, except for exact halves. */
+/** The precision of the quotient. It exceeds a float's, so that rounding is correct except at exact ties. */
 const BITS = 80;
 
-/** The float nearest to a fraction, however long its numbers are. */
+/** Returns the nearest float, even if the numerator or denominator would overflow one. */
 export function toNumber({ numerator, denominator }: Rational): number {
   const size = (one: bigint) => one.toString(16).replace('-', '').length * 4;
   const shift = BITS + size(denominator) - size(numerator);

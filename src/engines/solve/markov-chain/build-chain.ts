@@ -1,35 +1,34 @@
 import type { Polynomial } from '../algebra/polynomial.js';
-import { type Configuration, configurationKey } from '../configuration.js';
+import { type Configuration, configurationKey, shiftTime } from '../configuration.js';
 import type { Resumable, SolverContext } from '../propagate-probabilities.js';
-import { shiftTime } from './time-shift.js';
 
 /** A transition of the chain. */
 export interface Edge {
-  /** The number of a state, or `~i` for the end `ends[i]`. */
+  /** The index of a transient state, or `~i` for the absorbing state `ends[i]`. */
   readonly to: number;
   readonly chance: Polynomial;
-  /** The number of the step that was taken; null where none was. */
+  /** The index of the step taken, or null if there is none. */
   readonly step: number | null;
 }
 
 /**
- * A protocol that may run for ever, as an absorbing Markov chain. Configurations that differ only by the time are one
- * state, so the chain has cycles.
+ * A protocol with runs of unbounded length, as an absorbing Markov chain. Configurations that differ only by a time
+ * shift are one state, so the chain can have cycles.
  */
 export interface Chain {
-  /** For each state its transitions. The first state is the initial one. */
+  /** The transitions of each transient state. State 0 is the initial state. */
   readonly edges: readonly (readonly Edge[])[];
-  /** For each end the nodes' last local states. */
+  /** The nodes' local states in each absorbing state. */
   readonly ends: readonly (readonly number[])[];
 }
 
-const PIECE = 1024;
+const PROGRESS_INTERVAL = 1024;
 
 /**
- * All states, and the probabilities of the transitions between them.
+ * Builds the chain by breadth-first search.
  *
- * @param since the time after which nothing depends on the clock any more: no partition begins or ends
- * @returns null where there are more states than the limit; 'stop' where it was stopped
+ * @param since the time after which no partition begins or ends, so that absolute time is irrelevant
+ * @returns null if the state limit is exceeded, or 'stop' if interrupted
  */
 export function* buildChain(
   { steps, limits, symmetry: { represent } }: SolverContext,
@@ -38,24 +37,24 @@ export function* buildChain(
   const edges: Edge[][] = [];
   const ends: (readonly number[])[] = [];
   const open: Configuration[] = [];
-  const numbers = new Map<string, number>();
+  const indices = new Map<string, number>();
 
-  const numberOf = (configuration: Configuration): number => {
+  const indexOf = (configuration: Configuration): number => {
     const isEnd = configuration.items.length === 0;
     const key = isEnd ? configuration.locals.join() : configurationKey(configuration);
-    let number = numbers.get(key);
+    let number = indices.get(key);
     if (number === undefined) {
       number = isEnd ? ~(ends.push(configuration.locals) - 1) : open.push(configuration) - 1;
-      numbers.set(key, number);
+      indices.set(key, number);
     }
     return number;
   };
 
-  numberOf(represent(steps.beginning(), -1));
+  indexOf(represent(steps.initial(), -1));
   // The list grows during the loop. An expanded entry is deleted, to free memory.
   for (let number = 0; number < open.length; number++) {
     if (open.length + ends.length > limits.states) return null;
-    if (number % PIECE === PIECE - 1) {
+    if (number % PROGRESS_INTERVAL === PROGRESS_INTERVAL - 1) {
       const request = yield { states: number + ends.length, waiting: open.length - number, undecided: 1 };
       if (request === 'stop') return 'stop';
     }
@@ -67,7 +66,7 @@ export function* buildChain(
         const first = what.dues[0];
         const shift = first === undefined || first <= since ? 0 : first - since;
         const moved = shift === 0 ? what : shiftTime(what, since);
-        return { to: numberOf(represent(moved, now - shift)), chance, step };
+        return { to: indexOf(represent(moved, now - shift)), chance, step };
       }),
     );
   }

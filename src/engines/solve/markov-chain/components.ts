@@ -4,13 +4,13 @@ import type { Chain } from './build-chain.js';
 /** A strongly connected component of a chain. */
 export interface Component {
   readonly states: readonly number[];
-  /** Whether a run can return to a state. A single state without an edge to itself is no cycle. */
+  /** Whether it contains a cycle: it has several states or a self-loop. */
   readonly isCycle: boolean;
-  /** Whether no edge leads out of it, to another part or to an end. */
+  /** Whether no edge leaves it, so that a run that enters it never terminates. */
   readonly isClosed: boolean;
 }
 
-/** The parts of a chain in topological order: each after all that lead to it. */
+/** Returns the strongly connected components of a chain in topological order. */
 export function sortedComponents({ edges }: Chain): Component[] {
   const successors = edges.map((those) => those.flatMap(({ to }) => (to >= 0 ? to : [])));
   const found = stronglyConnectedComponents(successors);

@@ -11,53 +11,55 @@ import type { Chain } from './build-chain.js';
 import type { Component } from './components.js';
 import { solveComponent } from './gaussian-elimination.js';
 
-/** What a chain leads to, by number. */
 export interface Visits {
-  /** How likely each end is. */
+  /** The absorption probability of each final state. */
   readonly ends: readonly RationalFunction[];
-  /** How often each step is taken in a run, on average. */
+  /** The expected number of times that each step is taken. */
   readonly steps: ReadonlyMap<number, RationalFunction>;
 }
 
 /**
- * Works out how often a run visits each state of a chain on average, part by part from the beginning to the ends, and
- * so how likely the ends are.
+ * Computes the expected visits to each state, one component at a time, and from them the absorption probabilities.
  *
- * @param parts in order; none closed
- * @param counting whether to add up how often each step is taken
+ * @param components in topological order; none may be closed
+ * @param counting whether to compute `steps`
  */
 export function* computeVisits(
   { edges, ends }: Chain,
-  parts: readonly Component[],
+  components: readonly Component[],
   counting: boolean,
 ): Generator<undefined, Visits, undefined> {
   const visits: (RationalFunction | undefined)[] = [ratioOf(ONE)];
-  const ending = ends.map(() => ZERO_FUNCTION);
+  const absorption = ends.map(() => ZERO_FUNCTION);
   const steps = new Map<number, RationalFunction>();
-  for (const part of parts) {
-    const inside = new Set(part.isCycle ? part.states : []);
-    if (part.isCycle) {
-      const entered = new Map(part.states.map((one) => [one, lowestTerms(visits[one] ?? ZERO_FUNCTION)]));
-      const ways = new Map(part.states.map((one) => [one, waysWithin(inside, edges[one] ?? [])]));
-      for (const [one, often] of yield* solveComponent(entered, ways)) visits[one] = often;
+  for (const component of components) {
+    const inside = new Set(component.isCycle ? component.states : []);
+    if (component.isCycle) {
+      const entered = new Map(
+        component.states.map((state) => [state, lowestTerms(visits[state] ?? ZERO_FUNCTION)]),
+      );
+      const transitions = new Map(
+        component.states.map((state) => [state, transitionsWithin(inside, edges[state] ?? [])]),
+      );
+      for (const [state, expected] of yield* solveComponent(entered, transitions)) visits[state] = expected;
     }
-    for (const one of part.states) {
-      for (const { to, chance, step } of edges[one] ?? []) {
-        const often = times(visits[one] as RationalFunction, ratioOf(chance));
-        if (counting && step !== null) steps.set(step, plus(steps.get(step) ?? ZERO_FUNCTION, often));
-        if (to < 0) ending[~to] = plus(ending[~to] as RationalFunction, often);
-        else if (!inside.has(to)) visits[to] = plus(visits[to] ?? ZERO_FUNCTION, often);
+    for (const state of component.states) {
+      for (const { to, chance, step } of edges[state] ?? []) {
+        const expected = times(visits[state] as RationalFunction, ratioOf(chance));
+        if (counting && step !== null) steps.set(step, plus(steps.get(step) ?? ZERO_FUNCTION, expected));
+        if (to < 0) absorption[~to] = plus(absorption[~to] as RationalFunction, expected);
+        else if (!inside.has(to)) visits[to] = plus(visits[to] ?? ZERO_FUNCTION, expected);
       }
-      // It is not needed again, and may be large.
-      delete visits[one];
+      // Free the memory: the value may be large and is not needed again.
+      delete visits[state];
     }
     yield;
   }
-  return { ends: ending, steps };
+  return { ends: absorption, steps };
 }
 
-/** The probabilities of the transitions from one state of a cycle to the others. */
-function waysWithin(
+/** Returns the probabilities of the `edges` that stay inside a component, by target. */
+function transitionsWithin(
   inside: ReadonlySet<number>,
   edges: Chain['edges'][number],
 ): Map<number, RationalFunction> {

@@ -9,76 +9,81 @@ import {
 import { chargeWork } from '../work-limit.js';
 
 /**
- * How often each state of a cycle is visited, from how often the cycle is entered there: the v with v = b + vT, where T
- * are the transition probabilities within the cycle. States are eliminated one after the other: the paths through each
- * become direct transitions. Then they are put back, the last one first.
+ * Solves v = b + vT for the expected visits v to the states of one strongly connected component. Gaussian elimination
+ * removes one state at a time, replacing the paths through it by direct transitions. The pivot is the state with the
+ * least fill-in. Back substitution then gives the visits.
  *
- * Source: J. Kemeny and J. Snell, "Finite Markov chains" (1960), chapter 3, for what is solved; elimination is Gauss's.
+ * Source: J. Kemeny and J. Snell, "Finite Markov chains" (1960), chapter 3.
  *
- * @param entered b, by state
- * @param ways T: from each state to others of the cycle, by number
+ * @param entered b: the expected entries into the component at each state
+ * @param transitions T: the transition probabilities within the component
  */
 export function* solveComponent(
   entered: ReadonlyMap<number, RationalFunction>,
-  ways: ReadonlyMap<number, ReadonlyMap<number, RationalFunction>>,
+  transitions: ReadonlyMap<number, ReadonlyMap<number, RationalFunction>>,
 ): Generator<undefined, Map<number, RationalFunction>, undefined> {
   const inflow = new Map(entered);
-  const to = new Map(Array.from(ways, ([one, others]) => [one, new Map(others)]));
-  const from = new Map(Array.from(to.keys(), (one) => [one, new Set<number>()]));
-  for (const [one, others] of to) for (const other of others.keys()) from.get(other)?.add(one);
-  const waysInto = (one: number) => [...(from.get(one) as Set<number>)].filter((other) => other !== one);
-  const waysOut = (one: number) =>
-    [...(to.get(one) as Map<number, RationalFunction>)].filter(([other]) => other !== one);
-  const takenOut: { one: number; again: RationalFunction | null; into: [number, RationalFunction][] }[] = [];
+  const to = new Map(Array.from(transitions, ([state, others]) => [state, new Map(others)]));
+  const from = new Map(Array.from(to.keys(), (state) => [state, new Set<number>()]));
+  for (const [state, others] of to) for (const other of others.keys()) from.get(other)?.add(state);
+  const predecessors = (state: number) =>
+    [...(from.get(state) as Set<number>)].filter((other) => other !== state);
+  const successors = (state: number) =>
+    [...(to.get(state) as Map<number, RationalFunction>)].filter(([other]) => other !== state);
+  const eliminated: {
+    state: number;
+    loopFactor: RationalFunction | null;
+    into: [number, RationalFunction][];
+  }[] = [];
 
   while (to.size > 0) {
     chargeWork(to.size / 2);
-    const one = leastBy(to, (some, out) => (from.get(some) as Set<number>).size * out.size);
-    const loop = to.get(one)?.get(one);
-    const again = loop === undefined ? null : geometricSeries(loop);
-    const into = waysInto(one).map((before): [number, RationalFunction] => [
+    const state = argMin(to, (key, out) => (from.get(key) as Set<number>).size * out.size);
+    const loop = to.get(state)?.get(state);
+    const loopFactor = loop === undefined ? null : geometricSeries(loop);
+    const into = predecessors(state).map((before): [number, RationalFunction] => [
       before,
-      to.get(before)?.get(one) as RationalFunction,
+      to.get(before)?.get(state) as RationalFunction,
     ]);
-    for (const [after, way] of waysOut(one)) {
-      const past = again === null ? way : lowestTerms(times(again, way));
-      const put = (sum: RationalFunction | undefined, often: RationalFunction) =>
-        lowestTerms(plus(sum ?? ZERO_FUNCTION, times(often, past)));
-      inflow.set(after, put(inflow.get(after), inflow.get(one) ?? ZERO_FUNCTION));
-      for (const [before, often] of into) {
-        to.get(before)?.set(after, put(to.get(before)?.get(after), often));
+    for (const [after, probability] of successors(state)) {
+      const onward = loopFactor === null ? probability : lowestTerms(times(loopFactor, probability));
+      const accumulate = (sum: RationalFunction | undefined, weight: RationalFunction) =>
+        lowestTerms(plus(sum ?? ZERO_FUNCTION, times(weight, onward)));
+      inflow.set(after, accumulate(inflow.get(after), inflow.get(state) ?? ZERO_FUNCTION));
+      for (const [before, weight] of into) {
+        to.get(before)?.set(after, accumulate(to.get(before)?.get(after), weight));
         from.get(after)?.add(before);
       }
-      from.get(after)?.delete(one);
+      from.get(after)?.delete(state);
     }
-    for (const [before] of into) to.get(before)?.delete(one);
-    to.delete(one);
-    from.delete(one);
-    takenOut.push({ one, again, into });
+    for (const [before] of into) to.get(before)?.delete(state);
+    to.delete(state);
+    from.delete(state);
+    eliminated.push({ state, loopFactor, into });
     yield;
   }
 
   const visits = new Map<number, RationalFunction>();
-  for (const { one, again, into } of takenOut.reverse()) {
-    const came = into.reduce(
-      (sum, [before, often]) => plus(sum, times(visits.get(before) as RationalFunction, often)),
-      inflow.get(one) ?? ZERO_FUNCTION,
+  for (const { state, loopFactor, into } of eliminated.reverse()) {
+    const arrivals = into.reduce(
+      (sum, [before, weight]) => plus(sum, times(visits.get(before) as RationalFunction, weight)),
+      inflow.get(state) ?? ZERO_FUNCTION,
     );
-    visits.set(one, lowestTerms(again === null ? came : times(again, came)));
+    visits.set(state, lowestTerms(loopFactor === null ? arrivals : times(loopFactor, arrivals)));
     yield;
   }
   return visits;
 }
 
-/** The first key for which the measure is least. */
-function leastBy<Value>(
-  some: ReadonlyMap<number, Value>,
-  measure: (one: number, value: Value) => number,
+/** Returns the first key with the smallest measure. */
+function argMin<Value>(
+  map: ReadonlyMap<number, Value>,
+  measure: (state: number, value: Value) => number,
 ): number {
   let [least, size] = [-1, Infinity];
-  for (const [one, value] of some) {
-    const measured = measure(one, value);
-    if (measured < size) [least, size] = [one, measured];
+  for (const [state, value] of map) {
+    const measured = measure(state, value);
+    if (measured < size) [least, size] = [state, measured];
   }
   return least;
 }

@@ -3,31 +3,32 @@ import type { Rational } from '../algebra/rational-number.js';
 import type { Chain } from './build-chain.js';
 
 /**
- * Whether runs may never end where the unknowns have these values: a protocol that resends until it is acknowledged
- * ends at every loss rate but 1.
+ * Whether a run may never terminate at these values of the unknowns. For example, a protocol that resends until it is
+ * acknowledged terminates at every loss rate except 1.
  */
 export function mayNotTerminate({ edges }: Chain, values: readonly Rational[]): boolean {
-  // Strictly between 0 and 1, every transition is possible; and a chain that can always reach an end does end.
+  // Strictly between 0 and 1 every transition is possible, and the chain is known to be absorbing.
   if (values.every(({ numerator, denominator }) => numerator !== 0n && numerator !== denominator))
     return false;
-  const known = new Map<Polynomial, boolean>();
+  const cache = new Map<Polynomial, boolean>();
   const isPossible = (chance: Polynomial): boolean => {
-    const possible = known.get(chance) ?? evaluate(chance, values).numerator !== 0n;
-    known.set(chance, possible);
+    const possible = cache.get(chance) ?? evaluate(chance, values).numerator !== 0n;
+    cache.set(chance, possible);
     return possible;
   };
   const reached = new Set([0]);
-  const before = new Map<number, number[]>();
-  for (const one of reached) {
-    for (const { to, chance } of edges[one] ?? []) {
+  const predecessors = new Map<number, number[]>();
+  for (const state of reached) {
+    for (const { to, chance } of edges[state] ?? []) {
       if (!isPossible(chance)) continue;
-      const those = before.get(to) ?? [];
-      before.set(to, those);
-      those.push(one);
+      const sources = predecessors.get(to) ?? [];
+      predecessors.set(to, sources);
+      sources.push(state);
       if (to >= 0) reached.add(to);
     }
   }
-  const ending = new Set([...before.keys()].filter((to) => to < 0));
-  for (const one of ending) for (const earlier of before.get(one) ?? []) ending.add(earlier);
-  return [...reached].some((one) => !ending.has(one));
+  const terminating = new Set([...predecessors.keys()].filter((to) => to < 0));
+  for (const state of terminating)
+    for (const earlier of predecessors.get(state) ?? []) terminating.add(earlier);
+  return [...reached].some((state) => !terminating.has(state));
 }

@@ -3,21 +3,21 @@ import type { Local } from '../../../model/local-step.js';
 import { canonicalJson, WRAPPER_DEPTH } from '../../../model/value.js';
 import type { StepCache } from '../../simulate/step-cache.js';
 
-/** In place of a node's number: there is none. */
+/** The node number that means "none". */
 export const NO_NODE = -1;
 
 /**
- * Local states and events without the nodes that they belong to. Two nodes have the same shape when their local states
- * are equal, and a message has the same shape whoever sends it, and to whom.
+ * Interns local states and events with their node numbers removed. Equal local states of different nodes have the same
+ * shape, and so do equal messages between different nodes.
  */
 export class Shapes {
   private readonly tables: StepCache;
   private readonly nodes: number;
   private readonly locals: number[] = [];
   private readonly events: number[] = [];
-  /** Of each shape an example, and the numbers by shape and nodes. */
+  /** One local state or event of each shape. */
   private readonly examples: number[] = [];
-  private readonly named = new Map<string | number, number>();
+  private readonly interned = new Map<string | number, number>();
 
   constructor(tables: StepCache, nodes: number) {
     this.nodes = nodes;
@@ -32,9 +32,9 @@ export class Shapes {
     return this.locals[local];
   }
 
-  /** The local state of that shape of a node. */
+  /** Returns the local state of `node` that has this shape. */
   local(shape: number, node: number): number {
-    return this.known(this.placeKey(shape, node, NO_NODE), () =>
+    return this.intern(this.placeKey(shape, node, NO_NODE), () =>
       this.tables.local(node, this.tables.locals[this.examples[shape] as number] as Local),
     );
   }
@@ -47,9 +47,9 @@ export class Shapes {
     return this.events[event];
   }
 
-  /** The event of that shape at a node; of a message, from another one. */
+  /** Returns the event at node `to` that has this shape. `from` is the sender, for a message. */
   event(shape: number, to: number, from: number): number {
-    return this.known(this.placeKey(shape, to, from), () => {
+    return this.intern(this.placeKey(shape, to, from), () => {
       const example = this.tables.events[this.examples[shape] as number] as NodeEvent;
       return this.tables.event(to, example.event === 'message' ? { ...example, from } : example);
     });
@@ -60,21 +60,21 @@ export class Shapes {
     return one.event === 'message' ? one.from : NO_NODE;
   }
 
-  /** A number is a much faster key than a text. */
+  /** A numeric key is much faster than a string. */
   private placeKey(shape: number, to: number, from: number): number {
     return (shape * (this.nodes + 1) + from + 1) * this.nodes + to;
   }
 
-  private known(key: string | number, make: () => number): number {
-    let number = this.named.get(key);
+  private intern(key: string | number, make: () => number): number {
+    let number = this.interned.get(key);
     if (number === undefined) {
       number = make();
-      this.named.set(key, number);
+      this.interned.set(key, number);
     }
     return number;
   }
 
   private number(text: string, example: number): number {
-    return this.known(text, () => this.examples.push(example) - 1);
+    return this.intern(text, () => this.examples.push(example) - 1);
   }
 }

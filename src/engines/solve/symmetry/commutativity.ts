@@ -1,21 +1,22 @@
 import type { StepCache } from '../../simulate/step-cache.js';
 import { formatRational, type Rational, sum } from '../algebra/rational-number.js';
 import { type Configuration, DUPLICATE } from '../configuration.js';
+import { AsymmetryError } from '../errors.js';
 import type { StepCounter } from '../event-counts.js';
 import type { Transitions } from '../transitions.js';
 import { NO_NODE, type Shapes } from './anonymous-shapes.js';
-import { AsymmetryError, type Groups } from './node-groups.js';
+import type { Groups } from './node-groups.js';
 import { effectsOf } from './step-equivalence.js';
 
-/** A node that may reach more local states than this at one time is not checked: symmetry is given up. */
-const MOST_LOCALS = 1000;
+/** Symmetry reduction is abandoned if a node can reach more local states than this at one instant. */
+const MAX_LOCALS = 1000;
 
 /**
- * Checks that the events that happen to a node at one time lead to the same result in any order. Nodes are
- * interchangeable only then, since the order depends on the senders' numbers.
+ * Checks that simultaneous events at a node give the same result in any order. Symmetry reduction needs this, because
+ * their order depends on the senders' numbers.
  *
- * Each pair of events must commute in every local state that some of the events lead to. Then all orders give the same
- * result, since exchanges of neighbours turn any order into any other.
+ * Each pair of events must commute in every local state that some of the events lead to. That suffices, since adjacent
+ * swaps generate all permutations.
  */
 export class CommutativityCheck {
   private readonly steps: Transitions;
@@ -31,7 +32,7 @@ export class CommutativityCheck {
     this.tally = tally;
   }
 
-  /** @throws NotAlike where what happens next depends on an order */
+  /** @throws AsymmetryError if the next events do not commute */
   check({ locals, items, dues }: Configuration): void {
     const now = items
       .filter((_, i) => dues[i] === dues[0])
@@ -48,17 +49,17 @@ export class CommutativityCheck {
     for (const [node, events] of byNode) {
       if (events.length < 2) continue;
       const local = locals[node] as number;
-      const some = this.examplesOf(events);
-      const key = `${local} ${events.length} ${some.join()}`;
+      const examples = this.selectExamples(events);
+      const key = `${local} ${events.length} ${examples.join()}`;
       if (this.seen.has(key)) continue;
       this.seen.add(key);
-      // Each message may come twice.
-      this.checkNode(local, some, 2 * events.length);
+      // Each message may be duplicated.
+      this.checkNode(local, examples, 2 * events.length);
     }
   }
 
-  /** Of interchangeable senders of the same messages two are enough: all other pairs behave like them. */
-  private examplesOf(events: readonly number[]): number[] {
+  /** Keeps at most two interchangeable senders of the same messages. All other pairs behave like these. */
+  private selectExamples(events: readonly number[]): number[] {
     const { shapes, groups } = this;
     const bySender = new Map<number, Set<number>>();
     for (const event of events) {
@@ -91,43 +92,43 @@ export class CommutativityCheck {
     const reached = new Map([[first, 0]]);
     for (const [local, steps] of reached) {
       for (const [i, one] of events.entries()) {
-        this.refuseOwnTimers(result(local, one), events);
+        this.rejectTimerRace(result(local, one), events);
         for (const other of events.slice(i + 1)) {
           const [a, b] = [after(local, one), after(local, other)];
-          const [thisWay, thatWay] = [
+          const [forward, reverse] = [
             [result(local, one), result(a, other)],
             [result(local, other), result(b, one)],
           ] as const;
           if (
-            tables.next[thisWay[1]] !== tables.next[thatWay[1]] ||
-            together(tables, thisWay, this.tally) !== together(tables, thatWay, this.tally)
+            tables.next[forward[1]] !== tables.next[reverse[1]] ||
+            serializeEffects(tables, forward, this.tally) !== serializeEffects(tables, reverse, this.tally)
           ) {
-            throw new AsymmetryError('what happens at the same time leads to another end in another order');
+            throw new AsymmetryError('simultaneous events do not commute');
           }
         }
         const next = after(local, one);
         if (steps < depth && !reached.has(next)) reached.set(next, steps + 1);
       }
-      if (reached.size > MOST_LOCALS) throw new AsymmetryError('too much may happen at the same time');
+      if (reached.size > MAX_LOCALS) throw new AsymmetryError('too many simultaneous events to check');
     }
   }
 
-  /** A timer that is due may not be set anew, or stopped, by what is due with it. */
-  private refuseOwnTimers(result: number, events: readonly number[]): void {
+  /** Rejects a step that resets or cancels a timer due at the same instant. */
+  private rejectTimerRace(result: number, events: readonly number[]): void {
     const { tables } = this.steps;
     for (const effect of effectsOf(tables, result)) {
       const special = effect < 0 ? tables.specials[~effect] : undefined;
       if (special !== undefined && special.action !== 'toss' && events.includes(special.timer)) {
-        throw new AsymmetryError('a timer is stopped when it is due');
+        throw new AsymmetryError('a timer is reset or cancelled at the instant it is due');
       }
     }
   }
 }
 
 /**
- * The effects and counts of two steps together. Their sends are sorted: what is sent at one time arrives at one time.
+ * Serializes the combined effects and counts of two steps. Sends are sorted, since they all arrive at the same time.
  */
-function together(tables: StepCache, results: readonly [number, number], tally: StepCounter): string {
+function serializeEffects(tables: StepCache, results: readonly [number, number], tally: StepCounter): string {
   const effects = results.flatMap((result) => effectsOf(tables, result));
   const timers = new Map<number, number>();
   for (const effect of effects) {

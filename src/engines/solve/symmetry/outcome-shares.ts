@@ -1,88 +1,93 @@
 import type { End } from '../../../model/system.js';
 import { type Rational, rational } from '../algebra/rational-number.js';
+import { AsymmetryError } from '../errors.js';
 import { chargeWork } from '../work-limit.js';
 import { NO_NODE } from './anonymous-shapes.js';
-import { AsymmetryError, type Groups } from './node-groups.js';
+import type { Groups } from './node-groups.js';
 import { type Paths, serializePaths, trackReads } from './read-tracking.js';
 
-/** Outcomes by name, and whether an end belongs to them. */
+/** Evaluates named predicates on a final state. */
 export type Classifier = (end: End) => { readonly [name: string]: boolean };
 
-/** By outcome. */
+/** A fraction of final states for each outcome. */
 export type Share = { readonly [name: string]: Rational };
 
-/** How many ends are asked about for one representative, at most. */
-const MOST_ENDS = 20_000;
+/** The maximum number of permutations evaluated for one representative. */
+const MAX_PERMUTATIONS = 20_000;
 
 /**
- * The share of the ends behind one representative that belongs to each outcome. These ends differ only by an exchange
- * of interchangeable nodes, so they are equally likely.
+ * Computes the fraction of a representative's final states that satisfy each outcome. These states are permutations of
+ * each other, so they are equally likely.
  *
- * Only the parts that an outcome reads matter: nodes that are equal in these need not be exchanged. An outcome that
- * reads none of these nodes is asked once.
+ * Nodes that agree on everything the outcomes read need not be permuted, so an outcome that reads no group member is
+ * evaluated once.
  */
 export class Shares {
   private readonly groups: readonly (readonly number[])[];
   private readonly isMember: (node: number) => boolean;
-  private readonly question: Classifier;
-  /** The parts of a node that were read so far. */
+  private readonly classify: Classifier;
+  /** The properties of a node that have been read so far. */
   private readonly paths: Paths = new Map();
-  private readonly known = new Map<string, Share>();
+  private readonly cached = new Map<string, Share>();
 
-  constructor({ groups, of }: Groups, question: Classifier) {
+  constructor({ groups, of }: Groups, classify: Classifier) {
     this.groups = groups;
     this.isMember = (node) => of[node] !== NO_NODE;
-    this.question = question;
+    this.classify = classify;
   }
 
-  /** @throws NotAlike where there are too many ends */
+  /** @throws AsymmetryError if there are too many permutations */
   of(end: End): Share {
     for (;;) {
-      const looks = end.nodes.map((node, i) =>
+      const views = end.nodes.map((node, i) =>
         this.isMember(i) ? serializePaths(node, this.paths) : JSON.stringify(node),
       );
-      const others = looks.filter((_, node) => !this.isMember(node));
-      const members = this.groups.map((group) => group.map((node) => looks[node] as string).sort());
+      const others = views.filter((_, node) => !this.isMember(node));
+      const members = this.groups.map((group) => group.map((node) => views[node] as string).sort());
       const key = JSON.stringify([others, members]);
       const before = this.paths.size;
-      const share = this.known.get(key) ?? this.counted(end, looks, members);
-      // Where more parts were read than before, more nodes may differ.
+      const share = this.cached.get(key) ?? this.countPermutations(end, views, members);
+      // Newly read properties may distinguish more nodes, so start again.
       if (this.paths.size > before) {
-        this.known.clear();
+        this.cached.clear();
         continue;
       }
-      this.known.set(key, share);
+      this.cached.set(key, share);
       return share;
     }
   }
 
-  /** Asks about all ends that look different. */
-  private counted(end: End, looks: readonly string[], members: readonly (readonly string[])[]): Share {
+  /** Evaluates the outcomes on every distinguishable permutation. */
+  private countPermutations(
+    end: End,
+    views: readonly string[],
+    members: readonly (readonly string[])[],
+  ): Share {
     const before = this.paths.size;
     const counts: { [name: string]: number } = {};
-    const examples = new Map(end.nodes.map((node, i) => [looks[i], node]));
+    const examples = new Map(end.nodes.map((node, i) => [views[i], node]));
     // Nodes that look equal are still different objects: an outcome may compare them with ===.
-    const shown = end.nodes.map(() => new Map<string, End['nodes'][number]>());
-    const exampleAt = (place: number, look: string) => {
-      const known =
-        shown[place]?.get(look) ?? trackReads(examples.get(look) as End['nodes'][number], this.paths);
-      shown[place]?.set(look, known);
-      return known;
+    const proxies = end.nodes.map(() => new Map<string, End['nodes'][number]>());
+    const exampleAt = (place: number, view: string) => {
+      const cached =
+        proxies[place]?.get(view) ?? trackReads(examples.get(view) as End['nodes'][number], this.paths);
+      proxies[place]?.set(view, cached);
+      return cached;
     };
     const nodes = [...end.nodes];
     let ends = 0;
-    for (const arranged of arrangements(members)) {
+    for (const arranged of permutations(members)) {
       chargeWork(4 * nodes.length);
       for (const [g, group] of this.groups.entries()) {
         for (const [i, node] of group.entries()) {
           nodes[node] = exampleAt(node, arranged[g]?.[i] as string);
         }
       }
-      for (const [name, holds] of Object.entries(this.question({ nodes: [...nodes] }))) {
+      for (const [name, holds] of Object.entries(this.classify({ nodes: [...nodes] }))) {
         counts[name] = (counts[name] ?? 0) + (holds ? 1 : 0);
       }
       if (this.paths.size > before) break;
-      if (++ends > MOST_ENDS) throw new AsymmetryError('too many ends differ by an exchange of nodes');
+      if (++ends > MAX_PERMUTATIONS) throw new AsymmetryError('a final state has too many permutations');
     }
     return Object.fromEntries(
       Object.entries(counts).map(([name, count]) => [
@@ -93,8 +98,8 @@ export class Shares {
   }
 }
 
-/** All orders of each list, with all of the others; of equal texts, no two orders. The lists are sorted. */
-function* arrangements(lists: readonly (readonly string[])[]): Generator<readonly (readonly string[])[]> {
+/** Yields every combination of the distinct permutations of the sorted `lists`. */
+function* permutations(lists: readonly (readonly string[])[]): Generator<readonly (readonly string[])[]> {
   const [first, ...others] = lists;
   if (first === undefined) {
     yield [];
@@ -102,12 +107,12 @@ function* arrangements(lists: readonly (readonly string[])[]): Generator<readonl
   }
   const order: string[] = [...first];
   do {
-    for (const rest of arrangements(others)) yield [order, ...rest];
-  } while (toNextOrder(order));
+    for (const rest of permutations(others)) yield [order, ...rest];
+  } while (nextPermutation(order));
 }
 
-/** The next order of texts as in a dictionary; false after the last. */
-function toNextOrder(order: string[]): boolean {
+/** Advances to the next lexicographic permutation in place. Returns false after the last. */
+function nextPermutation(order: string[]): boolean {
   const at = order.findLastIndex((text, i) => text < (order[i + 1] ?? ''));
   if (at < 0) return false;
   const small = order[at] as string;

@@ -1,36 +1,36 @@
-/** Which parts of a node an outcome has looked at: paths of keys. */
+/** The property paths of a node that an outcome has read. */
 export type Paths = Map<string, readonly string[]>;
 
-/** At the end of a path: which keys there are. */
+/** The last segment of a path that records a read of an object's keys. */
 const KEYS = '(keys)';
 
-const noted = (paths: Paths, path: readonly string[]): void => {
+const record = (paths: Paths, path: readonly string[]): void => {
   paths.set(JSON.stringify(path), path);
 };
 
-/** A copy of a value that notes which of its parts are read. The same part is the same object each time. */
+/** Returns a proxy of `value` that records each read in `paths`. Repeated reads return the same object. */
 export function trackReads<Value>(value: Value, paths: Paths, path: readonly string[] = []): Value {
-  if (path.length > 0) noted(paths, path);
+  if (path.length > 0) record(paths, path);
   if (typeof value !== 'object' || value === null) return value;
   const parts = new Map<string, unknown>();
-  const part = (key: string, held: unknown): unknown => {
-    if (!parts.has(key)) parts.set(key, trackReads(held, paths, [...path, key]));
+  const part = (key: string, child: unknown): unknown => {
+    if (!parts.has(key)) parts.set(key, trackReads(child, paths, [...path, key]));
     return parts.get(key);
   };
-  // A copy, since a proxy of a frozen object must return the very parts that the object has.
+  // Proxy a copy, because a proxy of a frozen object must return the original property values.
   const copy = (Array.isArray(value) ? [...value] : { ...value }) as Value & object;
   return new Proxy(copy, {
     get(target, key, receiver) {
-      const held: unknown = Reflect.get(target, key, receiver);
-      // An array's methods are no part of the value; when they run, they read the value through this proxy.
-      return typeof key === 'symbol' || typeof held === 'function' ? held : part(key, held);
+      const child: unknown = Reflect.get(target, key, receiver);
+      // Array methods are not data. Their own reads go through this proxy.
+      return typeof key === 'symbol' || typeof child === 'function' ? child : part(key, child);
     },
     has(target, key) {
-      noted(paths, [...path, KEYS]);
+      record(paths, [...path, KEYS]);
       return Reflect.has(target, key);
     },
     ownKeys(target) {
-      noted(paths, [...path, KEYS]);
+      record(paths, [...path, KEYS]);
       return Reflect.ownKeys(target);
     },
     getOwnPropertyDescriptor(target, key) {
@@ -40,11 +40,11 @@ export function trackReads<Value>(value: Value, paths: Paths, path: readonly str
   });
 }
 
-/** A text of these parts of a value: equal for values that are equal in them. */
+/** Serializes `value` at `paths`, so that values that agree on those paths give equal strings. */
 export const serializePaths = (value: unknown, paths: Paths): string =>
-  JSON.stringify(Array.from(paths.values(), (path) => partSeen(value, path)));
+  JSON.stringify(Array.from(paths.values(), (path) => readPath(value, path)));
 
-function partSeen(value: unknown, path: readonly string[]): unknown {
+function readPath(value: unknown, path: readonly string[]): unknown {
   let part = value;
   for (const key of path) {
     if (typeof part !== 'object' || part === null) return 'nothing';

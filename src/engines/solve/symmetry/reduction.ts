@@ -1,47 +1,48 @@
 import type { End, System } from '../../../model/system.js';
 import { rational } from '../algebra/rational-number.js';
 import type { Configuration } from '../configuration.js';
+import { AsymmetryError } from '../errors.js';
 import type { StepCounter } from '../event-counts.js';
 import type { Transitions } from '../transitions.js';
 import { Shapes } from './anonymous-shapes.js';
 import { canonicalize } from './canonical-form.js';
 import { CommutativityCheck } from './commutativity.js';
-import { AsymmetryError, findCandidateGroups, type Groups } from './node-groups.js';
+import { findCandidateGroups, type Groups } from './node-groups.js';
 import { type Classifier, type Share, Shares } from './outcome-shares.js';
 import { EquivalenceCheck } from './step-equivalence.js';
 
-/** How a walk visits one configuration in place of many. */
+/** A symmetry reduction: it maps equivalent configurations to one representative. */
 export interface Symmetry {
-  /** The nodes that are interchangeable. */
+  /** The groups of interchangeable nodes. */
   readonly groups: readonly (readonly number[])[];
   /**
-   * The representative of a configuration.
+   * Returns the representative of a configuration.
    *
-   * @param now when the last event happened
+   * @param now the time of the last event
    */
   represent(configuration: Configuration, now: number): Configuration;
-  /** Of all the ends that one represents, the share that belongs to each outcome. */
-  shares(question: Classifier): (end: End) => Share;
+  /** Returns the fraction of a representative's final states that satisfy each outcome. */
+  shares(classify: Classifier): (end: End) => Share;
 }
 
-/** Up to this many nodes the checks cost little, so symmetry is reported even where it saves nothing. */
+/** Up to this many nodes the checks cost little, so symmetry is reported even if it saves nothing. */
 const CHEAP_NODES = 32;
 
-/** No nodes are interchangeable: every configuration represents itself only. */
+/** The identity reduction. */
 export const noSymmetry: Symmetry = {
   groups: [],
   represent: (configuration) => configuration,
-  shares: (question) => (end) =>
+  shares: (classify) => (end) =>
     Object.fromEntries(
-      Object.entries(question(end)).map(([name, holds]) => [name, rational(holds ? 1n : 0n)]),
+      Object.entries(classify(end)).map(([name, holds]) => [name, rational(holds ? 1n : 0n)]),
     ),
 };
 
 /**
- * The symmetry of a system, as far as its beginning shows it. Whether the nodes really are interchangeable is checked
- * at every later step, which throws NotAlike where they are not.
+ * Guesses the symmetry of a system from its start steps. Every later step is verified, and throws AsymmetryError if the
+ * guess was wrong.
  *
- * @param tally what is counted of a step: it must not tell the nodes apart either
+ * @param tally the counts, which must not distinguish the nodes either
  */
 export function detectSymmetry(system: System, steps: Transitions, tally: StepCounter): Symmetry {
   // Without random faults there are no runs to merge, since a toss rules symmetry out too.
@@ -49,23 +50,23 @@ export function detectSymmetry(system: System, steps: Transitions, tally: StepCo
   const shapes = new Shapes(steps.tables, system.nodes);
   const groups: Groups = findCandidateGroups(system, steps, shapes);
   if (groups.groups.length === 0) return noSymmetry;
-  const alike = new EquivalenceCheck(steps, shapes, groups, tally);
-  const anyOrder = new CommutativityCheck(steps, shapes, groups, tally);
-  steps.onNewStep = (local, event) => alike.check(local, event);
+  const equivalence = new EquivalenceCheck(steps, shapes, groups, tally);
+  const commutativity = new CommutativityCheck(steps, shapes, groups, tally);
+  steps.onNewStep = (local, event) => equivalence.check(local, event);
   steps.onSameTime = () => {
-    throw new AsymmetryError('something is due at the time at which it was caused');
+    throw new AsymmetryError('an event has zero delay');
   };
   for (let node = 0; node < system.nodes; node++) {
-    alike.check(steps.tables.unstarted(node), steps.tables.event(node, { event: 'start' }));
+    equivalence.check(steps.tables.unstarted(node), steps.tables.event(node, { event: 'start' }));
   }
   return {
     groups: groups.groups,
     represent: (configuration, now) => {
-      if ((configuration.dues[0] ?? now) > now) anyOrder.check(configuration);
+      if ((configuration.dues[0] ?? now) > now) commutativity.check(configuration);
       return canonicalize(configuration, steps.tables, shapes, groups);
     },
-    shares: (question) => {
-      const shares = new Shares(groups, question);
+    shares: (classify) => {
+      const shares = new Shares(groups, classify);
       return (end) => shares.of(end);
     },
   };

@@ -1,14 +1,15 @@
 import type { LocalEffect, StepCache } from '../../simulate/step-cache.js';
 import { formatRational } from '../algebra/rational-number.js';
+import { AsymmetryError } from '../errors.js';
 import type { StepCounter } from '../event-counts.js';
 import type { Transitions } from '../transitions.js';
 import { chargeWork } from '../work-limit.js';
 import { NO_NODE, type Shapes } from './anonymous-shapes.js';
-import { AsymmetryError, type Groups } from './node-groups.js';
+import type { Groups } from './node-groups.js';
 
 /**
- * Checks that interchangeable nodes do the same. When a step is taken for the first time, it is tried with every node
- * of the group as its node, and as its sender; all results must have the same form.
+ * Checks that the nodes of a group behave identically. Each new step is repeated with every member of the group as its
+ * receiver and as its sender, and all results must have the same form.
  */
 export class EquivalenceCheck {
   private readonly steps: Transitions;
@@ -24,14 +25,14 @@ export class EquivalenceCheck {
     this.tally = tally;
   }
 
-  /** @throws NotAlike where a step, of an event in a local state of its node, tells nodes of a group apart */
+  /** @throws AsymmetryError if the step of `event` in state `local` distinguishes the nodes of a group */
   check(local: number, event: number): void {
     const { shapes, groups, steps } = this;
     const node = steps.tables.to[event] as number;
     const from = shapes.from(event);
     const [state, what] = [shapes.ofLocal(local), shapes.ofEvent(event)];
-    const kind = (one: number) =>
-      one === NO_NODE || groups.of[one] === NO_NODE ? `=${one}` : `*${groups.of[one]}`;
+    const kind = (id: number) =>
+      id === NO_NODE || groups.of[id] === NO_NODE ? `=${id}` : `*${groups.of[id]}`;
     const key = `${kind(node)} ${kind(from)} ${state} ${what}`;
     if (this.seen.has(key)) return;
     this.seen.add(key);
@@ -40,13 +41,13 @@ export class EquivalenceCheck {
       for (const sender of from === NO_NODE ? [NO_NODE] : groups.placesOf(from)) {
         if (sender === to) continue;
         if (this.formOf(shapes.local(state, to), shapes.event(what, to, sender)) !== form) {
-          throw new AsymmetryError(`nodes ${node} and ${to} do not do the same`);
+          throw new AsymmetryError(`nodes ${node} and ${to} behave differently`);
         }
       }
     }
   }
 
-  /** The result of a step as a text that does not depend on which nodes of the groups take part. */
+  /** Serializes the result of a step without the identities of the group members involved. */
   private formOf(local: number, event: number): string {
     const { shapes, groups, steps } = this;
     const { tables } = steps;
@@ -56,11 +57,11 @@ export class EquivalenceCheck {
     chargeWork(20);
     const timers: string[] = [];
     const sends = new Map<string, number>();
-    /** A message to a group must go to each of its nodes, and equally often. */
+    /** A message to a group must go to each member the same number of times. */
     const toGroups = new Map<string, Map<number, number>>();
     for (const effect of effectsOf(tables, result)) {
       if (effect < 0) {
-        timers.push(timerInWords(tables, tables.specials[~effect]));
+        timers.push(describeTimer(tables, tables.specials[~effect]));
         continue;
       }
       const to = tables.to[effect] as number;
@@ -76,15 +77,15 @@ export class EquivalenceCheck {
       }
     }
     for (const [key, counts] of toGroups) {
-      const [to, often] = [...counts][0] as [number, number];
+      const [to, count] = [...counts][0] as [number, number];
       const others = groups.placesOf(to).filter((other) => other !== node && other !== from);
-      if (others.some((other) => counts.get(other) !== often)) {
+      if (others.some((other) => counts.get(other) !== count)) {
         throw new AsymmetryError(`node ${node} sends to some nodes of a group and not to others`);
       }
-      sends.set(key, often);
+      sends.set(key, count);
     }
-    // A sender outside all groups is always the same node: so "back" and "to" mean the same for every node of a group.
-    const sent = Array.from(sends, ([key, often]) => `${often} ${key}`).sort();
+    // A sender outside all groups is a fixed node, so "back" and "to" mean the same for every member.
+    const sent = Array.from(sends, ([key, count]) => `${count} ${key}`).sort();
     const counted = this.tally(result).map(formatRational);
     return `${shapes.ofLocal(tables.next[result] as number)}; ${sent.join(', ')}; ${timers.join(', ')}; ${counted.join()}`;
   }
@@ -96,9 +97,9 @@ export function effectsOf(tables: StepCache, result: number): number[] {
   return [...effects];
 }
 
-function timerInWords(tables: StepCache, special: LocalEffect | undefined): string {
-  if (special === undefined || special.action === 'toss') throw new AsymmetryError('nodes toss');
-  // Where the step really happens, solve refuses it.
+function describeTimer(tables: StepCache, special: LocalEffect | undefined): string {
+  if (special === undefined || special.action === 'toss') throw new AsymmetryError('a node tosses');
+  // If this step is reachable, the attempt without symmetry reports the error.
   if (special.action === 'setRandomTimer') throw new AsymmetryError('a timer has a random delay');
   const timer = tables.events[special.timer] as { readonly name: string };
   if (special.action === 'cancelTimer') return `cancel ${timer.name}`;

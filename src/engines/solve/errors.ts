@@ -1,0 +1,9 @@
+import { ArgumentError } from '../../util/errors.js';
+
+/** Thrown when a system cannot be solved, so that retrying without symmetry reduction is pointless. */
+export class NoSolutionError extends ArgumentError {}
+
+/** Thrown when nodes that were assumed to be interchangeable are not. */
+export class AsymmetryError extends Error {
+  override readonly name = 'AsymmetryError';
+}
