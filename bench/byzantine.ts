@@ -1,9 +1,7 @@
-/*
- * How fast generals with traitors are simulated, on one thread, and how fast everything is tried that one traitor can say. Each
- * measure is a process of its own, several times over; the medians are shown.
- */
+/* Benchmarks sampling of Byzantine generals on one thread, and enumerating every behaviour of one traitor. */
 import { execFileSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
+import { median } from './median.ts';
 
 const ROUNDS = 5;
 const ORDERS = [
@@ -20,20 +18,20 @@ export function benchByzantine(): void {
     const words = Object.entries({ strategy: 'random', ...parameters }).map(
       ([name, value]) => `${name} ${value}`,
     );
-    const rate = measured('sample', JSON.stringify(parameters), String(trials));
-    console.log(`${`oral-messages, ${words.join(', ')}`.padEnd(66)} ${whole(rate)} trials a second`);
+    const rate = measureMedian('sample', JSON.stringify(parameters), String(trials));
+    console.log(`${`oral-messages, ${words.join(', ')}`.padEnd(66)} ${formatCount(rate)} trials/s`);
   }
   console.log(
-    `${'all 32 behaviours of a traitor in OM(1), 4 nodes'.padEnd(66)} ${measured('every').toFixed(1).padStart(9)} ms`,
+    `${'all 32 behaviours of a traitor in OM(1), 4 nodes'.padEnd(66)} ${measureMedian('every').toFixed(1).padStart(9)} ms`,
   );
 }
 
-function measured(...what: string[]): number {
+function measureMedian(...what: string[]): number {
   const file = fileURLToPath(new URL('./byzantine/measure-once.ts', import.meta.url));
   const times = Array.from({ length: ROUNDS }, () =>
     Number(execFileSync(process.execPath, [file, ...what], { encoding: 'utf8' })),
   );
-  return times.sort((a, b) => a - b)[ROUNDS >> 1] as number;
+  return median(times);
 }
 
-const whole = (value: number) => Math.round(value).toLocaleString('en').padStart(9);
+const formatCount = (value: number) => Math.round(value).toLocaleString('en').padStart(9);

@@ -1,7 +1,6 @@
 /*
- * How fast `explore` is on the reference model, beside a bare search made for speed, SPIN and a plain search, in
- * one run: each is measured in a process of its own, in turn, several times over; the medians are compared. The
- * start of the process is not counted. All must find the same states and transitions.
+ * Benchmarks `explore` on the reference model against a hand-optimized search, SPIN and a naive search. Process startup
+ * is excluded. All must find the same numbers of states and transitions.
  */
 import { fail } from 'node:assert';
 import { execFileSync, spawnSync } from 'node:child_process';
@@ -11,18 +10,19 @@ import type { Timed } from './explore/child-process.ts';
 import { MODELS } from './explore/models.ts';
 import type { Size } from './explore/paxos-handlers.ts';
 import { spinVersion, withVerifier } from './explore/spin.ts';
+import { median } from './median.ts';
 
 const ROUNDS = 5;
-/** The plain search takes its time. */
+/** The naive search is slow. */
 const PLAIN_ROUNDS = 3;
 const MODEL_ROUNDS = 9;
 const WARM_UPS = 5;
 
 interface Case extends Size {
-  /** What other checkers found. */
+  /** The counts that other model checkers found. */
   readonly states: number;
   readonly transitions: number;
-  /** Whether the plain search is done in a few seconds. */
+  /** Whether the naive search finishes in a few seconds. */
   readonly plain: boolean;
 }
 const SMALL: Case = { leaders: 1, acceptors: 3, lose: true, states: 1117, transitions: 4243, plain: true };
@@ -33,7 +33,7 @@ const CASES: readonly Case[] = [
   SMALL,
 ];
 
-/** Large enough for a second thread to gain. */
+/** Large enough to benefit from a second thread. */
 const LARGE: Size = { leaders: 2, acceptors: 4, lose: true };
 
 interface Contender {
@@ -44,9 +44,9 @@ interface Contender {
 
 export function benchExplore(): void {
   const version = spinVersion();
-  console.log(`explore: the reference model, one thread, medians of ${ROUNDS} runs in turn`);
+  console.log(`explore: the reference model, one thread, medians of ${ROUNDS} interleaved runs`);
   console.log(
-    `Node ${process.version}, ${version === null ? 'no SPIN, or no C compiler, here' : `SPIN ${version}`}`,
+    `Node ${process.version}, ${version === null ? 'SPIN skipped (needs spin and a C compiler)' : `SPIN ${version}`}`,
   );
   for (const size of CASES) {
     if (version === null) report(size, contenders(size));
@@ -61,12 +61,14 @@ export function benchExplore(): void {
   reportWarm();
 }
 
-/** All but SPIN, ours first. */
+/** All contenders except SPIN, starting with `explore`. */
 function contenders(size: Size & { readonly plain: boolean }): Contender[] {
   const all = [
-    { name: 'explore', file: 'ours.ts', rounds: ROUNDS },
-    { name: 'yardstick: a bare search', file: 'yardstick.ts', rounds: ROUNDS },
-    ...(size.plain ? [{ name: 'plain: objects, JSON strings', file: 'plain.ts', rounds: PLAIN_ROUNDS }] : []),
+    { name: 'explore', file: 'measure-explore.ts', rounds: ROUNDS },
+    { name: 'hand-optimized search', file: 'optimized-search.ts', rounds: ROUNDS },
+    ...(size.plain
+      ? [{ name: 'naive: objects, JSON strings', file: 'naive-search.ts', rounds: PLAIN_ROUNDS }]
+      : []),
   ];
   return all.map(({ name, file, rounds }) => ({ name, rounds, run: () => inChild(file, size) }));
 }
@@ -81,23 +83,24 @@ function report(size: Case, all: readonly Contender[]): void {
   const found = all.map((): Timed[] => []);
   for (let round = 0; round < ROUNDS; round++) {
     for (let turn = 0; turn < all.length; turn++) {
-      // Whoever comes first differs, should that matter.
-      const whose = (round + turn) % all.length;
-      const { name, rounds, run } = all[whose]!;
+      // Rotate the order, to cancel any advantage of going first.
+      const index = (round + turn) % all.length;
+      const { name, rounds, run } = all[index]!;
       if (round >= rounds) continue;
       const one = run();
       if (one.states !== size.states || one.transitions !== size.transitions)
         throw new Error(
-          `${name} found ${grouped(one.states)} states, ${grouped(one.transitions)} transitions`,
+          `${name} found ${formatCount(one.states)} states and ${formatCount(one.transitions)} transitions, ` +
+            `but the model has ${formatCount(size.states)} and ${formatCount(size.transitions)}.`,
         );
-      found[whose]!.push(one);
+      found[index]!.push(one);
     }
   }
   console.log(
-    `\n${titleOf(size)}: ${grouped(size.states)} states, ${grouped(size.transitions)} transitions\n`,
+    `\n${titleOf(size)}: ${formatCount(size.states)} states, ${formatCount(size.transitions)} transitions\n`,
   );
   const first = all[0]!.name.split(':')[0];
-  row('', 'seconds', 'states/s', 'bytes/state', `to ${first}`);
+  row('', 'seconds', 'states/s', 'bytes/state', `vs ${first}`);
   const base = median(found[0]!.map(({ seconds }) => seconds));
   for (const [at, { name }] of all.entries()) {
     const seconds = median(found[at]!.map((one) => one.seconds));
@@ -105,50 +108,50 @@ function report(size: Case, all: readonly Contender[]): void {
     row(
       name,
       seconds.toFixed(seconds < 0.1 ? 4 : 3),
-      grouped(Math.round(size.states / seconds)),
+      formatCount(Math.round(size.states / seconds)),
       bytes === undefined ? '' : (bytes / size.states).toFixed(1),
       (seconds / base).toFixed(2),
     );
   }
 }
 
-/** Models of several kinds; beside the built library of another clone, where BESIDE names one. */
+/** Benchmarks several kinds of model. If BESIDE names another built clone, compares with its library. */
 export function benchModels(): void {
   const { BESIDE } = process.env;
   const clones = [fileURLToPath(new URL('..', import.meta.url)), ...(BESIDE ? [BESIDE] : [])];
-  console.log(`explore: one thread, medians of ${MODEL_ROUNDS} runs in turn; Node ${process.version}\n`);
-  row('', 'states', 'bytes/state', 'seconds', ...(BESIDE ? ['other clone', 'times as fast'] : []));
+  console.log(`explore: one thread, medians of ${MODEL_ROUNDS} interleaved runs; Node ${process.version}\n`);
+  row('', 'states', 'bytes/state', 'seconds', ...(BESIDE ? ['other clone', 'speedup'] : []));
   for (const [number, { name }] of MODELS.entries()) {
     const rounds = Array.from({ length: MODEL_ROUNDS }, () => clones.map((clone) => modelIn(clone, number)));
     const { states, transitions, bytes = 0 } = rounds[0]?.[0] ?? fail(`${name}: the search failed`);
     if (rounds.flat().some((one) => one && (one.states !== states || one.transitions !== transitions)))
-      fail(`${name}: the searches found different numbers`);
+      fail(`${name}: the searches disagree on the number of states or transitions`);
     const [ours = 0, theirs] = clones.map((_, i) => median(rounds.map((all) => all[i]?.seconds ?? 0)));
     const beside = theirs ? [theirs.toFixed(3), (theirs / ours).toFixed(2)] : BESIDE ? ['fails'] : [];
-    row(name, grouped(states), (bytes / states).toFixed(1), ours.toFixed(3), ...beside);
+    row(name, formatCount(states), (bytes / states).toFixed(1), ours.toFixed(3), ...beside);
   }
 }
 
-/** Undefined where it fails: an older library may lack what a model uses. */
+/** Returns undefined if the search fails, since an older library may lack a feature that the model uses. */
 function modelIn(clone: string, number: number): Timed | undefined {
   const path = fileURLToPath(new URL('./explore/measure-model.ts', import.meta.url));
   const { status, stdout } = spawnSync(process.execPath, [path, clone, String(number)], { encoding: 'utf8' });
   return status === 0 ? JSON.parse(stdout) : undefined;
 }
 
-/** What a second thread saves. */
 function reportThreads(): void {
   console.log(`\nThreads, on ${availableParallelism()} processors: seconds\n`);
-  row('', '1 thread', '2 threads', 'times as fast');
+  row('', '1 thread', '2 threads', 'speedup');
   for (const size of [...CASES.filter(({ states }) => states > 500_000), LARGE]) {
     // No other checker has counted the large one.
     let states = 'states' in size ? size.states : undefined;
     const seconds: [number[], number[]] = [[], []];
     for (let round = 0; round < ROUNDS; round++) {
       for (const threads of [1, 2]) {
-        const one = inChild('ours.ts', size, 0, threads);
+        const one = inChild('measure-explore.ts', size, 0, threads);
         states ??= one.states;
-        if (one.states !== states) throw new Error(`${threads} threads found ${one.states} states`);
+        if (one.states !== states)
+          throw new Error(`${threads} threads found ${one.states} states instead of ${states}.`);
         seconds[threads - 1]?.push(one.seconds);
       }
     }
@@ -157,36 +160,35 @@ function reportThreads(): void {
   }
 }
 
-/** What a state takes while the search goes on. */
 function reportMemory(): void {
-  console.log('\nMemory, at most during the search: bytes a state found (aim: 32)\n');
+  console.log('\nPeak memory during the search, in bytes per state (target: 32)\n');
   row('', 'search', 'whole process');
   for (const size of CASES.filter(({ states }) => states > 500_000)) reportMemoryOf(size, size.states + 1);
 }
 
-function reportMemoryOf(size: Size, most: number): void {
+function reportMemoryOf(size: Size, maxStates: number): void {
   const path = fileURLToPath(new URL('./explore/measure-memory.ts', import.meta.url));
-  const given = [size.leaders, size.acceptors, size.lose ? 'any' : 'none', most].map(String);
+  const given = [size.leaders, size.acceptors, size.lose ? 'any' : 'none', maxStates].map(String);
   const { states, before, resident, seconds } = JSON.parse(
     execFileSync(process.execPath, [path, ...given], { encoding: 'utf8' }),
   );
-  const title = `${titleOf(size)}: ${grouped(states)} states in ${seconds.toFixed(0)} s`;
+  const title = `${titleOf(size)}: ${formatCount(states)} states in ${seconds.toFixed(0)} s`;
   row(title, ((resident - before) / states).toFixed(1), (resident / states).toFixed(1));
 }
 
-/** More states than one memory of WebAssembly holds. */
+/** Searches more states than fit in one WebAssembly memory. */
 export function benchLarge(): void {
-  console.log('Memory, at most during the search: bytes a state found (aim: 28.6, 300 million in 8 GiB)\n');
+  console.log('Peak memory during the search, in bytes per state (target: 28.6, 300 million in 8 GiB)\n');
   row('', 'search', 'whole process');
   reportMemoryOf({ leaders: 3, acceptors: 4, lose: false }, 300_000_000);
 }
 
-/** How soon a reader has an answer on a small model, once the code is warm. */
+/** Measures the latency on a small model after JIT warm-up. */
 function reportWarm(): void {
-  console.log(`\n${titleOf(SMALL)}, in a process that has done it ${WARM_UPS} times: milliseconds\n`);
+  console.log(`\n${titleOf(SMALL)}, after ${WARM_UPS} warm-up searches: milliseconds\n`);
   for (const [name, file] of [
-    ['explore (aim: 15)', 'ours.ts'],
-    ['yardstick', 'yardstick.ts'],
+    ['explore (target: 15)', 'measure-explore.ts'],
+    ['hand-optimized search', 'optimized-search.ts'],
   ] as const) {
     const runs = Array.from({ length: ROUNDS }, () => inChild(file, SMALL, WARM_UPS));
     row(name, (1000 * median(runs.map(({ seconds }) => seconds))).toFixed(1));
@@ -201,9 +203,4 @@ function row(name: string, ...cells: string[]): void {
   console.log(`  ${name.padEnd(64)}${cells.map((text) => text.padStart(14)).join('')}`);
 }
 
-function median(values: number[]): number {
-  const sorted = [...values].sort((x, y) => x - y);
-  return sorted[sorted.length >> 1] as number;
-}
-
-const grouped = (value: number) => value.toLocaleString('en');
+const formatCount = (value: number) => value.toLocaleString('en');

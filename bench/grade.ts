@@ -1,6 +1,6 @@
 /*
- * How long it takes to grade a course: a hundred students, and the ten notebooks that have assignments. Of five answers three are
- * right, one is not written, and one is wrong, broken or hostile.
+ * Benchmarks grading a course of 100 students on the notebooks that have assignments. Of every five answers, three are
+ * correct, one is missing, and one is wrong, broken or hostile.
  */
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -45,7 +45,7 @@ export function benchGrade(): void {
     const { status } = spawnSync(process.execPath, [main, 'grade', folder, '--out', out], {
       stdio: 'inherit',
     });
-    if (status !== 0) throw new Error(`quorumlab grade ended with exit code ${status}.`);
+    if (status !== 0) throw new Error(`quorumlab grade exited with code ${status}.`);
     console.log(`${((performance.now() - began) / 60_000).toFixed(1)} minutes`);
   } finally {
     rmSync(folder, { recursive: true, force: true });

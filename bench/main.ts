@@ -1,7 +1,4 @@
-/*
- * `npm run bench`: what is fast here, beside what people use, measured in one run.
- * Name topics to run only those: `npm run bench -- sample`.
- */
+/* `npm run bench` runs the default benchmarks, and `npm run bench -- sample` only the named topics. */
 
 import { benchKernel } from '../kernel/bench/kernel.ts';
 import { benchPython } from '../scripts/bench-venv.mjs';
@@ -26,7 +23,7 @@ const topics: Record<string, () => Promise<void>> = {
   kernel: async () => await benchKernel(await benchPython('kernel', ['ipykernel==7.4.0', 'deno==2.9.8'])),
 };
 
-/** Only where it is asked for: it takes minutes, or memory, or needs a site. */
+/** Topics that run only when named, because they need minutes, much memory or a built site. */
 const onDemand: typeof topics = {
   'explore-large': async () => benchLarge(),
   'explore-models': async () => benchModels(),
@@ -38,7 +35,7 @@ const asked = process.argv.slice(2);
 const unknown = asked.find((topic) => !(topic in topics) && !(topic in onDemand));
 if (unknown !== undefined) {
   console.error(
-    `There is no benchmark '${unknown}'; there is ${Object.keys({ ...topics, ...onDemand }).join(', ')}.`,
+    `Unknown benchmark '${unknown}'. Use one of: ${Object.keys({ ...topics, ...onDemand }).join(', ')}.`,
   );
   process.exit(2);
 }

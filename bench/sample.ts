@@ -1,9 +1,7 @@
-/*
- * How fast `sample` is, beside a bare heap loop and SimPy, in one run: each is measured in a process
- * of its own, in turn, several times over; the medians are compared.
- */
+/* Benchmarks the throughput of `sample` against a bare event loop and SimPy. */
 import { execFileSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
+import { median } from './median.ts';
 
 const ROUNDS = 5;
 const here = (file: string) => fileURLToPath(new URL(file, import.meta.url));
@@ -23,10 +21,10 @@ const CASES = [
   },
 ];
 
-/** @param python of an environment that has SimPy */
+/** @param python an interpreter that has SimPy */
 export function benchSample(python: string): void {
   console.log(
-    `sample: messages a second, one thread, medians of ${ROUNDS} runs in turn; Node ${process.version}\n`,
+    `sample: messages per second, one thread, medians of ${ROUNDS} interleaved runs; Node ${process.version}\n`,
   );
   console.log(
     `${'experiment'.padEnd(52)} ${'sample'.padStart(11)} ${'bare heap'.padStart(11)} ${'SimPy'.padStart(9)}   ratio to bare   to SimPy`,
@@ -48,14 +46,9 @@ export function benchSample(python: string): void {
     }
     const [a, b, c] = [median(ours), median(bare), median(simpy)];
     console.log(
-      `${what.padEnd(52)} ${grouped(a)} ${grouped(b)} ${grouped(c, 9)}   ${(a / b).toFixed(2).padStart(13)} ${(a / c).toFixed(0).padStart(10)}`,
+      `${what.padEnd(52)} ${formatCount(a)} ${formatCount(b)} ${formatCount(c, 9)}   ${(a / b).toFixed(2).padStart(13)} ${(a / c).toFixed(0).padStart(10)}`,
     );
   }
 }
 
-function median(values: number[]): number {
-  const sorted = [...values].sort((x, y) => x - y);
-  return sorted[sorted.length >> 1] as number;
-}
-
-const grouped = (value: number, width = 11) => value.toLocaleString('en').padStart(width);
+const formatCount = (value: number, width = 11) => value.toLocaleString('en').padStart(width);

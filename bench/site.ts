@@ -1,6 +1,6 @@
 /*
- * What a reader of the site waits for: how much is loaded until the first figure, and how long it takes, in a browser that has seen
- * nothing yet and from a server on this machine. The site is the one in `site/`.
+ * Measures the download size and the time to the first figure of the site in `site/`, with an empty browser cache and a
+ * local server.
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -12,7 +12,7 @@ import { serve } from '../web/build/serve.mjs';
 
 const PAGES = { notebooks: 'a notebook alone', lab: 'JupyterLab' };
 
-/** The compiler comes after the first figure, but for busy machines: so that all measure the same, it does not come. */
+/** Disables the compiler. It normally loads after the first figure, but a busy machine can reverse that order. */
 const WITHOUT_COMPILER = `
   const { Worker } = globalThis;
   globalThis.Worker = class extends Worker {
@@ -22,7 +22,8 @@ const WITHOUT_COMPILER = `
   };`;
 
 export async function benchSite(): Promise<void> {
-  if (!existsSync(join(site, 'index.html'))) throw new Error('There is no site yet: npm run site');
+  if (!existsSync(join(site, 'index.html')))
+    throw new Error('The site has not been built. Run `npm run site` first.');
   const loaded = new Set<string>();
   const server = await serve(site, { served: (file) => loaded.add(file) });
   const browser = await openBrowser();
@@ -39,7 +40,7 @@ export async function benchSite(): Promise<void> {
       void jupyterapp.commands.execute('notebook:run-cell')`);
     await page.waitForSelector('.js-plotly-plot .main-svg');
     const drawn = performance.now();
-    const weight = [...loaded].reduce((sum, file) => sum + weightOf(file), 0);
+    const weight = [...loaded].reduce((sum, file) => sum + transferSize(file), 0);
     console.log(`The site, ${name}: ${megabytes(weight)} in ${loaded.size} files until the first figure`);
     console.log(
       `  ${seconds(drawn - began)} after opening, ${seconds(drawn - idle)} after the kernel is idle`,
@@ -47,13 +48,13 @@ export async function benchSite(): Promise<void> {
     await page.close();
   }
   const compiler = join(site, 'extensions', 'quorumlab-lite', 'static', 'compiler.js');
-  console.log(`Then the compiler: ${megabytes(weightOf(compiler))}`);
+  console.log(`Then the compiler: ${megabytes(transferSize(compiler))}`);
   await browser.close();
   server.close();
 }
 
-/** Gzipped, as hosts send it; but for fonts and pictures, which are compressed already. */
-function weightOf(file: string): number {
+/** The transfer size: gzipped, unless the file is already compressed. */
+function transferSize(file: string): number {
   const bytes = readFileSync(file);
   return Math.min(bytes.length, gzipSync(bytes).length);
 }

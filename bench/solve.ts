@@ -1,9 +1,7 @@
-/*
- * How fast `solve` is: each system is solved once in a process of its own, several times over; the medians are shown. The
- * start of the process is not counted, but that no code is warm is.
- */
+/* Benchmarks `solve`. Each run is a fresh process, so times include JIT warm-up but exclude process startup. */
 import { execFileSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
+import { median } from './median.ts';
 
 const ROUNDS = 5;
 const CASES = [
@@ -17,7 +15,7 @@ const CASES = [
   ['two-generals-resend', { tries: 50 }],
 ] as const;
 
-interface Once {
+interface Measurement {
   readonly milliseconds: number;
   readonly states: number;
   readonly degree: number;
@@ -27,19 +25,21 @@ export function benchSolve(): void {
   console.log(`solve: one thread, medians of ${ROUNDS} runs; Node ${process.version}\n`);
   console.log(`${'system'.padEnd(50)} ${'ms'.padStart(8)} ${'states'.padStart(9)} ${'degree'.padStart(7)}`);
   for (const [name, parameters] of CASES) {
-    const runs = Array.from({ length: ROUNDS }, () => once(name, parameters));
-    const { states, degree } = runs[0] as Once;
-    const times = runs.map(({ milliseconds }) => milliseconds).sort((a, b) => a - b);
+    const runs = Array.from({ length: ROUNDS }, () => measureOnce(name, parameters));
+    const { states, degree } = runs[0] as Measurement;
+    const times = runs.map(({ milliseconds }) => milliseconds);
     const words = Object.entries(parameters).map(([key, value]) => `${value} ${key}`);
     console.log(
-      `${`${name}, ${words.join(', ')}`.padEnd(50)} ${(times[ROUNDS >> 1] as number).toFixed(0).padStart(8)} ` +
+      `${`${name}, ${words.join(', ')}`.padEnd(50)} ${median(times).toFixed(0).padStart(8)} ` +
         `${states.toLocaleString('en').padStart(9)} ${String(degree).padStart(7)}`,
     );
   }
 }
 
-function once(name: string, parameters: object): Once {
+function measureOnce(name: string, parameters: object): Measurement {
   const file = fileURLToPath(new URL('./solve/measure-once.ts', import.meta.url));
-  const said = execFileSync(process.execPath, [file, name, JSON.stringify(parameters)], { encoding: 'utf8' });
-  return JSON.parse(said) as Once;
+  const output = execFileSync(process.execPath, [file, name, JSON.stringify(parameters)], {
+    encoding: 'utf8',
+  });
+  return JSON.parse(output) as Measurement;
 }

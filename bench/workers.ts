@@ -1,18 +1,19 @@
 /*
- * What other threads bring: the same work with one thread and with one for each processor, in a process of its own and in turn; the
- * medians are compared. Twice in each process: the first time threads have to start and to learn the protocol.
+ * Benchmarks the speedup of one worker per processor over a single thread. The cold call includes starting the workers
+ * and sending them the protocol, and the warm call does not.
  *
- * The yardstick is a process for each processor with an equal share of the trials. Their start is not counted, and they tell each other
- * nothing: so it shows what V8 and this machine allow.
+ * The ideal speedup is that of independent processes with equal shares of the trials, excluding their startup. It shows
+ * what V8 and the machine allow.
  */
 import { execFile } from 'node:child_process';
 import { availableParallelism } from 'node:os';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
+import { median } from './median.ts';
 
 const ROUNDS = 5;
 
-/** The numbers of trials that take one thread one to two seconds, and six to eight. */
+/** Trial counts that take one thread 1–2 s and 6–8 s. */
 const CASES = [
   { name: 'paxos-round', what: 'sample, paxos-round, 5 nodes', trials: [2_000_000, 10_000_000] },
   { name: 'raft', what: 'sample, raft, 5 nodes', trials: [15_000, 120_000] },
@@ -23,23 +24,23 @@ const CASES = [
 export async function benchWorkers(): Promise<void> {
   const workers = availableParallelism();
   console.log(
-    `workers: seconds with 1 thread and with ${workers}, medians of ${ROUNDS} runs in turn; Node ${process.version}\n`,
+    `workers: seconds with 1 thread and with ${workers}, medians of ${ROUNDS} interleaved runs; Node ${process.version}\n`,
   );
-  row('work', '1 thread', `${workers} threads`, 'times as fast', 'yardstick', 'again', 'yardstick');
+  row('work', '1 thread', `${workers} threads`, 'cold speedup', 'cold ideal', 'warm speedup', 'warm ideal');
   for (const { name, what, trials } of CASES) {
     for (const count of trials) {
-      const [one, all, apart]: [Calls[], Calls[], Calls[]] = [[], [], []];
+      const [one, all, independent]: [Calls[], Calls[], Calls[]] = [[], [], []];
       for (let round = 0; round < ROUNDS; round++) {
         one.push(await seconds(name, count, 1));
         all.push(await seconds(name, count, workers));
         const share = () => seconds(name, Math.round(count / workers), 1);
-        apart.push(...(await Promise.all(Array.from({ length: workers }, share))));
+        independent.push(...(await Promise.all(Array.from({ length: workers }, share))));
       }
       const of = (runs: readonly Calls[], call: 0 | 1): number => median(runs.map((calls) => calls[call]));
-      const gains = ([0, 1] as const).flatMap((call) =>
-        [all, apart].map((runs) => of(one, call) / of(runs, call)),
+      const speedups = ([0, 1] as const).flatMap((call) =>
+        [all, independent].map((runs) => of(one, call) / of(runs, call)),
       );
-      const numbers = [of(one, 0), of(all, 0), ...gains].map((number) => number.toFixed(2));
+      const numbers = [of(one, 0), of(all, 0), ...speedups].map((number) => number.toFixed(2));
       row(`${what}, ${count.toLocaleString('en')} trials`, ...numbers);
     }
   }
@@ -49,7 +50,7 @@ function row(name: string, ...cells: string[]): void {
   console.log(name.padEnd(50) + cells.map((cell) => cell.padStart(15)).join(''));
 }
 
-/** The seconds of the first call, and of the second. */
+/** The durations of the cold and the warm call, in seconds. */
 type Calls = readonly [number, number];
 
 async function seconds(name: string, trials: number, workers: number): Promise<Calls> {
@@ -62,5 +63,3 @@ async function seconds(name: string, trials: number, workers: number): Promise<C
   ]);
   return JSON.parse(stdout);
 }
-
-const median = (values: number[]): number => values.toSorted((x, y) => x - y)[values.length >> 1] as number;

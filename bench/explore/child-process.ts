@@ -1,6 +1,6 @@
 /*
- * What the measured searches have in common: each runs in a process of its own, told the size of the model, and
- * prints what it found and its own seconds, measured around the call, so that the start of the process is left out.
+ * The harness of a measured search. It reads the model size from the arguments, and prints the counts and the duration
+ * of the call, which excludes process startup.
  *
  * usage: node SEARCH.ts LEADERS ACCEPTORS any|none [WARM_UP_CALLS [THREADS]]
  */
@@ -9,7 +9,7 @@ import type { Size } from './paxos-handlers.ts';
 export interface Found {
   readonly states: number;
   readonly transitions: number;
-  /** What the visited states take when all are found, where the search says so. */
+  /** The final size of the visited set, if the search reports it. */
   readonly bytes?: number;
 }
 export interface Timed extends Found {

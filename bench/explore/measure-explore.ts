@@ -1,6 +1,4 @@
-/*
- * What is measured: `explore` on the reference model, its handlers as a student writes them, consistency checked.
- */
+/* Measures `explore` on the reference model, with ordinary handlers and the consistency property. */
 import { consistency, explore, referencePaxos } from '../../dist/index.js';
 import { child, type Found } from './child-process.ts';
 

@@ -1,7 +1,7 @@
 /*
- * What `explore` takes of real memory while it searches, and what the process had before.
+ * Prints the resident memory before `explore` and its peak during the search.
  *
- * usage: node memory.ts LEADERS ACCEPTORS any|none MOST_STATES
+ * usage: node measure-memory.ts LEADERS ACCEPTORS any|none MAX_STATES
  */
 import { consistency, exploreSteps, referencePaxos } from '../../dist/index.js';
 

@@ -1,7 +1,7 @@
 /*
- * One search of a model, by the library of some clone.
+ * Searches one model with the library of the given clone, and prints the counts and the duration.
  *
- * usage: node model.ts CLONE NUMBER     prints what was found, and in how many seconds
+ * usage: node measure-model.ts CLONE MODEL_INDEX
  */
 import { registerHooks } from 'node:module';
 import { resolve } from 'node:path';

@@ -1,20 +1,18 @@
-/*
- * A plain search, as one would write it first: states are objects, those seen are a Set of JSON strings.
- */
+/* A naive breadth-first search: states are objects, and the visited set holds JSON strings. */
 import { child, type Found } from './child-process.ts';
 import { type Body, type Local, referencePaxos, type Size, type Step } from './paxos-handlers.ts';
 
-interface Flying {
+interface Message {
   readonly from: number;
   readonly to: number;
   readonly body: Body;
 }
 interface State {
   readonly nodes: readonly Local[];
-  readonly flying: readonly Flying[];
+  readonly flying: readonly Message[];
 }
 
-/** Messages in flight are a multiset: their order says nothing. */
+/** Messages in flight are a multiset, so the key sorts them. */
 const key = ({ nodes, flying }: State) =>
   JSON.stringify([nodes, flying.map((message) => JSON.stringify(message)).sort()]);
 
@@ -42,7 +40,7 @@ export function plain(size: Size): Found {
 
   function successors({ nodes, flying }: State): State[] {
     const found: State[] = [];
-    const after = (node: number, [local, sent]: Step, left: readonly Flying[]) =>
+    const after = (node: number, [local, sent]: Step, left: readonly Message[]) =>
       found.push({
         nodes: nodes.map((old, i) => (i === node ? local : old)),
         flying: [...left, ...sent.map(([to, body]) => ({ from: node, to, body }))],

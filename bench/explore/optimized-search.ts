@@ -1,6 +1,5 @@
 /*
- * The yardstick: a bare search, made for speed and for nothing else. No property, no counterexample, no limit on
- * memory, no timers, no crashes. An engine that has those should come near.
+ * A baseline search optimized only for speed. It has no properties, counterexamples, memory limit, timers or crashes.
  *
  * A global state is K 32-bit words: a bit field for each node (the number of its local state) and for each
  * distinct message (how many copies are in flight). A memoised step is then K words to add. A field that is
@@ -13,14 +12,14 @@ import { type Body, type Local, referencePaxos, type Size, type Step } from './p
 
 type Message = readonly [from: number, to: number, body: Body];
 
-/** Where a field is, and the mask of its bits there. */
+/** The position and mask of a bit field. */
 interface Field {
   readonly word: number;
   readonly shift: number;
   readonly mask: number;
 }
 
-/** What the generated loop and the code around it hand to each other. */
+/** The state shared by the generated loop and its driver. */
 interface Search {
   seen: Int32Array;
   slots: number;
@@ -31,7 +30,7 @@ interface Search {
   total: number;
 }
 
-/** What outgrew its field: a node's local states, the messages there are, or the copies of some message. */
+/** The field that overflowed: a node's local states, the set of messages, or the copies of one message. */
 type Outgrown =
   | { readonly node: number }
   | { readonly message: number }
@@ -44,7 +43,7 @@ interface Steps {
   /** The fields of what is sent, which must be empty for the step to be an addition. */
   sentMask: Int32Array;
   readonly to: Int32Array;
-  /** Which message a bit of a word is of. */
+  /** The message that each bit belongs to. */
   readonly atBit: readonly Int32Array[];
   readonly shift: readonly number[];
   readonly mask: readonly number[];
@@ -238,7 +237,7 @@ export function yardstick(size: Size): Found {
     }
   }
 
-  /** The search, made for this layout: what outgrew its field, or null when all is found. */
+  /** Generates the search for this layout. It returns the field that overflowed, or null when it is complete. */
   function loop(): (search: Search, steps: Steps) => Outgrown | null {
     const words = (f: (k: number) => string, join = ';') =>
       Array.from({ length: K }, (_, k) => f(k)).join(join);
@@ -351,7 +350,7 @@ export function yardstick(size: Size): Found {
     search.seen.set(state, i * K);
   }
 
-  /** Lays out anew, and repacks all that was found. */
+  /** Computes a new layout and repacks all visited states. */
   function widen(forNodes: number[], forMessages: number[]): void {
     const [oldK, oldNodes, oldMessages] = [K, nodeAt, messageAt];
     const { seen, queue, head, tail } = search;

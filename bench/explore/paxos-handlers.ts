@@ -1,9 +1,9 @@
 /*
- * The reference model with its handlers as plain functions, for the searches that stand beside the engine. It is
- * written apart from `referencePaxos` in src/, so that equal counts say something.
+ * The reference model as plain functions, for the baseline searches. It shares no code with `referencePaxos` in src/,
+ * so equal counts are an independent check.
  */
 
-/** How large a model, and whether any message may be lost. */
+/** The size of a model, and whether messages may be lost. */
 export interface Size {
   readonly leaders: number;
   readonly acceptors: number;
@@ -31,13 +31,13 @@ export type Body =
   | { readonly type: 'Last'; readonly round: number; readonly value: number }
   | { readonly type: 'Begin'; readonly round: number; readonly value: number }
   | { readonly type: 'Accept' };
-/** What a step gives: the node's next state, and what it sends to whom. */
+/** The result of a step: the node's next state and the messages it sends. */
 export type Step = readonly [next: Local, sent: readonly (readonly [to: number, body: Body])[]];
 
 export interface Model {
   readonly nodes: number;
   readonly initial: (node: number) => Local;
-  /** The step of a leader that has not started; null where there is none to take. */
+  /** The start step of an idle leader, or null for any other node. */
   readonly start: (me: Local) => Step | null;
   readonly receive: (me: Local, from: number, body: Body) => Step;
 }

@@ -1,14 +1,14 @@
 /*
  * The reference model (`referencePaxos` of src/protocols) in Promela, for SPIN 6.5.
  *
- * Given with -D: LEADERS (1 to 3), ACCEPTORS (1 to 5), and LOSE where any message may be lost.
- * One process, one option of its loop for each thing that can happen, one step each.
+ * Set with -D: LEADERS (1 to 3), ACCEPTORS (1 to 5), and LOSE where any message may be lost.
+ * There is one process, whose loop has one atomic option per event.
  *
- * What is in flight is a multiset, not channels with an order. No leader sends anybody the same message twice,
+ * Messages in flight are a multiset, not ordered channels. No leader sends anybody the same message twice,
  * and an acceptor answers each Collect and each Begin at most once, so a bit says whether a Collect, Begin or
  * Accept is in flight, and a small field which Last is, if any. A Begin's value is its leader's.
  *
- * All that has to do with an acceptor is in its word, so that a state takes few bytes and most steps are one
+ * Each acceptor is packed into one word, so that a state takes few bytes and most steps are one
  * assignment: what it promised, what it accepted and, for each leader, the messages in flight between the two
  * and what the leader keeps of its answers. What was accepted is a number: 0 for nothing, else 1 for (round 1,
  * value 1), 2 for (2, 1), 3 for (2, 2), and so on. A value is never greater than its round, because it is its

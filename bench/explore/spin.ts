@@ -1,11 +1,11 @@
 /*
- * SPIN on the reference model, where it and a C compiler are installed (Debian: `apt-get install spin gcc`): its
- * verifier is generated and compiled in a temporary folder, and then run as often as asked.
+ * Runs SPIN on the reference model, if it and a C compiler are installed (Debian: `apt-get install spin gcc`). The
+ * verifier is generated and compiled once, in a temporary folder.
  *
- * The options are the best exact ones, of those tried with SPIN 6.5.2 and GCC 12. Whole runs, medians of 3 to 7,
+ * The options are the fastest exhaustive ones among those tried with SPIN 6.5.2 and GCC 12. Whole runs, medians of 3 to 7,
  * on (2 leaders, 3 acceptors, losses) and (2 leaders, 4 acceptors, none lost), with a state of 20 bytes:
  *
- *   all that is below                                             0.96 s   1.66 s
+ *   OPTIONS below         0.96 s   1.66 s
  *   -O2 in place of -O3; -w one less or more; -m50 or -m1000      as fast, within the noise
  *   only -O2 -DSAFETY -DNOREDUCE -DNOCOMP -DSFH                   1.06 s   1.73 s
  *   ... without -DNOCOMP (states are copied byte by byte)         1.28 s   1.83 s
@@ -17,7 +17,7 @@
  *   huge pages (glibc's tunable)                                           as fast, within the noise
  *
  * Two thirds of its time go into looking states up in memory. -DNOVSZ leaves out the size of a state, which is
- * always the same here. Left out are bit states and hash compaction, which are not exact, and several cores.
+ * always the same here. Bitstate hashing and hash compaction, which are inexact, and multi-core search are not used.
  */
 import { execFileSync } from 'node:child_process';
 import { copyFileSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
@@ -34,7 +34,7 @@ const OPTIONS = [
   ),
 ];
 
-/** SPIN's own clock counts hundredths. This one counts as for the others, from after the start of the process. */
+/** SPIN's clock has a resolution of 10 ms. This one is finer and, like the others, excludes process startup. */
 const CLOCK = `
 #include <stdio.h>
 #include <time.h>
@@ -49,7 +49,7 @@ export interface Verifier {
   readonly run: () => Timed;
 }
 
-/** The version of SPIN here, such as '6.5.2', or null where it or a C compiler is missing. */
+/** Returns SPIN's version, such as '6.5.2', or null if it or a C compiler is missing. */
 export function spinVersion(): string | null {
   try {
     execFileSync('cc', ['--version'], { stdio: 'ignore' });
@@ -60,8 +60,8 @@ export function spinVersion(): string | null {
 }
 
 /**
- * @param states how many there will be, for a hash table of the right size from the start
- * @param use what to do with the verifier; its folder is removed afterwards
+ * @param states the expected number of states, which sizes the hash table
+ * @param use receives the verifier, whose folder is removed afterwards
  */
 export function withVerifier<T>(size: Size, states: number, use: (verifier: Verifier) => T): T {
   const folder = mkdtempSync(join(tmpdir(), 'quorumlab-spin-'));
@@ -92,13 +92,14 @@ export function withVerifier<T>(size: Size, states: number, use: (verifier: Veri
 function parse(output: string): Timed {
   const number = (pattern: RegExp) => {
     const found = pattern.exec(output)?.[1];
-    if (found === undefined) throw new Error(`SPIN's verifier did not say what was looked for:\n${output}`);
+    if (found === undefined)
+      throw new Error(`The output of SPIN's verifier does not match ${pattern}:\n${output}`);
     return Number(found);
   };
   if (number(/errors: (\d+)/) !== 0) throw new Error(`SPIN found an error in the model:\n${output}`);
   return {
     states: number(/(\d+) states, stored/),
-    // It counts the initial state as one.
+    // SPIN counts the initial state as a transition.
     transitions: number(/(\d+) transitions/) - 1,
     seconds: number(/seconds: ([\d.]+)/),
     bytes: number(/([\d.]+)\s+(?:total actual )?memory usage/) * 2 ** 20,

@@ -1,8 +1,7 @@
 /*
- * The forwarding nodes with Lamport clocks of systems.ts, simulated by a program written for them alone: states are changed in
- * place, and nothing is checked.
+ * A hand-written simulator of the Lamport clock protocol in measure-sample.ts. It mutates state and checks nothing.
  *
- * usage: node clock-by-hand.ts NODES TRIALS     prints a Measured as JSON
+ * usage: node clock-baseline.ts NODES TRIALS
  */
 
 import { draw, Queue } from './event-queue.ts';

@@ -1,8 +1,8 @@
 /*
- * Raft's election, simulated by a program written for it alone: states are changed in place, there is no log, and nothing is
- * checked. The rules are those of `raft` in quorumlab/protocols.
+ * A hand-written simulator of the election in `raft` from quorumlab/protocols. It mutates state, has no log and checks
+ * nothing.
  *
- * usage: node election-by-hand.ts NODES TRIALS     prints a Measured as JSON
+ * usage: node election-baseline.ts NODES TRIALS
  */
 
 import { draw, Queue, random } from './event-queue.ts';
@@ -22,7 +22,7 @@ interface Event {
   from: number;
   term: number;
   granted: boolean;
-  /** Of a timer: it runs out only if it was not set again since. */
+  /** For a timer: it fires only if it has not been reset since. */
   ticket: number;
 }
 interface Node {
@@ -57,7 +57,7 @@ function setTimer(node: number, kind: 'election' | 'heartbeat', delay: number): 
 
 const wait = (node: number) => setTimer(node, 'election', draw(ELECTION));
 
-/** Whoever hears of a later term is a follower in it. Returns whether it was a leader. */
+/** Makes a node that learns of a later term a follower in it. Returns whether it was a leader. */
 function hear(me: Node, term: number): boolean {
   if (term <= me.term) return false;
   const led = me.role === 'leader';

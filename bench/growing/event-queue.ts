@@ -1,6 +1,6 @@
 /*
- * What both simulators written by hand need: a binary heap of events, in the plainest form, and the random numbers of `sample`,
- * so that each trial is the same here and there.
+ * A binary heap of events for the hand-written simulators, and the random streams of `sample`, so that they run
+ * identical trials.
  */
 import { drawDelay } from '../../dist/engines/simulate/random-delays.js';
 import { drawFrom, trialStreams } from '../../dist/engines/simulate/random-streams.js';

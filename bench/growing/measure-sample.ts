@@ -1,7 +1,7 @@
 /*
- * What is measured: `sample`, on two protocols whose states do not recur.
+ * Measures `sample` on two protocols whose states do not recur.
  *
- * usage: node ours.ts clock|election NODES TRIALS     prints a Measured as JSON
+ * usage: node measure-sample.ts clock|election NODES TRIALS
  */
 import { sample } from '../../dist/engines/simulate/sample.js';
 import { send } from '../../dist/model/actions.js';
@@ -13,7 +13,7 @@ import { type Measured, secondsSince } from './measurement.ts';
 
 type Token = { readonly type: 'Token'; readonly clock: number; readonly left: number };
 
-/** Each node begins with a message that is forwarded 99 times; where to depends on the clock. */
+/** Each node sends a token that is forwarded 99 times, to a node that depends on the clock. */
 const forwarder = role<{ readonly clock: number }, Token>({
   start: ({ id, nodes }) => [{ clock: 1 }, send((id + 1) % nodes, { type: 'Token', clock: 1, left: 99 })],
   on: {

@@ -1,12 +1,12 @@
 import { startTrial } from './event-queue.ts';
 
-/** What each simulator of this folder prints. But for the seconds they must agree, or they did not do the same work. */
+/** The output of each simulator in this folder. All fields except `seconds` must agree between simulators. */
 export interface Measured {
-  /** Delivered ones. */
+  /** The number of messages delivered. */
   readonly messages: number;
-  /** Of processor time: other programs disturb it less than the time on the clock. */
+  /** CPU time, which other programs disturb less than wall-clock time. */
   readonly seconds: number;
-  /** The mean of what the trials ended with: the highest clock, or the highest term. */
+  /** The mean of the highest clock or term at the end of a trial. */
   readonly outcome: number;
 }
 
@@ -16,10 +16,10 @@ export function secondsSince(started: NodeJS.CpuUsage): number {
 }
 
 /**
- * Prints what the trials of a simulator written by hand come to, after some that let its code be compiled.
+ * Warms up a hand-written simulator, measures it and prints the result.
  *
- * @param trial runs one with the random numbers that `sample` has for it, and returns its outcome
- * @param messages how many messages were delivered so far
+ * @param trial runs one trial and returns its outcome
+ * @param messages returns the number of messages delivered so far
  */
 export function printMeasured(trials: number, trial: () => number, messages: () => number): void {
   const numbered = (i: number): number => {

@@ -1,8 +1,8 @@
 /*
- * The yardstick: a bare event loop that does nothing but forward messages. A binary heap over typed
- * arrays, exponential delays, no protocol, no losses, no outcomes. About what this machine can do.
+ * A baseline event loop that only forwards messages: a binary heap over typed arrays with exponential delays, and no
+ * protocol, losses or outcomes. Prints messages per second.
  *
- * usage: node heap-loop.ts EVENTS IN_FLIGHT     prints messages a second
+ * usage: node heap-baseline.ts EVENTS IN_FLIGHT
  */
 const [events = 20_000_000, inFlight = 10] = process.argv.slice(2).map(Number);
 

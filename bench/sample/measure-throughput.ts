@@ -1,7 +1,7 @@
 /*
- * What is measured: `sample`, on an experiment with its handlers as a student writes them.
+ * Measures `sample` on one experiment, and prints delivered messages per second.
  *
- * usage: node sample-loop.ts CASE     prints messages a second (delivered ones)
+ * usage: node measure-throughput.ts CASE
  */
 import { sample } from '../../dist/engines/simulate/sample.js';
 import { paxos, paxosRound } from '../../dist/experiments/paxos/paxos.js';
@@ -28,7 +28,7 @@ const cases: Record<string, { system: ReturnType<typeof paxosRound>; trials: num
 
 const found = cases[process.argv[2] ?? ''];
 if (found === undefined) {
-  console.error(`There is no case '${process.argv[2]}'; there are ${Object.keys(cases).join(', ')}.`);
+  console.error(`Unknown case '${process.argv[2]}'. Use one of: ${Object.keys(cases).join(', ')}.`);
   process.exit(2);
 }
 sample(found.system, { trials: found.trials / 20, seed: 1 });

@@ -1,8 +1,7 @@
 /*
- * What is measured: `solve`, once, in a process that has done nothing before, on an experiment with its handlers as a
- * student writes them.
+ * Measures one cold call of `solve`, and prints the milliseconds, states and degree.
  *
- * usage: node once.ts EXPERIMENT PARAMETERS     prints milliseconds, states and degree
+ * usage: node measure-once.ts EXPERIMENT PARAMETERS
  */
 import { experimentNamed, solve } from '../../dist/index.js';
 

@@ -1,7 +1,7 @@
 /*
- * Some work, done twice, since a second time the threads know the protocol.
+ * Runs a workload twice, with a cold and then a warm worker pool, and prints both durations in seconds.
  *
- * usage: node workers-work.ts NAME TRIALS WORKERS     prints how many seconds each took
+ * usage: node measure-workload.ts NAME TRIALS WORKERS
  */
 import { experimentNamed, measure, paxosRound, range, sample, sweep } from '../../dist/index.js';
 
