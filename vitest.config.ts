@@ -6,7 +6,7 @@ import { PATIENCE } from './test/patience.ts';
 import { PROGRAM_TAGS, shouldSkip } from './test/support/external-programs.ts';
 import { SEED } from './test/support/seed.ts';
 
-/** The files that take longest, in the order in which they are begun. Begun last, one would run on alone at the end. */
+/** The slowest files. They start first, so that none is left running alone at the end. */
 const longest = [
   ...[
     'test/notebooks/outputs',
@@ -39,15 +39,15 @@ class LongestFirst extends BaseSequencer {
   }
 }
 
-/** What `npm test -- quick` leaves out. Files are run in the order of their projects' names: these before the others. */
+/** The tests that `npm test -- quick` skips. Projects run in name order, so these start first. */
 const long = [
-  // They start kernels, servers, browsers and other programs.
+  // These start kernels, servers, browsers or other programs.
   'kernel/test/**/*.test.ts',
   'test/{browser,cli,examples,notebooks,package,parallel,setup,site}/**/*.test.ts',
-  // They draw many pictures, in each kind of file.
+  // These render many figures in every format.
   'test/figures/**/{save*,space-time-cuts,state-graph}.test.ts',
   'export/test/**/*.test.ts',
-  // Much is worked out twice: as the library does it, and by brute force; or for every answer that a student may give.
+  // These compare with brute force, or try every answer that a student could give.
   'test/assignments/*/{acceptor-handlers,fencing-tokens,design-a-consensus-protocol,marker-rule,consistency-property}.test.ts',
   'test/data/**/*.test.ts',
   'test/engines/explore/**/{against-plain-search,*reductions,liveness,layout-growth,minimize,mutants,plain-search,state-store,symmetry,parallel-search}.test.ts',
@@ -58,7 +58,7 @@ const long = [
 ];
 
 export default defineConfig({
-  // What is made when the library is built.
+  // Modules that the build generates.
   resolve: {
     alias: {
       './game-bundle.js': resolve(import.meta.dirname, 'dist/modules/widgets/game/game-bundle.js'),
@@ -75,11 +75,11 @@ export default defineConfig({
     },
   },
   test: {
-    // Four for two processors: many tests wait for a kernel, a server or a browser.
+    // Two per processor, because many tests wait for a kernel, a server or a browser.
     maxWorkers: 2 * availableParallelism(),
-    // Of tests that may run side by side, so many do, in each worker.
+    // Concurrent tests per worker.
     maxConcurrency: 2,
-    // What is waited for within a test has less time than the test, so that the error names it.
+    // Longer than any single wait, so that a timeout names what the test was waiting for.
     testTimeout: 2 * PATIENCE,
     hookTimeout: 2 * PATIENCE,
     expect: { poll: { timeout: PATIENCE } },
@@ -89,9 +89,9 @@ export default defineConfig({
     // `skip: false` is left out because it would override another tag of the same test.
     tags: PROGRAM_TAGS.map((name) => (shouldSkip(name) ? { name, skip: true } : { name })),
     sequence: { sequencer: LongestFirst },
-    // To load the library anew for each file would take longer than most files do.
+    // Reloading the library would take longer than most test files do.
     isolate: false,
-    // What was built is loaded by Node, as users have it.
+    // Let Node load the built files directly, as it does for users.
     server: { deps: { external: [/\/dist\//] } },
     projects: [
       { extends: true, test: { name: 'long', include: long } },

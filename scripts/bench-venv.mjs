@@ -1,4 +1,4 @@
-/** Virtual environments of the benchmarks' own, so that what they compare with is no part of the workbook. */
+/** Separate virtual environments for the benchmarks, so that their baselines are not installed into the workbook. */
 import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { readStamp, writeStamp } from './lib/build-stamp.mjs';
@@ -9,12 +9,11 @@ import { readInstallEnvironment } from './lib/pip-settings.mjs';
 import { capture } from './lib/subprocess.mjs';
 
 /**
- * Makes a topic's environment in `.venv-bench` with the packages given, unless it is there already. Each
- * topic has its own: what one compares with cannot disturb the other, and none is installed for nothing.
+ * Creates `.venv-bench/<topic>` with the given packages, unless it is up to date.
  * @param {string} topic
  * @param {string[]} packages with versions, such as ['simpy==4.1.2']
  * @returns {Promise<string>} the path of its Python
- * @throws {UserError} where there is no Python or a package cannot be installed
+ * @throws {UserError} if there is no Python or a package cannot be installed
  */
 export async function benchPython(topic, packages) {
   const venv = join(places.root, '.venv-bench', topic);
@@ -42,7 +41,5 @@ export async function benchPython(topic, packages) {
 async function run(file, args, env) {
   const { code, output } = await capture(file, args, env ? { env } : {});
   if (code !== 0)
-    throw new UserError(
-      `${output.trimEnd()}\n\n${diagnose(output) ?? `${file} ended with exit code ${code}.`}`,
-    );
+    throw new UserError(`${output.trimEnd()}\n\n${diagnose(output) ?? `${file} exited with code ${code}.`}`);
 }

@@ -1,22 +1,21 @@
 #!/usr/bin/env node
-// The command `quorumlab`: the command line itself is src/cli, built into dist/.
+// Launches the `quorumlab` command, which is built from src/cli into dist/.
 //
-// In a clone it runs on the Node that the set-up chose, which may be newer than the machine's: saving pictures needs
-// that. Elsewhere there is no set-up, and this Node has to do. No syntax newer than modules here, so that an old Node
-// gets as far as the message.
+// In a clone it runs on the Node that the set-up chose, because saving figures may need a newer one than the system's.
+// Elsewhere it runs on the current Node. Use no syntax newer than ES modules, so that an old Node reaches the message.
 const [major = 0, minor = 0] = process.versions.node.split('.').map(Number);
 
-if (major < 18) complain(needed());
+if (major < 18) fail(versionMessage());
 else
   import('./lib/delegate-cli.mjs')
-    .then(({ delegateCli: handOver }) => handOver(process.argv.slice(2)), ignoreMissing)
+    .then(({ delegateCli }) => delegateCli(process.argv.slice(2)), ignoreMissing)
     .then((isDone) => isDone || runHere());
 
 function runHere() {
-  if (major < 20 || (major === 20 && minor < 19)) return complain(needed());
+  if (major < 20 || (major === 20 && minor < 19)) return fail(versionMessage());
   return import(new URL('../dist/cli/main.js', import.meta.url).href).catch((error) => {
     ignoreMissing(error);
-    complain('quorumlab is not built here yet: run `npm run setup` first.');
+    fail('quorumlab has not been built yet. Run `npm run setup` first.');
   });
 }
 
@@ -25,12 +24,12 @@ function ignoreMissing(error) {
   if (error.code !== 'ERR_MODULE_NOT_FOUND') throw error;
 }
 
-function needed() {
-  return `quorumlab needs Node.js 20.19 or later; this is Node.js ${process.versions.node}.`;
+function versionMessage() {
+  return `quorumlab needs Node.js 20.19 or later, but this is Node.js ${process.versions.node}. Install a newer version from https://nodejs.org.`;
 }
 
 /** @param {string} message */
-function complain(message) {
+function fail(message) {
   console.error(message);
   process.exitCode = 1;
 }

@@ -1,14 +1,14 @@
 #!/usr/bin/env node
-// The one script behind `npm start`, `npm test`, `npm run setup` and `npm run bench`.
+// The entry point of `npm start`, `npm test`, `npm run setup` and the other npm commands.
 //
-// This file must parse on any Node that knows modules, however old, because its first task is to say
-// that a Node is too old. So: no syntax newer than modules here, and all else is imported once that is settled.
+// It must parse on any Node with ES modules, so that it can report a version that is too old. Use no newer syntax here,
+// and import everything else after the version check.
 
 const oldest = 18;
 
 if (Number(process.versions.node.split('.')[0]) < oldest) {
   console.error(
-    `This needs Node.js ${oldest} or later; this is Node.js ${process.versions.node}.\n` +
+    `Quorumlab needs Node.js ${oldest} or later, but this is Node.js ${process.versions.node}. To upgrade:\n` +
       '  Debian, Ubuntu: sudo apt install nodejs npm   (or, if that is older, https://nodejs.org/en/download)\n' +
       '  macOS:          brew install node             (or https://nodejs.org/en/download)\n' +
       '  Windows:        winget install OpenJS.NodeJS.LTS',

@@ -1,74 +1,78 @@
-/** The command line of workbook.mjs: what may be said, and what is said when it is wrong. */
+/** Argument parsing and help texts for workbook.mjs. */
 import { resolve } from 'node:path';
 import { UserError } from './errors.mjs';
 
 const overview = `Usage: npm start | npm test | npm run setup | npm run bench | npm run notebooks | npm run site | npm run nbgrader
 
-  npm start           set up what is missing, then open the workbook in JupyterLab
-  npm test            the same set-up, then every check and test
-  npm run setup       the set-up alone
-  npm run bench       the same set-up, then the benchmarks
-  npm run notebooks   the same set-up, then runs the notebooks and keeps their outputs
-  npm run site        the same set-up, then builds the workbook as a static site
-  npm run nbgrader    the same set-up, then runs nbgrader in the folder of a course
+  npm start           open the workbook in JupyterLab
+  npm test            run all checks and tests
+  npm run setup       install and build only
+  npm run bench       run the benchmarks
+  npm run notebooks   run the notebooks and save their outputs
+  npm run site        build the workbook as a static site
+  npm run nbgrader    run nbgrader in a course folder
 
-Options follow two dashes: npm start -- --no-browser --port 8899
-Help on one command: npm start -- --help`;
+Every command first installs and builds whatever is missing.
+Put options after two dashes: npm start -- --no-browser --port 8899
+Help for one command: npm start -- --help`;
 
 const help = {
   setup: `Usage: npm run setup
 
-Installs, inside this folder only, what the workbook needs: .venv (JupyterLab, and a newer Node.js if the
-machine's is too old), node_modules, dist and the notebooks' kernel. What is there already is left alone;
-what an interrupted set-up left half-done is made again. Logs are kept in .setup/logs.`,
+Installs everything the workbook needs into this folder: .venv (JupyterLab, and a newer Node.js if yours is
+too old), node_modules, dist and the notebook kernel. Completed steps are skipped, and interrupted steps are
+run again. Logs are written to .setup/logs.`,
 
   start: `Usage: npm start -- [options]
 
-Sets up what is missing, then starts JupyterLab on notebooks/00-start-here.ipynb. It listens on 127.0.0.1
-only and asks for Jupyter's token, which is part of the address it prints. Ctrl-C stops it.
+Starts JupyterLab and opens notebooks/00-start-here.ipynb. The server listens only on 127.0.0.1 and requires
+a token, which is included in the URL that it prints. Press Ctrl-C to stop it.
 
-  --no-browser   do not open a browser; print the address (for a remote machine, with
-                 ssh -L 8899:127.0.0.1:8899 and --port 8899)
-  --port N       listen on port N (otherwise 8888, or the next free one)
-  --help         this text`,
+  --no-browser   print the URL without opening a browser (on a remote machine, combine it with
+                 --port 8899 and ssh -L 8899:127.0.0.1:8899)
+  --port N       listen on port N (default: 8888, or the next free port)
+  --help         show this help`,
 
   test: `Usage: npm test -- [filters and options for vitest]
 
-Sets up what is missing, checks format, lint, import direction and types (biome, tsc, ruff, mypy), and runs the
+Checks format, lint, import direction and types (biome, tsc, ruff, mypy), and runs the
 tests (vitest). Tests that need a missing program, such as a browser or Redis, are skipped and listed; see
 test/README.md. Ends with a line "N passed, N failed". Examples:
 
   npm test                         everything
-  npm test -- quick                what a change of the library needs, in under a minute
+  npm test -- quick                the fast tests of the library
   npm test -- test/engines         the test files whose path contains test/engines
   npm test -- -t "replays"         the tests whose name contains "replays"`,
 
-  bench: `Usage: npm run bench -- [arguments for bench/main.ts]
+  bench: `Usage: npm run bench -- [TOPIC ...]
 
-Sets up what is missing, then runs the benchmarks.`,
+Runs the default benchmarks, or the named topics. See bench/README.md.`,
 
   site: `Usage: npm run site -- [--serve [--port N] | --check]
 
-Sets up what is missing, then builds the workbook as a static site in site/: the notebooks run in the reader's page.
-With --serve it is shown on 127.0.0.1, at port N or 8000. Ctrl-C stops it. With --check all
-notebooks are run on it, and compared with their committed outputs (some minutes).`,
+Builds the workbook as a static site in site/, where the notebooks run in the browser.
+
+  --serve    serve the site on 127.0.0.1 until you press Ctrl-C
+  --port N   with --serve, listen on port N (default: 8000)
+  --check    run all notebooks on the site and compare with their committed outputs (takes minutes)`,
 
   nbgrader: `Usage: npm run nbgrader -- COURSE [arguments for nbgrader]
 
-Sets up what is missing, nbgrader too, in an environment of its own; then runs it in the folder COURSE, which
-npx --no-install quorumlab course new has made. Example:
+Installs nbgrader in its own environment and runs it in the folder COURSE. Create that folder with
+npx --no-install quorumlab course new. Examples:
 
   npm run nbgrader -- ../agreement autograde 04-two-generals
-  npm run nbgrader -- ../agreement lab                # JupyterLab, with nbgrader's pages for grading by hand`,
+  npm run nbgrader -- ../agreement lab                # JupyterLab, with nbgrader's manual grading pages`,
 
   notebooks: `Usage: npm run notebooks -- [--check] [NOTEBOOK ...]
 
-Sets up what is missing, then runs the notebooks (all, or those named), each from a clean kernel, and keeps
-their outputs in them. With --check it compares instead, and says in which cell the outputs differ.`,
+Runs all notebooks, or the named ones, each in a fresh kernel, and saves their outputs.
+
+  --check   compare with the saved outputs instead, and report the cell that differs`,
 };
 
 /** @param {string} message */
-const usage = (message) => new UserError(message, 2);
+const usageError = (message) => new UserError(message, 2);
 
 /**
  * @typedef {{ command: 'help', text: string }
@@ -90,22 +94,24 @@ export function parse(args, env = process.env) {
     return { command: 'help', text: overview };
   }
   if (!Object.hasOwn(help, command)) {
-    throw usage(`Unknown command "${command}": it is one of ${Object.keys(help).join(', ')}.`);
+    throw usageError(`Unknown command "${command}". Use one of: ${Object.keys(help).join(', ')}.`);
   }
   const known = /** @type {keyof typeof help} */ (command);
   if (rest.includes('--help') || rest.includes('-h')) return { command: 'help', text: help[known] };
   switch (known) {
     case 'start':
-      if (env.npm_config_port !== undefined || env.npm_config_browser === '') throw swallowed();
+      if (env.npm_config_port !== undefined || env.npm_config_browser === '') throw missingDashesError();
       return parseStart(rest);
     case 'setup':
-      if (rest.length > 0) throw usage(`setup takes no arguments, but was given "${rest[0]}".`);
+      if (rest.length > 0) throw usageError(`setup takes no arguments, but was given "${rest[0]}".`);
       return { command: 'setup' };
     case 'nbgrader': {
       const [course, ...others] = rest;
       if (course === undefined)
-        throw usage('nbgrader needs the folder of a course: npm run nbgrader -- ../agreement list.');
-      // Where npm was called: it starts us in the folder of package.json.
+        throw usageError(
+          'nbgrader needs the folder of a course, as in: npm run nbgrader -- ../agreement list',
+        );
+      // npm runs scripts in the folder of package.json. INIT_CWD is where the user called it.
       return { command: 'nbgrader', course: resolve(env.INIT_CWD ?? '.', course), rest: others };
     }
     default:
@@ -130,24 +136,24 @@ function parseStart(rest) {
     } else if (word.startsWith('--port=')) {
       port = parsePort(word.slice('--port='.length));
     } else {
-      throw usage(`Unknown option "${word}": start takes --no-browser, --port N and --help.`);
+      throw usageError(`Unknown option "${word}". npm start takes --no-browser, --port N and --help.`);
     }
   }
   return { command: 'start', browser, port };
 }
 
-/** `npm start --no-browser`: npm takes what comes before two dashes for an option of its own, and says nothing. */
-const swallowed = () =>
-  usage(
-    'npm kept that option for itself: put two dashes before it, as in npm start -- --no-browser --port 8899.',
+/** In `npm start --no-browser`, npm silently consumes the option as its own. */
+const missingDashesError = () =>
+  usageError(
+    'npm did not pass the option on. Put two dashes before it, as in: npm start -- --no-browser --port 8899',
   );
 
 /** @param {string | undefined} text */
 function parsePort(text) {
-  if (text === undefined) throw usage('--port needs a number: npm start -- --port 8899.');
+  if (text === undefined) throw usageError('--port needs a number, as in: npm start -- --port 8899');
   const port = Number(text);
   if (!/^\d+$/.test(text) || port < 1 || port > 65535) {
-    throw usage(`--port takes a whole number from 1 to 65535, not "${text}".`);
+    throw usageError(`--port takes a whole number from 1 to 65535, not "${text}".`);
   }
   return port;
 }

@@ -1,6 +1,6 @@
 /**
- * How a finished step is told from one that was never, or only half, done: the folder it makes holds a note of
- * what it was made from. The note is written last, and goes where the folder goes.
+ * Stamps distinguish finished steps from missing or interrupted ones. A step's last action is to write a stamp, with a
+ * hash of its inputs, into its output folder.
  */
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
@@ -33,15 +33,15 @@ export function listFiles(path) {
 }
 
 /** @param {string} folder */
-const noteIn = (folder) => join(folder, '.made-from');
+const stampPath = (folder) => join(folder, '.made-from');
 
 /**
  * @param {string} folder
- * @returns {string | undefined} undefined where it is missing or was not finished
+ * @returns {string | undefined} undefined if the folder is missing or incomplete
  */
 export function readStamp(folder) {
   try {
-    return readFileSync(noteIn(folder), 'utf8');
+    return readFileSync(stampPath(folder), 'utf8');
   } catch {
     return undefined;
   }
@@ -51,7 +51,7 @@ export function readStamp(folder) {
  * @param {string} folder
  * @param {string} sources
  */
-export const writeStamp = (folder, sources) => writeFileSync(noteIn(folder), sources);
+export const writeStamp = (folder, sources) => writeFileSync(stampPath(folder), sources);
 
 /** @param {string} folder */
-export const removeStamp = (folder) => rmSync(noteIn(folder), { force: true });
+export const removeStamp = (folder) => rmSync(stampPath(folder), { force: true });

@@ -1,22 +1,22 @@
 /**
- * The environment for the programs we start: the user's, without what changes how they work. How packages are
- * reached (a mirror, a proxy, certificates) stays as it is.
+ * The environment for child processes: the user's, minus variables that would change their behaviour. Mirror, proxy and
+ * certificate settings are kept.
  */
 
-/** PYTHONPATH mixes other packages in, JUPYTER_CONFIG_DIR somebody's password, NODE_ENV=production leaves things out … */
-const meddling = /^(PYTHON|JUPYTER|JPY_|IPYTHONDIR$|NODE_(ENV|PATH|OPTIONS|PRESERVE_SYMLINKS.*)$)/i;
+/** For example, PYTHONPATH adds packages, JUPYTER_CONFIG_DIR a password, and NODE_ENV=production omits dependencies. */
+const REMOVED_VARIABLES = /^(PYTHON|JUPYTER|JPY_|IPYTHONDIR$|NODE_(ENV|PATH|OPTIONS|PRESERVE_SYMLINKS.*)$)/i;
 
-/** What may stay of NODE_OPTIONS: memory and certificates. Any other may be one that a newer Node refuses. */
-const harmless = /^--(max-|use-\w+-ca)/;
+/** The NODE_OPTIONS that are kept: memory and certificates. A newer Node might reject the others. */
+const KEPT_NODE_OPTIONS = /^--(max-|use-\w+-ca)/;
 
 /**
- * @param {string[]} [folders] put before PATH
+ * @param {string[]} [folders] prepended to PATH
  * @param {Record<string, string | undefined>} [user]
  * @returns {Record<string, string | undefined>}
  */
 export function environment(folders = [], user = process.env) {
-  const env = Object.fromEntries(Object.entries(user).filter(([name]) => !meddling.test(name)));
-  const options = (user.NODE_OPTIONS ?? '').split(/\s+/).filter((option) => harmless.test(option));
+  const env = Object.fromEntries(Object.entries(user).filter(([name]) => !REMOVED_VARIABLES.test(name)));
+  const options = (user.NODE_OPTIONS ?? '').split(/\s+/).filter((option) => KEPT_NODE_OPTIONS.test(option));
   if (options.length > 0) env.NODE_OPTIONS = options.join(' ');
   // We read Python's output as UTF-8. On Windows it would use the ANSI code page and garble C:\Users\Zoë.
   env.PYTHONIOENCODING = 'utf-8';

@@ -1,4 +1,4 @@
-/** From the Node that runs the shim to the one that the set-up brought. */
+/** Runs the command line on the Node that the set-up installed. */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { places } from './paths.mjs';
@@ -7,7 +7,7 @@ import { foreground } from './subprocess.mjs';
 
 /**
  * @param {string[]} args
- * @returns {Promise<boolean>} false where this Node may do it itself, or there is no other
+ * @returns {Promise<boolean>} false if the current Node is suitable, or no other is installed
  */
 export async function delegateCli(args) {
   const node = chosenNode();

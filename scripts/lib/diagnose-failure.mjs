@@ -1,4 +1,4 @@
-/** What a failed step's output says about its cause, where that is one the user can mend. */
+/** Maps the output of a failed set-up step to advice for the user. */
 
 const causes = [
   {
@@ -6,21 +6,21 @@ const causes = [
     advice:
       'The disk is full. The set-up needs about 1.5 GB: free some space, then run the same command again.',
   },
-  // Before the next one: a certificate that is refused is called a failed request as well.
+  // This must precede the network errors, because a rejected certificate also matches those.
   {
     pattern:
       /CERTIFICATE_VERIFY_FAILED|SELF_SIGNED_CERT_IN_CHAIN|UNABLE_TO_GET_ISSUER_CERT|invalid peer certificate|unable to get local issuer/i,
     advice:
-      'The registry’s certificate was not accepted: often a proxy that inspects traffic. Give its root certificate to both ' +
-      'tools (PIP_CERT and NODE_EXTRA_CA_CERTS name a PEM file), then run the same command again.',
+      'The TLS certificate of the package registry was rejected, which often means that a proxy inspects traffic. Set ' +
+      'PIP_CERT and NODE_EXTRA_CA_CERTS to a PEM file with its root certificate, then run the same command again.',
   },
   {
     pattern:
       /ENOTFOUND|ECONNREFUSED|ECONNRESET|ETIMEDOUT|EAI_AGAIN|EHOSTUNREACH|ENETUNREACH|ERR_SOCKET_TIMEOUT|Failed to establish a new connection|NewConnectionError|NameResolutionError|Temporary failure in name resolution|getaddrinfo failed|Max retries exceeded|ReadTimeoutError|ConnectTimeoutError|Network is unreachable|ProxyError|error sending request|dns error/i,
     advice:
-      'The package registry could not be reached. The first set-up downloads packages from the npm registry and from PyPI:\n' +
-      'check the network connection, and behind a proxy set HTTPS_PROXY; then run the same command again. ' +
-      'What is already downloaded is kept.',
+      'The package registry could not be reached. The first set-up downloads packages from the npm registry and from PyPI.\n' +
+      'Check your network connection, set HTTPS_PROXY if you use a proxy, and run the same command again. ' +
+      'Completed steps are kept.',
   },
   {
     pattern: /Could not find a version that satisfies|No matching distribution found|ResolutionImpossible/i,
@@ -31,8 +31,8 @@ const causes = [
   {
     pattern: /\bEACCES\b|Permission denied|\bEPERM\b|Access is denied/i,
     advice:
-      'A file could not be written. The folder must belong to the user who runs this (a set-up run with sudo leaves files ' +
-      'behind that do not), and on Windows no other program may hold a file in it open.',
+      'A file could not be written. Make sure that you own this folder and all files in it (running the set-up with sudo ' +
+      'leaves files owned by root). On Windows, close any program that has a file in it open.',
   },
 ];
 

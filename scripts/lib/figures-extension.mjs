@@ -11,7 +11,7 @@ export function listFiguresExtensionFiles(share) {
   const name = 'quorumlab-figures';
   const folder = join(share, 'labextensions', name);
   const script = readFileSync(new URL('../fit-figures.js', import.meta.url), 'utf8');
-  // Browsers cache an extension's files for good.
+  // Browsers cache an extension's files indefinitely, so the name includes a hash.
   const load = `static/remoteEntry.${createHash('sha256').update(script).digest('hex').slice(0, 16)}.js`;
   const jupyterlab = { extension: true, _build: { load, extension: './extension' } };
   return {

@@ -1,4 +1,4 @@
-/** Finding a Python that can make a virtual environment. */
+/** Finds a Python that can create a virtual environment. */
 
 import { missingPythonError } from './errors.mjs';
 import { capture } from './subprocess.mjs';
@@ -6,8 +6,8 @@ import { capture } from './subprocess.mjs';
 /** Programs to try, in order. `py` is the Windows launcher; `python` may be Python 2 on old systems. */
 const candidates = ['python3', 'python', 'py', ...[14, 13, 12, 11, 10].map((minor) => `python3.${minor}`)];
 
-// What is in a virtual environment that somebody has activated, may be ours, and about to be deleted: hence the
-// base. Debian splits ensurepip off into python3-venv: without it, `import venv` works and making one fails.
+// Report the base interpreter, because an activated environment may be ours and about to be deleted. Debian ships
+// ensurepip in python3-venv: without it, `import venv` works but creating an environment fails.
 const probe = `
 import sys
 print(getattr(sys, "_base_executable", sys.executable))
@@ -21,14 +21,14 @@ except ImportError:
 /**
  * @param {typeof capture} [execute] for tests
  * @returns {Promise<string>} its path
- * @throws {import('./errors.mjs').UserError} which says what was found instead
+ * @throws {import('./errors.mjs').UserError} listing the unsuitable interpreters
  */
 export async function findPython(execute = capture) {
   const found = [];
   for (const name of candidates) {
     const { code, output } = await execute(name, ['-c', probe]);
     const [path, version, state] = output.trim().split(/\r?\n/).slice(-3);
-    // Where there is none, Windows has a program of that name that opens its shop.
+    // Without Python, Windows has a stub of that name that opens the Microsoft Store.
     if (code !== 0 || !path || !/^\d+\.\d+\.\d+$/.test(version ?? '')) continue;
     if (state === 'able') return path;
     found.push(`${name} is Python ${version}${state === 'old' ? '' : ` ${state}`}`);

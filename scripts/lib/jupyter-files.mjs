@@ -1,11 +1,11 @@
-/** What Jupyter finds in .venv: the workbook's kernel and a few settings. Nothing outside the project is written. */
+/** The kernelspec and settings for Jupyter in .venv. Nothing is written outside the project. */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { listFiguresExtensionFiles } from './figures-extension.mjs';
 import { kernelCommand } from './kernel-command.mjs';
 
 /**
- * Writes those that are not there, or differ: they are few and small.
+ * Writes the files that are missing or out of date.
  * @param {import('./paths.mjs').Places} places
  * @param {string} node
  */
@@ -35,39 +35,38 @@ function filesFor({ root, venv, state, jupyterState }, node) {
       argv: kernelCommand(node, root, '{connection_file}'),
       display_name: 'TypeScript (Quorumlab)',
       language: 'typescript',
-      // Windows has no signals that a Node process could be interrupted with; the kernel knows both ways.
+      // On Windows a Node process cannot be interrupted by a signal.
       interrupt_mode: 'message',
       metadata: {
         debugger: true,
         // For the exporters in export/python.
         quorumlab: { command: [node, join(root, 'dist', 'cli', 'main.js')], slides },
       },
-      // Without it the kernel remembers nothing between sessions; tests start theirs without, or in a folder
-      // of their own, so that they leave no traces in a student's history.
+      // Where the kernel keeps its history. Tests omit or override this, so that they do not touch a student's.
       env: { QUORUMLAB_STATE: state },
     }),
     ...listFiguresExtensionFiles(share),
-    // No question about Jupyter's news over a beginner's first notebook, and no request for them.
+    // Disables the news prompt and its network request.
     [join(share, 'lab', 'settings', 'overrides.json')]: json({
       '@jupyterlab/apputils-extension:notification': { fetchNews: 'false', checkForUpdates: false },
     }),
-    // The server would drop what a cell prints beyond 1 MB a second. Ours loses nothing: the kernel itself ends
-    // what is shown where it is too much for a page, and keeps the rest in a file.
+    // The server would drop output beyond 1 MB per second. Our kernel truncates long output itself and saves the rest
+    // in a file.
     [join(venv, 'etc', 'jupyter', 'jupyter_server_config.d', 'quorumlab.json')]: json({
       ZMQChannelsWebsocketConnection: { iopub_data_rate_limit: 0, iopub_msg_rate_limit: 0 },
     }),
-    // Slides with all that they need in one file; and what a cell shows for a page that has no kernel.
+    // Self-contained slides, and static output instead of widget state for pages without a kernel.
     [join(venv, 'etc', 'jupyter', 'jupyter_nbconvert_config.json')]: json({
       SlidesExporter: slides,
       ExecutePreprocessor: { store_widget_state: false },
     }),
-    // JupyterLab's own name for a style sheet of the user's.
+    // JupyterLab's path for a custom style sheet.
     [join(jupyterState, 'custom', 'custom.css')]: readFileSync(
       new URL('../dark.css', import.meta.url),
       'utf8',
     ),
-    // JupyterLab runs a .js of its own at every start. Node looks upwards for the nearest package.json to
-    // learn what kind of module that is, and would find ours, which says ES modules.
+    // JupyterLab runs a CommonJS script at startup. Without this file, Node would find our package.json and treat the
+    // script as an ES module.
     [join(venv, 'package.json')]: json({ type: 'commonjs' }),
   };
 }

@@ -1,9 +1,9 @@
-/** How the kernel is started: for the kernelspec, and for tests and benchmarks that start it themselves. */
+/** The command that starts the kernel, for the kernelspec, tests and benchmarks. */
 import { join } from 'node:path';
 
 /**
- * A cell can be ended by force in the middle of a callback of Node's. Node counts its callbacks, and, as a check
- * of itself, would end the process for a wrong count.
+ * Terminating a cell inside a callback unbalances Node's async hooks stack, and Node's check of that stack would abort
+ * the process.
  */
 const options = ['--no-force-async-hooks-checks'];
 

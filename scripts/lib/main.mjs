@@ -1,4 +1,4 @@
-/** Runs one command of workbook.mjs and turns whatever happens into an exit code. */
+/** Dispatches a command of workbook.mjs and sets the exit code. */
 import { existsSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { parse } from './arguments.mjs';
@@ -13,10 +13,10 @@ export async function main(args) {
   try {
     process.exitCode = await run(parse(args));
   } catch (error) {
-    if (!(error instanceof UserError)) throw error; // a bug of ours: here the stack trace is of use
+    if (!(error instanceof UserError)) throw error; // a bug, so the stack trace is useful
     console.error(error.message);
     process.exitCode = error.code;
-    // Whoever reads only the last line must not miss that nothing was tested.
+    // The last line must show a failure even if no test ran.
     if (args[0] === 'test' && error.code !== 2) console.log('0 passed, 1 failed');
   }
 }
@@ -62,14 +62,17 @@ async function run(request) {
  */
 async function nbgrader({ course, rest }) {
   if (!existsSync(join(course, 'nbgrader_config.py')))
-    throw new UserError(`${course} is no course: npx --no-install quorumlab course new makes one.`, 2);
+    throw new UserError(
+      `${course} is not a course folder: it has no nbgrader_config.py. Create one with: npx --no-install quorumlab course new`,
+      2,
+    );
   const { places, env } = await setUp({ nbgrader: true });
   const { nbgraderVenv: venv } = places;
-  // nbgrader calls its helpers by their names.
+  // nbgrader finds its helper programs on the PATH.
   const PATH = [commandsOf(venv), env.PATH ?? env.Path].join(delimiter);
-  // The workbook's kernel is there.
+  // Makes the workbook's kernel visible.
   const JUPYTER_PATH = join(places.venv, 'share', 'jupyter');
-  // In JupyterLab it has pages for grading by hand.
+  // `lab` opens JupyterLab with nbgrader's manual grading pages.
   const program = rest[0] === 'lab' ? ['jupyterlab', ...rest.slice(1)] : ['nbgrader', ...rest];
   return foreground(pythonOf(venv), ['-m', ...program], { cwd: course, env: { ...env, PATH, JUPYTER_PATH } });
 }

@@ -1,11 +1,11 @@
-/** Which Node the workbook runs on, and which npm installs: the machine's, or the one that PyPI puts into .venv. */
+/** Chooses Node and npm: the system's, or those that a PyPI wheel installs into .venv. */
 import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import { basename, delimiter, dirname, join } from 'node:path';
 import { sitePackagesOf } from './paths.mjs';
 
 /**
  * @param {string} version such as 20.20.2
- * @param {string} range as package.json's engines has it; nothing but >=1.2.3 is understood
+ * @param {string} range from `engines` in package.json; only the form >=1.2.3 is supported
  */
 export function satisfies(version, range) {
   const [have, wanted] = [version, range.replace('>=', '')].map((text) => text.split('.').map(Number));
@@ -14,19 +14,19 @@ export function satisfies(version, range) {
 }
 
 /**
- * Is this machine's Node new enough for the workbook?
+ * Whether the running Node is new enough for the workbook.
  * @param {string} root
  */
 export function isSystemNodeSupported(root) {
-  // The root's package is the library, which is content with less.
+  // The kernel needs a newer Node than the library does.
   const file = ['kernel/package.json', 'package.json'].find((path) => existsSync(join(root, path)));
   const { engines } = JSON.parse(readFileSync(join(root, String(file)), 'utf8'));
   return satisfies(process.versions.node, engines.node);
 }
 
 /**
- * The Node of a virtual environment, with its npm; undefined if there is none. (Its commands `node` and `npm` are
- * Python scripts around these: slower, and they swallow signals.)
+ * Finds the Node and npm of a virtual environment. Its `node` and `npm` commands are avoided, because they are Python
+ * wrappers that are slower and swallow signals.
  * @param {string} venv
  * @returns {{ node: string, npm: string } | undefined}
  */
@@ -39,8 +39,7 @@ export function wheelNode(venv, platform = process.platform) {
 }
 
 /**
- * The npm-cli.js of this machine. npm is never run by its name: on Windows that is npm.cmd, which needs a
- * shell, and a shell needs quoting.
+ * Finds the system's npm-cli.js. Running `npm` by name would need a shell, and thus quoting, on Windows.
  * @returns {string | undefined}
  */
 export function findSystemNpm(env = process.env) {

@@ -1,37 +1,34 @@
-/** Where everything is. Every path is absolute, so that nothing depends on the current folder. */
+/** The absolute paths of a checkout. */
 import { readdirSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 const windows = process.platform === 'win32';
 
-/**
- * The places of a checkout.
- * @param {string} root the folder that holds package.json
- */
+/** @param {string} root the folder that holds package.json */
 export function resolvePaths(root) {
   const venv = join(root, '.venv');
   const setup = join(root, '.setup');
   const state = join(root, '.quorumlab');
   return {
     root,
-    /** JupyterLab and its like. */
+    /** JupyterLab and related tools. */
     venv,
     python: pythonOf(venv),
-    /** The same, and what only the tests need. */
+    /** The same, plus the packages that only tests need. */
     testVenv: join(root, '.venv-test'),
     /** nbgrader, for teachers who want it. */
     nbgraderVenv: join(root, '.venv-nbgrader'),
-    /** What builds the site. */
+    /** The tools that build the site. */
     siteVenv: join(root, '.venv-site'),
     nodeModules: join(root, 'node_modules'),
     dist: join(root, 'dist'),
-    /** The set-up's own: its lock, its logs, and what it is still making. It may be deleted at any time. */
+    /** The set-up's lock, logs and staging folders. Safe to delete at any time. */
     setup,
     lock: join(setup, 'lock'),
     logs: join(setup, 'logs'),
     uvCache: join(setup, 'uv'),
-    /** The user's: what the kernel remembers of cells, and JupyterLab of its layout and settings. */
+    /** User data: the kernel's history, and JupyterLab's layout and settings. */
     state,
     jupyterState: join(state, 'jupyter'),
     startNotebook: 'notebooks/00-start-here.ipynb',

@@ -1,13 +1,13 @@
 /**
- * How Python's packages are reached: a mirror, a proxy and certificates, as the user has told pip. uv is told the
- * same. Nothing else of what a user has set for either counts: `user = true`, say, keeps pip from installing here.
+ * Passes the user's pip settings for mirrors, proxies and certificates to both pip and uv. All other settings are
+ * ignored, because some, such as `user = true`, would break the installation.
  */
 import { existsSync } from 'node:fs';
 import { environment } from './child-environment.mjs';
 import { capture } from './subprocess.mjs';
 
 /** pip's name → uv's variable. */
-const reaching = /** @type {Record<string, string>} */ ({
+const UV_VARIABLES = /** @type {Record<string, string>} */ ({
   'index-url': 'UV_DEFAULT_INDEX',
   'extra-index-url': 'UV_INDEX',
   'find-links': 'UV_FIND_LINKS',
@@ -22,8 +22,8 @@ const reaching = /** @type {Record<string, string>} */ ({
 });
 
 /**
- * The environment in which pip and uv install.
- * @param {string} python one that has pip
+ * Returns the environment for pip and uv.
+ * @param {string} python an interpreter that has pip
  * @param {typeof capture} execute
  */
 export async function readInstallEnvironment(python, execute = capture) {
@@ -40,50 +40,49 @@ export async function readInstallEnvironment(python, execute = capture) {
  */
 export function buildInstallEnvironment(list, user) {
   const env = Object.fromEntries(Object.entries(user).filter(([name]) => !/^(PIP|UV)_/i.test(name)));
-  // A user of uv may have told only that where packages are.
+  // The user may have configured an index only for uv.
   const index = user.UV_DEFAULT_INDEX ?? user.UV_INDEX_URL;
   if (index) Object.assign(env, { PIP_INDEX_URL: index, UV_DEFAULT_INDEX: index });
-  // What is set for one command goes before what is set for all, and a variable before both.
+  // In ascending order of precedence.
   for (const section of ['global', 'install', ':env:']) {
     for (const [, name = '', quoted = ''] of list.matchAll(
       new RegExp(`^${section}\\.([\\w-]+)=(.*?)\\r?$`, 'gm'),
     )) {
-      const forUv = reaching[name];
-      const value = unquoted(quoted);
+      const forUv = UV_VARIABLES[name];
+      const value = unquote(quoted);
       if (forUv === undefined || value === '') continue;
       env[`PIP_${name.replaceAll('-', '_').toUpperCase()}`] = value;
-      env[forUv] = name === 'find-links' ? links(value) : value;
+      env[forUv] = name === 'find-links' ? existingLinks(value) : value;
     }
   }
   return {
     ...env,
-    PIP_CONFIG_FILE: process.platform === 'win32' ? 'nul' : '/dev/null', // read by now
+    PIP_CONFIG_FILE: process.platform === 'win32' ? 'nul' : '/dev/null', // already read
     PIP_DISABLE_PIP_VERSION_CHECK: '1',
     PIP_NO_INPUT: '1',
     UV_NO_CONFIG: '1',
     UV_NO_PROGRESS: '1',
-    // As pip does: certificates from the system, where a company or a school has put its own; and where there are
-    // several indexes, the pinned version from whichever has it.
+    // Match pip: trust the system's certificates, and take a pinned version from whichever index has it.
     UV_SYSTEM_CERTS: '1',
     UV_INDEX_STRATEGY: 'unsafe-best-match',
   };
 }
 
 /**
- * pip passes over a folder that is not there; for uv it is an error.
+ * Drops missing folders, which pip ignores but uv rejects.
  * @param {string} value
  */
-const links = (value) =>
+const existingLinks = (value) =>
   value
     .split(/\s+/)
     .filter((place) => place.includes('://') || existsSync(place))
     .join(',');
 
 /**
- * A Python string, as `repr` writes it; several values stand on lines of their own.
+ * Parses a Python string literal. Multiple values are separated by newlines.
  * @param {string} text
  */
-const unquoted = (text) =>
+const unquote = (text) =>
   text
     .slice(1, -1)
     .replace(/\\(.)/g, (_, letter) => (letter === 'n' ? ' ' : letter))

@@ -1,25 +1,25 @@
-/** A folder is made aside and then put in its place as a whole: what fails or is interrupted leaves the last good one. */
+/** Replaces a folder by renaming a staged one, so that a failed or interrupted build leaves the last good version. */
 import { existsSync, mkdirSync, renameSync, rmSync } from 'node:fs';
 import { dirname } from 'node:path';
 
 /**
- * @param {string} fresh where it was made; where there is nothing, the old one goes
+ * @param {string} fresh the staged folder; if it does not exist, `target` is removed
  * @param {string} target
  */
 export async function replaceFolder(fresh, target) {
   const old = `${fresh}.old`;
   rmSync(old, { recursive: true, force: true });
-  if (existsSync(target)) await patiently(() => renameSync(target, old));
+  if (existsSync(target)) await withRetries(() => renameSync(target, old));
   mkdirSync(dirname(target), { recursive: true });
-  if (existsSync(fresh)) await patiently(() => renameSync(fresh, target));
+  if (existsSync(fresh)) await withRetries(() => renameSync(fresh, target));
   rmSync(old, { recursive: true, force: true, maxRetries: 3 });
 }
 
 /**
- * On Windows a virus scanner may hold a file for a moment.
+ * Retries a rename, because a virus scanner on Windows may briefly hold a file open.
  * @param {() => void} rename
  */
-async function patiently(rename) {
+async function withRetries(rename) {
   for (let attempt = 1; ; attempt++) {
     try {
       rename();

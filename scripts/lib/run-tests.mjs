@@ -1,4 +1,4 @@
-/** `npm test`: format and lint, types, tests, and one line that counts them all. */
+/** `npm test`: runs the format, lint and type checks and the tests, and prints one total. */
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -9,7 +9,7 @@ import { capture, foreground } from './subprocess.mjs';
 export const REPORTER_OPTIONS = [
   '--reporter=default',
   '--reporter=./test/support/skip-reporter.ts',
-  '--reporter=./scripts/lib/count-reporter.mjs',
+  '--reporter=./scripts/lib/test-count-reporter.mjs',
 ];
 
 /**
@@ -18,7 +18,7 @@ export const REPORTER_OPTIONS = [
 
 /**
  * @param {import('./setup.mjs').Tools} tools
- * @param {string[]} rest handed to vitest, but for a first `quick`
+ * @param {string[]} rest arguments for Vitest, optionally preceded by `quick`
  * @returns {Promise<number>} 0 if nothing failed
  */
 export async function test(tools, rest) {
@@ -48,7 +48,7 @@ export async function test(tools, rest) {
 }
 
 /**
- * `npm test -- quick` runs the tests of that project in vitest.config.ts: those that a change of the library needs.
+ * Translates a leading `quick` into the Vitest project of that name.
  * @param {string[]} rest
  */
 export const vitestArguments = (rest) => (rest[0] === 'quick' ? ['--project=quick', ...rest.slice(1)] : rest);
@@ -89,7 +89,7 @@ async function vitest({ node, places, env }, program, rest) {
 }
 
 /**
- * vitest can fail without a failed test: no test found, or it never came to its end.
+ * Counts one failure if Vitest failed without a failing test, as when it crashes or finds no tests.
  * @param {number} code
  * @param {Counts | undefined} counts
  * @returns {Counts}

@@ -1,42 +1,42 @@
 /**
- * One set-up at a time: two terminals must not write into one folder together.
+ * A lock that keeps two set-ups from writing to the same folder.
  *
- * The lock is a folder with a file for each process at work, named by its number: the set-up, and the programs it
- * runs, which go on for a while where the set-up alone is killed. A process counts while it lives and its file is
- * touched: after a restart of the machine, its number may be another's.
+ * The lock is a folder with one file per holder, named by process ID. The holders are the set-up and its children,
+ * which may outlive it. A holder counts only while it is alive and its file has a recent heartbeat, because IDs are
+ * reused after a reboot.
  */
 import { mkdirSync, readdirSync, renameSync, rmdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-const heartbeat = 5_000;
-const silence = 60_000;
+const HEARTBEAT_MS = 5_000;
+const STALE_AFTER_MS = 60_000;
 
 /**
- * Waits until nobody else is at work, then works, and gives the lock back whatever happened.
+ * Acquires the lock, runs `work`, and always releases the lock.
  * @template T
  * @param {string} lock
  * @param {() => Promise<T>} work
- * @param {(holder: string) => void} [onWait] is told once for whom it waits
+ * @param {(holder: string) => void} [onWait] called once, with the ID of the process that holds the lock
  * @returns {Promise<T>}
  */
 export async function withLock(lock, work, onWait = () => {}) {
-  // Made aside and put in its place in one step, so that a lock is never without its holder.
+  // Built elsewhere and renamed atomically, so that the lock never exists without a holder.
   const mine = `${lock}-${process.pid}`;
   mkdirSync(mine, { recursive: true });
-  for (let told = false; !take(mine, lock); told = true) {
-    const [holder] = atWork(lock);
-    if (holder && !told) onWait(holder);
+  for (let notified = false; !tryAcquire(mine, lock); notified = true) {
+    const [holder] = pruneHolders(lock);
+    if (holder && !notified) onWait(holder);
     if (holder) await new Promise((resolve) => setTimeout(resolve, 200));
   }
   const beat = setInterval(() => {
     for (const pid of namesIn(lock)) addHolder(lock, pid);
-  }, heartbeat);
+  }, HEARTBEAT_MS);
   try {
     return await work();
   } finally {
     clearInterval(beat);
     removeHolder(lock, process.pid);
-    atWork(lock);
+    pruneHolders(lock);
   }
 }
 
@@ -44,10 +44,10 @@ export async function withLock(lock, work, onWait = () => {}) {
  * @param {string} mine
  * @param {string} lock
  */
-function take(mine, lock) {
+function tryAcquire(mine, lock) {
   addHolder(mine, process.pid);
   try {
-    renameSync(mine, lock); // refused where there is a folder with something in it
+    renameSync(mine, lock); // fails if the target is a non-empty folder
     return true;
   } catch (error) {
     const code = String(/** @type {NodeJS.ErrnoException} */ (error).code);
@@ -57,22 +57,22 @@ function take(mine, lock) {
 }
 
 /**
- * Who is at work. Those who are gone are taken off the list, each by its name, so that nobody else ever is.
+ * Returns the live holders. Stale ones are removed by name, so that a new holder is never removed.
  * @param {string} lock
  */
-function atWork(lock) {
-  const working = namesIn(lock).filter((pid) => {
+function pruneHolders(lock) {
+  const live = namesIn(lock).filter((pid) => {
     const touched = statSync(join(lock, pid), { throwIfNoEntry: false })?.mtimeMs ?? 0;
-    if (isAlive(Number(pid)) && Date.now() - touched < silence) return true;
+    if (isAlive(Number(pid)) && Date.now() - touched < STALE_AFTER_MS) return true;
     removeHolder(lock, pid);
     return false;
   });
   try {
-    if (working.length === 0) rmdirSync(lock);
+    if (live.length === 0) rmdirSync(lock);
   } catch {
-    // Gone already, or somebody has come in.
+    // Already removed, or just acquired by another process.
   }
-  return working;
+  return live;
 }
 
 /** @param {string} lock */

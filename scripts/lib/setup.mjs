@@ -1,4 +1,4 @@
-/** The set-up: which steps there are, which wait for which, and the tools they leave behind. */
+/** Defines the steps of the set-up and runs them in dependency order. */
 import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { environment } from './child-environment.mjs';
@@ -15,24 +15,24 @@ import { nbgraderStep, pythonStep, siteStep, testStep } from './step-python.mjs'
 import { capture } from './subprocess.mjs';
 
 /**
- * What a finished set-up offers the other commands.
+ * The tools that a finished set-up provides.
  * @typedef {{ node: string, python: string, places: import('./paths.mjs').Places,
  *   env: Record<string, string | undefined> }} Tools
  *
  * @typedef {(file: string, args: string[],
  *   options?: { cwd?: string, env?: Record<string, string | undefined> }) => Promise<string>} Exec
- *   runs a program; resolves to its output, throws a Failed where its exit code is not 0
+ *   runs a program; resolves to its output, throws a CommandError if its exit code is not 0
  *
  * @typedef {{ name: string, isDone: () => boolean, run: (exec: Exec) => Promise<void> }} Step
- *   `isDone` must be quick: it is asked at every start; `run` may be interrupted anywhere, and then is run again
+ *   `isDone` runs at every start, so it must be fast; `run` must be safe to repeat after an interruption
  */
 
 /**
- * Does what is not done yet.
+ * Runs the steps that are not up to date.
  * @param {{ tests?: boolean, site?: boolean, nbgrader?: boolean, places?: import('./paths.mjs').Places, execute?: typeof capture }} [options]
- *   `tests`, `site`, `nbgrader`: what the commands of these names need as well; the others are for the set-up's own tests
+ *   `tests`, `site`, `nbgrader`: also install what these commands need; the other options are for tests
  * @returns {Promise<Tools>}
- * @throws {UserError} where something is missing or a step failed
+ * @throws {UserError} if a prerequisite is missing or a step fails
  */
 export async function setUp({
   tests = false,
@@ -43,13 +43,13 @@ export async function setUp({
 } = {}) {
   const npm = findSystemNpm();
   const ownNode = !isSystemNodeSupported(places.root) || !npm;
-  // Asked for late: a step may be what puts them there.
+  // Resolved lazily, because the Python step may install them.
   const node = () => (ownNode && wheelNode(places.venv)?.node) || process.execPath;
   const npmCommand = () => (npm ? [process.execPath, npm] : Object.values(wheelNode(places.venv) ?? {}));
   const python = pythonStep(places, ownNode);
   const packages = npmStep(places, npmCommand);
-  // Those in one row do not need each other. npm runs on any Node, so it need not wait for the newer one.
-  const rows = [
+  // The steps of a stage run concurrently. npm runs on any Node, so it need not wait for the newer one.
+  const stages = [
     ...(npm ? [[python, packages]] : [[python], [packages]]),
     [
       buildStep(places, node),
@@ -58,11 +58,11 @@ export async function setUp({
       ...(nbgrader ? [nbgraderStep(places)] : []),
     ],
   ];
-  if (!rows.flat().every((step) => step.isDone()))
-    await underLock(places, () => runRows(rows, places, execute));
+  if (!stages.flat().every((step) => step.isDone()))
+    await underLock(places, () => runStages(stages, places, execute));
   writeJupyterFiles(places, node());
-  // Programs that call `node` by its name get the chosen one: .venv's commands call .venv's. (The folder of
-  // that Node itself must not be in PATH: the `npm` beside it, copied where a link was meant, does not run.)
+  // Make `node` on the PATH resolve to the chosen one. For the wheel, use the wrappers in .venv: the `npm` next to its
+  // binary is a copy of what should be a symlink, and does not run.
   const folders = [...(node() === process.execPath ? [dirname(node())] : []), commandsOf(places.venv)];
   return { node: node(), python: places.python, places, env: environment(folders) };
 }
@@ -76,10 +76,12 @@ async function underLock({ setup, logs, lock }, work) {
     mkdirSync(logs, { recursive: true });
     writeFileSync(join(setup, '.gitignore'), '*\n');
     await withLock(lock, work, (pid) =>
-      console.error(`Another set-up (process ${pid}) is at work in this folder; waiting for it to end.`),
+      console.error(
+        `Another set-up (process ${pid}) is running in this folder. Waiting for it to finish ...`,
+      ),
     );
   } catch (error) {
-    // A full disk, or a folder that is another user's, is said in plain words here too.
+    // Also explain a full disk or a permission error outside a step.
     const { code, message } = /** @type {NodeJS.ErrnoException} */ (error);
     const advice = code && !(error instanceof UserError) && diagnose(`${code} ${message}`);
     throw advice ? new UserError(`${message}\n\n${advice}`) : error;
@@ -87,18 +89,18 @@ async function underLock({ setup, logs, lock }, work) {
 }
 
 /**
- * @param {Step[][]} rows
+ * @param {Step[][]} stages
  * @param {import('./paths.mjs').Places} places
  * @param {typeof capture} execute
  */
-async function runRows(rows, places, execute) {
+async function runStages(stages, places, execute) {
   // Another set-up may have done it while we waited.
-  if (rows.flat().every((step) => step.isDone())) return;
+  if (stages.flat().every((step) => step.isDone())) return;
   console.error('Setting up the workbook (the first time takes about a minute).');
-  for (const row of rows) {
-    // Where one of a row fails, the other's work is kept.
-    const left = row.filter((step) => !step.isDone());
-    const results = await Promise.allSettled(left.map((step) => runStep(step, places, execute)));
+  for (const stage of stages) {
+    // Let the other steps finish when one fails, so that their work is kept.
+    const pending = stage.filter((step) => !step.isDone());
+    const results = await Promise.allSettled(pending.map((step) => runStep(step, places, execute)));
     for (const result of results) if (result.status === 'rejected') throw result.reason;
   }
   rmSync(places.uvCache, { recursive: true, force: true });
@@ -132,13 +134,13 @@ async function runStep({ name, run }, { root, lock, logs }, execute) {
 ${last.map((line) => `  | ${line.slice(0, 200)}`).join('\n')}
 
 The step "${name}" failed (${error.message}).
-${diagnose(error.output) ?? 'What went wrong stands above; once that is mended, run the same command again.'}
-All of its output is in ${relative(process.cwd(), log) || log}`);
+${diagnose(error.output) ?? 'Fix the error shown above, then run the same command again.'}
+The full output is in ${relative(process.cwd(), log) || log}`);
   }
 }
 
 /**
- * The Node that a finished set-up runs on, without setting anything up.
+ * Returns the Node that a finished set-up uses, without installing anything.
  * @param {import('./paths.mjs').Places} [places]
  * @returns {string | undefined}
  */

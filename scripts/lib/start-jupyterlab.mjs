@@ -8,8 +8,8 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { signalCode, signals } from './subprocess.mjs';
 
 /**
- * The project's own configuration, layout and settings, and nobody else's: a user's may have a certificate or a
- * password, and with a shared layout one clone would open the tabs of another.
+ * Isolates Jupyter's configuration in the project. The user's might set a certificate or password, and a shared layout
+ * would open the tabs of another clone.
  * @param {import('./paths.mjs').Places} places
  */
 export const jupyterEnvironment = ({ jupyterState }) => ({
@@ -18,7 +18,6 @@ export const jupyterEnvironment = ({ jupyterState }) => ({
 });
 
 /**
- * JupyterLab's arguments.
  * @param {import('./paths.mjs').Places} places
  * @param {{ browser: boolean, port: number | undefined }} options
  */
@@ -27,15 +26,15 @@ export const jupyterArguments = ({ root, startNotebook }, { browser, port }) => 
   '--ServerApp.ip=127.0.0.1',
   `--ServerApp.root_dir=${root}`,
   `--LabApp.default_url=/lab/tree/${startNotebook}`,
-  // With a port asked for, another one would be a surprise; without, the next free one will do.
+  // Try other ports only if none was requested.
   ...(port === undefined ? [] : [`--ServerApp.port=${port}`, '--ServerApp.port_retries=0']),
   ...(browser ? [] : ['--no-browser']),
   '--ServerApp.answer_yes=True', // Ctrl-C stops at once instead of asking
   '--LabApp.news_url=None',
   '--LabApp.check_for_updates_class=jupyterlab.NeverCheckForUpdate',
-  '--LabApp.extension_manager=readonly', // it would ask PyPI
-  '--LabApp.custom_css=True', // the dark theme's
-  '--LanguageServerManager.autodetect=False', // it would look for dozens of programs, npm among them
+  '--LabApp.extension_manager=readonly', // otherwise it queries PyPI
+  '--LabApp.custom_css=True', // for the dark theme
+  '--LanguageServerManager.autodetect=False', // otherwise it probes dozens of programs
   // Jupyter refuses to run as root unless told; in a container root is often the only user.
   ...(process.getuid?.() === 0 ? ['--allow-root'] : []),
 ];
@@ -56,25 +55,25 @@ export function start({ python, places, env }, options) {
   const stop = () => {
     if (!stopping) console.error('\nStopping JupyterLab and its kernels ...');
     stopping = true;
-    // On Windows kill() would leave it no time to end its kernels, and Ctrl-C reaches it from the console anyway.
+    // On Windows, kill() would not let it shut down its kernels, and the console already sends it Ctrl-C.
     if (process.platform === 'win32') return;
     child.kill('SIGTERM');
-    // Python looks at signals when it is awake. One that comes as it falls asleep waits for this one, which asks
-    // for nothing but a line in the log.
+    // Python can miss a signal that arrives just as its event loop goes to sleep. SIGUSR1 wakes it, and only logs a
+    // line.
     setTimeout(() => child.kill('SIGUSR1'), 500).unref();
   };
   for (const signal of signals) process.on(signal, stop);
-  // npm puts a shell between itself and us. Where npm alone is ended the shell goes with it, and does not tell us.
-  // (Without npm, a parent that goes is no reason: it is the shell of somebody who has logged out.)
+  // npm runs us through a shell, which exits without signalling us if only npm is killed. Outside npm, losing the
+  // parent just means that the user logged out.
   const parent = process.ppid;
   const watch = setInterval(() => {
     if (process.env.npm_lifecycle_event && process.ppid !== parent && !stopping) stop();
   }, 500);
-  const tell = createLogFilter(options.browser, async (text, url) => {
+  const filterLine = createLogFilter(options.browser, async (text, url) => {
     if (!url || (await waitUntilListening(url, child))) console.error(text);
   });
   for (const stream of [child.stdout, child.stderr]) {
-    createInterface({ input: stream }).on('line', (line) => stopping || tell(line));
+    createInterface({ input: stream }).on('line', (line) => stopping || filterLine(line));
   }
   return new Promise((done) => {
     child.on('error', (error) => console.error(`JupyterLab could not be started: ${error.message}`));
@@ -86,8 +85,7 @@ export function start({ python, places, env }, options) {
 }
 
 /**
- * Waits until `server` listens at `url`, or has ended: Jupyter tells its address before it listens there, on a busy
- * machine long before.
+ * Waits until `server` accepts connections at `url` or exits. Jupyter prints its URL before it listens.
  * @param {string} url
  * @param {import('node:child_process').ChildProcess} server
  * @returns {Promise<boolean>} whether it listens
@@ -109,14 +107,13 @@ export async function waitUntilListening(url, server) {
 }
 
 /**
- * Jupyter says a great deal. Passed on are its warnings while it starts, its errors at any time and, once, the
- * address with the token, which is shown on the terminal and kept nowhere. Later warnings (a notebook that is
- * not trusted, the timing of a socket) would only push the address out of sight.
+ * Filters Jupyter's log down to startup warnings, errors, and the URL with its token, which is printed once and never
+ * stored. Later warnings would only scroll the URL out of view.
  * @param {boolean} browser
- * @param {(text: string, url?: string) => void} [say] is given the address, too, with the text that has it
+ * @param {(text: string, url?: string) => void} [print] prints a message; also receives the URL if the message contains it
  * @returns {(line: string) => void}
  */
-export function createLogFilter(browser, say = (text) => console.error(text)) {
+export function createLogFilter(browser, print = (text) => console.error(text)) {
   let shown = false;
   let level = 'I';
   return (line) => {
@@ -124,10 +121,10 @@ export function createLogFilter(browser, say = (text) => console.error(text)) {
     level = /^\[([A-Z]) /.exec(line)?.[1] ?? level; // a line without one continues the last
     if (url && !shown) {
       shown = true;
-      say(
-        `${browser ? 'Your browser opens by itself. If it does not:' : ''}\nCtrl-C here stops the server.\nOpen ${url}`,
+      print(
+        `${browser ? 'Your browser should open automatically. If it does not, use the URL below.' : ''}\nPress Ctrl-C to stop the server.\nOpen ${url}`,
         url,
       );
-    } else if (!url && line.trim() && (level === 'E' || (!shown && 'WC'.includes(level)))) say(line);
+    } else if (!url && line.trim() && (level === 'E' || (!shown && 'WC'.includes(level)))) print(line);
   };
 }

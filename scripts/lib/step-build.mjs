@@ -1,13 +1,13 @@
-/** The build of our own packages, by scripts/build.mjs. */
+/** The set-up step that builds our packages with scripts/build.mjs. */
 import { join } from 'node:path';
 import { hashFiles, readStamp, writeStamp } from './build-stamp.mjs';
 
 const program = 'scripts/build.mjs';
 
-/** The folders it puts in place, each as a whole. */
+/** The output folders, each replaced as a whole. */
 const outputs = ['dist', 'export/dist', 'kernel/dist'];
 
-/** What it reads. */
+/** The inputs of the build. */
 const sources = [
   ...['src', 'export/src', 'kernel/src', 'tsconfig.json', 'node_modules/typescript/package.json', program],
   ...['scripts/lib/bundle.mjs', 'kernel/bundle.mjs', 'node_modules/rolldown/package.json'],

@@ -1,4 +1,4 @@
-/** npm's packages, exactly as the lockfile has them. */
+/** The set-up step that installs the npm packages in the lockfile. */
 import {
   copyFileSync,
   existsSync,
@@ -14,10 +14,9 @@ import { CommandError } from './errors.mjs';
 import { replaceFolder } from './replace-folder.mjs';
 
 /**
- * Whatever a user has set for npm, on the command line it is ours. With `omit=dev` or NODE_ENV=production npm
- * would leave the compiler out, with `global` it would install elsewhere.
- * Install scripts are skipped on purpose: no package we use needs one, and code that is run at install time, with
- * the user's rights, is how poisoned packages spread.
+ * Flags that override the user's npm configuration. For example, `omit=dev` would skip the compiler, and `global` would
+ * install elsewhere. Install scripts are disabled: none of our packages needs one, and they are a common supply-chain
+ * attack.
  */
 export const settings = [
   ...['--include=dev', '--include=optional', '--include=peer', '--ignore-scripts', '--bin-links'],
@@ -62,7 +61,7 @@ export function npmStep({ root, setup }, command) {
         await install({ ...lock, packages: addTarballUrls(lock.packages, String(registry)) });
       } catch (error) {
         if (!(error instanceof CommandError) || !/\bE40\d\b/.test(error.output)) throw error;
-        await install(lock); // a registry that keeps them elsewhere: npm asks it where
+        await install(lock); // this registry uses other URLs, so let npm look them up
       }
       relink(lock.packages, fresh, root);
       for (const path of own)
@@ -73,8 +72,8 @@ export function npmStep({ root, setup }, command) {
 }
 
 /**
- * The lockfile names no registry, so that it serves behind any mirror. But then npm asks for each of 400 packages
- * where it is, and reads a list of all its versions: that takes as long as all the rest. So it is told.
+ * Adds tarball URLs to the lockfile's entries. The lockfile omits them so that it works with any mirror, but npm would
+ * then fetch the metadata of every package, which takes as long as the rest of the installation.
  * @param {Packages} packages
  * @param {string} registry
  * @returns {Packages}
@@ -94,7 +93,8 @@ export function addTarballUrls(packages, registry) {
 }
 
 /**
- * On Windows a link to a folder is an absolute path: made aside, it leads there. Elsewhere this changes nothing.
+ * Redirects workspace links from the staging folder to `root`. This is needed only on Windows, where junctions are
+ * absolute.
  * @param {Packages} packages
  * @param {string} fresh
  * @param {string} root
@@ -109,8 +109,7 @@ function relink(packages, fresh, root) {
 }
 
 /**
- * Does node_modules hold what the lockfile asks? npm's own record, written when it has finished, says so: whoever
- * it was that ran it, and whatever he left out.
+ * Whether node_modules matches the lockfile, according to the record that npm writes after any installation.
  * @param {string} root
  */
 export function isInstalled(root) {
@@ -122,7 +121,7 @@ export function isInstalled(root) {
       if (!/(^|\/)node_modules\//.test(path)) return true; // our own
       const place = join(root, path);
       if (entry.link) return realpathSync(place) === realpathSync(join(root, entry.resolved ?? ''));
-      if (!isForHere(entry)) return true;
+      if (!isRequired(entry)) return true;
       return present[path]?.version === entry.version && existsSync(join(place, 'package.json'));
     });
   } catch {
@@ -131,9 +130,9 @@ export function isInstalled(root) {
 }
 
 /**
- * What is optional need not be there, as it may be for another system; but a program for this very one must.
+ * Whether a package must be installed. An optional one is required only if it is a binary for this platform.
  * @param {Entry} entry
  */
-function isForHere({ optional, os, cpu, libc }) {
+function isRequired({ optional, os, cpu, libc }) {
   return !optional || Boolean(!libc && os?.includes(process.platform) && cpu?.includes(process.arch));
 }

@@ -1,7 +1,6 @@
 /**
- * The virtual environments: .venv with JupyterLab and its like (and Node, where the machine's is too old);
- * .venv-test, which has what only `npm test` runs as well, so that no student's JupyterLab shows a grader;
- * .venv-nbgrader, with what `npm run nbgrader` runs; and .venv-site, with what only `npm run site` needs.
+ * The set-up steps that create virtual environments. .venv has JupyterLab, and Node if the system's is too old.
+ * .venv-test, .venv-nbgrader and .venv-site are separate, so that a student's JupyterLab shows no grading tools.
  */
 import { existsSync, realpathSync, rmSync } from 'node:fs';
 import { hashFiles, readStamp, removeStamp, writeStamp } from './build-stamp.mjs';
@@ -9,10 +8,11 @@ import { findPython } from './find-python.mjs';
 import { pythonOf } from './paths.mjs';
 import { readInstallEnvironment } from './pip-settings.mjs';
 
-const installer = 'requirements-setup.txt';
-const constraints = 'constraints.txt';
+const installer = 'scripts/python/requirements-setup.txt';
+const constraints = 'scripts/python/constraints.txt';
+const nbgrader = 'scripts/python/requirements-nbgrader.txt';
 
-/** What papermill needs to pass parameters to a TypeScript notebook: a package of ours. */
+/** Our package that lets papermill pass parameters to a TypeScript notebook. */
 const papermill = 'kernel/python';
 /** The exporters behind JupyterLab's export menu. */
 const exporters = 'export/python';
@@ -24,16 +24,16 @@ const exporters = 'export/python';
  */
 export function pythonStep(places, ownNode) {
   const { root, venv, python } = places;
-  const requirements = ['requirements.txt', ...(ownNode ? ['requirements-node.txt'] : [])];
+  const requirements = ['requirements.txt', ...(ownNode ? ['scripts/python/requirements-node.txt'] : [])];
   const current = () => hashFiles(root, [installer, constraints, ...requirements, papermill, exporters]);
   return {
     name: 'Python packages',
-    isDone: () => readStamp(venv) === note(venv, root, current()),
+    isDone: () => readStamp(venv) === stampFor(venv, root, current()),
     async run(exec) {
       const made = current();
-      // One that was finished, here, is brought up to date in place: a JupyterLab may be running on it, and
-      // somebody may have added to it. Any other is made anew.
-      const inPlace = readStamp(venv)?.startsWith(note(venv, root));
+      // Update a complete environment in place, because JupyterLab may be running in it and the user may have added
+      // packages. Recreate an incomplete or moved one.
+      const inPlace = readStamp(venv)?.startsWith(stampFor(venv, root));
       removeStamp(venv);
       if (!inPlace) {
         const base = await findPython();
@@ -41,17 +41,17 @@ export function pythonStep(places, ownNode) {
         await exec(base, ['-m', 'venv', venv]);
       }
       const env = await readInstallEnvironment(python);
-      const wanted = [...listed(requirements), `./${papermill}`, `./${exporters}`];
+      const wanted = [...requirementArguments(requirements), `./${papermill}`, `./${exporters}`];
       const reinstall = ['papermill', 'nbconvert'].map((name) => `--reinstall-package=quorumlab-${name}`);
       const pip = ['-m', 'pip', 'install', '--no-compile', '--prefer-binary', '--retries=2'];
       try {
         await exec(python, [...pip, '--only-binary=:all:', '-r', installer], { env });
         await uvInstall(exec, places, venv, [...wanted, ...reinstall], env);
       } catch {
-        // Where there is no uv for a system, or it cannot do what pip can to get at packages: slower, but the same.
+        // Fall back to the slower pip if uv does not support this platform or cannot reach the packages.
         await exec(python, [...pip, ...wanted], { env });
       }
-      writeStamp(venv, note(venv, root, made));
+      writeStamp(venv, stampFor(venv, root, made));
     },
   };
 }
@@ -60,26 +60,20 @@ export function pythonStep(places, ownNode) {
 export const testStep = (places) =>
   venvStep(places, 'Python packages for tests', places.testVenv, [
     'requirements.txt',
-    'requirements-test.txt',
-    'requirements-nbgrader.txt',
+    'scripts/python/requirements-test.txt',
+    nbgrader,
   ]);
 
 /** @param {import('./paths.mjs').Places} places */
 export const nbgraderStep = (places) =>
-  venvStep(
-    places,
-    'nbgrader',
-    places.nbgraderVenv,
-    ['requirements.txt', 'requirements-nbgrader.txt'],
-    [exporters],
-  );
+  venvStep(places, 'nbgrader', places.nbgraderVenv, ['requirements.txt', nbgrader], [exporters]);
 
 /** @param {import('./paths.mjs').Places} places */
 export const siteStep = (places) =>
   venvStep(places, 'Python packages for the site', places.siteVenv, ['web/requirements.txt']);
 
 /**
- * An environment beside .venv, made with its Python.
+ * Returns a step that creates an additional environment with the Python of .venv.
  * @param {import('./paths.mjs').Places} places
  * @param {string} name
  * @param {string} venv
@@ -89,7 +83,7 @@ export const siteStep = (places) =>
  */
 function venvStep(places, name, venv, requirements, folders = []) {
   const { root, python } = places;
-  const current = () => note(venv, root, hashFiles(root, [constraints, ...requirements, ...folders]));
+  const current = () => stampFor(venv, root, hashFiles(root, [constraints, ...requirements, ...folders]));
   return {
     name,
     isDone: () => readStamp(venv) === current(),
@@ -97,7 +91,7 @@ function venvStep(places, name, venv, requirements, folders = []) {
       rmSync(venv, { recursive: true, force: true, maxRetries: 3 });
       await exec(python, ['-m', 'venv', '--without-pip', venv]);
       const made = current();
-      const wanted = [...listed(requirements), ...folders.map((folder) => `./${folder}`)];
+      const wanted = [...requirementArguments(requirements), ...folders.map((folder) => `./${folder}`)];
       await uvInstall(exec, places, venv, wanted, await readInstallEnvironment(python));
       writeStamp(venv, made);
     },
@@ -105,11 +99,15 @@ function venvStep(places, name, venv, requirements, folders = []) {
 }
 
 /** @param {string[]} requirements */
-const listed = (requirements) => [...requirements.flatMap((file) => ['-r', file]), '-c', constraints];
+const requirementArguments = (requirements) => [
+  ...requirements.flatMap((file) => ['-r', file]),
+  '-c',
+  constraints,
+];
 
 /**
- * uv has a cache of its own here, which goes when the set-up has ended. Its packages are linked, not copied: out of
- * a cache that is kept, and shared with other projects, an edit of an installed file would be in all of them.
+ * Installs with a private uv cache that is deleted after the set-up. uv hard-links files from its cache, so with a
+ * shared cache an edit to an installed file would affect other projects.
  * @param {import('./setup.mjs').Exec} exec
  * @param {import('./paths.mjs').Places} places
  * @param {string} venv
@@ -122,13 +120,13 @@ async function uvInstall(exec, { python, uvCache }, venv, wanted, env) {
 }
 
 /**
- * An environment is full of absolute paths, of its own folder and of the Python it was made with: after a move of the
- * one, or an upgrade of the other, it is of no use.
+ * Returns the stamp of an environment. It includes the project's and the interpreter's paths, because moving the
+ * project or upgrading Python breaks the environment.
  * @param {string} venv
  * @param {string} root
  * @param {string} [sources] a hash
  */
-function note(venv, root, sources = '') {
+function stampFor(venv, root, sources = '') {
   const python = pythonOf(venv);
   return existsSync(python) ? `${root}\n${realpathSync(python)}\n${sources}` : 'no Python';
 }

@@ -1,43 +1,43 @@
-/** Running other programs: to their end, with their output kept or passed on. */
+/** Runs child processes and forwards signals to them. */
 import { spawn } from 'node:child_process';
 import { createWriteStream } from 'node:fs';
 import { constants } from 'node:os';
 import { environment } from './child-environment.mjs';
 
 /**
- * Runs a program quietly and gives its output; never throws for an exit code.
+ * Runs a program and captures its output. A nonzero exit code does not throw.
  * @param {string} file
  * @param {string[]} args
  * @param {{ cwd?: string, env?: Record<string, string | undefined>, log?: string,
  *   onStart?: (pid: number) => void, onEnd?: (pid: number) => void }} [options]
- *   `log`: a file that gets everything the program prints
- * @returns {Promise<{ code: number, output: string }>} `code` is 127 where the program could not be started
+ *   `log`: a file to which all output is appended
+ * @returns {Promise<{ code: number, output: string }>} `code` is 127 if the program could not be started
  */
 export function capture(file, args, { cwd, env = environment(), log, onStart, onEnd } = {}) {
   return new Promise((done) => {
     const child = spawn(file, args, { cwd, env, stdio: ['ignore', 'pipe', 'pipe'], windowsHide: true });
-    const kept = log ? createWriteStream(log, { flags: 'a' }) : undefined;
-    kept?.on('error', () => {}); // A log that cannot be written (a full disk) must not hide the failure itself.
-    kept?.write(`$ ${[file, ...args].join(' ')}\n`);
+    const logStream = log ? createWriteStream(log, { flags: 'a' }) : undefined;
+    logStream?.on('error', () => {}); // A log that cannot be written (a full disk) must not hide the failure itself.
+    logStream?.write(`$ ${[file, ...args].join(' ')}\n`);
     if (child.pid !== undefined) onStart?.(child.pid);
-    begins(child);
+    track(child);
     let output = '';
     for (const stream of [child.stdout, child.stderr]) {
       stream.setEncoding('utf8');
       stream.on('data', (/** @type {string} */ text) => {
         output = (output + text).slice(-200_000);
-        kept?.write(text);
+        logStream?.write(text);
       });
     }
     /** @param {number} code */
     const finish = (code) => {
-      ends(child);
+      untrack(child);
       if (child.pid !== undefined) onEnd?.(child.pid);
-      kept ? kept.end(() => done({ code, output })) : done({ code, output });
+      logStream ? logStream.end(() => done({ code, output })) : done({ code, output });
     };
     child.on('error', (error) => {
       output += String(error);
-      kept?.write(`${error}\n`);
+      logStream?.write(`${error}\n`);
       finish(127);
     });
     child.on('close', (code, signal) => finish(code ?? signalCode(signal)));
@@ -47,30 +47,30 @@ export function capture(file, args, { cwd, env = environment(), log, onStart, on
 /** @type {NodeJS.Signals[]} */
 export const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'];
 
-/** Programs that were started quietly end when we are ended, and we with them. */
-const quiet = /** @type {Set<import('node:child_process').ChildProcess>} */ (new Set());
+/** The running children of `capture`. A signal terminates them and then this process. */
+const captured = /** @type {Set<import('node:child_process').ChildProcess>} */ (new Set());
 
 /** @param {NodeJS.Signals} signal */
 function stop(signal) {
-  for (const child of quiet) child.kill(signal);
-  process.stderr.write('\nInterrupted. The next run goes on from here.\n');
+  for (const child of captured) child.kill(signal);
+  process.stderr.write('\nInterrupted. Run the same command again to resume.\n');
   process.exit(signalCode(signal));
 }
 
 /** @param {import('node:child_process').ChildProcess} child */
-function begins(child) {
-  if (quiet.size === 0) for (const signal of signals) process.on(signal, stop);
-  quiet.add(child);
+function track(child) {
+  if (captured.size === 0) for (const signal of signals) process.on(signal, stop);
+  captured.add(child);
 }
 
 /** @param {import('node:child_process').ChildProcess} child */
-function ends(child) {
-  quiet.delete(child);
-  if (quiet.size === 0) for (const signal of signals) process.off(signal, stop);
+function untrack(child) {
+  captured.delete(child);
+  if (captured.size === 0) for (const signal of signals) process.off(signal, stop);
 }
 
 /**
- * Runs a program in the foreground: it has the terminal, and the signals sent to us are its own.
+ * Runs a program with this process's terminal, and forwards signals to it.
  * @param {string} file
  * @param {string[]} args
  * @param {{ cwd?: string, env?: Record<string, string | undefined> }} [options]
@@ -79,7 +79,7 @@ function ends(child) {
 export function foreground(file, args, { cwd, env = environment() } = {}) {
   return new Promise((done) => {
     const child = spawn(file, args, { cwd, env, stdio: 'inherit' });
-    const release = passSignals(child);
+    const release = forwardSignals(child);
     child.on('error', (error) => {
       release();
       console.error(`${file} could not be started: ${error.message}`);
@@ -93,21 +93,20 @@ export function foreground(file, args, { cwd, env = environment() } = {}) {
 }
 
 /**
- * While a child runs, a signal to us is passed on to it, and we stay until it has ended. A Ctrl-C reaches it
- * from the terminal as well, so that one is only passed on where there is no terminal.
+ * Forwards signals to `child` instead of exiting. Ctrl-C is not forwarded on a terminal, which already sends it.
  * @param {import('node:child_process').ChildProcess} child
- * @returns {() => void} stops passing them on
+ * @returns {() => void} stops forwarding
  */
-function passSignals(child) {
+function forwardSignals(child) {
   /** @param {NodeJS.Signals} signal */
-  const pass = (signal) => {
-    if (process.platform === 'win32') return; // there, kill ends a program at once; the console tells it itself
+  const forward = (signal) => {
+    if (process.platform === 'win32') return; // kill() would end it abruptly, and the console signals it anyway
     if (signal === 'SIGINT' && process.stdin.isTTY) return;
     child.kill(signal);
   };
-  for (const signal of signals) process.on(signal, pass);
+  for (const signal of signals) process.on(signal, forward);
   return () => {
-    for (const signal of signals) process.off(signal, pass);
+    for (const signal of signals) process.off(signal, forward);
   };
 }
 

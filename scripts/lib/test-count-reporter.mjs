@@ -1,10 +1,10 @@
-/** A vitest reporter that counts, and writes the counts to the file that QUORUMLAB_COUNTS names. */
+/** A Vitest reporter that writes the test counts to the file named by QUORUMLAB_COUNTS. */
 import { writeFileSync } from 'node:fs';
 
 export default class CountReporter {
   /**
    * @param {readonly import('vitest/node').TestModule[]} modules
-   * @param {readonly unknown[]} errors those that belong to no test
+   * @param {readonly unknown[]} errors errors outside any test
    */
   onTestRunEnd(modules, errors) {
     const counts = { passed: 0, failed: errors.length, skipped: 0 };
@@ -14,7 +14,7 @@ export default class CountReporter {
       for (const suite of module.children.allSuites()) counts.failed += suite.errors().length;
       for (const test of module.children.allTests()) {
         const { state } = test.result();
-        // A test that never came to run, because the run was broken off, has not passed.
+        // A test left pending by an aborted run counts as failed.
         counts[state === 'pending' ? 'failed' : state]++;
       }
     }

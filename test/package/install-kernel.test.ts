@@ -33,7 +33,7 @@ beforeAll(async () => {
     symlinkSync(join(repository, path), join(clone, path), 'junction');
 
   const ours = pythonOf(join(repository, '.venv'));
-  const packages = ['pip', 'nbconvert', '-c', join(repository, 'constraints.txt')];
+  const packages = ['pip', 'nbconvert', '-c', join(repository, 'scripts', 'python', 'constraints.txt')];
   await run(ours, ['-m', 'venv', '--without-pip', environment]);
   await run(ours, ['-m', 'uv', 'pip', 'install', '--python', python, ...packages]);
   await terminal.open();

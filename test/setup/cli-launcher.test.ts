@@ -19,7 +19,7 @@ const call = (script: string, ...args: string[]) =>
 
 test('quorumlab before the set-up says what to run, in one line', () => {
   const { status, stderr } = call('quorumlab.mjs', 'list');
-  expect(stderr).toBe('quorumlab is not built here yet: run `npm run setup` first.\n');
+  expect(stderr).toBe('quorumlab has not been built yet. Run `npm run setup` first.\n');
   expect(status).toBe(1);
 });
 

@@ -14,11 +14,11 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { commandsOf, type Places, pythonOf, resolvePaths, sitePackagesOf } from '../../scripts/lib/paths.mjs';
 import { setUp } from '../../scripts/lib/setup.mjs';
 
-/** The set-up in a folder of its own: the real steps around pretended pip, uv, npm and build. */
+/** Runs the real set-up steps in a temporary folder, with fake pip, uv, npm and build commands. */
 let places: Places;
-/** What was run, in order. Python's packages and npm's are fetched side by side, so it is compared sorted. */
+/** The commands that ran. The Python and npm steps are concurrent, so tests compare this sorted. */
 let ran: string[];
-/** Programs that fail, each once: they leave half of their work behind. */
+/** Commands that fail once, leaving partial output behind. */
 let failing: string[];
 
 beforeEach(() => {
@@ -61,7 +61,7 @@ function nameOf(args: string[]): string {
   const test = args.some((word) => word.startsWith(places.testVenv)) ? ' test' : '';
   if (args.includes('venv')) return `venv${test}`;
   if (args.includes('uv')) return `uv${test}`;
-  if (args.includes('pip')) return args.includes('requirements-setup.txt') ? 'pip uv' : 'pip';
+  if (args.includes('pip')) return args.includes('scripts/python/requirements-setup.txt') ? 'pip uv' : 'pip';
   return ['config', 'ci'].find((word) => args.includes(word)) ?? 'build';
 }
 
@@ -144,7 +144,7 @@ test.each([
 
 test.each([
   ['requirements.txt', ['pip uv', 'uv']],
-  ['constraints.txt', ['pip uv', 'uv']],
+  ['scripts/python/constraints.txt', ['pip uv', 'uv']],
   ['kernel/python/pyproject.toml', ['pip uv', 'uv']],
   ['export/python/pyproject.toml', ['pip uv', 'uv']],
   ['src/index.ts', ['build']],
@@ -210,7 +210,7 @@ test('a Node that is too old: a newer one is put into .venv, and the build runs 
     places,
     execute: async (file: string, args: string[], options = {}) => {
       files[nameOf(args)] = file;
-      if (args.includes('requirements-node.txt')) {
+      if (args.includes('scripts/python/requirements-node.txt')) {
         put(node, '', wheel());
         put('lib/node_modules/npm/bin/npm-cli.js', '', wheel());
       }

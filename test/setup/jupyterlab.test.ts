@@ -28,8 +28,8 @@ test('the real JupyterLab: at the address that is told, behind its token, with i
   const places = { ...resolvePaths(root), jupyterState: join(home, 'project') };
   expect(existsSync(places.python), 'npm test sets .venv up before it runs this test').toBe(true);
   const program = `
-    import { environment } from ${moduleOf('environment.mjs')};
-    import { start } from ${moduleOf('start.mjs')};
+    import { environment } from ${moduleOf('child-environment.mjs')};
+    import { start } from ${moduleOf('start-jupyterlab.mjs')};
     const places = ${JSON.stringify(places)};
     const tools = { node: process.execPath, python: places.python, places, env: environment() };
     process.exitCode = await start(tools, { browser: false, port: undefined });`;

@@ -7,7 +7,9 @@ import { pathToFileURL } from 'node:url';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { withLock } from '../../scripts/lib/setup-lock.mjs';
 
-const module = pathToFileURL(resolve(import.meta.dirname, '..', '..', 'scripts', 'lib', 'lock.mjs')).href;
+const module = pathToFileURL(
+  resolve(import.meta.dirname, '..', '..', 'scripts', 'lib', 'setup-lock.mjs'),
+).href;
 let folder: string;
 let lock: string;
 beforeEach(() => {

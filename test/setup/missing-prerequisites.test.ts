@@ -18,17 +18,17 @@ const machine = (pythons: Record<string, string>) => async (name: string) => {
 };
 
 test.each([
-  ['no Python', {}, 'None was found here.'],
-  ['too old a Python', { python3: '3.9.18\nold' }, 'Here, python3 is Python 3.9.18.'],
+  ['no Python', {}, 'No Python was found.'],
+  ['too old a Python', { python3: '3.9.18\nold' }, 'On this machine, python3 is Python 3.9.18.'],
   [
     'one without venv, as Debian packages it, and an older one',
     { python3: '3.11.2\nwithout venv', python: '2.7.18\nold' },
-    'Here, python3 is Python 3.11.2 without venv, python is Python 2.7.18.',
+    'On this machine, python3 is Python 3.11.2 without venv, python is Python 2.7.18.',
   ],
 ])('%s: what is needed, what there is, and what to do on each system', async (_, pythons, found) => {
   const search = findPython(machine(pythons));
   await expect(search).rejects.toThrow(
-    `The workbook needs Python 3.10 or later, with its module venv. ${found}`,
+    `The workbook needs Python 3.10 or later, with the venv module. ${found}`,
   );
   await expect(search).rejects.toThrow(/Debian, Ubuntu: .*python3-venv\n.*macOS: .*\n.*Windows: /);
 });
@@ -40,13 +40,13 @@ test('an old python3 does not hide a newer one', async () => {
 
 test('a machine without any Python in PATH', () => {
   const script =
-    "import('./scripts/lib/python.mjs').then((m) => m.findPython()).catch((e) => console.log(e.message))";
+    "import('./scripts/lib/find-python.mjs').then((m) => m.findPython()).catch((e) => console.log(e.message))";
   const { stdout } = spawnSync(process.execPath, ['-e', script], {
     cwd: repository,
     encoding: 'utf8',
     env: { ...process.env, PATH: empty, Path: empty },
   });
-  expect(stdout).toContain('None was found here');
+  expect(stdout).toContain('No Python was found');
 });
 
 test.each([
@@ -59,7 +59,7 @@ test.each([
     ['--import', pretend, join(repository, 'scripts', script), 'start'],
     { encoding: 'utf8' },
   );
-  expect(stderr).toContain(`needs Node.js ${oldest} or later; this is Node.js 16.20.2`);
+  expect(stderr).toContain(`needs Node.js ${oldest} or later, but this is Node.js 16.20.2`);
   expect(stderr).not.toMatch(/at .*:\d+:\d+/);
   expect(status).toBe(1);
 });

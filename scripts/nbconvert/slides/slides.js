@@ -1,12 +1,12 @@
 /**
- * What the libraries before this script define.
+ * Globals defined by the libraries loaded before this script.
  * @typedef {{ currentSlide?: HTMLElement }} Shown
  * @typedef {{ on(event: string, heard: (shown: Shown) => void): void, initialize(options: object): void, getScale(): number }} Slides
  * @type {{ Reveal: Slides, renderMathInElement(element: Element, options: object): void }}
  */
 const { Reveal, renderMathInElement } = /** @type {any} */ (globalThis);
 
-// As MathML, which browsers draw by themselves: no fonts have to come along.
+// Browsers render MathML natively, so no fonts need to be embedded.
 renderMathInElement(document.body, {
   delimiters: [
     { left: '$$', right: '$$', display: true },
@@ -16,17 +16,17 @@ renderMathInElement(document.body, {
   throwOnError: false,
 });
 
-/** Room for the messages that wait in the course of a play. */
+/** Space reserved for the pending messages of an interactive run, in pixels. */
 const SPARE = 60;
 
 /**
- * Makes the figures of a slide smaller until all of it is seen; the text stays large enough for the last row.
+ * Shrinks the figures of a slide until it fits, keeping the text legible.
  * @param {HTMLElement | undefined} slide
  */
 function shrink(slide) {
   if (!slide) return;
   const play = slide.querySelector('[data-prevent-swipe] > *');
-  const isAllSeen = () =>
+  const fits = () =>
     play === null
       ? slide.scrollHeight <= slide.clientHeight
       : (play.getBoundingClientRect().bottom - slide.getBoundingClientRect().top) / Reveal.getScale() +
@@ -41,11 +41,11 @@ function shrink(slide) {
       ];
   for (const size of sizes) {
     for (const [name, value] of Object.entries(size)) slide.style.setProperty(`--${name}`, `${value}`);
-    if (isAllSeen()) return;
+    if (fits()) return;
   }
 }
 
-// A hand on a play is no swipe to the next slide.
+// Dragging inside a widget must not swipe to the next slide.
 for (const play of document.querySelectorAll('[data-ql-saved], [data-ql-generals], [data-ql-sliders]')) {
   play.setAttribute('data-prevent-swipe', '');
 }
@@ -60,7 +60,7 @@ Reveal.initialize({
   hash: true,
   slideNumber: 'c/t',
   transition: 'none',
-  // One after the other, whatever key is pressed.
+  // Every arrow key steps through the slides in order.
   navigationMode: 'linear',
   controlsLayout: 'edges',
 });
