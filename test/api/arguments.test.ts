@@ -198,7 +198,7 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     [() => call.chainOfRuns({ chain: [] }), /^chainOfRuns needs at least one run/],
     [
       () => call.chainOfRuns(library.lastMessage(library.general(1)), { names: ['A'] }),
-      /^names must be an array of length 2/,
+      /^`names` must be an array of 2/,
     ],
   ],
   coveringRing: [
@@ -653,10 +653,13 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     ],
     [() => call.timeline([asked], register, { heading: 'x' }), /^timeline has no option 'heading': /],
     [() => call.timeline([asked], register, { unit: 's' }), /^`unit` of timeline must be one of ms, steps, /],
-    [() => call.timeline([asked], register, { label: () => 3 }), /^label of timeline .*, but returned 3\.$/],
+    [
+      () => call.timeline([asked], register, { label: () => 3 }),
+      /^`label` of timeline .*, but returned 3\.$/,
+    ],
     [
       () => call.timeline([{ ...asked, node: 1 }], register, { names: ['a'] }),
-      /^names .* node 1, but has only 1 item\.$/,
+      /^`names` .* node 1, but has only 1 item\.$/,
     ],
   ],
   observed: [
@@ -1088,7 +1091,7 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     [() => new Figure({ ...figure, name: 'Loss Curve' }), /'Loss Curve'/],
     [() => new Figure({ ...figure, rows: 3 } as never), /rows.*3/],
     [() => new Figure({ ...figure, alt: null } as never), /alt.*null/],
-    [() => new Figure({ ...figure, live: 3 } as never), /live of a figure must be an object, but is 3/],
+    [() => new Figure({ ...figure, live: 3 } as never), /`live` of a figure must be an object, but is 3/],
     [() => figure.save(undefined as never), /save takes the path.*undefined/],
     [() => figure.save(3 as never), /save takes the path.*3/],
     [() => figure.save(out('n.gif')), /'\.gif'.*\.svg/],
@@ -1106,7 +1109,7 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     [() => call.lossCurve(swept, { x: 3 }), /`x` must be a non-empty string, but is 3/],
     [() => call.lossCurve(swept, { outcomes: 'win' }), /'win'.*success/],
     [() => call.lossCurve(swept, { exact: 3 }), /exact.*3/],
-    [() => call.lossCurve(swept, { exact: () => null }), /exact must return.*null/],
+    [() => call.lossCurve(swept, { exact: () => null }), /`exact` must return.*null/],
     [() => call.lossCurve(swept, { exact: () => ({ success: 'x' }) }), /'x' for 'success'/],
     [() => call.lossCurve(swept, { recorded: 'paxos-round' }), /recorded.*'paxos-round'/],
     [() => call.lossCurve(swept, { guess: 3 }), /guess.*3/],
@@ -1120,12 +1123,12 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     [() => call.spaceTime(one, { names: ['A'] }), /names.*3 strings/],
     [() => call.spaceTime(one, { label: 3 }), /label.*3/],
     [() => call.spaceTime(one, { from: 'x' }), /`from` of spaceTime.*'x'/],
-    [() => call.spaceTime(one, { from: 99 }), /from of spaceTime is 99 ms, but the run ends/],
+    [() => call.spaceTime(one, { from: 99 }), /`from` of spaceTime is 99 ms, but the run ends/],
     [() => call.spaceTime(one, { to: 0 }), /`to` of spaceTime.*is 0/],
     [() => call.spaceTime(one, { label: () => 3 }), /label.*returned 3/],
     [
       () => call.spaceTime(one, { cuts: [0, 1, 2] }),
-      /cuts of spaceTime.*maps names to cuts.*an array of length 3/,
+      /`cuts` of spaceTime.*maps names to cuts.*an array of length 3/,
     ],
     [() => call.spaceTime(one, { cuts: { late: [0] } }), /The cut 'late' must have 3 places.*has 1/],
     [

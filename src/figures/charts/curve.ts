@@ -230,7 +230,7 @@ function complementLine({ label, values }: { label: string; values: Value[] }): 
     if (estimate) return { ...value, y: estimate.rate, estimate, interval: estimate };
     if (value.interval === null && value.y >= 0 && value.y <= 1) return { ...value, y: 1 - value.y };
     throw new ArgumentError(
-      `failure needs rates from 0 to 1, but '${label}' in row ${value.row} is not one. Remove the option.`,
+      `\`failure\` needs rates from 0 to 1, but '${label}' in row ${value.row} is not one. Remove the option.`,
     );
   };
   return { label: nameFailure(label), values: values.map(complement) };

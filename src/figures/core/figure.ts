@@ -60,12 +60,12 @@ export class Figure implements FigureParts {
     checkArray('rows of a figure', rows);
     for (const [what, part] of Object.entries({ layout, live })) {
       if (typeof part !== 'object' || part === null || Array.isArray(part)) {
-        throw new ArgumentError(`${what} of a figure must be an object, but is ${formatValue(part)}.`);
+        throw new ArgumentError(`\`${what}\` of a figure must be an object, but is ${formatValue(part)}.`);
       }
     }
     for (const [what, words] of Object.entries({ alt, caption })) {
       if (typeof words !== 'string')
-        throw new ArgumentError(`${what} of a figure must be a string, but is ${formatValue(words)}.`);
+        throw new ArgumentError(`\`${what}\` of a figure must be a string, but is ${formatValue(words)}.`);
     }
     const { provenance, relayout } = parts;
     if (
@@ -73,11 +73,13 @@ export class Figure implements FigureParts {
       !(typeof provenance?.version === 'string' && Array.isArray(provenance.sources))
     ) {
       throw new ArgumentError(
-        `provenance of a figure must be { version, sources }, but is ${formatValue(provenance)}.`,
+        `\`provenance\` of a figure must be { version, sources }, but is ${formatValue(provenance)}.`,
       );
     }
     if (relayout !== undefined && typeof relayout !== 'function') {
-      throw new ArgumentError(`relayout of a figure must be a function, but is ${formatValue(relayout)}.`);
+      throw new ArgumentError(
+        `\`relayout\` of a figure must be a function, but is ${formatValue(relayout)}.`,
+      );
     }
     const plot = applyFontSize(parts);
     this.name = parts.name;

@@ -23,6 +23,6 @@ function parseColour(colour: string): number[] {
   const hex = colour.length === 4 ? colour.replace(/\w/g, '$&$&') : colour;
   if (/^#[\da-f]{6}$/i.test(hex)) return [1, 3, 5].map((i) => Number.parseInt(hex.slice(i, i + 2), 16));
   throw new ArgumentError(
-    `greyscale cannot convert the colour ${formatValue(colour)}: write it as '#rrggbb' or 'rgb(r, g, b)'.`,
+    `\`greyscale\` cannot convert the colour ${formatValue(colour)}: write it as '#rrggbb' or 'rgb(r, g, b)'.`,
   );
 }

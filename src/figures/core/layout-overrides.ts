@@ -33,7 +33,7 @@ function parseValue(path: string, key: string, value: unknown, schema: unknown):
   const expected = Array.isArray(schema)
     ? `one of ${schema.map(formatValue).join(', ')}`
     : `a ${schema === 'any' ? 'value' : schema}`;
-  throw new ArgumentError(`${path} must be ${expected}, but is ${formatValue(value)}.`);
+  throw new ArgumentError(`\`${path}\` must be ${expected}, but is ${formatValue(value)}.`);
 }
 
 /** Merges a user's layout into ours. Annotations and shapes are added, because ours are the labels and cells. */

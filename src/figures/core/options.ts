@@ -127,7 +127,7 @@ function checkOption(name: string, label: string, value: unknown): void {
 
 export function checkFlag(name: string, value: unknown): void {
   if (value === undefined || typeof value === 'boolean') return;
-  throw new ArgumentError(`${name} must be true or false, but is ${formatValue(value)}.`);
+  throw new ArgumentError(`\`${name}\` must be true or false, but is ${formatValue(value)}.`);
 }
 
 export function checkRange(name: string, value: unknown): void {
@@ -136,5 +136,5 @@ export function checkRange(name: string, value: unknown): void {
   const given = Array.isArray(value)
     ? `[${value.slice(0, 5).map(formatValue).join(', ')}]`
     : formatValue(value);
-  throw new ArgumentError(`${name} must be two different numbers, such as [0, 30], but is ${given}.`);
+  throw new ArgumentError(`\`${name}\` must be two different numbers, such as [0, 30], but is ${given}.`);
 }

@@ -19,14 +19,14 @@ export function createLabeller(label: Labelling): (message: Value) => string {
   }
   if (typeof label !== 'function') {
     throw new ArgumentError(
-      `label must be a function from a message to its text, or the name of a field, but is ${formatValue(label)}.`,
+      `\`label\` must be a function from a message to its text, or the name of a field, but is ${formatValue(label)}.`,
     );
   }
   return (message) => {
     const text: unknown = label(message);
     if (typeof text === 'string') return text;
     throw new ArgumentError(
-      `label must return a string for every message, but returned ${formatValue(text)}.`,
+      `\`label\` must return a string for every message, but returned ${formatValue(text)}.`,
     );
   };
 }

@@ -12,6 +12,6 @@ export function resolveNodeNames(nodes: number, names: readonly string[] | undef
     return names;
   }
   throw new ArgumentError(
-    `names must be an array of ${nodes} strings, one per node, but is ${formatValue(names)}.`,
+    `\`names\` must be an array of ${nodes} strings, one per node, but is ${formatValue(names)}.`,
   );
 }

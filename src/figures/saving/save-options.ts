@@ -29,11 +29,11 @@ export function parseSaveOptions(options: SaveOptions): SaveRequest {
   checkOptionNames('save', options, ['width', 'height', 'dpi', 'guess']);
   const { dpi, guess = false } = options;
   if (typeof guess !== 'boolean') {
-    throw new ArgumentError(`guess of save must be true or false, but is ${formatValue(guess)}.`);
+    throw new ArgumentError(`\`guess\` of save must be true or false, but is ${formatValue(guess)}.`);
   }
   if (dpi !== undefined && !(typeof dpi === 'number' && dpi >= 30 && dpi <= 2400)) {
     throw new ArgumentError(
-      `dpi must be a number from 30 to 2,400, such as 300, but is ${formatValue(dpi)}.`,
+      `\`dpi\` must be a number from 30 to 2,400, such as 300, but is ${formatValue(dpi)}.`,
     );
   }
   const width = parseLength('width', options.width);
@@ -55,12 +55,12 @@ function parseLength(side: string, given: unknown): { value: number; unit: 'mm' 
     const value = Number(number);
     if (value >= 50 && value <= 10_000) return { value, unit };
     throw new ArgumentError(
-      `${side} must be 50 to 10,000 pixels, but is ${formatValue(given)}. Write a length on paper as '8.5cm', '85mm' or '3.5in'.`,
+      `\`${side}\` must be 50 to 10,000 pixels, but is ${formatValue(given)}. Write a length on paper as '8.5cm', '85mm' or '3.5in'.`,
     );
   }
   const value = Number(number) * MM_PER_UNIT[unit.slice(0, 2) as keyof typeof MM_PER_UNIT];
   if (value >= 10 && value <= 1200) return { value, unit: 'mm' };
-  throw new ArgumentError(`${side} must be 1 to 120 cm on paper, but is ${formatValue(given)}.`);
+  throw new ArgumentError(`\`${side}\` must be 1 to 120 cm on paper, but is ${formatValue(given)}.`);
 }
 
 /** Whether a format can have a size in this unit. A plotly specification knows only pixels. */

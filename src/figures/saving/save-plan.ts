@@ -42,7 +42,7 @@ export function planSave(given: FigureParts, ending: string, options: SaveOption
   const request = parseSaveOptions(options);
   const { dpi, unit } = request;
   if (dpi !== undefined && ending !== '.png') {
-    throw new ArgumentError(`dpi applies only to .png: a ${ending} file has no resolution. Remove dpi.`);
+    throw new ArgumentError(`\`dpi\` applies only to .png: a ${ending} file has no resolution. Remove dpi.`);
   }
   const figure = request.guess ? given : withoutGuess(given);
   const page = choosePage(sizeOf(figure), request);

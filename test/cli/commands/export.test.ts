@@ -132,7 +132,7 @@ new Figure({ ...${JSON.stringify(words('sized'))}, ...relayout({ width: 640, hei
   it.each([
     [['--dpi', '300'], '--dpi applies only to png'],
     [['--width', '8cm', '--formats', 'csv'], 'apply to pictures'],
-    [['--width', 'wide'], "'wide' was given"],
+    [['--width', 'wide'], "but is 'wide'"],
   ])('refuses %j before it reads the notebook', async (flags, problem) => {
     expect((await called(['export', 'absent.ipynb', ...flags])).stderr).toContain(problem);
   });

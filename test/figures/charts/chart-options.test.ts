@@ -69,7 +69,7 @@ describe.each<[string, (options: ChartOptions) => Figure]>([
 
 test.each<[ChartOptions, RegExp]>([
   [{ layout: { xaxis: { showGrid: true } } }, /layout.xaxis has no option 'showGrid'/],
-  [{ layout: { legend: { orientation: 'horizontal' } } }, /orientation must be one of/],
+  [{ layout: { legend: { orientation: 'horizontal' } } }, /orientation` must be one of/],
   [{ yRange: [0.9, 1] }, /none of the data.*units/],
   [{ yRange: [0, 100], yType: 'log' }, /positive/],
   [{ xRange: [1, 1] }, /two different numbers/],

@@ -418,7 +418,7 @@ test.each<[string, unknown, RegExp]>([
   [
     'a cut without a name',
     [3, 2],
-    /cuts of spaceTime must be an object that maps names to cuts.*an array of length 2/,
+    /`cuts` of spaceTime must be an object that maps names to cuts.*an array of length 2/,
   ],
   ['an empty name', { '': [3, 2] }, /The name of a cut must be a non-empty string, but is ''/],
   ['a cut of another length', { late: [3] }, /The cut 'late' must have 2 places, one a node, but has 1/],

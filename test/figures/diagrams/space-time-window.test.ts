@@ -114,7 +114,7 @@ test('part of a run that is too long to draw can be drawn', () => {
 });
 
 test.each([
-  [{ from: 8 }, /from of spaceTime is 8 ms, but the run ends at 8 ms/],
+  [{ from: 8 }, /`from` of spaceTime is 8 ms, but the run ends at 8 ms/],
   [{ from: -1 }, /`from` of spaceTime must be a number of at least 0, but is -1/],
   [{ from: 3, to: 3 }, /`to` of spaceTime must be a number above 3, but is 3/],
   [{ to: 'end' }, /`to` of spaceTime .*'end'/],

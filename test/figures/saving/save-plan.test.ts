@@ -76,7 +76,7 @@ test('a size in pixels takes effect in JSON, and is reported for CSV', () => {
 });
 
 test.each([
-  ['.pdf', { dpi: 300 }, /dpi applies only to \.png/],
+  ['.pdf', { dpi: 300 }, /`dpi` applies only to \.png/],
   ['.csv', { width: '8cm' }, /no size on paper/],
   ['.json', { width: '8cm' }, /no size on paper/],
   ['.png', { width: 8.5 }, /'8\.5cm'/],

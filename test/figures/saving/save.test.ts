@@ -202,9 +202,9 @@ test.each(['figure.gif', 'figure', 'svg', '.svg', 'figure.svg.'])(
 );
 
 test.each([
-  [{ width: 0 }, /width must be 50 to 10,000 pixels, but is 0/],
-  [{ height: Number.NaN }, /height .* NaN/],
-  [{ width: 1e6 }, /width .* 1000000/],
+  [{ width: 0 }, /`width` must be 50 to 10,000 pixels, but is 0/],
+  [{ height: Number.NaN }, /`height` .* NaN/],
+  [{ width: 1e6 }, /`width` .* 1000000/],
 ])('a size that makes no picture is refused: %j', async (size, problem) => {
   await expect(example().save(join(folder, 'size.svg'), size)).rejects.toThrow(problem);
 });
@@ -233,7 +233,7 @@ test('a reader’s guess is not in a file, unless it is asked for', async () => 
   expect(await stored(guess)).toEqual(await stored(plain));
   expect(JSON.stringify(await stored(guess, { guess: true }))).toMatch(/your guess.*You guessed 40 %/);
   await expect(guess.save(join(folder, 'guess.json'), { guess: 1 } as never)).rejects.toThrow(
-    /guess of save/,
+    /`guess` of save/,
   );
 });
 

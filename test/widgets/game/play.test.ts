@@ -178,7 +178,7 @@ test('a link holds a whole play', () => {
 test('what cannot end a play is refused', () => {
   const never = eventually('somebody decides', () => false);
   expect(() => play(twoGenerals(), { properties: [never] })).toThrow(/Use always or sometimes/);
-  expect(() => play(twoGenerals(), { names: ['A'] })).toThrow(/names must be an array of 2 strings/);
+  expect(() => play(twoGenerals(), { names: ['A'] })).toThrow(/`names` must be an array of 2 strings/);
 });
 
 test('a button keeps its place as long as it is there', () => {

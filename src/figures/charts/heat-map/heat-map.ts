@@ -85,7 +85,7 @@ function plotRows(
   const rows = all.filter((row) => xs.includes(row[x]) && ys.includes(row[y]));
   if (rows.length === 0)
     throw new ArgumentError(
-      'xRange and yRange leave no cell of the heat map. Give them in the units of the axes.',
+      '`xRange` and `yRange` leave no cell of the heat map. Give them in the units of the axes.',
     );
   const maps = beside === undefined ? [null] : distinct(rows.map((row) => row[beside] as unknown));
   if (maps.length > 3)

@@ -107,7 +107,7 @@ function resolveAxis(
   if (range !== undefined) {
     const [low, high] = range as [number, number];
     if (log && !range.every((end) => end > 0 && end < Infinity)) {
-      throw new ArgumentError(`${name}Range must be positive on a log axis, but is [${low}, ${high}].`);
+      throw new ArgumentError(`\`${name}Range\` must be positive on a log axis, but is [${low}, ${high}].`);
     }
     if (Math.max(low, high) < min || Math.min(low, high) > max) {
       throw new ArgumentError(

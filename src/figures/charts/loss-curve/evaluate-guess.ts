@@ -33,7 +33,9 @@ export function evaluateCurveGuess<Outcome extends string>(
   const [outcome] = named;
   const example = `{ ${x}: …, ${groups.map((name) => `${name}: …, `).join('')}${outcomes[0]}: … }`;
   if (named.length !== 1 || outcome === undefined || typeof guess[x] !== 'number') {
-    throw new ArgumentError(`guess must give ${x} and one of ${formatList(outcomes)}, such as ${example}.`);
+    throw new ArgumentError(
+      `\`guess\` must give ${x} and one of ${formatList(outcomes)}, such as ${example}.`,
+    );
   }
   const share = guess[outcome];
   if (typeof share !== 'number' || !(share >= 0 && share <= 1)) {
@@ -55,7 +57,7 @@ export function evaluateCurveGuess<Outcome extends string>(
     }
   }
   if (line === undefined || found.length > 1) {
-    throw new ArgumentError(`guess must identify one line, such as ${example}.`);
+    throw new ArgumentError(`\`guess\` must identify one line, such as ${example}.`);
   }
   const path =
     line.exact.length > 0

@@ -11,7 +11,7 @@ export function validateExact<Outcome extends string>(
   checkFunction('exact', exact, 'of the parameters, or false');
   return (parameters) => {
     const answer: unknown = exact(parameters);
-    const wanted = 'exact must return a probability for each outcome, such as { success: 0.9 }';
+    const wanted = '`exact` must return a probability for each outcome, such as { success: 0.9 }';
     if (typeof answer !== 'object' || answer === null) {
       throw new ArgumentError(`${wanted}, but returned ${formatValue(answer)}.`);
     }

@@ -82,7 +82,7 @@ function checkOptions(options: LossCurveOptions, sweepCount: number): void {
   const { recorded } = options;
   if (recorded !== undefined && !Array.isArray((recorded as Partial<Recorded> | null)?.points)) {
     throw new ArgumentError(
-      `recorded must be a sweep with more trials, such as recorded('paxos-round'), but is ${formatValue(recorded)}.`,
+      `\`recorded\` must be a sweep with more trials, such as recorded('paxos-round'), but is ${formatValue(recorded)}.`,
     );
   }
 }
@@ -94,7 +94,7 @@ function checkVaries(sweep: Sweep, x: string, label: string): void {
     );
   }
   if (!sweep.points.every(({ parameters }) => typeof parameters[x] === 'number')) {
-    throw new ArgumentError(`x must be a numeric parameter, but '${x}' has values that are not numbers.`);
+    throw new ArgumentError(`\`x\` must be a numeric parameter, but '${x}' has values that are not numbers.`);
   }
 }
 

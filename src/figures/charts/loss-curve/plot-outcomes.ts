@@ -34,7 +34,7 @@ export function plotOutcomes(
   );
   if (asked !== undefined && asked !== x && !outcomes.includes(asked)) {
     throw new ArgumentError(
-      `asked must be one of ${[x, ...outcomes].join(', ')}, but is ${formatValue(asked)}.`,
+      `\`asked\` must be one of ${[x, ...outcomes].join(', ')}, but is ${formatValue(asked)}.`,
     );
   }
   const parts = datasets.map((dataset) => ({
@@ -142,7 +142,7 @@ function chooseOutcomes(sweeps: readonly Sweep[], options: LossCurveOptions): re
   }
   const chosen = [options.outcomes].flat();
   if (chosen.length === 0)
-    throw new ArgumentError(`outcomes is empty; name one or more of ${formatList(known)}.`);
+    throw new ArgumentError(`\`outcomes\` is empty; name one or more of ${formatList(known)}.`);
   for (const outcome of chosen) {
     if (known.includes(outcome)) continue;
     const where = sweeps.length === 1 ? 'this sweep' : 'these sweeps';

@@ -29,7 +29,7 @@ export interface AnalysedCut {
 export function analyseCuts(run: Run, given: unknown): AnalysedCut[] {
   if (typeof given !== 'object' || given === null || Array.isArray(given)) {
     throw new ArgumentError(
-      `cuts of spaceTime must be an object that maps names to cuts, such as { 'snapshot 1': snapshotOf(run, 1).cut }, but is ${formatValue(given)}.`,
+      `\`cuts\` of spaceTime must be an object that maps names to cuts, such as { 'snapshot 1': snapshotOf(run, 1).cut }, but is ${formatValue(given)}.`,
     );
   }
   return Object.entries(given).map(([name, one]) => {

@@ -32,7 +32,7 @@ export function selectWindow(run: Run, arrows: readonly Arrow[], from?: number, 
   const first = checkNumber('from of spaceTime', from ?? 0, 0);
   if (first >= latest) {
     throw new ArgumentError(
-      `from of spaceTime is ${formatNumeral(first)} ms, but the run ends at ${formatNumeral(latest)} ms. Choose an earlier time.`,
+      `\`from\` of spaceTime is ${formatNumeral(first)} ms, but the run ends at ${formatNumeral(latest)} ms. Choose an earlier time.`,
     );
   }
   const last = Math.min(checkNumberAbove('to of spaceTime', to ?? latest, first), latest);

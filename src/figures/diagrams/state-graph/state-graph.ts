@@ -63,7 +63,7 @@ export function stateGraph(exploration: Exploration, options: StateGraphOptions 
   const { colour = 'decided' } = options;
   if (colour !== 'decided' && colour !== 'valency') {
     throw new ArgumentError(
-      `colour of stateGraph must be 'decided' or 'valency', but is ${formatValue(colour)}.`,
+      `\`colour\` of stateGraph must be 'decided' or 'valency', but is ${formatValue(colour)}.`,
     );
   }
   const { system } = searched;

@@ -92,13 +92,13 @@ export function timeline(
   const unnamed = history.find(({ node }) => node >= names.length);
   if (unnamed !== undefined) {
     throw new ArgumentError(
-      `names of timeline must include node ${unnamed.node}, but has only ${formatQuantity(names.length, 'item')}.`,
+      `\`names\` of timeline must include node ${unnamed.node}, but has only ${formatQuantity(names.length, 'item')}.`,
     );
   }
   const textOf = (call: TimedCall): string => {
     const text: unknown = label(call);
     if (typeof text === 'string') return text;
-    throw new ArgumentError(`label of timeline must return a string, but returned ${formatValue(text)}.`);
+    throw new ArgumentError(`\`label\` of timeline must return a string, but returned ${formatValue(text)}.`);
   };
 
   const lanes = assignLanes(history);
