@@ -37,7 +37,7 @@ export function parseStatements(cell: string): Statement[] {
     const text = textOf(statement);
     switch (statement.type) {
       case 'ImportDeclaration':
-        return [imported(statement)];
+        return [rewriteImport(statement)];
       case 'VariableDeclaration': {
         const declared = statement.declarations as readonly (SyntaxNode & {
           id: SyntaxNode;
@@ -55,13 +55,9 @@ export function parseStatements(cell: string): Statement[] {
         return [{ code: text, names: [(statement.id as SyntaxNode).name as string], uses }];
       case 'ExpressionStatement': {
         const { type, left } = statement.expression as SyntaxNode;
-        return [
-          {
-            code: text,
-            names: type === 'AssignmentExpression' ? [...findFreeVariables(left as SyntaxNode).keys()] : [],
-            uses,
-          },
-        ];
+        const names =
+          type === 'AssignmentExpression' ? [...findFreeVariables(left as SyntaxNode).keys()] : [];
+        return [{ code: text, names, uses }];
       }
       default:
         return [{ code: text, names: [], uses }];
@@ -70,7 +66,7 @@ export function parseStatements(cell: string): Statement[] {
 }
 
 /** The library's names are globals in the sandbox, so only renamed imports need code. */
-function imported({ source, specifiers }: SyntaxNode): Statement {
+function rewriteImport({ source, specifiers }: SyntaxNode): Statement {
   const module = (source as SyntaxNode).value as string;
   const pairs = (specifiers as SyntaxNode[]).map(({ imported, local }) => ({
     name: (imported as SyntaxNode | undefined)?.name as string | undefined,

@@ -242,8 +242,8 @@ describe('quorumlab explore', () => {
       'reference-paxos --symmetry --property consistency,termination',
       'termination is a liveness property, which cannot be checked with symmetry reduction. Remove --symmetry.',
     ],
-    ['reference-paxos --workers 0', 'workers must be a whole number from 1 to 64, but is 0.'],
-    ['reference-paxos --workers 1.5', 'workers must be a whole number from 1 to 64, but is 1.5.'],
+    ['reference-paxos --workers 0', '`workers` must be a whole number from 1 to 64, but is 0.'],
+    ['reference-paxos --workers 1.5', '`workers` must be a whole number from 1 to 64, but is 1.5.'],
     ['reference-paxos --threads x', "--threads must be a number, but is 'x'."],
   ])('%s is refused, in one line', async (line, says) => {
     expect(await ended(line, 2)).toEqual({ stdout: '', stderr: `quorumlab: ${says}\n` });

@@ -1,11 +1,12 @@
 /**
  * Compiles a TypeScript cell to the body of an async function. Types are stripped here, and checked in another worker.
  */
-import { type ImportDeclaration, type Node, type Pattern, type Program, parse } from 'acorn';
+import { type ImportDeclaration, type Program, parse } from 'acorn';
 import MagicString from 'magic-string';
 import { type Options, transform } from 'sucrase';
+import { findDeclaredVariables, type SyntaxNode } from '../../../dist/syntax/free-variables.js';
 import type { MapPayload, SourceMapChain } from '../../../kernel/src/diagnostics/source-map.js';
-import { COUNTER, instrumentLoops, isFunction, walkTree } from './interruptible-loops.js';
+import { COUNTER, instrumentLoops, walkTree } from './interruptible-loops.js';
 
 export interface Compiled {
   /** Calls `__share` with an accessor for each of its variables, `__load` for modules, `require` for other cells' variables. */
@@ -27,7 +28,7 @@ export function compile(code: string, known: Iterable<string>): Compiled {
   const plain = runSucrase(code, ['typescript']);
   const tree = parse(plain.code, { ecmaVersion: 'latest', sourceType: 'module' });
   const text = new MagicString(plain.code);
-  const names = new Set(declaredIn(tree));
+  const names = new Set((tree.body as unknown as SyntaxNode[]).flatMap(findDeclaredVariables));
   const imports = removeModuleSyntax(tree, text);
   instrumentLoops(tree, text);
   const last = tree.body.at(-1);
@@ -93,36 +94,4 @@ function rewriteImport({ source, specifiers }: ImportDeclaration): string {
 /** Erases a range, preserving line numbers. */
 function blank(text: MagicString, start: number, end: number): void {
   if (start < end) text.overwrite(start, end, text.original.slice(start, end).replace(/[^\n]/g, '') || ' ');
-}
-
-/** Yields the names declared in the cell's top-level scope. */
-function* declaredIn(tree: Program): Generator<string> {
-  for (const statement of tree.body) {
-    const node = (statement as { readonly declaration?: Node }).declaration ?? statement;
-    if (node.type === 'ImportDeclaration') {
-      for (const { local } of (node as ImportDeclaration).specifiers) yield local.name;
-    }
-    const { id } = node as { readonly id?: Pattern };
-    if (/^(Function|Class)Declaration$/.test(node.type) && id) yield* boundBy(id);
-    if (node.type === 'VariableDeclaration') yield* variablesOf(node);
-  }
-  for (const node of walkTree(tree, isFunction)) {
-    if ((node as { readonly kind?: unknown }).kind === 'var') yield* variablesOf(node);
-  }
-}
-
-function* variablesOf(node: Node): Generator<string> {
-  const { declarations = [] } = node as { readonly declarations?: readonly { readonly id: Pattern }[] };
-  for (const { id } of declarations) yield* boundBy(id);
-}
-
-function* boundBy(pattern: Pattern): Generator<string> {
-  if (pattern.type === 'Identifier') yield pattern.name;
-  else if (pattern.type === 'AssignmentPattern') yield* boundBy(pattern.left);
-  else if (pattern.type === 'RestElement') yield* boundBy(pattern.argument);
-  else if (pattern.type === 'ArrayPattern') {
-    for (const one of pattern.elements) if (one) yield* boundBy(one);
-  } else if (pattern.type === 'ObjectPattern') {
-    for (const one of pattern.properties) yield* boundBy(one.type === 'Property' ? one.value : one.argument);
-  }
 }

@@ -31,7 +31,7 @@ function hasAwait(loop: Node): boolean {
   return false;
 }
 
-export const isFunction = ({ type }: Node): boolean => /Function/.test(type);
+const isFunction = ({ type }: Node): boolean => /Function/.test(type);
 
 /** Yields `node` and its descendants, except for subtrees that match `skip`. */
 export function* walkTree(node: Node, skip: (node: Node) => boolean = () => false): Generator<Node> {
