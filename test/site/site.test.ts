@@ -106,6 +106,15 @@ for (const path of ['sized.svg', 'sized.pdf']) await sized.save(path, { width: '
     expect(box?.slice(1).map(Number)).toEqual([expect.closeTo(4 * 72), expect.closeTo(3 * 72)]);
   });
 
+  test('explore falls back to one thread', async () => {
+    const printed = await runCode(
+      page,
+      `import { explore as search, referencePaxos as model } from 'quorumlab';
+console.log(search(model({ leaders: 1, acceptors: 3 }), { workers: 2 }).states);`,
+    );
+    expect(printed.join('').trim()).toBe('210');
+  });
+
   test('a figure shrinks to fit a narrow window', async () => {
     await page.setViewportSize({ width: 450, height: 600 });
     const paper = page.locator('.svg-container:visible').last();

@@ -23,7 +23,7 @@ export const KERNEL_STAND_INS = {
   'kernel/src/diagnostics/suggest-imports.ts': 'web/src/stand-ins/kernel/compiler-stubs.ts',
   // The library.
   'src/figures/saving/save.node.ts': 'web/src/stand-ins/library/save-figure.node.ts',
-  'src/engines/explore/workers/threads.node.ts': 'web/src/stand-ins/library/search-workers.node.ts',
+  'src/engines/explore/workers/parallel-search.ts': 'web/src/stand-ins/library/single-thread-search.ts',
   'src/notebook/notebooks.node.ts': 'web/src/stand-ins/library/saved-notebooks.node.ts',
 };
 
