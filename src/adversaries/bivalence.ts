@@ -94,7 +94,7 @@ function decided(all: readonly Configurations[], most: number, steps: number): B
   const graphs: ConfigurationGraph[] = [];
   for (const one of all) {
     const graph = buildConfigurationGraph(one, most);
-    if (graph.wrong !== null) return violationResult(one, graph.wayTo(graph.wrong.place), graph.wrong);
+    if (graph.violation !== null) return violationResult(one, graph.violation.events, graph.violation);
     if (!graph.isComplete) return withoutEnd(all, most, steps);
     graphs.push(graph);
   }
@@ -121,7 +121,7 @@ function withoutEnd(all: readonly Configurations[], most: number, steps: number)
   for (const one of mixedFirst) {
     for (const crashed of one.system.inputs.keys()) {
       const graph = buildConfigurationGraph(one, most / 20, crashed);
-      if (graph.wrong !== null) return violationResult(one, graph.wayTo(graph.wrong.place), graph.wrong);
+      if (graph.violation !== null) return violationResult(one, graph.violation.events, graph.violation);
       const endless = graph.isComplete ? findNonTerminatingRun(graph, crashed, null) : null;
       if (endless !== null) return { ...nonTerminationResult(graph, endless), valences: null };
     }
@@ -131,8 +131,9 @@ function withoutEnd(all: readonly Configurations[], most: number, steps: number)
   for (const one of mixedFirst) {
     const finder = new DecisionSearch(one);
     finders.push(finder);
-    const { wrong, events, stages } = findBivalentSchedule(finder, steps);
-    if (wrong !== null) return violationResult(one, [...events, ...wrong.events], wrong, wrong.crashed);
+    const { violation, events, stages } = findBivalentSchedule(finder, steps);
+    if (violation !== null)
+      return violationResult(one, [...events, ...violation.events], violation, violation.crashed);
     if (longest === null || events.length > longest.events.length) {
       longest = { pair: [one, one], silent: null, events, stages };
     }

@@ -1,10 +1,11 @@
 import { withSigners } from '../model/signature-log.js';
 import { checkChoice, checkInteger, checkOptionNames } from '../util/argument-checks.js';
-import { findViolation, type Violation } from './covering/agreement-conditions.js';
+import { findViolation } from './covering/agreement-conditions.js';
 import { COIN_SEQUENCES, type Form, type Problem } from './covering/problem.js';
 import { buildRing, listScenarios, type RingPlace } from './covering/ring.js';
 import { isOver, runSynchronously, type SynchronousRun } from './covering/synchronous-network.js';
 import { verifyScenario } from './covering/verify-scenario.js';
+import type { Violation } from './refutation.js';
 import { createRefutation, type Refutation, type Roles } from './refutation.js';
 
 export interface CoveringOptions {

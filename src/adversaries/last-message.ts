@@ -5,6 +5,7 @@ import { system } from '../model/system.js';
 import { checkPlainValue, deepEqual, type Value } from '../model/value.js';
 import { checkInteger, checkNumber, checkOptionNames } from '../util/argument-checks.js';
 import { viewOf } from './node-view.js';
+import type { Violation } from './refutation.js';
 import { createRefutation, type Refutation, type Roles, type Witness } from './refutation.js';
 
 export interface LastMessageOptions {
@@ -214,7 +215,7 @@ function brokenBy(
   { end, messages, stoppedAt }: Run,
   attack: Value,
   [a, b]: Link['inputs'],
-): Pick<Refutation, 'condition' | 'why'> | null {
+): Violation | null {
   const by = stoppedAt === undefined ? '' : ` by ${Number(stoppedAt.toFixed(3))} ms`;
   const lost = messages.some((message) => message.lost) ? '' : 'Nothing is lost, and ';
   const fickle = end.nodes.findIndex(({ decisions }) => decisions.length > 1);

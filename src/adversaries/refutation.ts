@@ -47,6 +47,9 @@ export interface Refutation {
   readonly witness: Witness | null;
 }
 
+/** A violated condition, with its explanation. */
+export type Violation = Pick<Refutation, 'condition' | 'why'>;
+
 /** An answer of which only some parts have something to say. */
 export const createRefutation = (
   parts: Pick<Refutation, 'verdict' | 'steps' | 'why'> & Partial<Refutation>,

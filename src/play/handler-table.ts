@@ -1,6 +1,6 @@
-import { listByzantineMessages } from '../engines/state-space/byzantine-messages.js';
 import type { FaultRules } from '../engines/state-space/fault-rules.js';
 import { Behaviour, CRASH, RECOVER, START } from '../engines/state-space/local-transitions.js';
+import { listByzantineMessages } from '../engines/state-space/successors.js';
 import { type AnyRole, normalizeStep, type Step } from '../model/role.js';
 import type { System } from '../model/system.js';
 import { canonicalJson, deepEqual, type Value } from '../model/value.js';

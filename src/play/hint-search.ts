@@ -1,261 +1,160 @@
 import { buildEnd } from '../engines/end-state.js';
 import { findDeadEvents } from '../engines/explore/reduction/dead-events.js';
 import { computeClosure } from '../engines/explore/reduction/local-closure.js';
-import type { FaultRules } from '../engines/state-space/fault-rules.js';
-import { Behaviour, CRASH, RECOVER, START } from '../engines/state-space/local-transitions.js';
-import { decodeMove, KINDS, MOVE, type Move } from '../engines/state-space/moves.js';
-import type { PendingEvent } from '../engines/state-space/pending-event.js';
+import { Behaviour } from '../engines/state-space/local-transitions.js';
+import type { EncodedMove, Move } from '../engines/state-space/moves.js';
 import { advanceRules } from '../engines/state-space/remaining-faults.js';
-import { initialState } from '../engines/state-space/successors.js';
+import { SearchTree } from '../engines/state-space/search-tree.js';
+import {
+  type GlobalState,
+  listByzantineMessages,
+  type PendingEntry,
+  StateSpace,
+} from '../engines/state-space/successors.js';
 import { drain } from '../util/drain.js';
 import { findEndingProperty, type Game } from './game.js';
 
-/** Whether a play can still come to what ends it, and how. */
+/** A hint: whether a game can still be won, and how. */
 export interface WayOn {
-  /** The fewest moves that lead there from here; null where none were found. */
+  /** A shortest sequence of moves that wins from here; null if none was found. */
   readonly moves: readonly Move[] | null;
-  /** Whether there are none: all that can happen was looked at. */
+  /** Whether the search was exhaustive and found no such sequence. */
   readonly never: boolean;
-  /** How many states were looked at. */
+  /** The number of states visited. */
   readonly states: number;
 }
 
-/** Half a million take some seconds. */
-const MOST = 500_000;
+/** A search of this size takes a few seconds. */
+const MAX_STATES = 500_000;
+const STATES_PER_YIELD = 2_000;
 
-/** Looks for the shortest way from where some moves lead to what ends the game. */
-export function wayOn(game: Game, moves: readonly Move[], most: number = MOST): WayOn {
-  return drain(searchForHint(game, moves, most));
+/**
+ * Searches for a shortest way to win a game after `moves`.
+ *
+ * @param maxStates the number of states after which the search gives up. Default: 500,000
+ */
+export function wayOn(game: Game, moves: readonly Move[], maxStates: number = MAX_STATES): WayOn {
+  return drain(searchForHint(game, moves, maxStates));
 }
 
 /**
- * The same in pieces of some milliseconds, so that a page can do something else in between.
- *
- * This is `explore` in small, since it runs in the reader's page: breadth first, with each state as a short text. Its characters
- * are the numbers of the local states, what is left of each kind of fault, and the events that are pending. Unlike `explore`, it
- * can ask whether something is in flight.
+ * Runs {@link wayOn} as a generator that yields every few milliseconds, so that a page stays responsive. It does not use
+ * `explore`, which is too large for the page and whose properties cannot see whether messages are in flight.
  */
 export function* searchForHint(
   game: Game,
   moves: readonly Move[],
-  most: number = MOST,
+  maxStates: number = MAX_STATES,
 ): Generator<undefined, WayOn> {
   const { system, atRest, lasting } = game;
   const rules = advanceRules(system, game.rules, moves);
-  // What can no longer matter is left out, and so are losses: a lost message is as good as one that never arrives. But
-  // while it is in flight nothing is at rest, and in an ordered channel it holds up the next one.
+  // Dead events and losses can be skipped, unless in-flight messages matter: for `atRest`, for the number of moves, or
+  // because they block a FIFO channel.
   const isReduced = atRest.length === 0 && lasting === null && !system.network.fifo;
   const closure = isReduced ? computeClosure(system, game.rules) : '';
   const behaviour = typeof closure === 'string' ? new Behaviour(system) : closure.behaviour;
-  const isDead = typeof closure === 'string' ? () => false : findDeadEvents(closure).isDead;
-  const coding = codingOf(behaviour, isReduced ? { ...rules, lose: 0 } : rules, isDead);
+  const isDead = typeof closure === 'string' ? undefined : findDeadEvents(closure).isDead;
+  // Numbered first, so that the player's own messages come first in a hint.
+  listByzantineMessages(behaviour, rules);
+  const space = new StateSpace(behaviour, isReduced ? { ...rules, lose: 0 } : rules, {
+    order: 'sorted',
+    isDead,
+  });
 
-  const ends = new Map<string, boolean>();
-  const hasEnded = (state: string): boolean => {
-    const isAtRest = atRest.length > 0 && state.length === coding.pending;
-    const key = state.slice(0, system.nodes) + (isAtRest ? ' ' : '');
-    const known = ends.get(key);
-    if (known !== undefined) return known;
-    const end = buildEnd(system, behaviour.localStates(coding.locals(state)));
-    const answer = findEndingProperty(game, end, isAtRest) !== null;
-    ends.set(key, answer);
+  const endings = new Map<string, boolean>();
+  const hasEnded = ({ locals, pending }: GlobalState): boolean => {
+    const isAtRest = atRest.length > 0 && pending.length === 0;
+    const key = String.fromCharCode(Number(isAtRest), ...locals);
+    let answer = endings.get(key);
+    if (answer === undefined) {
+      answer = findEndingProperty(game, buildEnd(system, behaviour.localStates(locals)), isAtRest) !== null;
+      endings.set(key, answer);
+    }
     return answer;
   };
-  const movesAlong = (steps: readonly Step[]): readonly Move[] =>
-    steps.map(
-      ({ before, code, choice }) => decodeMove(behaviour, coding.locals(before), { code, choice }).move,
-    );
-  const search = lasting === null ? shortest : long(lasting - moves.length);
-  const { steps, states, isAll } = yield* search(coding, hasEnded, most);
-  return { moves: steps && movesAlong(steps), never: steps === null && isAll && game.isAll, states };
+  const initial = space.dropDeadEvents(space.initial());
+  const { path, states, isComplete } =
+    lasting === null
+      ? yield* findShortestEnding(space, initial, hasEnded, maxStates)
+      : findLongRun(space, initial, hasEnded, maxStates, lasting - moves.length);
+  return { moves: path && space.decodePath(path), never: path === null && isComplete && game.isAll, states };
 }
 
-interface Step {
-  readonly before: string;
-  /** The move and its choice, as `madeFrom` takes them. */
-  readonly code: number;
-  readonly choice: number;
-}
-
-type Search = (
-  coding: Pick<ReturnType<typeof codingOf>, 'first' | 'successors'>,
-  hasEnded: (state: string) => boolean,
-  most: number,
-) => Generator<undefined, Found>;
-
-interface Found {
-  readonly steps: readonly Step[] | null;
+interface SearchResult {
+  readonly path: readonly EncodedMove[] | null;
   readonly states: number;
-  readonly isAll: boolean;
+  readonly isComplete: boolean;
 }
 
-/** So many states are a piece. */
-const PIECE = 2_000;
-
-/** Breadth first, to a state in which the game has ended. */
-const shortest: Search = function* ({ first, successors }, hasEnded, most) {
-  const states = [first];
-  const seen = new Set(states);
-  const ways = [{ from: -1, code: 0, choice: 0 }];
-  const stepsTo = (last: number): readonly Step[] => {
-    const steps: Step[] = [];
-    for (let at = last; at > 0; ) {
-      const { from, code, choice } = ways[at] as (typeof ways)[number];
-      steps.unshift({ before: states[from] as string, code, choice });
-      at = from;
-    }
-    return steps;
-  };
+/** Searches breadth first for a state in which the game has ended. */
+function* findShortestEnding(
+  space: StateSpace,
+  initial: GlobalState,
+  hasEnded: (state: GlobalState) => boolean,
+  maxStates: number,
+): Generator<undefined, SearchResult> {
+  const root = encodeState(initial);
+  const tree = new SearchTree<string, EncodedMove>(root, root);
+  const { states } = tree;
   for (let from = 0; from < states.length; from++) {
-    const state = states[from] as string;
-    if (from % PIECE === PIECE - 1) yield;
-    if (hasEnded(state)) return { steps: stepsTo(from), states: states.length, isAll: false };
-    if (states.length > most) return { steps: null, states: states.length, isAll: false };
-    successors(state, (to, code, choice) => {
-      if (seen.has(to)) return;
-      seen.add(to);
-      states.push(to);
-      ways.push({ from, code, choice });
-    });
-  }
-  return { steps: null, states: states.length, isAll: true };
-};
-
-/** Depth first, to so many moves after none of which the game has ended. */
-const long = (moves: number): Search =>
-  function* ({ first, successors }, hasEnded, most) {
-    /** Where it cannot go on for so many moves. */
-    const short = new Map<string, number>();
-    const goOn = (state: string, left: number): readonly Step[] | null => {
-      if (hasEnded(state)) return null;
-      if (left <= 0) return [];
-      if (short.size > most || (short.get(state) ?? Number.POSITIVE_INFINITY) <= left) return null;
-      let steps: readonly Step[] | null = null;
-      successors(state, (to, code, choice) => {
-        const rest = steps ? null : goOn(to, left - 1);
-        if (rest) steps = [{ before: state, code, choice }, ...rest];
-      });
-      if (steps === null) short.set(state, left);
-      return steps;
-    };
-    const steps = goOn(first, moves);
-    return { steps, states: short.size + (steps?.length ?? 0), isAll: short.size <= most };
-  };
-
-/** As much of a fault as one likes. */
-const ANY = 0xffff;
-
-/** States as texts, and what can happen in them. */
-function codingOf(
-  behaviour: Behaviour,
-  rules: FaultRules,
-  isDead: (node: number, local: number, pending: number) => boolean,
-) {
-  const { nodes, network } = behaviour.system;
-  const [LOSE, DUPLICATE, CRASHES, RECOVERIES] = [nodes, nodes + 1, nodes + 2, nodes + 3];
-  const PENDING = nodes + 4;
-  const eventOf = (pending: number) => behaviour.pendingEvents[pending] as PendingEvent;
-  const isTimer = (pending: number): boolean => eventOf(pending).event.event === 'timer';
-  const queues: number[] = [];
-  /** Events with the same queue happen in order; others are sorted by it, so that the same state has the same text. */
-  const queueOf = (pending: number): number => {
-    queues[pending] ??= inChannel(eventOf(pending)) ?? pending;
-    return queues[pending];
-  };
-  const inChannel = ({ node, event }: PendingEvent): number | undefined =>
-    network.fifo && event.event === 'message' ? -1 - (event.from * nodes + node) : undefined;
-  const lies = [...rules.byzantine].flatMap(([from, messages]) =>
-    Array.from({ length: nodes }, (_, node) => node)
-      .filter((node) => node !== from)
-      .flatMap((node) =>
-        messages.map((message) => behaviour.pending({ node, event: { event: 'message', from, message } })),
-      ),
-  );
-
-  function put(codes: number[], pending: number): void {
-    const queue = queueOf(pending);
-    let at = codes.length;
-    while (at > PENDING && queueOf(codes[at - 1] as number) > queue) at--;
-    codes.splice(at, 0, pending);
-  }
-  const textOf = (codes: readonly number[]): string => {
-    const alive = codes.slice(0, PENDING);
-    for (let i = PENDING; i < codes.length; i++) {
-      const code = codes[i] as number;
-      const { node } = eventOf(code);
-      if (!isDead(node, codes[node] as number, code)) alive.push(code);
+    if (from % STATES_PER_YIELD === STATES_PER_YIELD - 1) yield;
+    const state = decodeState(space, states[from] as string);
+    if (hasEnded(state)) return { path: tree.pathTo(from), states: states.length, isComplete: false };
+    if (states.length > maxStates) return { path: null, states: states.length, isComplete: false };
+    for (const move of space.moves(state)) {
+      const next = encodeState(space.apply(state, move));
+      tree.add(next, next, from, move);
     }
-    return String.fromCharCode(...alive);
-  };
-  const spend = (codes: readonly number[], budget: number): number[] =>
-    codes[budget] === ANY ? [...codes] : codes.with(budget, (codes[budget] as number) - 1);
-
-  const begun = initialState(behaviour, rules);
-  const first = [...begun.locals, ...begun.left.map((budget) => Math.min(budget, ANY))];
-  for (const [pending, copies] of begun.pendingEvents) {
-    for (let copy = 0; copy < copies; copy++) put(first, pending);
   }
-  for (const { from, to, message } of network.fifo ? (rules.from?.messages ?? []) : []) {
-    put(first, behaviour.pending({ node: to, event: { event: 'message', from, message } }));
-  }
+  return { path: null, states: states.length, isComplete: true };
+}
 
-  return {
-    first: textOf(first),
-    /** Where the pending events begin. */
-    pending: PENDING,
-    locals: (state: string): number[] => Array.from({ length: nodes }, (_, node) => state.charCodeAt(node)),
-    successors(state: string, found: (to: string, code: number, choice: number) => void): void {
-      const codes = Array.from({ length: state.length }, (_, i) => state.charCodeAt(i));
-      const step = (node: number, event: number, code: number, rest: () => number[]): void => {
-        const changes = behaviour.changes(node, codes[node] as number, event) ?? [];
-        for (const [choice, { next, sends, runs, stops }] of changes.entries()) {
-          const timers = [...stops, ...runs];
-          const left = rest();
-          const to =
-            timers.length === 0 ? left : left.filter((one, i) => i < PENDING || !timers.includes(one));
-          to[node] = next;
-          for (const pending of [...sends, ...runs]) put(to, pending);
-          found(textOf(to), code, choice);
-        }
-      };
-      for (let node = 0; node < nodes; node++) {
-        step(node, START, MOVE.start + KINDS * node, () => [...codes]);
-      }
-      for (let at = PENDING, place = 0; at < codes.length; at++) {
-        const pending = codes[at] as number;
-        const isNext = at === PENDING || queueOf(codes[at - 1] as number) !== queueOf(pending);
-        place = isNext ? 0 : place + 1;
-        if (isNext) {
-          step(eventOf(pending).node, pending, MOVE.happen + KINDS * pending, () => codes.toSpliced(at, 1));
-        }
-        // Of equal messages next to each other it does not matter which is lost or duplicated.
-        if (isTimer(pending) || (!isNext && codes[at - 1] === pending)) continue;
-        if (codes[LOSE]) {
-          found(textOf(spend(codes, LOSE).toSpliced(at, 1)), MOVE.lose + KINDS * pending, place);
-        }
-        if (codes[DUPLICATE]) {
-          const doubled = spend(codes, DUPLICATE).toSpliced(at, 0, pending);
-          found(textOf(doubled), MOVE.duplicate + KINDS * pending, place);
-        }
-      }
-      for (const lie of lies) {
-        if (codes.includes(lie, PENDING)) continue;
-        const to = [...codes];
-        put(to, lie);
-        found(textOf(to), MOVE.lie + KINDS * lie, 0);
-      }
-      for (const node of rules.crashing) {
-        if (codes[CRASHES]) {
-          const stopped = () =>
-            spend(codes, CRASHES).filter(
-              (one, i) => i < PENDING || !(isTimer(one) && eventOf(one).node === node),
-            );
-          step(node, CRASH, MOVE.crash + KINDS * node, stopped);
-        }
-        if (codes[RECOVERIES]) {
-          step(node, RECOVER, MOVE.recover + KINDS * node, () => spend(codes, RECOVERIES));
-        }
-      }
-    },
+/** Searches depth first for `length` moves during which the game does not end. */
+function findLongRun(
+  space: StateSpace,
+  initial: GlobalState,
+  hasEnded: (state: GlobalState) => boolean,
+  maxStates: number,
+  length: number,
+): SearchResult {
+  /** For each state, the smallest length known to be impossible from it. */
+  const failures = new Map<string, number>();
+  const extend = (state: GlobalState, remaining: number): readonly EncodedMove[] | null => {
+    if (hasEnded(state)) return null;
+    if (remaining <= 0) return [];
+    const key = encodeState(state);
+    if (failures.size > maxStates || (failures.get(key) ?? Number.POSITIVE_INFINITY) <= remaining)
+      return null;
+    for (const move of space.moves(state)) {
+      const rest = extend(space.apply(state, move), remaining - 1);
+      if (rest) return [move, ...rest];
+    }
+    failures.set(key, remaining);
+    return null;
   };
+  const path = extend(initial, length);
+  return { path, states: failures.size + (path?.length ?? 0), isComplete: failures.size <= maxStates };
+}
+
+/** The largest character code. As a budget it means unlimited. */
+const MAX_CODE = 0xffff;
+
+/** Encodes a state with one character per number, which takes far less memory than the object. */
+function encodeState({ locals, budgets, pending }: GlobalState): string {
+  const codes = locals.slice();
+  for (const budget of budgets) codes.push(Math.min(budget, MAX_CODE));
+  for (const { event, copies } of pending) for (let i = 0; i < copies; i++) codes.push(event);
+  return String.fromCharCode(...codes);
+}
+
+function decodeState(space: StateSpace, text: string): GlobalState {
+  const { nodes } = space.behaviour.system;
+  const [locals, budgets, pending]: [number[], number[], PendingEntry[]] = [[], [], []];
+  for (let i = 0; i < text.length; i++) {
+    const code = text.charCodeAt(i);
+    if (i < nodes) locals.push(code);
+    else if (i < nodes + 4) budgets.push(code < MAX_CODE ? code : Number.POSITIVE_INFINITY);
+    else space.schedule(pending, code);
+  }
+  return { locals, budgets, pending };
 }

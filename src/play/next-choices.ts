@@ -1,7 +1,7 @@
 import { toRunEvent } from '../engines/run-record.js';
 import type { Run, RunMessage } from '../engines/simulate/run.js';
+import type { Position } from '../engines/state-space/fault-rules.js';
 import type { Move } from '../engines/state-space/moves.js';
-import type { Position } from '../engines/state-space/position.js';
 import { possibleMoves } from '../engines/state-space/possible-moves.js';
 import { capitalize } from '../figures/core/format-text.js';
 import { describeMessage, messageLabel } from '../figures/narration/describe-value.js';

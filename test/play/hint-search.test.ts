@@ -1,4 +1,4 @@
-/** The search that runs in the reader's page, beside the explorer's, which shares no code with it but for the handlers. */
+/** Compares the hint search, which uses the plain successor function, with the explorer's WebAssembly search. */
 import { expect, test } from 'vitest';
 import {
   always,

@@ -14,7 +14,7 @@ export interface Schedule {
   readonly events: readonly number[];
   readonly stages: readonly Stage[];
   /** What was found on the way that breaks a condition. */
-  readonly wrong: DecisionPaths['wrong'];
+  readonly violation: DecisionPaths['violation'];
 }
 
 /** Up to so many other events may come before the one that is due the longest, and so many orders of them are tried. */
@@ -32,16 +32,16 @@ export function findBivalentSchedule(finder: DecisionSearch, steps: number): Sch
   const { all } = finder;
   const events: number[] = [];
   const stages: Stage[] = [];
-  let now = all.first();
+  let now = all.space.initial();
   let ways = finder.first;
   for (;;) {
     const [toZero, toOne] = ways.to;
-    const isDone = ways.wrong !== null || toZero === null || toOne === null;
-    if (isDone) return { events, stages, wrong: ways.wrong };
+    const isDone = ways.violation !== null || toZero === null || toOne === null;
+    if (isDone) return { events, stages, violation: ways.violation };
     stages.push({ at: events.length, toZero, toOne });
-    if (events.length >= steps) return { events, stages, wrong: null };
+    if (events.length >= steps) return { events, stages, violation: null };
     const next = stepFrom(finder, now);
-    if (next === null) return { events, stages, wrong: null };
+    if (next === null) return { events, stages, violation: null };
     events.push(...next.events);
     now = next.to;
     ways = next.ways;
@@ -51,29 +51,30 @@ export function findBivalentSchedule(finder: DecisionSearch, steps: number): Sch
 /** The event that is due the longest, after as few others as possible, so that both decisions are still possible. */
 function stepFrom(finder: DecisionSearch, start: Configuration) {
   const { all } = finder;
-  const oldest = start.due.find((event) => all.isPossible(start, event));
+  const oldest = all.due(start).find((event) => all.isEnabled(start, event));
   if (oldest === undefined) return null;
   const queue: { readonly at: Configuration; readonly events: readonly number[] }[] = [
     { at: start, events: [] },
   ];
-  const seen = new Set([all.key(start)]);
+  const seen = new Set([all.space.key(start)]);
   for (const { at, events } of queue) {
     // A timer may have been cancelled by what came before it.
-    const isDue = at.due.includes(oldest);
+    const isDue = all.due(at).includes(oldest);
     const to = isDue ? all.after(at, oldest) : at;
     const ways = finder.from(to);
     const [toZero, toOne] = ways.to;
-    if (ways.wrong !== null || (toZero !== null && toOne !== null)) {
+    if (ways.violation !== null || (toZero !== null && toOne !== null)) {
       return { events: isDue ? [...events, oldest] : events, to, ways };
     }
-    if (events.length === LONGEST_DETOUR) continue;
-    for (const event of all.possible(at)) {
-      if (event === oldest || queue.length > DETOURS) continue;
+    if (events.length === LONGEST_DETOUR || queue.length > DETOURS) continue;
+    for (const { code: event } of all.space.moves(at)) {
+      if (event === oldest) continue;
       const next = all.after(at, event);
-      const key = all.key(next);
+      const key = all.space.key(next);
       if (seen.has(key)) continue;
       seen.add(key);
       queue.push({ at: next, events: [...events, event] });
+      if (queue.length > DETOURS) break;
     }
   }
   return null;

@@ -1,59 +1,54 @@
+import { SearchTree } from '../../engines/state-space/search-tree.js';
+import type { Violation } from '../refutation.js';
 import type { Configuration, Configurations } from './configurations.js';
-import { findViolation, type Violation } from './safety-conditions.js';
+import { findViolation } from './safety-conditions.js';
 
 export interface Edge {
   readonly event: number;
   readonly to: number;
 }
 
-/** The configurations that can be reached from the first one, by their numbers. */
+/** The configurations that are reachable from the initial one, which has number 0. */
 export interface ConfigurationGraph {
   readonly all: Configurations;
-  readonly places: readonly Configuration[];
+  readonly tree: SearchTree<Configuration, number>;
   readonly edges: readonly (readonly Edge[])[];
-  /** The events that lead to a place, as few as there can be. */
-  readonly wayTo: (place: number) => number[];
-  /** Whether these are all. */
   readonly isComplete: boolean;
-  /** The first place where agreement or validity is broken. */
-  readonly wrong: (Violation & { readonly place: number }) | null;
+  /** The first violation of agreement or validity, and a shortest path to it. */
+  readonly violation: (Violation & { readonly events: readonly number[] }) | null;
 }
 
 /**
- * Looks at one configuration after the other, in order of their distance.
+ * Builds the graph breadth first. Stops at the first violation, or beyond `maxStates` configurations.
  *
- * @param most how many there may be
- * @param crashed a node that has crashed before it did anything
+ * @param crashed a node that crashes before its first step
  */
 export function buildConfigurationGraph(
   all: Configurations,
-  most: number,
+  maxStates: number,
   crashed: number | null = null,
 ): ConfigurationGraph {
-  const places = [all.without(all.first(), crashed)];
-  const found = new Map([[all.key(places[0] as Configuration), 0]]);
-  const foundBy = [{ from: -1, event: -1 }];
+  const { space } = all;
+  const initial = space.initial();
+  const tree = new SearchTree<Configuration, number>(space.key(initial), initial);
   const edges: Edge[][] = [];
-  const wayTo = (place: number): number[] => {
-    const way: number[] = [];
-    for (let at = place; at > 0; at = foundBy[at]?.from as number) way.push(foundBy[at]?.event as number);
-    return way.reverse();
-  };
-  for (const [at, place] of places.entries()) {
-    const wrong = findViolation(all, place);
-    if (wrong) return { all, places, edges, wayTo, isComplete: false, wrong: { ...wrong, place: at } };
-    if (places.length > most) return { all, places, edges, wayTo, isComplete: false, wrong: null };
-    edges.push(
-      all.possible(place).map((event) => {
-        const next = all.without(all.after(place, event), crashed);
-        const key = all.key(next);
-        const known = found.get(key);
-        if (known !== undefined) return { event, to: known };
-        found.set(key, places.length);
-        foundBy.push({ from: at, event });
-        return { event, to: places.push(next) - 1 };
-      }),
-    );
+  const graph = { all, tree, edges, isComplete: false, violation: null };
+  for (const [from, state] of tree.states.entries()) {
+    const violation = findViolation(all, state);
+    if (violation) return { ...graph, violation: { ...violation, events: tree.pathTo(from) } };
+    if (tree.states.length > maxStates) return graph;
+    const out: Edge[] = [];
+    edges.push(out);
+    for (const { code: event } of space.moves(state)) {
+      if (all.nodeOf(event) === crashed) continue;
+      const after = all.after(state, event);
+      // Messages to the crashed node can never matter.
+      const pending = after.pending.filter(
+        (entry) => space.behaviour.pendingEvents[entry.event]?.node !== crashed,
+      );
+      const next = { ...after, pending };
+      out.push({ event, to: tree.add(space.key(next), next, from, event) });
+    }
   }
-  return { all, places, edges, wayTo, isComplete: true, wrong: null };
+  return { ...graph, isComplete: true };
 }

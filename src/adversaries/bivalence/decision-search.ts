@@ -1,5 +1,6 @@
+import type { Violation } from '../refutation.js';
 import type { Configuration, Configurations } from './configurations.js';
-import { findViolation, type Violation } from './safety-conditions.js';
+import { findViolation } from './safety-conditions.js';
 
 /** A schedule that is easy to follow: one node takes no steps, and what concerns another one comes first. */
 interface Habit {
@@ -12,13 +13,13 @@ export interface DecisionPaths {
   /** Events after which 0 is decided, and after which 1 is; null where none were found, which proves nothing. */
   readonly to: readonly [readonly number[] | null, readonly number[] | null];
   /** On the way, something was found that breaks a condition: with a node that has taken no steps, if need be. */
-  readonly wrong:
+  readonly violation:
     | (Violation & { readonly events: readonly number[]; readonly crashed: number | null })
     | null;
 }
 
 /** A way with more events is given up. Who was silent for long has a lot to read first, and to answer. */
-const longestFrom = ({ locals, due }: Configuration): number => 50 * locals.length + 3 * due.length;
+const maxPathLength = (nodes: number, due: number): number => 50 * nodes + 3 * due;
 
 /**
  * Looks for ways to both decisions. The habits that led to one are tried first the next time, since the next configuration is much
@@ -36,30 +37,30 @@ export class DecisionSearch {
     this.habits = [null, ...nodes].flatMap((silent) =>
       nodes.filter((first) => first !== silent).map((first) => ({ silent, first })),
     );
-    this.first = this.from(all.first());
+    this.first = this.from(all.space.initial());
   }
 
   /** @param wanted the decision to look for. Default: both */
   from(start: Configuration, wanted?: 0 | 1): DecisionPaths {
     const to: [readonly number[] | null, readonly number[] | null] = [null, null];
-    const longest = longestFrom(start);
+    const longest = maxPathLength(start.locals.length, this.all.due(start).length);
     for (const habit of this.habits) {
       const { events, end, decided } = this.follow(habit, start, longest);
-      const wrong = findViolation(this.all, end);
-      if (wrong !== null) return { to, wrong: { ...wrong, events, crashed: null } };
+      const violation = findViolation(this.all, end);
+      if (violation !== null) return { to, violation: { ...violation, events, crashed: null } };
       if (decided === undefined) {
         if (events.length === longest) continue;
         const { silent } = habit;
         const who = silent === null ? 'Nobody has crashed' : `Only node ${silent} has crashed`;
         const why = `${who}, no message and no timer is left, and no node has decided.`;
-        return { to, wrong: { condition: 'termination', why, events, crashed: silent } };
+        return { to, violation: { condition: 'termination', why, events, crashed: silent } };
       }
       if (to[decided] !== null) continue;
       to[decided] = events;
       this.habits = [habit, ...this.habits.filter((one) => one !== habit)];
       if (decided === wanted || to[1 - decided] !== null) break;
     }
-    return { to, wrong: null };
+    return { to, violation: null };
   }
 
   /** Until somebody decides, or nothing is left to happen. */
@@ -69,16 +70,18 @@ export class DecisionSearch {
     let end = start;
     // Timers run out only where nothing else can happen: so the way is short.
     const rank = (event: number): number => {
-      const cause = all.causeOf(event);
-      return (cause === 'timer' ? 2 : 0) + (all.nodeOf(event) === first || cause === first ? 0 : 1);
+      const { node, cause } = all.describe(event);
+      if (node === silent) return Infinity;
+      return (cause === 'timer' ? 2 : 0) + (node === first || cause === first ? 0 : 1);
     };
     for (;;) {
-      const decided = start.locals.flatMap((_, node) => all.decisions(end, node))[0] as 0 | 1 | undefined;
+      const decider = end.locals.findIndex((_, node) => all.decisions(end, node).length > 0);
+      const decided = (decider < 0 ? undefined : all.decisions(end, decider)[0]) as 0 | 1 | undefined;
       if (decided !== undefined || events.length === longest) return { events, end, decided };
       let next: number | undefined;
       let best = Infinity;
-      for (const event of end.due) {
-        if (all.nodeOf(event) === silent || rank(event) >= best || !all.isPossible(end, event)) continue;
+      for (const event of all.due(end)) {
+        if (rank(event) >= best || !all.isEnabled(end, event)) continue;
         next = event;
         best = rank(event);
         if (best === 0) break;

@@ -1,10 +1,10 @@
 import type { Move } from '../../engines/state-space/moves.js';
+import type { Violation } from '../refutation.js';
 import { createRefutation, type Refutation, rerun } from '../refutation.js';
 import type { Stage } from './bivalent-schedule.js';
 import type { ConfigurationGraph } from './configuration-graph.js';
 import type { Configurations } from './configurations.js';
 import type { NonTerminatingRun } from './non-terminating-run.js';
-import type { Violation } from './safety-conditions.js';
 import { computeValences, type Valence } from './valence.js';
 
 /** Every configuration that can be reached, and what can still be decided there. */
@@ -73,7 +73,7 @@ export function undecidedResult(
   { pair: [zero, one], silent, events, stages }: FoundSchedule,
   steps: number,
 ): Bivalence {
-  const moves = zero.moves(events);
+  const moves = zero.toMoves(events);
   const isReached = events.length >= steps;
   const undecided =
     silent === null
@@ -95,8 +95,8 @@ export function undecidedResult(
     undecided: {
       stages: stages.map(({ at, toZero, toOne }) => ({
         at,
-        toZero: zero.moves(toZero),
-        toOne: one.moves(toOne),
+        toZero: zero.toMoves(toZero),
+        toOne: one.toMoves(toOne),
       })),
       silent,
       inputs: [inputsIn(zero), inputsIn(one)],
@@ -120,7 +120,7 @@ export function violationResult(
   { condition, why }: Violation,
   crashed: number | null = null,
 ): Bivalence {
-  const moves = [...all.moves(events), ...crashOf(crashed)];
+  const moves = [...all.toMoves(events), ...crashOf(crashed)];
   return {
     ...createRefutation({ verdict: 'defeated', condition, why, steps: moves.length, ...shown(all, moves) }),
     ...NOTHING,
@@ -133,18 +133,18 @@ export function violationResult(
 /** Termination is broken. */
 export function nonTerminationResult(
   graph: ConfigurationGraph,
-  { way, circle, crashed, waiting }: NonTerminatingRun,
+  { stem, cycle, crashed, waiting }: NonTerminatingRun,
 ): Bivalence {
   const { all } = graph;
-  const moves = [...all.moves(way), ...crashOf(crashed), ...all.moves(circle)];
+  const moves = [...all.toMoves(stem), ...crashOf(crashed), ...all.toMoves(cycle)];
   const who = waiting === null ? 'nobody ever decides' : `node ${waiting} never decides`;
   const down = crashed === null ? 'Nobody crashes' : `Node ${crashed} crashes`;
   const end =
-    circle.length === 0
+    cycle.length === 0
       ? 'no message and no timer is left'
-      : `the last ${circle.length} steps can be repeated for ever, and put nothing off for ever`;
+      : `the last ${cycle.length} steps can be repeated for ever, and put nothing off for ever`;
   const path = [0];
-  for (const event of [...way, ...circle]) {
+  for (const event of [...stem, ...cycle]) {
     const edge = graph.edges[path.at(-1) as number]?.find((one) => one.event === event);
     path.push(edge?.to as number);
   }
@@ -158,7 +158,7 @@ export function nonTerminationResult(
     }),
     inputs: inputsIn(all),
     moves,
-    circle: circle.length,
+    circle: cycle.length,
     crashed,
     valences: {
       valence: computeValences(graph),

@@ -1,8 +1,6 @@
 import { deepEqual } from '../../model/value.js';
-import type { Refutation } from '../refutation.js';
+import type { Violation } from '../refutation.js';
 import type { Configuration, Configurations } from './configurations.js';
-
-export type Violation = Pick<Refutation, 'condition' | 'why'>;
 
 /** What is wrong in a configuration, if something is: two values are decided, or one that is nobody's input. */
 export function findViolation(all: Configurations, configuration: Configuration): Violation | null {

@@ -44,12 +44,14 @@ function keepSilent(
 ): SilentSchedule {
   const [zero, one] = [toZeroes.all, toOnes.all];
   const events: number[] = [];
-  let [inZero, inOne] = [zero.first(), one.first()];
+  let [inZero, inOne] = [zero.space.initial(), one.space.initial()];
   const isDecided = () => inZero.locals.some((_, node) => zero.decisions(inZero, node).length > 0);
   while (events.length < steps && !isDecided()) {
     // Those who are up see the same in both systems, so the same is due to them.
-    const next = inZero.due.find((event) => zero.nodeOf(event) !== silent && zero.isPossible(inZero, event));
-    const same = inOne.due.find((event) => one.nodeOf(event) !== silent && one.isPossible(inOne, event));
+    const next = zero
+      .due(inZero)
+      .find((event) => zero.nodeOf(event) !== silent && zero.isEnabled(inZero, event));
+    const same = one.due(inOne).find((event) => one.nodeOf(event) !== silent && one.isEnabled(inOne, event));
     if (next === undefined || same === undefined) break;
     events.push(next);
     inZero = zero.after(inZero, next);

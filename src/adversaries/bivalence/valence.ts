@@ -5,18 +5,19 @@ import type { Configuration } from './configurations.js';
 export type Valence = 'none' | '0' | '1' | 'both';
 
 /** The valence of each configuration of a graph: backwards from those in which somebody has decided. */
-export function computeValences({ all, places, edges }: ConfigurationGraph): Valence[] {
-  const before: number[][] = places.map(() => []);
+export function computeValences({ all, tree, edges }: ConfigurationGraph): Valence[] {
+  const { states } = tree;
+  const before: number[][] = states.map(() => []);
   for (const [from, out] of edges.entries()) for (const { to } of out) before[to]?.push(from);
-  const decides = (place: Configuration, value: number) =>
-    place.locals.some((_, node) => all.decisions(place, node).includes(value));
+  const decides = (state: Configuration, value: number) =>
+    state.locals.some((_, node) => all.decisions(state, node).includes(value));
   const [toZero, toOne] = [0, 1].map((value) => {
-    const found = new Set([...places.keys()].filter((at) => decides(places[at] as Configuration, value)));
+    const found = new Set([...states.keys()].filter((at) => decides(states[at] as Configuration, value)));
     // The set grows while it is walked through.
     for (const at of found) for (const from of before[at] as number[]) found.add(from);
     return found;
   });
-  return places.map((_, at) => {
+  return states.map((_, at) => {
     if (toZero?.has(at)) return toOne?.has(at) ? 'both' : '0';
     return toOne?.has(at) ? '1' : 'none';
   });

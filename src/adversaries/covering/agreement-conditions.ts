@@ -1,5 +1,5 @@
 import { deepEqual, type Value } from '../../model/value.js';
-import type { Refutation } from '../refutation.js';
+import type { Violation } from '../refutation.js';
 import type { Form } from './problem.js';
 
 /** What has become of a loyal node. */
@@ -8,8 +8,6 @@ export interface Loyal {
   readonly input: 0 | 1;
   readonly decisions: readonly Value[];
 }
-
-export type Violation = Pick<Refutation, 'condition' | 'why'>;
 
 /**
  * Which condition the loyal nodes break, if they do.

@@ -1,6 +1,7 @@
 import { deepEqual } from '../../model/value.js';
 import { type Observation, viewOf } from '../node-view.js';
-import { findViolation, type Violation } from './agreement-conditions.js';
+import type { Violation } from '../refutation.js';
+import { findViolation } from './agreement-conditions.js';
 import { COIN_SEQUENCES, type Problem } from './problem.js';
 import { buildRealSystem, type RingPlace } from './ring.js';
 import { type RealRun, type RealScenario, replayScenario, runScenario } from './scenario-run.js';

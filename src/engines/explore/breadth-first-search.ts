@@ -1,10 +1,10 @@
 import type { System } from '../../model/system.js';
 import { buildEnd } from '../end-state.js';
-import { listByzantineMessages } from '../state-space/byzantine-messages.js';
 import type { FaultRules } from '../state-space/fault-rules.js';
 import type { Behaviour } from '../state-space/local-transitions.js';
+import { isMessage, type PendingEvent } from '../state-space/pending-event.js';
 import { evaluatePredicate, type Predicate, type Property } from '../state-space/properties.js';
-import { type GlobalState, initialState } from '../state-space/successors.js';
+import { type GlobalState, listByzantineMessages, StateSpace } from '../state-space/successors.js';
 import type { Constraint } from './constraint.js';
 import {
   bitsByWord,
@@ -103,7 +103,8 @@ export class Search {
       ? createInvariantEvaluator(system, this.symmetric)
       : (question, locals) =>
           evaluatePredicate(question, buildEnd(system, behaviour.localStates(locals)), system);
-    const start = initialState(behaviour, rules);
+    const start = new StateSpace(behaviour, rules).initial();
+    const { counts, contents } = splitPending(behaviour, start);
     this.subject = {
       behaviour,
       rules,
@@ -120,19 +121,19 @@ export class Search {
     };
     runWarmUpWalks(behaviour, rules.lose > 0);
     // An unlimited number of losses needs no counter.
-    const budgets = start.left.map((budget) => (budget === Number.POSITIVE_INFINITY ? 0 : budget));
+    const budgets = start.budgets.map((budget) => (budget === Number.POSITIVE_INFINITY ? 0 : budget));
     this.sizes = measureSizes(behaviour);
     this.layout = this.layoutFor({
       nodes: behaviour.locals.map((locals) => bitsFor(locals.length - 1)),
       budgets: budgets.map(bitsFor),
       channels: channelWidths(behaviour),
       pendingEvents: behaviour.pendingEvents.map((_, pending) =>
-        Math.max(initialWidth(behaviour, pending), bitsFor(start.pendingEvents.get(pending) ?? 0)),
+        Math.max(initialWidth(behaviour, pending), bitsFor(counts.get(pending) ?? 0)),
       ),
     });
     this.nodeBits = bitsByWord(this.layout.nodes);
     this.store = this.storeFor();
-    this.store.add(this.packed({ ...start, left: budgets }));
+    this.store.add(this.pack(start.locals, budgets, counts, contents));
     this.look(0);
   }
 
@@ -238,16 +239,15 @@ export class Search {
     const { nodes, budgets, channels, pendingEvents } = this.layout;
     const state = this.store.stateAt(number);
     const valuesOf = (fields: readonly Field[]): number[] => fields.map((field) => valueAt(state, 0, field));
-    const [lose = 0, ...left] = valuesOf(budgets);
-    const times = valuesOf(pendingEvents);
+    const counted = valuesOf(pendingEvents).flatMap((copies, event) => (copies > 0 ? { event, copies } : []));
+    const queued = valuesOf(channels).flatMap(
+      (content, channel) => this.behaviour.channels?.content(channel, content) ?? [],
+    );
+    const remaining = valuesOf(budgets);
     return {
       locals: valuesOf(nodes),
-      left: [
-        this.rules.lose === Number.POSITIVE_INFINITY ? this.rules.lose : lose,
-        ...left,
-      ] as unknown as GlobalState['left'],
-      channels: valuesOf(channels),
-      pendingEvents: new Map(times.flatMap((time, pending) => (time > 0 ? [[pending, time] as const] : []))),
+      budgets: this.rules.lose === Number.POSITIVE_INFINITY ? remaining.with(0, this.rules.lose) : remaining,
+      pending: [...counted, ...queued.map((event) => ({ event, copies: 1 }))],
     };
   }
 
@@ -260,7 +260,12 @@ export class Search {
     return new StateStore(this.subject, this.layout, represent, this.room);
   }
 
-  private packed(start: Omit<GlobalState, 'left'> & { readonly left: readonly number[] }): Int32Array {
+  private pack(
+    locals: readonly number[],
+    remaining: readonly number[],
+    counts: ReadonlyMap<number, number>,
+    contents: ReadonlyMap<number, number>,
+  ): Int32Array {
     const { words, nodes, budgets, channels, pendingEvents } = this.layout;
     const state = new Int32Array(words);
     const put = (fields: readonly Field[], values: Iterable<readonly [number, number]>): void => {
@@ -269,10 +274,10 @@ export class Search {
         state[word] = (state[word] as number) | (value << shift);
       }
     };
-    put(nodes, start.locals.entries());
-    put(budgets, start.left.entries());
-    put(pendingEvents, start.pendingEvents);
-    put(channels, start.channels.entries());
+    put(nodes, locals.entries());
+    put(budgets, remaining.entries());
+    put(pendingEvents, counts);
+    put(channels, contents);
     return state;
   }
 
@@ -376,4 +381,16 @@ export class Search {
     this.answered.clear();
     this.nodeBits = bitsByWord(this.layout.nodes);
   }
+}
+
+/** Splits a state's pending events as the packed layout does: into counts by event, and contents by FIFO channel. */
+function splitPending({ channels, pendingEvents }: Behaviour, { pending }: GlobalState) {
+  const [counts, contents] = [new Map<number, number>(), new Map<number, number>()];
+  for (const { event, copies } of pending) {
+    if (channels && isMessage(pendingEvents[event] as PendingEvent)) {
+      const channel = channels.of(event);
+      contents.set(channel, channels.with(channel, contents.get(channel) ?? 0, event));
+    } else counts.set(event, copies);
+  }
+  return { counts, contents };
 }

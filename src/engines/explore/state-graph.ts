@@ -7,15 +7,9 @@ import { Behaviour } from '../state-space/local-transitions.js';
 import { decodeMove, type Move } from '../state-space/moves.js';
 import type { PendingEvent } from '../state-space/pending-event.js';
 import { decisionsIn } from '../state-space/properties.js';
-import {
-  dropDeadEvents,
-  type GlobalState,
-  initialState,
-  stateKey,
-  successors,
-} from '../state-space/successors.js';
-import type { Constraint } from './constraint.js';
-import { createConstraintCheck } from './inside.js';
+import { SearchTree } from '../state-space/search-tree.js';
+import { type GlobalState, StateSpace } from '../state-space/successors.js';
+import { type Constraint, createConstraintCheck } from './constraint.js';
 import type { Reduction } from './reduction/plan-reductions.js';
 
 /** A state of the graph that a search visited. */
@@ -86,7 +80,10 @@ export function buildStateGraph(
     const locals = behaviour.localStates(state.locals);
     const decided = decisionsIn(buildEnd(searched.system, locals));
     const expanded = at < deepest && inside(state);
-    return { depth: at, locals, decided, underWay: underWayIn(behaviour, state), expanded };
+    const underWay = state.pending.flatMap(({ event, copies }) =>
+      Array<PendingEvent>(copies).fill(behaviour.pendingEvents[event] as PendingEvent),
+    );
+    return { depth: at, locals, decided, underWay, expanded };
   });
   return { states, edges };
 }
@@ -118,44 +115,22 @@ interface Walk {
 /** Breadth first, from states up to a depth, until there are more states than `most`. */
 function walk({ system, rules, reductionOf, constraint }: SearchSetup, deepest: number, most: number): Walk {
   const behaviour = new Behaviour(system);
-  const found: { readonly state: GlobalState; readonly depth: number }[] = [];
-  const edges: StateEdge[] = [];
-  const places = new Map<string, number>();
-  const placeOf = (state: GlobalState, depth: number): number => {
-    const key = stateKey(state);
-    const place = places.get(key) ?? found.length;
-    if (place === found.length) {
-      places.set(key, place);
-      found.push({ state, depth });
-    }
-    return place;
-  };
-  const isDead = reductionOf?.(behaviour).isDead;
+  const space = new StateSpace(behaviour, rules, { isDead: reductionOf?.(behaviour).isDead });
   const inside = createConstraintCheck(constraint, behaviour);
-  placeOf(initialState(behaviour, rules), 0);
+  const initial = space.initial();
+  const tree = new SearchTree(space.key(initial), { state: initial, depth: 0 });
+  const found = tree.states;
+  const edges: StateEdge[] = [];
   for (const [from, { state, depth }] of found.entries()) {
     if (depth >= deepest || found.length > most) break;
     if (!inside(state)) continue;
-    const moves = new Map<number, Move[]>();
-    for (const edge of successors(behaviour, rules, state)) {
-      const to = placeOf(dropDeadEvents(behaviour, edge.to, isDead), depth + 1);
-      moves.set(to, [...(moves.get(to) ?? []), decodeMove(behaviour, state.locals, edge).move]);
+    const movesTo = new Map<number, Move[]>();
+    for (const move of space.moves(state)) {
+      const next = space.apply(state, move);
+      const to = tree.add(space.key(next), { state: next, depth: depth + 1 }, from, move);
+      movesTo.set(to, [...(movesTo.get(to) ?? []), decodeMove(behaviour, state.locals, move)]);
     }
-    for (const [to, those] of moves) edges.push({ from, to, moves: those });
+    for (const [to, moves] of movesTo) edges.push({ from, to, moves });
   }
   return { behaviour, found, edges };
-}
-
-function underWayIn({ pendingEvents, channels }: Behaviour, state: GlobalState): PendingEvent[] {
-  const numbers = [...state.pendingEvents].flatMap(([pending, count]) =>
-    Array.from({ length: count }, () => pending),
-  );
-  const waiting = state.channels.flatMap((content, channel) => {
-    const held: number[] = [];
-    for (let left = content ?? 0; channels && left; left = channels.rest(channel, left)) {
-      held.push(channels.head(channel, left));
-    }
-    return held;
-  });
-  return [...numbers, ...waiting].map((number) => pendingEvents[number] as PendingEvent);
 }

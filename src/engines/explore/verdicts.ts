@@ -81,8 +81,7 @@ export function buildLivenessVerdict<Outcome extends string>(
 ): Verdict<Outcome> {
   const { name, kind } = property;
   const found = findLasso(new Behaviour(system, activity), rules, property, mostStates, constraint);
-  if (found === 'open' || found === 'holds within') return { name, kind, verdict: found, ...NOTHING_SHOWN };
-  if (found === null) return { name, kind, verdict: 'holds', ...NOTHING_SHOWN };
+  if (typeof found === 'string') return { name, kind, verdict: found, ...NOTHING_SHOWN };
   const { moves, cycle } = found;
   const steps = moves.length - cycle;
   return { name, kind, verdict: 'violated', steps, cycle, run: replay(system, [...before, ...moves]), moves };

@@ -1,10 +1,10 @@
+import type { Local } from '../../model/local-step.js';
 import { rejectUnmetNeed } from '../../model/network-requirements.js';
 import { role } from '../../model/role.js';
 import type { System } from '../../model/system.js';
 import { checkPlainValue, type Value } from '../../model/value.js';
 import { checkArray, checkInteger, checkOptionNames, formatValue } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';
-import type { Position } from './position.js';
 
 /** What may go wrong while a system is explored. Each number is a limit for one run. */
 export interface ExploreFaults {
@@ -37,6 +37,15 @@ export interface FaultRules {
   readonly byzantine: ReadonlyMap<number, readonly Value[]>;
   /** Where the search begins. Default: where the system does. */
   readonly from?: Position;
+}
+
+/** Where a run stands, between two moves. */
+export interface Position {
+  readonly locals: readonly Local[];
+  /** Messages in flight; those of a FIFO channel in its order. */
+  readonly messages: readonly { readonly from: number; readonly to: number; readonly message: Value }[];
+  /** Timers that run. */
+  readonly timers: readonly { readonly node: number; readonly name: string }[];
 }
 
 /** The largest budget for a kind of fault. */

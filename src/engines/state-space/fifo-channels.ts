@@ -115,7 +115,8 @@ export class Channels {
     return this.contents.map(({ length }) => length);
   }
 
-  private content(channel: number, content: number): readonly number[] {
+  /** The messages in a channel, oldest first. */
+  content(channel: number, content: number): readonly number[] {
     return this.contents[channel]?.[content] as readonly number[];
   }
 

@@ -138,8 +138,8 @@ export class Behaviour {
     // Most events are ignored, or only noted.
     if (effects.length === 0)
       return [{ next: this.local(node, after), sends: [], runs: [], stops: [], faces: [], calls }];
-    return this.afterTosses(node, after, {
-      waiting: effects,
+    return this.applyEffects(node, after, {
+      effects,
       sends: [],
       timers: new Map(),
       faces: [],
@@ -148,11 +148,11 @@ export class Behaviour {
   }
 
   /** Applies the effects in order, and branches at each toss into every face that it may show. */
-  private afterTosses(node: number, after: Local, soFar: SoFar): readonly LocalTransition[] {
-    const sends = [...soFar.sends];
-    const timers = new Map(soFar.timers);
+  protected applyEffects(node: number, after: Local, partial: PartialStep): readonly LocalTransition[] {
+    const sends = [...partial.sends];
+    const timers = new Map(partial.timers);
     const tosses: Toss[] = [];
-    for (const effect of soFar.waiting) {
+    for (const effect of partial.effects) {
       if (effect.action === 'toss') tosses.push(effect);
       else if (effect.action === 'send') {
         const { to, message } = effect;
@@ -169,7 +169,14 @@ export class Behaviour {
         [...timers].flatMap(([timer, runs]) => (runs === wanted ? timer : []));
       const next = this.local(node, after);
       return [
-        { next, sends, runs: running(true), stops: running(false), faces: soFar.faces, calls: soFar.calls },
+        {
+          next,
+          sends,
+          runs: running(true),
+          stops: running(false),
+          faces: partial.faces,
+          calls: partial.calls,
+        },
       ];
     }
     checkTossSides('explore looks at every face of a toss', node, first);
@@ -178,13 +185,13 @@ export class Behaviour {
       .filter((face) => isPossibleFace(first, face))
       .flatMap((face) => {
         const step = localStep(this.system, node, after, { event: 'toss', name: first.name, face });
-        const waiting = [...others, ...step.effects];
-        const calls = this.keepNew(node, [...soFar.calls, ...step.calls]);
-        return this.afterTosses(node, step.after, {
-          waiting,
+        const effects = [...others, ...step.effects];
+        const calls = this.keepNew(node, [...partial.calls, ...step.calls]);
+        return this.applyEffects(node, step.after, {
+          effects,
           sends,
           timers,
-          faces: [...soFar.faces, face],
+          faces: [...partial.faces, face],
           calls,
         });
       });
@@ -224,8 +231,9 @@ export class Behaviour {
   }
 }
 
-interface SoFar {
-  readonly waiting: readonly Effect[];
+/** A local step whose remaining effects have not been applied yet. */
+export interface PartialStep {
+  readonly effects: readonly Effect[];
   readonly sends: readonly number[];
   readonly timers: ReadonlyMap<number, boolean>;
   readonly faces: readonly number[];

@@ -1,6 +1,6 @@
 import type { Value } from '../../model/value.js';
-import { ArgumentError } from '../../util/errors.js';
 import type { Behaviour, LocalTransition } from './local-transitions.js';
+import type { PendingEvent } from './pending-event.js';
 
 /** Kinds of moves. A move as a number is its kind plus `KINDS` times the number of the node or the pending event. */
 export const MOVE = { start: 0, crash: 1, recover: 2, happen: 3, lose: 4, duplicate: 5, lie: 6 } as const;
@@ -52,9 +52,7 @@ export function buildMove(
   const number = Math.floor(code / KINDS);
   const faces = change && change.faces.length > 0 ? { faces: change.faces } : {};
   if (move === 'start' || move === 'crash' || move === 'recover') return { move, node: number, ...faces };
-  const pending = behaviour.pendingEvents[number];
-  if (pending === undefined) throw new ArgumentError(`There is no message or timer ${number}.`);
-  const { node, event } = pending;
+  const { node, event } = behaviour.pendingEvents[number] as PendingEvent;
   if (event.event === 'timer') return { move: 'timer', node, name: event.name, ...faces };
   const { from, message } = event;
   if (move === 'happen') return { move: 'deliver', from, to: node, message, ...faces };
@@ -68,18 +66,15 @@ export interface EncodedMove {
   readonly choice: number;
 }
 
-/**
- * Decodes a transition from these local states; also returns the node that changes and its next local state, if there is one.
- */
+/** Decodes a move that is made from the given local states. */
 export function decodeMove(
   behaviour: Behaviour,
   locals: readonly number[],
   { code, choice }: EncodedMove,
-): { readonly move: Move; readonly node: number | null; readonly next: number | null } {
+): Move {
   const step = decodeStep(behaviour, code);
   const change = step && behaviour.changes(step.node, locals[step.node] as number, step.event)?.[choice];
-  const move = buildMove(behaviour, code, change ?? undefined, choice);
-  return { move, node: change ? step.node : null, next: change?.next ?? null };
+  return buildMove(behaviour, code, change ?? undefined, choice);
 }
 
 /** The node that takes a step in an encoded move, and the event that it sees; null for a move of the network. */

@@ -6,7 +6,7 @@ import { type ExploreFaults, resolveFaults, silenceByzantineNodes } from './faul
 import { Behaviour } from './local-transitions.js';
 import { decodeMove, type Move } from './moves.js';
 import { advanceRules } from './remaining-faults.js';
-import { initialState, successors } from './successors.js';
+import { StateSpace } from './successors.js';
 
 /**
  * All that can happen next, after some moves: what `explore` would try there, one move for each face that a toss may show. The order
@@ -32,8 +32,7 @@ export function possibleMoves(
   const silent = withPrintOnce(silenceByzantineNodes(system, all));
   const rules = advanceRules(silent, all, checkMoves(moves, system, 'possibleMoves'));
   const behaviour = new Behaviour(silent);
-  const state = initialState(behaviour, rules);
-  return [...successors(behaviour, rules, state)].map(
-    (edge) => decodeMove(behaviour, state.locals, edge).move,
-  );
+  const space = new StateSpace(behaviour, rules);
+  const state = space.initial();
+  return Array.from(space.moves(state), (move) => decodeMove(behaviour, state.locals, move));
 }

@@ -8,10 +8,10 @@ import { buildEnd, evaluateOutcomes } from '../end-state.js';
 import { describeRunSystem, toRunEvent } from '../run-record.js';
 import type { Run, RunEvent, RunMessage } from '../simulate/run.js';
 import { checkMoves, rejectMove } from './check-moves.js';
+import type { Position } from './fault-rules.js';
 import { type ExploreFaults, resolveFaults, silenceByzantineNodes } from './fault-rules.js';
 import { initialLocals } from './initial-locals.js';
 import type { Move } from './moves.js';
-import type { Position } from './position.js';
 
 type Writable<T> = { -readonly [key in keyof T]: T[key] };
 type Message = Writable<RunMessage>;

@@ -1,210 +1,259 @@
-import type { Reduction } from '../explore/reduction/plan-reductions.js';
 import type { FaultRules } from './fault-rules.js';
-import type { Channels } from './fifo-channels.js';
-import { type Behaviour, CRASH, RECOVER, START } from './local-transitions.js';
-import { KINDS, MOVE } from './moves.js';
+import { type Behaviour, CRASH, type LocalTransition, RECOVER, START } from './local-transitions.js';
+import { decodeMove, decodeStep, type EncodedMove, KINDS, MOVE, type Move } from './moves.js';
+import { isMessage, type PendingEvent } from './pending-event.js';
 
-/** A global state as a plain object. */
+/** Copies of one pending event, by its number in the {@link Behaviour}. */
+export interface PendingEntry {
+  readonly event: number;
+  readonly copies: number;
+}
+
+/** An immutable state of the whole system. */
 export interface GlobalState {
+  /** The number of each node's local state. */
   readonly locals: readonly number[];
-  /** How many losses, duplicates, crashes and recoveries may still happen. */
-  readonly left: readonly [number, number, number, number];
-  /** The content of each channel, where these are FIFO. */
-  readonly channels: readonly number[];
-  /** The pending events, and the number of copies of each. */
-  readonly pendingEvents: ReadonlyMap<number, number>;
+  /** The remaining losses, duplications, crashes and recoveries. */
+  readonly budgets: readonly number[];
+  /** Messages in flight and running timers. The messages of a FIFO channel are adjacent, oldest first, one per entry. */
+  readonly pending: readonly PendingEntry[];
 }
 
-/** A transition: the move, as a number, and which of its choices. */
-export interface Edge {
-  readonly code: number;
-  readonly choice: number;
-  readonly to: GlobalState;
+export interface StateSpaceOptions {
   /**
-   * Names an event that must not be postponed for ever (weak fairness): the start of a node, a timer, the arrival of a
-   * message or of the next one in a channel. Null for a fault, which need never happen.
+   * The order of pending events, and therefore of moves. It decides which witness a search finds, but not which states
+   * are reachable.
+   *
+   * - `grouped` (default): oldest first, with all copies of a message at the position of the first.
+   * - `sorted`: by event number, so that equal states have equal lists.
+   * - `age`: oldest first, copy by copy. The timers of a step count as older than its messages.
    */
-  readonly due: string | null;
+  readonly order?: 'grouped' | 'sorted' | 'age';
+  /** Whether a node will ignore an event from this local state on. Such events are dropped from successors. */
+  readonly isDead?: ((node: number, local: number, event: number) => boolean) | undefined;
 }
 
-/** A transition whose state is worked out when it is asked for: who only lists the moves needs none. */
-class Transition implements Edge {
-  readonly code: number;
-  readonly choice: number;
-  readonly due: string | null;
-  readonly #reach: () => GlobalState;
-  #to: GlobalState | undefined;
-
-  constructor(code: number, choice: number, due: string | null, reach: () => GlobalState) {
-    this.code = code;
-    this.choice = choice;
-    this.due = due;
-    this.#reach = reach;
-  }
-
-  get to(): GlobalState {
-    this.#to ??= this.#reach();
-    return this.#to;
-  }
-}
-
-const [LOSE, DUPLICATE, CRASHES, RECOVERIES] = [0, 1, 2, 3] as const;
+const [LOSSES, DUPLICATIONS, CRASHES, RECOVERIES] = [0, 1, 2, 3];
 
 /**
- * The transitions of a state, one by one. The hot loop does the same a thousand times faster, but keeps no transitions.
- * This is for small systems, and for questions that need them, such as liveness.
+ * The successor function of an asynchronous system, on plain objects: `moves` lists what can happen in a state, and `apply`
+ * computes the result. The WebAssembly loop of `explore` implements the same relation much faster, but keeps no transitions.
  */
-export function* successors(behaviour: Behaviour, rules: FaultRules, state: GlobalState): Generator<Edge> {
-  const { locals, left, pendingEvents } = state;
-  const { channels } = behaviour;
+export class StateSpace {
+  readonly behaviour: Behaviour;
+  private readonly rules: FaultRules;
+  private readonly order: StateSpaceOptions['order'];
+  private readonly isDead: StateSpaceOptions['isDead'];
+  private readonly queues: number[] = [];
+  private lies: readonly number[] | undefined;
 
-  function* steps(
-    node: number,
-    event: number,
-    code: number,
-    /** Takes what happens out of the pending events, and returns all else as it is before the step. */
-    before: (counts: Map<number, number>) => GlobalState,
-    due: string | null,
-  ): Generator<Edge> {
-    const changes = behaviour.changes(node, locals[node] as number, event) ?? [];
-    for (const [choice, change] of changes.entries()) {
-      yield new Transition(code, choice, due, () => {
-        const counts = new Map(pendingEvents);
-        const from = before(counts);
-        const contents = [...from.channels];
-        for (const pending of change.sends) put(channels, contents, counts, pending);
-        for (const timer of change.stops) counts.delete(timer);
-        for (const timer of change.runs) counts.set(timer, 1);
-        const locals = from.locals.with(node, change.next);
-        return { locals, left: from.left, channels: contents, pendingEvents: counts };
-      });
+  constructor(
+    behaviour: Behaviour,
+    rules: FaultRules,
+    { order = 'grouped', isDead }: StateSpaceOptions = {},
+  ) {
+    this.behaviour = behaviour;
+    this.rules = rules;
+    this.order = order;
+    this.isDead = isDead;
+  }
+
+  initial(): GlobalState {
+    const { behaviour } = this;
+    const { from: position, lose, duplicate, crash, recover } = this.rules;
+    const pending: PendingEntry[] = [];
+    for (const { from, to, message } of position?.messages ?? []) {
+      this.schedule(pending, behaviour.pending({ node: to, event: { event: 'message', from, message } }));
     }
+    for (const { node, name } of position?.timers ?? []) {
+      this.schedule(pending, behaviour.pending({ node, event: { event: 'timer', name } }));
+    }
+    const locals = position?.locals.map((local, node) => behaviour.local(node, local)) ?? behaviour.beginning;
+    return { locals, budgets: [lose, duplicate, crash, recover], pending };
   }
-  const may = (budget: number): boolean => (left[budget] as number) > 0;
-  const spent = (budget: number): GlobalState => ({
-    ...state,
-    left: left.with(budget, (left[budget] as number) - 1) as unknown as GlobalState['left'],
-  });
-  const count = (counts: Map<number, number>, pending: number, by: number): void => {
-    const copies = (counts.get(pending) ?? 0) + by;
-    if (copies > 0) counts.set(pending, copies);
-    else counts.delete(pending);
-  };
-  const counted = (from: GlobalState, pending: number, by: number): GlobalState => {
-    const counts = new Map(from.pendingEvents);
-    count(counts, pending, by);
-    return { ...from, pendingEvents: counts };
-  };
-  const move = (kind: keyof typeof MOVE, number: number): number => MOVE[kind] + KINDS * number;
-  const fault = (kind: keyof typeof MOVE, number: number, choice: number, reach: () => GlobalState): Edge =>
-    new Transition(move(kind, number), choice, null, reach);
 
-  for (const node of locals.keys()) {
-    yield* steps(node, START, move('start', node), () => state, `start ${node}`);
-  }
-  for (const pending of pendingEvents.keys()) {
-    const { node, event } = behaviour.pendingEvents[pending] as (typeof behaviour.pendingEvents)[number];
-    const without = (counts: Map<number, number>) => {
-      count(counts, pending, -1);
-      return state;
-    };
-    yield* steps(node, pending, move('happen', pending), without, `${event.event} ${pending}`);
-    if (event.event === 'timer') continue;
-    if (may(LOSE)) yield fault('lose', pending, 0, () => counted(spent(LOSE), pending, -1));
-    if (may(DUPLICATE)) yield fault('duplicate', pending, 0, () => counted(spent(DUPLICATE), pending, 1));
-  }
-  for (const [channel, content] of state.channels.entries()) {
-    if (!channels || !content) continue;
-    const pending = channels.head(channel, content);
-    const holds = (from: GlobalState, held: number): GlobalState => ({
-      ...from,
-      channels: from.channels.with(channel, held),
+  /**
+   * Lists the enabled moves: starts, pending events with their losses and duplications, Byzantine messages, and then crashes and
+   * recoveries. Handlers run lazily, so a caller that stops early never sees the errors of later moves.
+   *
+   * @throws ProtocolError if a handler breaks a rule
+   */
+  *moves({ locals, budgets, pending }: GlobalState): Generator<EncodedMove> {
+    const { behaviour } = this;
+    const countOutcomes = (node: number, event: number): number =>
+      behaviour.changes(node, locals[node] as number, event)?.length ?? 0;
+    const encode = (kind: number, number: number, choice: number) => ({
+      code: kind + KINDS * number,
+      choice,
     });
-    const rest = () => holds(state, channels.rest(channel, content));
-    const node = channels.receivers[channel] as number;
-    yield* steps(node, pending, move('happen', pending), rest, `channel ${channel}`);
-    for (const { pending: lost, place, left } of may(LOSE) ? channels.losses(channel, content) : []) {
-      yield fault('lose', lost, place, () => holds(spent(LOSE), left));
+
+    for (let node = 0; node < locals.length; node++) {
+      for (let i = 0, n = countOutcomes(node, START); i < n; i++) yield encode(MOVE.start, node, i);
     }
-    for (const { pending: doubled, place, left } of may(DUPLICATE)
-      ? channels.doubles(channel, content)
-      : []) {
-      yield fault('duplicate', doubled, place, () => holds(spent(DUPLICATE), left));
+    for (let at = 0, place = 0; at < pending.length; at++) {
+      const { event } = pending[at] as PendingEntry;
+      const previous = at > 0 ? (pending[at - 1] as PendingEntry).event : undefined;
+      place = previous !== undefined && this.queueOf(previous) === this.queueOf(event) ? place + 1 : 0;
+      // Equal messages have equal moves, unless their positions in a FIFO channel tell them apart.
+      const isScattered = this.order === 'age' && this.queueOf(event) >= 0;
+      if (isScattered ? indexOf(pending, event) < at : previous === event) continue;
+      const details = behaviour.pendingEvents[event] as PendingEvent;
+      const outcomes = place === 0 ? countOutcomes(details.node, event) : 0;
+      for (let i = 0; i < outcomes; i++) yield encode(MOVE.happen, event, i);
+      if (!isMessage(details)) continue;
+      if (budgets[LOSSES]) yield encode(MOVE.lose, event, place);
+      if (budgets[DUPLICATIONS]) yield encode(MOVE.duplicate, event, place);
+    }
+    this.lies ??= listByzantineMessages(behaviour, this.rules);
+    for (const lie of this.lies) if (indexOf(pending, lie) < 0) yield encode(MOVE.lie, lie, 0);
+    for (const node of this.rules.crashing) {
+      if (budgets[CRASHES] && countOutcomes(node, CRASH)) yield encode(MOVE.crash, node, 0);
+      const outcomes = budgets[RECOVERIES] ? countOutcomes(node, RECOVER) : 0;
+      for (let i = 0; i < outcomes; i++) yield encode(MOVE.recover, node, i);
     }
   }
-  for (const [node, messages] of rules.byzantine) {
-    for (const other of locals.keys()) {
-      for (const message of other === node ? [] : messages) {
-        const pending = behaviour.pending({ node: other, event: { event: 'message', from: node, message } });
-        if (!pendingEvents.has(pending)) yield fault('lie', pending, 0, () => counted(state, pending, 1));
-      }
+
+  /**
+   * Returns the state after a move, which must be enabled.
+   *
+   * @throws ProtocolError if a handler breaks a rule
+   */
+  apply(state: GlobalState, { code, choice }: EncodedMove): GlobalState {
+    const { behaviour } = this;
+    const kind = code % KINDS;
+    const subject = Math.floor(code / KINDS);
+    let { locals, budgets } = state;
+    let pending = state.pending.slice();
+    const spend = (budget: number) => budgets.with(budget, (budgets[budget] as number) - 1);
+
+    if (kind === MOVE.happen) removeCopy(pending, indexOf(pending, subject));
+    else if (kind === MOVE.lie) this.schedule(pending, subject);
+    else if (kind === MOVE.recover) budgets = spend(RECOVERIES);
+    else if (kind === MOVE.crash) {
+      budgets = spend(CRASHES);
+      pending = pending.filter(({ event }) => !behaviour.timers[subject]?.includes(event));
+    } else if (kind !== MOVE.start) {
+      const queue = this.queueOf(subject);
+      const at = pending.findIndex(({ event }) => this.queueOf(event) === queue) + choice;
+      budgets = spend(kind === MOVE.lose ? LOSSES : DUPLICATIONS);
+      if (kind === MOVE.lose) removeCopy(pending, at);
+      else if (queue < 0) pending.splice(at, 0, { event: subject, copies: 1 });
+      else this.schedule(pending, subject);
     }
+
+    const step = decodeStep(behaviour, code);
+    if (step !== null) {
+      const outcomes = behaviour.changes(step.node, locals[step.node] as number, step.event) ?? [];
+      const { next, sends, runs, stops } = outcomes[choice] as LocalTransition;
+      locals = locals.with(step.node, next);
+      if (stops.length > 0) pending = pending.filter(({ event }) => !stops.includes(event));
+      if (this.order !== 'age') for (const message of sends) this.schedule(pending, message);
+      // A timer that is set again keeps its position, so resetting it cannot postpone it for ever.
+      for (const timer of runs) if (indexOf(pending, timer) < 0) this.schedule(pending, timer);
+      if (this.order === 'age') for (const message of sends) this.schedule(pending, message);
+    }
+    return this.dropDeadEvents({ locals, budgets, pending });
   }
-  for (const node of rules.crashing) {
-    if (may(CRASHES)) {
-      const stopped = (counts: Map<number, number>) => {
-        for (const timer of behaviour.timers[node] ?? []) counts.delete(timer);
-        return spent(CRASHES);
-      };
-      yield* steps(node, CRASH, move('crash', node), stopped, null);
+
+  /** Adds one copy of an event to a list of pending events, at the position that the order gives it. */
+  schedule(pending: PendingEntry[], event: number): void {
+    const known = this.order === 'age' || this.queueOf(event) < 0 ? -1 : indexOf(pending, event);
+    if (known >= 0) {
+      pending[known] = { event, copies: (pending[known] as PendingEntry).copies + 1 };
+      return;
     }
-    if (may(RECOVERIES)) yield* steps(node, RECOVER, move('recover', node), () => spent(RECOVERIES), null);
+    const rank = this.rank(event);
+    let at = pending.length;
+    for (; at > 0 && this.rank((pending[at - 1] as PendingEntry).event) > rank; at--)
+      pending[at] = pending[at - 1] as PendingEntry;
+    pending[at] = { event, copies: 1 };
+  }
+
+  dropDeadEvents(state: GlobalState): GlobalState {
+    const { isDead, behaviour } = this;
+    if (isDead === undefined) return state;
+    const { locals, budgets } = state;
+    const pending = state.pending.filter(({ event }) => {
+      const { node } = behaviour.pendingEvents[event] as PendingEvent;
+      return !isDead(node, locals[node] as number, event);
+    });
+    return { locals, budgets, pending };
+  }
+
+  /** Returns a string that is equal for two states exactly if they differ at most in the age of their events. */
+  key({ locals, budgets, pending }: GlobalState): string {
+    let key = `${locals.join()};${budgets.join()};`;
+    // The sort is stable, so FIFO channels keep their order.
+    const sorted = pending.toSorted((a, b) => this.queueOf(a.event) - this.queueOf(b.event));
+    for (const { event, copies } of sorted) key += `${event},${copies},`;
+    return key;
+  }
+
+  /**
+   * Identifies what a move does for weak fairness: it starts a node, fires a timer, delivers a message, or advances a FIFO
+   * channel. Returns null for a fault, which never has to happen.
+   */
+  fairnessKey({ code }: EncodedMove): number | null {
+    const kind = code % KINDS;
+    if (kind !== MOVE.happen) return kind === MOVE.start ? code : null;
+    const queue = this.queueOf(Math.floor(code / KINDS));
+    return queue < 0 ? queue : code;
+  }
+
+  /** Decodes a path that begins in the initial state. */
+  decodePath(path: readonly EncodedMove[]): Move[] {
+    let state = this.initial();
+    return path.map((encoded) => {
+      const move = decodeMove(this.behaviour, state.locals, encoded);
+      state = this.apply(state, encoded);
+      return move;
+    });
+  }
+
+  /** The messages of a FIFO channel share a negative queue number. Any other event is a queue by itself. */
+  private queueOf(number: number): number {
+    let queue = this.queues[number];
+    if (queue === undefined) {
+      const { channels, pendingEvents, system } = this.behaviour;
+      const { node, event } = pendingEvents[number] as PendingEvent;
+      queue = channels && event.event === 'message' ? -1 - (event.from * system.nodes + node) : number;
+      this.queues[number] = queue;
+    }
+    return queue;
+  }
+
+  /** Pending events are sorted by rank, and then by age. Unless the order is `sorted`, channels come last, in order of first use. */
+  private rank(event: number): number {
+    const queue = this.queueOf(event);
+    if (this.order === 'sorted') return queue;
+    return queue < 0 ? (this.behaviour.channels?.of(event) as number) : -1;
   }
 }
 
-/** Puts a message on its way: into its channel, where these are FIFO, or among the others. */
-function put(
-  channels: Channels | undefined,
-  contents: number[],
-  counts: Map<number, number>,
-  message: number,
-): void {
-  if (channels) {
-    const channel = channels.of(message);
-    contents[channel] = channels.with(channel, contents[channel] ?? 0, message);
-  } else counts.set(message, (counts.get(message) ?? 0) + 1);
+function indexOf(pending: readonly PendingEntry[], event: number): number {
+  for (let at = 0; at < pending.length; at++) if ((pending[at] as PendingEntry).event === event) return at;
+  return -1;
 }
 
-/** The state that a search begins in. */
-export function initialState(behaviour: Behaviour, { from, ...rules }: FaultRules): GlobalState {
+function removeCopy(pending: PendingEntry[], at: number): void {
+  const { event, copies } = pending[at] as PendingEntry;
+  if (copies > 1) pending[at] = { event, copies: copies - 1 };
+  else pending.splice(at, 1);
+}
+
+/** Counts the copies of each pending event. */
+export function countCopies({ pending }: GlobalState): Map<number, number> {
   const counts = new Map<number, number>();
-  const contents: number[] = [];
-  for (const { from: sender, to, message } of from?.messages ?? []) {
-    const pending = behaviour.pending({ node: to, event: { event: 'message', from: sender, message } });
-    put(behaviour.channels, contents, counts, pending);
-  }
-  for (const { node, name } of from?.timers ?? []) {
-    counts.set(behaviour.pending({ node, event: { event: 'timer', name } }), 1);
-  }
-  return {
-    locals: from?.locals.map((local, node) => behaviour.local(node, local)) ?? behaviour.beginning,
-    left: [rules.lose, rules.duplicate, rules.crash, rules.recover],
-    channels: contents,
-    pendingEvents: counts,
-  };
+  for (const { event, copies } of pending) counts.set(event, (counts.get(event) ?? 0) + copies);
+  return counts;
 }
 
-/** A state without the pending events that are dead in it. */
-export function dropDeadEvents(
-  { pendingEvents }: Behaviour,
-  state: GlobalState,
-  isDead: Reduction['isDead'],
-): GlobalState {
-  if (isDead === undefined) return state;
-  const alive = [...state.pendingEvents].filter(([pending]) => {
-    const { node } = pendingEvents[pending] as (typeof pendingEvents)[number];
-    return !isDead(node, state.locals[node] as number, pending);
+/** Numbers every message that a Byzantine node may send to another node. */
+export function listByzantineMessages(behaviour: Behaviour, { byzantine }: FaultRules): number[] {
+  return [...byzantine].flatMap(([from, messages]) => {
+    const others = behaviour.locals.flatMap((_, node) => (node === from ? [] : node));
+    return others.flatMap((node) =>
+      messages.map((message) => behaviour.pending({ node, event: { event: 'message', from, message } })),
+    );
   });
-  return { ...state, pendingEvents: new Map(alive) };
-}
-
-/** A text that is the same for equal states, and only for these. */
-export function stateKey({ locals, left, channels, pendingEvents }: GlobalState): string {
-  let key = `${locals.join()};${left.join()};`;
-  // A channel that was never used equals an empty one.
-  for (const [channel, content] of channels.entries()) if (content) key += `${channel},${content},`;
-  key += ';';
-  for (const pending of [...pendingEvents.keys()].sort((a, b) => a - b))
-    key += `${pending},${pendingEvents.get(pending)},`;
-  return key;
 }

@@ -4,13 +4,7 @@ import { buildEnd } from '../../../src/engines/end-state.js';
 import { resolveFaults } from '../../../src/engines/state-space/fault-rules.js';
 import { Behaviour } from '../../../src/engines/state-space/local-transitions.js';
 import { buildMove, decodeStep } from '../../../src/engines/state-space/moves.js';
-import {
-  type Edge,
-  type GlobalState,
-  initialState,
-  stateKey,
-  successors,
-} from '../../../src/engines/state-space/successors.js';
+import { type GlobalState, StateSpace } from '../../../src/engines/state-space/successors.js';
 import {
   cancelTimer,
   decide,
@@ -132,17 +126,22 @@ test('strongly connected components, in order', () => {
 function graphOf(system: System, faults: object) {
   const rules = resolveFaults(faults, system);
   const behaviour = new Behaviour(system);
-  const first = initialState(behaviour, rules);
-  const states = new Map<string, GlobalState>([[stateKey(first), first]]);
-  const edges = new Map<string, (Edge & { readonly key: string })[]>();
+  const space = new StateSpace(behaviour, rules);
+  const first = space.initial();
+  const states = new Map<string, GlobalState>([[space.key(first), first]]);
+  const edges = new Map<
+    string,
+    { code: number; choice: number; due: number | null; to: GlobalState; key: string }[]
+  >();
   for (const [key, state] of states) {
-    const all = [...successors(behaviour, rules, state)].map(({ code, choice, due, to }) => {
-      return { code, choice, due, to, key: stateKey(to) };
+    const all = [...space.moves(state)].map((move) => {
+      const to = space.apply(state, move);
+      return { ...move, due: space.fairnessKey(move), to, key: space.key(to) };
     });
     edges.set(key, all);
     for (const edge of all) if (!states.has(edge.key)) states.set(edge.key, edge.to);
   }
-  return { behaviour, first: stateKey(first), states, edges };
+  return { behaviour, first: space.key(first), states, edges };
 }
 type Graph = ReturnType<typeof graphOf>;
 
@@ -184,7 +183,7 @@ test('the transitions one by one are those of the fast search, and lassos are wh
 
 const holdsAt = ({ behaviour, states }: Graph, key: string, property: Property, system: System): boolean =>
   property.holds(buildEnd(system, behaviour.localStates((states.get(key) as GlobalState).locals)), system);
-const dueAt = ({ edges }: Graph, key: string): Set<string> =>
+const dueAt = ({ edges }: Graph, key: string): Set<number> =>
   new Set((edges.get(key) ?? []).flatMap(({ due }) => due ?? []));
 
 /** Whether some fair run avoids it for ever: by who can reach whom, in a table. */
@@ -228,7 +227,7 @@ function checkLasso(
 ): void {
   let key = graph.first;
   const keys = [key];
-  const taken: (string | null)[] = [];
+  const taken: (number | null)[] = [];
   for (const move of moves) {
     const edge = (graph.edges.get(key) ?? []).find((one) => {
       const step = decodeStep(graph.behaviour, one.code);

@@ -32,7 +32,7 @@ export function recordDeadEvents(search: Search): void {
   const sent = new Set([
     ...behaviour.scheduled,
     ...subject.lies,
-    ...search.globalState(0).pendingEvents.keys(),
+    ...search.globalState(0).pending.map(({ event }) => event),
   ]);
   const { activity, pendingEvents, locals } = behaviour;
   for (const [pending, { node, event }] of pendingEvents.entries()) {

@@ -1,6 +1,6 @@
 import type { ChannelFault, Channels } from '../../state-space/fifo-channels.js';
 import type { Field, Layout } from './bit-layout.js';
-import type { Overflow } from './outgrown.js';
+import type { Overflow } from './field-widths.js';
 import type { WasmInstance } from './wasm-instance.js';
 
 /** What stands for "there is no room" where 0 is an answer. */

@@ -1,7 +1,18 @@
 import type { Behaviour } from '../../state-space/local-transitions.js';
 import { isMessage } from '../../state-space/pending-event.js';
 import { bitsFor, type Field, type Layout, type Widths, WORD } from './bit-layout.js';
-import type { Overflow } from './outgrown.js';
+
+/** What a layout has no room for. */
+export type Overflow =
+  | { readonly node: number }
+  /** Pending events with more copies than their fields can count. */
+  | { readonly pendingEvents: readonly number[] }
+  /** A channel with more contents than its field can tell apart. */
+  | { readonly channel: number }
+  /** New pending events, or channels. */
+  | { readonly more: true }
+  /** More steps. */
+  | { readonly steps: true };
 
 /** How many local states each node has had, how many contents each channel, and how many pending events there were. */
 export interface Sizes {

@@ -1,6 +1,6 @@
 import type { PackedCanonicaliser } from '../symmetry/packed-canonical-form.js';
 import { createRepacker, type Layout } from './bit-layout.js';
-import type { Overflow } from './outgrown.js';
+import type { Overflow } from './field-widths.js';
 import { type SearchProblem, TransitionTables } from './transition-tables.js';
 import { PORTION, type WasmInstance } from './wasm-instance.js';
 

@@ -14,7 +14,7 @@ import { writeSwapTables } from '../symmetry/swap-tables.js';
 import { SymmetricBehaviour } from '../symmetry/symmetric-behaviour.js';
 import type { Field, Layout } from './bit-layout.js';
 import { ChannelOperations } from './channel-operations.js';
-import type { Overflow } from './outgrown.js';
+import type { Overflow } from './field-widths.js';
 import { type HostCalls, type Sharing, WasmInstance } from './wasm-instance.js';
 
 /** What a search is about, but for its layout. */

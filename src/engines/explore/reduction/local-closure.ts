@@ -1,6 +1,5 @@
 import type { System } from '../../../model/system.js';
 import { ArgumentError, ProtocolError } from '../../../util/errors.js';
-import { listByzantineMessages } from '../../state-space/byzantine-messages.js';
 import type { FaultRules } from '../../state-space/fault-rules.js';
 import {
   Behaviour,
@@ -9,6 +8,7 @@ import {
   RECOVER,
   START,
 } from '../../state-space/local-transitions.js';
+import { listByzantineMessages } from '../../state-space/successors.js';
 
 /**
  * What a node does in a local state on an event: null where it cannot happen, 'breaks' where a handler broke a rule.

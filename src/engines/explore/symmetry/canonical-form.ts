@@ -1,3 +1,4 @@
+import { countCopies, type GlobalState } from '../../state-space/successors.js';
 import { mixBits } from './sort-keys.js';
 import { applySwap, type Swap } from './swap.js';
 import type { SymmetricBehaviour } from './symmetric-behaviour.js';
@@ -197,4 +198,17 @@ function textOf({ locals, pendingEvents, times, count }: UnpackedState): string 
     (_, i) => [pendingEvents[i] as number, times[i] as number] as const,
   );
   return `${locals.join()};${under.sort(([a], [b]) => a - b).join()}`;
+}
+
+/** Returns a function that maps a plain state to the representative of its orbit. */
+export function createStateCanonicaliser(behaviour: SymmetricBehaviour): (state: GlobalState) => GlobalState {
+  const { canonicalise } = createCanonicaliser(behaviour);
+  return (state) => {
+    const counts = countCopies(state);
+    const locals = Int32Array.from(state.locals);
+    const [pendingEvents, times] = [Int32Array.from(counts.keys()), Int32Array.from(counts.values())];
+    canonicalise({ locals, pendingEvents, times, count: counts.size });
+    const pending = Array.from(pendingEvents, (event, i) => ({ event, copies: times[i] as number }));
+    return { ...state, locals: [...locals], pending };
+  };
 }

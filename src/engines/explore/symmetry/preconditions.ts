@@ -1,9 +1,9 @@
 import type { System } from '../../../model/system.js';
 import { ArgumentError } from '../../../util/errors.js';
-import { listByzantineMessages } from '../../state-space/byzantine-messages.js';
 import type { FaultRules } from '../../state-space/fault-rules.js';
 import type { Activity } from '../../state-space/handler-activity.js';
 import type { Property } from '../../state-space/properties.js';
+import { listByzantineMessages } from '../../state-space/successors.js';
 import { applySwap } from './swap.js';
 import { SymmetricBehaviour } from './symmetric-behaviour.js';
 

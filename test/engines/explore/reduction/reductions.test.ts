@@ -4,12 +4,7 @@ import { planReductions } from '../../../../src/engines/explore/reduction/plan-r
 import { resolveFaults, silenceByzantineNodes } from '../../../../src/engines/state-space/fault-rules.js';
 import { Behaviour } from '../../../../src/engines/state-space/local-transitions.js';
 import { KINDS, MOVE } from '../../../../src/engines/state-space/moves.js';
-import {
-  type GlobalState,
-  initialState,
-  stateKey,
-  successors,
-} from '../../../../src/engines/state-space/successors.js';
+import { type GlobalState, StateSpace } from '../../../../src/engines/state-space/successors.js';
 import { referencePaxos, referencePaxosFaults } from '../../../../src/experiments/paxos/reference-paxos.js';
 import {
   always,
@@ -128,37 +123,40 @@ test('what is said to commute does, for as long as it is put off, on random prot
     const { reductionOf } = planReductions(rules, { partialOrder: true }, system, [consistency]);
     const behaviour = new Behaviour(system);
     const isEnough = reductionOf?.(behaviour).isEnough;
-    const first = initialState(behaviour, rules);
-    const states = new Map([[stateKey(first), first]]);
+    const space = new StateSpace(behaviour, rules);
+    const successors = (state: GlobalState) =>
+      Array.from(space.moves(state), (move) => ({ ...move, to: space.apply(state, move) }));
+    const first = space.initial();
+    const states = new Map([[space.key(first), first]]);
     /** Where a message must commute with all else: by its number and the state. */
     const waiting = new Map<string, { readonly pending: number; readonly state: GlobalState }>();
     const add = (pending: number, state: GlobalState): void => {
-      if (waiting.size < 300) waiting.set(`${pending} ${stateKey(state)}`, { pending, state });
+      if (waiting.size < 300) waiting.set(`${pending} ${space.key(state)}`, { pending, state });
     };
     for (const state of states.values()) {
       if (states.size > 300) break;
-      for (const { to } of successors(behaviour, rules, state)) states.set(stateKey(to), to);
-      for (const pending of state.pendingEvents.keys()) {
+      for (const { to } of successors(state)) states.set(space.key(to), to);
+      for (const { event: pending } of state.pending) {
         const node = behaviour.pendingEvents[pending]?.node as number;
         if (isEnough?.(node, state.locals[node] as number, pending)) add(pending, state);
       }
     }
     for (const { pending, state } of waiting.values()) {
       const own = [MOVE.happen, MOVE.lose, MOVE.duplicate].map((kind) => kind + KINDS * pending);
-      const edges = [...successors(behaviour, rules, state)];
+      const edges = successors(state);
       const [delivered, ...more] = edges.filter(({ code }) => code === MOVE.happen + KINDS * pending);
       expect(more).toEqual([]);
       for (const { code, choice, to } of edges) {
         if (own.includes(code)) continue;
         const after = (from: GlobalState | undefined, move: number, which: number) => {
-          const next = [...successors(behaviour, rules, from as GlobalState)];
+          const next = successors(from as GlobalState);
           return next.find((edge) => edge.code === move && edge.choice === which)?.to;
         };
         const [one, other] = [
           after(delivered?.to, code, choice),
           after(to, MOVE.happen + KINDS * pending, 0),
         ];
-        expect(one && stateKey(one), `seed ${seed}`).toBe(other && stateKey(other));
+        expect(one && space.key(one), `seed ${seed}`).toBe(other && space.key(other));
         expect(one).toBeDefined();
         compared += 1;
         add(pending, to);
