@@ -64,7 +64,7 @@ export function* searchForHint(
   const endings = new Map<string, boolean>();
   const hasEnded = ({ locals, pending }: GlobalState): boolean => {
     const isAtRest = atRest.length > 0 && pending.length === 0;
-    const key = String.fromCharCode(Number(isAtRest), ...locals);
+    const key = `${isAtRest} ${locals.join()}`;
     let answer = endings.get(key);
     if (answer === undefined) {
       answer = findEndingProperty(game, buildEnd(system, behaviour.localStates(locals)), isAtRest) !== null;
@@ -93,20 +93,22 @@ function* findShortestEnding(
   hasEnded: (state: GlobalState) => boolean,
   maxStates: number,
 ): Generator<undefined, SearchResult> {
-  const root = encodeState(initial);
+  const root = encodeState(initial) as string;
+  let isExact = true;
   const tree = new SearchTree<string, EncodedMove>(root, root);
   const { states } = tree;
   for (let from = 0; from < states.length; from++) {
     if (from % STATES_PER_YIELD === STATES_PER_YIELD - 1) yield;
     const state = decodeState(space, states[from] as string);
     if (hasEnded(state)) return { path: tree.pathTo(from), states: states.length, isComplete: false };
-    if (states.length > maxStates) return { path: null, states: states.length, isComplete: false };
+    if (states.length > maxStates) break;
     for (const move of space.moves(state)) {
       const next = encodeState(space.apply(state, move));
-      tree.add(next, next, from, move);
+      if (next === null) isExact = false;
+      else tree.add(next, next, from, move);
     }
   }
-  return { path: null, states: states.length, isComplete: true };
+  return { path: null, states: states.length, isComplete: isExact && states.length <= maxStates };
 }
 
 /** Searches depth first for `length` moves during which the game does not end. */
@@ -122,7 +124,7 @@ function findLongRun(
   const extend = (state: GlobalState, remaining: number): readonly EncodedMove[] | null => {
     if (hasEnded(state)) return null;
     if (remaining <= 0) return [];
-    const key = encodeState(state);
+    const key = encodeState(state) ?? space.key(state);
     if (failures.size > maxStates || (failures.get(key) ?? Number.POSITIVE_INFINITY) <= remaining)
       return null;
     for (const move of space.moves(state)) {
@@ -139,12 +141,12 @@ function findLongRun(
 /** The largest character code. As a budget it means unlimited. */
 const MAX_CODE = 0xffff;
 
-/** Encodes a state with one character per number, which takes far less memory than the object. */
-function encodeState({ locals, budgets, pending }: GlobalState): string {
+/** Encodes a state with one character per number, which takes far less memory than the object; null if a number is too large. */
+function encodeState({ locals, budgets, pending }: GlobalState): string | null {
   const codes = locals.slice();
   for (const budget of budgets) codes.push(Math.min(budget, MAX_CODE));
   for (const { event, copies } of pending) for (let i = 0; i < copies; i++) codes.push(event);
-  return String.fromCharCode(...codes);
+  return codes.some((code) => code > MAX_CODE) ? null : String.fromCharCode(...codes);
 }
 
 function decodeState(space: StateSpace, text: string): GlobalState {

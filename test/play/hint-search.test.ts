@@ -106,3 +106,12 @@ test('where there is too much to look at, it says so', () => {
   const game = gameOf(referencePaxos({ leaders: 2, acceptors: 2 }), { properties: [consistency] });
   expect(wayOn(game, [], 100)).toMatchObject({ moves: null, never: false });
 });
+
+test('more local states than a character can number are not reported as never', () => {
+  const counter = role<{ n: number }, never>({
+    start: () => [{ n: 0 }, setTimer('tick', 1)],
+    timer: { tick: ({ n }) => [{ n: n + 1 }, setTimer('tick', 1)] },
+  });
+  const far = sometimes<{ n: number }>('far', ({ nodes: [one] }) => one?.state?.n === 70_000);
+  expect(wayOn(gameOf(system({ nodes: 1, role: counter }), { properties: [far] }), []).never).toBe(false);
+});
