@@ -51,7 +51,7 @@ export function findBivalentSchedule(finder: DecisionSearch, steps: number): Sch
 /** The event that is due the longest, after as few others as possible, so that both decisions are still possible. */
 function stepFrom(finder: DecisionSearch, start: Configuration) {
   const { all } = finder;
-  const oldest = all.due(start).find((event) => all.isEnabled(start, event));
+  const oldest = all.pickEvent(start, () => 0);
   if (oldest === undefined) return null;
   const queue: { readonly at: Configuration; readonly events: readonly number[] }[] = [
     { at: start, events: [] },

@@ -4,7 +4,8 @@ import {
   type LocalTransition,
   type PartialStep,
 } from '../../engines/state-space/local-transitions.js';
-import { buildMove, KINDS, MOVE, type Move } from '../../engines/state-space/moves.js';
+import { buildMove, decodeStep, KINDS, MOVE, type Move } from '../../engines/state-space/moves.js';
+import type { PendingEvent } from '../../engines/state-space/pending-event.js';
 import { type GlobalState, StateSpace } from '../../engines/state-space/successors.js';
 import type { Local } from '../../model/local-step.js';
 import type { System } from '../../model/system.js';
@@ -12,6 +13,9 @@ import type { Value } from '../../model/value.js';
 
 /** The proof's name for a global state. */
 export type Configuration = GlobalState;
+
+/** What triggers an event: the sender of a message, a timer, or a start. */
+export type Cause = number | 'timer' | 'start';
 
 /** Thrown when a node tosses a coin, since the proof needs a deterministic protocol. */
 export class CoinTossed extends Error {
@@ -49,7 +53,6 @@ class DeterministicBehaviour extends Behaviour {
 export class Configurations {
   readonly system: System;
   readonly space: StateSpace;
-  private readonly descriptions: EventDescription[] = [];
 
   constructor(system: System) {
     this.system = system;
@@ -60,12 +63,7 @@ export class Configurations {
 
   /** Returns the node at which an event happens. */
   nodeOf(event: number): number {
-    return this.describe(event).node;
-  }
-
-  describe(event: number): EventDescription {
-    this.descriptions[event] ??= describeMove(buildMove(this.space.behaviour, event, undefined, 0));
-    return this.descriptions[event];
+    return decodeStep(this.space.behaviour, event)?.node as number;
   }
 
   decisions(configuration: Configuration, node: number): readonly Value[] {
@@ -82,9 +80,24 @@ export class Configurations {
     return due;
   }
 
-  /** Tests whether a due event can happen now. */
-  isEnabled(configuration: Configuration, event: number): boolean {
-    return event % KINDS === MOVE.start || this.local(configuration, this.nodeOf(event)).started;
+  /** Returns the oldest enabled event of the lowest rank. An infinite rank excludes an event. */
+  pickEvent(configuration: Configuration, rank: (node: number, cause: Cause) => number): number | undefined {
+    let picked: number | undefined;
+    let best = Infinity;
+    for (let node = 0; node < this.system.nodes; node++) {
+      if (this.local(configuration, node).started || rank(node, 'start') >= best) continue;
+      picked = MOVE.start + KINDS * node;
+      best = rank(node, 'start');
+    }
+    for (const entry of configuration.pending) {
+      if (best === 0) break;
+      const { node, event } = this.space.behaviour.pendingEvents[entry.event] as PendingEvent;
+      const value = rank(node, event.event === 'message' ? event.from : 'timer');
+      if (value >= best || !this.local(configuration, node).started) continue;
+      picked = MOVE.happen + KINDS * entry.event;
+      best = value;
+    }
+    return picked;
   }
 
   after(configuration: Configuration, event: number): Configuration {
@@ -100,12 +113,3 @@ export class Configurations {
     return this.space.behaviour.locals[node]?.[locals[node] as number] as Local;
   }
 }
-
-interface EventDescription {
-  readonly node: number;
-  /** The sender of a message, or else the kind of event. */
-  readonly cause: number | string;
-}
-
-const describeMove = (move: Move): EventDescription =>
-  'node' in move ? { node: move.node, cause: move.move } : { node: move.to, cause: move.from };

@@ -1,5 +1,5 @@
 import type { Violation } from '../refutation.js';
-import type { Configuration, Configurations } from './configurations.js';
+import type { Cause, Configuration, Configurations } from './configurations.js';
 import { findViolation } from './safety-conditions.js';
 
 /** A schedule that is easy to follow: one node takes no steps, and what concerns another one comes first. */
@@ -69,23 +69,13 @@ export class DecisionSearch {
     const events: number[] = [];
     let end = start;
     // Timers run out only where nothing else can happen: so the way is short.
-    const rank = (event: number): number => {
-      const { node, cause } = all.describe(event);
-      if (node === silent) return Infinity;
-      return (cause === 'timer' ? 2 : 0) + (node === first || cause === first ? 0 : 1);
-    };
+    const rank = (node: number, cause: Cause): number =>
+      node === silent ? Infinity : (cause === 'timer' ? 2 : 0) + (node === first || cause === first ? 0 : 1);
     for (;;) {
       const decider = end.locals.findIndex((_, node) => all.decisions(end, node).length > 0);
       const decided = (decider < 0 ? undefined : all.decisions(end, decider)[0]) as 0 | 1 | undefined;
       if (decided !== undefined || events.length === longest) return { events, end, decided };
-      let next: number | undefined;
-      let best = Infinity;
-      for (const event of all.due(end)) {
-        if (rank(event) >= best || !all.isEnabled(end, event)) continue;
-        next = event;
-        best = rank(event);
-        if (best === 0) break;
-      }
+      const next = all.pickEvent(end, rank);
       if (next === undefined) return { events, end, decided };
       events.push(next);
       end = all.after(end, next);

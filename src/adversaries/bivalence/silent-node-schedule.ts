@@ -46,12 +46,11 @@ function keepSilent(
   const events: number[] = [];
   let [inZero, inOne] = [zero.space.initial(), one.space.initial()];
   const isDecided = () => inZero.locals.some((_, node) => zero.decisions(inZero, node).length > 0);
+  const rank = (node: number) => (node === silent ? Infinity : 0);
   while (events.length < steps && !isDecided()) {
     // Those who are up see the same in both systems, so the same is due to them.
-    const next = zero
-      .due(inZero)
-      .find((event) => zero.nodeOf(event) !== silent && zero.isEnabled(inZero, event));
-    const same = one.due(inOne).find((event) => one.nodeOf(event) !== silent && one.isEnabled(inOne, event));
+    const next = zero.pickEvent(inZero, rank);
+    const same = one.pickEvent(inOne, rank);
     if (next === undefined || same === undefined) break;
     events.push(next);
     inZero = zero.after(inZero, next);
