@@ -64,7 +64,7 @@ export function* searchForHint(
   const endings = new Map<string, boolean>();
   const hasEnded = ({ locals, pending }: GlobalState): boolean => {
     const isAtRest = atRest.length > 0 && pending.length === 0;
-    const key = `${isAtRest} ${locals.join()}`;
+    const key = encodeNumbers([Number(isAtRest), ...locals]) ?? `${isAtRest} ${locals}`;
     let answer = endings.get(key);
     if (answer === undefined) {
       answer = findEndingProperty(game, buildEnd(system, behaviour.localStates(locals)), isAtRest) !== null;
@@ -144,9 +144,14 @@ const MAX_CODE = 0xffff;
 /** Encodes a state with one character per number, which takes far less memory than the object; null if a number is too large. */
 function encodeState({ locals, budgets, pending }: GlobalState): string | null {
   const codes = locals.slice();
-  for (const budget of budgets) codes.push(Math.min(budget, MAX_CODE));
+  for (const budget of budgets) codes.push(Math.min(budget, MAX_CODE) | 0);
   for (const { event, copies } of pending) for (let i = 0; i < copies; i++) codes.push(event);
-  return codes.some((code) => code > MAX_CODE) ? null : String.fromCharCode(...codes);
+  return encodeNumbers(codes);
+}
+
+function encodeNumbers(codes: readonly number[]): string | null {
+  for (const code of codes) if (code > MAX_CODE) return null;
+  return String.fromCharCode(...codes);
 }
 
 function decodeState(space: StateSpace, text: string): GlobalState {

@@ -124,18 +124,17 @@ export class StateSpace {
     const subject = Math.floor(code / KINDS);
     let { locals, budgets } = state;
     let pending = state.pending.slice();
-    const spend = (budget: number) => budgets.with(budget, (budgets[budget] as number) - 1);
 
     if (kind === MOVE.happen) removeCopy(pending, indexOf(pending, subject));
     else if (kind === MOVE.lie) this.schedule(pending, subject);
-    else if (kind === MOVE.recover) budgets = spend(RECOVERIES);
+    else if (kind === MOVE.recover) budgets = spend(budgets, RECOVERIES);
     else if (kind === MOVE.crash) {
-      budgets = spend(CRASHES);
+      budgets = spend(budgets, CRASHES);
       pending = pending.filter(({ event }) => !behaviour.timers[subject]?.includes(event));
     } else if (kind !== MOVE.start) {
       const queue = this.queueOf(subject);
       const at = pending.findIndex(({ event }) => this.queueOf(event) === queue) + choice;
-      budgets = spend(kind === MOVE.lose ? LOSSES : DUPLICATIONS);
+      budgets = spend(budgets, kind === MOVE.lose ? LOSSES : DUPLICATIONS);
       if (kind === MOVE.lose) removeCopy(pending, at);
       else if (queue < 0) pending.splice(at, 0, { event: subject, copies: 1 });
       else this.schedule(pending, subject);
@@ -230,6 +229,11 @@ export class StateSpace {
   }
 }
 
+function spend(budgets: readonly number[], kind: number): readonly number[] {
+  const budget = budgets[kind] as number;
+  return budget === Number.POSITIVE_INFINITY ? budgets : budgets.with(kind, budget - 1);
+}
+
 function indexOf(pending: readonly PendingEntry[], event: number): number {
   for (let at = 0; at < pending.length; at++) if ((pending[at] as PendingEntry).event === event) return at;
   return -1;
@@ -238,7 +242,11 @@ function indexOf(pending: readonly PendingEntry[], event: number): number {
 function removeCopy(pending: PendingEntry[], at: number): void {
   const { event, copies } = pending[at] as PendingEntry;
   if (copies > 1) pending[at] = { event, copies: copies - 1 };
-  else pending.splice(at, 1);
+  else {
+    // Faster than splice, which allocates its result.
+    for (let i = at + 1; i < pending.length; i++) pending[i - 1] = pending[i] as PendingEntry;
+    pending.pop();
+  }
 }
 
 /** Counts the copies of each pending event. */
