@@ -83,9 +83,7 @@ function rewriteImport({ source, specifiers }: SyntaxNode): Statement {
   };
 }
 
-/**
- * Selects the earlier statements that `own` depends on, directly or indirectly. The last declaration of a name wins.
- */
+/** Selects the earlier statements that `own` depends on, directly or indirectly. The last declaration of a name wins. */
 export function findDependencies(above: readonly Statement[], own: readonly Statement[]): Statement[] {
   const wanted = new Set(own.flatMap(({ uses }) => [...uses]));
   const done = new Set<string>();

@@ -12,7 +12,7 @@ export const KERNEL_STAND_INS = {
   'kernel/src/protocol/cell-history.ts': 'web/src/stand-ins/kernel/history.ts',
   'kernel/src/output/overflow-file.ts': 'web/src/stand-ins/kernel/output-limit.ts',
   'kernel/src/interrupt/shared-state.ts': 'web/src/stand-ins/kernel/interrupt-polling.ts',
-  'kernel/src/compiler/load-tslab.ts': 'web/src/stand-ins/kernel/tslab.ts',
+  'kernel/src/compiler/load-tslab.ts': 'web/src/stand-ins/kernel/compiler-stubs.ts',
   'kernel/src/protocol/wire-format.ts': 'web/src/stand-ins/kernel/wire-protocol.ts',
   'kernel/src/interrupt/terminate-workers.ts': 'web/src/stand-ins/kernel/worker-threads.ts',
   // The compiler runs in a worker of its own.
@@ -30,8 +30,8 @@ export const KERNEL_STAND_INS = {
 /** For the compiler's worker. @type {Readonly<Record<string, string>>} */
 export const COMPILER_STAND_INS = {
   'kernel/src/diagnostics/suggest-imports.ts': 'web/src/stand-ins/compiler/import-suggestions.ts',
-  'kernel/src/modules/provided-packages.ts': 'web/src/stand-ins/compiler/provided-packages.ts',
-  'kernel/src/modules/resolve-local-file.ts': 'web/src/stand-ins/compiler/file-labels.ts',
+  'kernel/src/modules/provided-packages.ts': 'web/src/stand-ins/compiler/module-names.ts',
+  'kernel/src/modules/resolve-local-file.ts': 'web/src/stand-ins/compiler/module-names.ts',
   'kernel/src/diagnostics/missing-import-hints.ts': 'web/src/stand-ins/compiler/missing-modules.ts',
-  'kernel/src/compiler/watch-program.ts': 'web/src/stand-ins/compiler/package-names.ts',
+  'kernel/src/compiler/watch-program.ts': 'web/src/stand-ins/compiler/module-names.ts',
 };

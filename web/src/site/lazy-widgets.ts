@@ -1,6 +1,4 @@
-/**
- * Loads the widget extensions on demand. They are as large as all the notebooks together, and few notebooks use them.
- */
+/** Loads the widget extensions on demand. They are as large as all the notebooks together, and few notebooks use them. */
 import { site } from '../page/base-urls.js';
 import type { Application, Plugin } from '../page/jupyterlab.js';
 import { containers, getSharedModule, shared } from '../page/shared-modules.js';

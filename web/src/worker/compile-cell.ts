@@ -1,6 +1,4 @@
-/**
- * Compiles a TypeScript cell to the body of an async function. Types are stripped here, and checked in another worker.
- */
+/** Compiles a TypeScript cell to the body of an async function. Types are stripped here, and checked in another worker. */
 import { type ImportDeclaration, type Program, parse } from 'acorn';
 import MagicString from 'magic-string';
 import { type Options, transform } from 'sucrase';

@@ -7,3 +7,6 @@ export const completionAt = unavailable;
 export const completeImport = unavailable;
 export const hoverAt = unavailable;
 export const suggestImports = unavailable;
+
+export const loadTslab = () => ({ onDisplay: () => {} });
+export const typescriptVersion = '';

@@ -1,1 +1,0 @@
-export const relativeLabel = (path: string): string => path;

@@ -1,0 +1,7 @@
+/** How the site's compiler names packages and files. The library is the only package. */
+export const providedNames = (): readonly string[] => ['quorumlab'];
+export const relativeLabel = (path: string): string => path;
+
+/** Replaces the library's file paths in a compiler message with its package name. */
+export const shortenPackageUrls = (text: string): string =>
+  text.replace(/(["'])\/quorumlab\/[^"']*\1/g, "'quorumlab'");

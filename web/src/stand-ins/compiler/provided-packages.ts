@@ -1,1 +1,0 @@
-export const providedNames = (): readonly string[] => ['quorumlab'];
