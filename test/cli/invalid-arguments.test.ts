@@ -51,7 +51,7 @@ const refused: readonly [string, readonly (string | RegExp)[]][] = [
   ['sweep paxos-round --format xml', ['--format', 'csv, json or parquet', "'xml'"]],
   ['sweep paxos-round --format json --out a.csv', ['--format is json', '.csv']],
   ['sweep paxos-round --out a.txt', ['--out', '.csv, .json or .parquet', "'a.txt'"]],
-  ['sweep paxos-round --out text.ipynb/a.csv', ['text.ipynb/a.csv', 'should be a folder is a file']],
+  ['sweep paxos-round --out text.ipynb/a.csv', ['text.ipynb/a.csv', 'a folder in its path is a file']],
   ['explore', ['experiment', NAMES]],
   ['explore zab', ["'zab'", NAMES]],
   ['explore reference-paxos --lose some', ['--lose', 'none, any or a whole number', "'some'"]],
