@@ -28,14 +28,23 @@ interface Public {
   readonly file: string;
 }
 
-const index = join(repository, 'src', 'index.ts');
-const publics: readonly Public[] = sourceOf(index).statements.flatMap((statement: Node) =>
-  statement.exportClause.elements.map((element: Node) => ({
-    name: element.name.text,
-    type: statement.isTypeOnly || element.isTypeOnly,
-    file: resolve(dirname(index), statement.moduleSpecifier.text.replace(/\.js$/, '.ts')),
-  })),
-);
+/** The names that an index file exports; a name listed after `export *` takes the place of the others. */
+function listExports(index: string): Public[] {
+  const statements: Node[] = sourceOf(index).statements;
+  const targetOf = (statement: Node) =>
+    resolve(dirname(index), statement.moduleSpecifier.text.replace(/\.js$/, '.ts'));
+  const starred = statements.filter((one) => !one.exportClause).flatMap((one) => listExports(targetOf(one)));
+  const listed = statements.flatMap((statement) =>
+    (statement.exportClause?.elements ?? []).map((element: Node): Public => {
+      const [name, file] = [element.name.text, targetOf(statement)];
+      if (file.endsWith('index.ts')) return listExports(file).find((one) => one.name === name) as Public;
+      return { name, type: statement.isTypeOnly || element.isTypeOnly, file };
+    }),
+  );
+  return [...new Map([...starred, ...listed].map((one) => [one.name, one])).values()];
+}
+
+const publics: readonly Public[] = listExports(join(repository, 'src', 'index.ts'));
 const values = publics.filter(({ type }) => !type);
 
 /** The declaration of a public name, where its doc comment stands. */

@@ -67,22 +67,26 @@ test.each(nodes)('the first lines of the README run, by import and by require, o
   expect(await project.node([common], node)).toEqual({ code: 0, stdout: results, stderr: '' });
 });
 
-test('each room has an entry, and its names are those of the whole', async () => {
-  const rooms = ['adversaries', 'assignments', 'engines', 'experiments', 'figures'];
-  const others = ['model', 'notebook', 'play', 'protocols', 'stats'];
+test('the root has every name of the entries, except those of quorumlab/play', async () => {
+  const entries = 'adversaries assignments engines experiments figures model notebook protocols stats'.split(
+    ' ',
+  );
   const file = project.write(
-    'rooms.mjs',
-    `import * as whole from 'quorumlab';
-    const seen = new Set();
-    for (const room of ${JSON.stringify([...rooms, ...others])}) {
-      for (const [name, value] of Object.entries(await import('quorumlab/' + room))) {
-        seen.add(name);
-        if (name in whole && whole[name] !== value) console.log(room, name, 'is another');
+    'entries.mjs',
+    `import * as root from 'quorumlab';
+    const unseen = new Set(Object.keys(root));
+    for (const entry of ${JSON.stringify(entries)}) {
+      for (const [name, value] of Object.entries(await import('quorumlab/' + entry))) {
+        unseen.delete(name);
+        if (root[name] !== value) console.log(entry, name);
       }
     }
-    console.log(Object.keys(whole).filter((name) => !seen.has(name)).join());`,
+    console.log([...unseen].join());`,
   );
-  expect((await project.node([file])).stdout).toBe('\n');
+  // The deprecated names of three roles are the names of their experiments at the root.
+  expect((await project.node([file])).stdout).toBe(
+    'protocols gossip\nprotocols mutualExclusion\nprotocols raft\n\n',
+  );
 });
 
 test('what was imported from its files before there were entries still is', async () => {
