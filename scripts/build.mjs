@@ -1,9 +1,8 @@
 #!/usr/bin/env node
 // Builds the packages of this repository, or those named: node scripts/build.mjs [quorumlab] [quorumlab-export] [quorumlab-kernel]
 //
-// With --if-changed it leaves alone what was built of the same sources: npm prepares a package that comes by git twice.
-//
-// src → dist, swapped in as a whole: a build that fails leaves the last good one.
+// --if-changed skips a package whose sources are unchanged, because npm prepares a git dependency twice.
+// dist is replaced atomically, so a failed build leaves the previous one.
 import { spawnSync } from 'node:child_process';
 import { chmodSync, cpSync, existsSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
@@ -16,7 +15,7 @@ import { hashOfSources } from './lib/step-build.mjs';
 
 const root = resolve(dirname(fileURLToPath(import.meta.url)), '..');
 
-/** The folders of the packages, in the order in which they need each other's types. */
+/** The folders of the packages, in dependency order. */
 const folders = {
   quorumlab: root,
   'quorumlab-export': join(root, 'export'),
@@ -45,13 +44,13 @@ const pages = [
 ];
 
 /**
- * What @stdlib makes itself for engines that lack it, and every engine of today has: half of its weight.
+ * Replaces @stdlib's polyfills, which are half of its size, with the built-ins.
  * @type {import('esbuild').Plugin}
  */
 const builtIns = {
   name: 'built-ins',
   setup({ onResolve, onLoad }) {
-    const today = new Map([
+    const natives = new Map([
       ['@stdlib/utils-define-property', 'Object.defineProperty'],
       ['@stdlib/array-uint8', 'Uint8Array'],
       ['@stdlib/array-uint16', 'Uint16Array'],
@@ -69,10 +68,10 @@ const builtIns = {
       ],
     ]);
     onResolve({ filter: /^@stdlib\// }, ({ path }) =>
-      today.has(path) ? { path, namespace: 'built-ins' } : undefined,
+      natives.has(path) ? { path, namespace: 'built-ins' } : undefined,
     );
     onLoad({ filter: /./, namespace: 'built-ins' }, ({ path }) => ({
-      contents: `module.exports = ${today.get(path)};`,
+      contents: `module.exports = ${natives.get(path)};`,
     }));
   },
 };
@@ -83,7 +82,7 @@ const [ifChanged, asked] = [
 ];
 const unknown = asked.find((name) => !Object.hasOwn(folders, name));
 if (unknown !== undefined) {
-  console.error(`There is no package "${unknown}": it is one of ${Object.keys(folders).join(', ')}.`);
+  console.error(`Unknown package "${unknown}". Choose from ${Object.keys(folders).join(', ')}.`);
   process.exit(2);
 }
 if (!existsSync(join(root, 'node_modules', 'typescript'))) installTools();
@@ -99,26 +98,25 @@ for (const name of /** @type {Package[]} */ (Object.keys(folders))) {
     if (sources !== undefined) writeStamp(dist, sources);
   } catch (error) {
     console.error(
-      `${name} was not built, and its dist is as it was: ${/** @type {Error} */ (error).message}`,
+      `${name} failed to build; its dist folder is unchanged: ${/** @type {Error} */ (error).message}`,
     );
     process.exit(1);
   }
 }
 
-// For kernels that start in half the time, and know the library's types; without it they start all the same.
+// The snapshot only speeds up the kernel's start, so a failure here is ignored.
 const kernel = join(folders['quorumlab-kernel'], 'dist', 'main.js');
 if (isNew && existsSync(kernel)) {
   spawnSync(process.execPath, [kernel, 'snapshot', '--package', root], { stdio: 'ignore' });
 }
 
 /**
- * `npm install ../quorumlab` links to this folder and has it prepared, but installs nothing in it: neither what builds
- * the library nor what the library needs to run.
+ * `npm install ../quorumlab` links to this folder and runs `prepare`, but installs none of its dependencies.
  */
 function installTools() {
   const npm = process.env.npm_execpath;
   const args = ['ci', '--no-workspaces', '--include=dev', '--ignore-scripts', '--no-audit', '--no-fund'];
-  // The settings of the npm that called us are about another folder.
+  // The calling npm's settings refer to another folder.
   const env = Object.fromEntries(
     Object.entries(process.env).filter(
       ([name]) => !/^npm_config_(local_prefix|global|prefix|workspace)/.test(name),
@@ -128,7 +126,7 @@ function installTools() {
     npm &&
     spawnSync(process.execPath, [npm, ...args], { cwd: root, env, stdio: ['ignore', 'inherit', 'inherit'] });
   if (ran && ran.status === 0) return;
-  console.error(`The packages that build this one are missing: run npm ci in ${root} first.`);
+  console.error(`The build tools are not installed. Run npm ci in ${root} first.`);
   process.exit(1);
 }
 
@@ -136,15 +134,15 @@ function installTools() {
 async function build(name) {
   const folder = folders[name];
   const source = join(folder, 'src');
-  // Beside dist, so that it can be renamed: another disk would mean copying.
+  // Next to dist, because a rename cannot cross file systems.
   const fresh = mkdtempSync(join(folder, '.dist-'));
   try {
-    // A temporary folder is for its owner alone; who may read the rest of the clone may read this.
+    // mkdtemp restricts the folder to its owner; give it the permissions of the rest of the clone.
     chmodSync(fresh, 0o777 & ~process.umask());
     compile(folder, fresh);
-    copyOthers(source, fresh);
+    copyAssets(source, fresh);
     if (name === 'quorumlab') {
-      await takeIn(join(fresh, 'stats', 'stdlib'));
+      await inlineStdlib(join(fresh, 'stats', 'stdlib'));
       for (const { page, text, files, format } of pages) {
         await bundlePage(join(source, page), files, join(fresh, text), format);
         rmSync(join(fresh, page), { recursive: true, force: true });
@@ -188,20 +186,20 @@ function compile(folder, target) {
 }
 
 /**
- * What is no TypeScript stands beside it as it is.
+ * Copies the files that the compiler does not emit.
  * @param {string} source
  * @param {string} target
  */
-function copyOthers(source, target) {
+function copyAssets(source, target) {
   for (const file of listFiles(source)) {
     if (!/(?<!\.d)\.ts$/.test(file)) cpSync(file, join(target, relative(source, file)));
   }
 }
 
 /**
- * Makes a module that has the code and the style sheet of a page, as texts.
+ * Writes a module that exports a page's bundled script and style sheet as strings.
  * @param {string} source
- * @param {Readonly<Record<string, string>>} files by the name of the text
+ * @param {Readonly<Record<string, string>>} files entry points by export name
  * @param {string} target
  * @param {'esm' | 'iife'} [format]
  */
@@ -214,7 +212,7 @@ async function bundlePage(source, files, target, format = 'esm') {
         ...options,
         entryPoints: [join(source, file)],
         charset: 'utf8',
-        // Every browser of the last three years, so that nothing is written in an older way.
+        // Supported by the browsers of the last three years, and needs no transpiling.
         target: 'es2023',
       });
       return `export const ${name} = ${JSON.stringify(outputFiles[0]?.text)};\n`;
@@ -233,7 +231,7 @@ async function bundleThread(dist) {
   await bundle({
     entryPoints: [join(dist, 'modules', thread)],
     outfile: join(dist, thread),
-    // Paths in comments are relative to it: two builds of the same source are the same.
+    // Keeps the paths in generated comments relative, so that builds are reproducible.
     absWorkingDir: dist,
     allowOverwrite: true,
     bundle: true,
@@ -245,23 +243,23 @@ async function bundleThread(dist) {
 }
 
 /**
- * Puts the code of @stdlib, which would install 220 packages, in place of the imports of it.
+ * Inlines the @stdlib functions, which would otherwise install 220 packages.
  * @param {string} folder
  */
-async function takeIn(folder) {
+async function inlineStdlib(folder) {
   const { build: bundle } = await import('esbuild');
   await bundle({
     entryPoints: readdirSync(folder)
       .filter((name) => name.endsWith('.js'))
       .map((name) => join(folder, name)),
     outdir: folder,
-    // Paths in comments are relative to it: two builds of the same source are the same.
+    // Keeps the paths in generated comments relative, so that builds are reproducible.
     absWorkingDir: folder,
     allowOverwrite: true,
     bundle: true,
     format: 'esm',
     plugins: [builtIns],
-    // The licences of what is taken in, in files beside it.
+    // Writes the licences of the inlined code next to it.
     legalComments: 'external',
   });
 }

@@ -1,9 +1,8 @@
 /**
- * The library in few files, for Node, which takes longer to find 500 modules than to run them.
+ * Bundles the library for Node, which takes longer to resolve hundreds of modules than to run them.
  *
- * Each room becomes one file in `shared/`. What was a module stays where it was, and exports out of its room what it did: so
- * each exists once, whichever way it is imported. `modules/` keeps them apart, for bundlers, which leave out what a page does
- * not use.
+ * Each layer becomes one file in its `shared/` folder. Every module keeps its path and re-exports from that file, so it is
+ * instantiated once however it is imported. `modules/` keeps the separate modules for bundlers to tree-shake.
  */
 import { cpSync, readFileSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
@@ -20,7 +19,7 @@ const BUNDLES = Object.keys(LAYERS).flatMap((layer) =>
   layer === 'notebook' ? [layer, 'index', 'serializer'] : layer === 'cli' ? [] : [layer],
 );
 
-/** Stands for the way from a file to `dist`, until it is known in which file a module is. */
+/** A placeholder for the relative path to `dist`, which is known only once a module is assigned to a file. */
 const DIST = '@dist/';
 
 /** @param {string} dist the compiled modules, which are replaced */
@@ -34,21 +33,21 @@ export async function bundle(dist) {
 
   const library = await rolldown({
     input: Object.fromEntries(names.map((name) => [name, join(modules, `${name}.js`)])),
-    cwd: modules, // whose files are named in comments
+    cwd: modules, // keeps the paths in generated comments relative
     platform: 'node',
-    // Of the signatures' library we use one curve, and it works out all that it has when it is loaded.
+    // @noble is inlined and tree-shaken: it precomputes every curve on load, and only Ed25519 is used.
     // Windows paths (C:\…, \\server\…) are not packages.
     external: /^(?!@noble\/|[A-Za-z]:)[^./\\]/,
     preserveEntrySignatures: 'strict',
     plugins: [
       {
-        name: 'what needs Node is there at once',
+        name: 'static Node imports',
         transform: (code, id) =>
-          BUNDLES.includes(moduleAt(id).split('/')[0] ?? '') ? withoutWaiting(code) : undefined,
+          BUNDLES.includes(moduleAt(id).split('/')[0] ?? '') ? makeNodeImportsStatic(code) : undefined,
       },
       {
-        name: 'files that are found beside a module',
-        transform: (code, id) => withPlace(code, `${DIST}${moduleAt(id)}`),
+        name: 'original module URLs',
+        transform: (code, id) => preserveModuleUrl(code, `${DIST}${moduleAt(id)}`),
         renderChunk: (code, { fileName }) =>
           code.replaceAll(DIST, '../'.repeat(fileName.split('/').length - 1) || './'),
       },
@@ -56,13 +55,13 @@ export async function bundle(dist) {
   });
   await library.write({
     ...{ dir: dist, format: 'esm', entryFileNames: '[name].js' },
-    // In the folder of its room, which stack traces then name. The bundler's own part has none.
+    // A chunk goes in its layer's folder, so that stack traces name the layer. The bundler's runtime has no layer.
     chunkFileNames: ({ moduleIds: [first = ''] }) =>
-      `${/^\w+(?=\/)/.exec(moduleAt(first)) ?? 'model'}/shared/[name].js`,
+      `${/^[\w-]+(?=\/)/.exec(moduleAt(first)) ?? 'model'}/shared/[name].js`,
     codeSplitting: {
       groups: BUNDLES.map((name, i) => ({
         name,
-        test: (id) => roomOf(id, moduleAt(id)) === name,
+        test: (id) => chooseBundle(id, moduleAt(id)) === name,
         priority: BUNDLES.length - i,
       })),
     },
@@ -70,26 +69,26 @@ export async function bundle(dist) {
 }
 
 /**
- * None for what is loaded late, or in a thread of its own: what needs Node, and programs, which export nothing.
+ * Returns no bundle for modules that load lazily or in their own thread: `*.node.js`, and scripts without exports.
  * @param {string} file
  * @param {string} module
  */
-function roomOf(file, module) {
+function chooseBundle(file, module) {
   if (module === 'parallel.node.js') return 'parallel';
   // `workers` in a cell needs these, and should not wait for all that `parallel` loads.
   if (/^engines\/batches\/serializer\/.*\.node\.js$/.test(module)) return 'serializer';
-  // What runs answers imports it as a whole, and would take it into its room.
+  // The grader imports the root entry, and would otherwise pull it into its own bundle.
   if (module === 'index.js') return 'index';
   if (module.endsWith('.node.js') || !/^export /m.test(readFileSync(file, 'utf8'))) return undefined;
   return module.split('/')[0];
 }
 
 /**
- * Pages need what `*.node.js` has late or never. In a notebook it would be lost if the cell that waits for it were ended by
- * force, and it is small.
+ * `*.node.js` modules are imported lazily for the sake of browsers. In the kernel, terminating a cell during such an import
+ * would lose the module, so the Node build imports them statically.
  * @param {string} code
  */
-function withoutWaiting(code) {
+function makeNodeImportsStatic(code) {
   const late = /await import\('(\.[^']*\.node\.js)'\)/g;
   const files = [...new Set([...code.matchAll(late)].map(([, file]) => file))];
   if (files.length === 0) return undefined;
@@ -98,11 +97,11 @@ function withoutWaiting(code) {
 }
 
 /**
- * `import.meta.url` as it is in the module's own file.
+ * Rewrites `import.meta.url` to the URL that the module had before bundling.
  * @param {string} code
- * @param {string} place
+ * @param {string} path
  */
-function withPlace(code, place) {
+function preserveModuleUrl(code, path) {
   if (!code.includes('import.meta.url')) return undefined;
   /** @type {{ start: number, end: number }[]} */
   const found = [];
@@ -112,7 +111,7 @@ function withPlace(code, place) {
   });
   return found.reduceRight(
     (text, { start, end }) =>
-      `${text.slice(0, start)}new URL('${place}', import.meta.url).href${text.slice(end + '.url'.length)}`,
+      `${text.slice(0, start)}new URL('${path}', import.meta.url).href${text.slice(end + '.url'.length)}`,
     code,
   );
 }
