@@ -1,20 +1,47 @@
 #!/usr/bin/env node
-// `npm run docs`: the API reference in docs/api/, made from the doc comments of src/. A page for each entry of the
-// library, and a list of all names.
+// `npm run docs`: generates docs/api/ from the doc comments of src/, with one page per entry and an index.
 import { writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { Application, ReflectionKind } from 'typedoc';
 
 const root = resolve(import.meta.dirname, '..');
 
-/** What is called or read, as against types, which are found by way of it. */
+/** The index lists only values; each links to its types. */
 const VALUES = ReflectionKind.Function | ReflectionKind.Variable | ReflectionKind.Class;
 
+/** The names that open the index, as `entry.name`, in the order in which a user needs them. */
+const CORE = {
+  'Write a protocol': [
+    'role',
+    'send',
+    'broadcast',
+    'setTimer',
+    'cancelTimer',
+    'toss',
+    'decide',
+    'system',
+  ].map((name) => `model.${name}`),
+  'Run and measure it': ['run', 'sample', 'sweep', 'range', 'solve'].map((name) => `engines.${name}`),
+  'Check it': ['explore', 'always', 'eventually', 'consistency', 'validity', 'termination'].map(
+    (name) => `engines.${name}`,
+  ),
+  'Show the results': ['figures.spaceTime', 'figures.lossCurve', 'notebook.show'],
+};
+
+/** The entries for general use, from the most basic. The others hold the course's own material. */
+const GENERAL = ['model', 'engines', 'stats', 'figures', 'notebook', 'adversaries', 'play', 'parallel'];
+
+/** Names in the general entries that only the course's notebooks and grading need. */
+const COURSE_HELPERS = new Set([
+  ...['challenge', 'check', 'guessed', 'myPoints', 'playGenerals', 'gradeCourse'],
+  ...['judgedRun', 'orderTree', 'verdictMatrix'],
+]);
+
 /**
- * Writes the reference, in place of what the folder held.
+ * Writes the reference, replacing the folder's contents.
  *
  * @param {string} folder
- * @throws {Error} where the library does not compile, or a comment links to a name that is not there
+ * @throws {Error} if the library does not compile, or a comment links to a missing name
  */
 export async function writeReference(folder) {
   const app = await Application.bootstrapWithPlugins({
@@ -24,7 +51,7 @@ export async function writeReference(folder) {
     outputs: [{ name: 'markdown', path: folder }],
     entryPoints: [join(root, 'src', '*', 'index.ts'), join(root, 'src', 'parallel.node.ts')],
     logLevel: 'Warn',
-    // A type that only a signature names is explained where it stands.
+    // Types that appear only in a signature need not be exported.
     validation: { notExported: false, invalidLink: true },
     excludePrivate: true,
     excludeExternals: true,
@@ -34,7 +61,7 @@ export async function writeReference(folder) {
     sort: ['alphabetical'],
     ...markdown,
   });
-  /** Where each name stands; known while the pages are written. @type {import('typedoc').Router | undefined} */
+  /** Maps names to URLs; available only during rendering. @type {import('typedoc').Router | undefined} */
   let router;
   app.renderer.postRenderAsyncJobs.push(async () => {
     router = app.renderer.router;
@@ -43,10 +70,11 @@ export async function writeReference(folder) {
   if (project === undefined) throw new Error('The library does not compile.');
   app.validate(project);
   await app.generateOutputs(project);
-  if (app.logger.hasErrors() || app.logger.hasWarnings()) throw new Error('The reference has mistakes.');
+  if (app.logger.hasErrors() || app.logger.hasWarnings())
+    throw new Error('TypeDoc reported problems. Fix the doc comments that it lists above.');
   writeFileSync(
     join(folder, 'README.md'),
-    contents(project, (one) => router?.getFullUrl(one)),
+    formatIndex(project, (one) => router?.getFullUrl(one)),
   );
 }
 
@@ -55,7 +83,7 @@ const markdown = /** @type {object} */ ({
   router: 'module',
   hidePageHeader: true,
   hideBreadcrumbs: true,
-  // A name may head several parts of a page: links go to anchors of their own.
+  // Headings can repeat on a page, so links need explicit anchors.
   useHTMLAnchors: true,
   pageTitleTemplates: { module: 'quorumlab/{name}' },
   useCodeBlocks: true,
@@ -78,43 +106,73 @@ const markdown = /** @type {object} */ ({
 });
 
 /**
- * The first page: what each entry is for, and its names with the first sentence on each.
+ * Formats the index: the core names, then each entry's values with the first sentence of their doc comments.
  *
  * @param {import('typedoc').ProjectReflection} project
- * @param {(one: import('typedoc').DeclarationReflection) => string | undefined} addressOf
+ * @param {(one: import('typedoc').DeclarationReflection) => string | undefined} getUrl
  */
-function contents(project, addressOf) {
+function formatIndex(project, getUrl) {
+  /** @typedef {import('typedoc').DeclarationReflection} Declaration */
   const entries = project.children ?? [];
-  const lines = [
+  const find = (/** @type {string} */ path) => {
+    const found = project.getChildByName(path);
+    if (found === undefined)
+      throw new Error(`docs/api.mjs lists ${path}, which the library does not export.`);
+    return /** @type {Declaration} */ (found);
+  };
+  const listValues = (/** @type {Declaration} */ entry) =>
+    (entry.children ?? []).filter(({ kind }) => (kind & VALUES) !== 0);
+  const formatTable = (/** @type {Declaration[]} */ values) => [
+    '| name | summary |',
+    '| --- | --- |',
+    ...values.map((one) => {
+      const deprecated = one.isDeprecated() ? 'Deprecated. ' : '';
+      return `| [\`${one.name}\`](${getUrl(one)}) | ${deprecated}${extractSummary(one)} |`;
+    }),
+    '',
+  ];
+  const formatEntry = (/** @type {Declaration} */ entry) => [
+    `### quorumlab/${entry.name}`,
+    '',
+    `${extractSummary(entry)} [Full page](${entry.name}.md), with types.`,
+    '',
+    ...formatTable(listValues(entry).filter(({ name }) => !COURSE_HELPERS.has(name))),
+  ];
+  const general = GENERAL.map(find);
+  return [
     '# API reference',
     '',
-    'Made from the doc comments by `npm run docs`. `quorumlab` has all these names but those of',
-    '`quorumlab/parallel`; an entry such as `quorumlab/engines` has those of one folder, and loads nothing else.',
+    'Start with the core names, which are enough to [write and check a protocol](../protocol.md). Import them from',
+    '`quorumlab`, which re-exports every [entry](../library.md#entries) except `quorumlab/play` and `quorumlab/parallel`.',
+    '`npm run docs` generates these pages from the doc comments.',
     '',
-    '| entry | what is in it |',
-    '| --- | --- |',
-    ...entries.map((entry) => `| [quorumlab/${entry.name}](${entry.name}.md) | ${firstSentence(entry)} |`),
-  ];
-  for (const entry of entries) {
-    lines.push('', `## quorumlab/${entry.name}`, '', '| name | |', '| --- | --- |');
-    for (const one of entry.children ?? []) {
-      if ((one.kind & VALUES) === 0) continue;
-      lines.push(`| [\`${one.name}\`](${addressOf(one)}) | ${firstSentence(one)} |`);
-    }
-  }
-  return `${lines.join('\n')}\n`;
+    '## Core names',
+    '',
+    ...Object.entries(CORE).flatMap(([task, paths]) => [`### ${task}`, '', ...formatTable(paths.map(find))]),
+    '## The library',
+    '',
+    ...general.flatMap(formatEntry),
+    '## Course helpers',
+    '',
+    'The protocols, experiments and assignments of the notebooks. A protocol of your own needs none of them.',
+    '',
+    '### Notebooks and grading',
+    '',
+    ...formatTable(general.flatMap(listValues).filter(({ name }) => COURSE_HELPERS.has(name))),
+    ...entries.filter((entry) => !general.includes(entry)).flatMap(formatEntry),
+  ].join('\n');
 }
 
 const sentences = new Intl.Segmenter('en', { granularity: 'sentence' });
 
 /** @param {import('typedoc').DeclarationReflection} of */
-function firstSentence(of) {
+function extractSummary(of) {
   const comment = of.comment ?? of.signatures?.[0]?.comment;
   const text = (comment?.summary ?? []).map((part) => part.text).join('');
   let first = '';
   for (const { segment } of sentences.segment(text.replace(/\s+/g, ' '))) {
     first += segment;
-    // What is quoted may have several.
+    // Do not stop inside a quotation.
     if (first.split('"').length % 2 === 1) break;
   }
   return first.trim().replaceAll('|', '\\|');
