@@ -1,10 +1,25 @@
 #!/usr/bin/env node
-// Regenerates docs/gallery/ by running the examples of figures.md, which save their own pictures.
+// Regenerates docs/gallery/ by running the examples of figures.md and the README, which save their own pictures.
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 
-const page = readFileSync(new URL('figures.md', import.meta.url), 'utf8');
-const code = [...page.matchAll(/^```ts\r?\n(.*?)^```/gms)].map(([, block]) => block).join('\n');
-// Imports are resolved from the root, before the script changes its directory.
-const input = `process.chdir('docs');\n${code}`;
-execFileSync(process.execPath, ['--input-type=module'], { cwd: new URL('..', import.meta.url), input });
+/** @param {string} page a path relative to docs/ */
+function readExamples(page) {
+  const text = readFileSync(new URL(page, import.meta.url), 'utf8');
+  return [...text.matchAll(/^```ts\r?\n(.*?)^```/gms)].map(([, block = '']) => block);
+}
+
+/**
+ * @param {string} code
+ * @param {string} folder the working directory
+ */
+function runExample(code, folder) {
+  // Imports are resolved from the root, before the script changes its directory.
+  const input = `process.chdir('${folder}');\n${code}`;
+  execFileSync(process.execPath, ['--input-type=module'], { cwd: new URL('..', import.meta.url), input });
+}
+
+runExample(readExamples('figures.md').join('\n'), 'docs');
+for (const code of readExamples('../README.md')) {
+  if (code.includes('.save(')) runExample(code, 'docs/gallery');
+}
