@@ -1,6 +1,6 @@
 /*
  * The alternating bit protocol (K. Bartlett, R. Scantlebury and P. Wilkinson 1969). Its channels may lose and duplicate messages,
- * but none may overtake another.
+ * but must not reorder them.
  *
  * npx --no-install quorumlab explore alternating-bit.ts --lose any --duplicate 1
  *   in order, once each holds in every state.

@@ -1,6 +1,6 @@
 /*
- * Gossip: whoever hears a rumour for the first time tells it to three others, picked at random. Which share of the nodes does it come to?
- * Among very many the answer is r s, with r = 1 − e^(−3 (1 − loss) r) and s = 1 − (1 − (1 − loss) s)³: 0.940, 0.871 and 0.662 here.
+ * Gossip: a node that first hears a rumour tells three random peers. What fraction of the nodes does it reach?
+ * With many nodes the answer is r s, with r = 1 − e^(−3 (1 − loss) r) and s = 1 − (1 − (1 − loss) s)³: 0.940, 0.871 and 0.662 here.
  *
  * npx --no-install quorumlab sample gossip.ts --trials 2000
  *   0.9423 reached a trial, on average

@@ -1,6 +1,6 @@
 /*
- * Mutual exclusion by logical clocks (L. Lamport 1978): each node asks once for a resource that one may use at a time. Messages
- * must not overtake each other.
+ * Mutual exclusion by logical clocks (L. Lamport 1978): each node requests an exclusive resource once. Channels must
+ * be FIFO.
  *
  * npx --no-install quorumlab explore mutual-exclusion.ts
  *   one at a time holds in every state.
@@ -27,7 +27,7 @@ export default ({ nodes = 2, unordered = false } = {}) => {
     ...me,
     queue: me.queue.filter(([, by]) => by !== node),
   });
-  /** It may go in when its request is the first, and all others have said something later. */
+  /** A node enters when its request heads the queue and it has a later message from every other node. */
   const enter = (me: Node, { id }: Self) => {
     const [at, first] = me.queue[0] ?? [0, -1];
     const isFree = first === id && me.heard.every((last, node) => node === id || last > at);

@@ -1,8 +1,8 @@
 /*
- * A register on a primary (node 0) and a backup (node 1). Clients who get no answer in time turn to the backup. Do they see what
- * they would see on a single machine?
+ * A register on a primary (node 0) and a backup (node 1). Clients that time out switch to the backup. Is the register
+ * linearizable?
  *
- * Not always, where the primary crashes; and less often where a slow answer is taken for a crash:
+ * Not always if the primary crashes, and even less often if a slow answer is mistaken for a crash:
  *
  * npx --no-install quorumlab sample primary-backup.ts --trials 300 --crash
  *   linearizable    294  0.9800

@@ -8,7 +8,7 @@ import { send } from '../../dist/model/actions.js';
 import { exponential } from '../../dist/model/network.js';
 import { role } from '../../dist/model/role.js';
 import { type End, system } from '../../dist/model/system.js';
-import { type RaftNode, raft } from '../../dist/protocols/raft/raft.js';
+import { type RaftNode, raftNode } from '../../dist/protocols/raft/raft.js';
 import { type Measured, secondsSince } from './measurement.ts';
 
 type Token = { readonly type: 'Token'; readonly clock: number; readonly left: number };
@@ -40,7 +40,7 @@ const cases = {
   election: (nodes: number) =>
     system({
       nodes,
-      role: raft(),
+      role: raftNode(),
       network: { delay: exponential(5), loss: 0.5 },
       until: 10_000,
       measures: {

@@ -12,10 +12,12 @@ import {
   checkProbability,
   checkString,
   formatValue,
+  invalidArgument,
+  isRecord,
 } from '../util/argument-checks.js';
 import { ArgumentError } from '../util/errors.js';
 
-/** What values a parameter may take. */
+/** The type, range and default of a parameter. `about` is its help text. */
 export type ParameterSpec =
   | {
       readonly kind: 'whole';
@@ -25,9 +27,12 @@ export type ParameterSpec =
       readonly about: string;
     }
   | { readonly kind: 'probability'; readonly default: number; readonly about: string }
-  /** Any number from `least` on, such as a time in ms. */
+  /** A number of at least `least`, such as a time in ms. */
   | { readonly kind: 'number'; readonly least: number; readonly default: number; readonly about: string }
-  /** The delay of messages, as a text such as 'exponential:1'. Every experiment has that option; this makes it a parameter. */
+  /**
+   * The message delay as a string, such as 'exponential:1'. Every experiment has a `delay` option; this makes it a
+   * parameter.
+   */
   | { readonly kind: 'delay'; readonly default: string; readonly about: string }
   | {
       readonly kind: 'word';
@@ -38,7 +43,7 @@ export type ParameterSpec =
 
 export type ParameterSpecs = { readonly [name: string]: ParameterSpec };
 
-/** The values that parameters have, by what they may take: a number each, one of the words to choose from, or a delay's text. */
+/** The value type of each parameter: a number, one of its choices, or a delay string. */
 export type ValuesOf<Specs extends ParameterSpecs> = {
   readonly [name in keyof Specs]: Specs[name] extends {
     readonly choices: readonly (infer Word extends string)[];
@@ -50,54 +55,55 @@ export type ValuesOf<Specs extends ParameterSpecs> = {
 };
 
 /**
- * Values for an experiment's parameters (what is left out has its default), and the delay of its
- * messages, such as `exponential(1)` or 'exponential:1'. Its type names the parameters and no more: that is what a
- * cell's error message shows.
+ * The argument of an experiment: parameter values (omitted ones take their defaults) and the message delay, such as
+ * `exponential(1)` or 'exponential:1'. The type is kept flat because it appears in a cell's compile errors.
  */
 export type Given<Values extends Parameters = Parameters> = {
   readonly [name in Exclude<keyof Values, 'delay'>]?: Values[name];
 } & { readonly delay?: Delay | string };
 
 export interface ExperimentParts<Specs extends ParameterSpecs, Outcome extends string, State> {
-  /** As the command line calls it. */
+  /** The name used on the command line. */
   readonly name: string;
-  /** One line: what is done, and what counts. */
+  /** A one-line description of the setup and the question it answers. */
   readonly about: string;
   /** The title of the slide it belongs to. */
   readonly slide: string;
   readonly parameters: Specs;
-  /** The system for given values; `delay` is what was asked for, else constantly 1 ms. */
+  /** Returns the system options for the given values. `delay` defaults to `constant(1)`. */
   readonly system: (
     values: ValuesOf<Specs>,
     delay: Delay,
   ) => Omit<SystemOptions<Outcome, State>, 'name' | 'parameters' | 'exact'> & { outcomes: unknown };
-  /** The closed form: each outcome's exact probability, where a formula gives it. `solve` needs none. */
+  /** Returns the exact probability of each outcome that has a closed form. `solve` does not need this. */
   readonly exact?: (values: ValuesOf<Specs>, delay: Delay) => { readonly [name in Outcome]?: number };
-  /** What the command line tells besides the outcomes: means over all trials, by name. Default: of what is measured. */
+  /**
+   * Computes the named means that the command line reports besides the outcomes. Default: the means of the system's
+   * measures.
+   */
   readonly means?: (values: ValuesOf<Specs>, counted: Counted) => { readonly [name: string]: number };
 }
 
-/** Of a sample, what means are worked out from. */
+/** The part of a sample that means are computed from. */
 export type Counted = Pick<Sample, 'trials' | 'traffic'> & Partial<Pick<Sample, 'measured'>>;
 
-/** A named, parameterised system: a function from parameters to the system, that knows its own name and limits. */
+/** A named, parameterised system: a function from parameter values to a system, with its metadata attached. */
 export interface Experiment<Values extends Parameters = Parameters, Outcome extends string = string> {
   (given?: Given<Values>): System<Outcome>;
   readonly experiment: string;
   readonly about: string;
   readonly slide: string;
   readonly parameters: { readonly [name in keyof Values]: ParameterSpec };
-  /** With the delay of messages, where the formula asks for it; default: that of the values, else constantly 1 ms. */
+  /** Evaluates the closed form. `delay` defaults to the delay in `values`, or else `constant(1)`. */
   readonly exact: (values: Values, delay?: Delay) => { readonly [name in Outcome]?: number };
   readonly means: (values: Values, counted: Counted) => { readonly [name: string]: number };
 }
 
 /**
- * Makes an experiment of its parts: a function from parameters to a system, with a closed form where there is one.
+ * Defines an experiment: a function from parameters to a system, with an optional closed form. The returned function
+ * throws an ArgumentError for an unknown parameter or a value out of range.
  *
- * The function it returns throws an ArgumentError for an unknown parameter or a value out of range.
- *
- * @throws ArgumentError for a part that is missing, unknown or of another kind
+ * @throws ArgumentError if a part is missing, unknown or of the wrong type
  * @example
  * const greeting = experiment({
  *   name: 'greeting',
@@ -125,16 +131,16 @@ export function experiment<Specs extends ParameterSpecs, Outcome extends string,
   const { name, about, slide, parameters, exact = () => ({}), means = defaultMeans } = parts;
   const build = (given: Given<ValuesOf<Specs>> = {} as Given<ValuesOf<Specs>>): System<Outcome> => {
     checkOptionNames(name, given, [...Object.keys(parameters), 'delay']);
-    const { delay: asked = parameters.delay?.default ?? constant(1), ...rest } = given as Given;
-    const delay = typeof asked === 'string' ? parseDelay(asked) : checkDelay(asked as Delay);
+    const { delay: requested = parameters.delay?.default ?? constant(1), ...rest } = given as Given;
+    const delay = typeof requested === 'string' ? parseDelay(requested) : checkDelay(requested as Delay);
     const values = checkParameterValues(name, parameters, {
       ...rest,
       delay: serializeDelay(delay),
     }) as ValuesOf<Specs>;
     const options: unknown = parts.system(values, delay);
     const formula: unknown = exact(values, delay);
-    checkAnswer(`system of experiment '${name}'`, options, 'the options of a system');
-    checkAnswer(`exact of experiment '${name}'`, formula, 'a probability for each outcome');
+    checkReturned(`\`system\` of experiment '${name}'`, options, 'the options of a system');
+    checkReturned(`\`exact\` of experiment '${name}'`, formula, 'a probability for each outcome');
     return system<Outcome, State>({
       ...(options as SystemOptions<Outcome, State>),
       name,
@@ -152,19 +158,19 @@ export function experiment<Specs extends ParameterSpecs, Outcome extends string,
   });
 }
 
-/** The delay among the values, where it is a parameter. */
+/** Returns the delay in a set of parameter values, or `constant(1)` if there is none. */
 const delayIn = ({ delay }: Parameters): Delay =>
   typeof delay === 'string' ? parseDelay(delay) : constant(1);
 
-/** The mean of everything that the system measures. */
+/** Returns the mean of each of the system's measures. */
 export const defaultMeans = (_: unknown, { measured = {} }: Counted) =>
   Object.fromEntries(Object.entries(measured).map(([name, { mean }]) => [name, mean]));
 
-function checkAnswer(what: string, answer: unknown, wanted: string): void {
-  if (typeof answer === 'object' && answer !== null && !Array.isArray(answer)) return;
-  throw new ArgumentError(
-    `${what} must answer with ${wanted}, as an object, but answered ${formatValue(answer)}.`,
-  );
+function checkReturned(what: string, returned: unknown, wanted: string): void {
+  if (!isRecord(returned))
+    throw new ArgumentError(
+      `${what} must return an object with ${wanted}, but returned ${formatValue(returned)}.`,
+    );
 }
 
 const PARTS = ['name', 'about', 'slide', 'parameters', 'system', 'exact', 'means'];
@@ -172,24 +178,21 @@ const PARTS = ['name', 'about', 'slide', 'parameters', 'system', 'exact', 'means
 function checkParts(parts: unknown): void {
   checkOptionNames('experiment', parts, PARTS);
   const given = parts as { readonly [part: string]: unknown };
-  for (const words of ['name', 'about', 'slide']) checkString(`${words} of an experiment`, given[words]);
+  for (const key of ['name', 'about', 'slide']) checkString(`${key} of an experiment`, given[key]);
   const what = `of experiment ${formatValue(given.name)}`;
-  checkFunction(`system ${what}`, given.system, 'from parameters to the parts of a system');
+  checkFunction(`system ${what}`, given.system, 'from parameters to the options of a system');
   if (given.exact !== undefined)
     checkFunction(`exact ${what}`, given.exact, 'from parameters to a probability for each outcome');
   if (given.means !== undefined) {
-    checkFunction(
-      `means ${what}`,
-      given.means,
-      'from parameters and what was counted to a mean for each name',
-    );
+    checkFunction(`means ${what}`, given.means, 'from parameters and a sample to means by name');
   }
   const { parameters } = given;
-  if (typeof parameters !== 'object' || parameters === null || Array.isArray(parameters)) {
-    throw new ArgumentError(
-      `parameters ${what} must say by name what each is, but is ${formatValue(parameters)}.`,
+  if (!isRecord(parameters))
+    throw invalidArgument(
+      `parameters ${what}`,
+      'an object that describes each parameter by name',
+      parameters,
     );
-  }
   for (const [name, spec] of Object.entries(parameters)) checkSpec(name, spec, what);
 }
 
@@ -201,18 +204,22 @@ const PARTS_BY_KIND = {
   delay: [],
 } as const;
 
-/** @throws ArgumentError for what is no {@link ParameterSpec} */
+/**
+ * Validates a {@link ParameterSpec}.
+ *
+ * @throws ArgumentError for what is no {@link ParameterSpec}
+ */
 export function checkSpec(name: string, given: unknown, of: string): void {
   const what = `The parameter '${name}' ${of}`;
   const kind = (given as { kind?: unknown } | null | undefined)?.kind;
   if (name === 'delay' && kind !== 'delay') {
     throw new ArgumentError(
-      `${what} must be { kind: 'delay', … }: that of messages, which every experiment has.`,
+      `${what} must have kind 'delay', because that name is reserved for the message delay. Change its kind or its name.`,
     );
   }
   if (name !== 'delay' && kind === 'delay') {
     throw new ArgumentError(
-      `${what} cannot be of kind 'delay': that is the delay of messages, and is called delay.`,
+      `${what} cannot have kind 'delay', which is reserved for the parameter named 'delay'. Change its kind or its name.`,
     );
   }
   const own = Object.hasOwn(PARTS_BY_KIND, String(kind))
@@ -226,32 +233,36 @@ export function checkSpec(name: string, given: unknown, of: string): void {
   }
   checkOptionNames(what, given, ['kind', ...own, 'default', 'about']);
   const spec = given as { readonly [part: string]: unknown };
-  checkString(`${what}: about`, spec.about);
+  checkString(`${what}: \`about\``, spec.about);
   if (kind === 'probability') {
-    checkProbability(`${what}: default`, spec.default);
+    checkProbability(`${what}: \`default\``, spec.default);
     return;
   }
   if (kind === 'delay') {
-    parseDelay(checkString(`${what}: default`, spec.default));
+    parseDelay(checkString(`${what}: \`default\``, spec.default));
     return;
   }
   if (kind === 'number') {
-    checkNumber(`${what}: default`, spec.default, checkNumber(`${what}: least`, spec.least, -Infinity));
+    checkNumber(
+      `${what}: \`default\``,
+      spec.default,
+      checkNumber(`${what}: \`least\``, spec.least, -Infinity),
+    );
     return;
   }
   if (kind === 'word') {
-    const choices = checkArray(`${what}: choices`, spec.choices).map((word) =>
-      checkString(`${what}: a choice`, word),
+    const choices = checkArray(`${what}: \`choices\``, spec.choices).map((word) =>
+      checkString(`${what}: each choice`, word),
     );
-    checkChoice(`${what}: default`, spec.default, choices);
+    checkChoice(`${what}: \`default\``, spec.default, choices);
     return;
   }
-  const least = checkInteger(`${what}: least`, spec.least, Number.MIN_SAFE_INTEGER);
-  const most = checkInteger(`${what}: most`, spec.most, least);
-  checkInteger(`${what}: default`, spec.default, least, most);
+  const least = checkInteger(`${what}: \`least\``, spec.least, Number.MIN_SAFE_INTEGER);
+  const most = checkInteger(`${what}: \`most\``, spec.most, least);
+  checkInteger(`${what}: \`default\``, spec.default, least, most);
 }
 
-/** The values given, and the defaults of all others. @throws ArgumentError for one out of range */
+/** Validates parameter values and applies the defaults. */
 export function checkParameterValues(
   name: string,
   specs: ParameterSpecs,
@@ -260,12 +271,12 @@ export function checkParameterValues(
   return Object.fromEntries(
     Object.entries(specs).map(([parameter, spec]) => {
       const value = given[parameter] === undefined ? spec.default : given[parameter];
-      return [parameter, checkedValue(`${parameter} of ${name}`, spec, value)];
+      return [parameter, checkParameterValue(`${parameter} of ${name}`, spec, value)];
     }),
   );
 }
 
-function checkedValue(what: string, spec: ParameterSpec, value: unknown): number | string {
+function checkParameterValue(what: string, spec: ParameterSpec, value: unknown): number | string {
   switch (spec.kind) {
     case 'whole':
       return checkInteger(what, value, spec.least, spec.most);
@@ -280,7 +291,7 @@ function checkedValue(what: string, spec: ParameterSpec, value: unknown): number
   }
 }
 
-/** The parameter that nearly every experiment has. */
+/** The loss parameter, which most experiments share. */
 export const LOSS = {
   kind: 'probability',
   default: 0.2,

@@ -10,9 +10,9 @@ import { checkNumber } from '../util/argument-checks.js';
 import { experiment, LOSS } from './define-experiment.js';
 
 /**
- * The probability that a message which is not lost takes longer than so many ms.
+ * Computes the probability that a delivered message takes longer than `time` ms.
  *
- * @throws ArgumentError for what is no delay, or no time of at least 0
+ * @throws ArgumentError if `delay` is not a delay or `time` is negative
  * @example
  * slowerThan(uniform(0, 4), 3)    // 0.25
  * slowerThan(pareto(1, 2), 4)     // 0.0625
@@ -24,7 +24,7 @@ export function slowerThan(delay: Delay, time: number): number {
     case 'constant':
       return Number(delay.delay > time);
     case 'uniform':
-      // One that has no spread is a constant.
+      // This also covers low = high, which would divide by zero below.
       if (time >= delay.high) return 0;
       return time < delay.low ? 1 : (delay.high - time) / (delay.high - delay.low);
     case 'exponential':
@@ -36,18 +36,19 @@ export function slowerThan(delay: Delay, time: number): number {
 
 const DETECTOR = 1;
 
-/** Asks about the state of node 1 at the end. */
-const thinks = (holds: (state: FailureDetectorNode) => boolean) => (end: End) => {
+/** Turns a predicate on the detector's state into an outcome. */
+const detectorOutcome = (holds: (state: FailureDetectorNode) => boolean) => (end: End) => {
   const state = end.nodes[DETECTOR]?.state as FailureDetectorNode | null;
   return state !== null && holds(state);
 };
 
 /**
- * A failure detector with a timeout (slide "Consensus in Asynchronous Systems"). Node 0 is alive, and sends one heartbeat.
- * Node 1 suspects it where that has not come after `timeout` ms: `suspected-wrongly`, with probability
- * loss + (1 − loss) P(delay > timeout). Where it comes later, it was `only-slow`: (1 − loss) P(delay > timeout).
+ * A timeout-based failure detector (slide "Consensus in Asynchronous Systems"). Node 0 is alive and sends one
+ * heartbeat. Node 1 suspects it if the heartbeat has not arrived after `timeout` ms. The outcome `suspected-wrongly`
+ * has probability loss + (1 − loss) P(delay > timeout). `only-slow`, in which the heartbeat arrives late, has
+ * probability (1 − loss) P(delay > timeout).
  *
- * @throws ArgumentError, when called, for a parameter out of range
+ * @throws ArgumentError if a parameter is out of range
  * @example
  * const hasty = failureDetector({ delay: 'uniform:0:4', timeout: 3, loss: 0.2 });
  * hasty.exact                                         // { 'suspected-wrongly': 0.4, 'only-slow': 0.2 }
@@ -59,7 +60,7 @@ export const failureDetector = experiment({
   slide: 'Consensus in Asynchronous Systems',
   parameters: {
     delay: { kind: 'delay', default: 'exponential:1', about: 'how long a message takes' },
-    timeout: { kind: 'number', least: 0, default: 3, about: 'how long a heartbeat is waited for, in ms' },
+    timeout: { kind: 'number', least: 0, default: 3, about: 'how long to wait for a heartbeat, in ms' },
     loss: LOSS,
   },
   system: ({ timeout, loss }, delay) => ({
@@ -67,8 +68,8 @@ export const failureDetector = experiment({
     role: (id) => (id === DETECTOR ? failureDetectorNode({ timeout }) : heartbeatSender()),
     network: { loss, delay },
     outcomes: {
-      'suspected-wrongly': thinks(({ suspects, mistakes }) => suspects || mistakes > 0),
-      'only-slow': thinks(({ mistakes }) => mistakes > 0),
+      'suspected-wrongly': detectorOutcome(({ suspects, mistakes }) => suspects || mistakes > 0),
+      'only-slow': detectorOutcome(({ mistakes }) => mistakes > 0),
     },
   }),
   exact: ({ timeout, loss }, delay) => {

@@ -15,28 +15,27 @@ import { replicated } from '../protocols/services/state-machine-replication.js';
 import { checkChoice, checkNumber, checkOptionNames } from '../util/argument-checks.js';
 
 const STORE = 3;
-/** When the two users want the lock, and how long one of them has it, in ms. */
+/** The times at which the two clients request the lock, and the time each needs it, in ms. */
 const WANTS = [1, 2];
 const WORK = 2;
 
 export interface LockedCounterOptions extends StoreOptions {
-  /** Who keeps the lock: node 0 alone, or all nodes, by a replicated log. Default 'server'. */
+  /** Where the lock is kept: on node 0 ('server'), or on all nodes through a replicated log ('log'). Default 'server'. */
   readonly kept?: 'server' | 'log';
-  /** How long one waits for the other before it takes the lock away, in ms. Default 6. */
+  /** The time a client waits for the other before breaking the lock, in ms. Default 6. */
   readonly timeout?: number;
-  /** Default: constantly 1 ms. */
+  /** The message delay. Default: `constant(1)`. */
   readonly delay?: Delay;
-  /** Default: none. */
+  /** The crashes. Default: none. */
   readonly crash?: readonly Crash[];
 }
 
 /**
- * Two nodes that each add 1 to a counter, under a lock with a timeout (slide "Consensus Problem": who gets the lock first?).
- * Node 0 keeps the lock, nodes 1 and 2 use it, node 3 has the store. The addition of one is `lost` where the counter
- * comes to less than 2.
+ * Creates a system in which two clients each increment a counter under a lock with a timeout (slide "Consensus
+ * Problem"). Node 0 keeps the lock, nodes 1 and 2 are the clients, and node 3 has the store. The outcome `lost` holds
+ * if the counter does not end at 2.
  *
- * @param options `accepts`: which tokens the store serves; `kept`: by whom the lock is kept; `timeout`: in ms; `delay`;
- *   `crash`
+ * @param options `accepts`: which tokens the store serves; `kept`: where the lock is kept; `timeout`: in ms
  * @throws ArgumentError for an unknown option, or one out of range
  * @example
  * sample(lockedCounter({ delay: exponential(2) })).lost.rate                                      // about 0.053

@@ -1,18 +1,18 @@
 import type { End } from '../model/system.js';
-import { mutualExclusion as excluding, type MutualExclusionNode } from '../protocols/mutual-exclusion.js';
+import { type MutualExclusionNode, mutualExclusionNode } from '../protocols/mutual-exclusion.js';
 import { experiment } from './define-experiment.js';
 
 const turnsIn = ({ nodes }: End): readonly number[] =>
   nodes.flatMap(({ state }) => (state as MutualExclusionNode | null)?.turns ?? []);
 
 /**
- * Mutual exclusion by Lamport's clocks: all nodes ask for a resource at once, and use it in turn. They have `collided` where
- * two used it of which neither knew that the other one had released it. In channels that keep the order of messages that
- * never happens. Elsewhere an acknowledgement may overtake the request that was sent before it.
+ * Lamport's mutual exclusion, with all nodes requesting the resource at once. The outcome `collided` holds if two nodes
+ * used it without either knowing of the other's release. That never happens on FIFO channels. On other channels, an
+ * acknowledgement can overtake an earlier request.
  *
  * Source: L. Lamport, "Time, clocks, and the ordering of events in a distributed system", CACM 21 (1978).
  *
- * @throws ArgumentError, when called, for a parameter out of range
+ * @throws ArgumentError if a parameter is out of range
  * @example
  * sample(mutualExclusion({ channels: 'fifo' })).collided.rate          // 0
  * sample(mutualExclusion({ channels: 'unordered' })).collided.rate > 0   // true
@@ -34,7 +34,7 @@ export const mutualExclusion = experiment({
   },
   system: ({ nodes, use, channels }, delay) => ({
     nodes,
-    role: excluding({ use }),
+    role: mutualExclusionNode({ use }),
     network: { delay, fifo: channels === 'fifo' },
     outcomes: { collided: (end: End) => new Set(turnsIn(end)).size < turnsIn(end).length },
   }),

@@ -23,12 +23,13 @@ import { snapshot } from './snapshots/snapshot-experiment.js';
 import { twoGenerals, twoGeneralsResend } from './two-generals.js';
 
 /**
- * All experiments, in the order of their slides, and then those that are on none. A new one is added here, and everything else finds it.
+ * All experiments, in slide order, followed by those without a slide. The command line and the tests find experiments
+ * here.
  *
  * @example
  * experiments.map((one) => one.experiment).slice(0, 1)   // ['snapshot']
  */
-// Each takes parameters of its own; as one of many it takes any, and checks them when it is called.
+// The parameter types differ, so the list erases them. Each experiment validates its own arguments.
 export const experiments = [
   snapshot,
   commit,
@@ -56,9 +57,9 @@ export const experiments = [
 ] as unknown as readonly Experiment[];
 
 /**
- * The experiment of that name.
+ * Looks up an experiment by name.
  *
- * @throws ArgumentError listing the names there are
+ * @throws ArgumentError if there is none; the message lists the valid names
  * @example
  * experimentNamed('paxos-round').slide   // 'Paxos Algorithm'
  */

@@ -9,12 +9,12 @@ import { list } from '../protocols/services/sequential-objects.js';
 import { Ask, type AskMessage, type Service } from '../protocols/services/service-interface.js';
 import { replicated } from '../protocols/services/state-machine-replication.js';
 import { experiment } from './define-experiment.js';
-import { requireDelayBound } from './two-generals.js';
+import { requireDelayBound } from './parameter-checks.js';
 
-/** Updates are made at random moments of so many ms. */
+/** The length of the window in which updates are made, in ms. */
 const WINDOW = 10;
 
-/** Update 0 is made at node 0, update 1 at node 1, and so on, round and round; no two in the very same moment. */
+/** Creates a client role. Updates are assigned to nodes round-robin, and no two happen at the same instant. */
 function writer(nodes: number, updates: number): AnyRole {
   const numbers = Array.from({ length: updates }, (_, number) => number);
   const named = <Handler>(name: string, handler: (number: number) => Handler) =>
@@ -33,21 +33,18 @@ function writer(nodes: number, updates: number): AnyRole {
   });
 }
 
-/**
- * Whether two lists have something different in the same place. One that is shorter only, and else the same, is behind; it
- * has not diverged.
- */
+/** Tests whether two lists conflict at some index. A prefix is only behind, and has not diverged. */
 const differ = (a: readonly Value[], b: readonly Value[]): boolean =>
   a.some((item, i) => i < b.length && !deepEqual(item, b[i]));
 
 /**
- * Replicas of a list that is updated at several nodes (slide "Consensus Problem"): do they stay the same? Each update is made at
- * a random moment of 10 ms, at another node. Applied as they come (`ordered: 'no'`), two of them that are made within the
- * time that a message takes, d ms, are seen in different orders. All keep clear of each other with probability
- * (1 − (updates − 1) d / 10)^updates, for whole d and as long as no node makes two. Through a replicated log
- * (`ordered: 'yes'`) replicas never diverge.
+ * Replicas of a list that is updated at several nodes (slide "Consensus Problem"). Each update happens at a random time
+ * within 10 ms, at the next node in turn. With `ordered: 'no'`, replicas apply updates on arrival, and two updates less
+ * than one message delay d apart are applied in different orders. For integer d and at most one update per node, no two
+ * updates collide with probability (1 − (updates − 1) d / 10)^updates. With `ordered: 'yes'`, updates go through a
+ * replicated log and replicas never diverge.
  *
- * @throws ArgumentError, when called, for a parameter out of range, or a delay without a bound for a log
+ * @throws ArgumentError if a parameter is out of range, or the log is used with an unbounded delay
  * @example
  * replicas({ nodes: 3, updates: 2, ordered: 'no' }).exact.diverged               // about 0.19
  * sample(replicas({ nodes: 3, updates: 2 }), { trials: 100_000 }).diverged.rate   // about 0.19
@@ -64,13 +61,13 @@ export const replicas = experiment({
       least: 1,
       most: 100,
       default: 3,
-      about: 'updates in all, at one node after the other',
+      about: 'total updates, assigned to the nodes in turn',
     },
     ordered: {
       kind: 'word',
       choices: ['no', 'yes'],
       default: 'no',
-      about: 'whether a log that all agree on orders them',
+      about: 'whether a replicated log orders the updates',
     },
   },
   system: ({ nodes, updates, ordered }, delay) => {

@@ -1,8 +1,7 @@
-import { type Delay, longestDelay } from '../model/network.js';
 import type { End } from '../model/system.js';
 import { A, acknowledgingGeneral, B, general, resendingGeneral } from '../protocols/two-generals.js';
-import { ArgumentError } from '../util/errors.js';
 import { experiment, LOSS } from './define-experiment.js';
+import { requireDelayBound } from './parameter-checks.js';
 
 const SLIDE = 'Is it Difficult?';
 
@@ -16,10 +15,10 @@ const outcomes = {
 };
 
 /**
- * Two generals who confirm with a fixed number of messages (slide "Is it Difficult?"). With q = 1 − loss:
- * `both` q^m, `alone` (1 − q) q^(m−1): exactly when the last message, and no other, is lost.
+ * The two generals with a fixed number m of messages (slide "Is it Difficult?"). With q = 1 − loss, `both` attack with
+ * probability q^m. One attacks `alone` if exactly the last message is lost, with probability (1 − q) q^(m−1).
  *
- * @throws ArgumentError, when called, for messages outside 1 to 1000 or a loss outside 0 to 1
+ * @throws ArgumentError if `messages` is outside 1 to 1000 or `loss` is outside 0 to 1
  * @example
  * sample(twoGenerals({ messages: 5, loss: 0.2 }), { trials: 50_000, seed: 4 }).both.rate   // about 0.328
  * twoGenerals({ messages: 2, loss: 0.5 }).exact   // { both: 0.25, alone: 0.25, neither: 0.5 }
@@ -46,10 +45,10 @@ export const twoGenerals = experiment({
 });
 
 /**
- * Two generals, where A resends his proposal until it is acknowledged. With q = 1 − loss: `both`
- * 1 − (1 − q²)^r, `alone` (1 − q²)^r − (1 − q)^r, `neither` (1 − q)^r.
+ * The two generals, with A sending the proposal up to r times until it is acknowledged. With q = 1 − loss, the
+ * probabilities are 1 − (1 − q²)^r for `both`, (1 − q²)^r − (1 − q)^r for `alone`, and (1 − q)^r for `neither`.
  *
- * @throws ArgumentError, when called, for a parameter out of range, or a delay without a bound
+ * @throws ArgumentError if a parameter is out of range or the delay is unbounded
  * @example
  * twoGeneralsResend({ tries: 2, loss: 0.5 }).exact   // { both: 0.4375, alone: 0.3125, neither: 0.25 }
  */
@@ -76,17 +75,3 @@ export const twoGeneralsResend = experiment({
     return { both: 1 - failed, alone: failed - nothing, neither: nothing };
   },
 });
-
-/**
- * The longest a message can be under way, for a protocol that waits until nothing is any more.
- *
- * @throws ArgumentError where the delay has no bound
- */
-export function requireDelayBound(delay: Delay, name: string): number {
-  const longest = longestDelay(delay);
-  if (longest < Infinity) return longest;
-  throw new ArgumentError(
-    `${name} waits until no message can be under way any more, so its delay must have a bound: ` +
-      `constant(ms) or uniform(low, high), but it is ${delay.law}.`,
-  );
-}

@@ -3,7 +3,7 @@ import { ArgumentError } from '../util/errors.js';
 import type { Delay } from './network.js';
 import type { Value } from './value.js';
 
-/** What a handler may ask for besides its next state. Build them with the functions below. */
+/** A request that a handler returns along with its next state. Create one with `send`, `setTimer`, `decide` and so on. */
 export type Action<Message = unknown> =
   | { readonly action: 'send'; readonly to: number; readonly message: Message }
   | { readonly action: 'broadcast'; readonly message: Message }
@@ -14,9 +14,9 @@ export type Action<Message = unknown> =
   | { readonly action: 'decide'; readonly value: Value };
 
 /**
- * Sends a message to one node. To oneself it is never lost and arrives at once.
+ * Sends a message to one node. A message to the sender itself is never lost and arrives immediately.
  *
- * @param to the node's number, from 0
+ * @param to the receiver's id, from 0
  * @param message plain data with a `type`
  * @example
  * send(2, { type: 'Ping' })   // { action: 'send', to: 2, message: { type: 'Ping' } }
@@ -28,7 +28,7 @@ export const send = <Message>(to: number, message: Message): Action<Message> => 
 });
 
 /**
- * Sends a message to every *other* node, in the order of their numbers.
+ * Sends a message to every *other* node, in ascending order of id.
  *
  * @param message plain data with a `type`
  * @example
@@ -40,28 +40,28 @@ export const send = <Message>(to: number, message: Message): Action<Message> => 
 export const broadcast = <Message>(message: Message): Action<Message> => ({ action: 'broadcast', message });
 
 /**
- * Sends a message to every node, this one included: the slides' "to everyone". Gives a list of actions, so
- * spread it into a handler's answer: `[me, ...toEveryone(self, message)]`.
+ * Sends a message to every node, including the sender (the slides' "to everyone"). Returns an array of actions, so
+ * spread it into the handler's result: `[me, ...toEveryone(self, message)]`.
  *
- * @param self what the handler was given as its `self`
- * @throws ArgumentError where that is something else
+ * @param self the handler's `self` argument
+ * @throws ArgumentError if `self` has no numeric `id`
  * @example
  * toEveryone({ id: 1 }, Collect(3)).map(({ action }) => action)   // ['broadcast', 'send']
  */
 export const toEveryone = <Message>(self: { readonly id: number }, message: Message): Action<Message>[] => {
   if (typeof (self as { id?: unknown } | null | undefined)?.id !== 'number') {
     throw new ArgumentError(
-      `toEveryone takes the handler's self and then the message, but for self was given ${formatValue(self)}.`,
+      `The first argument of toEveryone must be the handler's \`self\`, but is ${formatValue(self)}. Call toEveryone(self, message).`,
     );
   }
   return [broadcast(message), send(self.id, message)];
 };
 
 /**
- * Starts a timer: after `delay` ms the role's `timer[name]` handler runs. Setting it again restarts it, with a new delay.
+ * Starts a timer that calls the role's `timer[name]` handler after `delay` ms. Setting a running timer restarts it.
  *
- * With `uniform(150, 300)`, or another law that a network's delays can have, chance decides how long it runs. `explore`
- * knows no time, so there it is one timer like any other; `solve` takes numbers only.
+ * The delay can be any distribution that a network accepts, such as `uniform(150, 300)`. `explore` has no clock and
+ * ignores the delay; `solve` accepts only constant delays.
  *
  * @param name one of the role's timers
  * @param delay in ms, at least 0; or `uniform(low, high)`, `exponential(mean)` or `pareto(least, shape)`
@@ -86,7 +86,7 @@ export const setTimer = (name: string, delay: number | Delay): Action<never> => 
 });
 
 /**
- * Stops a timer; does nothing where it is not running.
+ * Cancels a timer. Does nothing if the timer is not running.
  *
  * @param name one of the role's timers
  * @example
@@ -99,10 +99,10 @@ export const setTimer = (name: string, delay: number | Delay): Action<never> => 
 export const cancelTimer = (name: string): Action<never> => ({ action: 'cancelTimer', name });
 
 /**
- * Tosses a fair die with `sides` faces: the role's `toss[name]` handler gets 0, 1, … or sides − 1, at once.
+ * Rolls a fair die. The role's `toss[name]` handler immediately receives a face from 0 to `sides` − 1.
  *
  * @param name one of the role's tosses
- * @param sides how many faces, from 1
+ * @param sides the number of faces, at least 1
  * @example
  * const gambler = role<{}, never>({
  *   start: () => [{}, toss('coin', 2)],
@@ -114,7 +114,8 @@ export const cancelTimer = (name: string): Action<never> => ({ action: 'cancelTi
 export const toss = (name: string, sides: number): Action<never> => ({ action: 'toss', name, sides });
 
 /**
- * Tosses a biased coin: the role's `toss[name]` handler gets 1 with probability `chance`, and else 0, at once.
+ * Flips a biased coin. The role's `toss[name]` handler immediately receives 1 with probability `chance`, and 0
+ * otherwise.
  *
  * @param name one of the role's tosses
  * @param chance from 0 to 1
@@ -129,7 +130,7 @@ export const toss = (name: string, sides: number): Action<never> => ({ action: '
 export const flip = (name: string, chance: number): Action<never> => ({ action: 'flip', name, chance });
 
 /**
- * Decides on a value, for good. A second, different decision is kept and reported as a violation.
+ * Decides a value irrevocably. A second, different decision is recorded and reported as a violation.
  *
  * @param value plain data
  * @example

@@ -7,46 +7,46 @@ import type { System } from './system.js';
 import { deepCopy, firstDifference, type Value } from './value.js';
 
 /**
- * A handler with its arguments, ready to be called. All ways throw a ProtocolError where it throws. (A class, since three
- * closures for each call would take longer than most handlers.)
+ * A handler bound to its arguments. Every method wraps an exception from the handler in a ProtocolError. This is a
+ * class because allocating three closures per call would take longer than most handlers.
  */
 export class BoundHandler {
   private readonly call: Call;
-  private readonly given: HandlerArguments;
+  private readonly args: HandlerArguments;
   private readonly name: string;
 
-  constructor(call: Call, given: HandlerArguments, name: string) {
+  constructor(call: Call, args: HandlerArguments, name: string) {
     this.call = call;
-    this.given = given;
+    this.args = args;
     this.name = name;
   }
 
   /**
-   * Calls the handler with copies of its arguments, and compares them afterwards, to check that it changes nothing.
-   * Frozen data would not be enough: a notebook's cells run in sloppy mode, where writing to it fails in silence.
+   * Calls the handler on copies of its arguments and checks that it left them unchanged. Freezing them is not enough:
+   * notebook cells run in sloppy mode, where a write to a frozen object fails silently.
    *
-   * @throws ProtocolError where the handler changes its arguments
+   * @throws ProtocolError if the handler mutates its arguments
    */
   checked(): unknown {
-    const lent = this.lend();
-    const answer = this.callWith(lent);
-    const changed = firstDifference(this.given, lent, '');
+    const copy = this.copyArguments();
+    const answer = this.callWith(copy);
+    const changed = firstDifference(this.args, copy, '');
     if (changed === null) return answer;
     throw new ProtocolError(
-      this.given.self.id,
+      this.args.self.id,
       this.name,
-      `changed ${changed.slice(1)}, which it may only read; return a new state instead, such as { ...me, round: 2 }.`,
+      `changed ${changed.slice(1)}, which is read-only. Return a new state instead, such as { ...me, round: 2 }.`,
     );
   }
 
-  /** Calls it with copies again, without the comparison. */
+  /** Calls the handler on fresh copies, without the mutation check. */
   again(): unknown {
-    return this.callWith(this.lend());
+    return this.callWith(this.copyArguments());
   }
 
-  /** Calls it with copies whose keys are in reverse order. */
+  /** Calls the handler on copies whose keys are in reverse order. */
   reversed(): unknown {
-    const { state, message, self } = this.given;
+    const { state, message, self } = this.args;
     return this.callWith({
       state: reverseKeys(state),
       message: reverseKeys(message),
@@ -54,21 +54,21 @@ export class BoundHandler {
     });
   }
 
-  private lend(): HandlerArguments {
-    return deepCopy(this.given as unknown as Value) as unknown as HandlerArguments;
+  private copyArguments(): HandlerArguments {
+    return deepCopy(this.args as unknown as Value) as unknown as HandlerArguments;
   }
 
-  private callWith(lent: HandlerArguments): unknown {
+  private callWith(copy: HandlerArguments): unknown {
     try {
-      return this.call(lent);
+      return this.call(copy);
     } catch (error) {
       const thrown = error instanceof Error ? `${error.name}: ${error.message}` : String(error);
-      throw new ProtocolError(this.given.self.id, this.name, `threw ${thrown}`, { cause: error });
+      throw new ProtocolError(this.args.self.id, this.name, `threw ${thrown}`, { cause: error });
     }
   }
 }
 
-/** The handler for an event; null where the role has none for it. */
+/** Binds the handler for an event. Returns null if the role has none. */
 export function bindHandler(
   system: System,
   id: number,
@@ -84,7 +84,7 @@ export function bindHandler(
 
 const selves = markAsCache(new WeakMap<System, Self[]>());
 
-/** What node `id` knows of itself: the same frozen object each time. */
+/** Returns the frozen, cached `self` argument of node `id`. */
 export function getSelf(system: System, id: number): Self {
   let known = selves.get(system);
   if (known === undefined) {
@@ -96,7 +96,7 @@ export function getSelf(system: System, id: number): Self {
   return known[id] as Self;
 }
 
-export type Call = (given: HandlerArguments) => unknown;
+export type Call = (args: HandlerArguments) => unknown;
 
 export interface HandlerArguments {
   readonly state: Value;

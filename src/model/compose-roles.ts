@@ -3,6 +3,7 @@ import { ArgumentError } from '../util/errors.js';
 import type { Action } from './actions.js';
 import { mergeNeeds } from './network-requirements.js';
 import {
+  type AnyHandler,
   type AnyRole,
   checkRole,
   normalizeStep,
@@ -13,13 +14,12 @@ import {
 } from './role.js';
 
 /**
- * One node that plays several roles at once, such as a leader that is an acceptor too. Its state
- * holds the state of each part under the part's name; each event goes to the parts that have a
- * handler for it, in the order of the parts.
+ * Combines several roles into one, such as a leader that is also an acceptor. The combined state holds each part's
+ * state under the part's name. Each event goes to every part that handles it, in the order of `parts`.
  *
- * Timers and tosses have one owner: two parts may not use the same name.
+ * Two parts must not use the same timer or toss name.
  *
- * @throws ArgumentError for a part that is no role, or a timer or toss that two parts have
+ * @throws ArgumentError if a part is not a role, or two parts share a timer or toss name
  * @example
  * const leading = together({ leader: leader(1, 5), acceptor });
  * const one = run(system({ nodes: 1, role: leading, inputs: ['tea'] })).end.nodes[0];
@@ -34,30 +34,29 @@ export function together<const Parts extends { readonly [name: string]: AnyRole 
   type State = Record<string, unknown>;
   checkOptionNames('together', parts, Object.keys(parts ?? {}));
   const names = Object.keys(parts);
-  for (const name of names) checkRole(`The part ${name} of together`, parts[name]);
+  for (const name of names) checkRole(`The part '${name}' passed to together`, parts[name]);
   const part = (name: string): AnyRole => parts[name] as AnyRole;
 
-  /** Lets each of `named` answer in turn, and joins their states and actions. */
-  const each = (
+  /** Runs the `named` parts in turn and merges their states and actions. */
+  const runParts = (
     named: string[],
     me: State,
-    answer: (name: string) => Step<unknown, unknown>,
+    runPart: (name: string) => Step<unknown, unknown>,
   ): Step<State, unknown> => {
     const states = { ...me };
     const actions: Action[] = [];
     for (const name of named) {
-      const [state, ...more] = normalizeStep(answer(name));
+      const [state, ...more] = normalizeStep(runPart(name));
       states[name] = state;
       actions.push(...more);
     }
     return [states, ...actions];
   };
 
-  type Handler = (...given: unknown[]) => Step<unknown, unknown>;
   const handlersOf = (name: string, kind: 'on' | 'timer' | 'toss') =>
-    new Map(Object.entries(part(name)[kind] ?? {}) as [string, Handler][]);
+    new Map(Object.entries(part(name)[kind] ?? {}) as [string, AnyHandler][]);
 
-  /** For each event that some part handles, a handler that asks all parts that do. */
+  /** Creates one handler per event, which dispatches to every part that handles it. */
   const handlers = (kind: 'on' | 'timer' | 'toss', shared: boolean) => {
     const events = [...new Set(names.flatMap((name) => [...handlersOf(name, kind).keys()]))];
     return Object.fromEntries(
@@ -65,27 +64,27 @@ export function together<const Parts extends { readonly [name: string]: AnyRole 
         const named = names.filter((name) => handlersOf(name, kind).has(event));
         if (named.length > 1 && !shared) {
           throw new ArgumentError(
-            `The parts ${named.join(' and ')} both have a ${kind} '${event}'; give it another name.`,
+            `The parts ${named.join(' and ')} both have a ${kind} '${event}'. Rename it in one of them.`,
           );
         }
-        const asked = new Map(named.map((name) => [name, handlersOf(name, kind).get(event) as Handler]));
-        const ask = (me: State, ...rest: unknown[]) =>
-          each(named, me, (name) => (asked.get(name) as Handler)(me[name], ...rest));
-        return [event, ask];
+        const byPart = new Map(named.map((name) => [name, handlersOf(name, kind).get(event) as AnyHandler]));
+        const dispatch = (me: State, ...rest: unknown[]) =>
+          runParts(named, me, (name) => (byPart.get(name) as AnyHandler)(me[name], ...rest));
+        return [event, dispatch];
       }),
     );
   };
 
   return {
     ...mergeNeeds(...Object.values(parts)),
-    start: (self: Self) => each(names, {}, (name) => part(name).start(self)),
+    start: (self: Self) => runParts(names, {}, (name) => part(name).start(self)),
     on: handlers('on', true),
     timer: handlers('timer', false),
     toss: handlers('toss', false),
     stable: (me: State) =>
       Object.fromEntries(names.map((name) => [name, part(name).stable?.(me[name]) ?? null])),
     recover: (kept: State, self: Self) =>
-      each(names, {}, (name) => {
+      runParts(names, {}, (name) => {
         const { recover, start } = part(name);
         return recover === undefined ? start(self) : recover(kept[name] as never, self);
       }),

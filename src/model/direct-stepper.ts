@@ -10,7 +10,7 @@ import { spotCheck } from './purity-spot-check.js';
 import type { System } from './system.js';
 import { deepEqual, type Value } from './value.js';
 
-/** Who does what handlers ask for: it is told at once, in the order of the actions. */
+/** Receives a handler's effects immediately, in the order of its actions. */
 export interface EffectSink {
   send(from: number, to: number, message: Value): void;
   setTimer(node: number, name: string, delay: number | RandomDelay): void;
@@ -19,130 +19,132 @@ export interface EffectSink {
 }
 
 /**
- * Takes local steps as `localStep` does, for engines that take millions that never recur: it calls the handler once, with no
- * record of what happened, and leaves every error to `localStep`, which knows the words for it.
+ * A fast path for `localStep`, for engines that take millions of steps that never recur. It calls the handler once,
+ * records nothing, and falls back to `localStep` on any error, so that errors have one wording.
  *
- * A handler that changes its state, or the message, is found by the checks; one that escapes them does no harm. For what a handler
- * returns is copied, and no copy is given to two calls. So whatever a handler changes, or keeps and changes later, nobody looks
- * at any more. (Large and deep parts are shared, but frozen.)
+ * Spot checks detect a handler that mutates its state or message. An undetected mutation is harmless: every result is
+ * copied and no copy is passed to two calls, so nothing reads the mutated object again. Large or deep parts are shared,
+ * but frozen.
  *
- * A handler that answers differently when asked again could falsify results. Where it does so once in n steps, it is found
- * after some 64 n steps: so it escapes only where few trials meet it, and then it hardly moves a rate. The first steps of a
- * sample, a thousand or more, are all checked, as they are remembered.
+ * A nondeterministic handler could distort results. If it deviates once in n steps, it is detected after about 64 n
+ * steps, so it escapes only when it affects too few trials to move a rate much. The first thousand or more steps of a
+ * sample go through the step cache and are all checked.
  */
 export class DirectStepper {
   private readonly system: System;
-  private readonly players: readonly HandlerTable[];
-  private readonly requests: EffectSink;
+  private readonly tables: readonly HandlerTable[];
+  private readonly sink: EffectSink;
   private readonly messages = new Map<string, Copier>();
-  private readonly toItself: NodeEvent[] = [];
-  /** The type of the last message, and who copies such messages; and the last random delay. Often the next is like it. */
+  private readonly selfMessages: NodeEvent[] = [];
+  /** One-entry caches: the last message type with its copier, and the last random delay. */
   private type = '';
   private copier = new Copier();
   private delay: RandomDelay | null = null;
 
-  constructor(system: System, requests: EffectSink) {
+  constructor(system: System, sink: EffectSink) {
     this.system = system;
-    this.requests = requests;
-    this.players = createHandlerTables(system);
+    this.sink = sink;
+    this.tables = createHandlerTables(system);
   }
 
   /**
    * @param keyOrder given if the step is to be spot-checked: collects the handlers that depend on key order
-   * @returns the node after the step; null where `localStep` has to take it, and what was asked for does not count
-   * @throws ProtocolError where a check finds that the handler breaks a rule
+   * @returns the node after the step, or null if the caller must discard the effects and use `localStep`
+   * @throws ProtocolError if a spot check finds an impure handler
    */
   take(node: number, before: Local, event: NodeEvent, keyOrder: Set<string> | null): Local | null {
     if (!before.up || event.event === 'crash' || event.event === 'recover') return null;
-    const player = this.players[node] as HandlerTable;
-    if (this.toItself.length > 0) this.toItself.length = 0;
-    let after = this.attempt(player, before, event, keyOrder);
+    const table = this.tables[node] as HandlerTable;
+    if (this.selfMessages.length > 0) this.selfMessages.length = 0;
+    let after = this.attempt(table, before, event, keyOrder);
     // Messages to itself arrive in the same step, in order.
-    for (let i = 0; after !== null && i < this.toItself.length; i++) {
+    for (let i = 0; after !== null && i < this.selfMessages.length; i++) {
       after =
-        i < MAX_SELF_MESSAGES ? this.attempt(player, after, this.toItself[i] as NodeEvent, keyOrder) : null;
+        i < MAX_SELF_MESSAGES
+          ? this.attempt(table, after, this.selfMessages[i] as NodeEvent, keyOrder)
+          : null;
     }
     return after;
   }
 
   private attempt(
-    player: HandlerTable,
+    table: HandlerTable,
     before: Local,
     event: NodeEvent,
     keyOrder: Set<string> | null,
   ): Local | null {
-    if (keyOrder !== null && spotCheck(this.system, player, before, event)) keyOrder.add(handlerName(event));
+    if (keyOrder !== null && spotCheck(this.system, table, before, event)) keyOrder.add(handlerName(event));
     try {
-      return this.call(player, before, event);
+      return this.call(table, before, event);
     } catch {
       return null;
     }
   }
 
-  /** Calls a handler; null, or an error, where anything about its answer is wrong. */
-  private call(player: HandlerTable, before: Local, event: NodeEvent): Local | null {
-    const answer = callHandler(player, event, before.state);
-    if (answer === NO_HANDLER) return before;
-    if (!Array.isArray(answer)) {
-      const state = player.states.copy(answer);
+  /** Calls a handler. Returns null or throws if its result is invalid. */
+  private call(table: HandlerTable, before: Local, event: NodeEvent): Local | null {
+    const result = callHandler(table, event, before.state);
+    if (result === NO_HANDLER) return before;
+    if (!Array.isArray(result)) {
+      const state = table.states.copy(result);
       return isState(state) ? { state, decisions: before.decisions, up: true, started: true } : null;
     }
-    const state = player.states.copy(answer[0]);
+    const state = table.states.copy(result[0]);
     if (!isState(state)) return null;
     let { decisions } = before;
-    for (let i = 1; i < answer.length; i++) {
-      const action = answer[i] as Action;
+    for (let i = 1; i < result.length; i++) {
+      const action = result[i] as Action;
       if (action.action === 'decide') {
         const value = freezeCanonical(action.value, 'a value');
         if (!decisions.some((other) => deepEqual(other, value))) decisions = [...decisions, value];
-      } else if (!this.request(player, action)) return null;
+      } else if (!this.request(table, action)) return null;
     }
     return { state, decisions, up: true, started: true };
   }
 
-  /** Passes an action on; false where it is not allowed. */
-  private request(player: HandlerTable, action: Exclude<Action, { readonly action: 'decide' }>): boolean {
-    const { requests } = this;
+  /** Forwards an action to the sink. Returns false if the action is invalid. */
+  private request(table: HandlerTable, action: Exclude<Action, { readonly action: 'decide' }>): boolean {
+    const { sink } = this;
     const { nodes } = this.system;
-    const { id } = player.self;
+    const { id } = table.self;
     switch (action.action) {
       case 'send': {
         const { to } = action;
         if (!Number.isInteger(to) || to < 0 || to >= nodes) return false;
-        const message = this.copied(action.message);
-        if (to === id) this.toItself.push({ event: 'message', from: id, message });
-        else requests.send(id, to, message);
+        const message = this.copyMessage(action.message);
+        if (to === id) this.selfMessages.push({ event: 'message', from: id, message });
+        else sink.send(id, to, message);
         return true;
       }
       case 'broadcast': {
-        const message = shared(action.message);
-        for (let to = 0; to < nodes; to++) if (to !== id) requests.send(id, to, message);
+        const message = freezeMessage(action.message);
+        for (let to = 0; to < nodes; to++) if (to !== id) sink.send(id, to, message);
         return true;
       }
       case 'setTimer':
-        if (!player.timers.has(action.name)) return false;
-        requests.setTimer(id, action.name, this.delayOf(action.delay));
+        if (!table.timers.has(action.name)) return false;
+        sink.setTimer(id, action.name, this.delayOf(action.delay));
         return true;
       case 'cancelTimer':
-        if (!player.timers.has(action.name)) return false;
-        requests.cancelTimer(id, action.name);
+        if (!table.timers.has(action.name)) return false;
+        sink.cancelTimer(id, action.name);
         return true;
       case 'toss':
-        if (!player.tosses.has(action.name) || !isSides(action.sides)) return false;
-        requests.toss(id, action.name, action.sides, undefined);
+        if (!table.tosses.has(action.name) || !isSides(action.sides)) return false;
+        sink.toss(id, action.name, action.sides, undefined);
         return true;
       case 'flip':
-        if (!player.tosses.has(action.name) || !isChance(action.chance)) return false;
-        requests.toss(id, action.name, 2, action.chance);
+        if (!table.tosses.has(action.name) || !isChance(action.chance)) return false;
+        sink.toss(id, action.name, 2, action.chance);
         return true;
       default:
         return false;
     }
   }
 
-  private copied(message: unknown): Value {
-    // A network that makes a second copy gives the same object to two handlers.
-    if (this.system.network.duplication > 0) return shared(message);
+  private copyMessage(message: unknown): Value {
+    // With duplication, two handlers can receive the same object.
+    if (this.system.network.duplication > 0) return freezeMessage(message);
     const type = typeOf(message);
     if (type !== this.type) {
       this.type = type;
@@ -162,15 +164,15 @@ export class DirectStepper {
   }
 }
 
-/** A message that several handlers get, so it is frozen. */
-function shared(message: unknown): Value {
+/** Freezes a message that several handlers will receive. */
+function freezeMessage(message: unknown): Value {
   typeOf(message);
   return freezeCanonical(message, 'a message');
 }
 
 function typeOf(message: unknown): string {
   const { type } = message as { readonly type: unknown };
-  if (typeof type !== 'string') throw new TypeError('a message without a type');
+  if (typeof type !== 'string') throw new TypeError('A message must have a string `type`.');
   return type;
 }
 

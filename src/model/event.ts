@@ -1,7 +1,7 @@
 import type { RandomDelay } from './network.js';
 import type { Value } from './value.js';
 
-/** What can happen to a node. */
+/** An event that a node can receive. */
 export type NodeEvent =
   | { readonly event: 'start' }
   | { readonly event: 'message'; readonly from: number; readonly message: Value }
@@ -11,8 +11,8 @@ export type NodeEvent =
   | { readonly event: 'recover' };
 
 /**
- * What a step does outside its node, in the order in which the handler asked for it: the actions of the handler, after a
- * broadcast became one send for each node, a flip became a toss, and decisions went into the node's local state.
+ * An externally visible result of a step, in the order of the handler's actions. A broadcast is expanded into sends and
+ * a flip into a toss. Decisions are not effects: they are part of the node's local state.
  */
 export type Effect =
   | { readonly action: 'send'; readonly to: number; readonly message: Value }
@@ -20,7 +20,10 @@ export type Effect =
   | { readonly action: 'cancelTimer'; readonly name: string }
   | Toss;
 
-/** One with a `chance` has two sides and shows 1 with that probability; else all sides are equally likely. */
+/**
+ * A random choice. With `chance` it is a coin that shows 1 with that probability; otherwise all sides are equally
+ * likely.
+ */
 export interface Toss {
   readonly action: 'toss';
   readonly name: string;
@@ -28,7 +31,7 @@ export interface Toss {
   readonly chance?: number;
 }
 
-/** Whether a toss may show that face: a flip with chance 0 never shows 1, and one with chance 1 never 0. */
+/** Tests whether a toss can show `face`. A flip with chance 0 never shows 1, and one with chance 1 never shows 0. */
 export const isPossibleFace = ({ sides, chance }: Toss, face: number): boolean =>
   Number.isInteger(face) && face >= 0 && face < sides && chance !== 1 - face;
 

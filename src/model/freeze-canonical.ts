@@ -1,12 +1,12 @@
 import { formatValue } from '../util/argument-checks.js';
 
 /**
- * What states, messages, inputs and decisions are made of. Values are compared by structure: two
- * objects with the same entries, in whatever order, are the same value.
+ * Plain data: the type of states, messages, inputs and decisions. Values are compared structurally, so two objects with
+ * the same entries are equal regardless of key order.
  */
 export type Value = null | boolean | number | string | readonly Value[] | { readonly [key: string]: Value };
 
-/** Something that is not a {@link Value}: `path` leads to it, `problem` says what it is. */
+/** Thrown for data that is not a {@link Value}. `path` locates the offending part and `problem` describes it. */
 export class NotAValue extends Error {
   override readonly name = 'NotAValue';
   readonly path: string;
@@ -14,93 +14,99 @@ export class NotAValue extends Error {
 
   constructor(path: string, problem: string) {
     super(
-      `${path} is ${problem}; allowed are null, booleans, finite numbers, strings, arrays and plain objects.`,
+      `${path} is ${problem}. Use only null, booleans, finite numbers, strings, arrays and plain objects.`,
     );
     this.path = path;
     this.problem = problem;
   }
 }
 
-const DEEPEST = 200;
+const MAX_DEPTH = 200;
 
 /**
- * A value as engines keep it: frozen at every depth, with the keys of its objects in order, so that its JSON is its canonical
- * text. Parts that are kept already are not copied again: of a new state, only the changes are.
+ * Returns a deeply frozen copy with sorted keys, whose JSON is therefore canonical. Parts that this function produced
+ * earlier are shared, so only the changed parts of a new state are copied.
  *
- * @param path what to call the value in an error, such as `state`
- * @param depth how deep it is nested in something else
- * @throws NotAValue for anything that is not a {@link Value}, at any depth, but for what {@link rejectHiddenProperties} finds
+ * @param path the value's name in errors, such as `state`
+ * @param depth the nesting depth at which the value sits
+ * @throws NotAValue if any part is not a {@link Value}; hidden properties are left to {@link rejectHiddenProperties}
  */
 export function freezeCanonical(value: unknown, path: string, depth = 0): Value {
-  return keptPart(value, depth, [path]);
+  return freezePart(value, depth, [path]);
 }
 
-/** The path from a value's name to a part of it. It becomes a text only in an error. */
-type Way = (string | number)[];
+/** The path to a part of a value. It is formatted only when an error is thrown. */
+type Path = (string | number)[];
 
-function keptPart(value: unknown, depth: number, way: Way): Value {
+function freezePart(value: unknown, depth: number, trail: Path): Value {
   switch (typeof value) {
     case 'number':
       // There is no negative zero in JSON.
       if (Number.isFinite(value)) return value === 0 ? 0 : value;
-      throw new NotAValue(pathOf(way), formatValue(value));
+      throw new NotAValue(formatPath(trail), formatValue(value));
     case 'string':
     case 'boolean':
       return value;
     case 'undefined':
-      throw new NotAValue(pathOf(way), 'undefined (use null for "nothing")');
+      throw new NotAValue(formatPath(trail), 'undefined (use null for "nothing")');
     case 'object':
       break;
     default:
-      throw new NotAValue(pathOf(way), typeof value === 'function' ? 'a function' : `a ${typeof value}`);
+      throw new NotAValue(
+        formatPath(trail),
+        typeof value === 'function' ? 'a function' : `a ${typeof value}`,
+      );
   }
   if (value === null) return null;
-  if (depth + Kept.height(value) <= DEEPEST) return value as Value;
-  if (depth >= DEEPEST)
-    throw new NotAValue(pathOf(way), `nested more than ${DEEPEST} deep (does it contain itself?)`);
+  if (depth + HeightStamp.height(value) <= MAX_DEPTH) return value as Value;
+  if (depth >= MAX_DEPTH)
+    throw new NotAValue(
+      `${formatPath(trail.slice(0, 5))}…`,
+      `nested more than ${MAX_DEPTH} levels deep (is it circular?)`,
+    );
   if (Array.isArray(value)) {
     if (!isPlainArray(value)) {
       throw new NotAValue(
-        pathOf(way),
-        `an array of a class (${value.constructor?.name || 'without a name'})`,
+        formatPath(trail),
+        `an instance of an Array subclass (${value.constructor?.name || 'anonymous'})`,
       );
     }
     const copy = value.slice() as unknown[];
     let height = 0;
     for (let i = 0; i < copy.length; i++) {
       const given = copy[i];
-      if (isAsItIs(given)) continue;
-      way.push(i);
-      const part = keptPart(given, depth + 1, way);
-      way.pop();
+      if (isCanonicalPrimitive(given)) continue;
+      trail.push(i);
+      const part = freezePart(given, depth + 1, trail);
+      trail.pop();
       if (part !== given || part === 0) copy[i] = part;
       height = Math.max(height, heightOf(part));
     }
-    return keep(copy, height + 1);
+    return stampAndFreeze(copy, height + 1);
   }
-  if (!isPlainObject(value)) throw new NotAValue(pathOf(way), formatValue(value));
+  if (!isPlainObject(value)) throw new NotAValue(formatPath(trail), formatValue(value));
   const keys = Object.keys(value);
-  const copy = isSorted(keys) ? { ...value } : copyInOrder(value, sorted(keys));
+  const copy = isSorted(keys) ? { ...value } : copyInOrder(value, sortKeys(keys));
   let height = 0;
   for (const key of keys) {
     const given = copy[key];
-    if (isAsItIs(given)) continue;
-    way.push(key);
-    const part = keptPart(given, depth + 1, way);
-    way.pop();
-    // A zero is always written, since a negative zero is equal to the kept one.
+    if (isCanonicalPrimitive(given)) continue;
+    trail.push(key);
+    const part = freezePart(given, depth + 1, trail);
+    trail.pop();
+    // Always write a zero, because −0 === 0.
     if (part !== given || part === 0) copy[key] = part;
     height = Math.max(height, heightOf(part));
   }
-  return keep(copy, height + 1);
+  return stampAndFreeze(copy, height + 1);
 }
 
-/** Most parts are texts and numbers. A zero is not, since it may be a negative one. */
-const isAsItIs = (part: unknown): boolean =>
+/** Fast path for strings and numbers. Zero is excluded because it may be −0. */
+const isCanonicalPrimitive = (part: unknown): boolean =>
   typeof part === 'string' || (typeof part === 'number' && part !== 0 && Number.isFinite(part));
 
-/** Few keys are sorted by insertion, which takes a third of the time. */
-function sorted(keys: string[]): string[] {
+/** Uses insertion sort for short key lists, where it takes a third of the time. */
+function sortKeys(keys: string[]): string[] {
   if (keys.length > 16) return keys.sort();
   for (let i = 1; i < keys.length; i++) {
     const key = keys[i] as string;
@@ -116,8 +122,8 @@ function isSorted(keys: readonly string[]): boolean {
   return true;
 }
 
-function copyInOrder(value: Parts, keys: readonly string[]): Parts {
-  const copy: Parts = {};
+function copyInOrder(value: Entries, keys: readonly string[]): Entries {
+  const copy: Entries = {};
   for (const key of keys) {
     // An assignment to __proto__ would add no entry.
     if (key === '__proto__') return Object.fromEntries(keys.map((name) => [name, value[name]]));
@@ -126,17 +132,18 @@ function copyInOrder(value: Parts, keys: readonly string[]): Parts {
   return copy;
 }
 
-type Parts = { [key: string]: unknown };
+type Entries = { [key: string]: unknown };
 
-function keep(made: object, height: number): Value {
-  new Kept(made, height);
-  return Object.freeze(made) as Value;
+function stampAndFreeze(object: object, height: number): Value {
+  new HeightStamp(object, height);
+  return Object.freeze(object) as Value;
 }
 
-const heightOf = (part: Value): number => (typeof part === 'object' && part !== null ? Kept.height(part) : 0);
+const heightOf = (part: Value): number =>
+  typeof part === 'object' && part !== null ? HeightStamp.height(part) : 0;
 
-/** Its constructor returns the given object, so that a class that extends it can put a private field on any object. */
-const Any = class {
+/** A base class whose constructor returns its argument, so that a subclass can add a private field to any object. */
+const Identity = class {
   constructor(object: object) {
     // biome-ignore lint/correctness/noConstructorReturn: see above
     return object;
@@ -145,11 +152,8 @@ const Any = class {
   object: object,
 ) => object;
 
-/**
- * A private mark on each object that {@link freezeCanonical} has made: how deep it is nested. A WeakMap would do the same, and take ten
- * times as long.
- */
-class Kept extends Any {
+/** Stamps each object made by {@link freezeCanonical} with its nesting height. A WeakMap would take ten times as long. */
+class HeightStamp extends Identity {
   readonly #height: number;
 
   constructor(object: object, height: number) {
@@ -157,67 +161,75 @@ class Kept extends Any {
     this.#height = height;
   }
 
-  /** Infinity for an object that is not kept. */
+  /** Returns Infinity for an unstamped object. */
   static height(object: object): number {
     return #height in object ? object.#height : Infinity;
   }
 }
 
 /**
- * Refuses properties that a copy would silently lose: symbols, properties of an object that are not enumerable, and
- * those that an array has beside its elements.
+ * Rejects properties that a copy would silently lose: symbol keys, non-enumerable properties, and non-index properties
+ * of arrays.
  *
- * @param path what to call the value in an error
+ * @param path the value's name in errors
  * @throws NotAValue naming the property
  */
 export function rejectHiddenProperties(value: unknown, path: string): void {
-  lookInto(value, [path]);
+  checkHidden(value, [path]);
 }
 
-function lookInto(value: unknown, way: Way): void {
-  // A value that is too deep is refused by `kept`.
-  if (typeof value !== 'object' || value === null || way.length > DEEPEST || Kept.height(value) < Infinity)
+function checkHidden(value: unknown, trail: Path): void {
+  // `freezeCanonical` rejects values that are too deep.
+  if (
+    typeof value !== 'object' ||
+    value === null ||
+    trail.length > MAX_DEPTH ||
+    HeightStamp.height(value) < Infinity
+  )
     return;
   const keys = Object.keys(value);
-  const hidden = Array.isArray(value) ? besideElements(value, keys) : hiddenIn(value, keys);
+  const hidden = Array.isArray(value) ? findNonIndexKey(value, keys) : findHiddenKey(value, keys);
   if (hidden !== undefined) {
-    // A regular expression is refused for what it is, and not for its hidden property.
-    if (!Array.isArray(value) && !isPlainObject(value)) throw new NotAValue(pathOf(way), formatValue(value));
-    const what = Array.isArray(value) ? 'an array with the property' : 'an object with the hidden property';
-    throw new NotAValue(pathOf(way), `${what} ${String(hidden)}`);
+    // Report a RegExp as a RegExp, not by its hidden `lastIndex`.
+    if (!Array.isArray(value) && !isPlainObject(value))
+      throw new NotAValue(formatPath(trail), formatValue(value));
+    const what = Array.isArray(value)
+      ? 'an array with the extra property'
+      : 'an object with the non-enumerable or symbol property';
+    throw new NotAValue(formatPath(trail), `${what} ${String(hidden)}`);
   }
   for (const key of keys) {
-    const inner = (value as Parts)[key];
+    const inner = (value as Entries)[key];
     if (typeof inner !== 'object') continue;
-    way.push(Array.isArray(value) ? Number(key) : key);
-    lookInto(inner, way);
-    way.pop();
+    trail.push(Array.isArray(value) ? Number(key) : key);
+    checkHidden(inner, trail);
+    trail.pop();
   }
 }
 
-/** A property that an array has beside its elements. Elements come first among the keys, so the last key tells. */
-const besideElements = (value: readonly unknown[], keys: readonly string[]) =>
+/** Finds a non-index property of an array. Indexes come first among the keys, so checking the last key suffices. */
+const findNonIndexKey = (value: readonly unknown[], keys: readonly string[]) =>
   Object.getOwnPropertySymbols(value)[0] ??
   (keys.at(-1) === (value.length > 0 ? String(value.length - 1) : undefined)
     ? undefined
     : keys.find((key) => !/^\d+$/.test(key)));
 
-/** A hidden property of an object. Reflect.ownKeys would need one call, but take five times as long. */
-const hiddenIn = (value: object, keys: readonly string[]) =>
+/** Finds a symbol or non-enumerable property. A single Reflect.ownKeys call would take five times as long. */
+const findHiddenKey = (value: object, keys: readonly string[]) =>
   Object.getOwnPropertySymbols(value)[0] ??
   (Object.getOwnPropertyNames(value).length === keys.length
     ? undefined
     : Object.getOwnPropertyNames(value).find((name) => !keys.includes(name)));
 
-/** `state`, `rounds`, 2 and `a key` as `state.rounds[2]["a key"]`. */
-function pathOf([name, ...way]: Way): string {
-  const steps = way.map((step) =>
+/** Formats a path, such as `state.rounds[2]["a key"]`. */
+function formatPath([name, ...trail]: Path): string {
+  const steps = trail.map((step) =>
     typeof step === 'string' && /^[A-Za-z_$][\w$]*$/.test(step) ? `.${step}` : `[${JSON.stringify(step)}]`,
   );
   return [name, ...steps].join('');
 }
 
-/** Whether an object was made by `{ }`, in this realm or another: a notebook's cell may run in a context of its own. */
+/** Tests for an object literal from any realm, because a notebook cell may run in its own context. */
 function isPlainObject(value: object): value is Record<string, unknown> {
   const prototype: unknown = Object.getPrototypeOf(value);
   return prototype === null || isObjectPrototype(prototype);
@@ -232,10 +244,7 @@ function isObjectPrototype(prototype: unknown): boolean {
   );
 }
 
-/**
- * Whether an array was made by `[ ]`, in any realm: Array.prototype is itself an array, and the prototype of a subclass
- * is not.
- */
+/** Tests for an array literal from any realm. Array.prototype is itself an array, while a subclass's prototype is not. */
 function isPlainArray(value: readonly unknown[]): boolean {
   const prototype: unknown = Object.getPrototypeOf(value);
   return (

@@ -5,12 +5,12 @@ import type { AnyRole, Self } from './role.js';
 import type { System } from './system.js';
 import type { Value } from './value.js';
 
-/** A node's role, with what is looked up in it at each step. */
-export interface HandlerTable extends Parts {
+/** A node's role, indexed for fast dispatch. */
+export interface HandlerTable extends RoleIndex {
   readonly self: Self;
 }
 
-interface Parts {
+interface RoleIndex {
   readonly role: AnyRole;
   readonly on: ReadonlyMap<string, Handler>;
   /** The names of its timers and tosses. */
@@ -23,11 +23,11 @@ interface Parts {
 type Handler = (state: Value, message: Value, from: number, self: Self) => unknown;
 
 export function createHandlerTables(system: System): readonly HandlerTable[] {
-  const parts = new Map(system.roles.map((role) => [role, partsOf(role)]));
-  return system.roles.map((role, id) => ({ ...(parts.get(role) as Parts), self: getSelf(system, id) }));
+  const indexes = new Map(system.roles.map((role) => [role, indexRole(role)]));
+  return system.roles.map((role, id) => ({ ...(indexes.get(role) as RoleIndex), self: getSelf(system, id) }));
 }
 
-const partsOf = (role: AnyRole): Parts => ({
+const indexRole = (role: AnyRole): RoleIndex => ({
   role,
   on: new Map(Object.entries((role.on ?? {}) as { readonly [type: string]: Handler })),
   timers: new Set(Object.keys(role.timer ?? {})),
@@ -35,10 +35,10 @@ const partsOf = (role: AnyRole): Parts => ({
   states: new Copier(),
 });
 
-/** The answer where there is no handler for an event. */
-export const NO_HANDLER = Symbol('unheard');
+/** Returned by {@link callHandler} if the role has no handler for the event. */
+export const NO_HANDLER = Symbol('no handler');
 
-/** Calls the handler for an event, and returns what it answers. */
+/** Calls the handler for an event and returns its raw result. */
 export function callHandler(
   { role, on, self }: HandlerTable,
   event: NodeEvent,
@@ -53,6 +53,6 @@ export function callHandler(
   return call === null ? NO_HANDLER : call({ state, message, self });
 }
 
-/** The message of an event; null where it is none. */
+/** Returns the event's message, or null for other events. */
 export const getEventMessage = (event: NodeEvent): Value =>
   event.event === 'message' ? event.message : null;

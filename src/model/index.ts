@@ -1,5 +1,5 @@
 /**
- * What a protocol and a system are made of.
+ * The building blocks of protocols and systems: roles, actions, networks and faults.
  *
  * @packageDocumentation
  */

@@ -30,7 +30,7 @@ export function reverseKeys(value: Value): Value {
   return copy;
 }
 
-/** Whether two answers of a node differ at most in rounding and in the order of independent effects. */
+/** Tests whether two handler results differ only in rounding and in the order of independent effects. */
 export function areEquivalent(a: HandlerResult, b: HandlerResult, node: number, fifo: boolean): boolean {
   const normalize = ({ state, decisions, effects }: HandlerResult): unknown => {
     const sequences: { [name: string]: Effect[] } = {};
@@ -73,7 +73,7 @@ const ADVICE =
   'Quorumlab sorts keys after each step, while a real program keeps insertion order, so this result may hide a bug. ' +
   'Sort the keys in the handler, or keep the order in an array.';
 
-/** The warning about handlers that depend on key order; null if there are none. */
+/** Formats the warning about handlers that depend on key order. Returns null if there are none. */
 export function formatKeyOrderWarning(handlers: Iterable<string> = []): string | null {
   const names = [...handlers].sort().map((name) => `'${name}'`);
   if (names.length === 0) return null;
@@ -81,7 +81,7 @@ export function formatKeyOrderWarning(handlers: Iterable<string> = []): string |
   return `The ${subject} on the order of object keys. ${ADVICE}`;
 }
 
-/** The part of a sample's warning that is about key order, which comes first; null if there is none. */
+/** Extracts the key-order part, which comes first, from a sample's warning. Returns null if there is none. */
 export function extractKeyOrderWarning(warning = ''): string | null {
   const at = warning.indexOf(ADVICE);
   return at < 0 ? null : warning.slice(0, at + ADVICE.length);

@@ -7,11 +7,11 @@ import { areEquivalent } from './key-order-check.js';
 import type { System } from './system.js';
 import { canonicalJson, deepEqual, firstDifference, type Value, WRAPPER_DEPTH } from './value.js';
 
-/** All that an engine knows of one node: plain data, like the state in it. */
+/** Everything an engine tracks about one node, as plain data. */
 export interface Local {
-  /** The protocol's state; null before the start; after a crash, what was there when it happened. */
+  /** The role's state: null before the start, and the last state while the node is crashed. */
   readonly state: Value;
-  /** The different values decided, in order. */
+  /** The distinct values decided, in order. */
   readonly decisions: readonly Value[];
   readonly up: boolean;
   /** False until its `start` has run: a node that crashes before that has nothing to recover from. */
@@ -40,42 +40,42 @@ export interface HandlerCall {
 }
 
 /**
- * A local step: an event, and after it the messages the node sends itself, which arrive at once and
- * in order. Every engine takes its steps from here, so a protocol means the same to all of them.
+ * One atomic step: an event, followed by the messages that the node sends itself, in order. Every engine uses this
+ * definition, so a protocol has the same semantics in all of them.
  */
 export interface LocalStep {
   readonly after: Local;
-  /** What leaves the node: messages to others, timers, tosses. */
+  /** Messages to other nodes, timer changes and tosses. */
   readonly effects: readonly Effect[];
-  /** The handler calls it is made of: the event's first, then one for each message to itself. */
+  /** The call for the event, then one call for each message to the node itself. */
   readonly calls: readonly HandlerCall[];
 }
 
-/** A node that sends itself more messages than this in one step is refused: the step might never end. */
+/** The limit on messages that a node sends itself in one step, which guards against infinite loops. */
 export const MAX_SELF_MESSAGES = 10_000;
 
 /**
- * What node `id` does on an event. A pure function of its arguments: engines remember its answers.
+ * Computes the step that node `id` takes on an event. The function is pure, so engines can cache its results.
  *
- * @throws ProtocolError where the handler throws, changes what it was given, answers differently
- *   the second time, or returns something that is not plain data or not an action
+ * @throws ProtocolError if the handler throws, mutates its arguments, is nondeterministic, or returns an invalid state
+ *   or action
  */
 export function localStep(system: System, id: number, before: Local, event: NodeEvent): LocalStep {
   const first = handle(system, id, before, event);
   for (const effect of first.effects)
-    if (effect.action === 'send' && effect.to === id) return withMessagesToItself(system, id, first);
+    if (effect.action === 'send' && effect.to === id) return deliverSelfMessages(system, id, first);
   return { after: first.after, effects: first.effects, calls: [first] };
 }
 
-/** The handlers of a step that depend on key order. */
+/** Lists the handlers in a step that depend on key order. */
 export function findKeyOrderHandlers({ calls }: LocalStep): string[] {
   const handlers: string[] = [];
   for (const { handler, dependsOnKeyOrder } of calls) if (dependsOnKeyOrder) handlers.push(handler as string);
   return handlers;
 }
 
-/** Goes on with the messages that the node sends itself, in the order in which it sends them. */
-function withMessagesToItself(system: System, id: number, first: HandlerCall): LocalStep {
+/** Completes a step by delivering the messages that the node sends itself, in FIFO order. */
+function deliverSelfMessages(system: System, id: number, first: HandlerCall): LocalStep {
   const calls: HandlerCall[] = [];
   const effects: Effect[] = [];
   const waiting: NodeEvent[] = [];
@@ -93,7 +93,7 @@ function withMessagesToItself(system: System, id: number, first: HandlerCall): L
       throw new ProtocolError(
         id,
         handlerName(call.event),
-        `sends itself messages without end (more than ${MAX_SELF_MESSAGES} in one step).`,
+        `sent itself more than ${MAX_SELF_MESSAGES} messages in one step, which looks like an infinite loop. Add a condition that stops it, or use a timer.`,
       );
     }
     const next = waiting.shift();
@@ -103,22 +103,22 @@ function withMessagesToItself(system: System, id: number, first: HandlerCall): L
 }
 
 function handle(system: System, id: number, before: Local, event: NodeEvent): HandlerCall {
-  if (event.event === 'crash') return without(event, before, { ...before, up: false });
-  if (before.up === (event.event === 'recover')) return without(event, before, before);
+  if (event.event === 'crash') return skipHandler(event, before, { ...before, up: false });
+  if (before.up === (event.event === 'recover')) return skipHandler(event, before, before);
 
   const called: NodeEvent = event.event === 'recover' && !before.started ? { event: 'start' } : event;
   const handler = handlerName(called);
   const bound = bindHandler(system, id, before.state, called, handler);
-  if (bound === null) return without(event, before, before);
-  const { answer, prints, dependsOnKeyOrder } = checkedAnswer(system, id, before, event, bound, handler);
+  if (bound === null) return skipHandler(event, before, before);
+  const { answer, prints, dependsOnKeyOrder } = callChecked(system, id, before, event, bound, handler);
   const { state, decisions, effects } = answer;
   const after = { state, decisions, up: true, started: true };
   const restarts = called.event === 'recover' && system.roles[id]?.recover === undefined;
   return { event, before, after, effects, prints, handler: restarts ? 'start' : handler, dependsOnKeyOrder };
 }
 
-/** What happens to a node where no handler is called. */
-const without = (event: NodeEvent, before: Local, after: Local): HandlerCall => ({
+/** Records an event that calls no handler. */
+const skipHandler = (event: NodeEvent, before: Local, after: Local): HandlerCall => ({
   event,
   before,
   after,
@@ -129,11 +129,11 @@ const without = (event: NodeEvent, before: Local, after: Local): HandlerCall => 
 });
 
 /**
- * Calls a handler twice: it must answer the same both times, or it is not a function of its arguments. Engines remember the
- * answer, so the second call costs little. What it prints is printed once. The second call gets its keys in reverse order;
- * only if it answers differently do further calls tell impurity from a dependence on key order.
+ * Calls a handler twice to check that it is pure. Engines cache the result, so the second call costs little, and its
+ * output is muted. The second call gets its keys in reverse order. Only if the results differ do further calls
+ * distinguish nondeterminism from a dependence on key order.
  */
-function checkedAnswer(
+function callChecked(
   system: System,
   id: number,
   before: Local,
@@ -141,9 +141,11 @@ function checkedAnswer(
   bound: BoundHandler,
   handler: string,
 ): { readonly answer: HandlerResult; readonly prints: boolean; readonly dependsOnKeyOrder: boolean } {
-  const ask = () => parseHandlerResult(system, id, handler, bound.checked(), before.decisions);
-  const { answer, prints } = runMuted(ask, () => isNews(system, [id, before as unknown as Value, event]));
-  const askReversed = (isKnown: boolean): HandlerResult | null => {
+  const callOnce = () => parseHandlerResult(system, id, handler, bound.checked(), before.decisions);
+  const { answer, prints } = runMuted(callOnce, () =>
+    isFirstPrint(system, [id, before as unknown as Value, event]),
+  );
+  const callReversed = (isKnown: boolean): HandlerResult | null => {
     try {
       return parseHandlerResult(system, id, handler, bound.reversed(), before.decisions, isKnown);
     } catch (error) {
@@ -153,13 +155,13 @@ function checkedAnswer(
     }
   };
   const dependsOnKeyOrder = (): boolean => {
-    const second = askReversed(true);
+    const second = callReversed(true);
     if (deepEqual(answer, second)) return false;
     for (let i = 0; i < CONFIRMATIONS; i++) {
-      const reversed = askReversed(false);
+      const reversed = callReversed(false);
       const sorted = parseHandlerResult(system, id, handler, bound.again(), before.decisions, true);
       const different =
-        firstDifference(answer, sorted, 'its answer') ?? firstDifference(second, reversed, 'its answer');
+        firstDifference(answer, sorted, 'result') ?? firstDifference(second, reversed, 'result');
       if (different !== null) throw createImpurityError(id, handler, different);
       if (reversed !== null && areEquivalent(answer, reversed, id, system.network.fifo)) return false;
     }
@@ -168,7 +170,7 @@ function checkedAnswer(
   return { answer, prints, dependsOnKeyOrder: runMuted(dependsOnKeyOrder).answer };
 }
 
-/** How often both answers must repeat before key order is blamed, and not a random number. */
+/** The number of times both results must repeat before the difference is attributed to key order and not to randomness. */
 const CONFIRMATIONS = 5;
 
 /** @param what what changed when the handler was called again */
@@ -176,25 +178,25 @@ export const createImpurityError = (id: number, handler: string, what: string): 
   new ProtocolError(
     id,
     handler,
-    `answered differently when called again with the same arguments (${what} changed); a handler may not ` +
-      'use random numbers, a clock or variables outside it, but toss, setTimer and its state.',
+    `returned a different result when called again with the same arguments (${what} changed). A handler must not use ` +
+      'random numbers, clocks or outside variables. Use toss, setTimer and the state instead.',
   );
 
-/** For systems whose handlers print only once for each step: the steps that have printed. */
-const heard = new WeakMap<System, Set<string>>();
+/** The steps that have already printed, for systems wrapped by {@link withPrintOnce}. */
+const printedSteps = new WeakMap<System, Set<string>>();
 
 /**
- * The same system, for an engine that takes the same step again and again: what a handler prints in a step is printed
- * only the first time.
+ * Returns a copy of a system whose handlers print only the first time each step is taken, for engines that repeat
+ * steps.
  */
-export function withPrintOnce<Given extends System>(system: Given): Given {
-  const same = { ...system };
-  heard.set(same, heard.get(system) ?? new Set());
-  return same;
+export function withPrintOnce<Target extends System>(system: Target): Target {
+  const copy = { ...system };
+  printedSteps.set(copy, printedSteps.get(system) ?? new Set());
+  return copy;
 }
 
-function isNews(system: System, step: Value): boolean {
-  const known = heard.get(system);
+function isFirstPrint(system: System, step: Value): boolean {
+  const known = printedSteps.get(system);
   const key = canonicalJson(step, 'a step', WRAPPER_DEPTH);
   if (known?.has(key)) return false;
   known?.add(key);

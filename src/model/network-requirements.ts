@@ -3,47 +3,49 @@ import { ArgumentError } from '../util/errors.js';
 import type { Network } from './network.js';
 
 /**
- * What a protocol assumes of its network, each with the reason. A network without it is refused, since the protocol would run
- * there and give wrong answers.
+ * A protocol's assumptions about the network. Each value is the reason, which is quoted in the error. A network that
+ * violates an assumption is rejected, because the protocol would run on it and give wrong results.
  */
 export interface Needs {
-  /** That no message arrives twice. */
+  /** No message is delivered twice. */
   readonly noDuplicates?: string;
-  /** That the messages of a link arrive in the order in which they were sent. */
+  /** Each link delivers messages in FIFO order. */
   readonly inOrder?: string;
 }
 
 const NEEDS = ['noDuplicates', 'inOrder'] as const;
 
-/** @throws ArgumentError that names the part of the needs that is wrong */
+/**
+ * Validates the `needs` of a role.
+ *
+ * @throws ArgumentError that names the part of the needs that is wrong
+ */
 export function checkNeeds(what: string, needs: unknown): void {
-  checkOptionNames(`${what}: needs`, needs, NEEDS);
+  checkOptionNames(`${what}: \`needs\``, needs, NEEDS);
   for (const [need, reason] of Object.entries(needs as Needs))
-    checkString(`${what}: ${need} of needs`, reason);
+    checkString(`${what}: \`needs.${need}\``, reason);
 }
 
-/** A role, as far as it matters here. */
-interface Needing {
+interface RoleWithNeeds {
   readonly needs?: Needs;
 }
 
-/** The needs of several roles together, to be spread into the role that is made of them. */
-export function mergeNeeds(...roles: readonly Needing[]): { readonly needs?: Needs } {
+/** Merges the needs of several roles. Spread the result into the role that combines them. */
+export function mergeNeeds(...roles: readonly RoleWithNeeds[]): { readonly needs?: Needs } {
   const needs: Needs = Object.assign({}, ...roles.map((role) => role.needs));
   return Object.keys(needs).length > 0 ? { needs } : {};
 }
 
-/** A system, as far as it matters here. */
 interface Networked {
-  readonly roles: readonly Needing[];
+  readonly roles: readonly RoleWithNeeds[];
   readonly network: Network;
   readonly faults: { readonly byzantine: object };
 }
 
 /**
- * Refuses a network without what the roles on it need.
+ * Rejects a network that violates the needs of a role.
  *
- * @throws ArgumentError naming a node, what its role needs and why, and what would be right
+ * @throws ArgumentError naming the node, its need and the fix
  */
 export function checkNetwork(system: Networked): void {
   const { duplication, fifo, delay } = system.network;
@@ -56,18 +58,22 @@ export function checkNetwork(system: Networked): void {
     );
   }
   if (!fifo && delay.law !== 'constant') {
-    rejectUnmetNeed('inOrder', system, 'lets messages overtake each other (fifo: false)', 'fifo: true');
+    rejectUnmetNeed('inOrder', system, 'can reorder messages (fifo: false)', 'fifo: true');
   }
 }
 
-/** Refuses a network, or an engine, that does not meet a need of some node. The needs of Byzantine nodes do not count. */
-export function rejectUnmetNeed(need: keyof Needs, system: Networked, does: string, right: string): void {
+/**
+ * Throws if any non-Byzantine node has `need`.
+ *
+ * @param behaviour what the network does, completing "The network …"
+ * @param fix the setting that avoids it, completing "Use …"
+ */
+export function rejectUnmetNeed(need: keyof Needs, system: Networked, behaviour: string, fix: string): void {
   const node = system.roles.findIndex(
     ({ needs }, id) => needs?.[need] !== undefined && !(id in system.faults.byzantine),
   );
   if (node < 0) return;
   throw new ArgumentError(
-    `The network ${does}, but the role of node ${node} needs one that does not: ${system.roles[node]?.needs?.[need]}. ` +
-      `Right would be ${right}.`,
+    `The network ${behaviour}, which the role of node ${node} cannot tolerate: ${system.roles[node]?.needs?.[need]}. Use ${fix}.`,
   );
 }

@@ -1,9 +1,8 @@
-import { formatValue } from '../util/argument-checks.js';
-import { ArgumentError } from '../util/errors.js';
+import { invalidArgument } from '../util/argument-checks.js';
 import { checkDelay, type Delay } from './network.js';
 
-/** Of each law, the numbers that its text has, in their order. */
-const NUMBERS: { readonly [law: string]: readonly string[] } = {
+/** The parameters of each distribution, in the order of its string form. */
+const PARAMETERS: { readonly [law: string]: readonly string[] } = {
   constant: ['delay'],
   uniform: ['low', 'high'],
   exponential: ['mean'],
@@ -13,19 +12,21 @@ const NUMBERS: { readonly [law: string]: readonly string[] } = {
 const DECIMAL = /^[+-]?(\d+\.?\d*|\.\d+)(e[+-]?\d+)?$/i;
 
 /**
- * The delay that a text says, where only texts go: on a command line, or in the grid of a sweep. They are
- * `constant:MS`, `uniform:FROM:TO`, `exponential:MEAN` and `pareto:SHAPE:MINIMUM`.
+ * Parses the string form of a delay, used on the command line and in sweep grids: `constant:MS`, `uniform:FROM:TO`,
+ * `exponential:MEAN` or `pareto:SHAPE:MINIMUM`.
  *
- * @throws ArgumentError for any other text, and for numbers that the law does not allow
+ * @throws ArgumentError for any other string, or for parameters out of range
  * @example
  * delayOf('uniform:1:4')   // { law: 'uniform', low: 1, high: 4 }
  */
 export function parseDelay(text: string): Delay {
   const [law = '', ...given] = text.split(':').map((part) => part.trim());
-  const names = Object.hasOwn(NUMBERS, law) ? (NUMBERS[law] as readonly string[]) : null;
+  const names = Object.hasOwn(PARAMETERS, law) ? (PARAMETERS[law] as readonly string[]) : null;
   if (names?.length !== given.length || !given.every((number) => DECIMAL.test(number))) {
-    throw new ArgumentError(
-      `delay must be constant:MS, uniform:FROM:TO, exponential:MEAN or pareto:SHAPE:MINIMUM, but is ${formatValue(text)}.`,
+    throw invalidArgument(
+      'delay',
+      'constant:MS, uniform:FROM:TO, exponential:MEAN or pareto:SHAPE:MINIMUM',
+      text,
     );
   }
   return checkDelay({
@@ -34,11 +35,11 @@ export function parseDelay(text: string): Delay {
   } as Delay);
 }
 
-/** The text that {@link parseDelay} reads as this delay. */
+/** Returns the string that {@link parseDelay} parses into this delay. */
 export const serializeDelay = (delay: Delay): string =>
   [
     delay.law,
-    ...(NUMBERS[delay.law] as readonly string[]).map(
+    ...(PARAMETERS[delay.law] as readonly string[]).map(
       (name) => (delay as unknown as Record<string, number>)[name],
     ),
   ].join(':');

@@ -19,27 +19,27 @@ export const isSpotChecked = (trial: number, step: number): boolean =>
  * @returns whether the handler depends on key order
  * @throws ProtocolError if the handler is not pure
  */
-export function spotCheck(system: System, player: HandlerTable, before: Local, event: NodeEvent): boolean {
+export function spotCheck(system: System, table: HandlerTable, before: Local, event: NodeEvent): boolean {
   const { state } = before;
   const message = getEventMessage(event);
-  const { self } = player;
-  const reversed = { ...player, self: { ...self, input: reverseKeys(self.input as Value) } };
-  const askReversed = (): unknown => callHandler(reversed, event, reverseKeys(state), reverseKeys(message));
+  const { self } = table;
+  const reversed = { ...table, self: { ...self, input: reverseKeys(self.input as Value) } };
+  const callReversed = (): unknown => callHandler(reversed, event, reverseKeys(state), reverseKeys(message));
   let impurity: string | null = null;
   const passes = (): boolean => {
-    // Copies, since the handler may change also what is frozen for it, or what it was given earlier.
-    const [lent, lentMessage] = [deepCopy(state), deepCopy(message)];
+    // Pass copies: frozen data would hide a mutation, and the handler may hold on to earlier arguments.
+    const [stateCopy, messageCopy] = [deepCopy(state), deepCopy(message)];
     try {
-      const first = callHandler(player, event, lent, lentMessage);
-      if (!deepEqual(state, lent) || !deepEqual(message, lentMessage)) {
-        impurity = 'what it was given';
+      const first = callHandler(table, event, stateCopy, messageCopy);
+      if (!deepEqual(state, stateCopy) || !deepEqual(message, messageCopy)) {
+        impurity = 'its arguments';
         return false;
       }
-      const second = askReversed();
+      const second = callReversed();
       if (deepEqual(first, second)) return true;
       impurity =
-        firstDifference(second, askReversed(), 'its answer') ??
-        firstDifference(first, callHandler(player, event, deepCopy(state), deepCopy(message)), 'its answer');
+        firstDifference(second, callReversed(), 'result') ??
+        firstDifference(first, callHandler(table, event, deepCopy(state), deepCopy(message)), 'result');
     } catch {
       // The full check reports the error, unless it came from a harmless write to frozen data.
     }
@@ -47,7 +47,7 @@ export function spotCheck(system: System, player: HandlerTable, before: Local, e
   };
   if (runMuted(passes).answer) return false;
   const step = runMuted(() => localStep(system, self.id, before, event)).answer;
-  // The full check can miss a handler that answers differently only now and then.
+  // The full check can miss a handler that is only occasionally nondeterministic.
   if (impurity !== null) throw createImpurityError(self.id, handlerName(event), impurity);
   return step.calls[0]?.dependsOnKeyOrder === true;
 }

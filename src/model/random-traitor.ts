@@ -1,6 +1,7 @@
 import { checkProbability } from '../util/argument-checks.js';
 import { flip } from './actions.js';
 import { mergeNeeds } from './network-requirements.js';
+import type { AnyHandler } from './role.js';
 import {
   type AnyRole,
   checkRole,
@@ -11,26 +12,26 @@ import {
   type Step,
 } from './role.js';
 
-/** The state of a node that may be a traitor: whether it is, and the state of the role that it plays. */
+/** The state of a `perhaps` node: whether it is a traitor, and the state of the role it runs. */
 export interface Perhaps<State = unknown> {
   readonly traitor: boolean;
   readonly state: State;
 }
 
 /**
- * A node that is a traitor with some probability. First it flips `traitor`; where that shows 1 it follows `strategy`, else
- * `role`. It keeps that choice even when it crashes and comes back.
+ * Creates a role that is a traitor with probability `chance`. At its start the node flips a coin named `traitor`, then
+ * runs `strategy` if the coin shows 1 and `role` otherwise. The choice survives crashes.
  *
- * As a role of a system it is a node that may be bad. As a strategy, `byzantine: { 2: perhaps(0.2, liar, lieutenant) }`, it
- * counts as Byzantine in every run, and `state.traitor` says what it was.
+ * If you use it as a Byzantine strategy, as in `byzantine: { 2: perhaps(0.2, liar, lieutenant) }`, the node counts as
+ * Byzantine in every run, and `state.traitor` records how it behaved.
  *
- * Its state is null until the flip has shown; no message can come before. All other events go to the role that it plays,
- * whatever the names of its timers and tosses.
+ * The state is null until the flip resolves, which happens before any message arrives. All other events are forwarded
+ * to the chosen role, whatever its timers and tosses are called.
  *
  * @param chance from 0 to 1
- * @param strategy what a traitor does: a role like any other
- * @param role what a loyal node does
- * @throws ArgumentError for a chance that is none, or something that is no role
+ * @param strategy the role of a traitor
+ * @param role the role of a loyal node
+ * @throws ArgumentError if `chance` is not a probability or a role is invalid
  * @example
  * type Order = { type: 'Order'; order: string };
  * const order = (word: string): Order => ({ type: 'Order', order: word });
@@ -54,57 +55,59 @@ export function perhaps<Strategy extends AnyRole, Loyal extends AnyRole>(
   role: Loyal,
   // biome-ignore lint/suspicious/noExplicitAny: the messages of both are a union that only their handlers know
 ): Role<Perhaps<StateOf<Strategy> | StateOf<Loyal>>, any, any> {
-  checkProbability('The chance of perhaps', chance);
-  checkRole('The strategy of perhaps', strategy);
-  checkRole('The role of perhaps', role);
+  checkProbability('chance of perhaps', chance);
+  checkRole('The strategy passed to perhaps', strategy);
+  checkRole('The role passed to perhaps', role);
 
   type State = Perhaps | null;
-  type Handler = (...given: unknown[]) => Step<unknown, unknown>;
-  const played = (traitor: boolean): AnyRole => (traitor ? strategy : role);
-  const decideWho = () => [null, flip('traitor', chance)] as const;
+  const innerRole = (traitor: boolean): AnyRole => (traitor ? strategy : role);
+  const flipLoyalty = () => [null, flip('traitor', chance)] as const;
 
-  /** Turns an answer of the role that is played into an answer of the node. */
-  const answered = (traitor: boolean, answer: unknown): Step<State, unknown> => {
-    const [state, ...actions] = normalizeStep<unknown, never>(answer);
-    // A missing state is passed on, so that the engine refuses it with its usual error.
+  /** Wraps the inner role's result in this node's state. */
+  const wrapResult = (traitor: boolean, result: unknown): Step<State, unknown> => {
+    const [state, ...actions] = normalizeStep<unknown, never>(result);
+    // Pass a missing state through, so that the engine rejects it with its usual error.
     return state === undefined ? (state as never) : [{ traitor, state }, ...actions];
   };
 
-  /** For each event that either has a handler for, one that asks the role that is played. */
+  /** Creates a forwarding handler for each event that either role handles. */
   const handlers = (kind: 'on' | 'timer' | 'toss') => {
-    const of = (part: AnyRole) => new Map(Object.entries(part[kind] ?? {}) as [string, Handler][]);
+    const of = (part: AnyRole) => new Map(Object.entries(part[kind] ?? {}) as [string, AnyHandler][]);
     const [traitors, loyal] = [of(strategy), of(role)];
-    const passOn =
+    const forward =
       (event: string) =>
       (me: State, ...rest: unknown[]) => {
         if (me === null) return me;
         const handler = (me.traitor ? traitors : loyal).get(event);
-        return handler === undefined ? me : answered(me.traitor, handler(me.state, ...rest));
+        return handler === undefined ? me : wrapResult(me.traitor, handler(me.state, ...rest));
       };
-    return Object.fromEntries([...traitors.keys(), ...loyal.keys()].map((event) => [event, passOn(event)]));
+    return Object.fromEntries([...traitors.keys(), ...loyal.keys()].map((event) => [event, forward(event)]));
   };
   const tosses = handlers('toss');
 
   return {
     ...mergeNeeds(role),
-    start: decideWho,
+    start: flipLoyalty,
     on: handlers('on'),
     timer: handlers('timer'),
     toss: {
       ...tosses,
-      // Any later toss of that name belongs to the role that is played.
+      // Later tosses with this name belong to the inner role.
       traitor: (me: State, face: number, self: Self) =>
         me === null
-          ? answered(face === 1, played(face === 1).start(self))
+          ? wrapResult(face === 1, innerRole(face === 1).start(self))
           : (tosses.traitor?.(me, face, self) ?? me),
     },
     stable: (me: State) =>
-      me === null ? null : { traitor: me.traitor, kept: played(me.traitor).stable?.(me.state) ?? null },
+      me === null ? null : { traitor: me.traitor, kept: innerRole(me.traitor).stable?.(me.state) ?? null },
     recover: (kept: { readonly traitor: boolean; readonly kept: unknown } | null, self: Self) => {
-      // It crashed before the flip had shown.
-      if (kept === null) return decideWho();
-      const { recover, start } = played(kept.traitor);
-      return answered(kept.traitor, recover === undefined ? start(self) : recover(kept.kept as never, self));
+      // The node crashed before the flip resolved.
+      if (kept === null) return flipLoyalty();
+      const { recover, start } = innerRole(kept.traitor);
+      return wrapResult(
+        kept.traitor,
+        recover === undefined ? start(self) : recover(kept.kept as never, self),
+      );
     },
     // biome-ignore lint/suspicious/noExplicitAny: as above
   } as unknown as Role<Perhaps<StateOf<Strategy> | StateOf<Loyal>>, any, any>;

@@ -1,44 +1,43 @@
-import { checkOptionNames, formatValue } from '../util/argument-checks.js';
+import { checkOptionNames, invalidArgument, isRecord } from '../util/argument-checks.js';
 import { ArgumentError } from '../util/errors.js';
 import type { Action } from './actions.js';
 import { checkNeeds, type Needs } from './network-requirements.js';
 
-/** What a node knows about itself before any message comes. */
+/** A node's identity and input, passed to every handler. */
 export interface Self<Input = unknown> {
-  /** Its number, from 0. */
+  /** The node's id, from 0. */
   readonly id: number;
-  /** How many nodes there are, itself included. */
+  /** The total number of nodes, including this one. */
   readonly nodes: number;
-  /** The input that the system gave it; null where it gave none. */
+  /** The node's entry in the system's `inputs`, or null if there is none. */
   readonly input: Input;
 }
 
 /**
- * What a handler returns: the next state alone, or an array of the next state and the actions
- * that go with it. (So a state may not itself be an array: put it into an object.)
+ * A handler's result: the next state, or `[state, ...actions]`. A state therefore cannot be an array; wrap one in an
+ * object.
  */
 export type Step<State, Message> = State | readonly [State, ...Action<Message>[]];
 
-/** What a handler returned, as a list in any case: the next state, and then the actions. */
+/** Converts a handler's result to the form `[state, ...actions]`. */
 export const normalizeStep = <State, Message>(
   step: Step<State, Message>,
 ): readonly [State, ...Action<Message>[]] =>
   (Array.isArray(step) ? step : [step]) as readonly [State, ...Action<Message>[]];
 
 /**
- * What a node does: one pure function for each event it may see. A handler gets the node's present
- * state (and must not change it), and returns the next one. It has no clock, no random numbers and
- * no memory but the state. An event without a handler leaves the node as it is.
+ * The behaviour of a node: one pure function per event. A handler receives the current state, which it must not mutate,
+ * and returns the next one. It must not use a clock, random numbers or any memory besides the state. An event without a
+ * handler leaves the node unchanged.
  *
- * To see what a handler does, print: `console.log(me, message)` prints once for each event of a `run`. The other engines
- * remember the answers of a handler and do not call it again: under `sample`, `explore` and `solve` it prints once for each
- * different state and event, however often they occur.
+ * You can debug a handler with `console.log(me, message)`. Under `run` it prints once per event. `sample`, `explore`
+ * and `solve` cache handler results, so there it prints once per distinct pair of state and event.
  *
  * @typeParam State plain data, see `Value`
- * @typeParam Message a union of plain objects told apart by their `type`
+ * @typeParam Message a union of plain objects, discriminated by `type`
  */
 export interface Role<State, Message extends { readonly type: string }, Input = unknown> {
-  /** The first state, and what to do at the start. */
+  /** Returns the initial state and the initial actions. */
   readonly start: (self: Self<Input>) => Step<State, Message>;
   /** One handler for each type of message. */
   readonly on?: {
@@ -51,17 +50,30 @@ export interface Role<State, Message extends { readonly type: string }, Input = 
   };
   /** One handler for each timer, by its name. */
   readonly timer?: { readonly [name: string]: (me: State, self: Self<Input>) => Step<State, Message> };
-  /** One handler for each toss or flip, by its name; `face` is 0, 1, … sides − 1, of a flip 0 or 1. */
+  /** One handler for each toss or flip, by name. `face` is 0 to sides − 1 for a toss, and 0 or 1 for a flip. */
   readonly toss?: {
     readonly [name: string]: (me: State, face: number, self: Self<Input>) => Step<State, Message>;
   };
-  /** What of the state survives a crash (written to disk). Without it, nothing does. */
+  /** Selects the part of the state that survives a crash (stable storage). By default nothing survives. */
   readonly stable?: (me: State) => unknown;
-  /** How the node comes back after a crash, from what `stable` kept (null without `stable`). */
+  /**
+   * Restarts the node after a crash from the result of `stable`, or from null if there is no `stable`. Default:
+   * `start`.
+   */
   readonly recover?: (kept: never, self: Self<Input>) => Step<State, Message>;
-  /** What it assumes of the network, with the reasons; any other network is refused. Default: nothing. */
+  /** The role's assumptions about the network, each with its reason. A network that violates one is rejected. */
   readonly needs?: Needs;
 }
+
+/** A handler of any event, as wrappers see it. */
+export type AnyHandler = (...args: unknown[]) => Step<unknown, unknown>;
+
+/** Wraps each handler in a role's `on`, `timer` or `toss` table. */
+export const mapHandlers = <Wrapped>(
+  handlers: object | undefined,
+  wrap: (handler: AnyHandler, name: string) => Wrapped,
+): { [name: string]: Wrapped } =>
+  Object.fromEntries(Object.entries(handlers ?? {}).map(([name, handler]) => [name, wrap(handler, name)]));
 
 /** A role of any protocol. */
 // biome-ignore lint/suspicious/noExplicitAny: handlers take their state as an argument, so only `any` accepts every role
@@ -72,55 +84,50 @@ export type StateOf<Part> = Part extends { start: (self: never) => infer Answer 
   ? Exclude<Answer, readonly unknown[]>
   : never;
 
-const PARTS = ['start', 'on', 'timer', 'toss', 'stable', 'recover', 'needs'];
+const ROLE_KEYS = ['start', 'on', 'timer', 'toss', 'stable', 'recover', 'needs'];
 
 /**
- * `given` as a role.
+ * Validates a role and returns it.
  *
- * @param what what to call it in an error
- * @throws ArgumentError where it is none, or holds something that is not a handler
+ * @param what the role's name in errors
+ * @throws ArgumentError if it is not a role or a handler is not a function
  */
 export function checkRole(what: string, given: unknown): AnyRole {
-  if (typeof given !== 'object' || given === null || Array.isArray(given)) {
-    throw new ArgumentError(`${what} must be a role, with start and on, but is ${formatValue(given)}.`);
-  }
-  checkOptionNames(what, given, PARTS);
+  if (!isRecord(given)) throw invalidArgument(what, 'a role, such as role({ start, on })', given);
+  checkOptionNames(what, given, ROLE_KEYS);
   if ((given as Partial<AnyRole>).start === undefined) {
     throw new ArgumentError(
-      `${what} must be a role, with start and on, but is ${formatValue(given)} without start.`,
+      `${what} must be a role, but has no \`start\` handler. Add start: () => initialState.`,
     );
   }
-  for (const part of PARTS) {
-    const held = (given as { readonly [part: string]: unknown })[part];
-    if (held === undefined) continue;
-    if (part === 'needs') checkNeeds(what, held);
+  for (const part of ROLE_KEYS) {
+    const value = (given as { readonly [part: string]: unknown })[part];
+    if (value === undefined) continue;
+    if (part === 'needs') checkNeeds(what, value);
     else if (part === 'on' || part === 'timer' || part === 'toss') {
-      if (typeof held !== 'object' || held === null || Array.isArray(held)) {
-        throw new ArgumentError(`${what}: ${part} must hold handlers by name, but is ${formatValue(held)}.`);
-      }
-      for (const [name, handler] of Object.entries(held)) handlerOf(`${part} ${name}`, handler);
+      if (!isRecord(value))
+        throw invalidArgument(`${what}: \`${part}\``, 'an object of handlers by name', value);
+      for (const [name, handler] of Object.entries(value)) checkHandler(`${part} ${name}`, handler);
     } else {
-      handlerOf(part, held);
+      checkHandler(part, value);
     }
   }
   return given as AnyRole;
 
-  function handlerOf(name: string, handler: unknown): void {
-    if (typeof handler === 'function') return;
-    throw new ArgumentError(
-      `${what}: the handler ${name} must be a function, but is ${formatValue(handler)}.`,
-    );
+  function checkHandler(name: string, handler: unknown): void {
+    if (typeof handler !== 'function')
+      throw invalidArgument(`${what}: the handler '${name}'`, 'a function', handler);
   }
 }
 
 /**
- * Gives a role its types: `role<State, Message>({ start, on: { … } })`. It returns what it is given, once it
- * has seen that these are a role's handlers.
+ * Defines a role: `role<State, Message>({ start, on: { … } })`. Validates the handlers, gives them their types, and
+ * returns the same object.
  *
- * `console.log` in a handler prints once for each event of a `run`. `sample`, `explore` and `solve` remember answers: there
- * it prints once for each different state and event.
+ * `console.log` in a handler prints once per event under `run`. `sample`, `explore` and `solve` cache handler results,
+ * so there it prints once per distinct pair of state and event.
  *
- * @throws ArgumentError where there is no start, a part is unknown, or a handler is no function
+ * @throws ArgumentError if `start` is missing, a key is unknown, or a handler is not a function
  * @example
  * type Ping = { type: 'Ping' };
  * const echo = role<{ seen: number }, Ping>({

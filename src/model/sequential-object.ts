@@ -2,35 +2,36 @@ import { checkFunction } from '../util/argument-checks.js';
 import type { Value } from './value.js';
 
 /**
- * An object as it would be on a single machine, used by one after the other: a register, a lock, a list. What copies of it
- * on many machines should look like from the outside (M. Herlihy and J. Wing, "Linearizability", ACM TOPLAS 12 (1990)).
+ * The sequential specification of an object such as a register, lock or list: how it behaves on one machine with one
+ * caller at a time. Replicated versions are checked against it (M. Herlihy and J. Wing, "Linearizability", ACM TOPLAS
+ * 12 (1990)).
  */
 export interface SequentialObject<State = Value, Operation = Value> {
   readonly name: string;
-  /** Its state before the first operation. */
+  /** The initial state. */
   readonly first: State;
-  /** The state after an operation, and the answer to the caller. A pure function; an answer is never null. */
+  /** Applies an operation and returns the next state and the response. Must be pure, and the response must not be null. */
   readonly apply: (state: State, operation: Operation) => readonly [State, Value];
 }
 
-/** An operation that a node has asked for, and its answer; null: there is none yet. */
+/** An operation that a node has invoked. `answer` is null while the call is pending. */
 export interface Call<Operation = Value> {
   readonly operation: Operation;
   readonly answer: Value | null;
 }
 
 /**
- * `given` as an object.
+ * Validates a sequential object and returns it.
  *
- * @param what the function that was given it
- * @throws ArgumentError where it has no apply
+ * @param what the calling function, for errors
+ * @throws ArgumentError if `apply` is not a function
  */
 export function checkSequentialObject<State, Operation>(
   what: string,
   given: SequentialObject<State, Operation>,
 ): SequentialObject<State, Operation> {
   checkFunction(
-    `apply of the object of ${what}`,
+    `apply of the object passed to ${what}`,
     given?.apply,
     'from a state and an operation to [state, answer]',
   );

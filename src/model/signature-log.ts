@@ -1,14 +1,14 @@
-/** The signatures that have been made, and whose they are. */
+/** Maps each signature to the node that made it. */
 export type Signers = ReadonlyMap<string, number>;
 
 let signers: Map<string, number> | null = null;
 
-/** Called for each signature that a node makes. */
+/** Records a signature if a {@link withSigners} call is active. */
 export function recordSignature(node: number, signature: string): void {
   signers?.set(signature, node);
 }
 
-/** Runs `work`, for which all signatures made meanwhile are noted. An adversary must know them: it may not forge any. */
+/** Runs `work` and logs every signature made meanwhile. An adversary uses the log to avoid forging signatures. */
 export function withSigners<Result>(work: (signers: Signers) => Result): Result {
   const before = signers;
   const noted = new Map<string, number>();

@@ -5,6 +5,7 @@ import { mergeNeeds } from './network-requirements.js';
 import {
   type AnyRole,
   checkRole,
+  mapHandlers,
   normalizeStep,
   type Role,
   type Self,
@@ -12,34 +13,35 @@ import {
   type Step,
 } from './role.js';
 
-/** The state of a node that is going to stop. */
+/** The state of a `stopping` node. */
 export interface Stopping<State = unknown> {
-  /** How many more messages it can send. At 0 it has stopped. */
+  /** The number of messages it can still send. At 0 it has stopped. */
   readonly left: number;
-  /** The state of the role; null where the node stopped before it began. */
+  /** The inner role's state, or null if the node stopped before it started. */
   readonly state: State;
 }
 
-/** When a node stops, in messages to other nodes. */
+/** When a node stops, counted in messages sent to other nodes. */
 export type StoppingOptions =
-  /** After exactly so many. */
+  /** Stop after exactly `after` messages. */
   | { readonly after: number }
-  /** After 0 to so many, all equally likely: this is a toss. */
+  /** Stop after a uniformly random number of messages from 0 to `within`, chosen by a toss. */
   | { readonly within: number };
 
 /**
- * A node that stops for good, also in the middle of a broadcast.
+ * Wraps a role so that the node stops permanently after sending a number of messages, possibly in the middle of a
+ * broadcast.
  *
- * In an engine a handler sends all its messages at once, and a crash comes before or after that. A real node sends one
- * message after the other, here in the order of the nodes' numbers, and may stop in between. So this node has a number
- * of messages that it can send. After the last one it does nothing more that its role asks for, and does not even
- * decide. (For an engine it is up: `crashed` of its end is false, and `state.left` is 0.) A crash with recovery, by an
- * engine, does not change how many messages are left.
+ * Engines treat a handler's sends as atomic, so a crash falls before or after all of them. A real node sends one
+ * message at a time (here in ascending order of id) and can fail in between. After its last message, this node drops
+ * all further actions, including decisions. Engines still consider it up: `crashed` is false and `state.left` is 0. An
+ * engine's crash and recovery does not change `left`.
  *
- * Its state is null until the toss, if there is one, has shown; no message can come before.
+ * With `within`, the state is null until the toss resolves, which happens before any message arrives.
  *
- * @param role what it does until then
- * @throws ArgumentError for what is no role, or where there is neither `after` nor `within`, or a number out of range
+ * @param role the behaviour until the node stops
+ * @throws ArgumentError if `role` is invalid, a count is out of range, or not exactly one of `after` and `within` is
+ *   given
  * @example
  * const shout = role<{}, { type: 'Hello' }>({ start: () => [{}, broadcast({ type: 'Hello' })] });
  * const silent = role<{}, never>({ start: () => ({}) });
@@ -52,31 +54,31 @@ export function stopping<Part extends AnyRole>(
   options: StoppingOptions,
   // biome-ignore lint/suspicious/noExplicitAny: the messages are those of the role, which only its handlers know
 ): Role<Stopping<StateOf<Part> | null> | null, any, any> {
-  checkRole('The role of stopping', role);
+  checkRole('The role passed to stopping', role);
   checkOptionNames('stopping', options, ['after', 'within']);
   const { after, within } = options as { readonly after?: unknown; readonly within?: unknown };
   if ((after === undefined) === (within === undefined)) {
-    throw new ArgumentError('stopping needs either after or within, a number of messages.');
+    throw new ArgumentError(
+      'stopping needs exactly one of `after` and `within`: the number of messages before the node stops.',
+    );
   }
   if (after !== undefined) checkInteger('after of stopping', after, 0);
   const sides = within === undefined ? 0 : checkInteger('within of stopping', within, 0, 100_000) + 1;
 
   type State = Stopping | null;
-  type Handler = (...given: unknown[]) => Step<unknown, unknown>;
   const begin = (left: number, self: Self): Step<State, unknown> =>
-    left === 0 ? { left, state: null } : cutShort(left, role.start(self), self);
+    left === 0 ? { left, state: null } : truncateActions(left, role.start(self), self);
   const start = (self: Self): Step<State, unknown> =>
     after === undefined ? [null, toss('stops after', sides)] : begin(after as number, self);
 
   const handlers = (kind: 'on' | 'timer' | 'toss') =>
-    Object.fromEntries(
-      Object.entries((role[kind] ?? {}) as { readonly [event: string]: Handler }).map(([event, handler]) => [
-        event,
+    mapHandlers(
+      role[kind],
+      (handler) =>
         (me: State, ...rest: unknown[]) =>
           me === null || me.left === 0
             ? me
-            : cutShort(me.left, handler(me.state, ...rest), rest.at(-1) as Self),
-      ]),
+            : truncateActions(me.left, handler(me.state, ...rest), rest.at(-1) as Self),
     );
   return {
     ...mergeNeeds(role),
@@ -92,31 +94,31 @@ export function stopping<Part extends AnyRole>(
     stable: (me: State): State =>
       me === null || me.left === 0 ? me : { ...me, state: role.stable?.(me.state) ?? null },
     recover: (kept: State, self: Self) => {
-      // It crashed before the toss had shown.
+      // The node crashed before the toss resolved.
       if (kept === null) return start(self);
       if (kept.left === 0) return kept;
-      const answer = role.recover === undefined ? role.start(self) : role.recover(kept.state as never, self);
-      return cutShort(kept.left, answer, self);
+      const result = role.recover === undefined ? role.start(self) : role.recover(kept.state as never, self);
+      return truncateActions(kept.left, result, self);
     },
     // biome-ignore lint/suspicious/noExplicitAny: as above
   } as unknown as Role<Stopping<StateOf<Part> | null> | null, any, any>;
 }
 
-/** The part of a handler's answer that happens before the node stops. */
-function cutShort(left: number, answer: unknown, self: Self): Step<Stopping, unknown> {
-  const [state, ...actions] = normalizeStep<unknown, unknown>(answer);
+/** Drops the actions that follow the node's last message. */
+function truncateActions(left: number, result: unknown, self: Self): Step<Stopping, unknown> {
+  const [state, ...actions] = normalizeStep<unknown, unknown>(result);
   const done: Action[] = [];
-  let more = left;
-  for (const action of actions.flatMap((one) => oneByOne(one, self))) {
-    if (more === 0) break;
+  let remaining = left;
+  for (const action of actions.flatMap((one) => expandBroadcast(one, self))) {
+    if (remaining === 0) break;
     done.push(action);
-    if (action.action === 'send' && action.to !== self.id) more--;
+    if (action.action === 'send' && action.to !== self.id) remaining--;
   }
-  return [{ left: more, state }, ...done];
+  return [{ left: remaining, state }, ...done];
 }
 
-/** A broadcast as single messages. */
-function oneByOne(action: Action, { id, nodes }: Self): readonly Action[] {
+/** Expands a broadcast into individual sends. */
+function expandBroadcast(action: Action, { id, nodes }: Self): readonly Action[] {
   if (action.action !== 'broadcast') return [action];
   const others = Array.from({ length: nodes }, (_, to) => to).filter((to) => to !== id);
   return others.map((to) => send(to, action.message));

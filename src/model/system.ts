@@ -6,6 +6,8 @@ import {
   checkOptionNames,
   checkString,
   formatValue,
+  invalidArgument,
+  isRecord,
 } from '../util/argument-checks.js';
 import { ArgumentError } from '../util/errors.js';
 import { createFaults, type FaultOptions, type Faults } from './faults.js';
@@ -16,71 +18,71 @@ import { checkPlainValue, type Value } from './value.js';
 
 /** One node at the end of a run. */
 export interface NodeEnd<State = unknown> {
-  /** Its last state; null where it crashed before it started. */
+  /** Its final state, or null if it crashed before it started. */
   readonly state: State;
-  /** What it decided first; undefined where it decided nothing. */
+  /** Its first decision, or undefined if it did not decide. */
   readonly decided: Value | undefined;
-  /** Every different value it decided, in order. More than one is a violation. */
+  /** Every distinct value it decided, in order. More than one is a violation. */
   readonly decisions: readonly Value[];
   readonly crashed: boolean;
   readonly byzantine: boolean;
 }
 
-/** All nodes at the end of a run; for `explore`, in any state. Outcomes and properties get this. */
+/** All nodes at the end of a run or, under `explore`, in any reachable state. Outcomes and properties receive this. */
 export interface End<State = unknown> {
   readonly nodes: readonly NodeEnd<State>[];
 }
 
-/** Outcomes by name: each tells whether a run that ended so belongs to it. */
+/** Named predicates on the end of a run. */
 export type Outcomes<Name extends string, State> = { readonly [name in Name]: (end: End<State>) => boolean };
 
-/** What to measure at the end of a run, by name: a number, or null where there is none. */
+/** Named functions that measure the end of a run. Each returns a number, or null if the run has no such value. */
 export type Measures<State> = { readonly [name: string]: (end: End<State>) => number | null };
 
-/** The numbers and words a system was made from, as notebooks and files name them. */
+/** The parameter values that a system was built from, as shown in notebooks and files. */
 export type Parameters = { readonly [name: string]: number | string };
 
 export interface SystemOptions<Outcome extends string, State> {
-  /** What to call it in figures and files. Default 'system'. */
+  /** The name used in figures and files. Default 'system'. */
   readonly name?: string;
-  /** How many nodes, numbered from 0. */
+  /** The number of nodes. Their ids start at 0. */
   readonly nodes: number;
-  /** The one role that all nodes have, or which role each node has. */
+  /** The role of all nodes, or a function from a node id to its role. */
   readonly role: AnyRole | ((node: number) => AnyRole);
   /** An input for each node. Default: null for each. */
   readonly inputs?: readonly unknown[];
   readonly network?: NetworkOptions;
   readonly faults?: FaultOptions;
-  /** Default: none. */
+  /** The outcomes that engines count. Default: none. */
   readonly outcomes?: Outcomes<Outcome, State>;
-  /** What else `sample` averages over the runs, such as the number of rounds. Default: nothing. */
+  /** Quantities that `sample` averages over the runs, such as the number of rounds. Default: none. */
   readonly measures?: Measures<State>;
-  /** The exact probability of each outcome, where a formula gives it. */
+  /** The exact probability of each outcome that has a closed form. */
   readonly exact?: { readonly [name in Outcome]?: number };
-  /** What the system was made from. Default: none. */
+  /** The parameter values that the system was built from. Default: none. */
   readonly parameters?: Parameters;
   /**
-   * Groups of interchangeable nodes: when two nodes of a group are exchanged everywhere, the same runs are possible.
-   * `explore` can merge states that differ only so; it checks that this is true. Default: none.
+   * Groups of interchangeable nodes: swapping two nodes of a group everywhere yields the same set of runs. `explore`
+   * can use this for symmetry reduction, and verifies the claim. Default: none.
    */
   readonly symmetry?: readonly (readonly number[])[];
   /**
-   * For a protocol that never ends, such as one with heartbeats: when runs stop and are judged, in ms. The engines' own
-   * option `until` comes first. Default: at the end of each run.
+   * The time in ms at which runs are stopped and evaluated, for protocols that never terminate, such as those with
+   * heartbeats. An engine's own `until` option takes precedence. Default: each run continues until it ends.
    */
   readonly until?: number;
 }
 
-/** A protocol on nodes with inputs, a network and faults: what every engine takes. Make it with {@link system}. */
+/** The input of every engine: nodes with their roles and inputs, a network and faults. Create one with {@link system}. */
 export interface System<Outcome extends string = string, State = unknown> {
   readonly name: string;
   readonly nodes: number;
-  /** The role of each node; of a Byzantine one, its strategy. */
+  /** The role of each node. For a Byzantine node, this is its strategy. */
   readonly roles: readonly AnyRole[];
   readonly inputs: readonly Value[];
   readonly network: Network;
   readonly faults: Faults;
-  // A method, so that a System<'success', PaxosState> is a System<string, unknown> to an engine.
+  // Method syntax is bivariant, so a System<'success', PaxosState> is assignable to System<string, unknown>.
   readonly outcomes: {
     readonly [name in Outcome]: { bivarianceHack(end: End<State>): boolean }['bivarianceHack'];
   };
@@ -90,11 +92,11 @@ export interface System<Outcome extends string = string, State = unknown> {
   readonly parameters: Parameters;
   /** Groups of nodes that are declared interchangeable. */
   readonly symmetry: readonly (readonly number[])[];
-  /** When runs stop and are judged, in ms; absent where they come to an end. */
+  /** The time in ms at which runs are stopped and evaluated. Absent if runs end by themselves. */
   readonly until?: number | undefined;
 }
 
-/** Names that the result of `sample` uses itself, so no outcome can have them. */
+/** Keys of the result of `sample`, which outcomes must not shadow. */
 const RESERVED = [
   'about',
   'outcomes',
@@ -111,11 +113,25 @@ const RESERVED = [
   'system',
 ];
 
+const OPTIONS = [
+  'name',
+  'nodes',
+  'role',
+  'inputs',
+  'network',
+  'faults',
+  'outcomes',
+  'measures',
+  'exact',
+  'parameters',
+  'symmetry',
+  'until',
+];
+
 /**
- * Puts a system together and checks every part of it.
+ * Creates a system and validates all of its parts.
  *
- * @throws ArgumentError where an option is unknown or out of range, or the network is not what a role needs; it says what is
- *   allowed
+ * @throws ArgumentError if an option is unknown or out of range, or the network violates the `needs` of a role
  * @example
  * const pair = system({
  *   nodes: 2,
@@ -132,51 +148,38 @@ const RESERVED = [
 export function system<Outcome extends string = never, State = any>(
   options: SystemOptions<Outcome, State>,
 ): System<Outcome, State> {
-  checkOptionNames('system', options, [
-    ...[
-      'name',
-      'nodes',
-      'role',
-      'inputs',
-      'network',
-      'faults',
-      'outcomes',
-      'measures',
-      'exact',
-      'parameters',
-      'symmetry',
-      'until',
-    ],
-  ]);
+  checkOptionNames('system', options, OPTIONS);
   const { name = 'system', role, outcomes = {}, measures = {}, exact = {} } = options;
   const { parameters = {}, symmetry = [], until } = options;
   const nodes = checkInteger('nodes', options.nodes, 1, 10_000);
-  const failing = createFaults(options.faults ?? {}, nodes);
-  const counted = checkedOutcomes(outcomes);
+  const faultModel = createFaults(options.faults ?? {}, nodes);
+  const validOutcomes = checkOutcomes(outcomes);
   // All parts are frozen copies: a later change of the options does not change the system.
-  const made = Object.freeze({
+  const result = Object.freeze({
     name: checkString('name of a system', name),
     nodes,
-    roles: Object.freeze(Array.from({ length: nodes }, (_, id) => failing.byzantine[id] ?? roleOf(role, id))),
-    inputs: Object.freeze(inputsOf(options.inputs, nodes)),
+    roles: Object.freeze(
+      Array.from({ length: nodes }, (_, id) => faultModel.byzantine[id] ?? roleOf(role, id)),
+    ),
+    inputs: Object.freeze(checkInputs(options.inputs, nodes)),
     network: createNetwork(options.network ?? {}, nodes),
-    faults: failing,
-    outcomes: counted as System<Outcome, State>['outcomes'],
-    measures: checkedMeasures(measures),
-    exact: checkedExact(exact, Object.keys(counted)) as System<Outcome, State>['exact'],
-    parameters: checkedParameters(parameters),
-    symmetry: checkedSymmetry(symmetry, nodes),
+    faults: faultModel,
+    outcomes: validOutcomes as System<Outcome, State>['outcomes'],
+    measures: checkMeasures(measures),
+    exact: checkExact(exact, Object.keys(validOutcomes)) as System<Outcome, State>['exact'],
+    parameters: checkParameters(parameters),
+    symmetry: checkSymmetry(symmetry, nodes),
     ...(until === undefined ? {} : { until: checkNumber('until of a system', until, 0) }),
   });
-  checkNetwork(made);
-  return made;
+  checkNetwork(result);
+  return result;
 }
 
 /**
- * Refuses anything but a system; often that is an experiment that was not called. A copy of a system with another network,
- * such as `{ ...system, network }`, is refused where its roles need more of the network.
+ * Rejects anything but a system. A common error is passing an experiment without calling it. Also rechecks the roles'
+ * needs, because a copy such as `{ ...system, network }` bypasses `system`.
  *
- * @param what the function that was given it
+ * @param what the calling function, for errors
  */
 export function checkSystem(what: string, given: unknown): void {
   if (isSystem(given)) {
@@ -189,7 +192,7 @@ export function checkSystem(what: string, given: unknown): void {
   );
 }
 
-/** Whether something has the parts of a system: `{ ...system, name: 'another' }` is one, too. */
+/** Tests structurally for a system, so that copies such as `{ ...system, name: 'another' }` qualify. */
 export function isSystem(given: unknown): given is System {
   if (typeof given !== 'object' || given === null) return false;
   const { nodes, roles, inputs, network, faults, outcomes } = given as Partial<System>;
@@ -205,60 +208,49 @@ function roleOf(role: AnyRole | ((node: number) => AnyRole), id: number): AnyRol
   return checkRole(`The role of node ${id}`, typeof role === 'function' ? role(id) : role);
 }
 
-function inputsOf(inputs: readonly unknown[] | undefined, nodes: number): readonly Value[] {
+function checkInputs(inputs: readonly unknown[] | undefined, nodes: number): readonly Value[] {
   if (inputs === undefined) return Array.from({ length: nodes }, () => null);
   if (checkArray('inputs', inputs).length !== nodes) {
-    throw new ArgumentError(
-      `inputs must be an array of ${nodes}, one a node, but is ${formatValue(inputs)}.`,
-    );
+    throw invalidArgument('inputs', `an array of length ${nodes}, with one input per node`, inputs);
   }
   return Array.from(inputs, (input, id) => checkPlainValue(`inputs[${id}]`, input));
 }
 
-function checkedOutcomes(outcomes: object): object {
-  if (typeof outcomes !== 'object' || outcomes === null || Array.isArray(outcomes)) {
-    throw new ArgumentError(`outcomes must hold functions by name, but is ${formatValue(outcomes)}.`);
-  }
+function checkOutcomes(outcomes: object): object {
+  if (!isRecord(outcomes)) throw invalidArgument('outcomes', 'an object of functions by name', outcomes);
   for (const [name, holds] of Object.entries(outcomes)) {
     if (RESERVED.includes(name)) {
       throw new ArgumentError(
-        `An outcome cannot be called '${name}': the result of sample uses that name itself.`,
+        `An outcome cannot be named '${name}', because the result of sample uses that key. Choose another name.`,
       );
     }
-    if (typeof holds !== 'function') {
-      throw new ArgumentError(
-        `The outcome '${name}' must be a function of how the run ended, but is ${formatValue(holds)}.`,
-      );
-    }
+    checkFunction(`The outcome '${name}'`, holds, 'from the end of a run to true or false');
   }
   return Object.freeze({ ...outcomes });
 }
 
-function checkedMeasures<State>(measures: Measures<State>): Measures<State> {
+function checkMeasures<State>(measures: Measures<State>): Measures<State> {
   checkOptionNames('measures', measures, Object.keys(measures ?? {}));
   for (const [name, measure] of Object.entries(measures)) {
-    checkFunction(`The measure '${name}'`, measure, 'from how a run ended to a number');
+    checkFunction(`The measure '${name}'`, measure, 'from the end of a run to a number');
   }
   return Object.freeze({ ...measures });
 }
 
-/** By how much an exact probability may be outside 0 to 1, as a formula has rounding errors. */
+/** How far rounding errors may push a closed-form probability outside 0 to 1. */
 const ROUNDING = 1e-9;
 
-function checkedExact(exact: object, outcomes: readonly string[]): object {
-  if (typeof exact !== 'object' || exact === null || Array.isArray(exact)) {
-    throw new ArgumentError(`exact must give a probability by outcome, but is ${formatValue(exact)}.`);
-  }
+function checkExact(exact: object, outcomes: readonly string[]): object {
+  if (!isRecord(exact)) throw invalidArgument('exact', 'an object of probabilities by outcome', exact);
   const given = Object.entries(exact).filter(([, value]) => value !== undefined);
   for (const [name, value] of given) {
     if (!outcomes.includes(name)) {
-      const there = outcomes.length > 0 ? `the outcomes are ${outcomes.join(', ')}` : 'there are no outcomes';
-      throw new ArgumentError(`exact is about '${name}', which is no outcome; ${there}.`);
+      const hint =
+        outcomes.length > 0 ? `The outcomes are ${outcomes.join(', ')}` : 'The system has no outcomes';
+      throw new ArgumentError(`\`exact\` has an entry for '${name}', which is not an outcome. ${hint}.`);
     }
     if (!(typeof value === 'number' && value >= -ROUNDING && value <= 1 + ROUNDING)) {
-      throw new ArgumentError(
-        `exact of '${name}' must be a number from 0 to 1, but is ${formatValue(value)}.`,
-      );
+      throw invalidArgument(`The exact probability of '${name}'`, 'a number from 0 to 1', value);
     }
   }
   return Object.freeze(
@@ -266,35 +258,33 @@ function checkedExact(exact: object, outcomes: readonly string[]): object {
   );
 }
 
-function checkedParameters(parameters: Parameters): Parameters {
-  if (typeof parameters !== 'object' || parameters === null || Array.isArray(parameters)) {
-    throw new ArgumentError(
-      `parameters must hold numbers and texts by name, but is ${formatValue(parameters)}.`,
-    );
-  }
+function checkParameters(parameters: Parameters): Parameters {
+  if (!isRecord(parameters))
+    throw invalidArgument('parameters', 'an object of numbers and strings by name', parameters);
   for (const [name, value] of Object.entries(parameters)) {
     if (typeof value === 'string' || Number.isFinite(value)) continue;
-    throw new ArgumentError(
-      `The parameter '${name}' must be a finite number or a text, but is ${formatValue(value)}.`,
-    );
+    throw invalidArgument(`The parameter '${name}'`, 'a finite number or a string', value);
   }
   return Object.freeze({ ...parameters });
 }
 
-function checkedSymmetry(given: unknown, nodes: number): readonly (readonly number[])[] {
+function checkSymmetry(given: unknown, nodes: number): readonly (readonly number[])[] {
   const seen = new Set<number>();
   const groups = Array.from(checkArray('symmetry', given), (group, i) => {
     const members = Array.from(
-      checkArray(`symmetry[${i}], a group of interchangeable nodes,`, group),
+      checkArray(`The group of interchangeable nodes \`symmetry[${i}]\``, group),
       (node) => {
-        const member = checkInteger('A node of symmetry', node, 0, nodes - 1);
-        if (seen.has(member)) throw new ArgumentError(`symmetry names node ${member} twice.`);
+        const member = checkInteger('A node id in `symmetry`', node, 0, nodes - 1);
+        if (seen.has(member))
+          throw new ArgumentError(`\`symmetry\` lists node ${member} twice. List each node at most once.`);
         seen.add(member);
         return member;
       },
     );
     if (members.length < 2) {
-      throw new ArgumentError(`symmetry[${i}] must name two nodes or more, but names ${members.length}.`);
+      throw new ArgumentError(
+        `\`symmetry[${i}]\` must list at least two nodes, but lists ${members.length}.`,
+      );
     }
     return Object.freeze(members.sort((a, b) => a - b));
   });

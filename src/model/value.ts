@@ -3,17 +3,14 @@ import { freezeCanonical, NotAValue, rejectHiddenProperties, type Value } from '
 
 export { NotAValue, type Value } from './freeze-canonical.js';
 
-/**
- * The depth at which an engine's own records around a value begin, so that they do not count towards the limit on its depth.
- */
+/** The starting depth for an engine's own records around a value, so that they do not count towards its depth limit. */
 export const WRAPPER_DEPTH = -3;
 
 /**
- * One text for each value: equal values, and no others, have the same text, whatever the order of
- * their keys. It is JSON, so `JSON.parse` gives the value back.
+ * Serializes a value as JSON with sorted keys, so that two values have the same string exactly when they are equal.
  *
- * @param path what to call the value in an error, such as `state`
- * @throws NotAValue for anything that is not a {@link Value}, at any depth
+ * @param path the value's name in errors, such as `state`
+ * @throws NotAValue if any part is not a {@link Value}
  * @example
  * canonicalText({ b: 1, a: [null] }, 'state')   // '{"a":[null],"b":1}'
  */
@@ -22,16 +19,16 @@ export function canonicalJson(value: unknown, path: string, depth = 0): string {
   return JSON.stringify(freezeCanonical(value, path, depth));
 }
 
-/** The value behind a canonical text, {@link freezeCanonical}. */
+/** Parses JSON into a frozen, canonical value. */
 export function parseCanonical(text: string): Value {
   return freezeCanonical(JSON.parse(text), 'the text');
 }
 
 /**
- * A value that a user gave, copied and frozen.
+ * Validates a user-supplied value and returns a frozen, canonical copy.
  *
- * @param what what to call it in an error, such as `inputs[0]`
- * @throws ArgumentError for anything that is not a {@link Value}, at any depth
+ * @param what the value's name in errors, such as `inputs[0]`
+ * @throws ArgumentError if any part is not a {@link Value}
  */
 export function checkPlainValue(what: string, given: unknown): Value {
   try {
@@ -43,16 +40,16 @@ export function checkPlainValue(what: string, given: unknown): Value {
   }
 }
 
-/** A copy of a value that may be changed. Every step of every node asks for one. */
+/** Returns a mutable deep copy. This runs on every step of every node. */
 export function deepCopy(value: Value): Value {
   if (typeof value !== 'object' || value === null) return value;
   if (Array.isArray(value)) {
-    // One by one: to spread a frozen list, or to go through its keys, takes several times as long.
+    // A loop is several times faster than spreading a frozen array or iterating over its keys.
     const list: Value[] = [];
     for (const one of value) list.push(deepCopy(one));
     return list;
   }
-  // Spread, as an assignment to a key called __proto__ would make no entry.
+  // Spread, because assigning to a key named __proto__ would add no entry.
   const copy = { ...value } as { [key: string]: Value };
   for (const key in copy) {
     const inner = copy[key] as Value;
@@ -61,15 +58,12 @@ export function deepCopy(value: Value): Value {
   return copy;
 }
 
-/**
- * The path to the first place where two values differ, or null where they are equal.
- * Used to say *what* a handler changed or answered differently.
- */
+/** Returns the path to the first difference between two values, or null if they are equal. */
 export function firstDifference(a: unknown, b: unknown, path: string): string | null {
   return deepEqual(a, b) ? null : difference(a, b, path);
 }
 
-/** Whether two values are equal. This is asked very often, so it does not note where they differ. */
+/** Tests structural equality. This is a hot path, so it does not track where the values differ. */
 export function deepEqual(a: unknown, b: unknown): boolean {
   if (a === b) return true;
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return Object.is(a, b);
@@ -79,15 +73,15 @@ export function deepEqual(a: unknown, b: unknown): boolean {
     return true;
   }
   if (Array.isArray(b)) return false;
-  let more = 0;
+  let keyBalance = 0;
   for (const key in a) {
-    more++;
-    const mine = (a as Record<string, unknown>)[key];
+    keyBalance++;
+    const own = (a as Record<string, unknown>)[key];
     const other = (b as Record<string, unknown>)[key];
-    if (!deepEqual(mine, other) || (mine === undefined && !Object.hasOwn(b, key))) return false;
+    if (!deepEqual(own, other) || (own === undefined && !Object.hasOwn(b, key))) return false;
   }
-  for (const _ in b) more--;
-  return more === 0;
+  for (const _ in b) keyBalance--;
+  return keyBalance === 0;
 }
 
 function difference(a: unknown, b: unknown, path: string): string | null {

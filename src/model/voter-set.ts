@@ -1,14 +1,14 @@
 /**
- * A set of nodes: those that have voted, answered or acknowledged something. It is a list of their numbers, ascending,
- * so that it does not depend on the order in which they came, and equal sets are equal values.
+ * A set of node ids, such as those that have voted. It is a sorted array, so equal sets are equal values regardless of
+ * arrival order.
  */
 export type Voters = readonly number[];
 
 /**
- * Adds a voter; returns the very same array where it is in the set already.
+ * Adds a node to a set of voters. Returns the same array if the node is already in it.
  *
- * A network may deliver a message twice. A protocol that only counts votes then counts a voter twice, and may take two nodes
- * of four for a majority. One that keeps the set of voters does not.
+ * A protocol that only counts votes counts a duplicated message twice, and may mistake two of four nodes for a
+ * majority. Tracking the set of voters avoids that.
  *
  * @example
  * withVoter([0, 3], 1)   // [0, 1, 3]

@@ -2,13 +2,13 @@ import { broadcast, cancelTimer, setTimer } from '../model/actions.js';
 import { type Role, role } from '../model/role.js';
 import { checkInteger, checkNumber, checkOptionNames } from '../util/argument-checks.js';
 
-/** "I am alive", for the first, second, … time. */
+/** A heartbeat. `number` counts from 1. */
 export interface HeartbeatMessage {
   readonly type: 'Heartbeat';
   readonly number: number;
 }
 
-/** How many heartbeats a node has sent. */
+/** The state of a heartbeat sender: the number of heartbeats sent. */
 export interface HeartbeatSender {
   readonly sent: number;
 }
@@ -16,14 +16,14 @@ export interface HeartbeatSender {
 export interface HeartbeatSenderOptions {
   /** How many heartbeats it sends. Default 1. */
   readonly beats?: number;
-  /** The time between two of them, in ms. Default 1. */
+  /** The interval between heartbeats, in ms. Default 1. */
   readonly every?: number;
 }
 
 /**
- * A node that tells all others, again and again, that it is alive.
+ * Creates a role that broadcasts heartbeats at a fixed interval.
  *
- * @param options `beats`: how many times; `every`: the time between two of them, in ms
+ * @param options `beats`: the number of heartbeats; `every`: the interval in ms
  * @throws ArgumentError for a number out of range
  * @example
  * const silent = role<{}, never>({ start: () => ({}) });
@@ -52,7 +52,7 @@ export interface FailureDetectorNode {
   readonly mistakes: number;
   /** How long it waits for the next heartbeat, in ms. */
   readonly timeout: number;
-  /** The number of the latest heartbeat that has arrived; 0: none. */
+  /** The number of the latest heartbeat received, or 0. */
   readonly latest: number;
 }
 
@@ -61,23 +61,23 @@ export interface FailureDetectorNodeOptions {
   readonly timeout: number;
   /** How many heartbeats there will be; after the last it stops. Default 1. */
   readonly beats?: number;
-  /** How much longer it waits after each mistake, in ms. Default 0. */
+  /** How much longer it waits after each false suspicion, in ms. Default 0. */
   readonly grows?: number;
 }
 
 /**
- * A failure detector (slide "Consensus in Asynchronous Systems"): a node that suspects another one when no heartbeat of it
- * has arrived for `timeout` ms, and trusts it again with the next one. It is complete: it suspects every crashed node in the
- * end. It may also suspect a node that is alive, since a slow heartbeat looks like a missing one.
+ * Creates a timeout-based failure detector (slide "Consensus in Asynchronous Systems"). It suspects the other node
+ * after `timeout` ms without a heartbeat, and trusts it again at the next one. It is complete: it eventually suspects
+ * every crashed node. It may also suspect a live node, because a slow heartbeat looks like a missing one.
  *
- * With `grows` the timeout becomes longer after each mistake. Where delays have a bound, even an unknown one, the number of
- * mistakes is then finite: the detector is eventually accurate.
+ * With `grows`, the timeout increases after each false suspicion. If delays are bounded, even by an unknown bound,
+ * there are then finitely many false suspicions: the detector is eventually accurate.
  *
  * Source: T. D. Chandra and S. Toueg, "Unreliable failure detectors for reliable distributed systems", Journal of the ACM
  * 43 (1996).
  *
  * @param options `timeout`: how long to wait, in ms; `beats`: how many heartbeats there will be; `grows`: by how many ms
- *   the timeout is longer after each mistake
+ *   the timeout is longer after each false suspicion
  * @throws ArgumentError for a number out of range
  * @example
  * const pair = (timeout: number) =>

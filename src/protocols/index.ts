@@ -1,5 +1,5 @@
 /**
- * The protocols of the course, and what they are built from.
+ * The protocols of the course and their building blocks.
  *
  * @packageDocumentation
  */
@@ -90,6 +90,7 @@ export {
   type GossipNode,
   type GossipOptions,
   gossip,
+  gossipNode,
 } from './gossip.js';
 export type { Initiator } from './initiators.js';
 export {
@@ -97,6 +98,7 @@ export {
   type MutualExclusionNode,
   type MutualExclusionOptions,
   mutualExclusion,
+  mutualExclusionNode,
   type ResourceRequest,
 } from './mutual-exclusion.js';
 export { acceptorTelling, type Learner, learner } from './paxos/learner.js';
@@ -156,6 +158,7 @@ export {
   type RaftOptions,
   raft,
   raftMutants,
+  raftNode,
 } from './raft/raft.js';
 export type { RaftEntry, RaftLog } from './raft/raft-log.js';
 export { type CopyMessage, localCopies } from './services/local-copies.js';

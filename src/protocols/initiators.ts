@@ -2,18 +2,17 @@ import { type Action, setTimer } from '../model/actions.js';
 import type { Self } from '../model/role.js';
 import { checkArray, checkInteger, checkNumber, checkOptionNames } from '../util/argument-checks.js';
 
-/** Who begins something of its own accord, and when: `at` so many ms after its node has started. */
+/** A node that starts something spontaneously, `at` ms after its own start. */
 export interface Initiator {
   readonly node: number;
   readonly at: number;
 }
 
 /**
- * The initiators given, checked.
+ * Validates a list of initiators.
  *
- * @param what the function that was given them
- * @param nodes how many nodes there are, where that is known
- * @throws ArgumentError for what is no list of them
+ * @param what the calling function, for errors
+ * @param nodes the number of nodes, if known
  */
 export function checkInitiators(what: string, initiators: unknown, nodes?: number): readonly Initiator[] {
   return checkArray(`initiators of ${what}`, initiators).map((given) => {
@@ -26,14 +25,14 @@ export function checkInitiators(what: string, initiators: unknown, nodes?: numbe
   });
 }
 
-/** How the timer is called on which the first, second, … initiator begins. */
+/** Returns the timer name of the initiator with a 1-based `number`. */
 export const initiatorTimerName = (name: string, number: number): string => `${name} ${number}`;
 
 /**
- * The timers on which initiators begin: what a node sets at its start, and a handler for each.
+ * Creates one timer per initiator. `set` returns a node's start actions, and `timer` holds the handlers.
  *
- * @param name what they begin, such as `snapshot`
- * @param begin the handler, by the initiator's number
+ * @param name the prefix of the timer names, such as `snapshot`
+ * @param begin creates the handler for an initiator's number
  */
 export function createInitiatorTimers<Handler>(
   name: string,

@@ -4,20 +4,19 @@ import { checkNumber, checkOptionNames } from '../util/argument-checks.js';
 import { checkInitiators, createInitiatorTimers, type Initiator } from './initiators.js';
 
 /*
- * Mutual exclusion without a server (L. Lamport, "Time, clocks, and the ordering of events in a distributed system", CACM 21
- * (1978)): each node keeps a queue of all requests, ordered by the time of logical clocks. The rules have the paper's numbers.
- * It takes for granted that messages from one node to another are received in the order in which they were sent
- * (`network: { fifo: true }`), and that none is lost: else a node that waits may wait for ever.
+ * Mutual exclusion without a server (L. Lamport, "Time, clocks, and the ordering of events in a distributed system",
+ * CACM 21 (1978)). Each node keeps a queue of all requests, ordered by logical timestamp. The rules are numbered as in
+ * the paper. It assumes FIFO channels (`network: { fifo: true }`) and no loss; after a loss, a node may wait forever.
  */
 
 /** A request for the resource. */
 export interface ResourceRequest {
-  /** What its node's clock said. */
+  /** The logical timestamp of the request. */
   readonly time: number;
   readonly node: number;
 }
 
-/** What a node tells the others, with the time of its clock. */
+/** A message with the sender's logical timestamp. */
 export type MutualExclusionMessage =
   | { readonly type: 'Request'; readonly time: number }
   | { readonly type: 'Acknowledge'; readonly time: number }
@@ -27,61 +26,63 @@ export interface MutualExclusionNode {
   readonly clock: number;
   /** The requests that it knows of, the earliest first. */
   readonly queue: readonly ResourceRequest[];
-  /** For each node the latest time on a message from it; 0: there was none. */
+  /** The latest timestamp received from each node, or 0. */
   readonly heard: readonly number[];
   readonly uses: boolean;
-  /** How often it is still to ask for the resource, once it has released it. */
+  /** The number of further requests to make after releasing the resource. */
   readonly wants: number;
-  /** How often the resource was released, as far as it knows. */
+  /** The number of releases that this node knows of. */
   readonly released: number;
-  /** What `released` was each time that the resource was granted to it. Where nobody uses it together with another, no two are equal. */
+  /** The value of `released` at each grant to this node. Under mutual exclusion, these are distinct across all nodes. */
   readonly turns: readonly number[];
 }
 
 export interface MutualExclusionOptions {
   /** How long a node uses the resource, in ms. */
   readonly use: number;
-  /** Who asks for it, and when; a node may be named more than once. Default: every node once, at its start. */
+  /**
+   * The nodes that request the resource, and when. A node may appear more than once. Default: every node once, at its
+   * start.
+   */
   readonly initiators?: readonly Initiator[];
 }
 
-/** The relation ⇒ of the paper: a total order, which tells requests of the same time apart by their nodes. */
-const before = (a: ResourceRequest, b: ResourceRequest) => a.time - b.time || a.node - b.node;
+/** The paper's total order ⇒, which breaks timestamp ties by node id. */
+const compareRequests = (a: ResourceRequest, b: ResourceRequest) => a.time - b.time || a.node - b.node;
 
 /**
- * A node that uses a resource which no two may use at once, by the algorithm of Lamport's clocks. The resource is granted
- * in the order of the requests, and each use takes 3 (n − 1) messages: a request, an acknowledgement and a release for
- * every other node.
+ * Creates a node of Lamport's mutual exclusion algorithm. The resource is granted in request order. Each use takes 3 (n
+ * − 1) messages: a request, an acknowledgement and a release for every other node.
  *
  * Source: L. Lamport (1978).
  *
- * @param options `use`: how long a node uses the resource, in ms; `initiators`: who asks for it, and when, in ms after its
- *   start; default: everyone, at once
- * @throws ArgumentError for a time that is no number of at least 0, or an initiator that is none
+ * @param options `use`: the time a node holds the resource, in ms; `initiators`: who requests it, in ms after its own
+ *   start (default: everyone, immediately)
+ * @throws ArgumentError if a time is negative or an initiator is invalid
  * @example
- * const three = system({ nodes: 3, role: mutualExclusion({ use: 5 }), network: { fifo: true } });
+ * const three = system({ nodes: 3, role: mutualExclusionNode({ use: 5 }), network: { fifo: true } });
  * const { end, messages } = run(three);
  * end.nodes.map(({ state }) => (state as MutualExclusionNode).turns)   // [[0], [1], [2]]
  * messages.length                                                      // 18
  */
-export function mutualExclusion(
+export function mutualExclusionNode(
   options: MutualExclusionOptions,
 ): Role<MutualExclusionNode, MutualExclusionMessage> {
-  checkOptionNames('mutualExclusion', options, ['use', 'initiators']);
-  const use = checkNumber('use of mutualExclusion', options.use, 0);
+  checkOptionNames('mutualExclusionNode', options, ['use', 'initiators']);
+  const use = checkNumber('use of mutualExclusionNode', options.use, 0);
   const initiators =
-    options.initiators === undefined ? null : checkInitiators('mutualExclusion', options.initiators);
+    options.initiators === undefined ? null : checkInitiators('mutualExclusionNode', options.initiators);
 
   // 1. To request the resource, it puts the request on its queue, and sends it to every other node.
   const request = (me: MutualExclusionNode, self: Self) => {
     const time = me.clock + 1;
-    const queue = [...me.queue, { time, node: self.id }].sort(before);
-    return granted({ ...me, clock: time, queue, wants: me.wants - 1 }, self, [
+    const queue = [...me.queue, { time, node: self.id }].sort(compareRequests);
+    return enterIfGranted({ ...me, clock: time, queue, wants: me.wants - 1 }, self, [
       broadcast<MutualExclusionMessage>({ type: 'Request', time }),
     ]);
   };
-  /** 5. It is granted the resource when its request is the first in its queue, and it has heard something later from everyone. */
-  const granted = (
+  /** 5. It is granted the resource when its request heads its queue and it has a later message from every other node. */
+  const enterIfGranted = (
     me: MutualExclusionNode,
     { id }: Self,
     actions: readonly ReturnType<typeof broadcast<MutualExclusionMessage>>[] = [],
@@ -97,8 +98,8 @@ export function mutualExclusion(
     return isWaiting(me, self) ? more : request(more, self);
   };
 
-  /** A clock moves on with each event, and past the time of every message that comes. */
-  const hear = (me: MutualExclusionNode, time: number, from: number): MutualExclusionNode => ({
+  /** Advances the logical clock past the timestamp of a received message. */
+  const receive = (me: MutualExclusionNode, time: number, from: number): MutualExclusionNode => ({
     ...me,
     clock: Math.max(me.clock, time) + 1,
     heard: me.heard.map((latest, node) => (node === from ? Math.max(latest, time) : latest)),
@@ -106,30 +107,33 @@ export function mutualExclusion(
   const without = (queue: readonly ResourceRequest[], gone: number) =>
     queue.filter(({ node }) => node !== gone);
 
-  const notice = createInitiatorTimers('request', initiators ?? [], () => want);
+  const timers = createInitiatorTimers('request', initiators ?? [], () => want);
   return role<MutualExclusionNode, MutualExclusionMessage>({
     start: (self) => {
       const heard = Array.from({ length: self.nodes }, () => 0);
       const idle = { clock: 0, queue: [], heard, uses: false, wants: 0, released: 0, turns: [] };
-      return initiators === null ? want(idle, self) : [idle, ...notice.set(self)];
+      return initiators === null ? want(idle, self) : [idle, ...timers.set(self)];
     },
     on: {
       // 2. It places the request on its queue, and acknowledges it.
       Request: (me, { time }, from, self) => {
-        const heard = hear(me, time, from);
-        const queue = [...heard.queue, { time, node: from }].sort(before);
+        const heard = receive(me, time, from);
+        const queue = [...heard.queue, { time, node: from }].sort(compareRequests);
         const acknowledge = send<MutualExclusionMessage>(from, { type: 'Acknowledge', time: heard.clock });
-        return granted({ ...heard, queue }, self, [acknowledge]);
+        return enterIfGranted({ ...heard, queue }, self, [acknowledge]);
       },
-      Acknowledge: (me, { time }, from, self) => granted(hear(me, time, from), self),
+      Acknowledge: (me, { time }, from, self) => enterIfGranted(receive(me, time, from), self),
       // 4. It removes the request from its queue.
       Release: (me, { time }, from, self) => {
-        const heard = hear(me, time, from);
-        return granted({ ...heard, queue: without(heard.queue, from), released: me.released + 1 }, self);
+        const heard = receive(me, time, from);
+        return enterIfGranted(
+          { ...heard, queue: without(heard.queue, from), released: me.released + 1 },
+          self,
+        );
       },
     },
     timer: {
-      ...notice.timer,
+      ...timers.timer,
       // 3. To release the resource, it removes its request from its queue, and tells every other node.
       release: (me, self) => {
         const time = me.clock + 1;
@@ -141,3 +145,10 @@ export function mutualExclusion(
     },
   });
 }
+
+/**
+ * The old name of {@link mutualExclusionNode}.
+ *
+ * @deprecated use `mutualExclusionNode`
+ */
+export const mutualExclusion = mutualExclusionNode;

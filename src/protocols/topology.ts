@@ -6,20 +6,20 @@ import {
   checkOptionNames,
   checkProbability,
   formatValue,
+  invalidArgument,
 } from '../util/argument-checks.js';
 import { ArgumentError } from '../util/errors.js';
 
 /*
- * Who has a channel to whom. A network carries messages between any two nodes; a topology says which of those
- * channels a protocol uses.
+ * The network connects every pair of nodes. A topology selects the channels that a protocol uses.
  */
 
-/** Channels between nodes, one-way: `out[from]` are the nodes that `from` has a channel to. */
+/** A directed graph of channels: `out[from]` lists the nodes that `from` can send to. */
 export interface Topology {
   readonly out: readonly (readonly number[])[];
 }
 
-/** The shapes that have a name. */
+/** The predefined topologies. */
 export type Shape = 'complete' | 'ring' | 'line' | 'star';
 
 const shapes: { readonly [shape in Shape]: (node: number, nodes: number) => readonly number[] } = {
@@ -40,10 +40,10 @@ const numbers = (count: number) => Array.from({ length: count }, (_, i) => i);
 export const topologyShapes = Object.freeze(Object.keys(shapes)) as readonly Shape[];
 
 /**
- * A topology with a name: `complete` (everyone to everyone), `ring` (one way, each to the next), `line` (both ways) or
- * `star` (both ways, node 0 in the middle).
+ * Creates a predefined topology: `complete` (all pairs), `ring` (one way, each node to the next), `line` (both ways) or
+ * `star` (both ways, centred on node 0).
  *
- * @param nodes how many, 1 to 1000
+ * @param nodes the number of nodes, 1 to 1000
  * @throws ArgumentError for another name, or a number out of range
  * @example
  * topology('ring', 3).out   // [[1], [2], [0]]
@@ -56,15 +56,15 @@ export function topology(shape: Shape, nodes: number): Topology {
 }
 
 /**
- * A random digraph: each of the n (n − 1) possible channels is there with the same probability, for itself. It need not
- * lead everywhere: see `isStronglyConnected`.
+ * Creates a random directed graph in which each of the n (n − 1) possible channels exists independently with the same
+ * probability. It may be disconnected: see `isStronglyConnected`.
  *
  * Source: E. N. Gilbert, "Random graphs", Annals of Mathematical Statistics 30 (1959), with directed edges.
  *
- * @param nodes how many, 1 to 1000
+ * @param nodes the number of nodes, 1 to 1000
  * @param chance the probability of each channel
- * @param seed a number or a text; the same seed gives the same channels everywhere
- * @throws ArgumentError where one of them is out of range
+ * @param seed a number or a string. The same seed gives the same channels on every platform.
+ * @throws ArgumentError if an argument is out of range
  * @example
  * randomTopology(3, 1).out   // [[1, 2], [0, 2], [0, 1]]
  */
@@ -72,18 +72,16 @@ export function randomTopology(nodes: number, chance: number, seed: number | str
   checkInteger('nodes of randomTopology', nodes, 1, 1000);
   checkProbability('chance of randomTopology', chance);
   if (typeof seed !== 'string' && !Number.isFinite(seed)) {
-    throw new ArgumentError(
-      `seed of randomTopology must be a number or a text, but is ${formatValue(seed)}.`,
-    );
+    throw invalidArgument('seed of randomTopology', 'a number or a string', seed);
   }
   const random = alea(`topology ${seed}`);
   return { out: numbers(nodes).map((node) => shapes.complete(node, nodes).filter(() => random() < chance)) };
 }
 
 /**
- * All channels of a topology, in the order of their senders.
+ * Lists the channels of a topology, ordered by sender.
  *
- * @throws ArgumentError for what is no topology
+ * @throws ArgumentError if the topology is invalid
  * @example
  * channelsOf(topology('line', 3)).length   // 4
  * channelsOf(topology('ring', 2))          // [{ from: 0, to: 1 }, { from: 1, to: 0 }]
@@ -93,10 +91,9 @@ export function channelsOf(given: Topology): { from: number; to: number }[] {
 }
 
 /**
- * How many channels a message crosses on a shortest way from one node to each; Infinity where none leads there. The
- * largest is the longest shortest path.
+ * Computes the number of hops on a shortest path from node `from` to each node, or Infinity if it is unreachable.
  *
- * @throws ArgumentError for what is no topology, or a node that it does not have
+ * @throws ArgumentError if the topology is invalid or does not contain `from`
  * @example
  * distancesFrom(topology('ring', 4), 1)                // [3, 0, 1, 2]
  * Math.max(...distancesFrom(topology('star', 9), 5))   // 2
@@ -117,29 +114,29 @@ export function distancesFrom(given: Topology, from: number): number[] {
 }
 
 /**
- * Whether a way leads from every node to every other.
+ * Tests whether every node can reach every other node.
  *
- * @throws ArgumentError for what is no topology
+ * @throws ArgumentError if the topology is invalid
  * @example
  * isStronglyConnected(topology('ring', 5))    // true
  * isStronglyConnected({ out: [[1], []] })     // false
  */
 export function isStronglyConnected(given: Topology): boolean {
   const { out } = checkTopology('isStronglyConnected', given);
-  // From node 0 to everyone, and, against all arrows, from node 0 to everyone.
-  const back = { out: out.map((_, to) => sendersTo(given, to)) };
-  return [given, back].every((way) => !distancesFrom(way, 0).includes(Infinity));
+  // Node 0 must reach every node, both in the graph and in its reverse.
+  const reversed = { out: out.map((_, to) => sendersTo(given, to)) };
+  return [given, reversed].every((graph) => !distancesFrom(graph, 0).includes(Infinity));
 }
 
-/** The nodes that have a channel to this one: its incoming channels. */
+/** Lists the nodes that have a channel to `node`. */
 export const sendersTo = ({ out }: Topology, node: number): number[] =>
   numbers(out.length).filter((from) => out[from]?.includes(node));
 
 /**
- * `given` as a topology.
+ * Validates a topology and returns it.
  *
- * @param what what was given it
- * @throws ArgumentError where it is none; it says which channel cannot be
+ * @param what the calling function, for errors
+ * @throws ArgumentError naming the invalid channel
  */
 export function checkTopology(what: string, given: unknown): Topology {
   if (!Array.isArray((given as Topology | null | undefined)?.out)) {
@@ -155,8 +152,8 @@ export function checkTopology(what: string, given: unknown): Topology {
     for (const to of checkArray(`out[${from}] of a topology`, targets) as readonly number[]) {
       checkInteger(`A node in out[${from}] of a topology`, to, 0, out.length - 1);
       if (seen.has(to)) {
-        const why = to === from ? 'a node needs no channel to itself' : 'it is there twice';
-        throw new ArgumentError(`out[${from}] of a topology must not name node ${to}: ${why}.`);
+        const problem = to === from ? 'the node itself' : `node ${to} twice`;
+        throw new ArgumentError(`\`out[${from}]\` of a topology lists ${problem}. Remove that entry.`);
       }
       seen.add(to);
     }

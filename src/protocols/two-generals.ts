@@ -2,12 +2,12 @@ import { cancelTimer, decide, send, setTimer } from '../model/actions.js';
 import { type Role, role } from '../model/role.js';
 import { checkInteger, checkNumber } from '../util/argument-checks.js';
 
-/** What the messengers carry: an hour is proposed, and every message after it confirms the one before. */
+/** A message between the generals. The first proposes a time, and each later one acknowledges the previous one. */
 export type Letter =
   | { readonly type: 'Propose'; readonly number: 1 }
   | { readonly type: 'Acknowledge'; readonly number: number };
 
-/** How many different letters a general has got. */
+/** The state of a general: the number of distinct letters received. */
 export interface General {
   readonly arrived: number;
 }
@@ -16,14 +16,14 @@ export const A = 0;
 export const B = 1;
 
 /**
- * The two generals with a fixed number of messages (slide "Is it Difficult?"). A proposes in message
- * 1; each message after it acknowledges the one before, and is sent when that one arrives. A general
- * attacks once every message addressed to him has come. Node 0 is A, node 1 is B.
+ * Creates the role of both generals in a plan with a fixed number of messages (slide "Is it Difficult?"). A (node 0)
+ * proposes in message 1. Each later message acknowledges the previous one and is sent when that arrives. A general
+ * attacks once every message addressed to him has arrived.
  *
  * Source: J. N. Gray, "Notes on data base operating systems" (1978).
  *
- * @param messages how many letters the plan asks for, at least 1: 1, 3, 5, … go to B, 2, 4, … to A
- * @throws ArgumentError where that is no whole number of at least 1
+ * @param messages the number of messages in the plan, at least 1. Odd ones go to B (node 1), and even ones to A.
+ * @throws ArgumentError unless `messages` is a positive integer
  * @example
  * const generals = system({ nodes: 2, role: general(3) });
  * run(generals, { lose: [3] }).end.nodes.map(({ decided }) => decided)   // ['attack', undefined]
@@ -34,11 +34,11 @@ export function general(messages: number): Role<General, Letter> {
   const attackIfAllCame = (id: number, arrived: number) =>
     arrived === addressedTo(id) ? [decide('attack')] : [];
 
-  // Each letter answers the one before, so they come in order. Another copy of one that has come says nothing new.
+  // Each letter answers the previous one, so letters arrive in order and any other number is a duplicate.
   const isNew = (me: General, letter: Letter, id: number) =>
     letter.number === 2 * me.arrived + (id === A ? 2 : 1);
 
-  const reads = (me: General, letter: Letter, from: number, id: number) => {
+  const receive = (me: General, letter: Letter, from: number, id: number) => {
     if (!isNew(me, letter, id)) return me;
     const arrived = me.arrived + 1;
     const next = letter.number + 1;
@@ -51,29 +51,28 @@ export function general(messages: number): Role<General, Letter> {
         ? [{ arrived: 0 }, send(B, { type: 'Propose', number: 1 }), ...attackIfAllCame(A, 0)]
         : { arrived: 0 },
     on: {
-      Propose: (me, letter, from, { id }) => reads(me, letter, from, id),
-      Acknowledge: (me, letter, from, { id }) => reads(me, letter, from, id),
+      Propose: (me, letter, from, { id }) => receive(me, letter, from, id),
+      Acknowledge: (me, letter, from, { id }) => receive(me, letter, from, id),
     },
   });
 }
 
-/** A, who resends: how often he has proposed, and whether B's answer has come. */
+/** The state of a resending general A: the number of proposals sent, and whether B has acknowledged one. */
 export interface Resender {
   readonly tries: number;
   readonly acknowledged: boolean;
 }
 
-/** Letters of the plan in which A resends: B's acknowledgements are all alike. */
+/** A message of the resending plan. Acknowledgements are not numbered. */
 export type ResentLetter = { readonly type: 'Propose' } | { readonly type: 'Acknowledge' };
 
 /**
- * A, on the slide's way out: a message may be lost but not be late, so A, who has heard nothing for
- * `timeout` ms, knows that a letter was lost, and resends his proposal: `tries` times in all, at most.
- * He attacks once acknowledged.
+ * Creates general A for the slide's workaround, in which messages can be lost but not late. After `timeout` ms without
+ * a reply, A knows that a message was lost and resends the proposal. A attacks once it is acknowledged.
  *
- * @param tries at least 1
- * @param timeout in ms; longer than a letter and its answer can take
- * @throws ArgumentError where tries is no whole number of at least 1, or timeout no number of at least 0
+ * @param tries the maximum number of proposals, at least 1
+ * @param timeout in ms. Must exceed a round trip.
+ * @throws ArgumentError if `tries` or `timeout` is out of range
  * @example
  * const generals = system({
  *   nodes: 2,
@@ -100,7 +99,7 @@ export function resendingGeneral(tries: number, timeout: number): Role<Resender,
 }
 
 /**
- * B, when A resends: attacks once he has the proposal, and acknowledges every copy of it.
+ * General B in the resending plan. B attacks on receiving the proposal, and acknowledges every copy.
  *
  * @example
  * const twice = role<{}, ResentLetter>({

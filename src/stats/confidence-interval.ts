@@ -1,8 +1,7 @@
-import { checkInteger, formatValue } from '../util/argument-checks.js';
-import { ArgumentError } from '../util/errors.js';
+import { checkInteger, invalidArgument } from '../util/argument-checks.js';
 import { erfinv } from './stdlib/special-functions.js';
 
-/** A share of trials, with an interval that holds the true probability with the confidence stated. */
+/** The observed rate of an outcome, with a confidence interval from `low` to `high` for its true probability. */
 export interface Estimate {
   readonly count: number;
   readonly trials: number;
@@ -10,35 +9,34 @@ export interface Estimate {
   readonly rate: number;
   readonly low: number;
   readonly high: number;
-  /** Such as 0.95. */
+  /** The confidence level, such as 0.95. */
   readonly confidence: number;
 }
 
-/** Refuses what is not a confidence, such as 0.95. */
+/** Rejects a confidence level that is not strictly between 0 and 1. */
 export function checkConfidence(confidence: unknown): void {
   if (typeof confidence === 'number' && confidence > 0 && confidence < 1) return;
-  throw new ArgumentError(`confidence must be a number between 0 and 1, but is ${formatValue(confidence)}.`);
+  throw invalidArgument('confidence', 'a number between 0 and 1', confidence, 'For 95%, write 0.95.');
 }
 
-/** How many standard deviations to either side of the mean hold the share `confidence` of a normal distribution. */
+/** Returns the two-sided critical value z of the standard normal distribution for a confidence level. */
 export function normalQuantile(confidence: number): number {
   const tail = (1 - confidence) / 2;
-  // So near to 1 that the upper quantile is lost to rounding; the lower one, as far from the mean, is not.
+  // Very close to 1, the upper quantile is lost to rounding, so use the symmetric lower one.
   return 1 - tail < 1 ? quantileAt(1 - tail) : -quantileAt(tail);
 }
 
 const quantileAt = (probability: number): number => Math.SQRT2 * erfinv(2 * probability - 1);
 
 /**
- * The same for Student's distribution, by the first terms of the Cornish–Fisher expansion: at 95 % and with 9 degrees of freedom or
- * more it is 0.2 % too low at most.
+ * Approximates the two-sided critical value of Student's t distribution by the Cornish–Fisher expansion. At 95% and
+ * with 9 or more degrees of freedom, it is at most 0.2% too low.
  */
 export function studentQuantile(confidence: number, degrees: number): number {
   const z = normalQuantile(confidence);
   return z + (z ** 3 + z) / (4 * degrees) + (5 * z ** 5 + 16 * z ** 3 + 3 * z) / (96 * degrees ** 2);
 }
 
-/** Whether a value is an estimate. */
 export function isEstimate(value: unknown): value is Estimate {
   return (
     typeof value === 'object' &&
@@ -49,8 +47,8 @@ export function isEstimate(value: unknown): value is Estimate {
 }
 
 /**
- * Wilson's score interval for a proportion. Unlike "rate ± 2 standard errors" it is right near 0
- * and 1 too, and never leaves that range.
+ * Computes the Wilson score interval for `count` successes in `trials` trials. Unlike "rate ± 2 standard errors", it
+ * stays accurate near 0 and 1 and never leaves that range.
  *
  * Source: E. B. Wilson, "Probable inference, the law of succession, and statistical inference",
  * Journal of the American Statistical Association 22 (1927), 209–212.

@@ -2,25 +2,24 @@ import { formatValue } from '../util/argument-checks.js';
 import { ArgumentError } from '../util/errors.js';
 import { checkConfidence, normalQuantile } from './confidence-interval.js';
 
-/** How often each value came about, by the value. Those of two parts of a sample add up. */
+/** The number of occurrences of each value. Histograms of separate batches can be added. */
 export type Histogram = { readonly [value: string]: number };
 
-/** A number that each run has one of, over many runs. */
+/** Summary statistics of a quantity measured once per run. */
 export interface Measured {
-  /** Runs that have such a number. */
+  /** The number of runs that produced a value. */
   readonly trials: number;
-  /** NaN where no run has one. */
+  /** NaN if no run produced a value. */
   readonly mean: number;
-  /** The mean's interval, by the normal distribution: for some hundred runs or more. */
+  /** The confidence interval of the mean. It uses the normal approximation, which needs a few hundred runs. */
   readonly low: number;
   readonly high: number;
-  /** Such as 0.95. */
+  /** The confidence level, such as 0.95. */
   readonly confidence: number;
-  /** The 95th percentile: the least value that 95 % of the runs do not exceed. */
+  /** The 95th percentile: the smallest value that at least 95% of the runs do not exceed. */
   readonly p95: number;
 }
 
-/** Whether a value is a number measured over many runs. */
 export function isMeasured(value: unknown): value is Measured {
   return (
     typeof value === 'object' &&
@@ -29,7 +28,7 @@ export function isMeasured(value: unknown): value is Measured {
   );
 }
 
-/** What a histogram comes to. */
+/** Computes the mean, its confidence interval and the 95th percentile. */
 export function summarizeHistogram(histogram: Histogram, confidence: number): Measured {
   checkConfidence(confidence);
   const values = Object.entries(histogram)
@@ -47,12 +46,10 @@ export function summarizeHistogram(histogram: Histogram, confidence: number): Me
   return { trials, mean, low: mean - half, high: mean + half, confidence, p95: p95?.value ?? Number.NaN };
 }
 
-/** Counts one more, or several, of a value. */
 export function addToHistogram(histogram: { [value: string]: number }, value: number, times: number): void {
   histogram[value] = (histogram[value] ?? 0) + times;
 }
 
-/** The histogram of two parts of a sample together. */
 export function mergeHistograms(a: Histogram, b: Histogram): Histogram {
   const both = { ...a };
   for (const [value, times] of Object.entries(b)) addToHistogram(both, Number(value), times);
@@ -64,23 +61,23 @@ export const areHistogramsEqual = (a: Histogram, b: Histogram): boolean =>
   Object.keys({ ...a, ...b }).every((value) => a[value] === b[value]);
 
 /**
- * What somebody's formula measures.
+ * Calls a user-supplied measure and validates its result.
  *
- * @throws ArgumentError where it throws, or answers neither with a number nor with null
+ * @throws ArgumentError if it throws, or returns neither a finite number nor null
  */
-export function evaluateMeasure<Asked>(
+export function evaluateMeasure<Input>(
   what: string,
-  formula: (asked: Asked) => unknown,
-  asked: Asked,
+  measure: (input: Input) => unknown,
+  input: Input,
 ): number | null {
-  let answer: unknown;
+  let result: unknown;
   try {
-    answer = formula(asked);
+    result = measure(input);
   } catch (error) {
     throw new ArgumentError(`${what} threw ${String(error)}.`, { cause: error });
   }
-  if (answer === null || (typeof answer === 'number' && Number.isFinite(answer))) return answer;
+  if (result === null || (typeof result === 'number' && Number.isFinite(result))) return result;
   throw new ArgumentError(
-    `${what} must answer with a number, or with null for none, but answered ${formatValue(answer)}.`,
+    `${what} must return a finite number, or null for no value, but returned ${formatValue(result)}.`,
   );
 }

@@ -1,36 +1,33 @@
-import { formatValue } from '../util/argument-checks.js';
-import { ArgumentError } from '../util/errors.js';
+import { invalidArgument } from '../util/argument-checks.js';
 import { type Estimate, normalQuantile } from './confidence-interval.js';
 
-/** How exact a sample is to be. */
+/** The target precision of a sample. */
 export interface Precision {
-  /** What stands behind the ±: no end of an interval is farther from its rate. */
+  /** The maximum distance from a rate to either end of its confidence interval. */
   readonly precision: number;
-  /** Of the intervals. */
+  /** The confidence level of the intervals. */
   readonly confidence: number;
-  /** The most trials that may be spent; undefined for as many as it takes. */
+  /** The maximum number of trials, or undefined for no limit. */
   readonly trials?: number | undefined;
 }
 
-/** Finer than this, trials could not be numbered. */
+/** A finer precision would need more trials than can be numbered exactly. */
 const FINEST = 1e-7;
 
-/** Refuses what is not a precision, such as 0.01. */
 export function checkPrecision(precision: unknown): void {
   if (typeof precision === 'number' && precision >= FINEST && precision < 0.5) return;
-  throw new ArgumentError(
-    `precision must be a number from ${FINEST} to below 0.5, such as 0.01, but is ${formatValue(precision)}.`,
-  );
+  throw invalidArgument('precision', `a number from ${FINEST} to below 0.5, such as 0.01`, precision);
 }
 
 /**
- * How many more trials a sample needs, after those that were counted; 0 where it is precise enough, or may spend no more.
+ * Returns the number of further trials that a sample needs after `counted` trials, or 0 if it is precise enough or has
+ * reached its limit.
  *
- * The first stage has as many trials as suffice where an outcome never comes about. Each further one is as long as the rates
- * so far ask for, so mostly there are three. To look at the rates and then go on could cost the intervals their confidence;
- * with so few looks it does not: `test/stats/sample-size.test.ts` computes the coverage exactly.
+ * The first stage is sized for an outcome that never occurs, and each later stage for the rates observed so far, so
+ * there are usually three stages. Sequential stopping can reduce the coverage of an interval, but not with this few
+ * stages: `test/stats/sample-size.test.ts` computes the coverage exactly.
  *
- * @param counts how often each outcome came about
+ * @param counts the number of occurrences of each outcome
  */
 export function countRemainingTrials(
   counts: { readonly [outcome: string]: number },
@@ -43,8 +40,8 @@ export function countRemainingTrials(
 }
 
 /**
- * The fewest trials with which Wilson's interval around a rate reaches no farther than `precision`. An end of it is the
- * probability from which the rate is z standard errors away.
+ * Returns the smallest number of trials for which the Wilson interval around `rate` extends at most `precision` to each
+ * side. Each end of that interval is the probability from which the rate is z standard errors away.
  */
 function trialsFor(rate: number, precision: number, confidence: number): number {
   const ends = [rate - precision, rate + precision].filter((end) => end > 0 && end < 1);
@@ -52,7 +49,7 @@ function trialsFor(rate: number, precision: number, confidence: number): number 
   return Math.ceil((normalQuantile(confidence) / precision) ** 2 * variance);
 }
 
-/** Says that the trials did not suffice for the precision, and what was reached; null where they did. */
+/** Formats a warning if the trial limit prevented reaching `precision`. Returns null otherwise. */
 export function formatPrecisionWarning(estimates: readonly Estimate[], precision: number): string | null {
   const wide = estimates.filter(
     ({ rate, trials, confidence }) => trialsFor(rate, precision, confidence) > trials,
@@ -62,6 +59,6 @@ export function formatPrecisionWarning(estimates: readonly Estimate[], precision
   const reached = Math.max(...wide.map(({ rate, low, high }) => Math.max(high - rate, rate - low)));
   return (
     `${first.trials.toLocaleString('en-US')} trials were too few for ± ${precision}: ` +
-    `an interval reaches ${reached.toPrecision(2)} from its rate.`
+    `the widest interval is ± ${reached.toPrecision(2)}. Allow more trials or ask for less precision.`
   );
 }

@@ -1,4 +1,4 @@
-/** A table's cells as aligned lines; `right` names the columns, from 0, whose cells are numbers. */
+/** Pads table cells into aligned lines. `right` lists the 0-based columns to right-align. */
 export function alignColumns(rows: readonly (readonly string[])[], right: readonly number[] = []): string[] {
   const widths: number[] = [];
   for (const row of rows) {

@@ -1,21 +1,22 @@
 /**
- * An argument outside what a function allows. The message says what was given and what is allowed.
+ * Thrown for an invalid argument or option. The message states what was given and what is allowed.
  *
  * @example
- * let said = '';
+ * let message = '';
  * try {
  *   paxosRound({ loss: 1.2 });
  * } catch (error) {
- *   said = (error as ArgumentError).message;
+ *   message = (error as ArgumentError).message;
  * }
- * said   // '`loss` of paxos-round must be a number from 0 to 1, but is 1.2.'
+ * message   // '`loss` of paxos-round must be a number from 0 to 1, but is 1.2.'
  */
 export class ArgumentError extends Error {
   override readonly name = 'ArgumentError';
 }
 
 /**
- * A protocol's handler broke a rule of the model. The message names the node, the handler and the place.
+ * Thrown when a handler breaks a rule of the model, for example by mutating its state. The message names the node and
+ * the handler.
  *
  * @example
  * const impure = role<{ seen: Date }, never>({ start: () => ({ seen: new Date(0) }) });

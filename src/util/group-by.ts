@@ -1,4 +1,4 @@
-/** The items with the same key, by key, in order. (`Map.groupBy` is missing in Node 20.) */
+/** Groups items by key, preserving their order. Replaces `Map.groupBy`, which Node 20 lacks. */
 export function groupBy<Key, Item>(items: Iterable<Item>, keyOf: (item: Item) => Key): Map<Key, Item[]> {
   const groups = new Map<Key, Item[]>();
   for (const item of items) {

@@ -1,63 +1,64 @@
-interface Hearing {
-  /** The work that this is a part of: what is not heard there is not heard here. */
-  readonly outer: Hearing | undefined;
-  /** Where it prints, if it may. */
+interface Scope {
+  /** The enclosing scope. If that is muted, so is this one. */
+  readonly outer: Scope | undefined;
+  /** The real console. */
   readonly console: unknown;
-  /** Asked at the first try to print; then its answer. */
-  isHeard: (() => boolean) | boolean;
+  /** Evaluated at the first attempt to print, then replaced by its result. */
+  mayPrint: (() => boolean) | boolean;
   prints: boolean;
 }
 
-let now: Hearing | undefined;
+let current: Scope | undefined;
 
-function isHeard(hearing: Hearing): boolean {
-  hearing.prints = true;
-  if (typeof hearing.isHeard === 'function') hearing.isHeard = hearing.isHeard();
-  return hearing.isHeard && (hearing.outer === undefined || isHeard(hearing.outer));
+function notePrint(scope: Scope): boolean {
+  scope.prints = true;
+  if (typeof scope.mayPrint === 'function') scope.mayPrint = scope.mayPrint();
+  return scope.mayPrint && (scope.outer === undefined || notePrint(scope.outer));
 }
 
-const listening = new Proxy(
+const consoleProxy = new Proxy(
   {},
   {
     get:
       (_, method) =>
       (...args: unknown[]) => {
-        if (now !== undefined && isHeard(now))
-          Reflect.get(Object(now.console), method)?.apply(now.console, args);
+        if (current !== undefined && notePrint(current))
+          Reflect.get(Object(current.console), method)?.apply(current.console, args);
       },
   },
 );
 
 /**
- * Does some work and lets it print only where it is to be heard. So a handler that is called twice, to check that it answers the
- * same, prints once; and it does so at once, even where it never returns.
+ * Runs `work` with console output suppressed, unless `mayPrint` allows it. A handler that is called twice for the
+ * purity check therefore prints once. Output is not buffered, so it appears even if the handler never returns.
  *
- * Meanwhile the global console is another one: in Node, in a browser, and in a notebook's cells, which share the library's
- * global object.
+ * This temporarily replaces the global console, which works in Node, in browsers and in notebook cells (they share the
+ * library's global object).
  *
- * @param isHeard asked when it first tries to print
- * @returns the answer of the work, and whether it tried to print
+ * @param mayPrint called at the first attempt to print
+ * @returns the result of `work`, and whether it tried to print
  */
-export function runMuted<Answer>(
-  work: () => Answer,
-  isHeard: () => boolean = () => false,
-): { readonly answer: Answer; readonly prints: boolean } {
+export function runMuted<Result>(
+  work: () => Result,
+  mayPrint: () => boolean = () => false,
+): { readonly answer: Result; readonly prints: boolean } {
   const { console } = globalThis as { readonly console?: unknown };
-  const before = now;
-  const outer = console === listening ? before : undefined;
-  const hearing: Hearing = {
+  const before = current;
+  const outer = console === consoleProxy ? before : undefined;
+  const scope: Scope = {
     outer,
     console: outer === undefined ? console : outer.console,
-    isHeard,
+    mayPrint,
     prints: false,
   };
-  now = hearing;
-  // To exchange the console takes longer than most handlers. Where it cannot be replaced, it stays and prints.
-  if (outer === undefined) Reflect.set(globalThis, 'console', listening);
+  current = scope;
+  // Swapping the console takes longer than most handlers, so only the outermost scope does it. A read-only console
+  // stays in place and prints.
+  if (outer === undefined) Reflect.set(globalThis, 'console', consoleProxy);
   try {
-    return { answer: work(), prints: hearing.prints };
+    return { answer: work(), prints: scope.prints };
   } finally {
     if (outer === undefined) Reflect.set(globalThis, 'console', console);
-    now = before;
+    current = before;
   }
 }

@@ -1,9 +1,9 @@
+import { isRecord } from './argument-checks.js';
 import { ArgumentError } from './errors.js';
 
 type Entries = { readonly [key: string]: unknown };
 
-const isEntries = (value: unknown): value is Entries =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
+const isEntries = (value: unknown): value is Entries => isRecord(value);
 
 const getPath = (object: unknown, path: readonly string[]): unknown =>
   path.reduce((value, key) => (isEntries(value) ? value[key] : undefined), object);

@@ -2,18 +2,21 @@ import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 
-/** Where a package may be installed: beside this library or, where that is a link to another folder, beside the program. */
-const places = (): readonly string[] => [import.meta.url, pathToFileURL(join(process.cwd(), 'here.js')).href];
+/** Resolution bases: this library and, in case the library is a symlink, the working directory. */
+const resolutionBases = (): readonly string[] => [
+  import.meta.url,
+  pathToFileURL(join(process.cwd(), 'here.js')).href,
+];
 
 /**
- * A package that not everybody needs, and so has to be installed by whoever does; undefined where it is not.
+ * Loads an optional dependency. Returns undefined if it is not installed.
  *
- * It is loaded in one go: an `import()` that is under way when a cell is ended by force is never done, and neither is any later
- * one of the same package.
+ * Uses `require` where possible: if a notebook cell is terminated during an `import()`, that import never settles, and
+ * neither does any later import of the same package.
  */
 export async function loadOptional<Module>(name: string): Promise<Module | undefined> {
-  for (const place of places()) {
-    const require = createRequire(place);
+  for (const base of resolutionBases()) {
+    const require = createRequire(base);
     let path: string;
     try {
       path = require.resolve(name);
@@ -23,7 +26,7 @@ export async function loadOptional<Module>(name: string): Promise<Module | undef
     try {
       return require(path) as Module;
     } catch (error) {
-      // Node before 20.19 requires no ES modules.
+      // Node before 20.19 cannot `require` ES modules.
       if ((error as NodeJS.ErrnoException).code !== 'ERR_REQUIRE_ESM') throw error;
       return (await import(pathToFileURL(path).href)) as Module;
     }

@@ -1,4 +1,4 @@
-/** One generator of seedrandom alone: a page that samples loads no others. */
+/** Types for seedrandom's Alea module, imported directly to keep the other generators out of browser bundles. */
 declare module 'seedrandom/lib/alea.js' {
   import seedrandom from 'seedrandom';
 

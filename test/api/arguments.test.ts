@@ -62,7 +62,7 @@ const experimentCalled = (name: Name, own: string): Refusal[] => [
   [() => call[name]({ loss: '0.2' }), /'0\.2'/],
   [() => call[name]({ [own]: 0 }), new RegExp(`\`${own}\` of .*, but is 0`)],
   [() => call[name]({ bogus: 1 }), new RegExp(`no option 'bogus': it takes .*${own}`)],
-  [() => call[name]({ delay: 5 }), /delay must be constant\(ms\).*but is 5/],
+  [() => call[name]({ delay: 5 }), /`delay` must be constant\(ms\).*but is 5/],
 ];
 
 const explored = (options: object) => call.explore(paxosRound(), options);
@@ -90,31 +90,43 @@ const judging = (name: 'judge' | 'judgeSteps'): Refusal[] => {
   };
   return [
     [() => begun(), /^judge takes its options as an object, but was given undefined\.$/],
-    [() => begun({}), /^judge takes candidates by name, such as .*, but there are none\.$/],
+    [() => begun({}), /^judge was given no candidates\. Pass roles by name, such as .*\.$/],
     [() => begun(library.ownBit), /^The candidate 'start' must be a role, .*, but is a function\.$/],
     [() => begun({ mine: 3 }), /^The candidate 'mine' must be a role, .*, but is 3\.$/],
     [() => begun({ own: library.ownBit }, { nodes: 6 }), /^`nodes` of judge .* from 2 to 5, but is 6\.$/],
-    [() => begun({ own: library.ownBit }, { states: 0 }), /^`states` of judge .* at least 1, but is 0\.$/],
+    [
+      () => begun({ own: library.ownBit }, { states: 0 }),
+      /^`limits\.states` of judge .* at least 1, but is 0\.$/,
+    ],
     [
       () => begun({ own: library.ownBit }, { state: 9 }),
-      /^judge has no option 'state': it takes nodes, states\.$/,
+      /^judge has no option 'state': it takes nodes, limits\.$/,
     ],
   ];
 };
 
 const cutting = (name: Name): Refusal[] => [
   [() => call[name](), new RegExp(`^${name} takes a run.*undefined`)],
-  [() => call[name](one), new RegExp(`^The cut of ${name} must be an array, but is undefined`)],
+  [() => call[name](one), new RegExp(`^The cut passed to ${name} must be an array, but is undefined`)],
   [
     () => call[name](one, [1, 2]),
-    new RegExp(`^The cut of ${name} must have 3 places, one a node, but has 2`),
+    new RegExp(`^The cut passed to ${name} must have 3 entries, one per node, but has 2`),
   ],
-  [() => call[name](one, [1, 'x', null]), new RegExp(`^The cut of ${name} at node 1 must be .*, but is 'x'`)],
+  [
+    () => call[name](one, [1, 'x', null]),
+    new RegExp(`^The cut passed to ${name} at node 1 must be .*, but is 'x'`),
+  ],
 ];
 
 const withoutObject = (name: Name): Refusal[] => [
-  [() => call[name](), new RegExp(`^\`apply\` of the object of ${name} must be a function.*undefined`)],
-  [() => call[name]({ first: 0, apply: 3 }), new RegExp(`^\`apply\` of the object of ${name} .*, but is 3`)],
+  [
+    () => call[name](),
+    new RegExp(`^\`apply\` of the object passed to ${name} must be a function.*undefined`),
+  ],
+  [
+    () => call[name]({ first: 0, apply: 3 }),
+    new RegExp(`^\`apply\` of the object passed to ${name} .*, but is 3`),
+  ],
 ];
 
 /** An experiment with traitors: what it calls the first node, and the parameter that says whether it is one. */
@@ -122,29 +134,29 @@ const withTraitors = (name: Name, first?: readonly [parameter: string, called: s
   [() => call[name](3), /3/],
   [() => call[name]({ nodes: 1 }), /^`nodes` of .* from 2 to (30|100), but is 1\.$/],
   [() => call[name]({ bogus: 1 }), /no option 'bogus': it takes nodes/],
-  [() => call[name]({ delay: 5 }), /delay must be constant\(ms\).*but is 5/],
+  [() => call[name]({ delay: 5 }), /`delay` must be constant\(ms\).*but is 5/],
   [
     () => call[name]({ strategy: 'nice' }),
     /^`strategy` of .* silent, liar, random, .*, worst, but is 'nice'\.$/,
   ],
   [
     () => call[name]({ nodes: 5, traitors: 6 }),
-    /^traitors of .* must be at most 5, as there are 5 nodes, but is 6\.$/,
+    /^`traitors` of .* must be at most the number of nodes \(5\), but is 6\.$/,
   ],
   [
     () => call[name]({ nodes: 12, traitors: 5, strategy: 'worst' }),
-    /^The worst strategy for .* there are 2\^\d+(, or [\d,]+,)? strategies/,
+    /^Cannot search for the worst strategy of .* there are 2\^\d+( = [\d,]+)? strategies/,
   ],
   ...(first === undefined
     ? []
     : ([
         [
           () => call[name]({ nodes: 5, traitors: 5 }),
-          new RegExp(`must be at most 4, as the ${first[1]} is loyal, but is 5\\.$`),
+          new RegExp(`must be at most 4 when the ${first[1]} is loyal, but is 5\\.$`),
         ],
         [
           () => call[name]({ traitors: 0, [first[0]]: 'traitor' }),
-          new RegExp(`must be at least 1, as the ${first[1]} is one, but is 0\\.$`),
+          new RegExp(`must be at least 1 when the ${first[1]} is a traitor, but is 0\\.$`),
         ],
       ] as Refusal[])),
 ];
@@ -217,8 +229,8 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     [() => call.paxosLedBy(1, 'long'), /^`timeout` of paxosLedBy .* but is 'long'\.$/],
   ],
   raftDeciding: [
-    [() => call.raftDeciding({ term: 3 }), /^raft has no option 'term'/],
-    [() => call.raftDeciding({ heartbeat: -1 }), /^`heartbeat` of raft .* but is -1\.$/],
+    [() => call.raftDeciding({ term: 3 }), /^raftNode has no option 'term'/],
+    [() => call.raftDeciding({ heartbeat: -1 }), /^`heartbeat` of raftNode .* but is -1\.$/],
   ],
   todo: 'takes nothing, and always throws NotStarted',
   heatMap: [
@@ -264,7 +276,7 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     [() => call.orderTree(plotted, { lieutenant: 1, names: ['A'] }), /names/],
     [
       () => call.orderTree(one, { lieutenant: 1 }),
-      /^orderTree takes a run of the generals .* the message 'Collect'/,
+      /^orderTree needs a run of the oral messages .* a message of type 'Collect'/,
     ],
     [
       () => call.orderTree(run(library.generals({ nodes: 9, depth: 2 })), { lieutenant: 1 }),
@@ -313,10 +325,10 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     [() => call.generals(), /^generals takes its options as an object, but was given undefined\.$/],
     [() => call.generals({ nodes: 1, depth: 0 }), /^`nodes` of generals .* from 2 to 30, but is 1\.$/],
     [() => call.generals({ nodes: 4 }), /^`depth` of generals .* at least 0, but is undefined\.$/],
-    [() => call.generals({ nodes: 4, depth: 3 }), /^depth of .* must be at most 2 with 4 nodes, but is 3/],
+    [() => call.generals({ nodes: 4, depth: 3 }), /^`depth` of .* must be at most 2 with 4 nodes, but is 3/],
     [
       () => call.generals({ nodes: 20, depth: 9 }),
-      /^OM\(9\) on 20 nodes would send [\d,]+ orders; 300,000 are/,
+      /^OM\(9\) on 20 nodes would send [\d,]+ orders, but the limit is 300,000/,
     ],
     [
       () => call.generals({ nodes: 4, depth: 1, order: 2 }),
@@ -336,7 +348,7 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     ...withTraitors('oralMessages', ['commander', 'commander']),
     [
       () => call.oralMessages({ nodes: 4, depth: 3 }),
-      /^depth of oral-messages must be at most 2 with 4 nodes, but is 3: /,
+      /^`depth` of oral-messages must be at most 2 with 4 nodes, but is 3\. /,
     ],
   ],
   underAttack: [
@@ -363,7 +375,7 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     ...withTraitors('phaseKing', ['king', 'first king']),
     [
       () => call.phaseKing({ nodes: 3, depth: 3 }),
-      /^depth of phase-king must be at most 2 with 3 nodes, but is 3/,
+      /^`depth` of phase-king must be at most 2 with 3 nodes, but is 3/,
     ],
   ],
   signedMessages: withTraitors('signedMessages', ['commander', 'commander']),
@@ -377,7 +389,7 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
       () => call.traitorProbability({ protocol: 'none' }),
       /^`protocol` of .* one of oral-messages, .*, but is 'none'/,
     ],
-    [() => call.traitorProbability({ nodes: 30 }), /^OM\(9\) on 30 nodes would send .* Take fewer nodes/],
+    [() => call.traitorProbability({ nodes: 30 }), /^OM\(9\) on 30 nodes would send .* Use fewer nodes/],
   ],
   brachaNode: [
     [() => call.brachaNode(), /^`traitors` of brachaNode .* at least 0, but is undefined\.$/],
@@ -404,11 +416,11 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     ],
   ],
   anything: [
-    [() => call.anything(), /^The role of anything must be a role, .*, but is undefined\.$/],
+    [() => call.anything(), /^The role passed to anything must be a role, .*, but is undefined\.$/],
     [() => call.anything(library.ownBit, 2), /^`to` of anything must be an array, but is 2\.$/],
   ],
   lying: [
-    [() => call.lying(), /^The role of lying must be a role, .*, but is undefined\.$/],
+    [() => call.lying(), /^The role passed to lying must be a role, .*, but is undefined\.$/],
     [() => call.lying(library.ownBit), /^`tale` of lying must be a function .*, but is undefined\.$/],
   ],
   silent: 'a role',
@@ -548,7 +560,7 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     [() => call.replay(paxosRound(), [{}]), /^Move 1, \{\}, cannot be made: there is no such move\.$/],
     [
       () => call.replay(paxosRound(), [{ move: 'crash', node: 5 }]),
-      /^There is no node 5; the nodes are 0 to 4\.$/,
+      /^There is no node 5, but the node ids are 0 to 4\.$/,
     ],
     [
       () => call.replay(paxosRound(), [{ move: 'timer', node: 0, name: 'wake' }]),
@@ -572,7 +584,7 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     ],
     [
       () => call.replay(paxosRound(), [{ move: 'lie', from: 0, to: 77, message: { type: 'Last' } }]),
-      /^There is no node 77; the nodes are 0 to 4\.$/,
+      /^There is no node 77, but the node ids are 0 to 4\.$/,
     ],
     [
       () => call.replay(paxosRound(), [{ move: 'lie', from: 0, to: 0, message: { type: 'Last' } }]),
@@ -595,7 +607,7 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     [() => call.measure(paxosRound(), { time: 3 }), /^The measure 'time' must be a function.*, but is 3\.$/],
     [
       () => call.measure(paxosRound(), { time: () => 'soon' }),
-      /^The measure 'time' must answer with a number, or with null for none, but answered 'soon'\.$/,
+      /^The measure 'time' must return a finite number, or null for no value, but returned 'soon'\.$/,
     ],
     [() => call.measure(paxosRound(), { time: () => 1 }, { trials: 0 }), /^`trials` must be .*, but is 0\.$/],
   ],
@@ -627,9 +639,9 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
   consistency: 'a property',
   validity: 'a property',
   decides: [
-    [() => call.decides(), /^the value is undefined .*; allowed are null, .*\.$/],
-    [() => call.decides(new Map()), /^the value is a Map; allowed are .*\.$/],
-    [() => call.decides([1, { at: Number.NaN }]), /^the value\[1\]\.at is NaN; allowed are .*\.$/],
+    [() => call.decides(), /^the value is undefined .*\. Use only null, .*\.$/],
+    [() => call.decides(new Map()), /^the value is a Map\. Use only .*\.$/],
+    [() => call.decides([1, { at: Number.NaN }]), /^the value\[1\]\.at is NaN\. Use only .*\.$/],
   ],
   historyOf: [
     [() => call.historyOf(), /^historyOf takes a run, such as run\(system\), but was given undefined\.$/],
@@ -675,7 +687,10 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
       /^A client of observed must be .* to 1, but is 2\.$/,
     ],
     [() => call.observed(talk, { ...watcher, calls: [] }), /^`calls` of observed must be a function /],
-    [() => call.observed(talk, { ...watcher, object: 3 }), /^`apply` of the object of observed must be /],
+    [
+      () => call.observed(talk, { ...watcher, object: 3 }),
+      /^`apply` of the object passed to observed must be /,
+    ],
   ],
   linearize: [
     [() => call.linearize(), /^The history of linearize must be an array, but is undefined\.$/],
@@ -696,7 +711,10 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
       () => call.linearize([{ ...asked, answer: null }], register),
       /^history\[0\] has no answer, but was answered at 4 ms: both are null, or neither\.$/,
     ],
-    [() => call.linearize([{ ...asked, operation: () => 1 }], register), /^operation of .* is a function; /],
+    [
+      () => call.linearize([{ ...asked, operation: () => 1 }], register),
+      /^operation of .* is a function\. Use only/,
+    ],
     [
       () => call.linearize([asked]),
       /^`apply` of a sequential object must be a function .*, but is undefined\.$/,
@@ -707,7 +725,7 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     ],
     [
       () => call.linearize([asked], { ...register, apply: () => [Number.NaN, 1] }),
-      /^the state that apply of 'register' gave is NaN; /,
+      /^the state that apply of 'register' gave is NaN\. Use only/,
     ],
     [
       () => call.linearize([asked], register, { most: 3 }),
@@ -854,7 +872,7 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     ],
     [() => call.rare(paxosRound(), { outcome: 'win' }), /^`outcome` must be .*'win'/],
     [() => call.rare(paxosRound(), { level: 3 }), /^`level` must be a function from .*, but is 3\.$/],
-    [() => call.rare(paxosRound(), { level: () => 'x' }), /^The level must answer with a number.*'x'/],
+    [() => call.rare(paxosRound(), { level: () => 'x' }), /^The level must return a finite number.*'x'/],
     [() => call.rare(paxosRound(), { population: 1 }), /^`population` must be .*, but is 1\.$/],
     [() => call.rare(paxosRound(), { repetitions: 9 }), /^`repetitions` must be .*, but is 9\.$/],
     [() => call.rare(paxosRound(), { confidence: 95 }), /confidence.*95/],
@@ -889,7 +907,10 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     [() => call.experiment({ ...parts, exact: 3 }), /`exact` of experiment 'greeting'.*3/],
     [() => call.experiment({ ...parts, means: 3 }), /`means` of experiment 'greeting'.*3/],
     [() => call.experiment({ ...parts, system: undefined }), /`system` of experiment 'greeting'.*undefined/],
-    [() => call.experiment({ ...parts, parameters: 'loss' }), /parameters of experiment 'greeting'.*'loss'/],
+    [
+      () => call.experiment({ ...parts, parameters: 'loss' }),
+      /`parameters` of experiment 'greeting'.*'loss'/,
+    ],
     [() => call.experiment({ ...parts, parameters: { n: 3 } }), /'n' of experiment 'greeting'.*3/],
     [() => call.experiment({ ...parts, parameters: { n: { kind: 'real' } } }), /kind 'real'/],
     [
@@ -906,7 +927,7 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
           ...parts,
           parameters: { who: { kind: 'word', choices: ['A', 'B'], default: 'C', about: 'who' } },
         }),
-      /'who' of experiment 'greeting': default must be one of A, B, but is 'C'/,
+      /'who' of experiment 'greeting': `default` must be one of A, B, but is 'C'/,
     ],
     [
       () =>
@@ -914,7 +935,7 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
           ...parts,
           parameters: { who: { kind: 'word', choices: 'A', default: 'A', about: 'who' } },
         }),
-      /'who' of experiment 'greeting': choices must be an array, but is 'A'/,
+      /'who' of experiment 'greeting': `choices` must be an array, but is 'A'/,
     ],
     [
       () => call.experiment({ ...parts, parameters: { who: { kind: 'word', least: 1 } } }),
@@ -922,11 +943,11 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     ],
     [
       () => call.experiment({ ...parts, parameters: { delay: parts.parameters.loss } }),
-      /'delay'.*every experiment has/,
+      /'delay'.*reserved for the message delay/,
     ],
     [
       () => call.experiment({ ...parts, parameters: { late: { kind: 'delay', default: 'constant:1' } } }),
-      /'late' .* cannot be of kind 'delay': .* is called delay\.$/,
+      /'late' .* cannot have kind 'delay', .* named 'delay'\./,
     ],
     [
       () =>
@@ -934,7 +955,7 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
           ...parts,
           parameters: { delay: { kind: 'delay', default: '1', about: 'how slow' } },
         }),
-      /^delay must be constant:MS, .*, but is '1'\.$/,
+      /^`delay` must be constant:MS, .*, but is '1'\.$/,
     ],
     [
       () =>
@@ -942,10 +963,10 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
           ...parts,
           parameters: { wait: { kind: 'number', least: 0, default: -1, about: 'how long' } },
         }),
-      /'wait' of experiment 'greeting': default must be a number of at least 0, but is -1\.$/,
+      /'wait' of experiment 'greeting': `default` must be a number of at least 0, but is -1\.$/,
     ],
-    [() => call.experiment({ ...parts, exact: () => 3 })(), /exact of experiment 'greeting'.*answered 3/],
-    [() => call.experiment({ ...parts, system: () => null })(), /system of .*answered null/],
+    [() => call.experiment({ ...parts, exact: () => 3 })(), /`exact` of experiment 'greeting'.*returned 3/],
+    [() => call.experiment({ ...parts, system: () => null })(), /`system` of .*returned null/],
     [() => call.experiment({ ...parts, exact: () => ({ herad: 1 }) })(), /'herad'.*heard/],
   ],
   paxos: experimentCalled('paxos', 'rounds'),
@@ -954,7 +975,7 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     ...experimentCalled('paxosCrash', 'nodes'),
     [
       () => call.paxosCrash({ nodes: 3, crashed: 3 }),
-      /^crashed of paxos-crash must be at most 2, as of 3 nodes one leads, but is 3\.$/,
+      /^`crashed` of paxos-crash must be at most 2 with 3 nodes, but is 3\. The leader never crashes\.$/,
     ],
   ],
   duel: [
@@ -963,7 +984,7 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     [() => call.duel({ backoff: 'some' }), /^`backoff` of duel must be one of none, .*, but is 'some'\.$/],
     [
       () => call.duel({ leaders: 4, nodes: 3 }),
-      /^leaders of duel must be at most 3, as there are 3 nodes, but is 4\.$/,
+      /^`leaders` of duel must be at most the number of nodes \(3\), but is 4\.$/,
     ],
     [() => call.duel({ delay: library.exponential(1) }), /delay must have a bound/],
   ],
@@ -971,11 +992,11 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     [() => call.benOr({ nodes: 1 }), /^`nodes` of ben-or must be a whole number from 2 to 50, but is 1\.$/],
     [
       () => call.benOr({ nodes: 3, crashed: 4 }),
-      /^crashed of ben-or must be at most 3, as there are 3 nodes, but is 4\.$/,
+      /^`crashed` of ben-or must be at most the number of nodes \(3\), but is 4\.$/,
     ],
     [
       () => call.benOr({ nodes: 21, crashed: 10 }),
-      /^ben-or with 21 nodes, 10 of them crashed, takes 1,024 rounds on average, too many to be run/,
+      /^ben-or with 21 nodes, 10 of them crashed, takes 1,024 rounds on average, which is too many to simulate/,
     ],
   ],
   benOrRounds: [
@@ -992,28 +1013,31 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
       /^`timeout` of failure-detector must be a number of at least 0, but is -1\.$/,
     ],
     [() => call.failureDetector({ timeout: '3' }), /^`timeout` of failure-detector .*, but is '3'\.$/],
-    [() => call.failureDetector({ delay: 3 }), /^delay must be constant\(ms\).*but is 3\.$/],
+    [() => call.failureDetector({ delay: 3 }), /^`delay` must be constant\(ms\).*but is 3\.$/],
     [
       () => call.failureDetector({ delay: 'normal:3' }),
-      /^delay must be constant:MS, .*, but is 'normal:3'\.$/,
+      /^`delay` must be constant:MS, .*, but is 'normal:3'\.$/,
     ],
-    [() => call.failureDetector({ delay: 'uniform:3' }), /^delay must be .*uniform:FROM:TO.*'uniform:3'\.$/],
+    [
+      () => call.failureDetector({ delay: 'uniform:3' }),
+      /^`delay` must be .*uniform:FROM:TO.*'uniform:3'\.$/,
+    ],
     [
       () => call.failureDetector({ delay: 'uniform:3:1' }),
-      /^The longest of a uniform delay .* at least 3, but is 1\.$/,
+      /^The upper bound of a uniform delay .* at least 3, but is 1\.$/,
     ],
-    [() => call.failureDetector({ delay: 'exponential:' }), /^delay must be .*'exponential:'\.$/],
+    [() => call.failureDetector({ delay: 'exponential:' }), /^`delay` must be .*'exponential:'\.$/],
     [
       () => call.failureDetector({ delay: 'pareto:0:1' }),
       /^The shape of a Pareto delay must be a number of at least 0\.1, but is 0\.$/,
     ],
     [
       () => call.failureDetector({ delay: 'pareto:2:0' }),
-      /^The shortest of a Pareto delay .* above 0, but is 0\.$/,
+      /^The minimum of a Pareto delay .* above 0, but is 0\.$/,
     ],
   ],
   slowerThan: [
-    [() => call.slowerThan(), /^delay must be constant\(ms\).*, but is undefined\.$/],
+    [() => call.slowerThan(), /^`delay` must be constant\(ms\).*, but is undefined\.$/],
     [() => call.slowerThan(library.constant(1), -1), /^`time` of slowerThan .* at least 0, but is -1\.$/],
   ],
   floodSet: [
@@ -1023,7 +1047,7 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     ],
     [
       () => call.floodSet({ nodes: 3, crashed: 4 }),
-      /^crashed of floodset must be at most 3, .*, but is 4\.$/,
+      /^`crashed` of floodset must be at most the number of nodes \(3\), but is 4\.$/,
     ],
     [() => call.floodSet({ step: -1 }), /^`step` of floodset must be a number of at least 0, but is -1\.$/],
     [() => call.floodSet({ loss: 0.1 }), /no option 'loss': it takes nodes, rounds, crashed, step, delay/],
@@ -1037,9 +1061,9 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     [() => call.referencePaxos({ mutant: 3 }), /`mutant` of reference-paxos must be one of none, .*3/],
   ],
   referencePaxosFaults: [
-    [() => call.referencePaxosFaults(), /a system that referencePaxos made.*undefined/],
-    [() => call.referencePaxosFaults(paxosRound()), /a system that referencePaxos made.*'paxos-round'/],
-    [() => call.referencePaxosFaults(call.referencePaxos), /a system that referencePaxos made/],
+    [() => call.referencePaxosFaults(), /a system created by referencePaxos.*undefined/],
+    [() => call.referencePaxosFaults(paxosRound()), /a system created by referencePaxos.*'paxos-round'/],
+    [() => call.referencePaxosFaults(call.referencePaxos), /a system created by referencePaxos/],
   ],
   twoGenerals: experimentCalled('twoGenerals', 'messages'),
   twoGeneralsResend: experimentCalled('twoGeneralsResend', 'tries'),
@@ -1130,7 +1154,7 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
       () => call.spaceTime(one, { cuts: [0, 1, 2] }),
       /`cuts` of spaceTime.*maps names to cuts.*an array of length 3/,
     ],
-    [() => call.spaceTime(one, { cuts: { late: [0] } }), /The cut 'late' must have 3 places.*has 1/],
+    [() => call.spaceTime(one, { cuts: { late: [0] } }), /The cut 'late' must have 3 entries.*has 1/],
     [
       () => call.spaceTime(one, { cuts: { late: [0, 0, null] } }),
       /'late' at node 1.*event 0 belongs to node 0/,
@@ -1182,15 +1206,15 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     [() => call.pareto(1, 0), /shape.*is 0/],
   ],
   longestDelay: [
-    [() => call.longestDelay(), /delay must be.*undefined/],
-    [() => call.longestDelay(3), /delay must be.*3/],
+    [() => call.longestDelay(), /`delay` must be.*undefined/],
+    [() => call.longestDelay(3), /`delay` must be.*3/],
     [() => call.longestDelay({ law: 'constant', delay: -1 }), /-1/],
   ],
   role: [
     [() => call.role(), /role.*undefined/],
-    [() => call.role({}), /role.*without start/],
+    [() => call.role({}), /role.*no `start` handler/],
     [() => call.role({ start, onn: {} }), /'onn'.*start, on/],
-    [() => call.role({ start: 3 }), /start must be a function, but is 3/],
+    [() => call.role({ start: 3 }), /'start' must be a function, but is 3/],
     [() => call.role({ start, on: { Ping: 'pong' } }), /on Ping.*'pong'/],
     [() => call.role({ start, timer: [() => 1] }), /timer.*an array of length 1/],
   ],
@@ -1204,28 +1228,34 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     [() => call.system({ nodes: 1, role: { start }, network: { los: 1 } }), /'los'.*loss/],
   ],
   perhaps: [
-    [() => call.perhaps(), /^The chance of perhaps must be a number from 0 to 1, but is undefined\.$/],
+    [() => call.perhaps(), /^`chance` of perhaps must be a number from 0 to 1, but is undefined\.$/],
     [
       () => call.perhaps(20, { start }, { start }),
-      /^The chance of perhaps .* from 0 to 1, but is 20\. For 20%, write 0\.2\.$/,
+      /^`chance` of perhaps .* from 0 to 1, but is 20\. For 20%, write 0\.2\.$/,
     ],
-    [() => call.perhaps(0.2, { start }), /^The role of perhaps must be a role, .*, but is undefined\.$/],
+    [
+      () => call.perhaps(0.2, { start }),
+      /^The role passed to perhaps must be a role, .*, but is undefined\.$/,
+    ],
     [
       () => call.perhaps(0.2, { on: {} }, { start }),
-      /^The strategy of perhaps must be a role.*without start/,
+      /^The strategy passed to perhaps must be a role.*no `start` handler/,
     ],
     [
       () => call.perhaps(0.2, { start }, { start, timers: {} }),
-      /^The role of perhaps has no option 'timers'/,
+      /^The role passed to perhaps has no option 'timers'/,
     ],
   ],
   stopping: [
-    [() => call.stopping(), /^The role of stopping must be a role, .*, but is undefined\.$/],
+    [() => call.stopping(), /^The role passed to stopping must be a role, .*, but is undefined\.$/],
     [
       () => call.stopping(library.ownBit, {}),
-      /^stopping needs either after or within, a number of messages\.$/,
+      /^stopping needs exactly one of `after` and `within`: the number of messages/,
     ],
-    [() => call.stopping(library.ownBit, { after: 1, within: 2 }), /^stopping needs either after or within/],
+    [
+      () => call.stopping(library.ownBit, { after: 1, within: 2 }),
+      /^stopping needs exactly one of `after` and `within`/,
+    ],
     [() => call.stopping(library.ownBit, { after: -1 }), /^`after` of stopping .* at least 0, but is -1\.$/],
     [() => call.stopping(library.ownBit, { within: 0.5 }), /^`within` of stopping .*, but is 0\.5\.$/],
   ],
@@ -1322,7 +1352,10 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
       () => call.sliders(paxosRound, { loss: [0.1] }),
       /always has a slider for loss\. Remove loss from the grid/,
     ],
-    [() => call.sliders(paxosRound, { nodes: Array(101).fill(3) }), /100 curves at most, but these are 101/],
+    [
+      () => call.sliders(paxosRound, { nodes: Array(101).fill(3) }),
+      /at most 100 combinations of values, but the grid has 101/,
+    ],
     [
       () => call.sliders(paxosRound, { nodes: [3] }, { outcomes: ['win'] }),
       /`outcomes` of sliders must be one of success/,
@@ -1370,25 +1403,25 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
   acceptor: 'a role',
   mutants: 'a constant',
   referenceAcceptor: [
-    [() => call.referenceAcceptor('literal'), /no mutant 'literal'; there are none, literal-accept/],
-    [() => call.referenceAcceptor('toString'), /no mutant 'toString'/],
+    [() => call.referenceAcceptor('literal'), /`mutant` must be one of none, literal-accept.*'literal'/],
+    [() => call.referenceAcceptor('toString'), /`mutant` .*, but is 'toString'/],
   ],
   referenceLeader: [
     [() => call.referenceLeader(), /`leaders` of referenceLeader.*undefined/],
     [() => call.referenceLeader(0), /`leaders` of referenceLeader.*is 0/],
-    [() => call.referenceLeader(2, 'half'), /no mutant 'half'; there are none, literal-accept/],
-    [() => call.referenceLeader(2, null), /no mutant null/],
+    [() => call.referenceLeader(2, 'half'), /`mutant` must be one of none, literal-accept.*'half'/],
+    [() => call.referenceLeader(2, null), /`mutant` .*, but is null/],
   ],
   Marker: message,
   snapshotting: [
-    [() => call.snapshotting(), /^The computation of snapshotting must be a role.*undefined/],
+    [() => call.snapshotting(), /^The role passed to snapshotting must be a role.*undefined/],
     [
       () => call.snapshotting({ start, on: { Marker: start } }, {}),
-      /^The computation of snapshotting has a message Marker of its own; give it another name\.$/,
+      /^The role passed to snapshotting handles a message type 'Marker', .* Rename it\.$/,
     ],
     [
       () => call.snapshotting({ start, timer: { 'snapshot 1': start } }, {}),
-      /a timer 'snapshot 1' of its own/,
+      /a timer 'snapshot 1', a name that snapshotting reserves/,
     ],
     [() => call.snapshotting({ start }), /^snapshotting takes its options.*undefined/],
     [() => call.snapshotting({ start }, { topology: 'ring' }), /^snapshotting takes a topology.*'ring'\.$/],
@@ -1430,7 +1463,7 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     ],
     [
       () => call.randomTopology(3, 0.5, null),
-      /^seed of randomTopology must be a number or a text, but is null\.$/,
+      /^`seed` of randomTopology must be a number or a string, but is null\.$/,
     ],
   ],
   channelsOf: [
@@ -1442,11 +1475,8 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
       () => call.channelsOf({ out: [[1], [2]] }),
       /^A node in out\[1\] of a topology must be .* from 0 to 1, but is 2\.$/,
     ],
-    [
-      () => call.channelsOf({ out: [[0], []] }),
-      /^out\[0\] of a topology must not name node 0: a node needs no channel to itself\.$/,
-    ],
-    [() => call.channelsOf({ out: [[1, 1], []] }), /^out\[0\] .* must not name node 1: it is there twice\.$/],
+    [() => call.channelsOf({ out: [[0], []] }), /^`out\[0\]` of a topology lists the node itself\./],
+    [() => call.channelsOf({ out: [[1, 1], []] }), /^`out\[0\]` .* lists node 1 twice\./],
     [() => call.channelsOf({ out: [[1], 0] }), /^`out\[1\]` of a topology must be an array, but is 0\.$/],
     [() => call.channelsOf({ out: [] }), /^The number of nodes of a topology .* at least 1, but is 0\.$/],
     [() => call.channelsOf({ ...ring, into: [] }), /^A topology has no option 'into': it takes out\.$/],
@@ -1474,7 +1504,7 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     [() => call.replicas({ loss: 0.1 }), /no option 'loss': it takes nodes, updates, ordered, delay\.$/],
     [
       () => call.replicas({ ordered: 'yes', delay: library.exponential(1) }),
-      /^replicas waits until no message can be under way any more, so its delay must have a bound/,
+      /^replicas derives its timeouts from the longest delay, so the delay must have a bound/,
     ],
   ],
   candidates: [
@@ -1485,11 +1515,11 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     ],
     [
       () => call.candidates({ nodes: 3, crashed: 4 }),
-      /^crashed of candidates must be at most 3, as there are 3 nodes, but is 4\.$/,
+      /^`crashed` of candidates must be at most the number of nodes \(3\), but is 4\.$/,
     ],
     [
       () => call.candidates({ candidate: 'majority-by-deadline', delay: library.exponential(1) }),
-      /majority-by-deadline.* its delay must have a bound/,
+      /majority-by-deadline.* the delay must have a bound/,
     ],
   ],
   judge: judging('judge'),
@@ -1539,7 +1569,7 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     ],
     [
       () => call.snapshot({ nodes: 3, initiators: 4 }),
-      /^initiators of snapshot must be at most 3, as there are 3 nodes, but is 4\.$/,
+      /^`initiators` of snapshot must be at most the number of nodes \(3\), but is 4\.$/,
     ],
   ],
   snapshotIn: [
@@ -1547,10 +1577,10 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
       () => call.snapshotIn(),
       /^`number` of a snapshot must be a whole number of at least 1, but is undefined\.$/,
     ],
-    [() => call.snapshotIn(3, 1), /^snapshotIn takes where the nodes stand, .*, but was given 3\.$/],
+    [() => call.snapshotIn(3, 1), /^snapshotIn takes the states of the nodes, .*, but was given 3\.$/],
     [
       () => call.snapshotIn(one.end, 1),
-      /^Node 0 takes no snapshots: its role has to be made by snapshotting\(…\), but its state is an object\.$/,
+      /^Node 0 takes no snapshots: its state is an object without recordings\. Wrap its role in snapshotting\(…\)\.$/,
     ],
   ],
   snapshotOf: [
@@ -1580,12 +1610,12 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
   mutantSnapshotting: [
     [
       () => call.mutantSnapshotting('late', { start }, watching),
-      /^There is no mutant 'late' of snapshotting; there are none, late-marker/,
+      /^`mutant` of mutantSnapshotting must be one of none, late-marker.*'late'/,
     ],
     [() => call.mutantSnapshotting('none', { start }), /^snapshotting takes its options.*undefined/],
     [
       () => call.mutantSnapshotting('literal', 3, watching),
-      /^The computation of snapshotting must be a role.*3/,
+      /^The role passed to snapshotting must be a role.*3/,
     ],
   ],
   orphans: cutting('orphans'),
@@ -1593,36 +1623,39 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
   consistentCut: cutting('consistentCut'),
   cutAt: [
     [() => call.cutAt(), /^cutAt takes a run, such as run\(system\), but was given undefined\.$/],
-    [() => call.cutAt(watched, [1]), /^times of cutAt must have 2 places, one a node, but has 1\.$/],
-    [() => call.cutAt(watched, [1, 'noon']), /^A time of cutAt must be .*, but is 'noon'\.$/],
-    [() => call.cutAt(watched), /^`times` of cutAt must be an array, but is undefined\.$/],
+    [
+      () => call.cutAt(watched, [1]),
+      /^The array of times passed to cutAt must have 2 entries, one per node, but has 1\.$/,
+    ],
+    [() => call.cutAt(watched, [1, 'noon']), /^Each time passed to cutAt must be .*, but is 'noon'\.$/],
+    [() => call.cutAt(watched), /^The array of times passed to cutAt must be an array, but is undefined\.$/],
   ],
   cutWhen: [
     [() => call.cutWhen(), /^cutWhen takes a run, such as run\(system\), but was given undefined\.$/],
-    [() => call.cutWhen(watched, 3), /^What cutWhen waits for must be a function .*, but is 3\.$/],
+    [() => call.cutWhen(watched, 3), /^`holds` of cutWhen must be a function .*, but is 3\.$/],
   ],
   snapshotBank: [
     [() => call.snapshotBank({ loss: 1 }), /no option 'loss'/],
     [() => call.snapshotBank({ snapshots: 3 }), /^`snapshots` of snapshotBank must be an array, but is 3\.$/],
     [() => call.snapshotBank({ snapshots: [{ node: 3, at: 1 }] }), /^`node` of an initiator .* but is 3\.$/],
     [() => call.snapshotBank({ balance: -1 }), /but is -1\.$/],
-    [() => call.snapshotBank({ delay: 5 }), /delay .* but is 5/],
+    [() => call.snapshotBank({ delay: 5 }), /`delay` .* but is 5/],
   ],
   smallSnapshotBank: [
     [() => call.smallSnapshotBank({ shape: 'ring' }), /no option 'shape'/],
     [() => call.smallSnapshotBank({ channels: 'square' }), /^`shape` of topology .*'square'/],
-    [() => call.smallSnapshotBank({ mutant: 'late' }), /^There is no mutant 'late' of snapshotting/],
+    [() => call.smallSnapshotBank({ mutant: 'late' }), /^`mutant` of mutantSnapshotting .*'late'/],
   ],
   reordered: [
     [() => call.reordered(), /^reordered takes a run.*undefined\.$/],
     [
       () => call.reordered(watched, 2, talk),
-      /^Snapshot 2 is not all there: node 0 has not recorded its state\.$/,
+      /^Snapshot 2 is incomplete: node 0 has not recorded its state\.$/,
     ],
     [() => call.reordered(watched, 1, paxosRound), /^reordered takes a system.*a function/],
     [
       () => call.reordered(watched, 1, paxosRound()),
-      /^The run of reordered has 2 nodes, but the computation 5\.$/,
+      /^The run passed to reordered has 2 nodes, but the computation has 5\./,
     ],
   ],
   bank: [
@@ -1635,7 +1668,7 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     ],
     [
       () => call.bank({ topology: ring, balances: [5], transfers: [] }),
-      /^balances of bank must be 3, one a node of the topology, but are 1\.$/,
+      /^`balances` of bank must have one entry per node of the topology \(3\), but has 1\.$/,
     ],
     [
       () => call.bank({ ...rich, transfers: [{ at: 1, from: 0, to: 1, amount: -4 }] }),
@@ -1666,22 +1699,25 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
   ],
   ProposeFirst: message,
   acceptorTelling: [
-    [() => call.acceptorTelling([2, 1, 2]), /^learners of acceptorTelling names node 2 twice\.$/],
+    [() => call.acceptorTelling([2, 1, 2]), /^`learners` of acceptorTelling lists node 2 twice\./],
     [() => call.acceptorTelling(), /^`learners` of acceptorTelling must be an array, but is undefined\.$/],
-    [() => call.acceptorTelling([-1]), /^A learner must be .*, but is -1\.$/],
+    [() => call.acceptorTelling([-1]), /^The id of a learner must be .*, but is -1\.$/],
   ],
   learner: 'a role',
   backoffs: 'a list of words',
   Append: message,
   replicatedLog: [
     [() => call.replicatedLog(), /^replicatedLog takes its options as an object.*undefined/],
-    [() => call.replicatedLog({ timeout: 5, steady: 1 }), /^steady of replicatedLog must be .*, but is 1\.$/],
+    [
+      () => call.replicatedLog({ timeout: 5, steady: 1 }),
+      /^`steady` of replicatedLog must be .*, but is 1\.$/,
+    ],
     [() => call.replicatedLog({ timeout: -1 }), /^`timeout` of paxosNode must be .*, but is -1\.$/],
   ],
   Ask: message,
   asking: [
-    [() => call.asking(), /^The questions of asking must be an array, but is undefined\.$/],
-    [() => call.asking([{ node: 0, at: 1 }]), /^operation of question 1 is undefined/],
+    [() => call.asking(), /^`questions` of asking must be an array, but is undefined\.$/],
+    [() => call.asking([{ node: 0, at: 1 }]), /^questions\[0\]\.operation is undefined/],
     [
       () => call.asking([{ node: 0, at: -1, operation: 'read' }]),
       /^`at` of an initiator must be .*, but is -1\.$/,
@@ -1720,7 +1756,7 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     [() => call.tokenRing({ topology: 'ring' }), /^tokenRing takes a topology.*'ring'\.$/],
     [
       () => call.tokenRing({ topology: { out: [[1], []] }, hold: 1, passes: 1 }),
-      /^In tokenRing, node 1 has no channel to pass the token on\.$/,
+      /^Node 1 has no outgoing channel, so tokenRing cannot pass the token on\./,
     ],
     [() => call.tokenRing({ topology: ring, hold: 1, passes: 0.5 }), /^`passes` of tokenRing .*0\.5\.$/],
   ],
@@ -1784,7 +1820,7 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     ],
     [
       () => call.benOrNode({ tolerates: 1, recurring: 3 }),
-      /^recurring of benOrNode must be true or false, but is 3\.$/,
+      /^`recurring` of benOrNode must be true or false, but is 3\.$/,
     ],
   ],
   bully: [
@@ -2038,8 +2074,8 @@ const describe = (given: unknown) =>
 
 test.each<[string, unknown, RegExp]>([
   ['send', library.send('x' as never, { type: 'Ping' }), /sends to node 'x'/],
-  ['send, without a message', library.send(0, undefined), /message of action 1 it returned is undefined/],
-  ['broadcast', library.broadcast(3), /message of action 1 it returned has no type/],
+  ['send, without a message', library.send(0, undefined), /in action 1, the message is undefined/],
+  ['broadcast', library.broadcast(3), /message of action 1 has no type/],
   ['setTimer', library.setTimer('wake', -1), /timer 'wake'/],
   ['cancelTimer', library.cancelTimer(3 as never), /timer 3/],
   ['toss', library.toss('coin', 0), /toss 'coin'/],
@@ -2051,8 +2087,8 @@ test.each<[string, unknown, RegExp]>([
 });
 
 test('a traitor whose tale is no bit is told so', () => {
-  expect(liesOf((bit) => bit * 2)).toThrow(/a traitor's tale must be 0, 1, or null for silence, but is 2/);
-  expect(liesOf(() => undefined)).toThrow(/a traitor's tale must be .*, but is undefined/);
+  expect(liesOf((bit) => bit * 2)).toThrow(/lying must return 0, 1, or null for silence, but returned 2/);
+  expect(liesOf(() => undefined)).toThrow(/lying must return .*, but returned undefined/);
   expect(liesOf(() => null)).not.toThrow();
 });
 

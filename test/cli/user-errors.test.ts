@@ -96,7 +96,7 @@ const mistakes: readonly [what: string, text: string, code: number, said: string
       'export default system({\n  nodes: 2,\n  role: role<any, any>({\n    ...greeting,\n    on: {\n      Hello: (me) => {\n        me.met = true;\n      },\n    },\n  }),\n});',
     ),
     1,
-    ':12: Node 1, on Hello: changed state.met, which it may only read; return a new state instead, such as { ...me, round: 2 }.',
+    ':12: Node 1, on Hello: changed state.met, which is read-only. Return a new state instead, such as { ...me, round: 2 }.',
   ],
 ];
 

@@ -333,7 +333,7 @@ describe('every experiment', () => {
             ] as const,
         }[spec.kind]();
         for (const value of [...wrong, Number.NaN, '3', null] as number[]) {
-          expect(() => experiment({ [parameter]: value })).toThrow(`${parameter} of ${name}`);
+          expect(() => experiment({ [parameter]: value })).toThrow(`\`${parameter}\` of ${name}`);
           expect(() => experiment({ [parameter]: value })).toThrow(String(value));
           expect(() => experiment({ [parameter]: value })).toThrow(allowed);
         }
@@ -342,9 +342,9 @@ describe('every experiment', () => {
         });
       }
       expect(() => experiment({ los: 0.2 })).toThrow(/no option 'los': it takes .*delay/);
-      expect(() => experiment({ delay: 5 as never })).toThrow(/delay must be constant\(ms\).*but is 5/);
-      expect(() => experiment({ delay: null as never })).toThrow(/delay must be .*null/);
-      expect(() => experiment({ delay: 'gaussian:1' })).toThrow(/delay must be constant:MS.*'gaussian:1'/);
+      expect(() => experiment({ delay: 5 as never })).toThrow(/`delay` must be constant\(ms\).*but is 5/);
+      expect(() => experiment({ delay: null as never })).toThrow(/`delay` must be .*null/);
+      expect(() => experiment({ delay: 'gaussian:1' })).toThrow(/`delay` must be constant:MS.*'gaussian:1'/);
       expect(experiment({ delay: 'constant:2' }).network.delay).toEqual({ law: 'constant', delay: 2 });
       expect(() => experiment(null as never)).toThrow(/options as an object.*null/);
       const defaults = Object.entries(experiment.parameters).map(([parameter, spec]) => [
@@ -393,7 +393,7 @@ describe('every experiment', () => {
   test('that waits until nothing is under way refuses delays without a bound', () => {
     for (const delay of [exponential(1), pareto(1, 2)]) {
       expect(() => twoGeneralsResend({ delay })).toThrow(
-        /delay must have a bound.*constant.*uniform.*but it is/,
+        /delay must have a bound, but it is .*constant.*uniform/,
       );
       expect(() => paxos({ delay })).toThrow(/delay must have a bound/);
       expect(() => paxosRound({ delay })).not.toThrow();

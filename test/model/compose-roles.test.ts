@@ -75,7 +75,7 @@ describe('a node of several roles', () => {
   test('names the part whose handler answers wrongly', () => {
     const broken: AnyRole = { start: () => undefined as never };
     expect(() => run(system({ nodes: 1, role: together({ counter, broken }) }))).toThrow(
-      /Node 0, start: the state it returned\.broken is undefined/,
+      /Node 0, start: the returned state\.broken is undefined/,
     );
   });
 

@@ -80,7 +80,7 @@ describe('what a handler prints', () => {
     });
     for (const [broken, problem] of [
       [failing, /and no further/],
-      [moody, /answered differently/],
+      [moody, /returned a different result/],
     ] as const) {
       expect(printed(() => expect(() => run(system({ nodes: 1, role: broken }))).toThrow(problem))).toEqual([
         'so far',

@@ -61,7 +61,7 @@ describe('a handler that is not pure is caught, and named', () => {
       expect([node, handler]).toEqual([1, 'on Hello']);
       expect(message).toMatch(/^Node 1, on Hello: changed /);
       expect(message).toContain(place);
-      expect(message).toContain('return a new state');
+      expect(message).toContain('Return a new state');
     }
   });
 
@@ -98,7 +98,7 @@ describe('a handler that is not pure is caught, and named', () => {
     ],
   ])('it uses %s', (_, hello) => {
     const { message } = problem(pair(hello(), { timer: { again: (me: Value) => me } }));
-    expect(message).toMatch(/^Node 1, on Hello: answered differently when called again/);
+    expect(message).toMatch(/^Node 1, on Hello: returned a different result when called again/);
     expect(message).toContain('toss');
   });
 
@@ -112,52 +112,44 @@ describe('a handler that is not pure is caught, and named', () => {
 describe('a handler that answers wrongly is told what is right', () => {
   const send7 = send(7, { type: 'Hello' });
   test.each<[string, unknown, RegExp]>([
-    ['is async', async (me: Value) => me, /the state it returned is a Promise.*may not be async/],
-    ['is async and fails', async () => Promise.reject(new Error('late')), /may not be async/],
+    ['is async', async (me: Value) => me, /the returned state is a Promise.*must not be async/],
+    ['is async and fails', async () => Promise.reject(new Error('late')), /must not be async/],
     ['throws', () => (null as unknown as { x: number }).x, /threw TypeError: Cannot read properties of null/],
     ['throws no error', () => sloppy("(() => { throw 'stop'; })()"), /threw stop/],
-    ['returns nothing', () => {}, /returned nothing; return the state/],
-    ['returns an empty list', () => [], /returned nothing; return the state/],
-    [
-      'returns a list as its state',
-      () => [[1, 2]],
-      /state it returned is an array; put a list into an object/,
-    ],
-    [
-      'returns a Map in its state',
-      () => ({ votes: [new Map()] }),
-      /the state it returned\.votes\[0\] is a Map/,
-    ],
+    ['returns nothing', () => {}, /returned nothing\. Return the next state/],
+    ['returns an empty list', () => [], /returned nothing\. Return the next state/],
+    ['returns a list as its state', () => [[1, 2]], /returned state is an array\. Wrap it in an object/],
+    ['returns a Map in its state', () => ({ votes: [new Map()] }), /the returned state\.votes\[0\] is a Map/],
     [
       'returns only an action',
       () => send7,
-      /returned the action send in the place of the next state; return \[me, send/,
+      /returned the action send instead of the next state\. Return \[me, send/,
     ],
     [
       'returns a list of actions without a state',
       () => [decide(1), send7],
-      /returned the action decide in the place of the next state/,
+      /returned the action decide instead of the next state/,
     ],
     [
       'returns an unknown action',
       (me: Value) => [me, { action: 'sned' }],
-      /action 1 it returned is an object; actions are made by send/,
+      /action 1 is an object, which is not an action\. Create actions with send/,
     ],
     [
       'returns a string as an action',
       (me: Value) => [me, 'Hello'],
-      /action 1 it returned is 'Hello'; actions are made/,
+      /action 1 is 'Hello', which is not an action/,
     ],
-    ['returns null as an action', (me: Value) => [me, null], /action 1 it returned is null/],
+    ['returns null as an action', (me: Value) => [me, null], /action 1 is null/],
     [
       'returns actions in a list of their own',
       (me: Value) => [me, [send7]],
-      /action 1 .*spread a list of them: \.\.\.list/,
+      /action 1 .*spread it: \.\.\.list/,
     ],
     [
       'sends to a node that is not there',
       (me: Value) => [me, decide(1), send7],
-      /action 2 it returned sends to node 7; the nodes are 0 to 1/,
+      /action 2 sends to node 7, but the node ids are 0 to 1/,
     ],
     ['sends to node −1', (me: Value) => [me, send(-1, { type: 'Hello' })], /sends to node -1/],
     ['sends to half a node', (me: Value) => [me, send(0.5, { type: 'Hello' })], /sends to node 0\.5/],
@@ -169,69 +161,65 @@ describe('a handler that answers wrongly is told what is right', () => {
     [
       'sends a message without a type',
       (me: Value) => [me, send(0, { round: 1 })],
-      /the message of action 1 .*has no type/,
+      /the message of action 1 has no type/,
     ],
-    ['sends a bare string', (me: Value) => [me, broadcast('Hello')], /the message of action 1 .*has no type/],
-    [
-      'sends undefined',
-      (me: Value) => [me, broadcast(undefined)],
-      /the message of action 1 it returned is undefined/,
-    ],
+    ['sends a bare string', (me: Value) => [me, broadcast('Hello')], /the message of action 1 has no type/],
+    ['sends undefined', (me: Value) => [me, broadcast(undefined)], /in action 1, the message is undefined/],
     [
       'sends a Date',
       (me: Value) => [me, broadcast({ type: 'Hello', at: new Date(0) })],
-      /message of action 1 it returned\.at is a Date/,
+      /in action 1, the message\.at is a Date/,
     ],
     [
       'sets a misspelt timer',
       (me: Value) => [me, setTimer('agian', 1)],
-      /names the timer 'agian'.*it has again/,
+      /uses the timer 'agian'.*Use one of: again/,
     ],
     [
       'cancels a misspelt timer',
       (me: Value) => [me, cancelTimer('agian')],
-      /names the timer 'agian'.*it has again/,
+      /uses the timer 'agian'.*Use one of: again/,
     ],
     [
       'sets a timer of a negative delay',
       (me: Value) => [me, setTimer('again', -1)],
-      /timer again to -1 ms; a delay is a number of at least 0/,
+      /timer again to -1\. A delay must be a number of at least 0/,
     ],
     [
       'sets a timer that never rings',
       (me: Value) => [me, setTimer('again', Infinity)],
-      /timer again to Infinity ms/,
+      /timer again to Infinity\./,
     ],
     [
       'sets a timer to a law that cannot be',
       (me: Value) => [me, setTimer('again', { law: 'uniform', low: 3, high: 1 })],
-      /timer again to a delay that cannot be: The longest of a uniform delay must be a number of at least 3/,
+      /timer again to an invalid delay\. The upper bound of a uniform delay must be a number of at least 3/,
     ],
     [
       'sets a timer to an object that is no law',
       (me: Value) => [me, setTimer('again', { low: 1, high: 3 } as never)],
-      /timer again to an object ms; a delay is a number of at least 0, or random, such as uniform\(150, 300\)/,
+      /timer again to an object\. A delay must be a number of at least 0 \(in ms\), or a distribution such as uniform\(150, 300\)/,
     ],
     [
       'tosses what has no handler',
       (me: Value) => [me, toss('coin', 2)],
-      /names the toss 'coin'.*has none \(add toss/,
+      /uses the toss 'coin'.*Add one with toss/,
     ],
     [
       'flips what has no handler',
       (me: Value) => [me, flip('lie', 0.2)],
-      /names the toss 'lie'.*has none \(add toss/,
+      /uses the toss 'lie'.*Add one with toss/,
     ],
     [
       'returns only a flip',
       () => flip('lie', 0.2),
-      /returned the action flip in the place of the next state; return \[me, flip/,
+      /returned the action flip instead of the next state\. Return \[me, flip/,
     ],
     ['tosses a die without sides', (me: Value) => [me, toss('die', 0)], /toss(es)? .*die/],
     [
       'decides undefined',
       (me: Value) => [me, decide(undefined as unknown as Value)],
-      /value decided by action 1 it returned is undefined/,
+      /in action 1, the decided value is undefined/,
     ],
   ])('it %s', (_, hello, message) => {
     const error = problem(pair(hello, { timer: { again: (me: Value) => me } }));
@@ -244,7 +232,7 @@ describe('a handler that answers wrongly is told what is right', () => {
     const hello = (me: Value) => [me, flip('coin', chance as number)];
     const error = problem(pair(hello, { toss: coin }));
     expect(error.message).toMatch(
-      /^Node 1, on Hello: action 1 it returned flips coin with the chance .*; it needs a number from 0 to 1\.$/,
+      /^Node 1, on Hello: action 1 flips coin with probability .*\. The probability must be from 0 to 1\.$/,
     );
     expect(error.message).toContain(String(chance));
   });
@@ -318,7 +306,9 @@ describe('messages', () => {
         on: { Echo: (me: number) => [me + 1, send(0, { type: 'Echo' })] },
       },
     });
-    expect(problem(echo as never).message).toMatch(/^Node 0, on Echo: sends itself messages without end/);
+    expect(problem(echo as never).message).toMatch(
+      /^Node 0, on Echo: sent itself more than 10000 messages in one step/,
+    );
   });
 
   test('broadcast reaches every other node once, toEveryone the node itself too', () => {
@@ -355,7 +345,7 @@ describe('messages', () => {
     });
     expect(run(deepest).end.nodes[0]?.state).toEqual(deep(199));
     expect(() => run(system({ nodes: 1, role: { start: () => deep(201) } }))).toThrow(
-      /nested more than 200 deep/,
+      /nested more than 200 levels deep/,
     );
   });
 });

@@ -100,7 +100,7 @@ test.each<[string, (tally: Tally) => unknown, boolean?]>([
 
 test('a handler that alternates between two answers is still impure', () => {
   let calls = 0;
-  expect(() => collectWarnings(() => ({ odd: calls++ % 2 }))).toThrow(/answered differently/);
+  expect(() => collectWarnings(() => ({ odd: calls++ % 2 }))).toThrow(/returned a different result/);
 });
 
 test('a batch reports the same whether or not its steps are cached', () => {

@@ -23,9 +23,9 @@ describe('a network that is not what a role needs is refused', () => {
   test.each<[NetworkOptions, RegExp]>([
     [
       { duplication: 0.3 },
-      /duplicates messages \(duplication: 0\.3\).*node 1 .*: it counts\. Right .* duplication: 0\.$/,
+      /duplicates messages \(duplication: 0\.3\).*node 1 .*: it counts\. Use duplication: 0\.$/,
     ],
-    [{ delay: uniform(1, 2) }, /overtake each other.*node 1 .*: it reads on\. Right .* fifo: true\.$/],
+    [{ delay: uniform(1, 2) }, /reorder messages.*node 1 .*: it reads on\. Use fifo: true\.$/],
   ])('%o', (network, message) => {
     expect(() => on(network)).toThrow(message);
     expect(() => on(network, idle)).not.toThrow();
@@ -38,10 +38,10 @@ describe('a network that is not what a role needs is refused', () => {
     const round = paxosRound();
     const twice = { ...round, network: { ...round.network, duplication: 0.3 } };
     const asks: readonly ((one: System) => unknown)[] = [run, sample, solve, explore];
-    for (const ask of asks) expect(() => ask(twice)).toThrow(/it counts answers/);
-    expect(() => explore(round, { faults: { duplicate: 1 } })).toThrow(/duplicate: 1.*it counts answers/);
-    expect(() => solve(round, { unknowns: ['duplication'] })).toThrow(/it counts answers/);
-    expect(() => explore(on({}))).toThrow(/overtake each other.*it reads on/);
+    for (const ask of asks) expect(() => ask(twice)).toThrow(/it counts replies/);
+    expect(() => explore(round, { faults: { duplicate: 1 } })).toThrow(/duplicate: 1.*it counts replies/);
+    expect(() => solve(round, { unknowns: ['duplication'] })).toThrow(/it counts replies/);
+    expect(() => explore(on({}))).toThrow(/reorder messages.*it reads on/);
     expect(explore(on({ fifo: true })).states).toBe(1);
   });
 
@@ -53,7 +53,7 @@ describe('a network that is not what a role needs is refused', () => {
 
 test('needs are known ones, each with a reason', () => {
   const needing = (needs: unknown) => () => role({ start: () => ({}), needs } as never);
-  expect(needing({ order: 'x' })).toThrow(/needs has no option 'order': it takes noDuplicates, inOrder\./);
-  expect(needing({ inOrder: '' })).toThrow(/inOrder of needs must be a non-empty string, but is ''/);
-  expect(needing(3)).toThrow(/needs takes its options as an object, but was given 3/);
+  expect(needing({ order: 'x' })).toThrow(/`needs` has no option 'order': it takes noDuplicates, inOrder\./);
+  expect(needing({ inOrder: '' })).toThrow(/`needs\.inOrder` must be a non-empty string, but is ''/);
+  expect(needing(3)).toThrow(/`needs` takes its options as an object, but was given 3/);
 });

@@ -199,7 +199,7 @@ describe('names', () => {
   test('a handler that forgets to return is told so', () => {
     const forgetful = { start: () => undefined } as unknown as AnyRole;
     expect(() => run(system({ nodes: 1, role: perhaps(1, forgetful, honest) }))).toThrow(
-      /^Node 0, toss traitor: returned nothing; return the state/,
+      /^Node 0, toss traitor: returned nothing\. Return the next state/,
     );
   });
 });

@@ -42,7 +42,7 @@ test.each<[string, () => unknown, string[]]>([
     ['on Ping', 'function', '3'],
   ],
   ['handlers that are none', () => make({ role: { ...still, timer: 'tick' } }), ['timer', "'tick'"]],
-  ['too few inputs', () => make({ inputs: [1] }), ['inputs', '3', 'array of 1']],
+  ['too few inputs', () => make({ inputs: [1] }), ['inputs', '3', 'array of length 1']],
   ['inputs by name', () => make({ inputs: { 0: 1 } }), ['inputs', 'array', 'object']],
   ['an input that is no value', () => make({ inputs: [1, new Date(0), 2] }), ['inputs[1]', 'Date']],
   [
@@ -50,7 +50,7 @@ test.each<[string, () => unknown, string[]]>([
     () => make({ inputs: Object.assign(new Array(3), { 0: 1, 2: 2 }) }),
     ['inputs[1]', 'undefined'],
   ],
-  ['an input that contains itself', () => make({ inputs: [1, 2, cycle] }), ['inputs[2]', 'contain itself']],
+  ['an input that contains itself', () => make({ inputs: [1, 2, cycle] }), ['inputs[2]', 'circular']],
   [
     'an outcome that is no function',
     () => make({ outcomes: { good: true } }),
@@ -63,7 +63,7 @@ test.each<[string, () => unknown, string[]]>([
     ["'trials'", 'sample'],
   ],
 
-  ['a name that is a number', () => make({ name: 7 }), ['name', 'text', '7']],
+  ['a name that is a number', () => make({ name: 7 }), ['name', 'non-empty string', '7']],
   ['an empty name', () => make({ name: '' }), ['name', 'empty']],
   ['parameters that are none', () => make({ parameters: 'abc' }), ['parameters', "'abc'"]],
   ['a parameter that is no number', () => make({ parameters: { loss: Number.NaN } }), ["'loss'", 'NaN']],
@@ -82,7 +82,7 @@ test.each<[string, () => unknown, string[]]>([
 
   ['symmetry as a number', () => make({ symmetry: 2 }), ['symmetry', 'array', '2']],
   ['symmetry without groups', () => make({ symmetry: [0, 1] }), ['symmetry[0]', 'array', '0']],
-  ['a group of one', () => make({ symmetry: [[0]] }), ['symmetry[0]', 'two nodes or more', '1']],
+  ['a group of one', () => make({ symmetry: [[0]] }), ['symmetry[0]', 'at least two nodes', '1']],
   ['a group with a node too many', () => make({ symmetry: [[1, 3]] }), ['symmetry', 'from 0 to 2', '3']],
   [
     'a node that is interchangeable twice',
@@ -109,7 +109,7 @@ test.each<[string, () => unknown, string[]]>([
           [0, 0],
         ],
       }),
-    ['loss', '3 rows of 3'],
+    ['loss', '3 × 3 matrix'],
   ],
   [
     'a wrong loss of one link',
@@ -137,7 +137,7 @@ test.each<[string, () => unknown, string[]]>([
   ['fifo as a number', () => onNetwork({ fifo: 1 }), ['fifo', 'true or false', '1']],
   ['a duplication of 2', () => onNetwork({ duplication: 2 }), ['duplication', 'from 0 to 1', '2']],
   ['an unknown option of the network', () => onNetwork({ delays: 1 }), ["'delays'", 'delay, lifetime, fifo']],
-  ['rows of loss with holes', () => onNetwork({ loss: new Array(3) }), ['loss', '3 rows of 3']],
+  ['rows of loss with holes', () => onNetwork({ loss: new Array(3) }), ['loss', '3 × 3 matrix']],
   [
     'a group with a hole',
     () => onNetwork({ partitions: [{ from: 0, until: 1, groups: [new Array(1)] }] }),
@@ -171,15 +171,23 @@ test.each<[string, () => unknown, string[]]>([
   [
     'a crash of a node that is not there',
     () => withFaults({ crash: [{ node: 3, at: 0 }] }),
-    ['node of a crash', 'from 0 to 2', '3'],
+    ['`node` of a crash', 'from 0 to 2', '3'],
   ],
-  ['a crash at no time', () => withFaults({ crash: [{ node: 1 }] }), ['node 1', 'at (ms) or afterEvents']],
+  [
+    'a crash at no time',
+    () => withFaults({ crash: [{ node: 1 }] }),
+    ['node 1', '`at` (a time in ms) and `afterEvents`'],
+  ],
   [
     'a crash by both',
     () => withFaults({ crash: [{ node: 1, at: 1, afterEvents: 1 }] }),
-    ['node 1', 'either'],
+    ['node 1', 'exactly one'],
   ],
-  ['a crash at a negative time', () => withFaults({ crash: [{ node: 1, at: -1 }] }), ['at of a crash', '-1']],
+  [
+    'a crash at a negative time',
+    () => withFaults({ crash: [{ node: 1, at: -1 }] }),
+    ['`at` of a crash', '-1'],
+  ],
   [
     'a crash after half an event',
     () => withFaults({ crash: [{ node: 1, afterEvents: 0.5 }] }),
@@ -193,22 +201,22 @@ test.each<[string, () => unknown, string[]]>([
   [
     'a crash with a chance of 2',
     () => withFaults({ crash: [{ node: 1, at: 1, chance: 2 }] }),
-    ['chance of a crash', 'from 0 to 1', '2'],
+    ['`chance` of a crash', 'from 0 to 1', '2'],
   ],
   [
     'a crash with a negative chance',
     () => withFaults({ crash: [{ node: 1, at: 1, chance: -0.1 }] }),
-    ['chance of a crash', 'from 0 to 1', '-0.1'],
+    ['`chance` of a crash', 'from 0 to 1', '-0.1'],
   ],
   [
     'a crash with a chance that is not a number',
     () => withFaults({ crash: [{ node: 1, at: 1, chance: Number.NaN }] }),
-    ['chance of a crash', 'NaN'],
+    ['`chance` of a crash', 'NaN'],
   ],
   [
     'a crash with a chance as text',
     () => withFaults({ crash: [{ node: 1, at: 1, chance: '10%' }] }),
-    ['chance of a crash', "'10%'"],
+    ['`chance` of a crash', "'10%'"],
   ],
   [
     'two crashes of one node',
@@ -219,7 +227,7 @@ test.each<[string, () => unknown, string[]]>([
           { node: 1, at: 2 },
         ],
       }),
-    ['Node 1', 'two crashes'],
+    ['Node 1', 'two entries'],
   ],
   [
     'a misspelt part of a crash',
@@ -249,7 +257,7 @@ test.each<[string, () => unknown, string[]]>([
   ['constant(Infinity)', () => constant(Infinity), ['delay', 'Infinity']],
   ['uniform(2, 1)', () => uniform(2, 1), ['at least 2', '1']],
   ['exponential(−1)', () => exponential(-1), ['mean', '-1']],
-  ['pareto(0, 1)', () => pareto(0, 1), ['shortest', 'above 0', '0']],
+  ['pareto(0, 1)', () => pareto(0, 1), ['minimum', 'above 0', '0']],
   ['pareto(1, 0)', () => pareto(1, 0), ['shape', '0.1', 'is 0']],
 ])('%s is refused', (_, attempt, says) => {
   expect(attempt).toThrow(ArgumentError);

@@ -7,7 +7,7 @@ import { system } from '../../src/model/system.js';
 import {
   type MutualExclusionMessage,
   type MutualExclusionNode,
-  mutualExclusion,
+  mutualExclusionNode,
 } from '../../src/protocols/mutual-exclusion.js';
 
 type Node = MutualExclusionNode | null;
@@ -26,7 +26,7 @@ const everyone = eventually<Node>('everyone', ({ nodes }) =>
 
 describe("Lamport's mutual exclusion, all that can happen", () => {
   const all = (nodes: number, fifo: boolean) =>
-    system({ nodes, role: mutualExclusion({ use: 1 }), network: { fifo } });
+    system({ nodes, role: mutualExclusionNode({ use: 1 }), network: { fifo } });
 
   test('in channels that keep the order of messages holds, and everyone has its turn', () => {
     const verdicts = (nodes: number, properties = [exclusion, inOrder]) => {
@@ -61,7 +61,7 @@ describe('over a run with slow messages', () => {
   const initiators = [0, 1, 2, 3, 0, 2, 2, 1].map((node, i) => ({ node, at: 4 * i }));
   const busy = system({
     nodes: 4,
-    role: mutualExclusion({ use: 3, initiators }),
+    role: mutualExclusionNode({ use: 3, initiators }),
     network: { fifo: true, delay: uniform(0, 12) },
   });
   const runs = Array.from({ length: 40 }, (_, trial) => createRunner(busy, 10_000)({ trial }));

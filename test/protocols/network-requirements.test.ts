@@ -18,12 +18,12 @@ import { cellsOf, tableOf } from './parse-table.js';
  */
 const claims = `
 | protocol                                      | duplicates        | reorders | loses                    | a node crashes |
-| acceptor, leader                              | it counts answers | holds    | holds                    | holds          |
+| acceptor, leader                              | it counts replies | holds    | holds                    | holds          |
 | referenceAcceptor, referenceLeader            | holds             | holds    | holds                    | holds          |
 | paxosNode                                     | holds             | holds    | holds                    | holds          |
 | acceptorTelling, learner                      | holds             | holds    | holds                    | holds          |
 | replicatedLog, replicated                     | holds             | holds    | holds                    | holds          |
-| raft                                          | holds             | holds    | holds                    | holds          |
+| raftNode                                      | holds             | holds    | holds                    | holds          |
 | commitByPaxos                                 | holds             | holds    | holds                    | holds          |
 | coordinator, participant                      | holds             | holds    | holds                    | holds          |
 | benOrNode                                     | holds             | holds    | holds                    | holds          |
@@ -50,7 +50,7 @@ const others = `
 | list, lock, register                                                    | objects on a single machine                      |
 | alwaysZero, majorityByDeadline, ownBit                                  | candidates for consensus that give up what counts |
 | acknowledgingGeneral, general, resendingGeneral                         | two generals, who cannot be sure of each other   |
-| bank, diners, gossip, mutualExclusion, randomBank, tokenRing, workQueue  | computations: nothing is to be agreed on         |
+| bank, diners, gossipNode, mutualExclusionNode, randomBank, tokenRing, workQueue  | computations: nothing is to be agreed on         |
 | mutantSnapshotting, snapshotting                                        | look at a computation                            |
 | heartbeatSender, failureDetectorNode, heart, watcher                    | say who is up, and may be wrong                  |
 | asking, localCopies, lockUser, oneServer, store                         | one node decides for all, or each for itself     |
@@ -59,6 +59,7 @@ const others = `
 | timedLeader                                                             | leader, with a clock that starts its rounds      |
 | proposing, writing                                                      | ask paxosNode and replicatedLog for something    |
 | promising                                                               | look as if they worked                           |
+| gossip, mutualExclusion, raft                                           | deprecated aliases                               |
 `;
 
 interface Played {
@@ -124,9 +125,9 @@ const played: { readonly [protocol: string]: Played } = {
         ),
       ),
   },
-  raft: {
+  raftNode: {
     ...{ nodes: 3, inputs: ['tea', 'coffee', 'milk'], small: true },
-    role: protocols.raft({ terms: 1 }),
+    role: protocols.raftNode({ terms: 1 }),
     results: ({ nodes }) =>
       firstDifference(
         nodes.map(({ state }) => {

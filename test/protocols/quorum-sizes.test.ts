@@ -99,7 +99,7 @@ const counting: { readonly [who: string]: Counting } = {
     decides: 'tea',
   },
   raft: {
-    counts: () => protocols.raft({ election: constant(0.5), terms: 1 }),
+    counts: () => protocols.raftNode({ election: constant(0.5), terms: 1 }),
     votes: () => says(twice, { type: 'Vote', term: 1, voteGranted: true } as Message),
     is: ({ role }: protocols.RaftNode) => role,
     decides: 'leader',

@@ -85,10 +85,10 @@ describe("Wilson's interval", () => {
     [
       'a confidence in percent',
       () => wilson(5, 10, 95),
-      /confidence must be a number between 0 and 1, but is 95/,
+      /`confidence` must be a number between 0 and 1, but is 95/,
     ],
-    ['a confidence of 1', () => wilson(5, 10, 1), /confidence .* is 1/],
-    ['a confidence as text', () => wilson(5, 10, '0.95' as never), /confidence .* is '0\.95'/],
+    ['a confidence of 1', () => wilson(5, 10, 1), /`confidence` .* is 1/],
+    ['a confidence as text', () => wilson(5, 10, '0.95' as never), /`confidence` .* is '0\.95'/],
   ])('refuses %s', (_, attempt, message) => {
     expect(attempt).toThrow(ArgumentError);
     expect(attempt).toThrow(message);

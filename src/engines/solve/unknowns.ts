@@ -138,8 +138,8 @@ function parseUnknown(name: string, system: System): Unknown {
     rejectUnmetNeed(
       'noDuplicates',
       system,
-      'duplicates messages where that is unknown',
-      'to solve for something else',
+      'duplicates messages when duplication is an unknown',
+      'a different unknown',
     );
     return { name, kind: name, value: network.duplication };
   }

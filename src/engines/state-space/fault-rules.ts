@@ -91,12 +91,7 @@ export function resolveFaults(given: ExploreFaults, system: System): FaultRules 
     );
   }
   if (!network.fifo) {
-    rejectUnmetNeed(
-      'inOrder',
-      system,
-      'that explore looks at lets messages overtake each other',
-      'network: { fifo: true }',
-    );
+    rejectUnmetNeed('inOrder', system, 'can reorder messages under explore', 'network: { fifo: true }');
   }
   return rules;
 }

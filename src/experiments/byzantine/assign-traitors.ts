@@ -1,27 +1,30 @@
-import type { AnyRole } from '../../model/role.js';
+import { toss } from '../../model/actions.js';
+import type { AnyRole, Self } from '../../model/role.js';
 import type { System } from '../../model/system.js';
-import { ArgumentError } from '../../util/errors.js';
+import { invalidArgument } from '../../util/argument-checks.js';
+import type { Counted } from '../define-experiment.js';
+import { checkNodeCount } from '../parameter-checks.js';
 import { createTraitor, type Strategy, strategies } from './traitor-strategies.js';
 import { findWorstTraitors, type Traitors } from './worst-case-search.js';
 
-/** How a protocol is played, loyally and not. */
+/** Describes a Byzantine experiment, so that traitors can be derived from its loyal roles. */
 export interface TraitorSetup<Outcome extends string> {
   readonly nodes: number;
-  /** The numbers of the traitors. */
+  /** The ids of the traitors. */
   readonly traitors: readonly number[];
   readonly strategy: Strategy;
-  /** A node that is loyal, or pretends to be: its input is a random bit where the protocol asks for one. */
+  /** The loyal role, with a random input bit if the protocol needs one. */
   readonly loyal: (id: number) => AnyRole;
-  /** The same with a given input. */
+  /** The loyal role with a fixed input. */
   readonly given: (id: number) => AnyRole;
-  /** Whether nodes speak when a time has come, and not when they hear something: then one who tosses coins need not listen. */
+  /** Whether nodes send on timers only. A random traitor can then ignore incoming messages. */
   readonly byClock: boolean;
   readonly build: (traitors: Traitors) => System<Outcome>;
-  /** What the worst traitors are to break. */
+  /** The outcome that the `worst` strategy tries to violate. */
   readonly outcome: NoInfer<Outcome>;
 }
 
-/** The traitors' roles. */
+/** Creates the role of each traitor. */
 export function createTraitors<Outcome extends string>(cast: TraitorSetup<Outcome>): Traitors {
   const { nodes, traitors, strategy, loyal, given, byClock, build, outcome } = cast;
   const each = (role: (id: number) => AnyRole): Traitors =>
@@ -29,7 +32,7 @@ export function createTraitors<Outcome extends string>(cast: TraitorSetup<Outcom
   if (traitors.length === 0) return {};
   if (strategy === 'worst') return findWorstTraitors(build, each(given), outcome).traitors;
   if (strategy === 'random') {
-    // One who does not listen has fewer states, and is simulated faster.
+    // A traitor that ignores messages has fewer states, and is faster to simulate.
     return each((id) =>
       createTraitor(strategy, byClock ? { ...given(id), on: {} } : given(id), nodes, traitors),
     );
@@ -38,24 +41,25 @@ export function createTraitors<Outcome extends string>(cast: TraitorSetup<Outcom
 }
 
 /**
- * Who the traitors are: node 0, if it is said to be one, and for the rest those with the highest numbers.
+ * Chooses the traitors' ids: node 0 if `first` is 'traitor', and then the highest ids.
  *
- * @param first whether node 0 is one, where that is asked for, and what it is `called`
- * @throws ArgumentError where there are more of them than can be
+ * @param first the loyalty of node 0, if the experiment has that parameter
+ * @param title what node 0 is called in errors, such as 'commander'
+ * @throws ArgumentError if `traitors` is inconsistent with `nodes` or `first`
  */
 export function chooseTraitorIds(
   name: string,
   nodes: number,
   traitors: number,
   first: 'loyal' | 'traitor' | null = null,
-  called = '',
+  title = '',
 ): number[] {
-  const refuse = (limit: string, why: string): never => {
-    throw new ArgumentError(`traitors of ${name} must be ${limit}, as ${why}, but is ${traitors}.`);
-  };
-  if (traitors > nodes) refuse(`at most ${nodes}`, `there are ${nodes} nodes`);
-  if (first === 'loyal' && traitors === nodes) refuse(`at most ${nodes - 1}`, `the ${called} is loyal`);
-  if (first === 'traitor' && traitors === 0) refuse('at least 1', `the ${called} is one`);
+  const what = `traitors of ${name}`;
+  checkNodeCount(what, traitors, nodes);
+  if (first === 'loyal' && traitors === nodes)
+    throw invalidArgument(what, `at most ${nodes - 1} when the ${title} is loyal`, traitors);
+  if (first === 'traitor' && traitors === 0)
+    throw invalidArgument(what, `at least 1 when the ${title} is a traitor`, traitors);
   const others = first === 'traitor' ? traitors - 1 : traitors;
   return [
     ...(first === 'traitor' ? [0] : []),
@@ -63,12 +67,26 @@ export function chooseTraitorIds(
   ];
 }
 
-/** The parameters that all experiments with traitors have. */
+/** Wraps a role so that it tosses a coin for its input before starting. Only its `start` handler sees that input. */
+export function withRandomBit(role: AnyRole): AnyRole {
+  return {
+    ...role,
+    start: () => [null, toss('input', 2)],
+    toss: { ...role.toss, input: (_: unknown, input: number, self: Self) => role.start({ ...self, input }) },
+  };
+}
+
+/** Reports the mean number of messages per trial. */
+export const meanMessages = (_: unknown, { trials, traffic }: Counted) => ({
+  messages: traffic.sent / trials,
+});
+
+/** Parameters shared by all experiments with traitors. */
 export const STRATEGY = {
   kind: 'word',
   choices: strategies,
   default: 'random',
-  about: 'what traitors do; worst: searched for among all that they can say',
+  about: "the traitors' strategy; worst searches all messages that they can send",
 } as const;
 
 export const TRAITORS = {
@@ -79,14 +97,14 @@ export const TRAITORS = {
   about: 'how many nodes are traitors: those with the highest numbers',
 } as const;
 
-/** Whether a certain node is loyal. */
+/** Creates a parameter for the loyalty of one node. */
 export const loyaltyParameter = (about: string) =>
   ({ kind: 'word', choices: ['loyal', 'traitor'], default: 'loyal', about }) as const;
 
-/** What generals tell each other grows with the number of traitors that they are made for, as a power of how many they are. */
+/** The number of orders grows exponentially with the depth, so the number of generals is limited. */
 export const MAX_GENERALS = 30;
 
-/** The parameters that all experiments with a commander have. */
+/** Parameters shared by all experiments with a commander. */
 export const GENERALS = {
   nodes: {
     kind: 'whole',

@@ -1,8 +1,15 @@
 import { type End, system } from '../../model/system.js';
 import { brachaNode, SENDER } from '../../protocols/byzantine/bracha-broadcast.js';
 import { experiment } from '../define-experiment.js';
-import { chooseTraitorIds, createTraitors, loyaltyParameter, STRATEGY, TRAITORS } from './assign-traitors.js';
-import { withRandomBit } from './random-input.js';
+import {
+  chooseTraitorIds,
+  createTraitors,
+  loyaltyParameter,
+  meanMessages,
+  STRATEGY,
+  TRAITORS,
+  withRandomBit,
+} from './assign-traitors.js';
 import type { Traitors } from './worst-case-search.js';
 
 const NAME = 'bracha';
@@ -10,34 +17,37 @@ const NAME = 'bracha';
 const delivered = ({ nodes }: End) =>
   nodes.filter(({ byzantine }) => !byzantine).map(({ decided }) => decided);
 
-/** No two loyal nodes deliver different bits; the loyal sender's is delivered by all; and all deliver, or nobody does. */
 const outcomes = {
   agreement: (end: End) => new Set(delivered(end).filter((bit) => bit !== undefined)).size <= 1,
   validity: (end: End) => {
     const { byzantine, state } = end.nodes[SENDER] as End['nodes'][number];
     if (byzantine) return true;
-    // Null before it has tossed for its bit.
+    // The state is null until the sender has tossed for its bit.
     return state !== null && delivered(end).every((bit) => bit === (state as { input: unknown }).input);
   },
   totality: (end: End) => new Set(delivered(end).map((bit) => bit === undefined)).size <= 1,
 };
 
 /**
- * Bracha's reliable broadcast of a random bit (slide "Byzantine Failures"), made for as many traitors as there are: the sender,
- * node 0, if it is one, and for the rest the nodes with the highest numbers. There is no clock in it, so any `delay` will do.
+ * Bracha's reliable broadcast of a random bit (slide "Byzantine Failures"), configured for the actual number of
+ * traitors. The traitors are the sender (node 0) if `sender` is 'traitor', and then the nodes with the highest ids. The
+ * protocol has no timeouts, so any `delay` works.
  *
- * `agreement`: no two loyal nodes deliver different bits. `validity`: if the sender is loyal, all loyal nodes deliver its bit.
- * `totality`: if one loyal node delivers, all do. With k traitors among more than 3k nodes they hold for certain.
+ * With k traitors among more than 3k nodes, all three outcomes are guaranteed:
  *
- * @throws ArgumentError, when called, for a parameter out of range, more traitors than nodes, or the worst strategy where there are
- *   too many to search, with their number
+ * - `agreement`: no two loyal nodes deliver different bits.
+ * - `validity`: if the sender is loyal, all loyal nodes deliver its bit.
+ * - `totality`: if one loyal node delivers, all do.
+ *
+ * @throws ArgumentError if a parameter is out of range, `traitors` exceeds `nodes`, or the search for the `worst`
+ *   strategy is too large
  * @example
  * bracha({ nodes: 7, traitors: 2, sender: 'traitor', strategy: 'split' }).exact   // { agreement: 1, validity: 1, totality: 1 }
  * sample(bracha({ nodes: 3, strategy: 'silent' })).validity.rate                  // 0
  */
 export const bracha = experiment({
   name: NAME,
-  about: 'a bit is told to everyone, without a clock: do the loyal nodes deliver the same?',
+  about: 'reliable broadcast of a bit without timeouts: do the loyal nodes deliver the same bit?',
   slide: 'Byzantine Failures',
   parameters: {
     nodes: { kind: 'whole', least: 2, most: 100, default: 4, about: 'nodes, the traitors included' },
@@ -61,19 +71,18 @@ export const bracha = experiment({
     });
     return parts(
       createTraitors({
-        ...{
-          nodes,
-          traitors: chooseTraitorIds(NAME, nodes, traitors, sender, 'sender'),
-          strategy,
-          byClock: false,
-        },
-        // Without enough nodes it is what should happen that does not.
+        nodes,
+        traitors: chooseTraitorIds(NAME, nodes, traitors, sender, 'sender'),
+        strategy,
+        byClock: false,
+        // With too few nodes, the properties that fail are those that require delivery.
         outcome: sender === 'loyal' ? 'validity' : 'totality',
-        ...{ loyal, given: () => given },
+        loyal,
+        given: () => given,
         build: (byzantine) => system({ name: NAME, ...parts(byzantine), network: {} }),
       }),
     );
   },
   exact: ({ nodes, traitors }) => (nodes > 3 * traitors ? { agreement: 1, validity: 1, totality: 1 } : {}),
-  means: (_, { trials, traffic }) => ({ messages: traffic.sent / trials }),
+  means: meanMessages,
 });

@@ -8,7 +8,8 @@ const decisions = (nodes: readonly NodeEnd[]): string[] =>
   );
 
 /**
- * Interactive consistency, first part: all loyal lieutenants obey the same order. Node 0 is the commander; to obey is to decide.
+ * Interactive consistency condition 1: all loyal lieutenants obey the same order. Node 0 is the commander, and a
+ * lieutenant obeys an order by deciding it.
  *
  * Source: L. Lamport, R. Shostak and M. Pease, "The Byzantine generals problem", ACM TOPLAS 4 (1982), condition IC1.
  *
@@ -21,7 +22,7 @@ const decisions = (nodes: readonly NodeEnd[]): string[] =>
 export const IC1: Property = always('IC1', ({ nodes }) => new Set(decisions(nodes.slice(1))).size <= 1);
 
 /**
- * Interactive consistency, second part: if the commander is loyal, every loyal lieutenant obeys the order it sends.
+ * Interactive consistency condition 2: if the commander is loyal, every loyal lieutenant obeys the order it sends.
  *
  * Source: L. Lamport, R. Shostak and M. Pease, "The Byzantine generals problem", ACM TOPLAS 4 (1982), condition IC2.
  *
@@ -40,7 +41,7 @@ export const IC2: Property = always('IC2', ({ nodes }) => {
 const haveDecided = ({ nodes }: End): boolean =>
   nodes.every(({ byzantine, decided, crashed }) => byzantine || crashed || decided !== undefined);
 
-/** How a run of the generals may end: each has to have decided. */
+/** The outcomes of the generals' algorithms. Each also requires every loyal, live node to have decided. */
 export const consistencyOutcomes = {
   ic1: (end: End) => haveDecided(end) && IC1.holds(end, undefined as never),
   ic2: (end: End) => haveDecided(end) && IC2.holds(end, undefined as never),
@@ -48,7 +49,10 @@ export const consistencyOutcomes = {
     haveDecided(end) && IC1.holds(end, undefined as never) && IC2.holds(end, undefined as never),
 };
 
-/** The same of nodes that each have a bit: all loyal ones decide the same; and their own bit, where all have the same. */
+/**
+ * The outcomes of binary consensus: all loyal nodes decide the same bit, and it is their input if they all have the
+ * same one.
+ */
 const agreement = (end: End): boolean => haveDecided(end) && new Set(decisions(end.nodes)).size <= 1;
 const validity = (end: End): boolean => {
   if (!haveDecided(end)) return false;

@@ -4,18 +4,24 @@ import { type System, system } from '../../model/system.js';
 import { oralGeneral } from '../../protocols/byzantine/oral-messages.js';
 import { COMMANDER, ordersSent } from '../../protocols/byzantine/relay-paths.js';
 import type { Bit } from '../../protocols/consensus/candidates.js';
-import { checkInteger, checkOptionNames } from '../../util/argument-checks.js';
+import { checkInteger, checkOptionNames, invalidArgument } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';
 import { experiment } from '../define-experiment.js';
-import { requireDelayBound } from '../two-generals.js';
-import { chooseTraitorIds, createTraitors, GENERALS, MAX_GENERALS, STRATEGY } from './assign-traitors.js';
+import { requireDelayBound } from '../parameter-checks.js';
+import {
+  chooseTraitorIds,
+  createTraitors,
+  GENERALS,
+  MAX_GENERALS,
+  STRATEGY,
+  withRandomBit,
+} from './assign-traitors.js';
 import { consistencyOutcomes } from './interactive-consistency.js';
-import { withRandomBit } from './random-input.js';
 import type { Traitors } from './worst-case-search.js';
 
 const NAME = 'oral-messages';
-/** The number of orders grows with the nodes to the power of the depth. */
-const MOST_ORDERS = 300_000;
+/** The number of orders grows exponentially with the depth. */
+const MAX_ORDERS = 300_000;
 
 interface Plan {
   readonly nodes: number;
@@ -25,33 +31,40 @@ interface Plan {
   readonly order?: Bit | null;
 }
 
-/** What a loyal general does; the commander's order is a random bit where none is given. */
-const loyalIn = ({ depth, delay = constant(1), order = null }: Plan) => {
+/** Creates the loyal roles. The commander's order is random unless one is given. */
+const createLoyalRoles = ({ depth, delay = constant(1), order = null }: Plan) => {
   const given = oralGeneral(depth, requireDelayBound(delay, NAME) + 1);
   const drawing = withRandomBit(given);
   return { given, loyal: (id: number): AnyRole => (id === COMMANDER && order === null ? drawing : given) };
 };
 
-/** @throws ArgumentError where OM(m) sends more orders than can be simulated */
+/**
+ * Rejects sizes for which OM(m) sends too many orders to simulate.
+ *
+ * @throws ArgumentError where OM(m) sends more orders than can be simulated
+ */
 export function checkOrders(nodes: number, depth: number): void {
   const orders = ordersSent(nodes, depth);
-  if (orders <= MOST_ORDERS) return;
+  if (orders <= MAX_ORDERS) return;
   throw new ArgumentError(
-    `OM(${depth}) on ${nodes} nodes would send ${orders.toLocaleString('en')} orders; ${MOST_ORDERS.toLocaleString('en')} are the most here. Take fewer nodes, or less depth.`,
+    `OM(${depth}) on ${nodes} nodes would send ${orders.toLocaleString('en')} orders, but the limit is ${MAX_ORDERS.toLocaleString('en')}. Use fewer nodes or a smaller depth.`,
   );
 }
 
-function partsOf(plan: Plan, traitors: Traitors) {
+function createOptions(plan: Plan, traitors: Traitors) {
   const { nodes, depth, loss = 0, delay = constant(1), order } = plan;
   if (depth > nodes - 2) {
-    throw new ArgumentError(
-      `depth of ${NAME} must be at most ${nodes - 2} with ${nodes} nodes, but is ${depth}: an order is passed on by another lieutenant each time.`,
+    throw invalidArgument(
+      `depth of ${NAME}`,
+      `at most ${nodes - 2} with ${nodes} nodes`,
+      depth,
+      'Each relay round needs another lieutenant.',
     );
   }
   checkOrders(nodes, depth);
   return {
     nodes,
-    role: loyalIn(plan).loyal,
+    role: createLoyalRoles(plan).loyal,
     inputs: Array.from({ length: nodes }, () => order ?? 0),
     network: { loss, delay },
     faults: { byzantine: traitors },
@@ -59,26 +72,26 @@ function partsOf(plan: Plan, traitors: Traitors) {
   };
 }
 
-/** A traitor's role, or how to make one from a loyal general's. */
+/** A traitor's role, or a function that derives it from the loyal general's role. */
 export type GeneralsTraitor = AnyRole | ((general: AnyRole) => AnyRole);
 
 export interface GeneralsOptions {
-  /** With the commander, which is node 0. 2 to 30. */
+  /** The number of generals, 2 to 30, including the commander (node 0). */
   readonly nodes: number;
-  /** The m of OM(m): how often orders are passed on. */
+  /** The m of OM(m): the number of relay rounds. */
   readonly depth: number;
   /** The commander's order. Default: a random bit. */
   readonly order?: Bit;
-  /** For each traitor its role, or how to make it from a loyal general's. Default: all are loyal. */
+  /** The traitors, by node id. Default: none. */
   readonly traitors?: { readonly [node: number]: GeneralsTraitor };
   /** The probability that a message is lost. Default 0. */
   readonly loss?: number;
 }
 
 /**
- * The Byzantine generals with oral messages, and traitors of one's own.
+ * Creates a system of Byzantine generals with oral messages and traitors that you define.
  *
- * @throws ArgumentError for an option that is unknown or out of range, or a depth for which there are not enough nodes
+ * @throws ArgumentError if an option is unknown or out of range, or `depth` exceeds nodes − 2
  * @example
  * const traitors = { 2: (general: AnyRole) => lying(general, (bit) => 1 - bit) };
  * run(generals({ nodes: 3, depth: 1, order: 1, traitors })).outcomes   // { ic1: true, ic2: false, both: false }
@@ -90,29 +103,30 @@ export function generals(options: GeneralsOptions): System<'ic1' | 'ic2' | 'both
   const { order, traitors = {}, loss = 0 } = options;
   if (order !== undefined) checkInteger('order of generals', order, 0, 1);
   const plan: Plan = { nodes, depth, loss, order: order ?? null };
-  const { loyal } = loyalIn(plan);
+  const { loyal } = createLoyalRoles(plan);
   const roles = Object.entries(traitors).map(([id, one]) => [
     id,
     typeof one === 'function' ? one(loyal(Number(id))) : one,
   ]);
   return system({
     name: 'generals',
-    ...partsOf(plan, Object.fromEntries(roles) as Traitors),
+    ...createOptions(plan, Object.fromEntries(roles) as Traitors),
     parameters: { nodes, depth, loss },
   });
 }
 
 /**
- * The Byzantine generals with oral messages, OM(m) (slide "Byzantine Failures"). Of n generals, node 0 is the commander. The
- * traitors are the commander, if it is one, and for the rest the lieutenants with the highest numbers. `ic1`: all loyal
- * lieutenants obey the same order. `ic2`: if the commander is loyal, it is its order. With at most m traitors among more than
- * 3m generals, `both` hold for certain.
+ * The Byzantine generals with oral messages, OM(m) (slide "Byzantine Failures"). Node 0 of the n generals is the
+ * commander. The traitors are the commander if `commander` is 'traitor', and then the lieutenants with the highest ids.
+ * `ic1`: all loyal lieutenants obey the same order. `ic2`: if the commander is loyal, they obey its order. With at most
+ * m traitors among more than 3m generals, `both` is guaranteed.
  *
- * `messages` are the orders sent in a trial, as the paper counts them, the commander's included: (n − 1) + (n − 1)(n − 2) + … with
- * m + 1 terms, less those of traitors who say nothing. (What one tells another in a round is sent as one message.)
+ * The mean `messages` counts orders as the paper does, including the commander's: (n − 1) + (n − 1)(n − 2) + … with m +
+ * 1 terms, less those of silent traitors. The simulation sends all orders from one node to another in a round as one
+ * message.
  *
- * @throws ArgumentError, when called, for a parameter out of range; more traitors than nodes; a depth for which there are not
- *   enough nodes; or the worst strategy where there are too many to search, with their number
+ * @throws ArgumentError if a parameter is out of range, `traitors` exceeds `nodes`, `depth` exceeds nodes − 2, or the
+ *   search for the `worst` strategy is too large
  * @example
  * sample(oralMessages({ nodes: 3, strategy: 'liar' })).both.rate              // about 0.5
  * sample(oralMessages({ nodes: 4, strategy: 'liar' })).both.rate              // 1
@@ -139,25 +153,27 @@ export const oralMessages = experiment({
   system: ({ nodes, traitors, depth, commander, strategy, loss }, delay) => {
     const numbers = chooseTraitorIds(NAME, nodes, traitors, commander, 'commander');
     const plan: Plan = { nodes, depth, loss, delay };
-    const { given, loyal } = loyalIn(plan);
+    const { given, loyal } = createLoyalRoles(plan);
     const searched = { ...plan, loss: 0 };
-    partsOf(plan, {});
-    return partsOf(
+    createOptions(plan, {});
+    return createOptions(
       plan,
       createTraitors({
-        ...{ nodes, traitors: numbers, strategy, loyal, given: () => given, byClock: true, outcome: 'both' },
-        build: (roles) => system({ name: NAME, ...partsOf(searched, roles) }),
+        nodes,
+        traitors: numbers,
+        strategy,
+        loyal,
+        given: () => given,
+        byClock: true,
+        outcome: 'both',
+        build: (roles) => system({ name: NAME, ...createOptions(searched, roles) }),
       }),
     );
   },
   exact: ({ nodes, traitors, depth, loss }) =>
-    traitors === 0
-      ? loss === 0
-        ? { ic1: 1, ic2: 1, both: 1 }
-        : {}
-      : loss === 0 && traitors <= depth && nodes > 3 * depth
-        ? { ic1: 1, ic2: 1, both: 1 }
-        : {},
+    loss === 0 && (traitors === 0 || (traitors <= depth && nodes > 3 * depth))
+      ? { ic1: 1, ic2: 1, both: 1 }
+      : {},
   means: ({ nodes, traitors, depth, commander, strategy }) => {
     const all = ordersSent(nodes, depth);
     const ofLieutenant = (all - (nodes - 1)) / (nodes - 1);

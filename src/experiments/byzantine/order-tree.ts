@@ -10,58 +10,60 @@ import {
 import { formatValue } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';
 
-/** What a lieutenant was told in a run of the generals. */
+/** An order that a lieutenant received in a run of oral messages. */
 export interface ReceivedOrder {
-  /** Who has passed it on, the commander first. */
+  /** The nodes that relayed it, starting with the commander. */
   readonly path: Path;
-  /** 0 where nothing was said. */
+  /** 0 if no order arrived. */
   readonly bit: number;
   readonly silent: boolean;
-  /** Whether who said it last had heard otherwise; of the commander: whether it told others otherwise. */
+  /** Whether the last relay changed the order or, for the commander, sent other lieutenants a different one. */
   readonly lie: boolean;
 }
 
-/** A majority, of what was heard directly and of other majorities, or only something heard. */
+/** A node of the order tree. A leaf is a received order; an inner node is the majority of an order and its children. */
 export interface OrderSubtree {
   readonly told: ReceivedOrder;
-  /** What is used of it in the end. */
+  /** The resulting bit. */
   readonly bit: number;
-  /** What others say about it, each folded in the same way. */
+  /** The subtrees of the other lieutenants' copies of this order. */
   readonly others: readonly OrderSubtree[];
 }
 
-/** The tree of relayed orders of one lieutenant, folded from its leaves to the commander's order. */
+/** Builds a lieutenant's tree of relayed orders, with majorities folded from the leaves to the root. */
 export function buildOrderTree(run: Run, lieutenant: number): OrderSubtree {
   const rounds = roundsOf(run);
   const vote = (path: Path): OrderSubtree => {
-    const told = toldTo(run, rounds, path, lieutenant);
+    const told = findOrder(run, rounds, path, lieutenant);
     const others =
       path.length === rounds.length
         ? []
-        : lieutenants(run.nodes, lieutenant, ...path).map((teller) => vote([...path, teller]));
+        : lieutenants(run.nodes, lieutenant, ...path).map((relay) => vote([...path, relay]));
     const ones = others.reduce((sum, { bit }) => sum + bit, told.bit);
     return { told, others, bit: ones > (others.length + 1) / 2 ? 1 : 0 };
   };
   return vote([COMMANDER]);
 }
 
-/** When the messages of each round were sent. */
+/** Returns the send time of each round. */
 function roundsOf({ messages, system }: Run): readonly number[] {
   const times = messages.flatMap(({ message, sent }) => {
     if ((message as unknown as OrdersMessage).type === 'Orders') return [sent];
     throw new ArgumentError(
-      `orderTree takes a run of the generals with oral messages, such as run(generals({ nodes: 4, depth: 1 })), but in this one of ${system} there is the message ${formatValue((message as unknown as OrdersMessage).type)}.`,
+      `orderTree needs a run of the oral messages algorithm, such as run(generals({ nodes: 4, depth: 1 })), but this run of ${system} contains a message of type ${formatValue((message as unknown as OrdersMessage).type)}.`,
     );
   });
   if (times.length === 0)
-    throw new ArgumentError('orderTree draws what was said in a run, but in this one nobody says anything.');
+    throw new ArgumentError(
+      'orderTree has nothing to draw, because this run has no messages. Use a run in which orders are sent.',
+    );
   return [...new Set(times)].sort((a, b) => a - b);
 }
 
-function toldTo(run: Run, rounds: readonly number[], path: Path, to: number): ReceivedOrder {
-  const said = (way: Path, listener: number): number | null => {
-    const from = way.at(-1) as number;
-    const round = way.length - 1;
+function findOrder(run: Run, rounds: readonly number[], path: Path, to: number): ReceivedOrder {
+  const sentBit = (route: Path, listener: number): number | null => {
+    const from = route.at(-1) as number;
+    const round = route.length - 1;
     const message = run.messages.find(
       (one) =>
         one.from === from && one.to === listener && one.sent === rounds[round] && one.receivedBy !== null,
@@ -69,16 +71,16 @@ function toldTo(run: Run, rounds: readonly number[], path: Path, to: number): Re
     if (message === undefined) return null;
     const paths = pathsTo(listener, run.nodes, round);
     const place = indexesFrom(listener, run.nodes, round, from).findIndex(
-      (one) => (paths[one] as Path).join() === way.join(),
+      (one) => (paths[one] as Path).join() === route.join(),
     );
     return Number((message.message as unknown as OrdersMessage).orders[place]);
   };
-  const bit = said(path, to);
+  const bit = sentBit(path, to);
   const last = path.at(-1) as number;
   const truths =
     last === COMMANDER
-      ? lieutenants(run.nodes, to).map((other) => said(path, other) ?? 0)
-      : [said(path.slice(0, -1), last) ?? 0];
+      ? lieutenants(run.nodes, to).map((other) => sentBit(path, other) ?? 0)
+      : [sentBit(path.slice(0, -1), last) ?? 0];
   const isLiar = run.byzantine.includes(last);
   return {
     path,

@@ -3,21 +3,27 @@ import { COMMANDER } from '../../protocols/byzantine/relay-paths.js';
 import { signatureKinds, signingWith } from '../../protocols/byzantine/signatures.js';
 import { unsignedGeneral, withSignatures } from '../../protocols/byzantine/signed-messages.js';
 import { experiment } from '../define-experiment.js';
-import { requireDelayBound } from '../two-generals.js';
-import { chooseTraitorIds, createTraitors, GENERALS, STRATEGY } from './assign-traitors.js';
+import { requireDelayBound } from '../parameter-checks.js';
+import {
+  chooseTraitorIds,
+  createTraitors,
+  GENERALS,
+  meanMessages,
+  STRATEGY,
+  withRandomBit,
+} from './assign-traitors.js';
 import { consistencyOutcomes } from './interactive-consistency.js';
-import { withRandomBit } from './random-input.js';
 import type { Traitors } from './worst-case-search.js';
 
 const NAME = 'signed-messages';
 
 /**
- * The Byzantine generals with signed messages, SM(m) (slide "Byzantine Failures"); else as `oralMessages`. With at most m traitors
- * `both` hold for certain, however few the loyal ones are. A lieutenant that changes an order cannot sign it for the commander:
- * it is refused, and the lieutenant might as well have said nothing.
+ * The Byzantine generals with signed messages, SM(m) (slide "Byzantine Failures"), set up like `oralMessages`. With at
+ * most m traitors, `both` is guaranteed for any number of loyal generals. A lieutenant that alters an order cannot
+ * forge the commander's signature, so the order is dropped as if it had never been sent.
  *
- * @throws ArgumentError, when called, for a parameter out of range, more traitors than nodes, or the worst strategy where there are
- *   too many to search, with their number
+ * @throws ArgumentError if a parameter is out of range, `traitors` exceeds `nodes`, or the search for the `worst`
+ *   strategy is too large
  * @example
  * signedMessages({ nodes: 3, commander: 'traitor', strategy: 'split' }).exact          // { ic1: 1, ic2: 1, both: 1 }
  * sample(signedMessages({ nodes: 3, strategy: 'liar' }), { trials: 100 }).both.rate   // 1
@@ -54,7 +60,7 @@ export const signedMessages = experiment({
       role: (id: number) => withSignatures(loyal(id), by),
       inputs: Array.from({ length: nodes }, () => 0),
       network: { delay },
-      // Traitors lie first, and sign then.
+      // Traitors alter a message first, and then sign it.
       faults: {
         byzantine: Object.fromEntries(
           Object.entries(byzantine).map(([id, role]) => [id, withSignatures(role, by)]),
@@ -64,18 +70,17 @@ export const signedMessages = experiment({
     });
     return parts(
       createTraitors({
-        ...{
-          nodes,
-          traitors: chooseTraitorIds(NAME, nodes, traitors, commander, 'commander'),
-          strategy,
-          byClock: false,
-          outcome: 'both',
-        },
-        ...{ loyal, given: () => plain },
+        nodes,
+        traitors: chooseTraitorIds(NAME, nodes, traitors, commander, 'commander'),
+        strategy,
+        byClock: false,
+        outcome: 'both',
+        loyal,
+        given: () => plain,
         build: (byzantine) => system({ name: NAME, ...parts(byzantine, signingWith('symbolic')) }),
       }),
     );
   },
   exact: ({ traitors, depth }) => (traitors <= depth ? { ic1: 1, ic2: 1, both: 1 } : {}),
-  means: (_, { trials, traffic }) => ({ messages: traffic.sent / trials }),
+  means: meanMessages,
 });

@@ -27,39 +27,39 @@ export type WithTraitors =
   | typeof bracha;
 
 export interface UnderAttackOptions {
-  /** What the traitors do. Default: `worst`. */
+  /** The traitors' strategy. Default `worst`. */
   readonly strategy?: Strategy;
-  /** Of `random` traitors: how many runs for each size. Default 1,000. */
+  /** The number of trials per size, for the `random` strategy. Default 1,000. */
   readonly trials?: number;
-  /** Likewise. Default 1. */
+  /** The seed for the `random` strategy. Default 1. */
   readonly seed?: Seed;
 }
 
-/** How a protocol does with so many nodes, of which so many are traitors. */
+/** A protocol's result for one number of nodes and traitors. */
 export interface UnderAttack {
   readonly nodes: number;
   readonly traitors: number;
-  /** The share of the runs in which all that is asked for holds. */
+  /** The fraction of runs in which the required outcomes hold. */
   readonly success: number;
-  /** What the traitors do. */
+  /** The strategy that produced this result. */
   readonly strategy: Strategy;
-  /** Whether everything that they could say was tried: then nothing is worse for these inputs. */
+  /** Whether the search was exhaustive, so that no strategy does more harm. */
   readonly searched: boolean;
 }
 
-/** The parameter that says whether node 0 is loyal, where a protocol has one. */
-const FIRST = ['commander', 'king', 'sender'];
+/** The names of the parameter that sets the loyalty of node 0. */
+const LOYALTY_PARAMETERS = ['commander', 'king', 'sender'];
 
 /**
- * How often a protocol succeeds although some nodes are traitors, for each size in which at least two nodes are loyal. All inputs
- * are tried, and where node 0 has a part of its own, it is loyal and then a traitor: the lesser success counts. A protocol that is
- * made for a number of traitors is made for those that there are.
+ * Measures a protocol's success rate against traitors, for each size with at least two loyal nodes. All inputs are
+ * tried. If node 0 has a special role, it is tried both as loyal and as a traitor, and the lower rate counts. A
+ * protocol with a `depth` is configured for the actual number of traitors.
  *
- * `worst` is the strategy that does the most harm of those that always do the same; and where everything that traitors can say can
- * be tried, of all that there are.
+ * `worst` picks the most harmful of the built-in deterministic strategies and, if the search is small enough, of all
+ * possible strategies.
  *
  * @param protocol `majorityVote`, `oralMessages`, `signedMessages`, `phaseKing` or `bracha`
- * @param sizes the numbers of nodes, and of traitors among them
+ * @param sizes the numbers of nodes and of traitors to combine
  * @throws ArgumentError for a number, an option or a strategy out of range
  * @example
  * const rows = underAttack(oralMessages, { nodes: [3, 4], traitors: [1] });
@@ -80,10 +80,10 @@ export function underAttack(
   const wanted = checkChoice('strategy of underAttack', options.strategy ?? 'worst', strategies) as Strategy;
   const trials = checkInteger('trials of underAttack', options.trials ?? 1_000, 1);
   const { seed = 1 } = options;
-  const shareOf = (plot: System): number => {
-    if (wanted !== 'random') return leastOf(plot);
-    const counted = sample(plot, { trials, seed });
-    return Math.min(...Object.keys(plot.outcomes).map((outcome) => counted[outcome]?.rate ?? 0));
+  const successRate = (variant: System): number => {
+    if (wanted !== 'random') return lowestRate(variant);
+    const counted = sample(variant, { trials, seed });
+    return Math.min(...Object.keys(variant.outcomes).map((outcome) => counted[outcome]?.rate ?? 0));
   };
   return checkArray('traitors of underAttack', sizes.traitors).flatMap((traitors) =>
     checkArray('nodes of underAttack', sizes.nodes).flatMap((nodes): UnderAttack[] => {
@@ -92,12 +92,12 @@ export function underAttack(
         traitors: checkInteger('traitors of underAttack', traitors, 0),
       };
       if (at.nodes - at.traitors < 2) return [];
-      const plots = plotsOf(protocol, at);
-      if (wanted === 'worst') return [{ ...at, ...worstOf(plots) }];
-      const success = Math.min(...plots.map((plot) => shareOf(plot(wanted))));
+      const variants = listVariants(protocol, at);
+      if (wanted === 'worst') return [{ ...at, ...findWorst(variants) }];
+      const success = Math.min(...variants.map((variant) => successRate(variant(wanted))));
       const row = { ...at, success, strategy: wanted, searched: false };
       if (wanted === 'random') {
-        const system = (plots[0] as Plot)(wanted).name;
+        const system = (variants[0] as Builder)(wanted).name;
         sampleOrigins.set(row, { system, parameters: { ...at, strategy: wanted }, seed, trials });
       }
       return [row];
@@ -105,14 +105,14 @@ export function underAttack(
   );
 }
 
-/** The system by what its traitors do. */
-type Plot = (strategy: Strategy) => System;
+/** Builds the system for a strategy. */
+type Builder = (strategy: Strategy) => System;
 
-/** One with a loyal node 0, and one in which it is a traitor. */
-function plotsOf(
+/** Returns one builder with a loyal node 0 and, if applicable, one in which node 0 is a traitor. */
+function listVariants(
   protocol: WithTraitors,
   at: { readonly nodes: number; readonly traitors: number },
-): readonly Plot[] {
+): readonly Builder[] {
   const { parameters } = protocol as { readonly parameters: object };
   const build = protocol as (given: object) => System;
   const given = {
@@ -120,26 +120,26 @@ function plotsOf(
     ...('depth' in parameters ? { depth: at.traitors } : {}),
     ...('signatures' in parameters ? { signatures: 'symbolic' } : {}),
   };
-  const first = FIRST.find((name) => name in parameters);
+  const first = LOYALTY_PARAMETERS.find((name) => name in parameters);
   if (first === undefined || at.traitors === 0) return [(strategy) => build({ ...given, strategy })];
   return ['loyal', 'traitor'].map((node) => (strategy) => build({ ...given, strategy, [first]: node }));
 }
 
-const STEADY: readonly Strategy[] = plainStrategies.filter((strategy) => strategy !== 'random');
+const DETERMINISTIC: readonly Strategy[] = plainStrategies.filter((strategy) => strategy !== 'random');
 
-function worstOf(plots: readonly Plot[]): Pick<UnderAttack, 'success' | 'strategy' | 'searched'> {
+function findWorst(variants: readonly Builder[]): Pick<UnderAttack, 'success' | 'strategy' | 'searched'> {
   let worst: { readonly strategy: Strategy; readonly success: number } = { strategy: 'silent', success: 2 };
-  for (const strategy of STEADY) {
-    for (const plot of plots) {
-      const success = leastOf(plot(strategy));
+  for (const strategy of DETERMINISTIC) {
+    for (const variant of variants) {
+      const success = lowestRate(variant(strategy));
       if (success < worst.success) worst = { strategy, success };
-      // Nothing is worse than to fail always.
+      // No strategy can do worse than 0.
       if (success === 0) return { ...worst, searched: true };
     }
   }
   let searched = true;
-  for (const plot of plots) {
-    const success = searchedIn(plot);
+  for (const variant of variants) {
+    const success = searchWorstRate(variant);
     if (success === null) searched = false;
     else if (success < worst.success) worst = { strategy: 'worst', success };
     if (success === 0) return { ...worst, searched: true };
@@ -147,18 +147,18 @@ function worstOf(plots: readonly Plot[]): Pick<UnderAttack, 'success' | 'strateg
   return { ...worst, searched };
 }
 
-/** Null where there are too many strategies to search. (What else can be wrong with a size was refused before.) */
-function searchedIn(plot: Plot): number | null {
+/** Returns null if the search is too large. Every other argument error was raised earlier. */
+function searchWorstRate(variant: Builder): number | null {
   try {
-    return leastOf(plot('worst'));
+    return lowestRate(variant('worst'));
   } catch (error) {
     if (error instanceof ArgumentError) return null;
     throw error;
   }
 }
 
-/** The share of all runs in which the outcome holds that holds the least often. */
-function leastOf(plot: System): number {
-  const { runs, outcomes } = everyRun(plot);
+/** Returns the lowest rate of any outcome over all runs. */
+function lowestRate(variant: System): number {
+  const { runs, outcomes } = everyRun(variant);
   return Math.min(...Object.values(outcomes).map(({ count }) => count)) / runs;
 }

@@ -6,10 +6,10 @@ import { phaseKingNode } from '../../protocols/byzantine/phase-king.js';
 import { COMMANDER } from '../../protocols/byzantine/relay-paths.js';
 import { binomialCdf } from '../../stats/stdlib/binomial-cdf.js';
 import { experiment } from '../define-experiment.js';
-import { requireDelayBound } from '../two-generals.js';
+import { requireDelayBound } from '../parameter-checks.js';
+import { withRandomBit } from './assign-traitors.js';
 import { agreementOutcomes, consistencyOutcomes } from './interactive-consistency.js';
 import { checkOrders } from './oral-messages.js';
-import { withRandomBit } from './random-input.js';
 import { createTraitor } from './traitor-strategies.js';
 
 const NAME = 'traitor-probability';
@@ -17,7 +17,7 @@ const NAME = 'traitor-probability';
 const protocols = ['oral-messages', 'phase-king', 'majority-vote'] as const;
 type Protocol = (typeof protocols)[number];
 
-/** How many traitors a protocol stands for certain, among so many nodes. */
+/** Returns the number of traitors that a protocol is guaranteed to tolerate. */
 function threshold(protocol: Protocol, nodes: number): number {
   switch (protocol) {
     case 'oral-messages':
@@ -29,10 +29,10 @@ function threshold(protocol: Protocol, nodes: number): number {
   }
 }
 
-/** Where each node flips for whether it is a traitor, that is not in the system's faults, but in the node's state. */
+/** Marks the nodes that flipped to traitor as Byzantine. That choice is in their state, not in the system's faults. */
 const asFlipped = ({ nodes }: End): End => ({
   nodes: nodes.map((node) => {
-    // Before it has flipped it is neither.
+    // The state is null before the flip.
     const flipped = node.state as { traitor: boolean; state: unknown } | null;
     return flipped === null ? node : { ...node, state: flipped.state, byzantine: flipped.traitor };
   }),
@@ -40,12 +40,14 @@ const asFlipped = ({ nodes }: End): End => ({
 const traitorsIn = (end: End) => asFlipped(end).nodes.filter(({ byzantine }) => byzantine).length;
 
 /**
- * Each node is a traitor with some probability, by itself (slide "Byzantine Failures"). `within-threshold`: there are no more of them
- * than the protocol stands for certain: of n nodes, (n − 1)/3 with oral messages, (n − 1)/4 with the phase king, rounded down, and
- * none with a majority vote. That is a binomial probability. `both`: `ic1` and `ic2` of `oralMessages`, or `agreement` and `validity`
- * of `phaseKing` and `majorityVote`; traitors tell the truth to nodes with an even number, and the opposite to the others.
+ * Byzantine agreement in which each node is independently a traitor with some probability (slide "Byzantine Failures").
+ * Traitors tell the truth to even nodes and the opposite to odd ones.
  *
- * @throws ArgumentError, when called, for a parameter out of range, or more than 15 nodes with oral messages, which would be too many
+ * - `within-threshold`: the number of traitors is at most what the protocol tolerates: ⌊(n − 1)/3⌋ for oral messages,
+ *   ⌊(n − 1)/4⌋ for phase king, and 0 for a majority vote. This is a binomial probability.
+ * - `both`: `ic1` and `ic2` of `oralMessages`, or `agreement` and `validity` of `phaseKing` and `majorityVote`.
+ *
+ * @throws ArgumentError if a parameter is out of range, or oral messages are used with more than 15 nodes
  * @example
  * traitorProbability({ nodes: 4, probability: 0.1 }).exact['within-threshold']   // 0.9477
  * const four = sample(traitorProbability({ nodes: 4, probability: 0.1 }));
@@ -56,17 +58,17 @@ export const traitorProbability = experiment({
   about: 'each node is a traitor with some probability: are there few enough, and do the loyal ones agree?',
   slide: 'Byzantine Failures',
   parameters: {
-    nodes: { kind: 'whole', least: 2, most: 30, default: 4, about: 'nodes, whatever they are' },
+    nodes: { kind: 'whole', least: 2, most: 30, default: 4, about: 'nodes, the traitors included' },
     probability: { kind: 'probability', default: 0.1, about: 'probability that a node is a traitor' },
-    protocol: { kind: 'word', choices: protocols, default: 'oral-messages', about: 'how they are to agree' },
+    protocol: { kind: 'word', choices: protocols, default: 'oral-messages', about: 'the agreement protocol' },
   },
   system: ({ nodes, probability, protocol }, delay) => {
     const round = requireDelayBound(delay, NAME) + 1;
-    const made = threshold(protocol, nodes);
-    if (protocol === 'oral-messages') checkOrders(nodes, made);
+    const tolerated = threshold(protocol, nodes);
+    if (protocol === 'oral-messages') checkOrders(nodes, tolerated);
     const given = {
-      'oral-messages': () => oralGeneral(made, round),
-      'phase-king': () => phaseKingNode(made, round),
+      'oral-messages': () => oralGeneral(tolerated, round),
+      'phase-king': () => phaseKingNode(tolerated, round),
       'majority-vote': () => majorityVoter(round),
     }[protocol]();
     const isGeneral = protocol === 'oral-messages';
@@ -81,7 +83,7 @@ export const traitorProbability = experiment({
       network: { delay },
       outcomes: {
         'within-threshold': (end: End) =>
-          end.nodes.every(({ state }) => state !== null) && traitorsIn(end) <= made,
+          end.nodes.every(({ state }) => state !== null) && traitorsIn(end) <= tolerated,
         both: (end: End) => both(asFlipped(end)),
       },
     };

@@ -1,7 +1,7 @@
 import type { AnyRole } from '../../model/role.js';
 import { anything, lying, silent } from '../../protocols/byzantine/traitors.js';
 
-/** What traitors do, but for the worst, which has to be searched for. */
+/** All strategies except `worst`, which needs a search. */
 export const plainStrategies = ['silent', 'liar', 'random', 'equivocate', 'split', 'collude'] as const;
 export type PlainStrategy = (typeof plainStrategies)[number];
 
@@ -9,17 +9,16 @@ export const strategies = [...plainStrategies, 'worst'] as const;
 export type Strategy = (typeof strategies)[number];
 
 /**
- * A traitor made from a loyal node's role:
+ * Derives a traitor from a loyal role:
  *
- * - `silent` says nothing
- * - `liar` says the opposite of the truth, to everyone
- * - `random` tosses a coin for each bit it says
- * - `equivocate` tells the truth to nodes with an even number, and the opposite to the others
- * - `split` is two-faced by half: it tells the truth to the first half of the nodes, and the opposite to the rest
- * - `collude`: traitors know each other, and have agreed on two stories. The first half of the loyal nodes hears 0 from all of
- *   them, whatever it is about, and the rest hears 1
+ * - `silent` sends nothing.
+ * - `liar` inverts every bit.
+ * - `random` tosses a coin for each bit.
+ * - `equivocate` tells the truth to even nodes, and the opposite to odd ones.
+ * - `split` tells the truth to the first half of the nodes, and the opposite to the rest.
+ * - `collude` makes all traitors send 0 to the first half of the loyal nodes, and 1 to the rest.
  *
- * @param traitors the numbers of all of them
+ * @param traitors the ids of all traitors
  */
 export function createTraitor(
   strategy: PlainStrategy,

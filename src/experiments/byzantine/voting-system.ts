@@ -1,16 +1,15 @@
 import type { Delay } from '../../model/network.js';
 import type { AnyRole } from '../../model/role.js';
 import { system } from '../../model/system.js';
-import { createTraitors } from './assign-traitors.js';
+import { createTraitors, withRandomBit } from './assign-traitors.js';
 import { agreementOutcomes } from './interactive-consistency.js';
-import { withRandomBit } from './random-input.js';
 import type { Strategy } from './traitor-strategies.js';
 import type { Traitors } from './worst-case-search.js';
 
 /**
- * The parts of a system in which nodes that each have a random bit agree on one, by the clock, with traitors among them.
+ * Creates the system options for a synchronous binary consensus protocol with random inputs and traitors.
  *
- * @param given a loyal node's role, whose input is its bit
+ * @param given the loyal role, whose input is its bit
  */
 export function createVotingOptions(
   name: string,
@@ -34,8 +33,13 @@ export function createVotingOptions(
   });
   return parts(
     createTraitors({
-      ...{ nodes, traitors, strategy, byClock: true, outcome: 'both' },
-      ...{ loyal: () => loyal, given: () => given },
+      nodes,
+      traitors,
+      strategy,
+      byClock: true,
+      outcome: 'both',
+      loyal: () => loyal,
+      given: () => given,
       build: (byzantine) => system({ name, ...parts(byzantine) }),
     }),
   );

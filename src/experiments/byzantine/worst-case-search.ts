@@ -5,40 +5,40 @@ import type { System } from '../../model/system.js';
 import { anything, bitsOf, scriptedTraitor } from '../../protocols/byzantine/traitors.js';
 import { ArgumentError } from '../../util/errors.js';
 
-/** As many runs take about a second: one for each strategy and each row of inputs. */
-const MOST_RUNS = 2 ** 17;
+/** This many runs take about a second. The search needs one per strategy and input combination. */
+const MAX_RUNS = 2 ** 17;
 
 /** A role for each traitor. */
 export type Traitors = { readonly [node: number]: AnyRole };
 
 /**
- * The worst that traitors can do, found by trying everything they can say: to tell or to turn round each bit, to each loyal node.
- * It is the strategy with which `outcome` fails for the most inputs, and of those one with the fewest lies.
+ * Finds the worst traitor strategy by exhaustive search: each bit sent to a loyal node is either kept or inverted. The
+ * result violates `outcome` for the most inputs, with ties broken by the fewest lies.
  *
- * @param build the system with given traitors. Its loyal nodes may toss for their inputs, and nothing else is left to chance
- * @param loyal for each traitor what a loyal node in its place would do
- * @returns a role for each traitor, and how many strategies were tried
- * @throws ArgumentError where there are too many strategies, with their number
+ * @param build builds the system for given traitors. Its only randomness may be the loyal nodes' input tosses.
+ * @param loyal the loyal role that each traitor replaces
+ * @returns a role for each traitor, and the number of strategies tried
+ * @throws ArgumentError if there are too many strategies
  */
 export function findWorstTraitors<Outcome extends string>(
   build: (traitors: Traitors) => System<Outcome>,
   loyal: Traitors,
   outcome: NoInfer<Outcome>,
 ): { readonly traitors: Traitors; readonly tried: number } {
-  const numbers = Object.keys(loyal).map(Number);
+  const ids = Object.keys(loyal).map(Number);
   const { name, nodes, roles } = build(loyal);
-  const listeners = roles.flatMap((_, id) => (numbers.includes(id) ? [] : id));
+  const listeners = roles.flatMap((_, id) => (ids.includes(id) ? [] : id));
   const each = (make: (role: AnyRole, node: number) => AnyRole): Traitors =>
-    Object.fromEntries(numbers.map((node) => [node, make(loyal[node] as AnyRole, node)]));
+    Object.fromEntries(ids.map((node) => [node, make(loyal[node] as AnyRole, node)]));
 
-  const said = run(build(loyal)).messages.filter(
-    ({ from, to }) => numbers.includes(from) && listeners.includes(to),
+  const sent = run(build(loyal)).messages.filter(
+    ({ from, to }) => ids.includes(from) && listeners.includes(to),
   );
-  const bits = said.reduce((sum, { message }) => sum + bitsOf(message as object).length, 0);
-  if (2 ** (bits + nodes) > MOST_RUNS * 2 ** numbers.length) {
+  const bits = sent.reduce((sum, { message }) => sum + bitsOf(message as object).length, 0);
+  if (2 ** (bits + nodes) > MAX_RUNS * 2 ** ids.length) {
     throw new ArgumentError(
-      `The worst strategy for ${name} cannot be searched for here: there are 2^${bits}${bits < 50 ? `, or ${(2 ** bits).toLocaleString('en')},` : ''} ` +
-        `strategies, as its traitors tell loyal nodes ${bits} bits. Take fewer nodes or traitors.`,
+      `Cannot search for the worst strategy of ${name}: the traitors send ${bits} bits to loyal nodes, so there are ` +
+        `2^${bits}${bits < 50 ? ` = ${(2 ** bits).toLocaleString('en')}` : ''} strategies. Use fewer nodes or traitors.`,
     );
   }
 
@@ -49,7 +49,7 @@ export function findWorstTraitors<Outcome extends string>(
   for (const { faces, tossers, outcomes } of enumerateTosses(
     build(each((role) => anything(role, listeners))),
   )) {
-    const script = new Map(numbers.map((node) => [node, [] as number[]]));
+    const script = new Map(ids.map((node) => [node, [] as number[]]));
     for (const [i, face] of faces.entries()) script.get(tossers[i] as number)?.push(face);
     const key = [...script.values()].join(';');
     const lies = [...script.values()]

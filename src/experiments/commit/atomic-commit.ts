@@ -9,38 +9,36 @@ import { experiment } from '../define-experiment.js';
 const protocols = ['two-phase', 'paxos'] as const;
 
 const outcomes = {
-  /** No two nodes do different things. */
+  /** No two nodes decide differently. */
   atomic: (end: End) => decisionsIn(end).length < 2,
-  /** A node that is up never comes to know what to do. */
+  /** Some live node never learns the decision. */
   blocked: ({ nodes }: End) => nodes.some(({ crashed, decided }) => !crashed && decided === undefined),
 };
 
-/** Longer than the six messages that come one after the other from a yes to the decision of a commit by Paxos. */
+/** Exceeds the six message delays from a yes vote to the decision in commit by Paxos. */
 const timeoutFor = (longest: number) => 6 * longest + 1;
 
-/** Each node's role. */
 function rolesOf(protocol: (typeof protocols)[number], delay: Delay): (id: number) => AnyRole {
   const longest = longestDelay(delay);
   const bounded = longest < Infinity;
   if (protocol === 'paxos') {
-    // Where delays have no bound it is a guess: when all decide depends on it, but not whether they do.
+    // With unbounded delays the timeout is a guess. It affects when nodes decide, but not whether they do.
     const node = commitByPaxos({ timeout: timeoutFor(bounded ? longest : 10) });
     return () => node;
   }
-  // Where delays have no bound nobody ever knows that nothing will come: then each waits for ever.
+  // With unbounded delays no timeout is long enough, so nodes wait forever.
   const options = bounded ? { timeout: timeoutFor(longest) } : {};
   const [asks, votes] = [coordinator(options), participant(options)];
   return (id) => (id === COORDINATOR ? asks : votes);
 }
 
 /**
- * A transaction of which all participants can commit their part, and a coordinator that may crash between the two
- * phases, when one vote is missing yet (slide "Consensus Problem": whether to commit a transaction in a distributed
- * database). By two-phase commit all are then `blocked`, with the probability `crash`. By Paxos nobody ever is, as two
- * participants or more are a majority without the coordinator. Both are always `atomic`. (To `explore` the latter takes a
- * limit: its rounds have no end.)
+ * Atomic commit with a coordinator that may crash while one vote is still missing (slide "Consensus Problem"). All
+ * participants vote yes. Under two-phase commit they are `blocked` with probability `crash`. Under Paxos they never
+ * are, because two or more participants form a majority without the coordinator. Both protocols are always `atomic`.
+ * The Paxos variant has unboundedly many rounds, so `explore` needs a limit for it.
  *
- * @throws ArgumentError, when called, for participants outside 2 to 50, a crash outside 0 to 1 or an unknown protocol
+ * @throws ArgumentError if `participants` is outside 2 to 50, `crash` is outside 0 to 1, or `protocol` is unknown
  * @example
  * commit({ crash: 0.1 }).exact                                                                   // { atomic: 1, blocked: 0.1 }
  * sample(commit({ crash: 0.1, protocol: 'paxos' })).blocked.rate                                 // 0
@@ -68,10 +66,10 @@ export const commit = experiment({
     nodes: participants + 1,
     role: rolesOf(protocol, delay),
     network: { delay },
-    // Its start is its first event; then come the votes.
+    // The start is the coordinator's first event, and the votes follow.
     faults: { crash: [{ node: COORDINATOR, afterEvents: participants, chance: crash }] },
     outcomes,
-    // In Paxos the rounds tell one node from another.
+    // In Paxos, round numbers break the symmetry between nodes.
     symmetry: protocol === 'paxos' ? [] : [Array.from({ length: participants }, (_, i) => i + 1)],
   }),
   exact: ({ crash, protocol }) => ({ atomic: 1, blocked: protocol === 'paxos' ? 0 : crash }),

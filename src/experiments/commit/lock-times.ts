@@ -2,12 +2,12 @@ import { type Run, requireRun } from '../../engines/run-record.js';
 import type { CommitMessage } from '../../protocols/commit/two-phase-commit.js';
 
 /**
- * How long the participants of a commit hold their locks in a run, in ms: from the yes of each to its decision; Infinity
- * where none comes.
+ * Measures how long each participant holds its locks in a run: the time in ms from its yes vote to its decision, or
+ * Infinity if it never decides.
  *
- * @param run of two-phase commit, or of a commit by Paxos
- * @returns a number for each participant that has said yes
- * @throws ArgumentError for what is no run
+ * @param run a run of two-phase commit or of commit by Paxos
+ * @returns one time for each participant that voted yes
+ * @throws ArgumentError if the argument is not a run
  * @example
  * // The coordinator crashes before it has all votes, 2 ms after its start, and comes back 50 ms later.
  * const books = system({

@@ -11,8 +11,7 @@ import {
   waitForAll,
 } from '../../protocols/consensus/candidates.js';
 import { experiment, LOSS } from '../define-experiment.js';
-import { checkCrashed } from '../parameter-checks.js';
-import { requireDelayBound } from '../two-generals.js';
+import { checkNodeCount, requireDelayBound } from '../parameter-checks.js';
 
 const NAME = 'candidates';
 
@@ -28,7 +27,7 @@ function roleOf(candidate: Candidate, delay: Delay): AnyRole {
     case 'wait-for-all':
       return waitForAll;
     case 'majority-by-deadline':
-      // When every vote that was not lost has come.
+      // By this deadline, every vote that was not lost has arrived.
       return majorityByDeadline(requireDelayBound(delay, `${NAME} (${candidate})`) + 1);
     case 'leader-decides':
       return leaderDecides;
@@ -44,20 +43,21 @@ const outcomes = {
 };
 
 /**
- * Candidates for consensus on a bit, where messages are lost and nodes are down from the beginning (slide "Fault
- * Tolerance"). Node i has the bit i mod 2; of n nodes the first k, 0 to k − 1, are down. With q = 1 − loss:
+ * Naive protocols for binary consensus under message loss and initial crashes (slide "Fault Tolerance"). Node i has the
+ * bit i mod 2, and the first k = `crashed` of the n nodes are down. With q = 1 − loss:
  *
- * - `always-zero` is `consistent` and `terminated` for certain; `own-bit` is `terminated`, and `consistent` only where
- *   fewer than two nodes are up.
- * - `wait-for-all` and `leader-decides` are `consistent`. With all nodes up they are `terminated` when every message
- *   arrives: q^(n(n − 1)) and q^(n − 1). With k > 0 nobody decides: they are `terminated` only where nobody is up.
- * - `majority-by-deadline` is `terminated`. Each node that is up hears each other one with probability q, independently
- *   of what other nodes hear. So where a node decides 1 with probability s, by its own bit, it is `consistent` with the
- *   product of all s and that of all 1 − s. Of Z others with a 0 and O with a 1, s is P(1 + Bin(O, q) > Bin(Z, q)) for a
- *   node with a 1, and P(Bin(O, q) > 1 + Bin(Z, q)) for one with a 0.
+ * - `always-zero` is always `consistent` and `terminated`.
+ * - `own-bit` is always `terminated`, but `consistent` only if fewer than two nodes are up.
+ * - `wait-for-all` and `leader-decides` are always `consistent`. With all nodes up, they are `terminated` if every
+ *   message arrives, with probability q^(n(n − 1)) and q^(n − 1). With k > 0 nobody decides, so they are `terminated`
+ *   only if all nodes are down.
+ * - `majority-by-deadline` is always `terminated`. Each live node hears each other one independently with probability
+ *   q. If a node decides 1 with probability s, then P(`consistent`) is the product of all s plus the product of all 1 −
+ *   s. With Z other nodes holding 0 and O holding 1, s is P(1 + Bin(O, q) > Bin(Z, q)) for a node with a 1, and
+ *   P(Bin(O, q) > 1 + Bin(Z, q)) for a node with a 0.
  *
- * @throws ArgumentError, when called, for a parameter out of range, more nodes down than there are, or, with
- *   `majority-by-deadline`, a delay without a bound
+ * @throws ArgumentError if a parameter is out of range, `crashed` exceeds `nodes`, or `majority-by-deadline` gets an
+ *   unbounded delay
  * @example
  * candidates({ candidate: 'wait-for-all', nodes: 3, loss: 0.5 }).exact            // { consistent: 1, terminated: 0.015625 }
  * const vote = candidates({ candidate: 'majority-by-deadline', nodes: 3, loss: 0.5 });
@@ -70,18 +70,24 @@ export const candidates = experiment({
   slide: 'Fault Tolerance',
   parameters: {
     candidate: { kind: 'word', choices: words, default: 'wait-for-all', about: 'how the nodes decide' },
-    nodes: { kind: 'whole', least: 1, most: 100, default: 3, about: 'nodes; every second has the bit 1' },
+    nodes: {
+      kind: 'whole',
+      least: 1,
+      most: 100,
+      default: 3,
+      about: 'nodes; those with odd ids have the bit 1',
+    },
     loss: LOSS,
     crashed: {
       kind: 'whole',
       least: 0,
       most: 100,
       default: 0,
-      about: 'nodes that are down from the beginning: 0, 1, …; at most all',
+      about: 'nodes that are down from the start, beginning with node 0',
     },
   },
   system: ({ candidate, nodes, loss, crashed }, delay) => {
-    checkCrashed(NAME, crashed, nodes);
+    checkNodeCount(`crashed of ${NAME}`, crashed, nodes);
     return {
       nodes,
       role: roleOf(candidate, delay),
@@ -103,35 +109,38 @@ export const candidates = experiment({
       case 'wait-for-all':
         return { consistent: 1, terminated: ifAllArrive(nodes * (nodes - 1)) };
       case 'majority-by-deadline':
-        return { consistent: oneOutcome(up, 1 - loss), terminated: 1 };
+        return { consistent: agreementProbability(up, 1 - loss), terminated: 1 };
       case 'leader-decides':
         return { consistent: 1, terminated: ifAllArrive(nodes - 1) };
     }
   },
 });
 
-/** The probability that all decide the same, each the majority of its own bit and of those that it hears. */
-function oneOutcome(bits: readonly Bit[], heard: number): number {
+/**
+ * Returns the probability that all nodes decide the same, when each takes the majority of its own bit and the votes it
+ * receives.
+ */
+function agreementProbability(bits: readonly Bit[], delivery: number): number {
   if (bits.length === 0) return 1;
   const chanceOfOne = ([0, 1] as const).map((own) => {
     const others = bits.toSpliced(bits.indexOf(own), 1);
-    return bits.includes(own) ? decidesOne(own, others, heard) : 0;
+    return bits.includes(own) ? decidesOne(own, others, delivery) : 0;
   });
   const product = (chance: (one: number) => number): number =>
     bits.reduce<number>((all, bit) => all * chance(chanceOfOne[bit] as number), 1);
   return product((one) => one) + product((one) => 1 - one);
 }
 
-/** The probability that more ones than zeros are heard, one's own bit among them. */
-function decidesOne(own: Bit, others: readonly Bit[], heard: number): number {
-  // How likely the ones are ahead by so many.
+/** Returns the probability that a node counts more ones than zeros, including its own bit. */
+function decidesOne(own: Bit, others: readonly Bit[], delivery: number): number {
+  // The distribution of ones minus zeros.
   let leads = new Map([[own === 1 ? 1 : -1, 1]]);
   for (const bit of others) {
     const next = new Map<number, number>();
     const add = (lead: number, chance: number) => next.set(lead, (next.get(lead) ?? 0) + chance);
     for (const [lead, chance] of leads) {
-      add(lead, chance * (1 - heard));
-      add(lead + (bit === 1 ? 1 : -1), chance * heard);
+      add(lead, chance * (1 - delivery));
+      add(lead + (bit === 1 ? 1 : -1), chance * delivery);
     }
     leads = next;
   }

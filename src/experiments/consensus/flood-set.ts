@@ -5,18 +5,18 @@ import type { End } from '../../model/system.js';
 import { floodSetNode } from '../../protocols/consensus/flood-set.js';
 import { experiment } from '../define-experiment.js';
 import { slowerThan } from '../failure-detector.js';
-import { checkCrashed } from '../parameter-checks.js';
+import { checkNodeCount } from '../parameter-checks.js';
 
 /**
- * FloodSet, with nodes that crash (slide "Consensus in Asynchronous Systems"). Node 0 has the value 0, and all others 1. Of n
- * nodes the first k, 0 to k − 1, crash, each at a random moment: once it has got out so many messages, from none to all, also
- * in the middle of a broadcast. Those that do not crash have `agreed` where they decide one value.
+ * FloodSet with crashes (slide "Consensus in Asynchronous Systems"). Node 0 has the value 0, and all others 1. Each of
+ * the first k = `crashed` of the n nodes stops after a random number of messages, possibly in the middle of a
+ * broadcast. The outcome `agreed` holds if the surviving nodes decide the same value.
  *
- * As long as messages take less than a `step`, that is certain with more than k rounds. With one round and k > 0 it is
- * 1 − (n − 1 − k) / n: node 0 reaches some of the k-th to last node, but not all. Where delays have no bound, one round and
- * no crash give P(delay ≤ step)^(n − 1). The rest is for `solve`, or `sample`.
+ * If messages take less than a `step`, more than k rounds guarantee agreement. With one round and k > 0, its
+ * probability is 1 − (n − 1 − k) / n: it fails if node 0 reaches some survivors but not all. With unbounded delays, one
+ * round and no crash, it is P(delay ≤ step)^(n − 1). Use `solve` or `sample` for other cases.
  *
- * @throws ArgumentError, when called, for a parameter out of range, or more nodes crashed than there are
+ * @throws ArgumentError if a parameter is out of range, or `crashed` exceeds `nodes`
  * @example
  * floodSet({ nodes: 4, rounds: 1, crashed: 1 }).exact.agreed                                // 0.5
  * solve(floodSet({ nodes: 4, rounds: 2, crashed: 2 })).outcomes.agreed.at(0).value < 1      // true
@@ -24,7 +24,7 @@ import { checkCrashed } from '../parameter-checks.js';
  */
 export const floodSet = experiment({
   name: 'floodset',
-  about: 'FloodSet, a consensus in steps, while nodes crash: do the others agree?',
+  about: 'FloodSet, a synchronous consensus protocol, while nodes crash: do the others agree?',
   slide: 'Consensus in Asynchronous Systems',
   parameters: {
     nodes: {
@@ -40,13 +40,13 @@ export const floodSet = experiment({
       least: 0,
       most: 100,
       default: 1,
-      about: 'nodes that crash at random moments, also in the middle of a broadcast: 0, 1, …; at most all',
+      about: 'nodes that crash at a random point, possibly during a broadcast, beginning with node 0',
     },
     step: { kind: 'number', least: 0, default: 2, about: 'how long a round lasts, in ms' },
     delay: { kind: 'delay', default: 'constant:1', about: 'how long a message takes' },
   },
   system: ({ nodes, rounds, crashed, step }, delay) => {
-    checkCrashed('floodset', crashed, nodes);
+    checkNodeCount('crashed of floodset', crashed, nodes);
     const flooding = floodSetNode({ rounds, step });
     const crashing = stopping(flooding, { within: rounds * (nodes - 1) });
     return {
@@ -54,7 +54,7 @@ export const floodSet = experiment({
       role: (id) => (id < crashed ? crashing : flooding),
       inputs: Array.from({ length: nodes }, (_, id) => Math.min(id, 1)),
       network: { delay },
-      // One that stops does so before it decides.
+      // A node that stops never decides.
       outcomes: { agreed: (end: End) => decisionsIn(end).length < 2 },
     };
   },

@@ -8,12 +8,13 @@ import type { Bit } from '../../protocols/consensus/candidates.js';
 import { checkInteger, checkOptionNames } from '../../util/argument-checks.js';
 import { drain } from '../../util/drain.js';
 import { ArgumentError } from '../../util/errors.js';
+import { resolveAliases } from '../../util/option-aliases.js';
 
-/** What is asked of consensus on a bit. */
+/** The requirements of binary consensus. */
 export const claims = ['consistency', 'non-triviality', 'termination'] as const;
 export type Claim = (typeof claims)[number];
 
-/** What may go wrong in a run. */
+/** The fault models under which candidates are checked. */
 export const faults = ['no fault', 'one loss', 'one crash'] as const;
 export type Fault = (typeof faults)[number];
 
@@ -23,41 +24,43 @@ const ALLOWED: { readonly [fault in Fault]: ExploreFaults } = {
   'one crash': { crash: 1 },
 };
 
-/** Whether a claim is true of a candidate, whatever its nodes have for bits, in whatever order things happen. */
+/** The verdict on one claim about one candidate under one fault model, over all inputs and schedules. */
 export interface Judgement {
   readonly candidate: string;
   readonly claim: Claim;
   readonly fault: Fault;
-  /** 'open' where there were too many states to visit them all. */
+  /** 'open' if the state limit was reached first. */
   readonly verdict: 'holds' | 'violated' | 'open';
-  /** A shortest run against it, and the bits that its nodes have. None against non-triviality: what never happens has no run. */
+  /** A shortest counterexample, whose inputs are `bits`. Null for non-triviality, which no single run can refute. */
   readonly run: Run | null;
   readonly bits: readonly Bit[] | null;
 }
 
 export interface JudgeOptions {
-  /** How many nodes, 2 to 5. Default 3. */
+  /** The number of nodes, 2 to 5. Default 3. */
   readonly nodes?: number;
-  /** How many states are visited for each candidate, at most. Default 100,000; then what is left is open. */
+  /** `states`: the maximum number of states to visit per candidate. Claims still undecided then are 'open'. Default 100,000. */
+  readonly limits?: { readonly states?: number };
+  /** @deprecated Use `limits.states`. */
   readonly states?: number;
 }
 
 /**
- * Judges candidates for consensus on a bit by the definitions of the slide "Fault Tolerance": each candidate by each
- * claim, while nothing goes wrong, one message is lost, or one node crashes. It looks at every row of bits that the
- * nodes may have, and at every order in which things can happen, each after any time.
+ * Model-checks binary consensus protocols against the definitions of the slide "Fault Tolerance". Each claim is checked
+ * with no fault, one lost message and one crash, over all inputs and all asynchronous schedules.
  *
- * Consistency: no two values are decided. Non-triviality: 0 is decided in some run, and 1 in some run, maybe with other
- * bits. Termination: in every run each node decides, or crashes.
+ * - Consistency: no two different values are decided.
+ * - Non-triviality: some run decides 0 and some run decides 1, possibly with different inputs.
+ * - Termination: in every run, each node decides or crashes.
  *
  * Source: partial correctness in M. J. Fischer, N. A. Lynch and M. S. Paterson, "Impossibility of distributed consensus
  * with one faulty process", Journal of the ACM 32 (1985), section 2.
  *
- * @param candidates roles by name, each for all nodes; a node's bit is its input
- * @param options `nodes`: 2 to 5; `states`: where it stops
- * @returns for each candidate nine judgements
- * @throws ArgumentError for what is no role, or an option out of range
- * @throws ProtocolError where a handler breaks a rule
+ * @param candidates roles by name. All nodes run the same role, with a bit as input.
+ * @param options `nodes`: 2 to 5; `limits.states`: the maximum number of states per candidate
+ * @returns nine judgements per candidate
+ * @throws ArgumentError if a role is invalid or an option is out of range
+ * @throws ProtocolError if a handler breaks a rule of the model
  * @example
  * const [first] = judge({ 'own bit': ownBit });
  * [first.claim, first.fault, first.verdict]   // ['consistency', 'no fault', 'violated']
@@ -71,9 +74,9 @@ export function judge(
 }
 
 /**
- * {@link judge} in pieces, for `withProgress`.
+ * Runs {@link judge} as a generator that yields its progress, for `withProgress`.
  *
- * @throws as {@link judge}, at the first step
+ * @throws the errors of {@link judge}, from the first step on
  * @example
  * judgeSteps({ 'always 0': alwaysZero }).next().value   // { done: 1, of: 24 }
  */
@@ -81,11 +84,14 @@ export function* judgeSteps(
   candidates: { readonly [name: string]: AnyRole },
   options: JudgeOptions = {},
 ): Generator<{ readonly done: number; readonly of: number }, Judgement[], void> {
-  checkOptionNames('judge', options, ['nodes', 'states']);
-  const nodes = checkInteger('nodes of judge', options.nodes ?? 3, 2, 5);
-  const states = checkInteger('states of judge', options.states ?? 100_000, 1);
-  const names = namesOf(candidates);
-  const rows = rowsOfBits(nodes);
+  const given = resolveAliases('judge', options, { states: 'limits.states' });
+  checkOptionNames('judge', given, ['nodes', 'limits']);
+  const { limits = {} } = given;
+  checkOptionNames('limits of judge', limits, ['states']);
+  const nodes = checkInteger('nodes of judge', given.nodes ?? 3, 2, 5);
+  const states = checkInteger('limits.states of judge', limits.states ?? 100_000, 1);
+  const names = checkCandidates(candidates);
+  const rows = listInputs(nodes);
   const of = names.length * faults.length * rows.length;
   const judgements: Judgement[] = [];
   let done = 0;
@@ -94,7 +100,7 @@ export function* judgeSteps(
     for (const fault of faults) {
       const found: Found[] = [];
       for (const bits of rows) {
-        const one = lookedAt(candidates[candidate] as AnyRole, bits, fault, Math.max(1, left));
+        const one = exploreCandidate(candidates[candidate] as AnyRole, bits, fault, Math.max(1, left));
         found.push(one);
         left -= one.states;
         done++;
@@ -106,12 +112,12 @@ export function* judgeSteps(
   return judgements;
 }
 
-function namesOf(candidates: unknown): string[] {
+function checkCandidates(candidates: unknown): string[] {
   const names = Object.keys(candidates ?? {});
   checkOptionNames('judge', candidates, names);
   if (names.length === 0) {
     throw new ArgumentError(
-      "judge takes candidates by name, such as { 'always 0': alwaysZero }, but there are none.",
+      "judge was given no candidates. Pass roles by name, such as { 'always 0': alwaysZero }.",
     );
   }
   for (const name of names)
@@ -119,47 +125,48 @@ function namesOf(candidates: unknown): string[] {
   return names;
 }
 
-/** All bits that so many nodes can have: 000, 100, 010, 110, … */
-const rowsOfBits = (nodes: number): Bit[][] =>
+/** Lists all input combinations: 000, 100, 010, 110, … */
+const listInputs = (nodes: number): Bit[][] =>
   Array.from({ length: 2 ** nodes }, (_, row) =>
     Array.from({ length: nodes }, (_, node) => ((row >> node) & 1) as Bit),
   );
 
 const PROPERTIES = [consistency, decides(0), decides(1), termination];
 
-/** What `explore` says of a candidate whose nodes have these bits. */
+/** The result of exploring a candidate with one input combination. */
 interface Found {
   readonly bits: readonly Bit[];
   readonly states: number;
   readonly verdicts: ReturnType<typeof explore>['properties'];
 }
 
-function lookedAt(role: AnyRole, bits: readonly Bit[], fault: Fault, most: number): Found {
+function exploreCandidate(role: AnyRole, bits: readonly Bit[], fault: Fault, maxStates: number): Found {
   const some = system({ name: 'candidate', nodes: bits.length, role, inputs: bits });
   const { states, properties } = explore(some, {
     properties: PROPERTIES,
     faults: ALLOWED[fault],
-    limits: { states: most },
+    limits: { states: maxStates },
   });
   return { bits, states, verdicts: properties };
 }
 
 function verdictOn(claim: Claim, found: readonly Found[]): Pick<Judgement, 'verdict' | 'run' | 'bits'> {
-  const nothingShown = { run: null, bits: null };
+  const noCounterexample = { run: null, bits: null };
   const allOf = (name: string) =>
     found.map(({ bits, verdicts }) => {
       const { verdict, steps, run } = verdicts.find((one) => one.name === name) as Found['verdicts'][number];
       return { bits, verdict, steps: steps ?? 0, run };
     });
   if (claim === 'non-triviality') {
-    // It is about all rows of bits together: each bit has to come out somewhere.
+    // This claim spans all inputs: each bit must be decided in some run.
     const bits = [decides(0), decides(1)].map(({ name }) => allOf(name).map(({ verdict }) => verdict));
-    if (bits.every((verdicts) => verdicts.includes('found'))) return { verdict: 'holds', ...nothingShown };
+    if (bits.every((verdicts) => verdicts.includes('found')))
+      return { verdict: 'holds', ...noCounterexample };
     const isOpen = bits.some((verdicts) => !verdicts.includes('found') && verdicts.includes('open'));
-    return { verdict: isOpen ? 'open' : 'violated', ...nothingShown };
+    return { verdict: isOpen ? 'open' : 'violated', ...noCounterexample };
   }
   const all = allOf(claim);
   const [shortest] = all.filter(({ verdict }) => verdict === 'violated').sort((a, b) => a.steps - b.steps);
   if (shortest !== undefined) return { verdict: 'violated', run: shortest.run, bits: shortest.bits };
-  return { verdict: all.some(({ verdict }) => verdict === 'open') ? 'open' : 'holds', ...nothingShown };
+  return { verdict: all.some(({ verdict }) => verdict === 'open') ? 'open' : 'holds', ...noCounterexample };
 }

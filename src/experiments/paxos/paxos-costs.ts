@@ -2,8 +2,8 @@ import type { Run } from '../../engines/simulate/run.js';
 import type { PaxosMessage } from '../../protocols/paxos/paxos.js';
 
 /**
- * What a run of Paxos costs, for `measure`: how many rounds were started, how many messages were sent, and the time until the first
- * decision in ms.
+ * Cost measures of a Paxos run, for `measure`: the number of rounds started, the number of messages sent, and the time
+ * to the first decision in ms.
  *
  * @example
  * const { rounds, messages, time } = measure(paxos({ nodes: 5, loss: 0 }), paxosCosts);

@@ -3,9 +3,9 @@ import type { Delay } from '../../model/network.js';
 import type { End } from '../../model/system.js';
 import { acceptor, leader } from '../../protocols/paxos/paxos.js';
 import { binomialCdf } from '../../stats/stdlib/binomial-cdf.js';
-import { ArgumentError } from '../../util/errors.js';
+import { invalidArgument } from '../../util/argument-checks.js';
 import { experiment, LOSS } from '../define-experiment.js';
-import { requireDelayBound } from '../two-generals.js';
+import { requireDelayBound } from '../parameter-checks.js';
 
 const LEADER = 0;
 
@@ -42,21 +42,24 @@ const paxosSystem = (nodes: number, rounds: number, loss: number, delay: Delay) 
   };
 };
 
-/** The probability that at least so many of some nodes answer: each is reached and heard with q², q = 1 − loss. */
+/**
+ * Returns the probability that at least `least` out of `of` nodes reply. A round trip succeeds with probability (1 −
+ * loss)².
+ */
 export const replyProbability = (least: number, of: number, loss: number): number =>
-  // Counted by those who do not answer: no digits are lost where that is likely.
+  // Count the failures, which keeps precision when they are likely.
   least > of ? 0 : binomialCdf(of - least, of, 1 - (1 - loss) ** 2);
 
-/** The probability that enough of the others answer, of whom some are down: ⌊n/2⌋ make a majority with the leader. */
-const quorumHeard = (nodes: number, loss: number, down = 0) =>
+/** Returns the probability that ⌊n/2⌋ live nodes reply, which with the leader form a majority. */
+const quorumProbability = (nodes: number, loss: number, down = 0) =>
   replyProbability(Math.floor(nodes / 2), nodes - 1 - down, loss);
 
 /**
- * One round of Paxos, led by node 0, which is an acceptor too; what it sends itself is never lost (slide
- * "Paxos Algorithm"). Success is S², with q = 1 − loss and S = P(Binomial(n − 1, q²) ≥ ⌊n/2⌋): once to
- * collect, once to be accepted.
+ * One round of Paxos (slide "Paxos Algorithm"). Node 0 leads and is also an acceptor; its messages to itself are never
+ * lost. With q = 1 − loss, each of the two phases succeeds with probability S = P(Binomial(n − 1, q²) ≥ ⌊n/2⌋), so
+ * `success` has probability S².
  *
- * @throws ArgumentError, when called, for nodes outside 1 to 1000 or a loss outside 0 to 1
+ * @throws ArgumentError if `nodes` is outside 1 to 1000 or `loss` is outside 0 to 1
  * @example
  * sample(paxosRound({ nodes: 5, loss: 0.2 }), { trials: 100_000, seed: 7 }).success.rate   // about 0.746
  * paxosRound({ nodes: 5, loss: 0.2 }).exact.success                                        // 0.746…
@@ -67,14 +70,14 @@ export const paxosRound = experiment({
   slide: 'Paxos Algorithm',
   parameters: { nodes: NODES, loss: LOSS },
   system: ({ nodes, loss }, delay) => paxosSystem(nodes, 1, loss, delay),
-  exact: ({ nodes, loss }) => ({ success: quorumHeard(nodes, loss) ** 2 }),
+  exact: ({ nodes, loss }) => ({ success: quorumProbability(nodes, loss) ** 2 }),
 });
 
 /**
- * Paxos in several rounds: the leader starts a new, higher one when one fails (slide "Paxos Algorithm").
- * Success is 1 − (1 − S²)^r, with the S of `paxosRound`.
+ * Paxos with up to r rounds: when a round fails, the leader starts a higher one (slide "Paxos Algorithm"). `success`
+ * has probability 1 − (1 − S²)^r, with the S of `paxosRound`.
  *
- * @throws ArgumentError, when called, for a parameter out of range, or a delay without a bound
+ * @throws ArgumentError if a parameter is out of range or the delay is unbounded
  * @example
  * const once = paxos({ nodes: 5, rounds: 1, loss: 0.2 }).exact.success ?? 0;
  * const twice = paxos({ nodes: 5, rounds: 2, loss: 0.2 }).exact.success ?? 0;
@@ -84,29 +87,24 @@ export const paxos = experiment({
   name: 'paxos',
   about: 'Paxos in several rounds: the leader starts a new one when one fails',
   slide: 'Paxos Algorithm',
-  parameters: {
-    nodes: NODES,
-    rounds: ROUNDS,
-    loss: LOSS,
-  },
+  parameters: { nodes: NODES, rounds: ROUNDS, loss: LOSS },
   system: ({ nodes, rounds, loss }, delay) => paxosSystem(nodes, rounds, loss, delay),
-  exact: ({ nodes, rounds, loss }) => ({ success: 1 - (1 - quorumHeard(nodes, loss) ** 2) ** rounds }),
+  exact: ({ nodes, rounds, loss }) => ({ success: 1 - (1 - quorumProbability(nodes, loss) ** 2) ** rounds }),
 });
 
 /**
- * Paxos in several rounds, while some of the nodes are down from the start, and their leader is not (slide "Paxos Algorithm
- * (Lamport)": it tolerates failures of fewer than half of the nodes). Success is 1 − (1 − S²)^r, where ⌊n/2⌋ of the n − 1 − c
- * others that are up must answer: S = P(Binomial(n − 1 − c, q²) ≥ ⌊n/2⌋). So it is 0 from c = n/2 on.
+ * Paxos with up to r rounds and c acceptors that are down from the start (slide "Paxos Algorithm (Lamport)"). The
+ * leader stays up. `success` has probability 1 − (1 − S²)^r, where S = P(Binomial(n − 1 − c, q²) ≥ ⌊n/2⌋) and q = 1 −
+ * loss. It is 0 once c reaches n/2.
  *
- * @throws ArgumentError, when called, for a parameter out of range, more crashed than there are others, or a delay without a
- *   bound
+ * @throws ArgumentError if a parameter is out of range, `crashed` is not below `nodes`, or the delay is unbounded
  * @example
  * const success = (crashed: number) => paxosCrash({ nodes: 5, crashed, loss: 0 }).exact.success;
  * [0, 1, 2, 3, 4].map(success)   // [1, 1, 1, 0, 0]
  */
 export const paxosCrash = experiment({
   name: 'paxos-crash',
-  about: 'Paxos while some nodes are down: how many may be?',
+  about: 'Paxos while some nodes are down: how many crashes does it tolerate?',
   slide: 'Paxos Algorithm (Lamport)',
   parameters: {
     nodes: NODES,
@@ -115,21 +113,24 @@ export const paxosCrash = experiment({
       least: 0,
       most: 999,
       default: 1,
-      about: 'of the others than the leader, how many are down from the start; at most all',
+      about: 'nodes other than the leader that are down from the start',
     },
     rounds: ROUNDS,
     loss: LOSS,
   },
   system: ({ nodes, crashed, rounds, loss }, delay) => {
     if (crashed >= nodes) {
-      throw new ArgumentError(
-        `crashed of paxos-crash must be at most ${nodes - 1}, as of ${nodes} nodes one leads, but is ${crashed}.`,
+      throw invalidArgument(
+        'crashed of paxos-crash',
+        `at most ${nodes - 1} with ${nodes} nodes`,
+        crashed,
+        'The leader never crashes.',
       );
     }
     const crash = Array.from({ length: crashed }, (_, i) => ({ node: nodes - 1 - i, at: 0 }));
     return { ...paxosSystem(nodes, rounds, loss, delay), faults: { crash } };
   },
   exact: ({ nodes, crashed, rounds, loss }) => ({
-    success: crashed >= nodes ? 0 : 1 - (1 - quorumHeard(nodes, loss, crashed) ** 2) ** rounds,
+    success: crashed >= nodes ? 0 : 1 - (1 - quorumProbability(nodes, loss, crashed) ** 2) ** rounds,
   }),
 });

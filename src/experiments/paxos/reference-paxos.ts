@@ -13,27 +13,29 @@ import { replyProbability } from './paxos.js';
 
 const NAME = 'reference-paxos';
 
-/** Some leader holds Accepts from a quorum; and no two values were decided. */
+/** `success`: some leader has Accepts from a quorum. `consistency`: no two different values were decided. */
 const outcomes = {
   success: (end: End) => decisionsIn(end).length > 0,
   consistency: (end: End) => decisionsIn(end).length < 2,
 };
 
-/** The probability that a quorum of the acceptors is reached and heard. */
-function quorumHeard(acceptors: number, mutant: Mutant, loss: number): number {
+/** Returns the probability that a quorum of acceptors replies. */
+function quorumProbability(acceptors: number, mutant: Mutant, loss: number): number {
   const quorum = mutant === 'half-quorum' ? Math.ceil(acceptors / 2) : Math.floor(acceptors / 2) + 1;
   return replyProbability(quorum, acceptors, loss);
 }
 
 /**
- * The reference model (slide "Paxos Algorithm"): leaders, nodes 0 to L − 1, in one round each, and acceptors. It is
- * there to be explored, by this workbook and by other model checkers; a `mutant` breaks one of its rules.
+ * The reference model of Paxos (slide "Paxos Algorithm"): L leaders (nodes 0 to L − 1) with one round each, and N
+ * acceptors. It is meant for `explore` and for comparison with other model checkers. A `mutant` breaks one of its
+ * rules.
  *
- * With one leader, success is S², S = P(Binomial(N, q²) > N/2), q = 1 − loss (at `half-quorum`, ≥). With several
- * the result depends on their race, and there is no formula; consistency is certain all the same, unless a rule is broken.
+ * With one leader, `success` has probability S², where S = P(Binomial(N, q²) > N/2) and q = 1 − loss (≥ for
+ * `half-quorum`). With several leaders it depends on their race and has no closed form, but `consistency` is guaranteed
+ * unless a rule is broken.
  *
- * @throws ArgumentError, when called, for leaders outside 1 to 10, acceptors outside 1 to 100, an unknown mutant or
- *   a loss outside 0 to 1
+ * @throws ArgumentError if `leaders` is outside 1 to 10, `acceptors` is outside 1 to 100, `loss` is outside 0 to 1, or
+ *   the mutant is unknown
  * @example
  * referencePaxos({ leaders: 2, acceptors: 3 }).nodes                         // 5
  * referencePaxos({ leaders: 1, acceptors: 3, loss: 0.5 }).exact.success      // 0.0244140625
@@ -60,33 +62,33 @@ export const referencePaxos = experiment({
     return {
       nodes: leaders + acceptors,
       role: (id: number) => (id < leaders ? leader : acceptor),
-      // What each leader proposes by its number; acceptors propose nothing.
+      // Each leader proposes its id + 1. Acceptors propose nothing.
       inputs: Array.from({ length: leaders + acceptors }, (_, id) => (id < leaders ? id + 1 : null)),
       network: { loss, delay },
       outcomes,
-      // Nothing tells one acceptor from another.
+      // Acceptors are interchangeable.
       symmetry: acceptors > 1 ? [Array.from({ length: acceptors }, (_, i) => leaders + i)] : [],
     };
   },
   exact: ({ leaders, acceptors, mutant, loss }): { success?: number; consistency?: number } => {
-    if (leaders === 1) return { success: quorumHeard(acceptors, mutant, loss) ** 2, consistency: 1 };
-    // Nobody crashes here, so a promise that a crash would wipe out is kept.
+    if (leaders === 1) return { success: quorumProbability(acceptors, mutant, loss) ** 2, consistency: 1 };
+    // No node crashes here, so `forget-promise` has no effect.
     return mutant === 'none' || mutant === 'forget-promise' ? { consistency: 1 } : {};
   },
 });
 
-/** Which nodes may crash in an exploration, how many of them at most, and how many may come back. */
+/** Fault options for `explore`: which nodes may crash, how many at most, and how many may recover. */
 export interface ReferenceFaults {
   readonly crash?: { readonly nodes: readonly number[]; readonly atMost: number };
   readonly recover?: number;
 }
 
 /**
- * The faults that a reference model is explored with: for the mutant `forget-promise` one acceptor may crash and come
- * back, once; none else.
+ * Returns the faults to explore a reference model with. For the mutant `forget-promise`, one acceptor may crash and
+ * recover once. The other mutants need no faults.
  *
- * @param system made by `referencePaxos`
- * @throws ArgumentError for any other
+ * @param system a system created by `referencePaxos`
+ * @throws ArgumentError for any other system
  * @example
  * referencePaxosFaults(referencePaxos({ mutant: 'half-quorum' }))      // {}
  * referencePaxosFaults(referencePaxos({ mutant: 'forget-promise' }))   // { crash: { nodes: [2, 3, 4], atMost: 1 }, recover: 1 }
@@ -95,7 +97,7 @@ export function referencePaxosFaults(system: System): ReferenceFaults {
   const { name, nodes, parameters } = (system ?? {}) as Partial<System>;
   if (name !== NAME || nodes === undefined || parameters === undefined) {
     throw new ArgumentError(
-      `referencePaxosFaults takes a system that referencePaxos made, but was given ${formatValue(name ?? system)}.`,
+      `referencePaxosFaults takes a system created by referencePaxos, but was given ${formatValue(name ?? system)}.`,
     );
   }
   if (parameters.mutant !== 'forget-promise') return {};

@@ -1,32 +1,32 @@
 import { always, type Property } from '../../engines/state-space/properties.js';
-import { type AnyRole, normalizeStep, type Self, type Step } from '../../model/role.js';
+import { type AnyRole, mapHandlers, normalizeStep, type Self, type Step } from '../../model/role.js';
 import type { End } from '../../model/system.js';
 import { deepEqual } from '../../model/value.js';
 import type { RaftNode } from '../../protocols/raft/raft.js';
 import type { RaftEntry, RaftLog } from '../../protocols/raft/raft-log.js';
 
 /*
- * The five properties of figure 3 of the Raft paper. Most are about all that has ever happened, which nodes do not remember:
- * who led, and what was committed. So a node is given a history, as in the authors' TLA+ specification. Its protocol does not
- * look at it.
+ * The five safety properties of figure 3 of the Raft paper. Most refer to past events that nodes do not remember, such
+ * as who led and what was committed. Nodes therefore get history variables, as in the authors' TLA+ specification. The
+ * protocol never reads them.
  */
 
-/** What has happened at a node so far, crashes or not. */
+/** The history variables of a Raft node. They survive crashes. */
 export interface RaftHistory {
   /** The terms that it has led, with its log when it was elected. */
   readonly led: readonly { readonly term: number; readonly log: RaftLog }[];
-  /** The entries that it has applied, by their indexes, and in which term it did. */
+  /** The entries it has applied, in log order, each with the term `in` which it was applied. */
   readonly applied: readonly (RaftEntry & { readonly in: number })[];
   /** Whether it has changed or deleted an entry of its log while it led. */
   readonly overwrote: boolean;
 }
 
 /**
- * A node of Raft with its history: the same states, messages and timers, and `led`, `applied` and `overwrote` besides.
+ * Adds the history variables `led`, `applied` and `overwrote` to a Raft role, without changing its behaviour.
  *
- * @param node what `raft` made
+ * @param node a role created by `raftNode`
  * @example
- * const pair = system({ nodes: 1, role: withHistory(raft({ terms: 1 })), inputs: ['a'] });
+ * const pair = system({ nodes: 1, role: withHistory(raftNode({ terms: 1 })), inputs: ['a'] });
  * (run(pair).end.nodes[0].state as RaftHistory).applied   // [{ term: 1, command: 'a', in: 1 }]
  */
 export function withHistory(node: AnyRole): AnyRole {
@@ -35,12 +35,12 @@ export function withHistory(node: AnyRole): AnyRole {
     const [after, ...actions] = normalizeStep(step);
     return [{ ...after, ...historyOf(before, after) }, ...actions];
   };
-  const each = (handlers: object = {}) =>
-    Object.fromEntries(
-      Object.entries(handlers).map(([name, handler]) => [
-        name,
-        (me: Me, ...rest: unknown[]) => remember(me, handler(me, ...rest)),
-      ]),
+  const each = (handlers: object | undefined) =>
+    mapHandlers(
+      handlers,
+      (handler) =>
+        (me: Me, ...rest: unknown[]) =>
+          remember(me, handler(me, ...rest) as Step<RaftNode, unknown>),
     );
   const first = { led: [], applied: [], overwrote: false, role: 'follower', log: [] } as unknown as Me;
   return {
@@ -59,7 +59,7 @@ export function withHistory(node: AnyRole): AnyRole {
 function historyOf(before: RaftNode & RaftHistory, after: RaftNode): RaftHistory {
   const { role, currentTerm, log, commitIndex } = after;
   const isElected = role === 'leader' && before.role !== 'leader';
-  // With the command of its own client it has begun to lead.
+  // Record the log as it was before the new leader appended its own command.
   const elected = isElected ? [{ term: currentTerm, log: before.log }] : [];
   return {
     led: [...before.led, ...elected],
@@ -68,14 +68,14 @@ function historyOf(before: RaftNode & RaftHistory, after: RaftNode): RaftHistory
       ...log.slice(before.applied.length, commitIndex).map((entry) => ({ ...entry, in: currentTerm })),
     ],
     overwrote:
-      before.overwrote || (role === 'leader' && before.role === 'leader' && !begins(log, before.log)),
+      before.overwrote || (role === 'leader' && before.role === 'leader' && !startsWith(log, before.log)),
   };
 }
 
 const isSameEntry = (a: RaftEntry | undefined, b: RaftEntry | undefined): boolean =>
   a?.term === b?.term && deepEqual(a?.command, b?.command);
-/** Whether a log begins with another one. */
-const begins = (log: RaftLog, other: RaftLog): boolean =>
+/** Tests whether `other` is a prefix of `log`. */
+const startsWith = (log: RaftLog, other: RaftLog): boolean =>
   other.every((entry, i) => isSameEntry(entry, log[i]));
 
 type Node = (RaftNode & RaftHistory) | null;
@@ -99,7 +99,7 @@ const leaderAppendOnly = (at: End<Node>): boolean => !statesIn(at).some(({ overw
 const logMatching = (at: End<Node>): boolean =>
   pairs(statesIn(at)).every(([{ log: a }, { log: b }]) => {
     const last = a.findLastIndex(({ term }, i) => term === b[i]?.term);
-    return begins(b, a.slice(0, last + 1));
+    return startsWith(b, a.slice(0, last + 1));
   });
 
 /**
@@ -137,12 +137,12 @@ export const isSafe = (at: End): boolean =>
   Object.values(properties).every((holds) => holds(at as End<Node>));
 
 /**
- * The safety of Raft, by the names that its paper gives to the five properties. They are about nodes `withHistory`.
+ * The five safety properties of Raft, named as in its paper. They require roles wrapped by `withHistory`.
  *
  * Source: D. Ongaro and J. Ousterhout, "In search of an understandable consensus algorithm" (2014), figure 3.
  *
  * @example
- * const three = system({ nodes: 3, role: withHistory(raft({ terms: 1 })), inputs: ['a', 'b', 'c'] });
+ * const three = system({ nodes: 3, role: withHistory(raftNode({ terms: 1 })), inputs: ['a', 'b', 'c'] });
  * explore(three, { properties: raftSafety }).properties.every(({ verdict }) => verdict === 'holds')   // true
  */
 export const raftSafety: readonly Property[] = Object.freeze(

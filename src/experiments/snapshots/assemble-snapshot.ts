@@ -6,38 +6,38 @@ import { checkInteger, formatValue } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';
 import { cutWhen, type TimedCut } from './consistent-cut.js';
 
-/** A snapshot, put together from what each node has recorded. */
+/** A global snapshot, assembled from the nodes' recordings. */
 export interface Snapshot<State = unknown> {
   readonly number: number;
-  /** By node: the state that it recorded; undefined where it has recorded none. */
+  /** The state recorded by each node, or undefined if it has not recorded one. */
   readonly states: readonly (State | undefined)[];
-  /** The channels that were recorded, or are being recorded still, in the order of their receivers. */
+  /** The channels recorded or still being recorded, ordered by receiver. */
   readonly channels: readonly ChannelState[];
   /** Whether every node has recorded its own state and all its channels. */
   readonly finished: boolean;
 }
 
-/** What was recorded on a channel, in the order in which it came. */
+/** The messages recorded on a channel, in arrival order. */
 export interface ChannelState {
   readonly from: number;
   readonly to: number;
   readonly messages: readonly Value[];
-  /** Whether it is being recorded still. */
+  /** Whether the channel is still being recorded. */
   readonly recording: boolean;
 }
 
-/** A snapshot, and where in the run it lies. */
+/** A snapshot with its cut in the run. */
 export interface PlacedSnapshot<State = unknown> extends Snapshot<State>, TimedCut {
-  /** By node: when it had recorded all, in ms; null where it has not. The last one's is when the snapshot was there. */
+  /** The time in ms at which each node finished recording, or null. The snapshot is complete at the latest of these. */
   readonly finishedAt: readonly (number | null)[];
 }
 
 /**
- * The snapshot of that number, as far as it is recorded where the nodes stand. Outcomes and properties can ask about it.
+ * Assembles a snapshot, as far as it is recorded, from the nodes' states. Use it in outcomes and properties.
  *
- * @param end where the nodes stand, each with the role that `snapshotting` makes
- * @param number which snapshot, from 1
- * @throws ArgumentError for what is no end of a run of such nodes, or no number
+ * @param end the states of nodes wrapped by `snapshotting`
+ * @param number the snapshot number, from 1
+ * @throws ArgumentError if `end` does not hold such states, or `number` is not a positive integer
  * @example
  * const coins = role<{ coins: number }, never>({ start: ({ id }) => ({ coins: id + 5 }) });
  * const options = { topology: topology('ring', 2), initiators: [{ node: 0, at: 3 }] };
@@ -50,7 +50,7 @@ export function snapshotIn<State = unknown>(end: End, number: number): Snapshot<
   checkInteger('number of a snapshot', number, 1);
   if (!Array.isArray((end as Partial<End> | null | undefined)?.nodes)) {
     throw new ArgumentError(
-      `snapshotIn takes where the nodes stand, such as the end of a run, but was given ${formatValue(end)}.`,
+      `snapshotIn takes the states of the nodes, such as the end of a run, but was given ${formatValue(end)}.`,
     );
   }
   const recordings = end.nodes.map(({ state }, node) => recordingsIn<State>(state, node)[number]);
@@ -69,11 +69,11 @@ export function snapshotIn<State = unknown>(end: End, number: number): Snapshot<
 }
 
 /**
- * The snapshot of that number that was taken in a run, and where it lies.
+ * Assembles a snapshot taken during a run, along with its cut.
  *
- * @param run a run whose nodes have the role that `snapshotting` makes
- * @param number which snapshot, from 1
- * @throws ArgumentError for what is no such run, or no number
+ * @param run a run of nodes wrapped by `snapshotting`
+ * @param number the snapshot number, from 1
+ * @throws ArgumentError if `run` is not such a run, or `number` is not a positive integer
  * @example
  * const coins = role<{ coins: number }, never>({ start: ({ id }) => ({ coins: id + 5 }) });
  * const options = { topology: topology('ring', 2), initiators: [{ node: 0, at: 3 }] };
@@ -87,25 +87,25 @@ export function snapshotOf<State = unknown>(run: Run, number: number): PlacedSna
   const snapshot = snapshotIn<State>(requireRun('snapshotOf', run).end, number);
   const when = (holds: (mine: Recording | undefined) => boolean) =>
     cutWhen(run, (state, node) => holds(recordingsIn(state, node)[number]));
-  // A node records its own state in an event in which it does nothing else.
+  // The event in which a node records its state does not change the computation.
   const { cut, at } = when((mine) => mine !== undefined);
   const finishedAt = when((mine) => mine?.finished === true).at;
   return { ...snapshot, cut, at, finishedAt };
 }
 
-/** What is held in a snapshot: of the states, and of the messages in channels. */
+/** Functions that give the quantity held by a node's state and by a message in transit. */
 export interface Holdings<State> {
   readonly state: (state: State) => number;
   readonly message: (message: never) => number;
 }
 
 /**
- * The sum of what the recorded states and the recorded channels hold, such as the money of a bank. Where every node has
- * recorded its state, and the snapshot is right, it is what there is.
+ * Sums a quantity, such as money, over the recorded states and channels. For a complete, correct snapshot of a
+ * conserved quantity, this is the true total.
  *
- * @param snapshot by `snapshotOf` or `snapshotIn`
- * @param held `state`: how much a state holds; `message`: how much a message
- * @throws ArgumentError for what is no snapshot, or has no such functions
+ * @param snapshot from `snapshotOf` or `snapshotIn`
+ * @param held `state`: the quantity in a state; `message`: the quantity in a message
+ * @throws ArgumentError if `snapshot` is not a snapshot, or `held` lacks either function
  * @example
  * const snapshot = { number: 1, states: [{ coins: 2 }, { coins: 3 }], channels: [], finished: true };
  * totalIn(snapshot, { state: ({ coins }) => coins, message: () => 0 })   // 5
@@ -120,7 +120,7 @@ export function totalIn<State>(snapshot: Snapshot<State>, held: Holdings<State>)
   const { state, message } = (held ?? {}) as Partial<Holdings<State>>;
   if (typeof state !== 'function' || typeof message !== 'function') {
     throw new ArgumentError(
-      `totalIn takes the functions { state, message } that say how much each holds, but was given ${formatValue(held)}.`,
+      `totalIn takes the functions { state, message } that return the amount in each, but was given ${formatValue(held)}.`,
     );
   }
   const inStates = (states as Snapshot<State>['states']).map((one) => (one === undefined ? 0 : state(one)));
@@ -130,12 +130,12 @@ export function totalIn<State>(snapshot: Snapshot<State>, held: Holdings<State>)
   return [...inStates, ...inChannels].reduce((sum, one) => sum + one, 0);
 }
 
-/** What a node has recorded, by snapshot; nothing before its start. */
+/** Returns a node's recordings by snapshot number. They are empty before its start. */
 function recordingsIn<State>(state: unknown, node: number): { readonly [number: number]: Recording<State> } {
   if (state === null) return {};
   const { snapshots } = state as Partial<Snapshotting<State>>;
   if (typeof snapshots === 'object' && snapshots !== null) return snapshots;
   throw new ArgumentError(
-    `Node ${node} takes no snapshots: its role has to be made by snapshotting(…), but its state is ${formatValue(state)}.`,
+    `Node ${node} takes no snapshots: its state is ${formatValue(state)} without recordings. Wrap its role in snapshotting(…).`,
   );
 }

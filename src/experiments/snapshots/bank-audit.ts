@@ -4,11 +4,11 @@ import { ArgumentError } from '../../util/errors.js';
 import { type Snapshot, totalIn } from './assemble-snapshot.js';
 
 /**
- * Whether a snapshot of a bank is consistent, by the books alone: no account has received in it what no account has paid.
- * (`consistentCut` says the same from the events of a run; this can be asked where there is none, as in `explore`.)
+ * Tests whether a snapshot of a bank is consistent, using only its accounts: every transfer received was also paid.
+ * Unlike `consistentCut`, this needs no run, so it works under `explore`.
  *
- * @param snapshot in which every account is recorded; one that is not has neither paid nor received anything
- * @throws ArgumentError for what is no snapshot of a bank
+ * @param snapshot a snapshot of a bank. An account that is not recorded counts as having no transfers.
+ * @throws ArgumentError if the argument is not a snapshot of a bank
  * @example
  * const account = (paid: number[], received: number[]) => ({ balance: 5, paid, received });
  * const parts = { number: 1, channels: [], finished: true };
@@ -22,10 +22,10 @@ export function booksAgree(snapshot: Snapshot<Account>): boolean {
 }
 
 /**
- * The money that a snapshot of a bank shows, in accounts and under way.
+ * Sums the money in a snapshot of a bank, in accounts and in transit.
  *
- * @param snapshot by `snapshotOf` or `snapshotIn`
- * @throws ArgumentError for what is no snapshot of a bank
+ * @param snapshot from `snapshotOf` or `snapshotIn`
+ * @throws ArgumentError if the argument is not a snapshot of a bank
  * @example
  * const transfer = { type: 'Transfer', number: 1, amount: 2 };
  * const channels = [{ from: 0, to: 1, messages: [transfer], recording: false }];
@@ -40,7 +40,7 @@ export function moneyIn(snapshot: Snapshot<Account>): number {
   });
 }
 
-/** The accounts that are recorded. */
+/** Returns the recorded accounts. */
 function accountsIn(what: string, snapshot: unknown): Account[] {
   const { states, channels } = (snapshot ?? {}) as Partial<Snapshot<Account>>;
   const accounts = Array.isArray(states)

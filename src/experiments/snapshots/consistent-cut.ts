@@ -3,16 +3,16 @@ import { checkArray, checkFunction, checkInteger, checkNumber } from '../../util
 import { ArgumentError } from '../../util/errors.js';
 
 /*
- * Cuts of a run, judged by what happened and by nothing that a node has recorded.
+ * Cuts of a run. These functions use the run's events, not what the nodes recorded.
  */
 
 /**
- * A cut of a run: for each node the index of an event. What the node did in earlier events is before the cut, the rest
- * after it; null where the node never got so far, and all that it did is before it.
+ * A cut of a run: for each node, the index of its first event after the cut, or null if all of its events are before
+ * the cut.
  */
 export type Cut = readonly (number | null)[];
 
-/** A cut, and when it passes each node: in ms, or null where the node never got so far. */
+/** A cut, with the time in ms at which it crosses each node, or null if it never does. */
 export interface TimedCut {
   readonly cut: Cut;
   readonly at: readonly (number | null)[];
@@ -24,12 +24,10 @@ export interface ChosenCut<State> extends TimedCut {
 }
 
 /**
- * Cuts a run at a time of its own for each node, and reads the states there: what one learns who asks the nodes at these
- * times.
+ * Cuts a run at a given time for each node and reads the states there, as an observer who polls the nodes would.
  *
- * @param run the run that is cut
- * @param times for each node a time in ms; or one time for all. What happens at that very time is before the cut
- * @throws ArgumentError for what is no run, times that are not one a node, or a node that has not started by then
+ * @param times one time in ms per node, or one for all. An event at exactly that time is before the cut.
+ * @throws ArgumentError if `run` is not a run, there is not one time per node, or a node has not started by its time
  * @example
  * const one = run(twoGenerals({ messages: 3 }), { lose: [3] });
  * cutAt<General>(one, [2, 0]).states   // [{ arrived: 1 }, { arrived: 0 }]
@@ -38,8 +36,8 @@ export interface ChosenCut<State> extends TimedCut {
 export function cutAt<State = unknown>(run: Run, times: number | readonly number[]): ChosenCut<State> {
   const { nodes, events } = requireRun('cutAt', run);
   const given = typeof times === 'number' ? Array.from({ length: nodes }, () => times) : times;
-  const at = checkPerNodeArray('times of cutAt', nodes, given).map((ms) =>
-    checkNumber('A time of cutAt', ms, 0),
+  const at = checkPerNodeArray('The array of times passed to cutAt', nodes, given).map((ms) =>
+    checkNumber('Each time passed to cutAt', ms, 0),
   );
   const own = at.map((ms, id) => {
     const mine = events.filter(({ node }) => node === id);
@@ -47,7 +45,9 @@ export function cutAt<State = unknown>(run: Run, times: number | readonly number
   });
   const late = own.findIndex(({ last }) => last === undefined);
   if (late >= 0)
-    throw new ArgumentError(`At ${at[late]} ms node ${late} has not started, so it has no state.`);
+    throw new ArgumentError(
+      `At ${at[late]} ms node ${late} has not started, so it has no state. Choose a later time.`,
+    );
   return {
     cut: own.map(({ next }) => next?.index ?? null),
     at,
@@ -56,11 +56,10 @@ export function cutAt<State = unknown>(run: Run, times: number | readonly number
 }
 
 /**
- * Cuts a run where each node's state first has a property: the first event after which it has it, is after the cut.
+ * Cuts a run just before the first event after which each node's state satisfies `holds`.
  *
- * @param run the run that is cut
- * @param holds asked about the state after each event
- * @throws ArgumentError for what is no run, or no function
+ * @param holds a predicate on the state after each event
+ * @throws ArgumentError if `run` is not a run or `holds` is not a function
  * @example
  * const one = run(twoGenerals({ messages: 3 }), { lose: [3] });
  * const { cut, at } = cutWhen(one, ({ arrived }: General) => arrived > 0);
@@ -69,7 +68,7 @@ export function cutAt<State = unknown>(run: Run, times: number | readonly number
  */
 export function cutWhen<State>(run: Run, holds: (state: State, node: number) => boolean): TimedCut {
   const { nodes, events } = requireRun('cutWhen', run);
-  checkFunction('What cutWhen waits for', holds, 'from a state to true or false');
+  checkFunction('holds of cutWhen', holds, 'from a state to true or false');
   const first = Array.from({ length: nodes }, (_, id) =>
     events.find(({ node, after }) => node === id && holds(after as State, id)),
   );
@@ -77,12 +76,10 @@ export function cutWhen<State>(run: Run, holds: (state: State, node: number) => 
 }
 
 /**
- * The messages that were received before a cut and sent after it: the effect is there, its cause is not. A cut without
- * any is consistent.
+ * Lists the orphan messages of a cut: those received before it but sent after it. A cut without orphans is consistent.
  *
- * @param run the run that is cut
  * @param cut for each node the index of its first event after the cut, or null
- * @throws ArgumentError for what is no run, or a cut that does not fit it
+ * @throws ArgumentError if `run` is not a run or the cut does not fit it
  * @example
  * const one = run(twoGenerals({ messages: 1 }), { lose: [] });
  * // Events: A starts, and sends; B starts; B gets the message.
@@ -94,12 +91,11 @@ export function orphans(run: Run, cut: Cut): RunMessage[] {
 }
 
 /**
- * Whether a cut is consistent: no message was received before it that was sent after it. Then all nodes could have stood
- * there at one time.
+ * Tests whether a cut is consistent: no message is received before it and sent after it. A consistent cut is a global
+ * state that could have occurred.
  *
- * @param run the run that is cut
  * @param cut for each node the index of its first event after the cut, or null
- * @throws ArgumentError for what is no run, or a cut that does not fit it
+ * @throws ArgumentError if `run` is not a run or the cut does not fit it
  * @example
  * const one = run(twoGenerals({ messages: 1 }), { lose: [] });
  * consistentCut(one, [0, 3])   // false: B has what A has not sent
@@ -110,7 +106,7 @@ export function consistentCut(run: Run, cut: Cut): boolean {
 }
 
 function orphansOf(what: string, run: Run, cut: Cut): RunMessage[] {
-  const { isBefore } = cutting(what, run, cut);
+  const { isBefore } = checkCut(what, run, cut);
   return run.messages.filter(
     ({ from, to, sentBy, receivedBy }) =>
       sentBy !== null && receivedBy !== null && !isBefore(from, sentBy) && isBefore(to, receivedBy),
@@ -118,18 +114,16 @@ function orphansOf(what: string, run: Run, cut: Cut): RunMessage[] {
 }
 
 /**
- * The messages that cross a cut: sent before it and not received before it, nor lost. They are what the channels hold
- * there.
+ * Lists the messages in transit at a cut: sent before it, not received before it, and not lost.
  *
- * @param run the run that is cut
  * @param cut for each node the index of its first event after the cut, or null
- * @throws ArgumentError for what is no run, or a cut that does not fit it
+ * @throws ArgumentError if `run` is not a run or the cut does not fit it
  * @example
  * const one = run(twoGenerals({ messages: 1 }), { lose: [] });
  * crossing(one, [1, 2]).map(({ number }) => number)   // [1]
  */
 export function crossing(run: Run, cut: Cut): RunMessage[] {
-  const { isBefore } = cutting('crossing', run, cut);
+  const { isBefore } = checkCut('crossing', run, cut);
   return run.messages.filter(
     ({ from, to, sentBy, receivedBy, lost }) =>
       !lost &&
@@ -138,18 +132,20 @@ export function crossing(run: Run, cut: Cut): RunMessage[] {
   );
 }
 
-/** The cut, checked: whether an event of a node is before it. */
-function cutting(what: string, run: Run, cut: Cut): { isBefore: (node: number, event: number) => boolean } {
+/** Validates a cut and returns a test for whether an event is before it. */
+function checkCut(what: string, run: Run, cut: Cut): { isBefore: (node: number, event: number) => boolean } {
   const { nodes, events } = requireRun(what, run);
-  const checked = checkPerNodeArray(`The cut of ${what}`, nodes, cut).map((place, node) =>
-    place === null ? Infinity : checkInteger(`The cut of ${what} at node ${node}`, place, 0, events.length),
+  const checked = checkPerNodeArray(`The cut passed to ${what}`, nodes, cut).map((index, node) =>
+    index === null
+      ? Infinity
+      : checkInteger(`The cut passed to ${what} at node ${node}`, index, 0, events.length),
   );
   return { isBefore: (node, event) => event < (checked[node] as number) };
 }
 
-/** The places of a cut, one for each node; `what` is how the cut is called. */
+/** Checks for an array with one entry per node. */
 export function checkPerNodeArray(what: string, nodes: number, given: unknown): readonly unknown[] {
-  const places = checkArray(what, given);
-  if (places.length === nodes) return places;
-  throw new ArgumentError(`${what} must have ${nodes} places, one a node, but has ${places.length}.`);
+  const entries = checkArray(what, given);
+  if (entries.length === nodes) return entries;
+  throw new ArgumentError(`${what} must have ${nodes} entries, one per node, but has ${entries.length}.`);
 }

@@ -2,7 +2,7 @@ import { flip } from '../../model/actions.js';
 import type { AnyRole, Role, Self, Step } from '../../model/role.js';
 import type { MarkerMessage, Snapshotting } from '../../protocols/snapshots/chandy-lamport.js';
 
-/** A node at which a marker is arriving, or is not. */
+/** A node's state, with the marker whose loss is being decided. */
 interface Arriving extends Snapshotting {
   readonly arriving?: { readonly marker: MarkerMessage; readonly from: number };
 }
@@ -10,11 +10,10 @@ interface Arriving extends Snapshotting {
 const LOST = 'marker lost';
 
 /**
- * A node at which markers are lost, and nothing else: the network loses messages of all kinds alike. Whether one is lost
- * is decided where it arrives, by a flip of its own, before anything else happens. So each marker that is sent arrives
- * with probability 1 − loss, whatever becomes of the others, and each counts as sent.
+ * Wraps a role so that it loses markers only, which the network cannot do because it treats all messages alike. The
+ * receiver flips a coin as each marker arrives, so markers are lost independently and all count as sent.
  *
- * @param role made by `snapshotting`
+ * @param role a role created by `snapshotting`
  * @param loss from 0 to 1
  */
 export function withMarkerLoss<State, Message extends { readonly type: string }>(

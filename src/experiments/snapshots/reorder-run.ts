@@ -10,31 +10,31 @@ import { ArgumentError } from '../../util/errors.js';
 import { type PlacedSnapshot, snapshotOf } from './assemble-snapshot.js';
 import { type Cut, orphans } from './consistent-cut.js';
 
-/** A run of the computation alone, in which all that was before the cut of a snapshot happens first. */
+/** A run of the bare computation, reordered so that all events before a snapshot's cut come first. */
 export interface Reordered {
-  /** Whether it passes through the recorded state, and ends as the recorded run did. */
+  /** Whether the run passes through the recorded state and ends like the original. */
   readonly passes: boolean;
-  /** Why it does not; null where it does. */
+  /** The reason if it does not, and otherwise null. */
   readonly why: string | null;
-  /** So far as it could be made. Its times are 0, 1, 2, …, one a move. */
+  /** The reordered run, as far as it could be replayed. Its moves have the times 0, 1, 2, … */
   readonly run: Run;
-  /** How many moves come before the cut: between this time and the one before, all stand as was recorded. */
+  /** The number of moves before the cut. The recorded state occurs just before this time. */
   readonly at: number;
-  /** The cut of this run, straight: for each node its first event from that time on. */
+  /** The vertical cut of this run: each node's first event from time `at` on. */
   readonly cut: Cut;
 }
 
 /**
- * Shows that a recorded state could have been met: takes the events of a run apart, lets those before the cut happen
- * first and those after it then, each in the order in which they happened, and replays that with the computation alone.
- * Where the snapshot is right it can be replayed, stands in between exactly as was recorded, and ends as the run did.
+ * Demonstrates that a recorded state could have occurred. Moves the events before the snapshot's cut ahead of those
+ * after it, keeping their relative order, and replays them on the bare computation. For a correct snapshot the replay
+ * succeeds, passes through the recorded state, and ends like the original run.
  *
  * Source: K. M. Chandy and L. Lamport, "Distributed snapshots" (1985), section 4, the theorem.
  *
- * @param run a run whose nodes have the role that `snapshotting` makes of the computation's
- * @param number which snapshot, from 1
- * @param computation the system without the snapshots: the same nodes, inputs and network
- * @throws ArgumentError for what is no such run or no system, or a snapshot that some node has not recorded
+ * @param run a run of the computation wrapped by `snapshotting`
+ * @param number the snapshot number, from 1
+ * @param computation the same system without `snapshotting`
+ * @throws ArgumentError if `run` or `computation` is invalid, or some node has not recorded the snapshot
  * @example
  * const options = { topology: topology('ring', 3), hold: 1, passes: 9 };
  * const alone = system({ nodes: 3, role: tokenRing(options), network: { fifo: true } });
@@ -45,15 +45,15 @@ export interface Reordered {
  */
 export function reordered(run: Run, number: number, computation: System): Reordered {
   const snapshot = snapshotOf(requireRun('reordered', run), number);
-  const cut = snapshot.cut.map((place, node) => place ?? refuse(number, node));
+  const cut = snapshot.cut.map((place, node) => place ?? throwIncomplete(number, node));
   checkSystem('reordered', computation);
   if (computation.nodes !== run.nodes) {
     throw new ArgumentError(
-      `The run of reordered has ${run.nodes} nodes, but the computation ${computation.nodes}.`,
+      `The run passed to reordered has ${run.nodes} nodes, but the computation has ${computation.nodes}. Pass the same system without snapshotting.`,
     );
   }
 
-  const own = run.events.filter(isOfTheComputation);
+  const own = run.events.filter(isComputationEvent);
   const [before, after] = [true, false].map((wanted) =>
     extractMoves({
       ...run,
@@ -78,16 +78,16 @@ export function reordered(run: Run, number: number, computation: System): Reorde
     const ownEnd = run.end.nodes.map(({ state }) => (state as Snapshotting | null)?.own ?? null);
     return statesDiffer('at the end', ownEnd, replayed.run());
   });
-  const made = replayed.run();
-  const straight = Array.from({ length: made.nodes }, (_, id) => {
-    const first = made.events.find(({ node, time }) => node === id && time >= before.length);
+  const replay = replayed.run();
+  const vertical = Array.from({ length: replay.nodes }, (_, id) => {
+    const first = replay.events.find(({ node, time }) => node === id && time >= before.length);
     return first?.index ?? null;
   });
-  return { passes: why === null, why, run: made, at: before.length, cut: straight };
+  return { passes: why === null, why, run: replay, at: before.length, cut: vertical };
 }
 
-/** What the computation saw: neither markers nor the timers on which snapshots begin. */
-const isOfTheComputation = ({ kind, name, message }: RunEvent): boolean =>
+/** Excludes markers and the timers that start snapshots. */
+const isComputationEvent = ({ kind, name, message }: RunEvent): boolean =>
   kind === 'timer'
     ? !/^snapshot \d+$/.test(name as string)
     : kind !== 'message' || (message as { readonly type: string }).type !== 'Marker';
@@ -101,14 +101,16 @@ function attempt(replaying: () => string | null): string | null {
   }
 }
 
-function differenceFrom({ states, channels }: PlacedSnapshot, made: Run): string | null {
-  const different = statesDiffer('at the cut', states, made);
+function differenceFrom({ states, channels }: PlacedSnapshot, replay: Run): string | null {
+  const different = statesDiffer('at the cut', states, replay);
   if (different !== null) return different;
-  const underWay = made.messages.filter(({ arrived, lost }) => arrived === null && !lost);
+  const inTransit = replay.messages.filter(({ arrived, lost }) => arrived === null && !lost);
   const channelText = (messages: readonly Value[]) => canonicalJson(messages, 'messages');
-  for (let from = 0; from < made.nodes; from++) {
-    for (let to = 0; to < made.nodes; to++) {
-      const held = underWay.filter((one) => one.from === from && one.to === to).map(({ message }) => message);
+  for (let from = 0; from < replay.nodes; from++) {
+    for (let to = 0; to < replay.nodes; to++) {
+      const held = inTransit
+        .filter((one) => one.from === from && one.to === to)
+        .map(({ message }) => message);
       const recorded = channels.find((one) => one.from === from && one.to === to)?.messages ?? [];
       if (channelText(held) === channelText(recorded)) continue;
       return `the channel from node ${from} to node ${to} holds ${channelText(held)}, but ${channelText(recorded)} was recorded`;
@@ -117,14 +119,14 @@ function differenceFrom({ states, channels }: PlacedSnapshot, made: Run): string
   return null;
 }
 
-function statesDiffer(when: string, wanted: readonly unknown[], made: Run): string | null {
-  for (const [node, { state }] of made.end.nodes.entries()) {
+function statesDiffer(when: string, wanted: readonly unknown[], replay: Run): string | null {
+  for (const [node, { state }] of replay.end.nodes.entries()) {
     const [is, was] = [canonicalJson(state, 'a state'), canonicalJson(wanted[node], 'a state')];
-    if (is !== was) return `node ${node} stands at ${is} ${when}, and not at ${was}`;
+    if (is !== was) return `node ${node} has the state ${is} ${when}, instead of ${was}`;
   }
   return null;
 }
 
-function refuse(number: number, node: number): never {
-  throw new ArgumentError(`Snapshot ${number} is not all there: node ${node} has not recorded its state.`);
+function throwIncomplete(number: number, node: number): never {
+  throw new ArgumentError(`Snapshot ${number} is incomplete: node ${node} has not recorded its state.`);
 }

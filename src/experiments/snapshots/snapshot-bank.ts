@@ -8,11 +8,11 @@ import { type Shape, topology } from '../../protocols/topology.js';
 import { checkArray, checkOptionNames } from '../../util/argument-checks.js';
 
 export interface SnapshotBankOptions {
-  /** What is in each account at first. Default 10. */
+  /** The initial balance of each account. Default 10. */
   readonly balance?: number;
-  /** Who takes a snapshot, and when, in ms. Default: none is taken, and the states are those of the bank alone. */
+  /** The nodes that start a snapshot, and when, in ms. By default there are none, and the role is the bare bank. */
   readonly snapshots?: readonly Initiator[];
-  /** Default: 1 to 4 ms, all equally likely. */
+  /** The message delay. Default: `uniform(1, 4)`. */
   readonly delay?: Delay;
 }
 
@@ -25,10 +25,10 @@ const TRANSFERS = [
 ];
 
 /**
- * A bank to take snapshots of: three accounts, which are all connected. One of them pays another one after 1, 2,
- * 3, 4 and 5 ms.
+ * Creates a bank of three fully connected accounts to take snapshots of. It makes one transfer at each of 1, 2, 3, 4
+ * and 5 ms.
  *
- * @throws ArgumentError for an unknown option, or an initiator that is no node
+ * @throws ArgumentError if an option is unknown or an initiator is not a node
  * @example
  * const watched = snapshotBank({ snapshots: [{ node: 0, at: 3 }] });
  * moneyIn(snapshotOf<Account>(run(watched, { seed: 1 }), 1))   // 30
@@ -45,17 +45,17 @@ export function snapshotBank(options: SnapshotBankOptions = {}): System {
 }
 
 export interface SmallSnapshotBankOptions {
-  /** Default 'complete'. */
+  /** The topology. Default 'complete'. */
   readonly channels?: Shape;
-  /** What is wrong with the rule for snapshots. Default 'none'. */
+  /** The snapshot rule to break. Default 'none'. */
   readonly mutant?: SnapshotMutant;
-  /** Whether channels keep the order of their messages. Default: they do. */
+  /** Whether channels are FIFO. Default true. */
   readonly fifo?: boolean;
 }
 
 /**
- * A bank that is small enough for `explore`: three accounts with 2 each. Nodes 0 and 1 pay 1 each, into the last of their
- * channels, and node 0 takes a snapshot.
+ * Creates a bank that is small enough for `explore`: three accounts with a balance of 2. Nodes 0 and 1 each pay 1 on
+ * their last channel, and node 0 takes a snapshot.
  *
  * @throws ArgumentError for an unknown option, shape or mutant
  * @example

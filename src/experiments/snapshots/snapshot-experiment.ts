@@ -2,18 +2,18 @@ import type { End } from '../../model/system.js';
 import { type Account, bank } from '../../protocols/snapshots/bank.js';
 import { snapshotting } from '../../protocols/snapshots/chandy-lamport.js';
 import { channelsOf, type Topology, topology, topologyShapes } from '../../protocols/topology.js';
-import { ArgumentError } from '../../util/errors.js';
 import { experiment, LOSS } from '../define-experiment.js';
+import { checkNodeCount } from '../parameter-checks.js';
 import { type Snapshot, snapshotIn } from './assemble-snapshot.js';
 import { booksAgree, moneyIn } from './bank-audit.js';
 import { withMarkerLoss } from './lossy-markers.js';
 
-/** Each account makes so many payments of 1, a ms apart, and has the money for them. */
+/** The number of payments per account. They are 1 ms apart, have the amount 1, and are all covered. */
 const PAYMENTS = 2;
 /** When snapshots are taken, in ms: between the first payments and the second. */
 const TAKEN = 1.5;
 
-/** Into each of its channels in turn. No chance in it: what is the same in all trials is worked out once. */
+/** Each node pays on its channels in rotation. The schedule is deterministic, so its steps are cached across trials. */
 const payments = ({ out }: Topology) =>
   out.flatMap((targets, from) =>
     Array.from({ length: PAYMENTS }, (_, i) => {
@@ -22,17 +22,17 @@ const payments = ({ out }: Topology) =>
     }),
   );
 
-/** What holds of all snapshots. */
+/** Creates an outcome that requires `holds` of every snapshot. */
 const ofAll = (initiators: number, holds: (snapshot: Snapshot<Account>) => boolean) => (end: End) =>
   Array.from({ length: initiators }, (_, i) => snapshotIn<Account>(end, i + 1)).every(holds);
 
 /**
- * Snapshots of a bank, whose accounts pay each other all the while, where markers are lost and no money is (slide
- * "Chandy-Lamport Distributed Snapshots"). Nodes 0, 1, … initiate, each a snapshot of its own, all at the same time.
- * With q = 1 − loss, all are `finished` with q^(channels × initiators): when every marker arrives. Those that are
- * finished are all `consistent`, and `conserved`: they show all the money.
+ * Snapshots of a running bank in which markers can be lost but payments cannot (slide "Chandy-Lamport Distributed
+ * Snapshots"). Nodes 0, 1, … each start their own snapshot at the same time. All snapshots are `finished` if every
+ * marker arrives, with probability (1 − loss)^(channels × initiators). Every finished snapshot is `consistent`, and
+ * `conserved`: it accounts for all the money.
  *
- * @throws ArgumentError, when called, for a parameter out of range, or more initiators than nodes
+ * @throws ArgumentError if a parameter is out of range, or `initiators` exceeds `nodes`
  * @example
  * snapshot({ nodes: 3, topology: 'ring', loss: 0.5 }).exact.finished                 // 0.125
  * sample(snapshot({ nodes: 4, topology: 'line', loss: 0.1 })).finished.rate          // about 0.531
@@ -50,16 +50,12 @@ export const snapshot = experiment({
       least: 1,
       most: 50,
       default: 1,
-      about: 'nodes that take a snapshot, each its own; at most all',
+      about: 'nodes that each start their own snapshot',
     },
     loss: { ...LOSS, about: 'probability that a marker is lost' },
   },
   system: ({ nodes, topology: shape, initiators, loss }, delay) => {
-    if (initiators > nodes) {
-      throw new ArgumentError(
-        `initiators of snapshot must be at most ${nodes}, as there are ${nodes} nodes, but is ${initiators}.`,
-      );
-    }
+    checkNodeCount('initiators of snapshot', initiators, nodes);
     const channels = topology(shape, nodes);
     const balances = Array.from({ length: nodes }, () => PAYMENTS);
     const branch = bank({ topology: channels, balances, transfers: payments(channels) });
@@ -67,7 +63,7 @@ export const snapshot = experiment({
     return {
       nodes,
       role: withMarkerLoss(snapshotting(branch, { topology: channels, initiators: takers }), loss),
-      // The network itself loses nothing on any link. (One rate for all would be an unknown to solve for.)
+      // The network is lossless. A matrix is used because `solve` would treat a single rate as an unknown.
       network: { fifo: true, delay, loss: channels.out.map(() => channels.out.map(() => 0)) },
       outcomes: {
         finished: ofAll(initiators, ({ finished }) => finished),
@@ -81,7 +77,7 @@ export const snapshot = experiment({
     consistent: 1,
     conserved: 1,
   }),
-  // All that is sent but the payments, of which there are always as many.
+  // Every message is a marker, except for the fixed number of payments.
   means: ({ nodes }, { trials, traffic }) => ({
     markers: (traffic.sent - trials * nodes * PAYMENTS) / trials,
   }),

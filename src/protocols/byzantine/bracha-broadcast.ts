@@ -5,9 +5,10 @@ import { checkInteger } from '../../util/argument-checks.js';
 import type { Bit } from '../consensus/candidates.js';
 
 /*
- * Reliable broadcast (G. Bracha, "Asynchronous Byzantine agreement protocols", Information and Computation 75 (1987)): node 0
- * tells everyone a bit. There is no clock: nobody waits for a time, but for so many others. With k traitors among more than 3k
- * nodes, all loyal nodes deliver the same bit or none does; and node 0's, if it is loyal.
+ * Reliable broadcast (G. Bracha, "Asynchronous Byzantine agreement protocols", Information and Computation 75 (1987)).
+ * Node 0 broadcasts a bit. The protocol is asynchronous: nodes wait for quorums, never for timeouts. With k traitors
+ * among more than 3k nodes, either all loyal nodes deliver the same bit or none delivers. If node 0 is loyal, they
+ * deliver its bit.
  *
  * 1. The sender sends Initial to everyone.
  * 2. On Initial, or Echo from more than (n + k)/2 nodes, or Ready from k + 1: send Echo to everyone, once.
@@ -27,16 +28,17 @@ export interface BrachaNode {
   readonly input: Bit | null;
   readonly echoed: boolean;
   readonly ready: boolean;
-  /** Who has sent Echo, and Ready, for 0 and for 1. */
+  /** The senders of Echo and of Ready, indexed by bit. */
   readonly echoes: readonly [Voters, Voters];
   readonly readies: readonly [Voters, Voters];
 }
 
 /**
- * A node of Bracha's reliable broadcast. Node 0 is the sender, and its input the bit; to deliver is to decide.
+ * Creates a node of Bracha's reliable broadcast. Node 0 is the sender, and its input is the bit. A node delivers by
+ * deciding.
  *
- * @param traitors k: how many it is made for
- * @throws ArgumentError where that is no whole number of at least 0
+ * @param traitors k, the number of traitors to tolerate
+ * @throws ArgumentError unless `traitors` is an integer of at least 0
  * @example
  * const four = system({ nodes: 4, role: brachaNode(1), inputs: [1, null, null, null] });
  * const { end, messages } = run(four);
@@ -45,7 +47,7 @@ export interface BrachaNode {
  */
 export function brachaNode(traitors: number): Role<BrachaNode, BrachaMessage, Bit> {
   checkInteger('traitors of brachaNode', traitors, 0);
-  /** What is to be done after something was heard about a bit. */
+  /** Applies rules 2 to 4 after a message about `bit`. */
   const react = (me: BrachaNode, bit: Bit, isInitial: boolean, self: Self) => {
     const [echoes, readies] = [me.echoes[bit].length, me.readies[bit].length];
     const enough = echoes > (self.nodes + traitors) / 2 || readies > traitors;
@@ -59,7 +61,7 @@ export function brachaNode(traitors: number): Role<BrachaNode, BrachaMessage, Bi
       ...actions,
     ] as const;
   };
-  const heard = ([zeros, ones]: readonly [Voters, Voters], bit: Bit, from: number) =>
+  const addVoter = ([zeros, ones]: readonly [Voters, Voters], bit: Bit, from: number) =>
     bit === 0 ? ([withVoter(zeros, from), ones] as const) : ([zeros, withVoter(ones, from)] as const);
   return role<BrachaNode, BrachaMessage, Bit>({
     start: (self) => {
@@ -77,9 +79,9 @@ export function brachaNode(traitors: number): Role<BrachaNode, BrachaMessage, Bi
     on: {
       Initial: (me, { bit }, from, self) => (from === SENDER ? react(me, bit, true, self) : me),
       Echo: (me, { bit }, from, self) =>
-        react({ ...me, echoes: heard(me.echoes, bit, from) }, bit, false, self),
+        react({ ...me, echoes: addVoter(me.echoes, bit, from) }, bit, false, self),
       Ready: (me, { bit }, from, self) =>
-        react({ ...me, readies: heard(me.readies, bit, from) }, bit, false, self),
+        react({ ...me, readies: addVoter(me.readies, bit, from) }, bit, false, self),
     },
   });
 }

@@ -1,2 +1,2 @@
-/** The curve of the signatures, in a module of its own: a protocol that is sent elsewhere names it, as it is too large to come along. */
+/** Ed25519 has its own module so that a serialized protocol can refer to it by name. It is too large to copy. */
 export { ed25519 } from '@noble/curves/ed25519.js';

@@ -5,24 +5,24 @@ import { checkNumber } from '../../util/argument-checks.js';
 import type { Bit, Vote } from '../consensus/candidates.js';
 
 /*
- * The majority vote of the slide "Byzantine Failures": what the nodes that work say is imposed upon the whole system, as they
- * are more than half of it. That is right where nodes only stop: with k that stop, 2k + 1 nodes are enough.
+ * The majority vote of the slide "Byzantine Failures": the working nodes outvote the rest because they are more than
+ * half of the system. This is correct for crash faults, where 2k + 1 nodes tolerate k crashes.
  */
 
-/** A voter: its own bit, and who has said 1, itself included. */
+/** The state of a voter: its own bit, and the nodes that voted 1, including itself. */
 export interface Voter {
   readonly input: Bit;
   readonly ones: Voters;
 }
 
 /**
- * "Tell everyone your bit. When time is up, decide 1 if more than half of the whole system say 1, and else 0." Who says
- * nothing counts as a 0.
+ * Creates a role that broadcasts its bit and, at the deadline, decides 1 if more than half of all nodes voted 1, and 0
+ * otherwise. A missing vote counts as 0.
  *
  * Source: the slide "Byzantine Failures".
  *
- * @param deadline in ms: longer than a message takes
- * @throws ArgumentError where that is no number of at least 0
+ * @param deadline in ms. Must exceed the longest message delay.
+ * @throws ArgumentError unless `deadline` is a finite number of at least 0
  * @example
  * const faults = { crash: [{ node: 2, at: 0 }] };
  * const three = system({ nodes: 3, role: majorityVoter(2), inputs: [1, 1, 1], faults });

@@ -14,51 +14,51 @@ import {
 } from './relay-paths.js';
 
 /*
- * Oral messages (L. Lamport, R. Shostak and M. Pease, "The Byzantine generals problem", ACM TOPLAS 4 (1982)): 1 is attack,
- * 0 is retreat.
+ * Oral messages (L. Lamport, R. Shostak and M. Pease, "The Byzantine generals problem", ACM TOPLAS 4 (1982)). 1 is
+ * attack and 0 is retreat.
  *
- * OM(0): the commander sends its order to every lieutenant, who obeys it.
- * OM(m): the commander sends its order to every lieutenant. Each passes it on to the others, as the commander of an
- * OM(m − 1) among them; and obeys the majority of what it was told by the commander and by the others.
+ * - OM(0): the commander sends its order to every lieutenant, who obeys it.
+ * - OM(m): the commander sends its order to every lieutenant. Each relays it to the others as the commander of an OM(m
+ *   − 1), and obeys the majority of the values from the commander and the others.
  *
- * Who says nothing has said 0, and a tie is a 0. So a lieutenant must know when it would have heard: rounds have a length,
- * and no message takes as long.
+ * Silence and ties count as 0. To detect silence, rounds have a fixed length that exceeds every message delay.
  *
- * Unfolded, that is m + 1 rounds, in each of which everybody passes on all that it heard in the one before, but not to those
- * whom it has come through. All that one tells another in a round goes in one message, with a letter for each order. The
- * paper counts orders: letters.
+ * Unrolled, this is m + 1 rounds. In each, a node relays everything it received in the previous round to the nodes not
+ * yet on the order's path. All orders from one node to another in a round share one message, with one character per
+ * order. The paper's message counts refer to orders.
  */
 
 export interface OrdersMessage {
   readonly type: 'Orders';
-  /** '1' or '0' for each order, as `pathsTo` has them. */
+  /** One character, '1' or '0', per order, in the order of `pathsTo`. */
   readonly orders: string;
 }
 
-/** One of the generals, the commander or a lieutenant. */
+/** The state of a commander or lieutenant. */
 export interface OralGeneral {
-  /** The orders that it has heard, a text for each round. */
+  /** The orders received, as one string per round. */
   readonly heard: readonly string[];
   /**
-   * In the last round nothing is passed on any more, and only majorities matter. So the orders of the round before become votes:
-   * how many say 1, itself included (a character: see `digit`), or + or − once it is certain that most do, or do not. Before: empty.
+   * Empty until the last round, in which nothing is relayed and only majorities matter. It then holds one tally per
+   * order of the previous round: the number of votes for 1, including its own (see `digit`), or + or − once the
+   * majority is certain.
    */
   readonly votes: string;
-  /** Who has spoken in this round. No one is heard twice. */
+  /** The senders heard in this round. Later messages from them are ignored. */
   readonly spoken: Voters;
 }
 
 const Orders = (orders: string): OrdersMessage => ({ type: 'Orders', orders });
 
 /**
- * One of the generals of OM(m). Node 0 is the commander, and its input is the order, 1 or 0. Each decides what it does in
- * the end.
+ * Creates a general of the oral messages algorithm OM(m). Node 0 is the commander, and its input is the order, 1 or 0.
+ * Each general decides the order it obeys.
  *
  * Source: L. Lamport, R. Shostak and M. Pease, "The Byzantine generals problem", ACM TOPLAS 4 (1982), algorithm OM(m).
  *
- * @param depth m: how many traitors it is made for, and how often orders are passed on; from 0 to nodes − 2
- * @param round how long a round is, in ms: longer than a message takes
- * @throws ArgumentError where depth is no whole number of at least 0, or round no number of at least 0
+ * @param depth m, the number of relay rounds and of traitors to tolerate, from 0 to nodes − 2
+ * @param round the length of a round, in ms. Must exceed the longest message delay.
+ * @throws ArgumentError if `depth` or `round` is out of range
  * @example
  * const four = system({ nodes: 4, role: oralGeneral(1, 2), inputs: [1, null, null, null] });
  * const { end, messages } = run(four);
@@ -81,21 +81,21 @@ export function oralGeneral(depth: number, round: number): Role<OralGeneral, Ord
       Orders: (me, { orders }, from, { id, nodes }) => {
         const isLast = me.votes !== '';
         const now = isLast ? me.heard.length : me.heard.length - 1;
-        const places = isLast ? indexesWithout(id, nodes, now, from) : indexesFrom(id, nodes, now, from);
-        // A traitor may say anything, at any time: what is no answer in this round is none.
+        const indexes = isLast ? indexesWithout(id, nodes, now, from) : indexesFrom(id, nodes, now, from);
+        // A traitor may send anything at any time, so ignore messages that do not fit this round.
         const spoken = withVoter(me.spoken, from);
-        if (spoken === me.spoken || orders.length !== places.length || /[^01]/.test(orders)) return me;
+        if (spoken === me.spoken || orders.length !== indexes.length || /[^01]/.test(orders)) return me;
         if (!isLast) {
-          const last = changed(me.heard[now] as string, places, (_, i) => orders[i] as string);
+          const last = replaceAt(me.heard[now] as string, indexes, (_, i) => orders[i] as string);
           return { ...me, spoken, heard: [...me.heard.slice(0, -1), last] };
         }
         const paths = pathsTo(id, nodes, now);
-        const votes = changed(me.votes, places, (vote, i) => {
-          const path = paths[places[i] as number] as Path;
-          // Of those who speak about an order, all but the ones that it has gone through.
+        const votes = replaceAt(me.votes, indexes, (vote, i) => {
+          const path = paths[indexes[i] as number] as Path;
+          // Nodes on an order's path do not vote on it.
           const heard = spoken.length - path.filter((one) => spoken.includes(one)).length;
           const left = nodes - 1 - path.length - heard;
-          return counted(vote, orders[i] as string, left, nodes - 1 - now);
+          return addVote(vote, orders[i] as string, left, nodes - 1 - now);
         });
         return { ...me, spoken, votes };
       },
@@ -116,7 +116,7 @@ export function oralGeneral(depth: number, round: number): Role<OralGeneral, Ord
               to,
               Orders(
                 indexesWithout(self.id, self.nodes, now, to)
-                  .map((place) => last[place])
+                  .map((index) => last[index])
                   .join(''),
               ),
             ),
@@ -127,16 +127,16 @@ export function oralGeneral(depth: number, round: number): Role<OralGeneral, Ord
   });
 }
 
-/** From the last round to the first: for each order the majority of what was heard itself, and what others say about it. */
+/** Folds the order tree from the last round to the first, taking the majority of each order and its relayed copies. */
 function majorities({ heard, votes }: OralGeneral, { id, nodes }: Self): Bit {
-  // Who has said nothing has said 0. So where most did not say 1 for certain, they did not.
+  // Silence counts as 0, so a tally that is not certainly 1 is 0.
   let values = [...(votes === '' ? (heard[0] as string) : votes)].map(
     (vote): Bit => (vote === (votes === '' ? '1' : '+') ? 1 : 0),
   );
   for (let round = heard.length - 1; round >= 0 && votes !== ''; round--) {
     const about = childIndexes(id, nodes, round);
-    values = [...(heard[round] as string)].map((own, place) => {
-      const others = (about[place] as number[]).map((other) => values[other] as Bit);
+    values = [...(heard[round] as string)].map((own, index) => {
+      const others = (about[index] as number[]).map((other) => values[other] as Bit);
       const ones = others.reduce<number>((sum, one) => sum + one, Number(own));
       return ones > (others.length + 1) / 2 ? 1 : 0;
     });
@@ -144,21 +144,25 @@ function majorities({ heard, votes }: OralGeneral, { id, nodes }: Self): Bit {
   return values[0] as Bit;
 }
 
-/** A text with other letters in some places. */
-function changed(text: string, places: readonly number[], to: (letter: string, i: number) => string): string {
+/** Replaces the characters at the given indexes. */
+function replaceAt(
+  text: string,
+  indexes: readonly number[],
+  to: (letter: string, i: number) => string,
+): string {
   const letters = [...text];
-  for (const [i, place] of places.entries()) letters[place] = to(letters[place] as string, i);
+  for (const [i, index] of indexes.entries()) letters[index] = to(letters[index] as string, i);
   return letters.join('');
 }
 
-/** A number as one character, from '0' and '1' on: those two are the votes that one has heard oneself. */
+/** Encodes a count as one character, starting at '0', so that a received order is also its own initial tally. */
 const digit = (number: number): string => String.fromCharCode(ZERO + number);
 const ZERO = '0'.charCodeAt(0);
 
-/** A vote after one more has spoken: `left` have not yet, `of` so many in all. */
-function counted(vote: string, says: string, left: number, of: number): string {
+/** Adds one vote to a tally. `left` of the `total` voters have not voted yet. */
+function addVote(vote: string, bit: string, left: number, total: number): string {
   if (vote === '+' || vote === '−') return vote;
-  const ones = vote.charCodeAt(0) - ZERO + Number(says);
-  if (ones > of / 2) return '+';
-  return ones + left > of / 2 ? digit(ones) : '−';
+  const ones = vote.charCodeAt(0) - ZERO + Number(bit);
+  if (ones > total / 2) return '+';
+  return ones + left > total / 2 ? digit(ones) : '−';
 }

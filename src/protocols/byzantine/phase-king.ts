@@ -5,14 +5,14 @@ import { checkInteger, checkNumber } from '../../util/argument-checks.js';
 import type { Bit } from '../consensus/candidates.js';
 
 /*
- * The phase king, in its simple form (P. Berman and J. A. Garay, 1989; as textbooks have it): consensus on a bit with k traitors
- * among more than 4k nodes, by messages of one bit.
+ * The phase king algorithm in its simple textbook form (P. Berman and J. A. Garay, 1989): binary consensus with k
+ * traitors among more than 4k nodes, using one-bit messages.
  *
- * There are k + 1 phases of two rounds, each with a king: node 0, then node 1, and so on. So one king is loyal.
+ * There are k + 1 phases of two rounds. Node i is the king of phase i, so at least one king is loyal.
  *
- * 1. Everyone tells everyone its preference, and takes over what most say.
- * 2. The king tells everyone what most say to it. Who has heard its own from more than n/2 + k nodes keeps it; all others obey
- *    the king.
+ * 1. Every node broadcasts its preference and adopts the majority.
+ * 2. The king broadcasts its majority. A node keeps its preference if more than n/2 + k nodes voted for it, and
+ *    otherwise adopts the king's.
  */
 
 export type PhaseKingMessage =
@@ -22,22 +22,23 @@ export type PhaseKingMessage =
 export interface PhaseKingNode {
   readonly input: Bit;
   readonly preference: Bit;
-  /** From 0: also the number of the king. */
+  /** The phase, from 0. It is also the id of the king. */
   readonly phase: number;
-  /** Who has said 1 in this phase, itself included. */
+  /** The nodes that voted 1 in this phase, including itself. */
   readonly ones: Voters;
-  /** Whether so many had the same preference that the king is not asked. */
+  /** Whether the majority was large enough to ignore the king. */
   readonly sure: boolean;
-  /** What the king has said. Who says nothing has said 0. */
+  /** The king's bit. Silence counts as 0. */
   readonly king: Bit;
 }
 
 /**
- * A node of the simple phase king. Its input is its first preference; in the end it decides.
+ * Creates a node of the simple phase king algorithm. Its input is its initial preference, and it decides after the last
+ * phase.
  *
- * @param traitors k: how many it is made for; there are k + 1 phases
- * @param round how long a round is, in ms: longer than a message takes
- * @throws ArgumentError where traitors is no whole number of at least 0, or round no number of at least 0
+ * @param traitors k, the number of traitors to tolerate. There are k + 1 phases.
+ * @param round the length of a round, in ms. Must exceed the longest message delay.
+ * @throws ArgumentError if `traitors` or `round` is out of range
  * @example
  * const five = system({ nodes: 5, role: phaseKingNode(1, 2), inputs: [0, 1, 1, 0, 1] });
  * const { end, messages } = run(five);
@@ -61,7 +62,7 @@ export function phaseKingNode(traitors: number, round: number): Role<PhaseKingNo
       King: (me, { bit }, from) => (from === me.phase ? { ...me, king: bit === 1 ? 1 : 0 } : me),
     },
     timer: {
-      // 1. What most say, and how many they are.
+      // 1. Adopt the majority and note its size.
       preferences: (me, { id, nodes }) => {
         const ones = me.ones.length;
         const preference = ones > nodes / 2 ? 1 : 0;
@@ -75,7 +76,7 @@ export function phaseKingNode(traitors: number, round: number): Role<PhaseKingNo
             ]
           : [counted, setTimer('king', round)];
       },
-      // 2. Who is not sure obeys the king.
+      // 2. Without a large majority, adopt the king's bit.
       king: (me, { id }) => {
         const preference = me.sure ? me.preference : me.king;
         const now = { ...me, preference, phase: me.phase + 1 };

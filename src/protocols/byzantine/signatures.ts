@@ -4,13 +4,13 @@ import { markAsCache } from '../../util/cache-marker.js';
 import { ed25519 } from './ed25519.js';
 
 /*
- * Signatures of nodes. Each has a key of its own, made from its number: the same on every machine, as everything here, and so no
- * secret to anyone but the nodes of a simulation.
+ * Node signatures. Each key is derived from the node's id so that results are reproducible. The keys are not secret
+ * outside a simulation.
  */
 
-/** How a text is signed, and how one finds out whether a signature is good. */
+/** A signature scheme. */
 export interface Signing {
-  /** The signature of that node, which must be the one that signs. */
+  /** Signs `text` with the key of `node`, which must be the calling node. */
   readonly sign: (node: number, text: string) => string;
   readonly isSignedBy: (node: number, text: string, signature: string) => boolean;
 }
@@ -19,10 +19,11 @@ export const signatureKinds = ['ed25519', 'symbolic'] as const;
 export type SignatureKind = (typeof signatureKinds)[number];
 
 /**
- * Signatures for a protocol of yours. A node signs with its own number; whoever gets a signature checks it.
+ * Returns a signature scheme for use in your own protocol. A node signs with its own id, and the receiver verifies.
  *
- * @param kind 'ed25519': 128 hexadecimal digits; or 'symbolic' for speed, which anybody could make, but none of our traitors does
- * @throws ArgumentError for another word
+ * @param kind 'ed25519' for real signatures of 128 hexadecimal digits, or 'symbolic' for fast ones. Symbolic signatures
+ *   are forgeable, but the library's traitors never forge them.
+ * @throws ArgumentError for any other `kind`
  * @example
  * const { sign, isSignedBy } = signingWith('ed25519');
  * const signature = sign(0, 'attack');
@@ -30,7 +31,7 @@ export type SignatureKind = (typeof signatureKinds)[number];
  */
 export function signingWith(kind: SignatureKind): Signing {
   const { sign, isSignedBy } =
-    checkChoice('the kind of signingWith', kind, signatureKinds) === 'ed25519' ? REAL : SYMBOLIC;
+    checkChoice('kind of signingWith', kind, signatureKinds) === 'ed25519' ? REAL : SYMBOLIC;
   return {
     sign: (node, text) => {
       const signature = sign(node, text);
@@ -49,23 +50,23 @@ const SYMBOLIC: Signing = {
 const secretKey = (node: number): Uint8Array => new Uint8Array(32).fill(node + 1);
 const bytes = (text: string): Uint8Array => new TextEncoder().encode(text);
 
-/** A signature takes a millisecond, and the same ones come again and again: each is worked out once. */
+/** Signing takes about a millisecond and the same signatures recur, so results are cached. */
 const signatures = markAsCache(new Map<string, string>());
 const verdicts = markAsCache(new Map<string, boolean>());
 const publicKeys = markAsCache(new Map<number, Uint8Array>());
-const MOST_REMEMBERED = 100_000;
+const MAX_CACHE_SIZE = 100_000;
 
 const REAL: Signing = {
   sign: (node, text) =>
-    remembered(signatures, `${node} ${text}`, () =>
+    cached(signatures, `${node} ${text}`, () =>
       Array.from(ed25519.sign(bytes(text), secretKey(node)), (byte) =>
         byte.toString(16).padStart(2, '0'),
       ).join(''),
     ),
   isSignedBy: (node, text, signature) => {
     if (!/^[0-9a-f]{128}$/.test(signature)) return false;
-    const publicKey = remembered(publicKeys, node, () => ed25519.getPublicKey(secretKey(node)));
-    return remembered(verdicts, `${node} ${signature} ${text}`, () =>
+    const publicKey = cached(publicKeys, node, () => ed25519.getPublicKey(secretKey(node)));
+    return cached(verdicts, `${node} ${signature} ${text}`, () =>
       ed25519.verify(
         Uint8Array.from(signature.match(/../g) ?? [], (digits) => Number.parseInt(digits, 16)),
         bytes(text),
@@ -75,9 +76,9 @@ const REAL: Signing = {
   },
 };
 
-function remembered<Key, Value>(known: Map<Key, Value>, key: Key, work: () => Value): Value {
-  const found = known.get(key) ?? work();
-  if (known.size >= MOST_REMEMBERED) known.clear();
-  known.set(key, found);
+function cached<Key, Value>(cache: Map<Key, Value>, key: Key, compute: () => Value): Value {
+  const found = cache.get(key) ?? compute();
+  if (cache.size >= MAX_CACHE_SIZE) cache.clear();
+  cache.set(key, found);
   return found;
 }

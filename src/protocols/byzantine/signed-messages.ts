@@ -1,51 +1,60 @@
 import { type Action, decide, send, setTimer } from '../../model/actions.js';
 import { mergeNeeds } from '../../model/network-requirements.js';
-import { type AnyRole, normalizeStep, type Role, role, type Self, type Step } from '../../model/role.js';
+import {
+  type AnyRole,
+  mapHandlers,
+  normalizeStep,
+  type Role,
+  role,
+  type Self,
+  type Step,
+} from '../../model/role.js';
 import { checkChoice, checkInteger, checkNumber } from '../../util/argument-checks.js';
 import type { Bit } from '../consensus/candidates.js';
 import { COMMANDER, lieutenants } from './relay-paths.js';
 import { type SignatureKind, type Signing, signatureKinds, signingWith } from './signatures.js';
 
 /*
- * Signed messages (L. Lamport, R. Shostak and M. Pease, "The Byzantine generals problem", ACM TOPLAS 4 (1982)): what a loyal
- * general has signed, no one can change unseen. So two loyal lieutenants are enough, whoever else is a traitor.
+ * Signed messages (L. Lamport, R. Shostak and M. Pease, "The Byzantine generals problem", ACM TOPLAS 4 (1982)). Nobody
+ * can alter a loyal general's signed order undetected, so the algorithm works with any number of traitors.
  *
  * SM(m):
  *
  * 1. The commander signs its order and sends it to every lieutenant.
- * 2. A lieutenant that gets a properly signed order which it does not know yet keeps it; and, if fewer than m lieutenants have
- *    signed it, adds its own signature and sends it to all who have not.
- * 3. When no more can come, it obeys the one order it has; with none, or two different ones, it retreats.
+ * 2. A lieutenant keeps each properly signed order that is new to it. If fewer than m lieutenants have signed the
+ *    order, it adds its signature and sends it to those who have not.
+ * 3. When no more orders can arrive, it obeys its only order. With none, or two different ones, it retreats.
  *
- * An order that m lieutenants have signed has taken m + 1 rounds, and one that comes later than it should is not taken: else a
- * traitor could tell one lieutenant at the last moment, when there is no time to pass it on.
+ * An order signed by m lieutenants has taken m + 1 rounds. Late orders are ignored; otherwise a traitor could inform
+ * one lieutenant when there is no time left to relay the order.
  */
 
 export interface SignedOrder {
   readonly type: 'Order';
   readonly bit: Bit;
-  /** Who has signed it, the commander first. */
+  /** The signers, starting with the commander. */
   readonly signers: readonly number[];
-  /** Their signatures: each signs the order and the names up to its own. */
+  /** Their signatures. Each covers the order and the signers up to its own. */
   readonly signatures: readonly string[];
 }
 
 export interface SignedGeneral {
   /** From 1. */
   readonly round: number;
-  /** The different orders it has, in order of coming. */
+  /** The distinct orders received, in arrival order. */
   readonly orders: readonly Bit[];
 }
 
 /**
- * One of the generals of SM(m). Node 0 is the commander, and its input is the order, 1 or 0. Each decides what it does in the end.
+ * Creates a general of the signed messages algorithm SM(m). Node 0 is the commander, and its input is the order, 1 or
+ * 0. Each general decides the order it obeys.
  *
  * Source: L. Lamport, R. Shostak and M. Pease, "The Byzantine generals problem", ACM TOPLAS 4 (1982), algorithm SM(m).
  *
- * @param depth m: how many traitors it is made for
- * @param round how long a round is, in ms: longer than a message takes
+ * @param depth m, the number of traitors to tolerate
+ * @param round the length of a round, in ms. Must exceed the longest message delay.
  * @param signatures how orders are signed: 'ed25519', or 'symbolic', which is faster
- * @throws ArgumentError where depth is no whole number of at least 0, round no number of at least 0, or signatures neither word
+ * @throws ArgumentError if `depth` or `round` is out of range, or `signatures` is unknown
  * @example
  * const three = system({ nodes: 3, role: signedGeneral(1, 2), inputs: [1, null, null] });
  * const { end, messages } = run(three);
@@ -66,7 +75,10 @@ export function signedGeneral(
   >;
 }
 
-/** The same without signatures: for those who lie first, and sign what they say with {@link withSignatures}. */
+/**
+ * Creates a general without signatures, so that a traitor can alter its orders before {@link withSignatures} signs
+ * them.
+ */
 export function unsignedGeneral(depth: number, round: number): Role<SignedGeneral, SignedOrder, Bit> {
   checkInteger('depth of signedGeneral', depth, 0);
   checkNumber('round of signedGeneral', round, 0);
@@ -101,8 +113,8 @@ export function unsignedGeneral(depth: number, round: number): Role<SignedGenera
 }
 
 /**
- * The same role, which signs each order that it sends, and refuses each that is not properly signed. It can sign for itself
- * only: where it has changed an order that others have signed, their signatures are no longer good.
+ * Wraps a role so that it signs each outgoing order and drops improperly signed ones. It can only sign for itself, so
+ * altering an order invalidates the earlier signatures.
  */
 export function withSignatures(role: AnyRole, { sign, isSignedBy }: Signing): AnyRole {
   const text = ({ bit, signers }: SignedOrder, upTo: number): string =>
@@ -113,8 +125,8 @@ export function withSignatures(role: AnyRole, { sign, isSignedBy }: Signing): An
     new Set(order.signers).size === order.signers.length &&
     order.signatures.length === order.signers.length &&
     order.signers.every((signer, i) => isSignedBy(signer, text(order, i), order.signatures[i] as string));
-  const signing = (answer: Step<unknown, unknown>, { id }: Self) => {
-    const [state, ...actions] = normalizeStep(answer);
+  const signing = (result: Step<unknown, unknown>, { id }: Self) => {
+    const [state, ...actions] = normalizeStep(result);
     return [
       state,
       ...actions.map((action: Action) => {
@@ -125,17 +137,12 @@ export function withSignatures(role: AnyRole, { sign, isSignedBy }: Signing): An
       }),
     ] as const;
   };
-  type Handler = (me: unknown, given: unknown, self: Self) => Step<unknown, unknown>;
   const each = (handlers: object | undefined) =>
-    Object.fromEntries(
-      Object.entries((handlers ?? {}) as { readonly [name: string]: Handler }).map(([name, handler]) => [
-        name,
-        (me: unknown, ...given: unknown[]) =>
-          signing(
-            (handler as (...all: unknown[]) => Step<unknown, unknown>)(me, ...given),
-            given.at(-1) as Self,
-          ),
-      ]),
+    mapHandlers(
+      handlers,
+      (handler) =>
+        (...args: unknown[]) =>
+          signing(handler(...args), args.at(-1) as Self),
     );
   const Order = role.on?.Order;
   return {

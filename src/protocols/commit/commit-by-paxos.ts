@@ -18,15 +18,15 @@ import {
 } from './two-phase-commit.js';
 
 /*
- * Two-phase commit whose decision is made by Paxos, so that a coordinator that crashes blocks nobody. The first phase is
- * the same. In the second nobody decides: the coordinator proposes, and so does a participant that has waited too long.
+ * Two-phase commit with the decision made by Paxos, so that a crashed coordinator blocks nobody. The voting phase is
+ * unchanged. In the second phase the coordinator only proposes a decision, and so does any participant that times out.
  *
- * J. Gray and L. Lamport, "Consensus on transaction commit", ACM TODS 31 (2006), section 4, begin with this idea, and then
- * do better: in their Paxos Commit each participant's vote is decided by a Paxos of its own, whose first round
- * needs no Collect. That saves messages' time where nothing fails; what is guaranteed is the same.
+ * J. Gray and L. Lamport, "Consensus on transaction commit", ACM TODS 31 (2006), section 4, start from this idea and
+ * improve on it. Their Paxos Commit runs one Paxos instance per vote, whose first round needs no Collect. That saves
+ * message delays when nothing fails, with the same guarantees.
  */
 
-/** A node: as the coordinator of a commit, whose yes has not come; and its part in Paxos. */
+/** The state of a `commitByPaxos` node: the votes that the coordinator is missing, and the node's Paxos state. */
 export interface CommitByPaxos {
   readonly commit: { readonly missing: readonly number[] };
   readonly paxos: PaxosNode;
@@ -35,12 +35,12 @@ export interface CommitByPaxos {
 type Message = CommitMessage | PaxosNodeMessage;
 
 /**
- * A node of two-phase commit whose decision is made by Paxos. Node 0 is the coordinator, all others are participants,
- * whose input is their vote, 'yes' or 'no'; without one it is yes. All are acceptors. All decide, and the same, as long as
- * more than half of them are up: of a coordinator and one participant, both.
+ * Creates a node of two-phase commit whose decision is made by Paxos. Node 0 is the coordinator. The others are
+ * participants, whose input is their vote: 'yes' (the default) or 'no'. All nodes are acceptors. They all reach the
+ * same decision as long as a majority is up, which in a system of two nodes means both.
  *
- * @param options `timeout`: how long a node waits for a decision, in ms, before it proposes to abort, and how long a
- *   round of Paxos may take: longer than six messages take; `rounds`: how many each node leads, at most
+ * @param options `timeout`: the time in ms before a node proposes to abort, and the length of a Paxos round; it must
+ *   exceed six message delays. `rounds`: the maximum number of rounds that each node leads.
  * @throws ArgumentError for an unknown option, or one out of range
  * @example
  * // The coordinator crashes when it has one vote of two: the others abort.
@@ -62,7 +62,7 @@ export function commitByPaxos(options: PaxosNodeOptions): Role<CommitByPaxos, Me
         : [{ missing: [] }, wait],
     on: {
       Prepare: (me, _, from, self) => [me, send(from, { type: voteOf(self) === 'yes' ? 'Yes' : 'No' }), wait],
-      // Where it would decide, the coordinator proposes.
+      // The coordinator proposes instead of deciding.
       Yes: (me, _, from, { id }) => {
         const missing = me.missing.filter((other) => other !== from);
         return [{ missing }, ...(missing.length === 0 ? [send(id, Propose('commit'))] : [])];
@@ -70,7 +70,7 @@ export function commitByPaxos(options: PaxosNodeOptions): Role<CommitByPaxos, Me
       No: (me, _, __, { id }) => [me, send(id, Propose('abort'))],
       Success: (me) => [me, cancelTimer('timeout')],
     },
-    // Whoever has waited too long may propose to abort, whatever it has voted: the decision may still be to commit.
+    // On a timeout any node may propose to abort, whatever it voted. The decision may still be to commit.
     timer: { timeout: (me, { id }) => [me, send(id, Propose('abort'))] },
     recover: (_: null, self) => [{ missing: participants(self) }, send(self.id, Propose('abort'))],
   });

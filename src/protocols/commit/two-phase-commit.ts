@@ -4,10 +4,10 @@ import { checkChoice, checkFunction, checkNumber, checkOptionNames } from '../..
 import { resolveAliases } from '../../util/option-aliases.js';
 
 /*
- * Two-phase commit: a transaction has a part at each of several nodes, and is to be committed by all of them, or by none
- * (J. Gray, "Notes on data base operating systems" (1978); P. Bernstein, V. Hadzilacos and N. Goodman, "Concurrency
- * control and recovery in database systems" (1987), section 7.4, whose four steps these are). Node 0 is the coordinator,
- * all others are participants.
+ * Two-phase commit: a transaction spans several nodes and must commit at all of them or at none (J. Gray, "Notes on
+ * data base operating systems" (1978)). The four steps follow P. Bernstein, V. Hadzilacos and N. Goodman, "Concurrency
+ * control and recovery in database systems" (1987), section 7.4. Node 0 is the coordinator, and all others are
+ * participants.
  */
 
 export type CommitMessage =
@@ -17,46 +17,46 @@ export type CommitMessage =
   | { readonly type: 'No' }
   | { readonly type: 'Commit' }
   | { readonly type: 'Abort' }
-  /** What was decided? From a participant that was down. */
+  /** A recovered participant asks for the decision. */
   | { readonly type: 'Ask' };
 
 export type CommitVote = 'yes' | 'no';
 export type Decision = 'commit' | 'abort';
 
 /**
- * What a node may wait for: a participant to be asked, the coordinator for the votes, and a participant that has said
- * yes for the decision.
+ * What a node is waiting for: `Prepare` (a participant that has not voted), `votes` (the coordinator) or `decision` (a
+ * participant that voted yes).
  */
 export type Awaited = 'Prepare' | 'votes' | 'decision';
 
 export interface CommitOptions {
-  /** How long a node waits for what comes next, in ms. Default: for ever. */
+  /** The time a node waits for the next message, in ms. Default: forever. */
   readonly timeout?: number | undefined;
   /** @deprecated the old name of `timeout` */
   readonly patience?: number | undefined;
-  /** What it does by itself when it has waited so long. Default: it aborts, unless it has said yes: then it waits. */
+  /** Chooses what a node does on a timeout. Default: abort, unless it has voted yes, in which case it keeps waiting. */
   readonly onTimeout?: (awaited: Awaited) => Decision | 'wait';
 }
 
 export const COORDINATOR = 0;
 
-/** Whom the coordinator asks: all others. */
+/** Lists the participants: all nodes except the coordinator. */
 export const participants = ({ nodes }: { readonly nodes: number }): readonly number[] =>
   Array.from({ length: nodes - 1 }, (_, i) => i + 1);
 
 export interface Coordinator {
-  /** Whose yes has not come. */
+  /** The participants that have not voted yes yet. */
   readonly missing: readonly number[];
   readonly decided: Decision | null;
 }
 
 /**
- * Steps 1 and 3: asks everyone, and commits where all say yes. What it has decided is on its disk before anybody hears
- * of it. Where it comes back after a crash and finds nothing there, it aborts.
+ * Creates the coordinator of two-phase commit (steps 1 and 3). It asks every participant and commits if all vote yes.
+ * It stores its decision before announcing it, and aborts if it recovers from a crash without a stored decision.
  *
  * Source: Bernstein, Hadzilacos and Goodman (1987), section 7.4.
  *
- * @param options `timeout`, in ms: how long it waits for votes; `onTimeout`: what it does then
+ * @param options `timeout`: the time to wait for votes, in ms; `onTimeout`: what to do after that
  * @throws ArgumentError for an unknown option, or one out of range
  * @example
  * const books = system({
@@ -67,11 +67,11 @@ export interface Coordinator {
  * run(books).end.nodes.map(({ decided }) => decided)   // ['abort', 'abort', 'abort']
  */
 export function coordinator(options: CommitOptions = {}): Role<Coordinator, CommitMessage> {
-  const { waits, alone } = timeoutOf('coordinator', options);
+  const { startTimer, onExpiry } = checkTimeoutOptions('coordinator', options);
   const conclude = (decided: Decision): Step<Coordinator, CommitMessage> => [
     { missing: [], decided },
     decide(decided),
-    broadcast(told(decided)),
+    broadcast(decisionMessage(decided)),
     cancelTimer('timeout'),
   ];
   return role<Coordinator, CommitMessage>({
@@ -79,21 +79,21 @@ export function coordinator(options: CommitOptions = {}): Role<Coordinator, Comm
     start: (self) =>
       self.nodes === 1
         ? conclude('commit')
-        : [{ missing: participants(self), decided: null }, broadcast({ type: 'Prepare' }), ...waits],
+        : [{ missing: participants(self), decided: null }, broadcast({ type: 'Prepare' }), ...startTimer],
     on: {
-      // 3. Where all say yes it commits; at the first no it aborts. It tells everyone.
+      // 3. It commits if all vote yes, aborts at the first no, and announces the decision.
       Yes: (me, _, from) => {
         if (me.decided !== null) return me;
         const missing = me.missing.filter((id) => id !== from);
         return missing.length === 0 ? conclude('commit') : { ...me, missing };
       },
       No: (me) => (me.decided !== null ? me : conclude('abort')),
-      Ask: (me, _, from) => (me.decided === null ? me : [me, send(from, told(me.decided))]),
+      Ask: (me, _, from) => (me.decided === null ? me : [me, send(from, decisionMessage(me.decided))]),
     },
     timer: {
       timeout: (me) => {
-        const does = alone('votes');
-        return does === 'wait' ? me : conclude(does);
+        const choice = onExpiry('votes');
+        return choice === 'wait' ? me : conclude(choice);
       },
     },
     stable: ({ decided }) => decided,
@@ -108,13 +108,14 @@ export interface Participant {
 }
 
 /**
- * Steps 2 and 4: votes, and does as it is told. Its input is its vote, 'yes' or 'no'; without one it says yes. A
- * participant that has said yes may do nothing by itself any more: whatever it did, another may have been told the
- * opposite. Until the coordinator speaks it is blocked, and keeps its locks.
+ * Creates a participant of two-phase commit (steps 2 and 4). Its input is its vote: 'yes' (the default) or 'no'. After
+ * voting yes it must not decide on its own, because another participant may have been told the opposite. It is blocked,
+ * and keeps its locks, until the coordinator's decision arrives.
  *
  * Source: Bernstein, Hadzilacos and Goodman (1987), section 7.4.
  *
- * @param options `timeout`, in ms: how long it waits to be asked, and then to be told; `onTimeout`: what it does then
+ * @param options `timeout`: the time to wait for Prepare, and then for the decision, in ms; `onTimeout`: what to do
+ *   after that
  * @throws ArgumentError for an unknown option, or one out of range
  * @example
  * // The coordinator crashes when it has one vote of two.
@@ -128,61 +129,63 @@ export interface Participant {
 export function participant(
   options: CommitOptions = {},
 ): Role<Participant, CommitMessage, CommitVote | null> {
-  const { waits, alone } = timeoutOf('participant', options);
+  const { startTimer, onExpiry } = checkTimeoutOptions('participant', options);
   const conclude = (me: Participant, decided: Decision): Step<Participant, CommitMessage> =>
     me.decided !== null ? me : [{ ...me, decided }, decide(decided), cancelTimer('timeout')];
-  const refuse = (me: Participant): Step<Participant, CommitMessage> => {
+  const voteNo = (me: Participant): Step<Participant, CommitMessage> => {
     const [after, ...actions] = normalizeStep(conclude({ ...me, vote: 'no' }, 'abort'));
     return [after, send(COORDINATOR, { type: 'No' }), ...actions];
   };
   return role<Participant, CommitMessage, CommitVote | null>({
-    start: () => [{ vote: null, decided: null }, ...waits],
+    start: () => [{ vote: null, decided: null }, ...startTimer],
     on: {
-      // 2. It says yes or no. With a no it has decided: nobody can commit any more.
+      // 2. It votes. Voting no also decides, because the transaction can no longer commit.
       Prepare: (me, _, from, self) =>
         voteOf(self) === 'no' || me.decided === 'abort'
-          ? refuse(me)
-          : [{ ...me, vote: 'yes' }, send(from, { type: 'Yes' }), ...waits],
-      // 4. It does as it is told.
+          ? voteNo(me)
+          : [{ ...me, vote: 'yes' }, send(from, { type: 'Yes' }), ...startTimer],
+      // 4. It follows the coordinator's decision.
       Commit: (me) => conclude(me, 'commit'),
       Abort: (me) => conclude(me, 'abort'),
     },
     timer: {
       timeout: (me) => {
-        const does = alone(me.vote === null ? 'Prepare' : 'decision');
-        return does === 'wait' ? me : conclude(me, does);
+        const choice = onExpiry(me.vote === null ? 'Prepare' : 'decision');
+        return choice === 'wait' ? me : conclude(me, choice);
       },
     },
-    // Its vote is on its disk before it is sent. Where there is none it may have missed the question, and says no.
+    // The vote is stored before it is sent. Without a stored vote, the node may have missed Prepare, so it votes no.
     stable: (me) => me,
     recover: (kept: Participant) => {
       if (kept.decided !== null) return kept;
-      return kept.vote === null ? refuse(kept) : [kept, send(COORDINATOR, { type: 'Ask' })];
+      return kept.vote === null ? voteNo(kept) : [kept, send(COORDINATOR, { type: 'Ask' })];
     },
   });
 }
 
 /**
- * A participant's vote: its input, or yes where it has none.
+ * Returns a participant's vote: its input, or 'yes' if it has none.
  *
  * @throws ArgumentError for any other input
  */
 export const voteOf = ({ id, input }: { readonly id: number; readonly input: unknown }): CommitVote =>
-  checkChoice(`The input of participant ${id}, its vote,`, input ?? 'yes', ['yes', 'no']) as CommitVote;
+  checkChoice(`The input (vote) of participant ${id}`, input ?? 'yes', ['yes', 'no']) as CommitVote;
 
-const told = (decided: Decision): CommitMessage => ({ type: decided === 'commit' ? 'Commit' : 'Abort' });
+const decisionMessage = (decided: Decision): CommitMessage => ({
+  type: decided === 'commit' ? 'Commit' : 'Abort',
+});
 
-/** What a node does to wait, and what it does by itself when it has waited in vain. */
-function timeoutOf(what: string, options: CommitOptions) {
+/** Validates the timeout options. Returns the actions that start the timer, and the policy for when it fires. */
+function checkTimeoutOptions(what: string, options: CommitOptions) {
   const given = resolveAliases(what, options, { patience: 'timeout' });
   checkOptionNames(what, given, ['timeout', 'onTimeout']);
   const { timeout, onTimeout = (awaited) => (awaited === 'decision' ? 'wait' : 'abort') } = given;
-  checkFunction(`onTimeout of ${what}`, onTimeout, 'of what it waits for');
+  checkFunction(`onTimeout of ${what}`, onTimeout, "that returns 'abort', 'commit' or 'wait'");
   const ms = timeout === undefined ? null : checkNumber(`timeout of ${what}`, timeout, 0);
   return {
-    waits: ms === null ? [] : [setTimer('timeout', ms)],
-    alone: (awaited: Awaited) =>
-      checkChoice(`onTimeout('${awaited}')`, onTimeout(awaited), ['abort', 'commit', 'wait']) as
+    startTimer: ms === null ? [] : [setTimer('timeout', ms)],
+    onExpiry: (awaited: Awaited) =>
+      checkChoice(`The result of onTimeout('${awaited}')`, onTimeout(awaited), ['abort', 'commit', 'wait']) as
         | Decision
         | 'wait',
   };

@@ -1,9 +1,8 @@
 import { broadcast, decide, setTimer } from '../../model/actions.js';
 import { type Role, role, type Self, type Step } from '../../model/role.js';
-import { checkInteger, checkNumber, checkOptionNames, formatValue } from '../../util/argument-checks.js';
-import { ArgumentError } from '../../util/errors.js';
+import { checkInteger, checkNumber, checkOptionNames, invalidArgument } from '../../util/argument-checks.js';
 
-/** The values that a node knows of, ascending. */
+/** A message with all values known to the sender, in ascending order. */
 export interface KnownMessage {
   readonly type: 'Known';
   readonly values: readonly number[];
@@ -12,32 +11,32 @@ export interface KnownMessage {
 export interface FloodSetNode {
   /** From 1. */
   readonly round: number;
-  /** The values that it knows of, ascending. */
+  /** The known values, in ascending order. */
   readonly known: readonly number[];
 }
 
 export interface FloodSetOptions {
-  /** How many rounds there are: f + 1, where f nodes may crash. */
+  /** The number of rounds: f + 1 to tolerate f crashes. */
   readonly rounds: number;
-  /** How long a round lasts, in ms: longer than any message takes. */
+  /** The length of a round, in ms. Must exceed the longest message delay. */
   readonly step: number;
 }
 
 /**
- * FloodSet, a consensus for synchronous systems, which operate in steps (slide "Consensus in Asynchronous Systems"). In
- * each round everyone tells everyone all the values that it knows of. After the last it decides the least of them.
+ * Creates a node of FloodSet, a consensus protocol for synchronous systems (slide "Consensus in Asynchronous Systems").
+ * In each round, every node broadcasts all values it knows. After the last round it decides the smallest.
  *
- * With f + 1 rounds it is right whichever f nodes crash: there is a round in which none does, and after that all know the
- * same. This needs steps that are long enough; a node goes on when its time is up, whatever is still under way.
+ * With f + 1 rounds it tolerates any f crashes: some round has no crash, and after it all nodes know the same values.
+ * This requires long enough rounds, because a node advances on its timer even if messages are still in transit.
  *
  * Source: N. A. Lynch, "Distributed Algorithms" (1996), chapter 6.
  *
- * @param options `rounds`: how many there are; `step`: how long each lasts, in ms
+ * @param options `rounds`: the number of rounds; `step`: the length of each, in ms
  * @throws ArgumentError for a number out of range
  * @example
  * const three = system({ nodes: 3, role: floodSetNode({ rounds: 2, step: 2 }), inputs: [1, 0, 1] });
  * run(three).end.nodes.map(({ decided }) => decided)                     // [0, 0, 0]
- * run(three, { lose: [3, 4] }).end.nodes.map(({ decided }) => decided)   // [0, 0, 0]: told again in round 2
+ * run(three, { lose: [3, 4] }).end.nodes.map(({ decided }) => decided)   // [0, 0, 0]: resent in round 2
  */
 export function floodSetNode(options: FloodSetOptions): Role<FloodSetNode, KnownMessage> {
   checkOptionNames('floodSetNode', options, ['rounds', 'step']);
@@ -64,7 +63,10 @@ const union = (some: readonly number[], more: readonly number[]): number[] =>
 
 function inputOf({ input }: Self): number {
   if (typeof input === 'number') return input;
-  throw new ArgumentError(
-    `its input must be a number, but is ${formatValue(input)}; give the system one a node, such as inputs: [0, 1, 1]`,
+  throw invalidArgument(
+    "The node's input",
+    'a number',
+    input,
+    'Give the system one input per node, such as inputs: [0, 1, 1].',
   );
 }

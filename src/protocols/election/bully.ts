@@ -5,21 +5,20 @@ import { resolveAliases } from '../../util/option-aliases.js';
 import { checkInitiators, createInitiatorTimers, type Initiator } from '../initiators.js';
 
 /*
- * Who should be the leader? Of the nodes that are up, the one with the highest number: the bully (H. Garcia-Molina,
- * "Elections in a distributed computing system", IEEE Transactions on Computers 31 (1982)). It is made for a network that
- * loses no message, and in which who has not answered in time is down. Elsewhere there may be two leaders, or none. Two
- * differences from the paper:
+ * The bully algorithm elects the live node with the highest id (H. Garcia-Molina, "Elections in a distributed computing
+ * system", IEEE Transactions on Computers 31 (1982)). It assumes that no message is lost and that a node which does not
+ * answer in time is down. Otherwise there may be two leaders, or none. This version differs from the paper in two ways:
  *
- * - A node that is asked by a lower one holds an election, too, as textbooks have it. In the paper it notices by itself
- *   that a leader is needed; and who waits for a higher one begins anew where that takes too long.
- * - There, a new coordinator first halts the lower nodes, and at last tells them what to do (Halt, Ready). Here a leader
- *   goes on until it hears of the next one.
+ * - As in textbooks, a node that is probed by a lower one starts its own election. In the paper it detects the need for
+ *   a leader by itself, and a node that waits too long for a higher one restarts its election.
+ * - In the paper, a new coordinator first halts the lower nodes and later restarts them (Halt, Ready). Here a leader
+ *   stays in office until it hears of the next one.
  */
 
-/** A node: whether it has asked who is there, and nobody has answered yet; and whom it takes for the leader. */
+/** The state of a bully node. `asking` is true while it waits for an answer from a higher node. */
 export interface BullyNode {
   readonly asking: boolean;
-  /** A node's number; null while there is none. */
+  /** The id of the node it considers the leader, or null. */
   readonly leader: number | null;
 }
 
@@ -29,24 +28,24 @@ export type BullyMessage =
   | { readonly type: 'NewCoordinator' };
 
 export interface BullyOptions {
-  /** How long a node waits for an answer, in ms: longer than a question and its answer can take. There is no default. */
+  /** The time to wait for an answer, in ms. Must exceed a round trip. Required. */
   readonly timeout?: number | undefined;
   /** @deprecated the old name of `timeout` */
   readonly patience?: number | undefined;
-  /** Who notices that a leader is needed, and when. Default: every node, at its start. */
+  /** The nodes that start an election, and when. Default: every node, at its start. */
   readonly initiators?: readonly Initiator[];
 }
 
 /**
- * An election by the bully algorithm. Who notices that a leader is needed asks all nodes with higher numbers whether they
- * are there. If one answers, it is for that one to go on. If none does, the node is the new coordinator, and tells all lower
- * ones. A node that comes back after a crash holds an election at once.
+ * Creates a node of the bully election. An initiator asks all nodes with higher ids whether they are alive. If one
+ * answers, that node takes over the election. If none does, the initiator becomes coordinator and tells all lower
+ * nodes. A node that recovers from a crash starts an election immediately.
  *
  * Source: H. Garcia-Molina (1982).
  *
- * @param options `timeout`: how long to wait for an answer, in ms; `initiators`: who begins, and when, in ms after its
- *   start; default: everyone, at once
- * @throws ArgumentError for a timeout that is no number of at least 0, or an initiator that is none
+ * @param options `timeout`: the time to wait for an answer, in ms; `initiators`: who starts an election, in ms after
+ *   its own start (default: everyone, immediately)
+ * @throws ArgumentError if `timeout` is missing or negative, or an initiator is invalid
  * @example
  * const electing = bully({ timeout: 3, initiators: [{ node: 0, at: 1 }] });
  * const crashed = system({ nodes: 4, role: electing, faults: { crash: [{ node: 3, at: 0 }] } });
@@ -59,7 +58,8 @@ export function bully(options: BullyOptions): Role<BullyNode, BullyMessage> {
   const initiators = given.initiators === undefined ? null : checkInitiators('bully', given.initiators);
 
   const numbers = ({ nodes }: Self) => Array.from({ length: nodes }, (_, node) => node);
-  // The highest of all has nobody to ask. It waits all the same: so it announces itself once, to all who ask meanwhile.
+  // The highest node has nobody to ask, but still waits, so that it announces itself only once to all who ask
+  // meanwhile.
   const holdElection = (self: Self) => {
     const higher = numbers(self).filter((node) => node > self.id);
     const questions = higher.map((node) => send<BullyMessage>(node, { type: 'AreYouThere' }));
@@ -84,13 +84,13 @@ export function bully(options: BullyOptions): Role<BullyNode, BullyMessage> {
         const [after, ...questions] = me.asking ? [me] : holdElection(self);
         return [after, send(from, { type: 'IAmHere' }), ...questions];
       },
-      // A higher node is up: it is for that one to go on. Should it fail, somebody will notice.
+      // A higher node is alive and takes over the election.
       IAmHere: (me) => (me.asking ? [{ ...me, asking: false }, cancelTimer('patience')] : me),
       NewCoordinator: (_, __, from) => [{ asking: false, leader: from }, cancelTimer('patience')],
     },
     timer: {
       ...notice.timer,
-      // No higher node has answered, so all of them are down: if the timeout was long enough.
+      // No higher node answered, so all of them are down, provided the timeout is long enough.
       patience: (_, self) => takeOver(self),
     },
     recover: (_, self) => holdElection(self),
@@ -98,17 +98,17 @@ export function bully(options: BullyOptions): Role<BullyNode, BullyMessage> {
 }
 
 /**
- * How many messages an election by the bully algorithm takes, where one node notices that a leader is needed, all messages
- * take equally long, and the nodes from `up` on are down.
+ * Computes the number of messages in a bully election with one initiator and constant delays, when the nodes from `up`
+ * on are down.
  *
- * Each of the m = up − first nodes that hold an election asks all higher ones, the dead too; those that are up answer; and
- * the new coordinator tells all lower ones: m (m − 1) + m (nodes − up) + up − 1. With all nodes up that is nodes − 1 where
- * the highest notices, and nodes² − 1 where the lowest does.
+ * Each of the m = up − first nodes that hold an election asks all higher nodes, including crashed ones. The live ones
+ * answer, and the new coordinator tells all lower nodes: m (m − 1) + m (nodes − up) + up − 1 messages. With all nodes
+ * up, that is nodes − 1 if the highest node initiates, and nodes² − 1 if the lowest does.
  *
- * @param nodes how many there are
- * @param first the node that notices
- * @param up how many are up: nodes 0 to up − 1; default: all
- * @throws ArgumentError where one of them is out of range
+ * @param nodes the number of nodes
+ * @param first the initiator's id
+ * @param up the number of live nodes, with ids 0 to up − 1. Default: all.
+ * @throws ArgumentError if an argument is out of range
  * @example
  * bullyMessages(5, 4)      // 4
  * bullyMessages(5, 0)      // 24

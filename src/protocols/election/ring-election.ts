@@ -4,42 +4,42 @@ import { checkInteger, checkOptionNames } from '../../util/argument-checks.js';
 import { checkInitiators, createInitiatorTimers, type Initiator } from '../initiators.js';
 
 /*
- * Who should be the leader? Nodes in a circle find the largest of their names (E. Chang and R. Roberts, "An improved
- * algorithm for decentralized extrema-finding in circular configurations of processes", CACM 22 (1979)). Nobody needs to
- * know how many they are. A node that hears of the election before it has begun itself joins in, as textbooks have it. Two
- * limits:
+ * Leader election in a ring (E. Chang and R. Roberts, "An improved algorithm for decentralized extrema-finding in
+ * circular configurations of processes", CACM 22 (1979)). The nodes find the largest name without knowing the ring's
+ * size. As in textbooks, a node that hears of the election before starting one joins in. There are two limits:
  *
- * - Names must differ.
- * - A message that is lost, or a node that has crashed, ends the election without a leader: the circle is open.
+ * - Names must be distinct.
+ * - A lost message or a crashed node breaks the ring, and the election ends without a leader.
  */
 
-/** A node: whether it has sent a candidate's name on, its own or a larger one, and whom it takes for the leader. */
+/** The state of a ring node. `takesPart` is true once it has sent its own name or forwarded a larger one. */
 export interface RingNode {
   readonly takesPart: boolean;
-  /** A name; null while there is none. */
+  /** The leader's name, or null. */
   readonly leader: number | null;
 }
 
-/** Names on their way round: of a candidate, or of the leader. */
+/** A candidate's or the leader's name, travelling around the ring. */
 export type RingMessage =
   | { readonly type: 'Candidate'; readonly name: number }
   | { readonly type: 'Leader'; readonly name: number };
 
 export interface RingElectionOptions {
-  /** Who notices that a leader is needed, and when. Default: every node, at its start. */
+  /** The nodes that start an election, and when. Default: every node, at its start. */
   readonly initiators?: readonly Initiator[];
 }
 
 /**
- * An election in a ring: each node sends to the next one, the last to node 0. A candidate's name goes round until it
- * comes to a node with a larger one. The largest comes back to its own node, which is then the leader, and says so.
+ * Creates a node of the Chang–Roberts ring election. Each node sends to the next, and the last to node 0. A candidate's
+ * name travels until it reaches a node with a larger name. The largest returns to its owner, which announces itself as
+ * leader.
  *
- * A node's input is its name, a number; without one, its number is.
+ * A node's name is its numeric input, or its id if it has no input.
  *
  * Source: E. Chang and R. Roberts (1979).
  *
- * @param options `initiators`: who begins, and when, in ms after its start; default: everyone, at once
- * @throws ArgumentError for an initiator that is none
+ * @param options `initiators`: who starts an election, in ms after its own start (default: everyone, immediately)
+ * @throws ArgumentError if an initiator is invalid
  * @example
  * const ring = system({ nodes: 4, role: ringElection(), inputs: [3, 9, 4, 7] });
  * const { end, messages } = run(ring);
@@ -53,27 +53,27 @@ export function ringElection(options: RingElectionOptions = {}): Role<RingNode, 
 
   const nameOf = ({ id, input }: Self<number | null>) => input ?? id;
   const toNext = ({ id, nodes }: Self, message: RingMessage) => send((id + 1) % nodes, message);
-  const stand = (self: Self<number | null>) =>
+  const startElection = (self: Self<number | null>) =>
     [{ takesPart: true, leader: null }, toNext(self, { type: 'Candidate', name: nameOf(self) })] as const;
 
-  const notice = createInitiatorTimers(
+  const timers = createInitiatorTimers(
     'notice',
     initiators ?? [],
-    () => (me: RingNode, self: Self<number | null>) => (me.takesPart ? me : stand(self)),
+    () => (me: RingNode, self: Self<number | null>) => (me.takesPart ? me : startElection(self)),
   );
 
   return role<RingNode, RingMessage, number | null>({
     start: (self) =>
-      initiators === null ? stand(self) : [{ takesPart: false, leader: null }, ...notice.set(self)],
-    timer: notice.timer,
+      initiators === null ? startElection(self) : [{ takesPart: false, leader: null }, ...timers.set(self)],
+    timer: timers.timer,
     on: {
       Candidate: (me, message, _, self) => {
         const own = nameOf(self);
-        // A larger name than its own goes on.
+        // Forward a larger name.
         if (message.name > own) return [{ ...me, takesPart: true }, toNext(self, message)];
-        // A smaller one goes no further. Whoever did not know that a leader is needed knows now.
-        if (message.name < own) return me.takesPart ? me : stand(self);
-        // Its own has come round: no node has a larger one.
+        // Drop a smaller name, and join the election if this is the first news of it.
+        if (message.name < own) return me.takesPart ? me : startElection(self);
+        // Its own name has returned, so it is the largest.
         return [{ ...me, leader: own }, toNext(self, { type: 'Leader', name: own })];
       },
       Leader: (me, message, _, self) =>
@@ -83,14 +83,14 @@ export function ringElection(options: RingElectionOptions = {}): Role<RingNode, 
 }
 
 /**
- * How many messages with candidates' names an election in a ring takes where all nodes begin at once, over all orders of
- * the names: 2n − 1 at the least, n (1 + 1/2 + … + 1/n) on average, n (n + 1) / 2 at the most. Saying who is the leader
- * takes n more.
+ * Computes the number of Candidate messages in a ring election that all nodes start at once, over all orderings of the
+ * names: at least 2n − 1, on average n (1 + 1/2 + … + 1/n), and at most n (n + 1) / 2. Announcing the leader takes n
+ * more.
  *
  * Source: E. Chang and R. Roberts (1979).
  *
- * @param nodes how many, at least 2
- * @throws ArgumentError where that is no such number
+ * @param nodes the number of nodes, at least 2
+ * @throws ArgumentError unless `nodes` is an integer of at least 2
  * @example
  * const { least, mean, most } = ringElectionMessages(4);
  * [least, most]   // [7, 10]
@@ -102,11 +102,11 @@ export function ringElectionMessages(nodes: number): {
   readonly most: number;
 } {
   checkInteger('nodes of ringElectionMessages', nodes, 2);
-  // The k-th largest name goes n/k nodes far on average.
-  const ways = Array.from({ length: nodes }, (_, i) => nodes / (i + 1));
+  // The k-th largest name travels n/k hops on average.
+  const hops = Array.from({ length: nodes }, (_, i) => nodes / (i + 1));
   return {
     least: 2 * nodes - 1,
-    mean: ways.reduce((sum, way) => sum + way, 0),
+    mean: hops.reduce((sum, hop) => sum + hop, 0),
     most: (nodes * (nodes + 1)) / 2,
   };
 }

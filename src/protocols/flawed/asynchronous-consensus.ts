@@ -9,23 +9,23 @@ import {
 } from '../consensus/candidates.js';
 import type { Promising } from './promising-type.js';
 
-/** A node that remembers the bits of others, by their numbers, in the two rounds that there may be. */
-interface Hearing {
+/** The bits received in the first and second round, by sender. */
+interface Ballots {
   readonly first: { readonly [node: string]: Bit };
   readonly second: { readonly [node: string]: Bit };
   readonly done: boolean;
 }
 
-const NOTHING: Hearing = { first: {}, second: {}, done: false };
+const NOTHING: Ballots = { first: {}, second: {}, done: false };
 
 type Ballot = Vote | { readonly type: 'Second'; readonly bit: Bit };
 
-/** The vote of the first node counts: keys that are numbers are in their order. */
+/** Returns the vote of the lowest node id. Integer keys iterate in ascending order. */
 const first = (bits: { readonly [node: string]: Bit }): Bit => Object.values(bits)[0] as Bit;
 const votes = (bits: object): number => Object.keys(bits).length;
 
 /** One may be down, so the votes of two have to be enough. */
-const twoVotes = role<Hearing, Vote, Bit>({
+const twoVotes = role<Ballots, Vote, Bit>({
   start: ({ id, input }) => [{ ...NOTHING, first: { [id]: input } }, broadcast({ type: 'Vote', bit: input })],
   on: {
     Vote: (me, { bit }, from) => {
@@ -36,8 +36,8 @@ const twoVotes = role<Hearing, Vote, Bit>({
   },
 });
 
-/** The same, but what comes out is voted on again. */
-const voteTwice = role<Hearing, Ballot, Bit>({
+/** Like `twoVotes`, followed by a second vote on the result. */
+const voteTwice = role<Ballots, Ballot, Bit>({
   start: ({ id, input }) => [{ ...NOTHING, first: { [id]: input } }, broadcast({ type: 'Vote', bit: input })],
   on: {
     Vote: (me, { bit }, from, { id }) => {
@@ -57,7 +57,7 @@ const voteTwice = role<Hearing, Ballot, Bit>({
   },
 });
 
-/** Node 0 decides for all. Where it is not heard of in time, node 1 does. */
+/** Node 0 decides for all. If it stays silent too long, node 1 does. */
 const deputy = role<{ readonly done: boolean }, Vote, Bit>({
   start: ({ id, input }) => {
     if (id === 0) return [{ done: true }, broadcast({ type: 'Vote', bit: input }), decide(input)];
@@ -89,7 +89,7 @@ const arbiter = role<{ readonly done: boolean }, Ballot, Bit>({
   },
 });
 
-/** Consensus for three nodes without a clock, of which one may crash. */
+/** Flawed consensus protocols for three asynchronous nodes, one of which may crash. */
 export const asynchronousAttempts: readonly Promising[] = [
   {
     name: 'wait for the slowest',
@@ -98,7 +98,7 @@ export const asynchronousAttempts: readonly Promising[] = [
   },
   {
     name: 'two votes',
-    idea: 'One of three may be down, so two votes must do: that of the first of them counts.',
+    idea: 'One of three may be down, so wait for two votes and take the one from the lower node.',
     role: twoVotes,
   },
   { name: 'vote twice', idea: 'Vote with two votes, and then vote on what came out.', role: voteTwice },
@@ -106,7 +106,7 @@ export const asynchronousAttempts: readonly Promising[] = [
   { name: 'a deputy', idea: 'Node 0 decides; if it is silent for too long, node 1 does.', role: deputy },
   {
     name: 'a deadline',
-    idea: 'When time is up, decide what most of those say whom you have heard.',
+    idea: 'When time is up, decide the majority of the votes you have.',
     role: majorityByDeadline(10),
   },
   { name: 'pass it on', idea: 'Node 0 decides, and everybody passes on what it has said.', role: passedOn },

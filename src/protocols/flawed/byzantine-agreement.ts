@@ -4,7 +4,7 @@ import { phaseKingNode } from '../byzantine/phase-king.js';
 import type { Bit } from '../consensus/candidates.js';
 import type { Promising } from './promising-type.js';
 
-/** What nodes tell each other: in which round they think what. */
+/** A node's current bit in a round. */
 interface Opinion {
   readonly type: 'Opinion';
   readonly round: number;
@@ -14,7 +14,7 @@ interface Opinion {
 interface Councillor {
   readonly round: number;
   readonly bit: Bit;
-  /** What the others have said in this round, by their numbers: a letter for each copy. */
+  /** The bits received in this round, by sender, with one character per copy. */
   readonly heard: { readonly [node: string]: string };
 }
 
@@ -22,7 +22,7 @@ interface Rule {
   readonly rounds: number;
   /** How often each message is sent. */
   readonly copies?: number;
-  /** What to think after a round: from the own bit, and those of the others, by their numbers. */
+  /** Computes the next bit from the node's own bit and the others' bits, by sender. */
   readonly think: (
     own: Bit,
     others: { readonly [node: string]: Bit },
@@ -30,7 +30,7 @@ interface Rule {
   ) => Bit;
 }
 
-/** Rounds in which all tell all what they think. Who contradicts himself is not heard. */
+/** Creates a role that broadcasts its bit in each round, and ignores senders whose copies conflict. */
 function council({ rounds, copies = 1, think }: Rule): AnyRole {
   const tell = (me: Councillor, id: number, nodes: number): readonly [Councillor, ...Action<Opinion>[]] => [
     { ...me, heard: {} },
@@ -68,11 +68,11 @@ const most: Rule['think'] = (own, others) => {
 
 const all: Rule['think'] = (own, others) => (own === 1 && !Object.values(others).includes(0) ? 1 : 0);
 
-/** In the first round the word of node 0 counts, for itself too; in the second one that of node 1. */
+/** Follow node 0 in the first round, and node 1 in the second. */
 const obey: Rule['think'] = (own, others, { id, round }) =>
   id === round - 1 ? own : (others[round - 1] ?? 0);
 
-/** Consensus for three nodes in step, of which one may be a traitor. */
+/** Flawed consensus protocols for three synchronous nodes, one of which may be a traitor. */
 export const byzantineAttempts: readonly Promising[] = [
   {
     name: 'the majority',
@@ -91,12 +91,12 @@ export const byzantineAttempts: readonly Promising[] = [
   },
   {
     name: 'five copies',
-    idea: 'Say everything five times, and do not hear who contradicts himself.',
+    idea: 'Say everything five times, and ignore anyone who contradicts himself.',
     role: council({ rounds: 2, copies: 5, think: most }),
   },
   {
     name: 'unanimity',
-    idea: 'Decide 1 only where nobody is against it.',
+    idea: 'Decide 1 only if nobody is against it.',
     role: council({ rounds: 1, think: all }),
   },
   {

@@ -4,8 +4,11 @@ import type { Promising } from './promising-type.js';
 import { twoGeneralsAttempts } from './two-generals-plans.js';
 
 /**
- * Protocols that look promising, by the theorem that says they cannot work: plans for two generals, whose messengers may be caught;
- * votes of three nodes without a clock, of which one may crash; and councils of three, of whom one is a traitor.
+ * Plausible but flawed protocols, grouped by the impossibility argument that defeats them:
+ *
+ * - `last-message`: two generals whose messages may be lost.
+ * - `bivalence`: three asynchronous nodes, one of which may crash.
+ * - `covering`: three synchronous nodes, one of which is a traitor.
  *
  * @example
  * promising['last-message'].every(({ role }) => lastMessage(role).verdict === 'defeated')   // true

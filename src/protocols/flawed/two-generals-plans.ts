@@ -9,7 +9,7 @@ interface Letter {
 
 const letter: Letter = { type: 'Letter' };
 
-/** What a general remembers: how many letters have come, and whether the other one objects. */
+/** The number of letters received, and whether the other general has objected. */
 interface Waiting {
   readonly letters: number;
   readonly objects: boolean;
@@ -36,7 +36,7 @@ const waitForSlowest = role<Waiting, Letter>({
   timer: { dawn: (me) => (me.letters > 0 ? [me, decide('attack')] : me) },
 });
 
-/** Both write, and write again when they have heard from each other; who has two letters attacks. */
+/** Both write, and reply to the first letter. A general with two letters attacks. */
 const voteTwice = role<Waiting, Letter>({
   start: ({ id }) => [NOTHING, send(1 - id, letter)],
   on: {
@@ -47,7 +47,7 @@ const voteTwice = role<Waiting, Letter>({
   },
 });
 
-/** A attacks unless B objects, and B objects where A's letter has not come. */
+/** A attacks unless B objects. B objects if A's letter has not arrived. */
 const silenceIsConsent = role<Waiting, Letter>({
   start: ({ id }) =>
     id === 0 ? [NOTHING, send(1, letter), setTimer('dawn', 10)] : [NOTHING, setTimer('noon', 5)],
@@ -58,7 +58,7 @@ const silenceIsConsent = role<Waiting, Letter>({
   },
 });
 
-/** Both write; who hears nothing tosses a coin, so that no enemy can reckon with it. */
+/** Both write. A general who receives nothing tosses a coin, so that the enemy cannot predict the result. */
 const coin = role<Waiting, Letter>({
   start: ({ id }) => [NOTHING, send(1 - id, letter), setTimer('dawn', 5)],
   on: counting,
@@ -66,7 +66,7 @@ const coin = role<Waiting, Letter>({
   toss: { coin: (me, face) => (face === 1 ? [me, decide('attack')] : me) },
 });
 
-/** Plans for two generals, in both of which nothing goes wrong where nothing is lost. */
+/** Flawed plans for the two generals. Each works as long as no message is lost. */
 export const twoGeneralsAttempts: readonly Promising[] = [
   { name: 'five copies', idea: 'Send five messengers at once: one will get through.', role: fiveCopies },
   {
@@ -90,5 +90,5 @@ export const twoGeneralsAttempts: readonly Promising[] = [
     idea: 'Attack unless the other one objects, who does so if he knows nothing of it.',
     role: silenceIsConsent,
   },
-  { name: 'a coin', idea: 'Who hears nothing tosses a coin: nobody can reckon with that.', role: coin },
+  { name: 'a coin', idea: 'If you hear nothing, toss a coin: nobody can predict that.', role: coin },
 ];

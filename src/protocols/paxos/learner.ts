@@ -6,15 +6,15 @@ import { ArgumentError } from '../../util/errors.js';
 import { Accept, type Acceptor, acceptor, majority, type PaxosMessage } from './paxos.js';
 
 /*
- * Step 5 of the slide "Paxos Algorithm" is for the leader, "or anyone who wants to know the consensus result". Who only wants
- * to know is a learner (L. Lamport, "Paxos made simple" (2001), section 2.3). The acceptors have to tell it as well.
+ * Step 5 of the slide "Paxos Algorithm" applies to the leader "or anyone who wants to know the consensus result". Such
+ * a node is a learner (L. Lamport, "Paxos made simple" (2001), section 2.3), and the acceptors must notify it too.
  */
 
 /**
- * An acceptor that tells some other nodes too what it has accepted.
+ * Creates an acceptor that also sends its Accept messages to a list of learners.
  *
- * @param learners their numbers; one that leads the round hears it once all the same
- * @throws ArgumentError for what is no list of numbers of nodes, or names one twice
+ * @param learners their node ids. A learner that leads the round still gets only one Accept.
+ * @throws ArgumentError unless `learners` is an array of distinct node ids
  * @example
  * const leading = together({ leader: leader(1, 5), acceptor: acceptorTelling([2]) });
  * const curious = together({ learner, acceptor: acceptorTelling([2]) });
@@ -23,13 +23,12 @@ import { Accept, type Acceptor, acceptor, majority, type PaxosMessage } from './
  * end.nodes.map(({ decided }) => decided)   // ['tea', undefined, 'tea']
  */
 export function acceptorTelling(learners: readonly number[]): Role<Acceptor, PaxosMessage> {
-  const told = new Set<unknown>();
+  const seen = new Set<unknown>();
   for (const id of checkArray('learners of acceptorTelling', learners)) {
-    // Once is enough: a learner goes by who has accepted, not by how often it is told.
-    if (told.has(checkInteger('A learner', id, 0))) {
-      throw new ArgumentError(`learners of acceptorTelling names node ${id} twice.`);
+    if (seen.has(checkInteger('The id of a learner', id, 0))) {
+      throw new ArgumentError(`\`learners\` of acceptorTelling lists node ${id} twice. List each node once.`);
     }
-    told.add(id);
+    seen.add(id);
   }
   const { Collect, Begin } = acceptor.on as Required<NonNullable<typeof acceptor.on>>;
   return role<Acceptor, PaxosMessage>({
@@ -37,23 +36,23 @@ export function acceptorTelling(learners: readonly number[]): Role<Acceptor, Pax
     on: {
       Collect,
       Begin: (me, message, from, self) => {
-        const [after, ...answer] = normalizeStep(Begin(me, message, from, self));
-        const others = answer.length === 0 ? [] : learners.filter((id) => id !== from);
-        return [after, ...answer, ...others.map((id) => send(id, Accept(message.round, message.value)))];
+        const [after, ...replies] = normalizeStep(Begin(me, message, from, self));
+        const others = replies.length === 0 ? [] : learners.filter((id) => id !== from);
+        return [after, ...replies, ...others.map((id) => send(id, Accept(message.round, message.value)))];
       },
     },
   });
 }
 
-/** A learner: the newest round it has heard of, and who has accepted in it. */
+/** The state of a learner: the highest round it has seen, and the acceptors that accepted in it. */
 export interface Learner {
   readonly round: number;
   readonly accepts: Voters;
 }
 
 /**
- * A node that wants to know what is decided: it waits for Accepts of one round from a majority. Accepts of an older round than
- * it has heard of do not count, so it may miss a result, and never learns a wrong one.
+ * Learns the decided value by waiting for Accept messages of one round from a majority. It ignores rounds older than
+ * the highest it has seen, so it may miss a decision but never learns a wrong one.
  *
  * Source: L. Lamport, "Paxos made simple" (2001), section 2.3.
  *

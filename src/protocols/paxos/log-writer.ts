@@ -5,15 +5,15 @@ import { checkInteger, checkNumber, checkOptionNames } from '../../util/argument
 import { Append, type AppendMessage } from './replicated-log.js';
 
 export interface WritingOptions {
-  /** How many entries each node writes that has an input. */
+  /** The number of entries written by each node that has an input. */
   readonly entries: number;
   /** The time from one entry to the next, in ms. */
   readonly every: number;
 }
 
 /**
- * A role beside `replicatedLog` that writes entries to the log: the node's input with a number, such as 'tea 0', 'tea 1'. A node without
- * input (null) writes nothing.
+ * Creates a role that appends numbered copies of the node's input to the log, such as 'tea 0' and 'tea 1'. Combine it
+ * with `replicatedLog` using `together`. A node whose input is null writes nothing.
  *
  * @throws ArgumentError for an unknown option, or a number out of range
  * @example

@@ -17,20 +17,20 @@ import {
 } from './paxos.js';
 
 /*
- * Paxos where anybody may lead (L. Lamport, "The part-time parliament", ACM TOCS 16 (1998), section 2.3). A node that
- * wants a value begins a round; a round goes as in paxos.ts. New are the numbers of the rounds, of which each node has
- * its own, and that whoever concludes a round tells everyone: step 6 is to hear it.
+ * Paxos in which any node may lead (L. Lamport, "The part-time parliament", ACM TOCS 16 (1998), section 2.3). A round
+ * works as in paxos.ts. In addition, each node has its own round numbers, and the leader of a successful round
+ * announces the result to everyone, who learn it in step 6.
  */
 
-/** What a node tells itself when it wants a value to be decided. */
+/** A message from a node to itself that asks it to propose a value. */
 export interface ProposeMessage {
   readonly type: 'Propose';
   readonly value: Value;
-  /** It need not ask before it proposes: see {@link ProposeFirst}. */
+  /** Skips the Collect phase: see {@link ProposeFirst}. */
   readonly first?: true;
 }
 
-/** The end of Lamport's step 5, and his step 6: this is decided. */
+/** The announcement of the decided value (Lamport's steps 5 and 6). */
 export interface SuccessMessage {
   readonly type: 'Success';
   readonly value: Value;
@@ -39,7 +39,8 @@ export interface SuccessMessage {
 export type PaxosNodeMessage = PaxosMessage | ProposeMessage | SuccessMessage;
 
 /**
- * Asks a node to have a value decided; what is decided may be another. A role beside it sends it to its own node.
+ * Creates a request to propose `value`; a different value may be decided. Another role on the same node sends it to
+ * that node.
  *
  * @param value plain data, not null
  * @example
@@ -48,9 +49,9 @@ export type PaxosNodeMessage = PaxosMessage | ProposeMessage | SuccessMessage;
 export const Propose = (value: Value): ProposeMessage => ({ type: 'Propose', value });
 
 /**
- * `Propose`, where this node is known to be the only one that may propose in round 0. No round is older, so there is nothing
- * that a Last could tell: it begins with Begin. If that fails, it goes on with a round of its own, as ever; and so it does at
- * once where it has led a round before, as after a crash.
+ * Creates a `Propose` for the only node that may use round 0. No older round exists, so the node skips Collect and
+ * starts with Begin. If that round fails, or the node has led before (for example before a crash), it uses an ordinary
+ * round of its own.
  *
  * @param value plain data, not null
  * @example
@@ -58,23 +59,23 @@ export const Propose = (value: Value): ProposeMessage => ({ type: 'Propose', val
  */
 export const ProposeFirst = (value: Value): ProposeMessage => ({ type: 'Propose', value, first: true });
 
-/** A would-be leader: what it wants, how its own round goes, and what is decided, as far as it knows. */
+/** The state of the leader part of a `paxosNode`. */
 export interface WouldBeLeader {
-  /** Null: nothing. */
+  /** The value it wants decided, or null. */
   readonly wants: Value | null;
-  /** Its present round, or the last that it led; 0: none. */
+  /** Its current or most recent round. The round number is 0 if it has not led. */
   readonly leading: Leader;
-  /** Whose answers it has in the present phase of that round. */
+  /** The acceptors that have replied in the current phase. */
   readonly heard: Voters;
-  /** How many rounds it has begun. */
+  /** The number of rounds it has started. */
   readonly led: number;
-  /** The newest round of another leader that has got in its way; 0: none. */
+  /** The highest round of another leader that has pre-empted it, or 0. */
   readonly overtaken: number;
-  /** Null: nothing that it knows of. */
+  /** The decided value, or null if it knows of none. */
   readonly decided: Value | null;
 }
 
-/** A node of Paxos where anybody may lead. */
+/** The state of a `paxosNode`. */
 export interface PaxosNode {
   readonly acceptor: Acceptor;
   readonly leader: WouldBeLeader;
@@ -82,65 +83,64 @@ export interface PaxosNode {
 
 export interface PaxosNodeOptions {
   /**
-   * How long a leader waits for its round to succeed, in ms: longer than five messages take. Without `backoff` it waits
-   * longer each time, and each node differently, so that two leaders do not get in each other's way for ever. There is no
-   * default.
+   * The time a leader waits for its round to succeed, in ms. Must exceed five message delays. Without `backoff`, the
+   * wait grows with each round and differs between nodes, so that two leaders do not pre-empt each other forever.
+   * Required.
    */
   readonly timeout?: number | undefined;
   /** @deprecated the old name of `timeout` */
   readonly patience?: number | undefined;
-  /** What a leader does when it hears of a newer round than its own. Default: it waits for its own all the same. */
+  /** How a leader reacts to a higher round than its own. Default: it keeps waiting for its own timeout. */
   readonly backoff?: Backoff;
-  /** How many rounds each node leads, at most. Default: as many as it takes. */
+  /** The maximum number of rounds that each node leads. Default: no limit. */
   readonly rounds?: number;
 }
 
 /**
- * A leader that has been overtaken begins a round that is newer still: at once (`none`), or when it has waited for so many
- * times its timeout as a die shows. The die has the faces 0 to 3 (`random`), or twice as many each time (`exponential`):
- * 0 and 1 after its first round, 0 to 3 after its second.
+ * How long a pre-empted leader waits before it starts a higher round, in multiples of its timeout: not at all (`none`),
+ * a random 0 to 3 (`random`), or a random number from a range that doubles each round (`exponential`: 0 to 1 after its
+ * first round, 0 to 3 after its second).
  */
 export type Backoff = 'none' | 'random' | 'exponential';
 
-/** How many faces the die has, by how many rounds the leader has begun. */
-const DICE: { readonly [backoff in Backoff]: (led: number) => number } = {
+/** The number of back-off slots, given the number of rounds that the leader has started. */
+const BACKOFF_SLOTS: { readonly [backoff in Backoff]: (led: number) => number } = {
   none: () => 1,
   random: () => 4,
-  // Up to a thousand, as in Ethernet.
+  // Capped at 1,024, as in Ethernet.
   exponential: (led) => 2 ** Math.min(led, 10),
 };
 
 /**
- * The names of the ways to back off.
+ * The names of the back-off strategies.
  *
  * @example
  * backoffs   // ['none', 'random', 'exponential']
  */
-export const backoffs = Object.freeze(Object.keys(DICE)) as readonly Backoff[];
+export const backoffs = Object.freeze(Object.keys(BACKOFF_SLOTS)) as readonly Backoff[];
 
-/** Steps 3 and 5 are those of any round. */
+/** Steps 3 and 5 are shared with the single leader. */
 const { Last, Accept } = leader(1, 0).on as Required<NonNullable<ReturnType<typeof leader>['on']>>;
 
-/** A step of a round: what its leader does with an answer. */
-type Hearing<Answer> = (
+/** A leader's handler for an acceptor's reply. */
+type ReplyHandler<Reply> = (
   me: Leader,
-  answer: Answer,
+  reply: Reply,
   from: number,
   self: Self<Value>,
 ) => Step<Leader, PaxosMessage>;
 
-/** A round that is not led any more. */
-const ended = (round: number): Leader => ({ ...startOfRound(round), phase: 'done' });
+const endedRound = (round: number): Leader => ({ ...startOfRound(round), phase: 'done' });
 
 /**
- * A node that is an acceptor, leads when it wants a value decided, and hears what is decided. It decides once, whoever
- * led the round. After a crash it remembers what it promised and accepted, and which rounds it has led.
+ * Creates a Paxos node that acts as acceptor, leader and learner. It leads when it receives `Propose`, and decides
+ * once, whichever node led the round. Its promise, its accepted value and the rounds it has led survive a crash.
  *
- * Source: L. Lamport, "The part-time parliament" (1998), section 2.3: steps 1 to 6. As there, messages may be lost, late,
- * in another order, or come twice.
+ * Source: L. Lamport, "The part-time parliament" (1998), section 2.3, steps 1 to 6. As in the paper, messages may be
+ * lost, delayed, reordered or duplicated.
  *
- * @param options `timeout`: how long a round may take, in ms; `backoff`: what a leader does that is overtaken; `rounds`: how
- *   many each node leads, at most
+ * @param options `timeout`: the length of a round, in ms; `backoff`: how a pre-empted leader waits; `rounds`: the
+ *   maximum number of rounds that each node leads
  * @throws ArgumentError for a number out of range
  * @example
  * const wish = role<{}, ProposeMessage>({
@@ -177,44 +177,44 @@ export function paxosNode(options: PaxosNodeOptions): Role<PaxosNode, PaxosNodeM
     setTimer('next round', timeout),
   ];
 
-  // Another leader's round is newer: acceptors that have promised it will not accept in the own one.
-  const Overtaken = (
+  // Back off if another leader's round is higher, because acceptors that promised it will reject ours.
+  const onOtherCollect = (
     me: WouldBeLeader,
     { round }: { round: number },
   ): Step<WouldBeLeader, PaxosNodeMessage> =>
     backoff === undefined || me.wants === null || me.decided !== null || round <= me.leading.round
       ? me
-      : [{ ...me, overtaken: round }, toss('back-off', DICE[backoff](me.led))];
+      : [{ ...me, overtaken: round }, toss('back-off', BACKOFF_SLOTS[backoff](me.led))];
 
-  /** Steps 3 and 5 count answers: so they are told of the first one of each acceptor, and of no copy. */
-  const hear = <Answer>(
-    step: Hearing<Answer>,
+  /** Steps 3 and 5 count replies, so pass them only the first reply from each acceptor. */
+  const countReply = <Reply>(
+    step: ReplyHandler<Reply>,
     me: WouldBeLeader,
-    answer: Answer,
+    reply: Reply,
     from: number,
     self: Self,
   ) => {
     const heard = withVoter(me.heard, from);
     if (heard === me.heard) return [me] as const;
-    const [leading, ...sent] = normalizeStep(step(me.leading, answer, from, { ...self, input: me.wants }));
-    // An answer that is not of this phase counts for nothing; and the next phase begins with none.
+    const [leading, ...sent] = normalizeStep(step(me.leading, reply, from, { ...self, input: me.wants }));
+    // Ignore a reply from another phase. Each phase starts with no replies.
     if (leading === me.leading) return [me] as const;
     return [{ ...me, leading, heard: leading.phase === me.leading.phase ? heard : [] }, ...sent] as const;
   };
 
   const wouldBeLeader = role<WouldBeLeader, PaxosNodeMessage>({
-    start: () => ({ wants: null, leading: ended(0), heard: [], led: 0, overtaken: 0, decided: null }),
+    start: () => ({ wants: null, leading: endedRound(0), heard: [], led: 0, overtaken: 0, decided: null }),
     on: {
-      ...(backoff === undefined ? {} : { Collect: Overtaken }),
+      ...(backoff === undefined ? {} : { Collect: onOtherCollect }),
       Propose: (me, { value, first }, _, self) => {
         if (me.wants !== null || me.decided !== null) return me;
-        // Round 0 can have one value only: who has led before, and crashed, may have sent another one.
+        // Round 0 must have one value, and a node that led before a crash may already have sent another.
         return (first === true && me.led === 0 ? leadFirst : lead)({ ...me, wants: value }, self);
       },
-      Last: (me, message, from, self) => hear(Last, me, message, from, self),
+      Last: (me, message, from, self) => countReply(Last, me, message, from, self),
       Accept: (me, message, from, self) => {
-        const [after, ...concluded] = hear(Accept, me, message, from, self);
-        // It tells everyone, itself too, what is decided.
+        const [after, ...concluded] = countReply(Accept, me, message, from, self);
+        // Announce the decision to everyone, including this node.
         const success = { type: 'Success', value: message.value } as const;
         return [after, ...(concluded.length > 0 ? toEveryone(self, success) : [])];
       },
@@ -227,8 +227,8 @@ export function paxosNode(options: PaxosNodeOptions): Role<PaxosNode, PaxosNodeM
       'back-off': (me, face, self) =>
         face === 0 ? lead(me, self) : [me, setTimer('next round', face * timeout)],
     },
-    // Whoever has promised a round does not answer to it again: to lead one a second time would be in vain.
-    stable: (me) => ({ ...me, wants: null, leading: ended(me.leading.round), heard: [] }),
+    // Acceptors ignore a Collect for a round they have promised, so a recovered leader abandons its round.
+    stable: (me) => ({ ...me, wants: null, leading: endedRound(me.leading.round), heard: [] }),
     recover: (kept: WouldBeLeader) => kept,
   });
   return together({ acceptor, leader: wouldBeLeader }) as Role<PaxosNode, PaxosNodeMessage>;

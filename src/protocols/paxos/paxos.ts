@@ -4,8 +4,8 @@ import type { Value } from '../../model/value.js';
 import { checkFunction, checkInteger, checkNumber } from '../../util/argument-checks.js';
 
 /*
- * Paxos (L. Lamport, "The part-time parliament", ACM TOCS 16 (1998); "Paxos made simple", 2001), in
- * the words and the order of the slide "Paxos Algorithm". The second paper has other names:
+ * Paxos (L. Lamport, "The part-time parliament", ACM TOCS 16 (1998); "Paxos made simple", 2001), with
+ * the terms and step order of the slide "Paxos Algorithm". The second paper has other names:
  *
  *   here      "Paxos made simple"
  *   leader    proposer
@@ -15,15 +15,14 @@ import { checkFunction, checkInteger, checkNumber } from '../../util/argument-ch
  *   Begin     accept request (phase 2a)
  *   Accept    accepted (phase 2b)
  *
- * Two limits:
+ * There are two limits:
  *
- * - A leader counts votes, not voters. That keeps the number of states small, but a network that duplicates messages is
- *   refused. paxos-node.ts works on such a network.
+ * - A leader counts votes, not voters. That keeps the number of states small, but a network that duplicates messages is rejected. paxos-node.ts works on such a network.
  * - There is one leader, and it has no stable state: its rounds are 1, 2, …, whichever node it is. A second leader, or
  *   the same one after a crash, would use round 1 again, and a round must have one value.
  */
 
-/** What an acceptor accepted last: the round it was proposed in, and the value. */
+/** A proposal that an acceptor has accepted: its round and value. */
 export interface Accepted {
   readonly round: number;
   readonly value: Value;
@@ -36,14 +35,15 @@ export type PaxosMessage =
   | { readonly type: 'Accept'; readonly round: number; readonly value: Value };
 
 /**
- * Step 1 of the slide: a leader asks everyone what they have accepted, in its round.
+ * Creates the message of step 1 (prepare): a leader starts `round` and asks what each acceptor has accepted.
  *
  * @example
  * Collect(2)   // { type: 'Collect', round: 2 }
  */
 export const Collect = (round: number): PaxosMessage => ({ type: 'Collect', round });
 /**
- * Step 2: an acceptor tells what it accepted last (null: nothing), and promises to ignore older rounds.
+ * Creates the message of step 2 (promise): an acceptor reports what it last accepted, or null, and promises to ignore
+ * older rounds.
  *
  * @example
  * Last(2, { round: 1, value: 'tea' }).round   // 2
@@ -54,29 +54,29 @@ export const Last = (round: number, accepted: Accepted | null): PaxosMessage => 
   accepted,
 });
 /**
- * Step 3: a leader that has heard a majority proposes a value.
+ * Creates the message of step 3 (accept request): a leader with promises from a majority proposes a value.
  *
  * @example
  * Begin(2, 'tea')   // { type: 'Begin', round: 2, value: 'tea' }
  */
 export const Begin = (round: number, value: Value): PaxosMessage => ({ type: 'Begin', round, value });
 /**
- * Step 4: an acceptor has accepted the value proposed.
+ * Creates the message of step 4 (accepted): an acceptor has accepted the proposed value.
  *
  * @example
  * Accept(2, 'tea').type   // 'Accept'
  */
 export const Accept = (round: number, value: Value): PaxosMessage => ({ type: 'Accept', round, value });
 
-/** An acceptor: the highest round it has promised to follow, and what it accepted last. */
+/** The state of an acceptor: the highest round it has promised, and the proposal it last accepted. */
 export interface Acceptor {
   readonly promised: number;
   readonly accepted: Accepted | null;
 }
 
 /**
- * Steps 2 and 4 of the slide "Paxos Algorithm": answers Collect with Last, and Begin with Accept. Its state
- * survives a crash.
+ * The Paxos acceptor (steps 2 and 4 of the slide "Paxos Algorithm"). It answers Collect with Last, and Begin with
+ * Accept. Its state survives a crash.
  *
  * Source: the acceptor of L. Lamport, "Paxos made simple" (2001), phases 1b and 2b.
  *
@@ -105,22 +105,22 @@ export const acceptor = role<Acceptor, PaxosMessage>({
   recover: (kept: Acceptor) => kept,
 });
 
-/** A leader: its round, what it is waiting for, and the answers that it got in that round. */
+/** The state of a leader: its round, its phase, and the replies received in that round. */
 export interface Leader {
   readonly round: number;
   readonly phase: 'collect' | 'begin' | 'done';
-  /** Last messages got in this round. */
+  /** The number of Last messages received in this round. */
   readonly lasts: number;
-  /** Of the values in them, the one that was accepted in the highest round. */
+  /** The proposal with the highest round among them. */
   readonly newest: Accepted | null;
-  /** Accept messages got in this round. */
+  /** The number of Accept messages received in this round. */
   readonly accepts: number;
 }
 
 /**
- * A leader that has just begun a round, and has no answers yet.
+ * Returns the state of a leader that has just started a round and has no replies yet.
  *
- * @param round its number, from 1
+ * @param round the round number, from 1
  * @example
  * startOfRound(4).phase   // 'collect'
  */
@@ -136,26 +136,25 @@ const newer = (a: Accepted | null, b: Accepted | null) =>
   b !== null && (a === null || b.round > a.round) ? b : a;
 
 /**
- * Whether so many votes are a majority, more than n/2: any two majorities share a node.
+ * Tests whether `votes` is more than half of `nodes`. Any two majorities share a node.
  *
  * @example
  * majority(3, 5)   // true
- * majority(2, 4)   // false: the other two could be another
+ * majority(2, 4)   // false: the other two could form a second quorum
  */
 export const majority = (votes: number, nodes: number): boolean => votes > nodes / 2;
 
 /**
- * Steps 1, 3 and 5 of the slide "Paxos Algorithm": collects, proposes, and waits for the value to be accepted.
- * Its input is the value it would like. It is to be an acceptor too: see `together`.
+ * Creates the Paxos leader (steps 1, 3 and 5 of the slide "Paxos Algorithm"). It collects promises, proposes, and waits
+ * for the value to be accepted. Its input is its preferred value. The node must also be an acceptor: see `together`.
  *
  * Source: the proposer of L. Lamport, "Paxos made simple" (2001), phases 1a and 2a.
  *
- * @param rounds how many rounds it tries, at most
- * @param timeout after how many ms without success it starts the next round; longer than four
- *   messages can take, so that no message of the old round is in flight any more
- * @param isQuorum whether so many votes are enough; only a majority is right
- * @throws ArgumentError where rounds is no whole number of at least 1, timeout no number of at least 0, or
- *   isQuorum no function
+ * @param rounds the maximum number of rounds
+ * @param timeout the time before it starts the next round, in ms. Must exceed four message delays, so that no message
+ *   of the old round is still in flight.
+ * @param isQuorum tests whether a number of votes is a quorum. Only a majority is safe.
+ * @throws ArgumentError if `rounds` or `timeout` is out of range, or `isQuorum` is not a function
  * @example
  * const leading = together({ leader: leader(2, 5), acceptor });
  * const three = system({
@@ -185,7 +184,7 @@ export function leader(
   return role<Leader, PaxosMessage, Value>({
     needs: {
       noDuplicates:
-        'it counts answers, and a copy passes for that of another acceptor (paxosNode knows who has answered)',
+        'it counts replies, so a duplicate would count as another acceptor (paxosNode tolerates duplicates)',
     },
     start: (self) => collect(1, self),
     on: {

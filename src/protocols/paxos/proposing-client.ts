@@ -5,11 +5,11 @@ import { checkArray, checkNumber } from '../../util/argument-checks.js';
 import { Propose, type ProposeMessage } from './paxos-node.js';
 
 /**
- * A role beside `paxosNode` that proposes the node's input. A node without input (null) proposes nothing. After a crash it proposes
- * again.
+ * Creates a role that proposes the node's input. Combine it with `paxosNode` using `together`. A node whose input is
+ * null proposes nothing. After a crash, the node proposes again.
  *
- * @param after how many ms each node waits before it proposes, by its number. Default: none
- * @throws ArgumentError for a time that is no number of at least 0
+ * @param after the time each node waits before proposing, in ms, by node id. Default: no wait.
+ * @throws ArgumentError if a time is not a finite number of at least 0
  * @example
  * const member = together({ client: proposing([0, 20]), paxos: paxosNode({ timeout: 6 }) });
  * const { end } = run(system({ nodes: 3, role: member, inputs: ['tea', 'coffee', null] }));

@@ -1,29 +1,31 @@
 import { decide, send } from '../../model/actions.js';
 import { type Role, role, type Self } from '../../model/role.js';
 import { type Voters, withVoter } from '../../model/voter-set.js';
-import { checkInteger, formatValue } from '../../util/argument-checks.js';
-import { ArgumentError } from '../../util/errors.js';
+import { checkChoice, checkInteger } from '../../util/argument-checks.js';
 import { Accept, type Accepted, type Acceptor, Begin, Collect, Last, type PaxosMessage } from './paxos.js';
 
 /*
- * The reference model: Paxos (slide "Paxos Algorithm") with as many leaders as one likes, in one round each, kept
- * so small and so exact that other model checkers can be run against it. Leaders are nodes 0 to L − 1, acceptors the
- * nodes after them. Leader l has round l + 1, which is also the value it proposes.
+ * The reference model: Paxos (slide "Paxos Algorithm") with any number of leaders and one round each. It is small and
+ * precisely specified, so that its state counts can be compared with other model checkers. Leaders are nodes 0 to L −
+ * 1, and acceptors are the remaining nodes. Leader l uses round l + 1 and proposes the value l + 1.
  *
- * A leader keeps the set of its voters, so a vote that arrives twice counts once. It has no stable state: it must not recover
- * after a crash, or it would use its round again.
+ * A leader tracks the set of voters, so a duplicate counts once. It has no stable state and must not recover after a
+ * crash, or it would reuse its round.
  */
 
 /** The rule that is broken: see {@link mutants}. */
 export type Mutant = 'none' | 'literal-accept' | 'half-quorum' | 'first-last' | 'forget-promise';
 
-/** A Last that a leader keeps: who sent it, and what that acceptor had accepted. */
+/** A Last message stored by a leader: its sender, and what that acceptor had accepted. */
 export interface KeptLast {
   readonly from: number;
   readonly accepted: Accepted | null;
 }
 
-/** A leader, which forgets what it no longer needs; `accepts` are the acceptors that have accepted. */
+/**
+ * The state of a reference leader, which keeps only what its phase needs. `accepts` lists the acceptors that have
+ * accepted.
+ */
 export type ReferenceLeader =
   | { readonly phase: 'collect'; readonly lasts: readonly KeptLast[] }
   | { readonly phase: 'begin'; readonly value: number; readonly accepts: Voters }
@@ -31,13 +33,13 @@ export type ReferenceLeader =
 
 /** The rules that the safety of Paxos depends on. */
 interface Rules {
-  /** Whether so many votes are a quorum of so many acceptors. */
+  /** Tests whether `votes` is a quorum of `acceptors`. */
   readonly enough: (votes: number, acceptors: number) => boolean;
   /** Adds a Last to those that the leader keeps. */
   readonly keep: (lasts: readonly KeptLast[], last: KeptLast) => readonly KeptLast[];
-  /** The accepted value that the leader has to propose; null: it may propose its own. */
+  /** Returns the accepted value that the leader must propose, or null if it may propose its own. */
   readonly newest: (lasts: readonly KeptLast[]) => Accepted | null;
-  /** An acceptor's state after it has accepted a Begin; null where it ignores the message. */
+  /** Returns an acceptor's state after accepting a Begin, or null if it ignores the message. */
   readonly accept: (me: Acceptor, proposed: Accepted) => Acceptor | null;
   /** An acceptor's state after a crash, from its state before. */
   readonly recover: (kept: Acceptor) => Acceptor;
@@ -46,9 +48,9 @@ interface Rules {
 const paxos: Rules = {
   // More than half: any two quorums have an acceptor in common.
   enough: (votes, acceptors) => votes > acceptors / 2,
-  // Sorted by acceptor: a set, which forgets in what order they arrived.
+  // Sorted by acceptor, so that arrival order does not create distinct states.
   keep: (lasts, last) => [...lasts, last].sort((a, b) => a.from - b.from),
-  // Of the highest round: what may have succeeded last.
+  // The value of the highest round is the only one that may already be decided.
   newest: (lasts) =>
     lasts.reduce<Accepted | null>((best, { accepted }) => {
       if (accepted === null) return best;
@@ -57,19 +59,16 @@ const paxos: Rules = {
   // Unless it has promised a newer round. The slide leaves that part out.
   accept: (me, proposed) =>
     proposed.round < me.promised ? null : { promised: proposed.round, accepted: proposed },
-  // It wrote down all it knew.
+  // The whole state is on stable storage.
   recover: (kept) => kept,
 };
 
 /** Each mutant breaks one rule. */
 const broken: { readonly [mutant in Mutant]: Partial<Rules> } = {
   none: {},
-  // The slide's step 4 to the letter: an acceptor accepts whatever it has promised.
+  // The slide's step 4 taken literally: an acceptor accepts regardless of its promise.
   'literal-accept': {
-    accept: (me, proposed) => ({
-      promised: Math.max(me.promised, proposed.round),
-      accepted: proposed,
-    }),
+    accept: (me, proposed) => ({ promised: Math.max(me.promised, proposed.round), accepted: proposed }),
   },
   // Half of the acceptors will do.
   'half-quorum': { enough: (votes, acceptors) => votes >= acceptors / 2 },
@@ -78,12 +77,12 @@ const broken: { readonly [mutant in Mutant]: Partial<Rules> } = {
     keep: (lasts, last) => [...lasts, last],
     newest: (lasts) => lasts.find(({ accepted }) => accepted !== null)?.accepted ?? null,
   },
-  // The promise was not written down, only what was accepted.
+  // Only the accepted value is on stable storage, not the promise.
   'forget-promise': { recover: (kept) => ({ ...kept, promised: 0 }) },
 };
 
 /**
- * The names of the mutants: `none` is Paxos as it should be, each other one has one rule changed.
+ * The names of the Paxos mutants. `none` is correct Paxos, and each of the others changes one rule.
  *
  * @example
  * mutants.length   // 5
@@ -91,15 +90,16 @@ const broken: { readonly [mutant in Mutant]: Partial<Rules> } = {
 export const mutants = Object.freeze(Object.keys(broken)) as readonly Mutant[];
 
 function rulesOf(mutant: Mutant): Rules {
-  if (mutants.includes(mutant)) return { ...paxos, ...broken[mutant] };
-  throw new ArgumentError(`There is no mutant ${formatValue(mutant)}; there are ${mutants.join(', ')}.`);
+  checkChoice('mutant', mutant, mutants);
+  return { ...paxos, ...broken[mutant] };
 }
 
 /**
- * A leader of the reference model: steps 1, 3 and 5 of the slide "Paxos Algorithm", in its one round.
+ * Creates a leader of the reference model, which runs steps 1, 3 and 5 of the slide "Paxos Algorithm" in a single
+ * round.
  *
- * @param leaders how many leaders there are, nodes 0 to leaders − 1; all nodes after them are acceptors
- * @throws ArgumentError where leaders is no whole number of at least 1, or there is no such mutant
+ * @param leaders the number of leaders, with ids 0 to leaders − 1. All other nodes are acceptors.
+ * @throws ArgumentError if `leaders` is not a positive integer or the mutant is unknown
  * @example
  * const pair = system({
  *   nodes: 2,
@@ -146,9 +146,10 @@ export function referenceLeader(
 }
 
 /**
- * An acceptor of the reference model: steps 2 and 4 of the slide "Paxos Algorithm". Without a mutant it is `acceptor`.
+ * Creates an acceptor of the reference model (steps 2 and 4 of the slide "Paxos Algorithm"). Without a mutant it
+ * behaves like `acceptor`.
  *
- * @throws ArgumentError where there is no such mutant
+ * @throws ArgumentError if the mutant is unknown
  * @example
  * const late = role<{}, PaxosMessage>({
  *   start: () => [{}, send(1, Collect(2)), send(1, Begin(1, 1))],

@@ -5,23 +5,23 @@ import { checkInteger, checkNumber, checkOptionNames } from '../../util/argument
 import { Collect, type Leader, leader, type PaxosMessage, startOfRound } from './paxos.js';
 
 export interface TimedLeaderOptions {
-  /** How many nodes lead: nodes 0 to leaders − 1. */
+  /** The number of leaders, with ids 0 to leaders − 1. */
   readonly leaders: number;
-  /** How long a leader waits before it starts its next round, in ms: longer than four messages take. */
+  /** The time before a leader starts its next round, in ms. Must exceed four message delays. */
   readonly wait: number;
-  /** It waits up to so many ms longer: a random time, in eleven steps. Default: 0. */
+  /** The maximum random extra wait in ms, drawn from eleven equally spaced values. Default 0. */
   readonly spread?: number;
 }
 
-/** Steps 3 and 5 are those of any leader. */
+/** Steps 3 and 5 are shared with the single leader. */
 const { on } = leader(1, 0);
 
 const FACES = 11;
 
 /**
- * A leader that knows nothing of other leaders, and has only a clock: while its value is not decided, it starts one round after the other.
- * Its rounds are its own: with two leaders node 0 has 1, 3, 5, … and node 1 has 2, 4, 6, … They begin at different times, spread evenly
- * over the first wait. It is to be an acceptor too: see `together`.
+ * Creates a Paxos leader that ignores other leaders and starts a new round on a timer until its value is decided. Each
+ * leader has its own round numbers: with two leaders, node 0 uses 1, 3, 5, … and node 1 uses 2, 4, 6, … Their first
+ * rounds are spread evenly over the first `wait`. The node must also be an acceptor: see `together`.
  *
  * @throws ArgumentError for an unknown option, or a number out of range
  * @example

@@ -16,15 +16,14 @@ import {
 } from './raft-log.js';
 
 /*
- * Raft (D. Ongaro and J. Ousterhout, "In search of an understandable consensus algorithm", USENIX ATC 2014), in the words of
- * its figure 2: a leader is elected, and what it has in its log all others get. Two differences:
+ * Raft (D. Ongaro and J. Ousterhout, "In search of an understandable consensus algorithm", USENIX ATC 2014), with the
+ * terms of its figure 2: leader election and log replication.
  *
- * - There are no remote procedure calls, which would tell what an answer belongs to. So an answer to AppendEntries says how far
- *   the two logs agree, as in the authors' TLA+ specification.
- * - A leader says at once what is committed, not with its next heartbeat.
+ * Unlike in the paper, there are no remote procedure calls to match a reply to its request. The reply to AppendEntries
+ * therefore carries the match index, as in the authors' TLA+ specification.
  */
 
-/** What nodes tell each other: the two remote procedure calls of figure 2, and their results. The sender is the candidate, or the leader. */
+/** The two remote procedure calls of figure 2, and their replies. The candidate or leader id is the message's sender. */
 export type RaftMessage =
   | {
       readonly type: 'RequestVote';
@@ -45,35 +44,35 @@ export type RaftMessage =
       readonly type: 'Appended';
       readonly term: number;
       readonly success: boolean;
-      /** How far the logs agree; without success, before which index the leader should try. */
+      /** On success, the last index at which the logs match. On failure, the rejected `prevLogIndex`. */
       readonly matchIndex: number;
     };
 
-/** A node: the state of figure 2. */
+/** The state of a Raft node, as in figure 2. */
 export interface RaftNode {
   readonly role: 'follower' | 'candidate' | 'leader';
   readonly currentTerm: number;
   readonly votedFor: number | null;
   readonly log: RaftLog;
   readonly commitIndex: number;
-  /** Of a candidate: who has voted for it. */
+  /** On a candidate: the nodes that voted for it. */
   readonly votes: Voters;
-  /** Of a leader, for each node: the index of the next entry to send it, and of the last that it is known to have. */
+  /** On a leader, by node: the next index to send, and the highest index known to be replicated. */
   readonly nextIndex: readonly number[];
   readonly matchIndex: readonly number[];
 }
 
-/** What safety rests on, a rule each. */
+/** The rules that Raft's safety depends on. */
 interface Rules {
   /** Section 5.2: a node votes for one candidate in a term. */
   readonly mayVoteFor: (me: RaftNode, candidate: number) => boolean;
-  /** Section 5.4.1: and only for one whose log is at least as up-to-date as its own. */
+  /** Section 5.4.1: a node only votes for a candidate whose log is at least as up-to-date as its own. */
   readonly isUpToDate: typeof isUpToDate;
-  /** What it has written down when it comes back after a crash. */
+  /** The persistent state that survives a crash. */
   readonly kept: (me: RaftNode) => Pick<RaftNode, 'currentTerm' | 'votedFor' | 'log'>;
-  /** AppendEntries 1: it does not listen to the leader of an earlier term. */
+  /** AppendEntries rule 1: reject a leader of an earlier term. */
   readonly listens: (term: number, currentTerm: number) => boolean;
-  /** AppendEntries 2: nor does it append to a log that is not the leader's. */
+  /** AppendEntries rule 2: reject entries unless the logs match at the previous index. */
   readonly contains: typeof contains;
   /** Section 5.4.2: an entry is committed by counting replicas only if it is of the leader's own term. */
   readonly mayCommit: (entryTerm: number, currentTerm: number) => boolean;
@@ -102,7 +101,7 @@ const broken = {
 export type RaftMutant = keyof typeof broken;
 
 /**
- * The names of Raft's mutants: `none` is Raft as it should be, each other one has one rule less.
+ * The names of Raft's mutants. `none` is correct Raft, and each of the others omits one rule.
  *
  * @example
  * raftMutants.length   // 7
@@ -110,13 +109,13 @@ export type RaftMutant = keyof typeof broken;
 export const raftMutants = Object.freeze(Object.keys(broken)) as readonly RaftMutant[];
 
 export interface RaftOptions {
-  /** How long a node waits for a leader, in ms. Default: `uniform(150, 300)`, so that seldom two stand at once. */
+  /** The election timeout, in ms. Default: `uniform(150, 300)`, which makes split votes rare. */
   readonly election?: Delay;
   /** The time between two heartbeats of a leader, in ms. Default 50. */
   readonly heartbeat?: number;
   /**
-   * The last term, for `explore`, which needs an end: after it nobody stands for election, and leaders have no heartbeats.
-   * Default: none.
+   * The last term, which keeps the state space finite for `explore`. No election starts after it, and setting it
+   * disables heartbeats. Default: no limit.
    */
   readonly terms?: number;
   /** A rule to leave out. Default: `none`. */
@@ -124,46 +123,47 @@ export interface RaftOptions {
 }
 
 /**
- * A node of Raft. Its input is the command of its client, or null: when it leads, it appends that to its log, unless it is there.
+ * Creates a Raft node. Its input is a client command, or null. On becoming leader, it appends that command unless its
+ * log already contains it.
  *
  * Source: D. Ongaro and J. Ousterhout (2014), sections 5.2 to 5.4 and figure 2.
  *
- * @param options `election`: how long a node waits for a leader; `heartbeat`: the time between two, in ms; `terms`: the last
- *   one, for `explore`; `mutant`: a rule to leave out
+ * @param options `election`: the election timeout; `heartbeat`: the heartbeat interval, in ms; `terms`: the last term,
+ *   for `explore`; `mutant`: a rule to omit
  * @throws ArgumentError for an option out of range
  * @example
- * const five = system({ nodes: 5, role: raft({ terms: 9 }), inputs: ['a', 'b', 'c', 'd', 'e'] });
+ * const five = system({ nodes: 5, role: raftNode({ terms: 9 }), inputs: ['a', 'b', 'c', 'd', 'e'] });
  * const { end } = run(five, { seed: 1 });
  * const logs = end.nodes.map(({ state }) => (state as RaftNode).log.map(({ command }) => command).join());
  * new Set(logs).size   // 1: all have the same log
  */
-export function raft(options: RaftOptions = {}): Role<RaftNode, RaftMessage, Value> {
-  checkOptionNames('raft', options, ['election', 'heartbeat', 'terms', 'mutant']);
+export function raftNode(options: RaftOptions = {}): Role<RaftNode, RaftMessage, Value> {
+  checkOptionNames('raftNode', options, ['election', 'heartbeat', 'terms', 'mutant']);
   const election = checkDelay(options.election ?? uniform(150, 300));
-  const heartbeat = checkNumber('heartbeat of raft', options.heartbeat ?? 50, 0);
-  const terms = options.terms === undefined ? Infinity : checkInteger('terms of raft', options.terms, 0);
-  const mutant = checkChoice('mutant of raft', options.mutant ?? 'none', raftMutants) as RaftMutant;
+  const heartbeat = checkNumber('heartbeat of raftNode', options.heartbeat ?? 50, 0);
+  const terms = options.terms === undefined ? Infinity : checkInteger('terms of raftNode', options.terms, 0);
+  const mutant = checkChoice('mutant of raftNode', options.mutant ?? 'none', raftMutants) as RaftMutant;
   const rules: Rules = { ...rulesOfRaft, ...broken[mutant] };
 
   type Actions = readonly Action<RaftMessage>[];
   const others = ({ id, nodes }: Self) =>
     Array.from({ length: nodes }, (_, node) => node).filter((node) => node !== id);
-  /** The time without a leader begins anew. */
+  /** Restarts the election timer. */
   const wait = (term: number): Actions => (term < terms ? [setTimer('election', election)] : []);
   const beat: Actions = terms === Infinity ? [setTimer('heartbeat', heartbeat)] : [];
 
   const follower = { role: 'follower', votes: [], nextIndex: [], matchIndex: [] } as const;
-  /** All nodes: whoever hears of a later term is a follower in it. */
+  /** Any node that sees a higher term becomes a follower in it. */
   const inTerm = (me: RaftNode, term: number): RaftNode =>
     term > me.currentTerm ? { ...me, ...follower, currentTerm: term, votedFor: null } : me;
-  /** A leader that is one no more waits for the next one. */
+  /** A deposed leader stops its heartbeats and restarts its election timer. */
   const stepDown = (before: RaftNode, me: RaftNode): Actions =>
     before.role === 'leader' && me.role !== 'leader'
       ? [cancelTimer('heartbeat'), ...wait(me.currentTerm)]
       : [];
 
   // 5.2 Leader election.
-  const stand = (me: RaftNode, self: Self<Value>): Step<RaftNode, RaftMessage> => {
+  const startElection = (me: RaftNode, self: Self<Value>): Step<RaftNode, RaftMessage> => {
     const term = me.currentTerm + 1;
     const candidate = {
       ...me,
@@ -172,7 +172,7 @@ export function raft(options: RaftOptions = {}): Role<RaftNode, RaftMessage, Val
       votes: [self.id],
       role: 'candidate',
     } as const;
-    if (self.nodes === 1) return lead(candidate, self);
+    if (self.nodes === 1) return becomeLeader(candidate, self);
     const lastLogIndex = me.log.length;
     const lastLogTerm = termAt(me.log, lastLogIndex);
     return [
@@ -183,7 +183,7 @@ export function raft(options: RaftOptions = {}): Role<RaftNode, RaftMessage, Val
       ...wait(term),
     ];
   };
-  const lead = (me: RaftNode, self: Self<Value>): Step<RaftNode, RaftMessage> => {
+  const becomeLeader = (me: RaftNode, self: Self<Value>): Step<RaftNode, RaftMessage> => {
     const { log, currentTerm: term } = me;
     const command = self.input;
     const isNew = command !== null && !log.some((entry) => deepEqual(entry.command, command));
@@ -211,7 +211,7 @@ export function raft(options: RaftOptions = {}): Role<RaftNode, RaftMessage, Val
         leaderCommit: me.commitIndex,
       });
     });
-  /** What more than half of the nodes have is committed, and with it all that is before it. */
+  /** Commits the highest entry stored on a majority, and with it all earlier entries. */
   const commit = (me: RaftNode, { id }: Self): RaftNode => {
     const index = replicated(me.matchIndex.map((match, node) => (node === id ? me.log.length : match)));
     return index > me.commitIndex && rules.mayCommit(termAt(me.log, index), me.currentTerm)
@@ -222,7 +222,8 @@ export function raft(options: RaftOptions = {}): Role<RaftNode, RaftMessage, Val
   return role<RaftNode, RaftMessage, Value>({
     start: () => [{ ...follower, currentTerm: 0, votedFor: null, log: [], commitIndex: 0 }, ...wait(0)],
     timer: {
-      election: (me, self) => (me.role === 'leader' || me.currentTerm >= terms ? me : stand(me, self)),
+      election: (me, self) =>
+        me.role === 'leader' || me.currentTerm >= terms ? me : startElection(me, self),
       heartbeat: (me, self) => [me, ...appendEntries(me, others(self)), ...beat],
     },
     on: {
@@ -242,7 +243,7 @@ export function raft(options: RaftOptions = {}): Role<RaftNode, RaftMessage, Val
         if (me.role !== 'candidate' || term < me.currentTerm || !voteGranted)
           return [me, ...stepDown(before, me)];
         const votes = withVoter(me.votes, from);
-        return majority(votes.length, self.nodes) ? lead(me, self) : { ...me, votes };
+        return majority(votes.length, self.nodes) ? becomeLeader(me, self) : { ...me, votes };
       },
       AppendEntries: (before, { term, prevLogIndex, prevLogTerm, entries, leaderCommit }, from) => {
         const heard = inTerm(before, term);
@@ -264,7 +265,7 @@ export function raft(options: RaftOptions = {}): Role<RaftNode, RaftMessage, Val
         if (me.role !== 'leader' || term < me.currentTerm) return [me, ...stepDown(before, me)];
         const set = (indexes: readonly number[], index: number) => indexes.with(from, index);
         if (!success) {
-          // The logs differ there: it tries one entry earlier.
+          // The logs differ at that index, so retry one entry earlier.
           if (matchIndex !== (me.nextIndex[from] as number) - 1) return me;
           const earlier = { ...me, nextIndex: set(me.nextIndex, matchIndex) };
           return [earlier, ...appendEntries(earlier, [from])];
@@ -285,3 +286,10 @@ export function raft(options: RaftOptions = {}): Role<RaftNode, RaftMessage, Val
     ],
   });
 }
+
+/**
+ * The old name of {@link raftNode}.
+ *
+ * @deprecated use `raftNode`
+ */
+export const raft = raftNode;

@@ -13,12 +13,12 @@ import {
 export type CopyMessage = AskMessage | AnswerMessage | { readonly type: 'Update'; readonly operation: Value };
 
 /**
- * An object of which every node has a copy, without any agreement: each uses its own at once, and tells the others, who do
- * the same to theirs when they hear of it. Quick, always there, and wrong: copies that hear of things in another order
- * become different.
+ * Creates a service that replicates an object without agreement. Each node applies an operation to its own copy
+ * immediately and broadcasts it. This is fast and always available, but replicas diverge when they receive updates in
+ * different orders.
  *
- * @param object what each node has a copy of
- * @throws ArgumentError for what is no object
+ * @param object the object to replicate
+ * @throws ArgumentError if `object` is not a sequential object
  * @example
  * const writer = role<{}, AskMessage>({ start: (self) => [{}, send(self.id, Ask(`by ${self.id}`))] });
  * const member = together({ writer, service: localCopies(list) });
@@ -30,20 +30,20 @@ export function localCopies<State, Operation>(
 ): Role<Service<State>, CopyMessage> {
   const { first, apply } = checkSequentialObject('localCopies', object);
   return role<Service<State>, CopyMessage>({
-    needs: { noDuplicates: 'a node does what an update says, and does it again for a copy' },
+    needs: { noDuplicates: 'a duplicated update would be applied twice' },
     start: () => ({ copy: first, calls: [] }),
     on: {
       // Handling the answer is optional for the node's other roles.
       Answer: (me) => me,
       Ask: (me, { operation }, _, { id }) => {
         const [copy, answer] = apply(me.copy, operation as Operation);
-        const [after, told] = recordAnswer(
+        const [after, reply] = recordAnswer(
           { ...recordCall(me, operation), copy },
           me.calls.length,
           answer,
           id,
         );
-        return [after, broadcast({ type: 'Update', operation }), told];
+        return [after, broadcast({ type: 'Update', operation }), reply];
       },
       Update: (me, { operation }) => ({ ...me, copy: apply(me.copy, operation as Operation)[0] }),
     },

@@ -4,13 +4,13 @@ import { checkFunction, checkInteger, checkNumber, checkOptionNames } from '../.
 import { type AnswerMessage, Ask, type AskMessage } from './service-interface.js';
 
 /*
- * A counter in a store, and a lock, so that only one node at a time reads it, adds 1 and writes it back. A holder who has
- * crashed must not keep the lock for ever, so there is a timeout; and as nobody can tell a crashed holder from a slow one,
- * two may then hold it at once. A store that looks at the lock's tokens sees to it that this does no harm (M. Burrows, "The
- * Chubby lock service for loosely-coupled distributed systems", OSDI 2006, calls them sequencers; others, fencing tokens).
+ * A counter in a store, protected by a lock so that one node at a time reads, increments and writes it. The lock has a
+ * timeout, so that a crashed holder cannot keep it forever. A slow holder looks like a crashed one, so two nodes may
+ * then hold the lock at once. The store prevents lost updates by checking fencing tokens (called sequencers in M.
+ * Burrows, "The Chubby lock service for loosely-coupled distributed systems", OSDI 2006).
  */
 
-/** What users and the store say to each other. */
+/** The messages between lock clients and the store. */
 export type StoreMessage =
   | { readonly type: 'Read'; readonly token: number }
   | { readonly type: 'Value'; readonly value: number }
@@ -18,7 +18,10 @@ export type StoreMessage =
   | { readonly type: 'Written' }
   | { readonly type: 'Refused' };
 
-/** A user of the lock: what it is doing; with which token, its own or that of whom it waits for; and what it has read. */
+/**
+ * The state of a lock client: its activity, the token (its own, or that of the holder it waits for), and the value it
+ * read.
+ */
 export interface LockUser {
   readonly doing: 'nothing yet' | 'asks' | 'waits' | 'reads' | 'works' | 'writes' | 'done';
   readonly token: number;
@@ -26,22 +29,23 @@ export interface LockUser {
 }
 
 export interface LockUserOptions {
-  /** The node that has the store. */
+  /** The id of the node that runs the store. */
   readonly store: number;
-  /** When it wants to add 1, in ms after its start. */
+  /** The time at which it requests the lock, in ms after its start. */
   readonly at: number;
-  /** How long that takes it, between reading and writing, in ms. */
+  /** The time between its read and its write, in ms. */
   readonly work: number;
-  /** How long it waits for a holder before it takes the lock away, in ms. */
+  /** The time it waits for another holder before breaking the lock, in ms. */
   readonly timeout: number;
 }
 
 type UserMessage = AskMessage | AnswerMessage | StoreMessage;
 
 /**
- * A node that adds 1 to a stored counter, under a lock. It plays this `together` with a service that keeps a `lock`.
+ * Creates a client role that increments a stored counter under a lock. Combine it with a service for `lock` using
+ * `together`.
  *
- * @param options `store`: the node that has it; `at`, `work`, `timeout`: in ms
+ * @param options `store`: the store's node id; `at`, `work` and `timeout`: times in ms
  * @throws ArgumentError for a number out of range
  * @example
  * const user = lockUser({ store: 0, at: 0, work: 2, timeout: 10 });
@@ -62,7 +66,7 @@ export function lockUser(options: LockUserOptions): Role<LockUser, UserMessage> 
     [{ ...me, doing: 'asks' }, send<UserMessage>(id, Ask('acquire'))] as const;
 
   return role<LockUser, UserMessage>({
-    needs: { noDuplicates: 'to a copy of what it has read it adds 1 again' },
+    needs: { noDuplicates: 'a duplicated read reply would make it increment the counter again' },
     start: () => [{ doing: 'nothing yet', token: 0, value: 0 }, setTimer('want', at)],
     timer: {
       want: acquire,
@@ -70,7 +74,7 @@ export function lockUser(options: LockUserOptions): Role<LockUser, UserMessage> 
         { ...me, doing: 'writes' },
         send(store, { type: 'Write', token: me.token, value: me.value + 1 }),
       ],
-      // The holder must have crashed. (Must it?)
+      // Assume that the holder has crashed, although it may only be slow.
       timeout: (me, { id }) => [{ ...me, doing: 'asks' }, send(id, Ask({ release: me.token }))],
     },
     on: {
@@ -85,25 +89,25 @@ export function lockUser(options: LockUserOptions): Role<LockUser, UserMessage> 
       },
       Value: (me, { value }) => [{ ...me, doing: 'works', value }, setTimer('work', work)],
       Written: (me, _, __, { id }) => [{ ...me, doing: 'done' }, send(id, Ask({ release: me.token }))],
-      // Somebody has taken its lock away, and has been here since.
+      // Another client broke the lock and has used the store since.
       Refused: (me, _, __, self) => acquire(me, self),
     },
   });
 }
 
-/** A store: the counter, and the newest token it has seen. */
+/** The state of a store: the counter, and the highest token it has seen. */
 export interface Store {
   readonly value: number;
   readonly newest: number;
 }
 
 export interface StoreOptions {
-  /** Whether to serve who comes with this token, when `newest` is the newest one seen. Default: everybody. */
+  /** Decides whether to serve a request with `token`, given the `newest` token seen. Default: always. */
   readonly accepts?: (token: number, newest: number) => boolean;
 }
 
 /**
- * The rule that makes a lock with a timeout safe: a store refuses a token that is older than one it has seen.
+ * The fencing rule, which makes a lock with a timeout safe: reject any token older than the newest one seen.
  *
  * @example
  * fenced(1, 2)   // false: somebody has had the lock since
@@ -111,10 +115,10 @@ export interface StoreOptions {
 export const fenced = (token: number, newest: number): boolean => token >= newest;
 
 /**
- * A store with a counter that is used under a lock.
+ * Creates the role of a store that holds a counter for lock clients.
  *
- * @param options `accepts`: whether to serve who comes with this token, when the newest one seen is that
- * @throws ArgumentError for an unknown option, or where accepts is no function
+ * @param options `accepts`: decides whether to serve a token, given the newest one seen
+ * @throws ArgumentError if an option is unknown or `accepts` is not a function
  * @example
  * const careful = store({ accepts: fenced });
  * careful.start({ id: 0, nodes: 1, input: null })   // { value: 0, newest: 0 }

@@ -18,11 +18,12 @@ export type ServerMessage =
   | { readonly type: 'Reply'; readonly answer: Value; readonly call: number };
 
 /**
- * An object on one node, the server; all others send it their requests. Everybody sees the same, until the server is gone.
+ * Creates a service that keeps an object on a single server. All nodes see the same object, but only while the server
+ * is up.
  *
- * @param object what the server keeps
- * @param server its node; default 0
- * @throws ArgumentError for what is no object, or no number of a node
+ * @param object the object that the server keeps
+ * @param server the server's node id. Default 0.
+ * @throws ArgumentError if `object` is not a sequential object or `server` is not a node id
  * @example
  * const writer = role<{}, AskMessage>({ start: (self) => [{}, send(self.id, Ask(`by ${self.id}`))] });
  * const member = together({ writer, service: oneServer(list) });
@@ -36,7 +37,7 @@ export function oneServer<State, Operation>(
   const { first, apply } = checkSequentialObject('oneServer', object);
   checkInteger('server of oneServer', server, 0);
   return role<Service<State>, ServerMessage>({
-    needs: { noDuplicates: 'the server does what a request says, and does it again for a copy' },
+    needs: { noDuplicates: 'a duplicated request would be applied twice' },
     start: () => ({ copy: first, calls: [] }),
     on: {
       // Handling the answer is optional for the node's other roles.
@@ -51,7 +52,7 @@ export function oneServer<State, Operation>(
       },
       Reply: (me, { answer, call }, _, { id }) => recordAnswer(me, call, answer, id),
     },
-    // The server keeps its object on disk; everyone, what they have asked for.
+    // The server's object and every node's calls survive a crash.
     stable: (me) => me,
     recover: (kept: Service<State>) => kept,
   });

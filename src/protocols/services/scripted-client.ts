@@ -5,24 +5,24 @@ import { checkArray } from '../../util/argument-checks.js';
 import { checkInitiators, createInitiatorTimers, type Initiator } from '../initiators.js';
 import { Ask, type AskMessage } from './service-interface.js';
 
-/** What a node asks its service for, and when: `at` so many ms after its start. */
+/** An operation that a node invokes on its service, `at` ms after its start. */
 export interface Question extends Initiator {
   readonly operation: Value;
 }
 
 /**
- * A user who asks for certain things at certain times, whatever comes back.
+ * Creates a client role that invokes operations on a fixed schedule and ignores the responses.
  *
- * @param questions `node`: who asks; `at`: when, in ms after its start; `operation`: for what
- * @throws ArgumentError for what is no such list
+ * @param questions each with the calling `node`, a time `at` in ms after its start, and an `operation`
+ * @throws ArgumentError if the list or an entry is invalid
  * @example
  * const user = asking([{ node: 1, at: 2, operation: { write: 5 } }]);
  * const { end } = run(system({ nodes: 2, role: together({ user, service: oneServer(register) }) }));
  * end.nodes.map(({ state }) => (state as { service: Service }).service.copy)   // [5, 0]: node 0 is the server
  */
 export function asking(questions: readonly Question[]): Role<object, AskMessage> {
-  const operations = checkArray('The questions of asking', questions).map((one, i) =>
-    checkPlainValue(`operation of question ${i + 1}`, (one as Partial<Question> | null)?.operation),
+  const operations = checkArray('questions of asking', questions).map((one, i) =>
+    checkPlainValue(`questions[${i}].operation`, (one as Partial<Question> | null)?.operation),
   );
   const initiators = checkInitiators(
     'asking',

@@ -2,7 +2,7 @@ import type { SequentialObject } from '../../model/sequential-object.js';
 import type { Value } from '../../model/value.js';
 
 /**
- * A register: one value, at first 0, to be read or written.
+ * A read/write register with the initial value 0.
  *
  * @example
  * register.apply(0, { write: 5 })   // [5, 'written']
@@ -15,7 +15,7 @@ export const register: SequentialObject<Value, 'read' | { readonly write: Value 
 };
 
 /**
- * A list that things are put at the end of; the answer is the place, from 1.
+ * An append-only list. Each operation appends an item and returns its 1-based position.
  *
  * @example
  * list.apply(['tea'], 'coffee')   // [['tea', 'coffee'], 2]
@@ -26,7 +26,7 @@ export const list: SequentialObject<readonly Value[], Value> = {
   apply: (items, item) => [[...items, item], items.length + 1],
 };
 
-/** A lock: how often it has been given to somebody, and whether that one still has it. */
+/** The state of a lock: the token of the latest grant, and whether the lock is held. */
 export interface Lock {
   readonly token: number;
   readonly held: boolean;
@@ -35,9 +35,9 @@ export interface Lock {
 export type LockOperation = 'acquire' | { readonly release: number };
 
 /**
- * A lock for one at a time. Who acquires it gets a token, one more than the holder before; or hears with whose token it is
- * taken. To release it one says the token: so a waiting node can take it away from a holder who is gone, and who comes too
- * late releases nothing.
+ * An exclusive lock with fencing tokens. `acquire` returns a token one higher than the last, or the current holder's
+ * token if the lock is taken. `release` must name the current token, so a waiter can break the lock of a failed holder,
+ * and a stale release has no effect.
  *
  * @example
  * lock.apply({ token: 0, held: false }, 'acquire')      // [{ token: 1, held: true }, { token: 1 }]

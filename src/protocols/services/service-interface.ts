@@ -3,17 +3,17 @@ import type { Call } from '../../model/sequential-object.js';
 import type { Value } from '../../model/value.js';
 
 /*
- * A service is an object that many nodes use: a register, a list, a lock. A node's other roles ask their own node, and hear
- * from it; how the nodes keep the object between them is what services differ in.
+ * A service gives many nodes access to one object, such as a register, list or lock. Client roles send `Ask` to their
+ * own node and receive `Answer`. Services differ in how they store and replicate the object.
  */
 
-/** What a role tells its own node: use the object. */
+/** A request from a client role to the service on its own node. */
 export interface AskMessage {
   readonly type: 'Ask';
   readonly operation: Value;
 }
 
-/** What the service tells its own node. */
+/** A response from the service to the client roles on its own node. */
 export interface AnswerMessage {
   readonly type: 'Answer';
   readonly operation: Value;
@@ -21,7 +21,7 @@ export interface AnswerMessage {
 }
 
 /**
- * Asks the service for an operation. A role beside it sends this to its own node, and hears an `Answer`.
+ * Creates a request for an operation. A client role sends it to its own node and receives an `Answer`.
  *
  * @param operation plain data that the object understands
  * @example
@@ -29,21 +29,21 @@ export interface AnswerMessage {
  */
 export const Ask = (operation: Value): AskMessage => ({ type: 'Ask', operation });
 
-/** A node's part in a service. */
+/** The state of a service on one node. */
 export interface Service<State = Value> {
-  /** The object, as far as this node knows. */
+  /** This node's copy of the object. */
   readonly copy: State;
-  /** What this node has asked for, in order. */
+  /** The calls that this node has made, in order. */
   readonly calls: readonly Call[];
 }
 
-/** A node that has asked for one thing more. */
+/** Appends a pending call. */
 export const recordCall = <State>(me: Service<State>, operation: Value): Service<State> => ({
   ...me,
   calls: [...me.calls, { operation, answer: null }],
 });
 
-/** A node whose call of that number has its answer; it hears of it. */
+/** Stores the response to call `number` and sends it to the node's client roles. */
 export function recordAnswer<State>(
   me: Service<State>,
   number: number,

@@ -11,21 +11,21 @@ import {
   type Service,
 } from './service-interface.js';
 
-/** A command of the log: what to do, and which call of its node it was. */
+/** A log command: the operation, and the index of the call on the node that made it. */
 interface Command {
   readonly operation: Value;
   readonly call: number;
 }
 
 /**
- * An object of which every node has a copy, kept the same by a log: an operation is put into the log, and each node does to
- * its copy what stands there, in that order. The node plays it `together` with `replicatedLog`.
+ * Creates a service that replicates an object by state machine replication. Each operation is appended to a log, and
+ * every node applies the log to its copy in order. Combine it with `replicatedLog` using `together`.
  *
  * Source: L. Lamport, "Time, clocks, and the ordering of events in a distributed system" (1978), for the idea; F. Schneider,
  * "Implementing fault-tolerant services using the state machine approach", ACM Computing Surveys 22 (1990).
  *
- * @param object what each node has a copy of
- * @throws ArgumentError for what is no object
+ * @param object the object to replicate
+ * @throws ArgumentError if `object` is not a sequential object
  * @example
  * const writer = role<{}, AskMessage>({ start: (self) => [{}, send(self.id, Ask(`by ${self.id}`))] });
  * const member = together({ writer, service: replicated(list), log: replicatedLog({ timeout: 6 }) });
@@ -50,11 +50,11 @@ export function replicated<State, Operation>(
         const { operation, call } = command as unknown as Command;
         const [copy, answer] = apply(me.copy, operation as Operation);
         const after = { ...me, copy };
-        // After a crash the log is read once more: what was answered then is not answered again.
+        // The log is replayed after a crash, so skip calls that already have a response.
         return by === id && me.calls[call]?.answer === null ? recordAnswer(after, call, answer, id) : after;
       },
     },
-    // The copy is made anew from the log.
+    // The copy is rebuilt from the log.
     stable: ({ calls }) => ({ copy: first, calls }),
     recover: (kept: Service<State>) => kept,
   });

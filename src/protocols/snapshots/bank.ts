@@ -5,25 +5,25 @@ import { ArgumentError } from '../../util/errors.js';
 import { checkTopology, type Topology } from '../topology.js';
 
 /*
- * A bank with a branch at each node, whose transfers neither make money nor lose any: what is missing in one account is in
- * another, or under way. Amounts are whole numbers, so sums are exact. A computation to take snapshots of.
+ * A sample computation for snapshots: a bank with one account per node. Transfers conserve the total of all accounts
+ * and all money in transit. Amounts are integers, so sums are exact.
  */
 
-/** An account: never below 0. The book shows by their numbers which transfers it has paid and received, in order. */
+/** An account. The balance is never negative. `paid` and `received` list transfer numbers in ascending order. */
 export interface Account {
   readonly balance: number;
   readonly paid: readonly number[];
   readonly received: readonly number[];
 }
 
-/** Money under way. Its number is the transfer's own: no other has it. */
+/** Money in transit. `number` uniquely identifies the transfer. */
 export interface Transfer {
   readonly type: 'Transfer';
   readonly number: number;
   readonly amount: number;
 }
 
-/** A transfer that is to be made. */
+/** A transfer scheduled for a fixed time. */
 export interface ScheduledTransfer {
   /** In ms after the start. */
   readonly at: number;
@@ -34,13 +34,13 @@ export interface ScheduledTransfer {
 
 export interface BankOptions {
   readonly topology: Topology;
-  /** What is in each account at first. */
+  /** The initial balance of each account. */
   readonly balances: readonly number[];
-  /** The first is number 1, and so on. One that the account has not the money for is not made. */
+  /** The transfers, numbered from 1. A transfer that would overdraw its account is skipped. */
   readonly transfers: readonly ScheduledTransfer[];
 }
 
-const opened = (balance: number): Account => ({ balance, paid: [], received: [] });
+const openAccount = (balance: number): Account => ({ balance, paid: [], received: [] });
 
 const inOrder = (numbers: readonly number[]) => [...numbers].sort((a, b) => a - b);
 
@@ -54,19 +54,19 @@ const pay = <Payer extends Account>(me: Payer, to: number, amount: number, numbe
   ] as [Payer, Action<Transfer>];
 };
 
-/** Receives, unless it has this transfer already: a copy of a message is no money. */
+/** Credits a transfer, ignoring duplicates. */
 const receive = <Payee extends Account>(me: Payee, { number, amount }: Transfer): Payee =>
   me.received.includes(number)
     ? me
     : { ...me, balance: me.balance + amount, received: inOrder([...me.received, number]) };
 
 /**
- * A bank that makes the transfers of a list: the role of each of its branches.
+ * Creates the role of a bank branch that makes a fixed list of transfers.
  *
- * @param options `topology`: the channels; `balances`: what is in each account at first; `transfers`: `at` so many ms,
- *   `from` one node `to` another, an `amount`
- * @throws ArgumentError for a balance or an amount below 0, balances that are not one a node, or a transfer where there
- *   is no channel
+ * @param options `topology`: the channels; `balances`: the initial balances; `transfers`: each with a time `at` in ms,
+ *   `from`, `to` and `amount`
+ * @throws ArgumentError if a balance or amount is negative, there is not one balance per node, or a transfer has no
+ *   channel
  * @example
  * const pair = bank({
  *   topology: topology('complete', 2),
@@ -78,12 +78,12 @@ const receive = <Payee extends Account>(me: Payee, { number, amount }: Transfer)
  */
 export function bank(options: BankOptions): Role<Account, Transfer> {
   checkOptionNames('bank', options, ['topology', 'balances', 'transfers']);
-  const { topology, balances } = checkedAccounts('bank', options);
+  const { topology, balances } = checkAccounts('bank', options);
   const transfers = checkArray('transfers of bank', options.transfers).map((given, i) => ({
-    ...checkedTransfer(given, topology),
+    ...checkTransfer(given, topology),
     number: i + 1,
   }));
-  // Each account makes its own in the order of their times, one after the other.
+  // Each account makes its transfers in time order, with one timer running at a time.
   const timer = ({ number }: { readonly number: number }) => `transfer ${number}`;
   const ordersOf = (id: number) => transfers.filter(({ from }) => from === id).sort((a, b) => a.at - b.at);
   const orders = balances.map((_, id) => ordersOf(id));
@@ -92,7 +92,7 @@ export function bank(options: BankOptions): Role<Account, Transfer> {
     return order === undefined ? [] : [setTimer(timer(order), order.at - (before?.at ?? 0))];
   };
   return role<Account, Transfer>({
-    start: ({ id }) => [opened(balances[id] as number), ...next(id, 0)],
+    start: ({ id }) => [openAccount(balances[id] as number), ...next(id, 0)],
     timer: Object.fromEntries(
       orders.flatMap((own, id) =>
         own.map((order, place) => [
@@ -106,7 +106,7 @@ export function bank(options: BankOptions): Role<Account, Transfer> {
   });
 }
 
-/** An account of a random bank: how many more payments it will make. */
+/** An account of `randomBank`. `left` is the number of payments it has yet to make. */
 export interface RandomAccount extends Account {
   readonly left: number;
 }
@@ -116,19 +116,19 @@ export interface RandomBankOptions {
   readonly balances: readonly number[];
   /** How many payments each account makes. */
   readonly payments: number;
-  /** In ms, from one payment to the next. */
+  /** The interval between payments, in ms. */
   readonly every: number;
   /** The largest amount. */
   readonly most: number;
 }
 
 /**
- * A bank whose accounts pay by chance: each so often, to one of those it has a channel to, an amount from 1 to the
- * largest, all equally likely. What an account does not have it does not pay.
+ * Creates the role of a bank branch that pays at random. At each interval it picks an outgoing channel and an amount
+ * from 1 to `most`, both uniformly. A payment that would overdraw the account is skipped.
  *
- * @param options `topology`: the channels; `balances`: what is in each account at first; `payments`: how many each
- *   makes; `every` so many ms; `most`: the largest amount
- * @throws ArgumentError for a balance below 0, balances that are not one a node, or a number out of range
+ * @param options `topology`: the channels; `balances`: the initial balances; `payments`: the number per account;
+ *   `every`: the interval in ms; `most`: the largest amount
+ * @throws ArgumentError if a balance is negative, there is not one balance per node, or a number is out of range
  * @example
  * const ring = topology('ring', 3);
  * const branch = randomBank({ topology: ring, balances: [5, 5, 5], payments: 4, every: 1, most: 2 });
@@ -138,7 +138,7 @@ export interface RandomBankOptions {
  */
 export function randomBank(options: RandomBankOptions): Role<RandomAccount, Transfer> {
   checkOptionNames('randomBank', options, ['topology', 'balances', 'payments', 'every', 'most']);
-  const { topology, balances } = checkedAccounts('randomBank', options);
+  const { topology, balances } = checkAccounts('randomBank', options);
   const payments = checkInteger('payments of randomBank', options.payments, 0);
   const every = checkNumber('every of randomBank', options.every, 0);
   const most = checkInteger('most of randomBank', options.most, 1, 1_000_000);
@@ -146,7 +146,7 @@ export function randomBank(options: RandomBankOptions): Role<RandomAccount, Tran
   return role<RandomAccount, Transfer>({
     start: (self) => {
       const left = targets(self).length === 0 ? 0 : payments;
-      const me = { ...opened(balances[self.id] as number), left };
+      const me = { ...openAccount(balances[self.id] as number), left };
       return left > 0 ? [me, setTimer('pay', every)] : me;
     },
     timer: { pay: (me, self) => [me, toss('payment', targets(self).length * most)] },
@@ -154,7 +154,7 @@ export function randomBank(options: RandomBankOptions): Role<RandomAccount, Tran
       payment: (me, face, self) => {
         const to = targets(self)[face % targets(self).length] as number;
         const amount = 1 + Math.floor(face / targets(self).length);
-        // No other account, and no other payment of this one, has that number.
+        // Unique across all accounts and payments.
         const number = self.nodes * me.paid.length + self.id + 1;
         const [after, ...sent] = pay({ ...me, left: me.left - 1 }, to, amount, number);
         return [after, ...sent, ...(after.left > 0 ? [setTimer('pay', every)] : [])];
@@ -164,7 +164,7 @@ export function randomBank(options: RandomBankOptions): Role<RandomAccount, Tran
   });
 }
 
-function checkedAccounts(
+function checkAccounts(
   what: string,
   options: { readonly topology: unknown; readonly balances: unknown },
 ): { readonly topology: Topology; readonly balances: readonly number[] } {
@@ -174,11 +174,11 @@ function checkedAccounts(
   );
   if (balances.length === topology.out.length) return { topology, balances };
   throw new ArgumentError(
-    `balances of ${what} must be ${topology.out.length}, one a node of the topology, but are ${balances.length}.`,
+    `\`balances\` of ${what} must have one entry per node of the topology (${topology.out.length}), but has ${balances.length}.`,
   );
 }
 
-function checkedTransfer(given: unknown, { out }: Topology): ScheduledTransfer {
+function checkTransfer(given: unknown, { out }: Topology): ScheduledTransfer {
   checkOptionNames('A transfer of bank', given, ['at', 'from', 'to', 'amount']);
   const one = given as { readonly [part in keyof ScheduledTransfer]?: unknown };
   const at = checkNumber('at of a transfer', one.at, 0);

@@ -1,7 +1,7 @@
 import type { Action } from '../../model/actions.js';
 import type { AnyRole, Role } from '../../model/role.js';
-import { formatValue } from '../../util/argument-checks.js';
-import { ArgumentError } from '../../util/errors.js';
+import { mapHandlers } from '../../model/role.js';
+import { checkChoice } from '../../util/argument-checks.js';
 import { initiatorTimerName } from '../initiators.js';
 import {
   type MarkerMessage,
@@ -13,22 +13,22 @@ import {
 import type { WrapperStep } from './wrap-computation.js';
 
 /*
- * Snapshots with one rule broken: what the marker rule is for is seen where it is missing.
+ * Chandy–Lamport with one rule broken, to show why each rule is needed.
  */
 
 /** The rule that is broken: see {@link snapshotMutants}. */
 export type SnapshotMutant = 'none' | 'late-marker' | 'one-marker' | 'late-state' | 'literal';
 
-/** A node that has markers to send yet, where they are sent late. */
+/** A node with markers that the `late-marker` mutant has not sent yet. */
 interface Owing extends Snapshotting {
   readonly owed?: readonly Action[];
 }
 
-/** One handler call of the unbroken role: the node before (undefined at its start), and what it answered. */
-interface Called {
+/** One handler call of the correct role: the previous state (undefined at the start) and the result. */
+interface HandlerCall {
   readonly me: Owing | undefined;
-  readonly answer: WrapperStep<Owing>;
-  /** The snapshot that it initiates with this call, or of which it gets a marker, and by which channel; or null. */
+  readonly result: WrapperStep<Owing>;
+  /** The snapshot that this call initiates, and the marker that it receives. Each is null if there is none. */
   readonly initiates: number | null;
   readonly marker: { readonly snapshot: number; readonly from: number } | null;
 }
@@ -36,22 +36,22 @@ interface Called {
 const isMarker = (action: Action): boolean =>
   action.action === 'send' && (action.message as { readonly type: string }).type === 'Marker';
 
-const broken: { readonly [mutant in SnapshotMutant]: (called: Called) => WrapperStep<Owing> } = {
-  none: ({ answer }) => answer,
-  // The markers are sent with the next thing that the node does, after its messages.
-  'late-marker': ({ me, answer: [next, ...actions] }) => [
+const broken: { readonly [mutant in SnapshotMutant]: (call: HandlerCall) => WrapperStep<Owing> } = {
+  none: ({ result }) => result,
+  // Markers are delayed until the node's next step, after that step's messages.
+  'late-marker': ({ me, result: [next, ...actions] }) => [
     { ...next, owed: actions.filter(isMarker) },
     ...actions.filter((action) => !isMarker(action)),
     ...(me?.owed ?? []),
   ],
-  // The initiator tells one neighbour, who will tell the others.
-  'one-marker': ({ initiates, answer: [next, ...actions] }) =>
+  // The initiator sends a marker on its first channel only.
+  'one-marker': ({ initiates, result: [next, ...actions] }) =>
     initiates === null ? [next, ...actions] : [next, ...actions.slice(0, 1)],
   // The initiator sends its markers, and records its own state when the first marker reaches it.
-  'late-state': ({ me, initiates, answer: [next, ...actions] }) =>
+  'late-state': ({ me, initiates, result: [next, ...actions] }) =>
     initiates === null ? [next, ...actions] : [me as Owing, ...actions],
-  // The slide to the letter: after the first marker all incoming channels are recorded, also the one that it came by.
-  literal: ({ me, marker, answer: [next, ...actions] }) => {
+  // The slide taken literally: after the first marker, record every incoming channel, including the marker's own.
+  literal: ({ me, marker, result: [next, ...actions] }) => {
     if (marker === null || (me !== undefined && marker.snapshot in me.snapshots)) return [next, ...actions];
     const mine = next.snapshots[marker.snapshot] as Recording;
     const recording = [...mine.recording, marker.from].sort((a, b) => a - b);
@@ -61,10 +61,14 @@ const broken: { readonly [mutant in SnapshotMutant]: (called: Called) => Wrapper
 };
 
 /**
- * The names of the mutants of `snapshotting`. `none` is as it should be. `late-marker`: a node sends its markers with the
- * next thing it does, not with the recording. `one-marker`: the initiator sends one, into its first channel.
- * `late-state`: the initiator sends markers, and records its own state when one comes back. `literal`: the slide to the
- * letter, by which a node records all its channels after the first marker, also the one by which that came.
+ * The mutants of `snapshotting`:
+ *
+ * - `none`: the correct algorithm.
+ * - `late-marker`: a node sends its markers in its next step instead of when it records its state.
+ * - `one-marker`: the initiator sends a marker on its first channel only.
+ * - `late-state`: the initiator sends markers, but records its own state only when one comes back.
+ * - `literal`: the slide taken literally. After the first marker, a node records all channels, including the marker's
+ *   own.
  *
  * @example
  * snapshotMutants.length   // 5
@@ -72,10 +76,10 @@ const broken: { readonly [mutant in SnapshotMutant]: (called: Called) => Wrapper
 export const snapshotMutants = Object.freeze(Object.keys(broken)) as readonly SnapshotMutant[];
 
 /**
- * `snapshotting` with one of its rules broken; and on any network, also one that keeps no order.
+ * Creates a `snapshotting` role with one rule broken. It accepts any network, including one that reorders messages.
  *
- * @param mutant which rule: one of `snapshotMutants`
- * @throws ArgumentError where there is no such mutant, and for what `snapshotting` refuses
+ * @param mutant one of `snapshotMutants`
+ * @throws ArgumentError if the mutant is unknown, or `snapshotting` rejects the arguments
  * @example
  * const idle = role<{}, never>({ start: () => ({}) });
  * const watching = { topology: topology('complete', 3), initiators: [{ node: 0, at: 1 }] };
@@ -91,43 +95,36 @@ export function mutantSnapshotting<State, Message extends { readonly type: strin
   computation: Role<State, Message, Input>,
   options: SnapshotOptions,
 ): Role<Snapshotting<State>, Message | MarkerMessage, Input> {
-  if (!snapshotMutants.includes(mutant)) {
-    throw new ArgumentError(
-      `There is no mutant ${formatValue(mutant)} of snapshotting; there are ${snapshotMutants.join(', ')}.`,
-    );
-  }
-  // Without its needs: what goes wrong in channels that keep no order is to be seen as well.
-  const { needs: _, ...right } = snapshotting(computation, options);
-  if (mutant === 'none') return right;
+  checkChoice('mutant of mutantSnapshotting', mutant, snapshotMutants);
+  // Drop the network requirements, so that failures on non-FIFO channels can be shown too.
+  const { needs: _, ...correct } = snapshotting(computation, options);
+  if (mutant === 'none') return correct;
   const change = broken[mutant];
   const initiations = new Map(
     options.initiators.map((_, i) => [initiatorTimerName('snapshot', i + 1), i + 1]),
   );
 
   type Handler = (...given: unknown[]) => WrapperStep<Owing> | Owing;
-  const changed =
-    (handler: Handler, about: (given: unknown[]) => Partial<Called>): Handler =>
+  const mutate =
+    (handler: Handler, about: (given: unknown[]) => Partial<HandlerCall>): Handler =>
     (...given) => {
-      const answer = handler(...given);
-      const called = { me: given[0] as Owing, initiates: null, marker: null, ...about(given) };
+      const result = handler(...given);
+      const call = { me: given[0] as Owing, initiates: null, marker: null, ...about(given) };
       return change({
-        ...called,
-        answer: Array.isArray(answer) ? (answer as unknown as WrapperStep<Owing>) : [answer as Owing],
+        ...call,
+        result: Array.isArray(result) ? (result as unknown as WrapperStep<Owing>) : [result as Owing],
       });
     };
   const each = (
     handlers: object | undefined,
-    about: (name: string) => (given: unknown[]) => Partial<Called>,
-  ) =>
-    Object.fromEntries(
-      Object.entries(handlers ?? {}).map(([name, handler]) => [name, changed(handler, about(name))]),
-    );
+    about: (name: string) => (given: unknown[]) => Partial<HandlerCall>,
+  ) => mapHandlers(handlers, (handler, name) => mutate(handler as Handler, about(name)));
 
-  const { start, on, timer, toss, stable, recover } = right as AnyRole;
+  const { start, on, timer, toss, stable, recover } = correct as AnyRole;
   const wrapped = {
     stable,
-    recover: changed(recover as Handler, () => ({})),
-    start: changed(start as Handler, () => ({ me: undefined })),
+    recover: mutate(recover as Handler, () => ({})),
+    start: mutate(start as Handler, () => ({ me: undefined })),
     on: each(
       on,
       (type) =>

@@ -3,22 +3,22 @@ import { type Role, role, type Self } from '../../model/role.js';
 import { checkInteger, checkNumber, checkOptionNames } from '../../util/argument-checks.js';
 
 /*
- * The dining philosophers, by messages: node i has fork i, and eats with its own and that of the next node. Each takes its
- * own first, and holds it while it waits for the other: so all of them can wait for each other for ever. A computation to
- * take snapshots of: a deadlock, once there, stays.
+ * A sample computation for snapshots: the dining philosophers, by message passing. Node i owns fork i and also needs
+ * the next node's fork. Each takes its own fork first and holds it while waiting for the other, so they can deadlock.
+ * Deadlock is a stable property, which a snapshot can detect.
  */
 
-/** What a diner is doing: it rests, waits for its own fork or then for the next node's, or eats with both. */
+/** A philosopher's activity: resting, waiting for its own fork, waiting for the next node's fork, or eating. */
 export type Doing = 'rests' | 'waits for its own' | 'waits for the next' | 'eats';
 
-/** A diner, who also minds its own fork. */
+/** The state of a philosopher, who also manages its own fork. */
 export interface Diner {
   readonly doing: Doing;
-  /** Who has the fork of this node; null where it lies there. */
+  /** The holder of this node's fork, or null if it is free. */
   readonly holder: number | null;
-  /** Who waits for it, in the order in which they asked. */
+  /** The nodes waiting for the fork, in request order. */
   readonly queue: readonly number[];
-  /** How often it will eat yet. */
+  /** The number of meals remaining. */
   readonly left: number;
 }
 
@@ -28,7 +28,7 @@ export type ForkMessage =
   | { readonly type: 'Release' };
 
 export interface DinersOptions {
-  /** How often each eats. */
+  /** The number of meals per philosopher. */
   readonly meals: number;
   /** How long it rests before it takes its own fork, in ms. */
   readonly rest: number;
@@ -37,12 +37,12 @@ export interface DinersOptions {
 }
 
 /**
- * Dining philosophers who wait with a fork in their hand: the role of each of two nodes or more. Messages go between
- * neighbours in a ring, both ways.
+ * Creates the role of a dining philosopher who holds one fork while waiting for the other. Needs at least two nodes.
+ * Messages travel both ways between neighbours in a ring.
  *
  * Source: E. W. Dijkstra, "Hierarchical ordering of sequential processes", Acta Informatica 1 (1971).
  *
- * @param options `meals`: how often each eats; `rest` and `eat`: for how many ms
+ * @param options `meals`: the number of meals per philosopher; `rest` and `eat`: durations in ms
  * @throws ArgumentError for a number out of range
  * @example
  * const doing = (nodes: number) => {
@@ -58,10 +58,10 @@ export function diners(options: DinersOptions): Role<Diner, ForkMessage> {
   const rest = checkNumber('rest of diners', options.rest, 0);
   const eat = checkNumber('eat of diners', options.eat, 0);
   const next = ({ id, nodes }: Self) => (id + 1) % nodes;
-  type Answer = readonly [Diner, ...Action<ForkMessage>[]];
+  type Result = readonly [Diner, ...Action<ForkMessage>[]];
 
-  /** Gives the fork of this node to whoever asked first, where it lies there. */
-  const give = (me: Diner, self: Self): Answer => {
+  /** Grants this node's fork to the first waiter, if the fork is free. */
+  const grant = (me: Diner, self: Self): Result => {
     const [first, ...queue] = me.queue;
     if (me.holder !== null || first === undefined) return [me];
     const given = { ...me, holder: first, queue };
@@ -69,24 +69,24 @@ export function diners(options: DinersOptions): Role<Diner, ForkMessage> {
       ? [{ ...given, doing: 'waits for the next' }, send(next(self), { type: 'Request' })]
       : [given, send(first, { type: 'Grant' })];
   };
-  const asks = (me: Diner, who: number, self: Self) => give({ ...me, queue: [...me.queue, who] }, self);
-  const comesBack = (me: Diner, self: Self) => give({ ...me, holder: null }, self);
+  const enqueue = (me: Diner, who: number, self: Self) => grant({ ...me, queue: [...me.queue, who] }, self);
+  const release = (me: Diner, self: Self) => grant({ ...me, holder: null }, self);
   const resting = (left: number) => (left > 0 ? [setTimer('take own', rest)] : []);
 
   return role<Diner, ForkMessage>({
-    needs: { noDuplicates: 'a copy of a message that hands over a fork is a second fork' },
+    needs: { noDuplicates: 'a duplicated message would hand over the same fork twice' },
     start: () => [{ doing: 'rests', holder: null, queue: [], left: meals }, ...resting(meals)],
     timer: {
-      'take own': (me, self) => asks({ ...me, doing: 'waits for its own' }, self.id, self),
+      'take own': (me, self) => enqueue({ ...me, doing: 'waits for its own' }, self.id, self),
       'put down': (me, self) => {
-        const [after, ...given] = comesBack({ ...me, doing: 'rests', left: me.left - 1 }, self);
+        const [after, ...given] = release({ ...me, doing: 'rests', left: me.left - 1 }, self);
         return [after, send(next(self), { type: 'Release' }), ...given, ...resting(after.left)];
       },
     },
     on: {
-      Request: (me, _, from, self) => asks(me, from, self),
+      Request: (me, _, from, self) => enqueue(me, from, self),
       Grant: (me) => [{ ...me, doing: 'eats' }, setTimer('put down', eat)],
-      Release: (me, _, __, self) => comesBack(me, self),
+      Release: (me, _, __, self) => release(me, self),
     },
   });
 }

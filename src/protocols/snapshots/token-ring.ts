@@ -5,36 +5,36 @@ import { ArgumentError } from '../../util/errors.js';
 import { checkTopology, type Topology } from '../topology.js';
 
 /*
- * A token that goes round: whoever has it may use what only one may use at a time. There is one, at a node or under way. A
- * computation to take snapshots of: a token that is lost stays lost, and a snapshot shows it.
+ * A sample computation for snapshots: a single token circulates and grants exclusive access. It is always at a node or
+ * in transit. Token loss is a stable property, which a snapshot can detect.
  */
 
-/** A node: how often the token is to be passed on yet, where the node has it; else null. */
+/** The state of a ring node: the number of passes remaining if it holds the token, and null otherwise. */
 export interface TokenHolder {
   readonly token: number | null;
 }
 
 export interface Token {
   readonly type: 'Token';
-  /** How often it is to be passed on yet. */
+  /** The number of passes remaining. */
   readonly left: number;
 }
 
 export interface TokenRingOptions {
-  /** Each node passes the token on through its first channel: in a ring, to the next. */
+  /** The channels. Each node passes the token on its first outgoing channel. */
   readonly topology: Topology;
   /** How long a node keeps it, in ms. */
   readonly hold: number;
-  /** How often it is passed on in all. */
+  /** The total number of passes. */
   readonly passes: number;
 }
 
 /**
- * A token ring: node 0 has the token first; each keeps it for a time, and passes it on. Whoever has it when it has been
- * passed on often enough keeps it.
+ * Creates the role of a token ring node. Node 0 starts with the token. Each node holds it for a while and passes it on.
+ * After the last pass it stays where it is.
  *
- * @param options `topology`: the channels, of which each node uses its first; `hold`: ms; `passes`: how often it is
- *   passed on in all
+ * @param options `topology`: the channels, of which each node uses its first; `hold`: the holding time in ms; `passes`:
+ *   the total number of passes
  * @throws ArgumentError for a node without a channel, or a number out of range
  * @example
  * const ring = tokenRing({ topology: topology('ring', 3), hold: 2, passes: 4 });
@@ -47,11 +47,14 @@ export function tokenRing(options: TokenRingOptions): Role<TokenHolder, Token> {
   const hold = checkNumber('hold of tokenRing', options.hold, 0);
   const passes = checkInteger('passes of tokenRing', options.passes, 0);
   const stuck = out.findIndex((targets) => targets.length === 0);
-  if (stuck >= 0) throw new ArgumentError(`In tokenRing, node ${stuck} has no channel to pass the token on.`);
+  if (stuck >= 0)
+    throw new ArgumentError(
+      `Node ${stuck} has no outgoing channel, so tokenRing cannot pass the token on. Add one to the topology.`,
+    );
 
   const take = (token: number) => (token > 0 ? ([{ token }, setTimer('pass on', hold)] as const) : { token });
   return role<TokenHolder, Token>({
-    needs: { noDuplicates: 'a copy of the token is a second token' },
+    needs: { noDuplicates: 'a duplicate would create a second token' },
     start: ({ id }) => (id === 0 ? take(passes) : { token: null }),
     on: { Token: (_, { left }) => take(left) },
     timer: {

@@ -4,19 +4,19 @@ import { checkInteger, checkNumber, checkOptionNames } from '../../util/argument
 import { checkTopology, type Topology } from '../topology.js';
 
 /*
- * Work that is shared out: a node that gets some keeps one half and hands the other on. All is done when every node is
- * idle and no work is under way. A node that looks at the others one after the other can miss what is under way, or what
- * comes behind its back; a snapshot does not.
+ * A sample computation for snapshots: a node that receives work keeps half and forwards the rest. The computation has
+ * terminated when all nodes are idle and no work is in transit. Polling the nodes one by one can miss work in transit
+ * or work that arrives after a poll; a snapshot cannot.
  */
 
-/** A node: units of work that it has yet to do and that it has done, and how often it has handed some on. */
+/** The state of a worker: its pending and completed units of work, and the number of jobs it has forwarded. */
 export interface QueueWorker {
   readonly pending: number;
   readonly done: number;
   readonly handed: number;
 }
 
-/** Work under way. */
+/** Work in transit. */
 export interface Job {
   readonly type: 'Job';
   readonly units: number;
@@ -24,18 +24,19 @@ export interface Job {
 
 export interface WorkQueueOptions {
   readonly topology: Topology;
-  /** How many units there are, all at node 0 at first. */
+  /** The total number of units, all initially at node 0. */
   readonly work: number;
   /** How long a unit takes, in ms. */
   readonly each: number;
 }
 
 /**
- * Work that is shared out: whoever gets some keeps one half, rounded up, and hands the other half on, into each of its
- * channels in turn. A node is idle when nothing is pending.
+ * Creates the role of a worker that keeps half of each job, rounded up, and forwards the rest on its outgoing channels
+ * in rotation. A worker is idle when nothing is pending.
  *
- * @param options `topology`: the channels; `work`: units, all at node 0 at first; `each`: how many ms a unit takes
- * @throws ArgumentError for what is no topology, or a number out of range
+ * @param options `topology`: the channels; `work`: the number of units, all initially at node 0; `each`: the time per
+ *   unit, in ms
+ * @throws ArgumentError if the topology is invalid or a number is out of range
  * @example
  * const queue = workQueue({ topology: topology('ring', 3), work: 9, each: 1 });
  * const { end } = run(system({ nodes: 3, role: queue }));
@@ -56,12 +57,12 @@ export function workQueue(options: WorkQueueOptions): Role<QueueWorker, Job> {
     return [
       { ...me, pending, handed: me.handed + (rest > 0 ? 1 : 0) },
       ...(rest > 0 ? [send<Job>(to, { type: 'Job', units: rest })] : []),
-      // Where it was at work already, its timer runs.
+      // If it was already busy, its timer is running.
       ...(me.pending === 0 && pending > 0 ? [setTimer('work', each)] : []),
     ] as const;
   };
   return role<QueueWorker, Job>({
-    needs: { noDuplicates: 'a copy of a job is more work' },
+    needs: { noDuplicates: 'a duplicated job would add work' },
     start: ({ id }) => take({ pending: 0, done: 0, handed: 0 }, id === 0 ? work : 0, id),
     on: { Job: (me, { units }, _, { id }) => take(me, units, id) },
     timer: {

@@ -48,7 +48,7 @@ describe('6.2, the acceptor', () => {
     [
       'something that is no handler beside them',
       { Collect, Begin, memory: 3 },
-      /on memory must be a function/,
+      /'on memory' must be a function/,
     ],
     ['no return', { Collect: () => {}, Begin }, /on Collect: .*(returned nothing|returned is undefined)/],
     [
@@ -57,7 +57,7 @@ describe('6.2, the acceptor', () => {
       /state.*promised is NaN|promised is NaN/,
     ],
     ['a state that is a list', { Collect: (me: Any) => [[me]], Begin }, /is an array/],
-    ['async', { Collect: async (me: Any) => me, Begin }, /may not be async/],
+    ['async', { Collect: async (me: Any) => me, Begin }, /must not be async/],
     [
       'throwing at its second Begin',
       {
@@ -84,12 +84,12 @@ describe('6.2, the acceptor', () => {
     [
       'a list that is not spread',
       { Collect: (me: Any) => [me, [send(0, Last(1, null))]], Begin },
-      /spread a list/,
+      /spread it/,
     ],
     [
       'talking to itself without end',
       { Collect: (me: Any, m: Any) => [me, send(2, m)], Begin },
-      /without end/,
+      /infinite loop/,
     ],
   ])('wrong shape: %s', (_, answer, message) => {
     const found = check(answer);

@@ -54,8 +54,8 @@ describe('write one that survives', () => {
       role({ start: () => ({}) }),
       /must be one of last-message, bivalence, covering, but is 'gossip'/,
     ],
-    ['covering', 3, /^Your protocol must be a role, with start and on, but is 3\.$/],
-    ['covering', {}, /without start\.$/],
+    ['covering', 3, /^Your protocol must be a role, such as role\(\{ start, on \}\), but is 3\.$/],
+    ['covering', {}, /no `start` handler/],
     ['covering', () => 3, /^The role of node 0 must be a role, .*is 3\.$/],
   ])('wrong shape: %s, %s', (theorem, protocol, message) => {
     const found = check(theorem, protocol);

@@ -37,7 +37,7 @@ describe('1.2, the marker rule', () => {
   test.each<[string, unknown, RegExp]>([
     ['no function', {}, /myMarkerRule\(me, marker, from, self\), but got an object/],
     ['no return', () => {}, /returned nothing|returned is undefined/],
-    ['async', async (me: Any) => me, /may not be async/],
+    ['async', async (me: Any) => me, /must not be async/],
     [
       'throwing',
       () => {
@@ -51,7 +51,7 @@ describe('1.2, the marker rule', () => {
         me.recorded = me.balance;
         return me;
       },
-      /changed state.recorded, which it may only read/,
+      /changed state.recorded, which is read-only/,
     ],
   ])('wrong shape: %s', (_, answer, message) => {
     const found = check(answer);

@@ -27,7 +27,7 @@ describe('4.2, what B does with a proposal', () => {
     ['no function', { Propose: 1 }, /onPropose\(me, letter, from\), but got an object/],
     ['no return', () => {}, /returned nothing|returned is undefined/],
     ['NaN', () => Number.NaN, /NaN/],
-    ['async', async (me: Any) => me, /may not be async/],
+    ['async', async (me: Any) => me, /must not be async/],
     [
       'throwing',
       () => {
@@ -49,17 +49,17 @@ describe('4.2, what B does with a proposal', () => {
         me.arrived++;
         return [me, send(from, ack), decide('attack')];
       },
-      /changed state.arrived, which it may only read/,
+      /changed state.arrived, which is read-only/,
     ],
     [
       'an action in the place of the state',
       (_: Any, __: Any, from: number) => send(from, ack),
-      /return \[me, send/,
+      /Return \[me, send/,
     ],
     ['a message without a type', (me: Any) => [me, send(0, {})], /has no type/],
-    ['a random number', () => ({ arrived: Math.random() }), /answered differently/],
+    ['a random number', () => ({ arrived: Math.random() }), /returned a different result/],
     ['a timer that nobody handles', (me: Any) => [me, setTimer('later', 1)], /has no handler/],
-    ['talking to himself without end', (me: Any) => [me, send(1, { type: 'Propose' })], /without end/],
+    ['talking to himself without end', (me: Any) => [me, send(1, { type: 'Propose' })], /infinite loop/],
   ])('wrong shape: %s', (_, answer, message) => {
     const found = check(answer);
     expect(found.message).toMatch(message);

@@ -124,6 +124,6 @@ describe('outcomes', () => {
         outcomes: { [name]: () => true },
       });
     expect(make).toThrow(ArgumentError);
-    expect(make).toThrow(`An outcome cannot be called '${name}'`);
+    expect(make).toThrow(`An outcome cannot be named '${name}'`);
   });
 });

@@ -34,13 +34,13 @@ describe('with precision, a sample', () => {
     const { trials, warning } = sample(paxos, { precision: 0.001, trials: 400 });
     expect(trials).toBe(400);
     expect(warning).toMatch(
-      /^400 trials were too few for ± 0.001: an interval reaches 0.0\d+ from its rate.$/,
+      /^400 trials were too few for ± 0.001: the widest interval is ± 0.0\d+\. Allow more trials/,
     );
   });
 
   test.each([0, -1, 0.5, Number.NaN, '0.1'])('refuses %s', (precision) => {
     expect(() => sample(paxos, { precision: precision as number })).toThrow(
-      /^precision must be a number from/,
+      /^`precision` must be a number from/,
     );
   });
 });

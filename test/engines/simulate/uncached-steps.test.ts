@@ -109,12 +109,12 @@ describe('a handler that breaks a rule only late is caught, and named', () => {
   const sloppy = new Function('me', 'me.clock += 1; return me;') as (me: Me) => Me;
 
   test.each<[string, OnTick, RegExp]>([
-    ['it changes its state', (me) => sloppy(me), /changed state\.clock, which it may only read/],
-    ['it uses random numbers', (me) => ({ ...me, clock: Math.random() }), /answered differently/],
-    ['it returns no plain data', (me) => ({ ...me, at: new Map() }), /the state it returned\.at is a Map/],
+    ['it changes its state', (me) => sloppy(me), /changed state\.clock, which is read-only/],
+    ['it uses random numbers', (me) => ({ ...me, clock: Math.random() }), /returned a different result/],
+    ['it returns no plain data', (me) => ({ ...me, at: new Map() }), /the returned state\.at is a Map/],
     ['it returns nothing', () => undefined, /returned nothing/],
     ['it throws', () => (null as unknown as Me).clock, /threw TypeError/],
-    ['it sends to nobody', (me) => [me, send(2, tick(1, 1))], /sends to node 2; the nodes are 0 to 1/],
+    ['it sends to nobody', (me) => [me, send(2, tick(1, 1))], /sends to node 2, but the node ids are 0 to 1/],
   ])('%s', (_, broken, problem) => {
     let calls = 0;
     const onTick: OnTick = (...given) => (++calls > 2500 ? broken(...given) : pure(...given));

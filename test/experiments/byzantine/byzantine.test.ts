@@ -196,6 +196,6 @@ test('rounds are as long as the slowest message, and delays without a bound are 
       const next = messages.map((other) => other.sent).filter((time) => time > sent);
       if (next.length > 0) expect(arrived).toBeLessThan(Math.min(...next));
     }
-    expect(() => one({ delay: exponential(1) })).toThrow(/its delay must have a bound/);
+    expect(() => one({ delay: exponential(1) })).toThrow(/the delay must have a bound/);
   }
 });

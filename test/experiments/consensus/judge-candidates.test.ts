@@ -95,8 +95,19 @@ test('a candidate without an end gets an answer all the same: what is not known 
     start: () => [{ rung: 0 }, setTimer('again', 1)],
     timer: { again: (me) => [{ rung: me.rung + 1 }, setTimer('again', 1), broadcast({ type: 'Ring' })] },
   });
-  const found = judge({ endless }, { nodes: 2, states: 200 });
+  const found = judge({ endless }, { nodes: 2, limits: { states: 200 } });
   expect(found.map(({ verdict }) => verdict)).toEqual(found.map(() => 'open'));
+});
+
+test('states is a deprecated alias of limits.states', () => {
+  const limited = judge({ waitForAll }, { nodes: 2, limits: { states: 3 } });
+  expect(limited).not.toEqual(judge({ waitForAll }, { nodes: 2 }));
+  expect(judge({ waitForAll }, { nodes: 2, states: 3 })).toEqual(limited);
+  expect(judge({ waitForAll }, { nodes: 2, states: 3, limits: { states: 3 } })).toEqual(limited);
+  expect(() => judge({ waitForAll }, { states: 3, limits: { states: 4 } })).toThrow(
+    /both limits\.states and states/,
+  );
+  expect(() => judge({ waitForAll }, { limits: { depth: 4 } as never })).toThrow(/no option 'depth'/);
 });
 
 test('what a candidate does in a run with constant delays is one of the orders that are looked at', () => {
@@ -121,9 +132,9 @@ test('a handler that breaks a rule is named', () => {
   const clumsy = role<object, never>({ start: () => [{}, decide(Number.NaN)] });
   expect(() => judge({ clumsy })).toThrow(ProtocolError);
   expect(() => run(system({ nodes: 2, role: ownBit, inputs: [1, 'yes'] }))).toThrow(
-    /Node 1, start: .*its input must be a bit, 0 or 1, but is 'yes'/,
+    /Node 1, start: .*input must be 0 or 1, but is 'yes'/,
   );
   expect(() => run(system({ nodes: 2, role: waitForAll }))).toThrow(
-    /must be a bit.*null.*inputs: \[0, 1, 1\]/,
+    /must be 0 or 1.*null.*inputs: \[0, 1, 1\]/,
   );
 });

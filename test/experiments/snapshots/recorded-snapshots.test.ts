@@ -365,7 +365,7 @@ describe('what is wrong is told', () => {
     expect(snapshotOf(cutOff, 1)).toMatchObject({ cut: [expect.any(Number), null, null], finished: false });
     expect(snapshotOf(cutOff, 1).states.slice(1)).toEqual([undefined, undefined]);
     expect(() => reordered(cutOff, 1, alone)).toThrow(
-      new ArgumentError('Snapshot 1 is not all there: node 1 has not recorded its state.'),
+      new ArgumentError('Snapshot 1 is incomplete: node 1 has not recorded its state.'),
     );
   });
 

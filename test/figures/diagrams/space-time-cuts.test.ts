@@ -143,7 +143,7 @@ describe('a cut that knows its times', () => {
   });
 
   test.each<[string, unknown, RegExp]>([
-    ['times that are not one a node', { cut: [3, 2], at: [1] }, /at of the cut 'late' must have 2 places/],
+    ['times that are not one a node', { cut: [3, 2], at: [1] }, /at of the cut 'late' must have 2 entries/],
     ['what is no time', { cut: [3, 2], at: [1, 'noon'] }, /`at` of a cut must be .*'noon'/],
   ])('%s are refused', (_, late, message) => {
     expect(() => spaceTime(letters, { cuts: { late } as never })).toThrow(message);
@@ -421,7 +421,7 @@ test.each<[string, unknown, RegExp]>([
     /`cuts` of spaceTime must be an object that maps names to cuts.*an array of length 2/,
   ],
   ['an empty name', { '': [3, 2] }, /The name of a cut must be a non-empty string, but is ''/],
-  ['a cut of another length', { late: [3] }, /The cut 'late' must have 2 places, one a node, but has 1/],
+  ['a cut of another length', { late: [3] }, /The cut 'late' must have 2 entries, one per node, but has 1/],
   ['what is no cut', { late: 3 }, /The cut 'late' must be an array, but is 3/],
   [
     'an index out of range',

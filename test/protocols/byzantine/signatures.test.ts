@@ -16,6 +16,6 @@ test.each(signatureKinds)('%s: a signature is good for its node and its text alo
 
 test('another kind is refused', () => {
   expect(() => signingWith('rsa' as SignatureKind)).toThrow(
-    "the kind of signingWith must be one of ed25519, symbolic, but is 'rsa'.",
+    "`kind` of signingWith must be one of ed25519, symbolic, but is 'rsa'.",
   );
 });

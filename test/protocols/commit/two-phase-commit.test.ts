@@ -84,7 +84,7 @@ describe.each(Object.entries(protocols))('%s', (name, role) => {
 
   test('refuses a vote that is none', () => {
     const nodes = system({ nodes: 2, role, inputs: [null, 'maybe'] });
-    expect(() => run(nodes)).toThrow(/participant 1, its vote, must be one of yes, no, but is 'maybe'/);
+    expect(() => run(nodes)).toThrow(/\(vote\) of participant 1 must be one of yes, no, but is 'maybe'/);
   });
 
   test('refuses an option that is none', () => {
@@ -146,7 +146,7 @@ describe('two-phase commit, explored', () => {
 test('what a node does by itself has to be one of three things', () => {
   const sleepy = participant({ timeout: 1, onTimeout: () => 'sleep' as never });
   expect(() => run(system({ nodes: 2, role: sleepy }))).toThrow(
-    /onTimeout\('Prepare'\) must be one of abort, commit, wait, but is 'sleep'/,
+    /result of onTimeout\('Prepare'\) must be one of abort, commit, wait, but is 'sleep'/,
   );
 });
 

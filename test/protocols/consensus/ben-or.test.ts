@@ -136,8 +136,8 @@ describe('Ben-Or’s protocol', () => {
 
   test('says what is wrong with the system that it is part of', () => {
     const half = system({ nodes: 4, role: benOrNode({ tolerates: 2 }), inputs: [0, 0, 1, 1] });
-    expect(() => run(half)).toThrow(/fewer than half of the nodes: of 4 at most 1, not 2/);
+    expect(() => run(half)).toThrow(/less than half of the nodes \(at most 1 of 4\), but is 2/);
     const words = system({ nodes: 1, role: benOrNode({ tolerates: 0 }), inputs: ['yes'] });
-    expect(() => run(words)).toThrow(/its input must be a bit, 0 or 1, but is 'yes'/);
+    expect(() => run(words)).toThrow(/input must be 0 or 1, but is 'yes'/);
   });
 });

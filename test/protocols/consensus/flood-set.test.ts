@@ -40,6 +40,8 @@ describe('FloodSet, while two of four nodes crash at any moments', () => {
 
   test('needs an input for each node', () => {
     const none = system({ nodes: 2, role: floodSetNode({ rounds: 1, step: 2 }) });
-    expect(() => run(none)).toThrow(/its input must be a number, but is null; give the system one a node/);
+    expect(() => run(none)).toThrow(
+      /input must be a number, but is null\. Give the system one input per node/,
+    );
   });
 });

@@ -9,7 +9,12 @@ import { raftSafety, withHistory } from '../../../src/experiments/raft/raft-safe
 import { constant, uniform } from '../../../src/model/network.js';
 import type { AnyRole, Self } from '../../../src/model/role.js';
 import { type End, type System, system } from '../../../src/model/system.js';
-import { type RaftMutant, type RaftNode, type RaftOptions, raft } from '../../../src/protocols/raft/raft.js';
+import {
+  type RaftMutant,
+  type RaftNode,
+  type RaftOptions,
+  raftNode,
+} from '../../../src/protocols/raft/raft.js';
 
 describe('an election', () => {
   /*
@@ -36,7 +41,7 @@ describe('an election', () => {
     const [spread, delay, trials] = [60, 25, 4000];
     const once = system({
       nodes,
-      role: raft({ election: uniform(200, 200 + spread), terms: 1 }),
+      role: raftNode({ election: uniform(200, 200 + spread), terms: 1 }),
       network: { delay: constant(delay) },
       outcomes: { leader: ({ nodes }: End<RaftNode>) => nodes.some(({ state }) => state.role === 'leader') },
     });
@@ -54,7 +59,7 @@ function withLogs(
 ) {
   const currentTerm = Math.max(...logs.join('').split('').map(Number));
   const back = (node: number): AnyRole => {
-    const handlers = raft(options(node)) as Required<AnyRole>;
+    const handlers = raftNode(options(node)) as Required<AnyRole>;
     const log = [...(logs[node] as string)].map((term) => ({
       term: Number(term),
       command: `set in ${term}`,
@@ -97,7 +102,7 @@ describe('the five properties of figure 3', () => {
   const elected = (nodes: number, terms: number, mutant: RaftMutant = 'none') =>
     system({
       nodes,
-      role: withHistory(raft({ terms, mutant })),
+      role: withHistory(raftNode({ terms, mutant })),
       inputs: Array.from({ length: nodes }, (_, node) => `v${node}`),
     });
   const committed = sometimes('committed', ({ nodes }: End<RaftNode | null>) =>

@@ -28,7 +28,7 @@ import {
   heartbeatSender,
 } from '../../../src/protocols/failure-detector.js';
 import type { Initiator } from '../../../src/protocols/initiators.js';
-import { mutualExclusion } from '../../../src/protocols/mutual-exclusion.js';
+import { mutualExclusionNode } from '../../../src/protocols/mutual-exclusion.js';
 import { type Accepted, acceptor, leader } from '../../../src/protocols/paxos/paxos.js';
 import { type PaxosNodeMessage, Propose, paxosNode } from '../../../src/protocols/paxos/paxos-node.js';
 import {
@@ -252,7 +252,7 @@ const systems: {
   },
   'mutual-exclusion': ({ nodes, initiators = '', use }) => ({
     nodes: Number(nodes),
-    role: mutualExclusion({ use: Number(use), initiators: initiatorsOf(initiators) }),
+    role: mutualExclusionNode({ use: Number(use), initiators: initiatorsOf(initiators) }),
     network: { fifo: true },
   }),
   heartbeats: ({ beats, every, timeout, grows = '0' }) => {

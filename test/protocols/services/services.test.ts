@@ -113,11 +113,11 @@ describe('a counter under a lock with a timeout', () => {
 
 test('what is no object is refused', () => {
   for (const [name, make] of Object.entries({ oneServer, localCopies, replicated })) {
-    expect(() => make({ first: 0 } as never)).toThrow(`apply of the object of ${name}`);
+    expect(() => make({ first: 0 } as never)).toThrow(`\`apply\` of the object passed to ${name}`);
   }
   expect(() => asking([{ node: 0, at: -1, operation: 'read' }])).toThrow(/`at` of an initiator.*-1/);
   expect(() => asking([{ node: 0, at: 1, operation: new Map() as never }])).toThrow(
-    /operation of question 1.*Map/,
+    /questions\[0\]\.operation.*Map/,
   );
   expect(() => lockUser({ store: 0, at: 0, work: -1, timeout: 1 })).toThrow(/`work` of lockUser.*-1/);
 });

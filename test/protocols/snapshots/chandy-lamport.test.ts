@@ -213,13 +213,13 @@ describe('a computation that the channels do not fit is refused, and told where'
     const error = failure(4, topology('line', 4)) as ProtocolError;
     expect(error).toBeInstanceOf(ProtocolError);
     expect(error.message).toMatch(
-      /[Nn]ode 0.*start.*it sends to node 2, but in the topology it has channels to 1 only/,
+      /[Nn]ode 0.*start.*sends to node 2, but the topology has no such channel\. It can only send to 1/,
     );
   });
 
   test('where the topology is of more nodes, or fewer', () => {
     expect((failure(3, topology('star', 4)) as Error).message).toMatch(
-      /the topology has 4 nodes, but the system 3/,
+      /The topology has 4 nodes, but the system has 3/,
     );
   });
 });
