@@ -7,19 +7,15 @@ import { waitUntilListening } from '../../scripts/lib/start-jupyterlab.mjs';
 import { PATIENCE } from '../patience.js';
 import { openBrowser } from './launch-browser.js';
 
-/*
- * A real JupyterLab in a real Chromium, for tests that look at the workbook as its readers do.
- */
+/* Runs a real JupyterLab in Chromium, for end-to-end tests of the workbook. */
 
 const root = resolve(import.meta.dirname, '..', '..');
 const venv = join(root, '.venv', process.platform === 'win32' ? 'Scripts' : 'bin');
 
 export interface Lab {
   /**
-   * Opens a notebook of the folder that is served. There is one page, and one notebook in it: the one before is closed
-   * without a question.
-   *
-   * @param options `kernel: 'same'`: the cells run where those of the notebook before did, which saves a start
+   * Opens a notebook from the served folder, and closes the previous one without prompting.
+   * @param options `kernel: 'same'` reuses the previous notebook's kernel, which saves a start
    */
   open(notebook: string, options?: { kernel?: 'same' | 'new' }): Promise<Page>;
   close(): Promise<void>;
@@ -28,7 +24,7 @@ export interface Lab {
 /**
  * Starts JupyterLab on `folder`, bound to loopback with a token, and a browser.
  *
- * @throws Error where there is no Chromium, or the server does not come up
+ * @throws Error if there is no Chromium or the server does not start
  */
 export async function startLab(folder: string): Promise<Lab> {
   // The browser starts first, so that no server is left running if it fails.
@@ -43,10 +39,10 @@ export async function startLab(folder: string): Promise<Lab> {
       '--allow-root',
       `--ServerApp.root_dir=${folder}`,
       '--LabApp.news_url=None',
-      // So that another notebook is opened without loading JupyterLab again, which takes ten seconds.
+      // Lets tests open another notebook without reloading JupyterLab, which takes ten seconds.
       '--expose-app-in-browser',
     ],
-    // Settings and runtime files of its own: what the developer's JupyterLab looks like must not matter.
+    // Isolated settings and runtime files, so that the developer's own do not matter.
     {
       env: {
         ...process.env,
@@ -95,7 +91,7 @@ interface Kernel {
   readonly name: string;
 }
 
-/** What JupyterLab shows of itself to the page. */
+/** The application object that JupyterLab exposes to the page. */
 interface JupyterApp {
   readonly shell: { widgets(area: 'main'): Iterable<{ dispose(): void }> };
   readonly commands: { execute(command: string, options: object): Promise<unknown> };
@@ -136,10 +132,9 @@ async function idleKernel(address: URL, notebook: string): Promise<Kernel> {
 }
 
 /**
- * Runs all cells from the menu, as a reader does, and waits until each has its number.
- *
- * @param codeCells how many there are; the page draws them as they come into view
- * @throws Error where JupyterLab asks something instead
+ * Runs all cells from the menu, and waits until each has an execution count.
+ * @param codeCells the number of code cells, which the page renders only as they scroll into view
+ * @throws Error if JupyterLab opens a dialog instead
  */
 export async function runAllCells(page: Page, codeCells: number): Promise<void> {
   await page.click('.lm-MenuBar-item:has-text("Run")');

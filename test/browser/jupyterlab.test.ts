@@ -1,4 +1,4 @@
-/** What a reader does in JupyterLab: runs a notebook, touches pictures, answers questions, starts again. */
+/** End-to-end tests in JupyterLab: running notebooks, using widgets, answering prompts and restarting. */
 // @module-tag browser
 import { mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
@@ -39,7 +39,7 @@ afterAll(async () => {
   rmSync(folder, { recursive: true, force: true });
 });
 
-/** A picture of the page, whatever comes of the test, for people to look at. */
+/** Saves a screenshot for manual inspection, whether or not the test passes. */
 async function photographed(page: Page, name: string, test: () => Promise<void>): Promise<void> {
   try {
     await test();
@@ -70,7 +70,7 @@ test.each(runInBrowser)(
     expect(await page.locator('[data-mime-type="application/vnd.jupyter.error"]').count()).toBe(0);
     expect(await page.locator('[data-mime-type="application/vnd.jupyter.stderr"]').count()).toBe(0);
     for (const plot of await plots.all()) {
-      // Drawn: lines or points with something in them, at a size one can read.
+      // The plots have visible lines or points, at a legible size.
       await expect.poll(() => plot.locator('.scatterlayer .trace path').count()).toBeGreaterThan(0);
       const box = await plot.boundingBox();
       expect(box?.width).toBeGreaterThan(300);
@@ -138,18 +138,18 @@ test('a slider is moved in the page, the kernel computes, and the picture change
     await expect.poll(() => bar.getAttribute('width')).toBe(String(300 * rate(0.2)));
     expect(await page.locator('.jp-OutputArea [title="loss 0.2"]').count()).toBe(1);
 
-    // The kernel sets.
+    // The kernel sets the value.
     await run(page, 1);
     await expect.poll(() => output.textContent()).toBe(`loss 0.5, success ${rate(0.5)}`);
     expect(await page.locator('.jp-OutputArea input[type=range]').inputValue()).toBe('0.5');
 
-    // Messages of the module's own, there and back.
+    // A round trip of custom messages.
     await run(page, 2);
     await page.locator('[data-said="hello"]').waitFor();
     await outputs(page, 0).filter({ hasText: "the page { heard: 'hello' }" }).waitFor();
   });
 
-  // Reloaded, the page shows it as it is now, and it lives.
+  // After a reload, the widget shows its current state and still responds.
   await page.keyboard.press('Control+s');
   await page
     .locator('.jp-mod-dirty')
@@ -179,7 +179,7 @@ game`,
     await page.locator('.ql-play .choice .go').first().click();
     await page.locator('.ql-play .lose:visible').first().click();
     await page.locator('.ql-play .said').filter({ hasText: 'is lost' }).waitFor();
-    // JupyterLab hears of no key: x would cut the cell.
+    // Keys must not reach JupyterLab, where x would cut the cell.
     await page.keyboard.press('ArrowLeft');
     await run(page, 1);
     expect(await outputs(page, 1).textContent()).toBe("'start'");
@@ -307,7 +307,7 @@ test('prompt() asks in the page: answered, the cell goes on; interrupted, it end
   await photographed(page, 'prompt-interrupted', async () => {
     await choose(page, 'Kernel', 'kernelmenu:interrupt');
     await outputs(page, 0).filter({ hasText: 'Interrupted' }).waitFor();
-    // JupyterLab keeps the box (it does so for Python, too); an answer that comes too late harms nothing.
+    // JupyterLab keeps the input box, as it does for Python. A late answer is harmless.
     await question.locator('input').fill('late');
     await page.keyboard.press('Enter');
     await run(page, 1);
@@ -384,7 +384,7 @@ test('an error is shown in its colours, with the line and a caret under the plac
     expect(await error.textContent()).toContain('RangeError: no such round');
     expect(await error.textContent()).toMatch(/Cell \[1\], line 2/);
     expect(await error.textContent()).toMatch(/\n *\| +\^/);
-    // Its name in a colour that is not the text's, and no escape sequence left over.
+    // The error's name is coloured, and no escape sequence is left.
     const name = error.locator('.ansi-red-fg, .ansi-red-intense-fg').first();
     expect(await name.textContent()).toBe('RangeError');
     expect(await error.textContent()).not.toMatch(/\[\d+m/);
@@ -408,7 +408,7 @@ spaceTime(run(twoGenerals({ messages: 2, loss: 0 }), { lose: [2] }))`;
     if (!rail) throw new Error('no slider is seen');
     await page.mouse.click(rail.x + 1, rail.y + rail.height / 2);
     await sentence.filter({ hasText: '1. Node 0 starts, and sends Propose(number 1) to node 1.' }).waitFor();
-    // The whole run has five places on the rail: four steps, and all.
+    // The slider has five positions: four steps, and the whole run.
     await page.mouse.click(rail.x + 0.75 * rail.width, rail.y + rail.height / 2);
     await sentence.filter({ hasText: '4. The message Acknowledge(number 2)' }).waitFor();
   });

@@ -4,9 +4,7 @@ import type { Locator, Page } from 'playwright-core';
 import { BROUGHT, folder as committed } from '../notebooks/load-notebooks.js';
 import { PATIENCE } from '../patience.js';
 
-/*
- * Notebooks made for a test, and their cells as a reader sees and uses them.
- */
+/* Creates notebooks for tests, and operates their cells through JupyterLab's interface. */
 
 /** Writes a notebook of code cells into `folder`. */
 export function writeNotebook(folder: string, file: string, cells: readonly string[]): string {
@@ -27,7 +25,10 @@ export function writeNotebook(folder: string, file: string, cells: readonly stri
   return file;
 }
 
-/** Writes a student's copy of one of the workbook's into `folder`, without outputs: what is seen later was made by its run. */
+/**
+ * Writes a student's copy of a workbook notebook into `folder`. It has no outputs, so any output comes from the test's
+ * run.
+ */
 export function withoutOutputs(folder: string, file: string): string {
   const notebook = JSON.parse(readFileSync(join(committed, file), 'utf8'));
   for (const cell of notebook.cells) {
@@ -40,8 +41,8 @@ export function withoutOutputs(folder: string, file: string): string {
 const WIDGET = 'application/vnd.jupyter.widget-view+json';
 
 /**
- * The outputs of each cell. A text may be stored as its lines; JupyterLab adds a picture to each plot that it draws, and a widget
- * has another id each time.
+ * The normalized outputs of each cell. Text may be stored as a list of lines, JupyterLab adds an image to each plot,
+ * and widget IDs vary.
  */
 export function outputsOf(path: string): unknown[] {
   const { cells } = JSON.parse(readFileSync(path, 'utf8'), (_, value) => {
@@ -57,17 +58,17 @@ export function outputsOf(path: string): unknown[] {
 /** The code cell at `index`, from 0. */
 export const cellAt = (page: Page, index: number): Locator => page.locator('.jp-CodeCell').nth(index);
 
-/** What the cell at `index` shows. */
+/** The output area of the cell at `index`. */
 export const outputs = (page: Page, index: number): Locator =>
   cellAt(page, index).locator('.jp-OutputArea-output');
 
-/** What stands before a cell: `[*]:` while it runs, `[3]:` afterwards. */
+/** The prompt of a cell: `[*]:` while it runs, `[3]:` afterwards. */
 export const prompt = (page: Page, index: number): Locator => cellAt(page, index).locator('.jp-InputPrompt');
 
 /** Starts a cell, as a reader does. */
 export async function start(page: Page, index: number): Promise<void> {
   await cellAt(page, index).locator('.cm-content').click();
-  // On a busy machine the keys would come first, and go nowhere.
+  // On a busy machine the keys could otherwise arrive before the focus.
   await cellAt(page, index).locator('.cm-focused').waitFor();
   await page.keyboard.press('Control+Enter');
 }

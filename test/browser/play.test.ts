@@ -1,4 +1,4 @@
-/** A play in a page without a kernel: all that a reader can do there, by mouse and by keys. */
+/** Operates a saved interactive run by mouse and keyboard, in a page without a kernel. */
 // @module-tag browser
 import { join } from 'node:path';
 import { build } from 'esbuild';
@@ -63,7 +63,7 @@ test('by mouse: a message arrives, another is lost, and one goes back and forth'
   await choice('start').locator('.go').click();
   await choice('Collect 1').locator('.go').hover();
   expect(await page.locator('.would').textContent()).toMatch(/^Next: Node 2 gets Collect\(round 1\)/);
-  // The message that is pointed at is shown on its way.
+  // Hovering over a message highlights it in flight.
   expect(await page.locator('.flying.hot').count()).toBe(1);
   await choice('Collect 1').locator('.go').click();
   await choice('Collect 1').locator('.lose').click();
@@ -74,7 +74,7 @@ test('by mouse: a message arrives, another is lost, and one goes back and forth'
   expect(await moves()).toEqual(['start']);
   await page.click('.redo');
   expect(await moves()).toEqual(['start', 'deliver 0 2']);
-  // A point of the past, and a mark of what was taken back.
+  // Go back to an earlier point. The undone moves are marked.
   await page.locator('.event circle').first().click();
   expect(await moves()).toEqual(['start']);
   await page.locator('.ways button').last().click();
@@ -100,7 +100,7 @@ test('by keys alone: all that the mouse can do, and the page around hears none o
   await page.keyboard.press('Home');
   expect(await moves()).toEqual([]);
   expect(await page.evaluate('heard')).toEqual([]);
-  // Where the button that had the focus is gone, the next key still belongs to the play.
+  // The widget keeps the keyboard even if the focused button disappears.
   await choice('start').locator('.go').click();
   await choice('Collect 1').locator('.lose').click();
   await page.keyboard.press('ArrowLeft');

@@ -1,4 +1,4 @@
-/** Widgets that draw by themselves, in a page without a kernel: sliders, and generals whose traitors one plays. */
+/** The sliders and the Byzantine generals widget, in a page without a kernel. */
 // @module-tag browser
 import { join } from 'node:path';
 import { build } from 'esbuild';

@@ -82,7 +82,7 @@ test('slides: a heading begins one, all of it is seen and can be read from the l
     expect(seen.smallest, seen.about).toBeGreaterThanOrEqual(20);
     if (seen.hasPlay) {
       played = await loseLetter(page);
-      // The arrow keys were the play's own.
+      // The widget handled the arrow keys, so the slide did not change.
       expect(await page.locator('.slides > .present > .present .ql-play').count()).toBe(1);
       await page.screenshot({ path: join(root, 'artifacts', 'slide.png') });
     }

@@ -32,7 +32,7 @@ test('a breakpoint, a step into another cell, its variables, and on to the end',
   const { keyboard } = page;
   const line = (text: string) => page.locator('.notebookOverlay .view-line', { hasText: text });
   const press = (name: string) => page.locator('.debug-toolbar').getByRole('button', { name }).click();
-  /** By the menu beside the cell's run button. A menu closes when anything else takes the focus: then it is opened again. */
+  /** Uses the menu next to the cell's run button, and reopens it if a focus change closes it. */
   const debug = (text: string) =>
     vi.waitFor(async () => {
       const attempt = { timeout: 10_000 };
@@ -73,7 +73,7 @@ test('a breakpoint, a step into another cell, its variables, and on to the end',
   await page.locator('.debug-toolbar').waitFor({ state: 'hidden' });
   expect(printed).toEqual(['', '3\n']);
 
-  // The function that runs is still that of the old text.
+  // The running function still has the old source.
   await line('return half').click();
   await keyboard.type(' // edited');
   await debug('const needed');

@@ -28,7 +28,7 @@ function atLeast(least: number, n: number, p: number): number {
 const round = ({ nodes = 0, loss = 0 }: Values): number =>
   atLeast(Math.floor(nodes / 2), nodes - 1, (1 - loss) ** 2) ** 2;
 
-/** The closed forms, written down here once more. */
+/** The closed forms, implemented independently of src/. */
 const closedForms: {
   readonly [experiment: string]: (values: Values) => { readonly [outcome: string]: number };
 } = {
@@ -44,11 +44,11 @@ const closedForms: {
   paxos: (values) => ({ success: 1 - (1 - round(values)) ** (values.rounds ?? 0) }),
 };
 
-/** How likely a count at least as far out is, in either direction, if `p` is the truth. */
+/** The two-sided tail probability of a count, given the true probability `p`. */
 function tail(count: number, trials: number, p: number): number {
   if (p <= 0 || p >= 1) return count === trials * p ? 1 : 0;
   const upTo = cdf(count, trials, p);
-  // From the other end, so that no digits are lost in 1 − (almost 1).
+  // Sum the other tail, to avoid cancellation in 1 − (almost 1).
   const from = cdf(trials - count, trials, 1 - p);
   return Math.min(1, 2 * Math.min(upTo, from));
 }
@@ -70,7 +70,7 @@ describe.each(names)('data/%s.csv', (name) => {
   it('says what it was made from', () => {
     expect(provenance).toMatchObject({ experiment: name, trials: 1_000_000, seed: 1 });
     expect(provenance.version).toMatch(/^\d+\.\d+\.\d+$/);
-    // Nothing but the parameters, the trials, the seed and the file: run again, it gives the same.
+    // The command sets only parameters, trials, seed and file, so it is reproducible.
     expect(data(`${name}.csv-metadata.json`)).toBe(csvMetadata(`${name}.csv`, experiment, provenance));
     const { scripts } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as {
       scripts: { [name: string]: string };
@@ -98,14 +98,14 @@ describe.each(names)('data/%s.csv', (name) => {
         const p = Math.min(1, Math.max(0, expected[outcome] as number));
         expect(exact[outcome]).toBeCloseTo(p, 10);
         expect(rate).toBe(count / trials);
-        // One in a million for all of them together.
+        // A false alarm rate of one in a million over all points.
         const likely = tail(count, trials, p);
         expect(likely, `${JSON.stringify(parameters)} ${outcome}`).toBeGreaterThan(1e-6 / estimates.length);
       }
     }
   });
 
-  // A point at which chance has something to say, not one at a loss of 0 or 1: in each file at another place.
+  // A different point in each file, avoiding the deterministic ones at a loss of 0 or 1.
   const places = [7, sweep.points.length - 5, sweep.points.length / 2 + 3].map(Math.floor);
   it.each([places[names.indexOf(name) % places.length] as number])(
     'comes out the same, byte for byte, when point %i is made again',

@@ -47,7 +47,7 @@ function listExports(index: string): Public[] {
 const publics: readonly Public[] = listExports(join(repository, 'src', 'index.ts'));
 const values = publics.filter(({ type }) => !type);
 
-/** The declaration of a public name, where its doc comment stands. */
+/** The declaration of a public name, which has its doc comment. */
 function declarationOf({ name, file }: Public): Node {
   for (const statement of sourceOf(file).statements) {
     if (statement.name?.text === name) return statement;
@@ -88,7 +88,7 @@ beforeAll(() => {
     cells.set(join(repository, 'test', 'examples', `${one.name}.example.ts`), `${imports}\n${example}`);
   }
   problems = problemsIn(cells);
-  // Files that examples save go where nobody looks.
+  // Examples save their files in a temporary folder.
   folder = mkdtempSync(join(tmpdir(), 'quorumlab-examples-'));
   process.chdir(folder);
 });

@@ -1,6 +1,4 @@
-/**
- * The pages of the documentation: what their examples say comes out comes out, and their links lead somewhere.
- */
+/** Checks the results of the examples in the docs, and that their links resolve. */
 import { existsSync, globSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
@@ -24,11 +22,11 @@ interface Example {
   readonly page: string;
   readonly line: number;
   readonly code: string;
-  /** What stands below it in a block of its own: what it prints. */
+  /** The expected output, from the block that follows. */
   readonly output: string;
 }
 
-/** The examples of a page. One that imports nothing goes on from the one before. */
+/** The examples of a page. One without imports continues the previous one. */
 function examplesOn(page: string): Example[] {
   const text = textOf(page);
   const found: Example[] = [];
@@ -53,7 +51,7 @@ const examples = pages.flatMap(examplesOn).map((one) => [`${one.page}:${one.line
 const fileOf = ({ page, line }: Example) =>
   join(repository, 'test', 'examples', `${page.replace(/\W/g, '-')}-${line}.ts`);
 
-/** What a module gives, found as a program in this repository finds it. */
+/** Imports a module as a program in this repository would. */
 const { resolve: find } = createRequire(join(repository, 'package.json'));
 const load = (module: string): Promise<Record<string, unknown>> => import(pathToFileURL(find(module)).href);
 
@@ -64,7 +62,7 @@ const home = process.cwd();
 beforeAll(() => {
   const files = new Map(examples.map(([, one]) => [fileOf(one), one.code]));
   problems = problemsIn(files);
-  // Files that examples save go where nobody looks.
+  // Examples save their files in a temporary folder.
   folder = mkdtempSync(join(tmpdir(), 'quorumlab-pages-'));
   process.chdir(folder);
 });
@@ -85,7 +83,7 @@ test.each(examples)('%s', async (_, one) => {
   expect(told).toHaveLength(claims.length);
   expect(printed).toContain(one.output);
   for (const [i, { line, comment }] of claims.entries()) {
-    // A formula stands there as it is, not as a literal.
+    // A formula is written verbatim, not as a string literal.
     if (told[i] === comment) continue;
     try {
       claimOf(comment)(told[i]);
@@ -111,7 +109,7 @@ function leadsSomewhere(page: string, target: string): boolean {
   return anchor === undefined || anchorsOf(file).has(anchor);
 }
 
-/** The anchors of a page's headings, as the repository's web page makes them, and those that it sets itself. */
+/** A page's explicit anchors, and those generated from its headings. */
 function anchorsOf(page: string): ReadonlySet<string> {
   const text = textOf(page).replace(/^```.*?^```/gms, '');
   const headings = [...text.matchAll(/^#+ +(.*)$/gm)].map(({ 1: heading = '' }) =>

@@ -1,4 +1,4 @@
-/** The protocols in `examples/`: what the commands in their heads are said to print, they print. */
+/** Checks that the commands in the header comments of `examples/` print what they claim. */
 import { globSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { describe, expect, test } from 'vitest';
@@ -25,7 +25,7 @@ describe.each(globSync('*.ts', { cwd }))('%s', (file) => {
 
 test('the alternating bit takes as many messages as it should: of those that carry an item, one comes through at 1 − loss', async () => {
   const { default: alternatingBit } = await import('../../examples/alternating-bit.js');
-  // With so many tries hardly an item is given up.
+  // With this many tries, an item is almost never abandoned.
   const two = solve(alternatingBit({ items: 2, tries: 60 }), { counts: { messages: messagesSent } });
   for (const loss of [0, 0.2, 0.4]) {
     const arrives = 1 - loss;

@@ -1,6 +1,4 @@
-/*
- * Examples in texts: what their comments say that lines are worth, and what they are.
- */
+/* Runs documentation examples, to compare each line's value with the one in its trailing comment. */
 import { createRequire } from 'node:module';
 import { normalize } from 'node:path';
 import { expect, vi } from 'vitest';
@@ -13,7 +11,7 @@ export type Node = any;
 export const parse = (path: string, text: string): Node =>
   ts.createSourceFile(path, text, ts.ScriptTarget.ES2022, true);
 
-/** What a comment says a line's value is: a literal first, then perhaps more words. */
+/** The expected value in a comment: a literal, optionally followed by prose. */
 export function claimOf(comment: string): (value: unknown) => void {
   const about = /^about (-?[\d.]+)/.exec(comment);
   if (about !== null) {
@@ -32,7 +30,7 @@ export function claimOf(comment: string): (value: unknown) => void {
   return (value) => expect(value).toEqual(wanted);
 }
 
-/** The longest beginning of a comment that is a literal, with nothing but words after it. */
+/** The longest prefix of a comment that is a literal followed only by prose. */
 function literalAt(comment: string): string | undefined {
   const ends = [...comment.matchAll(/(?=[:,;] |$| \()/g)].map(({ index: end }) => comment.slice(0, end));
   return ends.reverse().find((text) => {
@@ -53,13 +51,13 @@ function isLiteral(node: Node): boolean {
   return ts.isStringLiteral(node) || ts.isNumericLiteral(node) || words.includes(node.getText());
 }
 
-/** The value that a line tells: what it prints, or else what it is. */
+/** The expression to compare: what the line prints, or else the line itself. */
 function printedBy(expression: Node): Node {
   const isLog = ts.isCallExpression(expression) && expression.expression.getText() === 'console.log';
   return isLog && expression.arguments.length === 1 ? expression.arguments[0] : expression;
 }
 
-/** An example with each line that claims a value reporting it. */
+/** Instruments an example so that each line with an expected value reports its actual one. */
 export function instrumented(code: string): { code: string; claims: { line: string; comment: string }[] } {
   const source = parse('example.ts', code);
   const claims: { line: string; comment: string }[] = [];
@@ -80,7 +78,7 @@ export function instrumented(code: string): { code: string; claims: { line: stri
   return { code: made + code.slice(done), claims };
 }
 
-/** What the compiler says of examples, by their paths. They need not be there as files. */
+/** The compiler's diagnostics for examples, by path. The files need not exist. */
 export function problemsIn(examples: ReadonlyMap<string, string>): ReadonlyMap<string, readonly string[]> {
   // As strictly as the kernel compiles cells, with the library found as a program finds it.
   const options = {
@@ -117,15 +115,12 @@ const IMPORT = /^import (?:type )?\{([^}]*)\} from '([^']+)';$/gm;
 export const importedBy = (example: string): string[] =>
   [...example.matchAll(IMPORT)].map(({ 2: module }) => module as string);
 
-/**
- * What the lines of an example that claim a value are worth, and what the others print, as it is run with the names that
- * it imports.
- */
+/** Runs an example with its imports, and returns the values of its checked lines and the output of the others. */
 export async function ran(
   example: string,
   library: Readonly<Record<string, unknown>>,
 ): Promise<{ claims: { line: string; comment: string }[]; told: unknown[]; printed: string }> {
-  // What it imports, it is given.
+  // Imports are passed in as arguments.
   const { code, claims } = instrumented(example.replace(IMPORT, ''));
   const told: unknown[] = [];
   const compiled = ts.transpileModule(code, {
@@ -136,7 +131,7 @@ export async function ran(
   try {
     const AsyncFunction = (async () => {}).constructor as FunctionConstructor;
     const names = Object.keys(library);
-    // In a block, so that an example may use a name of the library's for something of its own.
+    // A block lets an example shadow a name from the library.
     const body = AsyncFunction(...names, 'told', `{ ${compiled}\n}`);
     await body(...names.map((each) => library[each]), (value: unknown) => told.push(value));
   } finally {

@@ -54,5 +54,5 @@ export const notebooks: readonly Notebook[] = readdirSync(folder)
     return { file, cells: joined };
   });
 
-/** What a play brings along to be played without a kernel: the library's program and data of its day. */
+/** Matches the script and data that a saved interactive run embeds, which change with the library. */
 export const BROUGHT = /<(style|script type="module")>.*?<\/(style|script)>|data-ql-\w+='[^']*'/gs;

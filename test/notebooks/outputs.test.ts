@@ -7,7 +7,7 @@ import { folder, notebooks, python, root, runInBrowser } from './load-notebooks.
 describe('a notebook that is run again gives the outputs it was committed with, to the byte', () => {
   // The others are compared in `test/browser`, as JupyterLab saves them.
   const files = notebooks.map(({ file }) => file).filter((file) => !runInBrowser.includes(file));
-  /** What is said of each, from its name on. */
+  /** The report for each notebook, starting at its name. */
   let told: readonly string[];
 
   beforeAll(async () => {

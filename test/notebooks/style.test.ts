@@ -7,7 +7,7 @@ import { unfounded } from './unsupported-numbers.js';
 /** What a cell shows as a plot, in each form. */
 const PLOT = 'application/vnd.plotly.v1+json';
 
-/** What a plot says of itself, and the lines in it. */
+/** A plot's description and its lines. */
 interface Diagram {
   readonly data: readonly { name?: string; meta?: string; line?: { dash?: string; color?: string } }[];
   readonly layout: { readonly meta: { readonly alt: string } };
@@ -45,7 +45,7 @@ describe.each(notebooks)('$file', ({ file, cells }) => {
   });
 
   test('figures are numbered in order, each with a caption under it', () => {
-    // 7, or 7b of a notebook that goes on with the same slide.
+    // 7, or 7b for a notebook that continues the same slide.
     const chapter = /^0*(\d+[a-z]?)/.exec(file)?.[1];
     const captions = prose.flatMap((cell) => [
       ...cell.source.matchAll(/^\*\*Figure (\d+[a-z]?)\.(\d+)\.\*\* \S/gm),

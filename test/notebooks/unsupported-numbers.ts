@@ -1,6 +1,6 @@
 import type { Cell } from './load-notebooks.js';
 
-/** A number in a sentence that nothing shows beside it: the sentence, and the number as it is written. */
+/** A number in the prose that no nearby cell supports, with its sentence. */
 export interface Unfounded {
   readonly number: string;
   readonly sentence: string;
@@ -9,8 +9,8 @@ export interface Unfounded {
 const PLOT = 'application/vnd.plotly.v1+json';
 
 /**
- * What is no claim about a result: code, formulas, addresses, the numbers of figures, sections and the like (a notebook's
- * begins with a 0), minutes of reading, and years.
+ * Text that is not a claim about a result: code, formulas, URLs, figure, section and notebook numbers, reading times
+ * and years.
  */
 const NO_CLAIM = [
   /```[\s\S]*?```/g,
@@ -30,7 +30,7 @@ const NO_CLAIM = [
 /** A number as it is written, such as 4, 18.35 or 100,000, with the per cent sign that may follow it. */
 const NUMBER = /(?<![\w.,])(\d{1,3}(?:,\d{3})+|\d+)(\.\d+)?(?![\w]|\.\d)( ?%)?/g;
 
-/** The numbers in the sentences of a notebook that are neither in what is shown beside them nor in the code that makes it. */
+/** Finds the numbers in a notebook's prose that appear in neither the nearby outputs nor their code. */
 export function unfounded(cells: readonly Cell[]): Unfounded[] {
   return cells.flatMap((cell, i) => {
     if (cell.cell_type !== 'markdown' || isTask(cells, i)) return [];
@@ -45,7 +45,7 @@ export function unfounded(cells: readonly Cell[]): Unfounded[] {
   });
 }
 
-/** Whether a text asks for something, or names sources: its numbers are no results. */
+/** Whether a text is an exercise or a list of sources, whose numbers are not results. */
 const isTask = (cells: readonly Cell[], at: number): boolean =>
   /^\*\*Read on/.test((cells[at] as Cell).source) || /^## Assignments/m.test(headOf(cells, at)?.source ?? '');
 
@@ -55,7 +55,7 @@ const headOf = (cells: readonly Cell[], at: number): Cell | undefined =>
 
 const isHead = ({ cell_type, source }: Cell): boolean => cell_type === 'markdown' && /^## /m.test(source);
 
-/** The cells that a text speaks of: those next to it, and the figures that it names. A summary speaks of all. */
+/** The cells that a text refers to: its neighbours and the figures it names. A summary refers to all cells. */
 function beside(cells: readonly Cell[], at: number): readonly Cell[] {
   const { source } = cells[at] as Cell;
   if (/^## What we know/m.test(source)) return cells;
@@ -66,7 +66,7 @@ function beside(cells: readonly Cell[], at: number): readonly Cell[] {
   return [...cells.slice(Math.max(0, at - 4), at + 4), ...named];
 }
 
-/** A number that is shown, and whether that is as a share, from 0 to 1 or in per cent. */
+/** A displayed number, and whether it is a proportion (from 0 to 1, or a percentage). */
 interface Known {
   readonly value: number;
   readonly share: boolean;
@@ -75,7 +75,7 @@ interface Known {
 /** What counts the events of a run and numbers its nodes, beside the times. */
 const COUNTERS = ['number', 'node', 'from', 'to'];
 
-/** The numbers that a code cell has: in its code, and in what it shows. */
+/** The numbers in a code cell's source and outputs. */
 function numbersOf({ cell_type, source, outputs }: Cell): Known[] {
   if (cell_type !== 'code') return [];
   const code = source.replace(/(?<=\d)_(?=\d)/g, '');
@@ -103,7 +103,7 @@ const numbersIn = (text: unknown): Known[] =>
     },
   );
 
-/** Whether a number is there, to the digits with which it is written. */
+/** Whether a number occurs, to the precision with which it is written. */
 function isShown(known: readonly Known[], whole: string, digits: string, percent: boolean): boolean {
   const said = Number(whole.replaceAll(',', '') + digits);
   const half = 0.5 * 10 ** -Math.max(0, digits.length - 1) + 1e-9;
@@ -112,7 +112,7 @@ function isShown(known: readonly Known[], whole: string, digits: string, percent
   );
 }
 
-/** The text in sentences, with what is no claim left out. */
+/** Splits a text into sentences, omitting what is not a claim. */
 function sentencesOf(source: string): string[] {
   const claims = NO_CLAIM.reduce((text, pattern) => text.replace(pattern, ' '), source);
   return claims.split(/(?<=[.!?:])\s+|\n{2,}|\n(?=[-|])/).filter((one) => /\d/.test(one));

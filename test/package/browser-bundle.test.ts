@@ -1,4 +1,4 @@
-/** The library in a page, bundled as people bundle. */
+/** The library bundled for a browser. */
 import { gzipSync } from 'node:zlib';
 import { build } from 'esbuild';
 import { expect, test } from 'vitest';
@@ -7,7 +7,7 @@ import { twoGenerals } from '../../src/experiments/two-generals.js';
 import { openBrowser } from '../browser/launch-browser.js';
 import { repository } from './consumer-project.js';
 
-/** What a module that a page would load becomes, with all it imports in it. */
+/** Bundles a module with all its imports. */
 async function bundled(contents: string): Promise<string> {
   const { outputFiles, warnings } = await build({
     stdin: { contents, resolveDir: repository },

@@ -1,4 +1,4 @@
-/** Somebody else's project: an empty folder into which our packages are installed, as npm packs them. */
+/** A consumer's project: an empty folder into which our packed tarballs are installed. */
 import { execFile } from 'node:child_process';
 import { mkdtempSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -13,20 +13,17 @@ export interface Ran {
   readonly stderr: string;
 }
 
-/**
- * The Nodes that programs are tried on: the one of this test, and the machine's own, which may be older and is the one
- * that `npm test` was typed with.
- */
+/** The Node versions to test: this test's, and the system's, which started `npm test` and may be older. */
 export const nodes = [...new Set([process.execPath, process.env.npm_node_execpath ?? process.execPath])];
 
-/** npm as its user has it, but for what the npm that runs these tests tells its children. */
+/** The user's environment, without the variables set by the npm that runs these tests. */
 export const userEnv = Object.fromEntries(
   Object.entries(process.env).filter(
     ([name]) => !/^(npm_(lifecycle|package|command|config_local)|NODE_ENV|VITEST|FORCE_COLOR)/.test(name),
   ),
 );
 
-/** Runs a program to its end, on `node`, which its own children find first as well. */
+/** Runs a program to completion on `node`, which is also first on its PATH. */
 function run(node: string, args: readonly string[], cwd: string): Promise<Ran> {
   const PATH = [dirname(node), process.env.PATH].join(delimiter);
   return new Promise((done) => {
@@ -36,7 +33,7 @@ function run(node: string, args: readonly string[], cwd: string): Promise<Ran> {
   });
 }
 
-/** npm, which has to end well; resolves to what it printed. */
+/** Runs npm, requires it to succeed, and resolves to its output. */
 export async function npm(cwd: string, ...args: readonly string[]): Promise<string> {
   const program = findSystemNpm();
   if (program === undefined) throw new Error('There is no npm beside Node.');
@@ -70,7 +67,7 @@ export class Project {
     return this.node([join(this.folder, 'node_modules', '.bin', name), ...args], node);
   }
 
-  /** What was installed, or one package of it, in bytes. */
+  /** The size in bytes of all installed packages, or of one. */
   weight(name = ''): number {
     const folder = join(this.folder, 'node_modules', name);
     const files = readdirSync(folder, { recursive: true, withFileTypes: true });

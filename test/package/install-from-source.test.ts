@@ -1,4 +1,4 @@
-/** The library installed from where its source is: npm has to build it on the way. */
+/** Installing the library from source, which makes npm build it. */
 // @module-tag git
 
 import { execFileSync } from 'node:child_process';
@@ -12,13 +12,13 @@ import { readCommands, Terminal } from './documented-commands.js';
 const clone = new Project();
 const terminal = new Terminal();
 
-/** What builds nothing need not be installed, nor copied. */
+/** Whatever the build does not need is neither installed nor copied. */
 const TESTING = ['@biomejs/biome', 'fast-check', 'katex', 'playwright-core', 'reveal.js', 'vitest'];
 const OTHERS = /^(bench|docs|web|notebooks|test)\//;
 
 /**
- * A clone in which nothing is set up, with what is not committed yet, and without the tools of the tests. Its lockfile says where the
- * packages are, as the set-up tells npm, which otherwise reads a list of all versions of each.
+ * A fresh clone with the uncommitted changes and without the test tools. Its lockfile has tarball URLs, which saves npm
+ * from fetching each package's metadata.
  */
 beforeAll(async () => {
   const git = (cwd: string, ...args: string[]) => execFileSync('git', args, { cwd, encoding: 'utf8' });

@@ -1,4 +1,4 @@
-/** The library as others have it: packed by npm, and installed where nothing of this repository is. */
+/** The library as users get it: packed by npm and installed outside this repository. */
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { type AddressInfo, createServer } from 'node:net';
@@ -11,7 +11,7 @@ const project = new Project();
 const terminal = new Terminal();
 beforeAll(async () => {
   await terminal.open();
-  // Beside a compiler of its own, the oldest that it allows, whose command must stay its own.
+  // The project has its own compiler, the oldest supported, and our packages must not replace its command.
   await project.install('typescript@5.0.4');
   await terminal.run(readCommands('docs/library.md', 'Install a copy'), project.folder);
 });
@@ -40,7 +40,7 @@ test('it is light: 25 MB at most, and the command tsc stays the compiler that wa
 });
 
 test('it brings no client of a queue along, and says what to install for one', async () => {
-  // Should it connect all the same, then to this test and to nobody else.
+  // If it connects anyway, it reaches only this test's server.
   let connections = 0;
   const server = createServer((socket) => {
     connections++;

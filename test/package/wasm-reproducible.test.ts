@@ -1,4 +1,4 @@
-/** The modules that `explore` runs are committed. Whoever compiles their source gets the same bytes. */
+/** The WebAssembly modules of `explore` are committed, so compiling their source must reproduce them exactly. */
 import { cpSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';

@@ -11,7 +11,7 @@ import { resolvePaths } from '../../scripts/lib/paths.mjs';
 const root = resolve(import.meta.dirname, '..', '..');
 const moduleOf = (name: string) => JSON.stringify(pathToFileURL(join(root, 'scripts', 'lib', name)).href);
 
-/** What a user may have in ~/.jupyter, for a server of his own. */
+/** A user's own server configuration in ~/.jupyter. */
 const configuration = `
 c.ServerApp.certfile = '/not/there.pem'
 c.ServerApp.ip = '0.0.0.0'

@@ -9,7 +9,7 @@ const folder = mkdtempSync(join(tmpdir(), 'quorumlab-imports-'));
 const probes = new Map<string, string>();
 let violations: { path: string; rule: string }[] = [];
 
-/** One file of the pretended src. */
+/** Writes one file of a fake source tree. */
 function probe(path: string, text: string): void {
   probes.set(path, text);
 }

@@ -11,7 +11,7 @@ const repository = resolve(import.meta.dirname, '..', '..');
 const empty = mkdtempSync(join(tmpdir(), 'quorumlab-empty-'));
 afterAll(() => rmSync(empty, { recursive: true, force: true }));
 
-/** A machine on which these programs are a Python, and say this of themselves. */
+/** Simulates a machine on which these Python commands exist and answer the probe as given. */
 const machine = (pythons: Record<string, string>) => async (name: string) => {
   const said = pythons[name];
   return said ? { code: 0, output: `/usr/bin/${name}\n${said}\n` } : { code: 127, output: 'not found' };

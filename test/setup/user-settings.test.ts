@@ -9,7 +9,7 @@ import { resolvePaths } from '../../scripts/lib/paths.mjs';
 import { buildInstallEnvironment } from '../../scripts/lib/pip-settings.mjs';
 import { addTarballUrls, isInstalled, npmStep } from '../../scripts/lib/step-npm.mjs';
 
-/* A user's own settings do not change what is installed; how packages are reached is up to them. */
+/* A user's settings may choose mirrors and proxies, but must not change what is installed. */
 
 let folder: string;
 beforeEach(() => {
