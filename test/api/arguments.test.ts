@@ -228,6 +228,41 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     [() => call.paxosLedBy(0), /^`leaders` of paxosLedBy .* at least 1, but is 0\.$/],
     [() => call.paxosLedBy(1, 'long'), /^`timeout` of paxosLedBy .* but is 'long'\.$/],
   ],
+  raft: experimentCalled('raft', 'nodes'),
+  gossip: experimentCalled('gossip', 'nodes'),
+  mutualExclusion: [
+    [() => call.mutualExclusion({ nodes: 0 }), /^`nodes` of mutual-exclusion .*, but is 0\.$/],
+    [() => call.mutualExclusion({ channels: 'lifo' }), /one of fifo, unordered, but is 'lifo'\.$/],
+  ],
+  raftNode: [
+    [() => call.raftNode({ term: 1 }), /^raftNode has no option 'term'/],
+    [() => call.raftNode({ mutant: 'lazy' }), /^`mutant` of raftNode must be one of none, .*'lazy'\.$/],
+  ],
+  gossipNode: [
+    [() => call.gossipNode({}), /^`fanout` of gossipNode .*, but is undefined\.$/],
+    [
+      () => call.gossipNode({ fanout: 1, exchange: 'shout' }),
+      /one of push, pull, push-pull, but is 'shout'\.$/,
+    ],
+  ],
+  mutualExclusionNode: [
+    [() => call.mutualExclusionNode({ use: -1 }), /^`use` of mutualExclusionNode .*, but is -1\.$/],
+    [
+      () => call.mutualExclusionNode({ use: 1, initiators: 3 }),
+      /^`initiators` .* must be an array, but is 3\.$/,
+    ],
+  ],
+  withHistory: [
+    [() => call.withHistory(), /^The role passed to withHistory must be a role, .*, but is undefined\.$/],
+    [() => call.withHistory(library.raftNode), /must be a role, .*, but is a function\.$/],
+  ],
+  signingWith: [
+    [() => call.signingWith(), /^`kind` of signingWith .*, but is undefined\.$/],
+    [() => call.signingWith('rsa'), /one of ed25519, symbolic, but is 'rsa'\.$/],
+  ],
+  exchanges: 'a list of words',
+  raftMutants: 'a list of words',
+  raftSafety: 'a list of properties',
   raftDeciding: [
     [() => call.raftDeciding({ term: 3 }), /^raftNode has no option 'term'/],
     [() => call.raftDeciding({ heartbeat: -1 }), /^`heartbeat` of raftNode .* but is -1\.$/],

@@ -1,5 +1,12 @@
 import { always, type Property } from '../../engines/state-space/properties.js';
-import { type AnyRole, mapHandlers, normalizeStep, type Self, type Step } from '../../model/role.js';
+import {
+  type AnyRole,
+  checkRole,
+  mapHandlers,
+  normalizeStep,
+  type Self,
+  type Step,
+} from '../../model/role.js';
 import type { End } from '../../model/system.js';
 import { deepEqual } from '../../model/value.js';
 import type { RaftNode } from '../../protocols/raft/raft.js';
@@ -25,11 +32,13 @@ export interface RaftHistory {
  * Adds the history variables `led`, `applied` and `overwrote` to a Raft role, without changing its behaviour.
  *
  * @param node a role created by `raftNode`
+ * @throws ArgumentError if `node` is not a role
  * @example
  * const pair = system({ nodes: 1, role: withHistory(raftNode({ terms: 1 })), inputs: ['a'] });
  * (run(pair).end.nodes[0].state as RaftHistory).applied   // [{ term: 1, command: 'a', in: 1 }]
  */
 export function withHistory(node: AnyRole): AnyRole {
+  checkRole('The role passed to withHistory', node);
   type Me = RaftNode & RaftHistory;
   const remember = (before: Me, step: Step<RaftNode, unknown>) => {
     const [after, ...actions] = normalizeStep(step);

@@ -377,6 +377,6 @@ describe('what is wrong is told', () => {
     });
     const { passes, why } = reordered(run(watched), 1, other);
     expect(passes).toBe(false);
-    expect(why).toMatch(/cannot be made|stands at/);
+    expect(why).toMatch(/cannot be made|has the state/);
   });
 });
