@@ -51,7 +51,7 @@ const last: Before = {};
 export default async function countPart(part: Part): Promise<Found> {
   const { source, given, options } = part;
   try {
-    const point = JSON.stringify([source, given]);
+    const point = JSON.stringify([source, given, options.until, options.maxEvents, options.maxCells]);
     if (last.point !== point || last.system === undefined) {
       const { protocol } = await loadProtocol(source);
       Object.assign(last, { point, system: protocol(given), learned: {} });
