@@ -150,7 +150,6 @@ async function build(name) {
       rmSync(join(fresh, 'widgets', 'page'), { recursive: true, force: true });
       const { bundle } = await import('./lib/bundle.mjs');
       await bundle(fresh);
-      await bundleThread(fresh);
       writeForwardingModules(fresh);
     }
     if (name === 'quorumlab-kernel') {
@@ -219,27 +218,6 @@ async function bundlePage(source, files, target, format = 'esm') {
     }),
   );
   writeFileSync(target, texts.join(''));
-}
-
-/**
- * Makes one file of what runs in the threads that count, which start in a fraction of the time so.
- * @param {string} dist
- */
-async function bundleThread(dist) {
-  const { build: bundle } = await import('esbuild');
-  const thread = 'engines/batches/worker-thread.node.js';
-  await bundle({
-    entryPoints: [join(dist, 'modules', thread)],
-    outfile: join(dist, thread),
-    // Keeps the paths in generated comments relative, so that builds are reproducible.
-    absWorkingDir: dist,
-    allowOverwrite: true,
-    bundle: true,
-    minify: true,
-    platform: 'node',
-    format: 'esm',
-    target: 'node20',
-  });
 }
 
 /**

@@ -1,5 +1,5 @@
+import { createPairedDelays } from '../engines/simulate/random-delays.js';
 import { createRunner, type Run } from '../engines/simulate/run.js';
-import { createPairedDelays } from '../engines/simulate/same-delays.js';
 import type { TrialObserver } from '../engines/simulate/trial-observer.js';
 import { system } from '../model/system.js';
 import { checkPlainValue, deepEqual, type Value } from '../model/value.js';

@@ -3,7 +3,7 @@ import type { End, System } from '../model/system.js';
 import { formatValue } from '../util/argument-checks.js';
 import { ArgumentError } from '../util/errors.js';
 
-/** The end of a run, made from each node's last local state: outcomes are asked about this. */
+/** Builds the value that outcomes are evaluated on, from each node's final local state. */
 export function buildEnd(system: System, locals: readonly Local[]): End {
   return {
     nodes: locals.map(({ state, decisions, up }, node) => ({
@@ -17,9 +17,9 @@ export function buildEnd(system: System, locals: readonly Local[]): End {
 }
 
 /**
- * Which outcomes an end belongs to.
+ * Evaluates every outcome of the system.
  *
- * @throws ArgumentError where an outcome throws or does not answer true or false
+ * @throws ArgumentError if an outcome throws or does not return a boolean
  */
 export function evaluateOutcomes<Outcome extends string>(
   system: System<Outcome>,
@@ -33,22 +33,22 @@ export function evaluateOutcomes<Outcome extends string>(
 }
 
 /**
- * Asks a user's function.
+ * Calls a user's predicate.
  *
- * @param what the name of the function in errors
- * @throws ArgumentError where it throws or does not answer true or false
+ * @param what names the predicate in error messages
+ * @throws ArgumentError if it throws or does not return a boolean
  */
-export function callPredicate<Asked extends readonly unknown[]>(
+export function callPredicate<Args extends readonly unknown[]>(
   what: string,
-  question: (...asked: Asked) => unknown,
-  ...asked: Asked
+  predicate: (...args: Args) => unknown,
+  ...args: Args
 ): boolean {
   let answer: unknown;
   try {
-    answer = question(...asked);
+    answer = predicate(...args);
   } catch (error) {
     throw new ArgumentError(`${what} threw ${String(error)}.`, { cause: error });
   }
   if (typeof answer === 'boolean') return answer;
-  throw new ArgumentError(`${what} must answer true or false, but answered ${formatValue(answer)}.`);
+  throw new ArgumentError(`${what} must return true or false, but returned ${formatValue(answer)}.`);
 }

@@ -1,5 +1,5 @@
 /**
- * Ways to look at a protocol: run, sample, sweep, measure, solve and explore it.
+ * The engines that analyze a protocol: run, sample, sweep, measure, solve and explore.
  *
  * @packageDocumentation
  */

@@ -1,8 +1,8 @@
 import type { System } from '../model/system.js';
 
 /**
- * Whether a partition lies between two nodes at a time; null where the network has none at all.
- * Nodes that a partition does not name form one more group.
+ * Returns a function that tests whether a partition separates two nodes at a given time, or null if the network has no
+ * partitions. Nodes that a partition does not list form one more group.
  */
 export function createPartitionTest({
   nodes,

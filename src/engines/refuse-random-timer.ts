@@ -3,23 +3,23 @@ import { serializeDelay } from '../model/parse-delay.js';
 import { ArgumentError } from '../util/errors.js';
 
 /**
- * Refuses a timer with a random delay, for an engine that cannot draw it.
+ * Rejects a timer with a random delay, on behalf of an engine that cannot draw one.
  *
- * @param does what the engine needs, such as 'solve needs constant delays'
- * @throws ArgumentError that names the node and the timer, and says what to write instead
+ * @param reason what the engine needs, such as 'solve needs constant delays'
+ * @throws ArgumentError that names the node and the timer, and suggests a constant delay
  */
-export function refuseRandomTimer(does: string, node: number, name: string, delay: RandomDelay): never {
+export function refuseRandomTimer(reason: string, node: number, name: string, delay: RandomDelay): never {
   const [law, ...numbers] = serializeDelay(delay).split(':');
-  // The text has a Pareto delay's numbers in the order of the command line.
+  // The command-line format lists a Pareto delay's arguments in the opposite order to `pareto()`.
   const given = delay.law === 'pareto' ? numbers.reverse() : numbers;
   throw new ArgumentError(
-    `${does}, and node ${node} sets its timer ${name} to ${law}(${given.join(', ')}). Write a number there, such as ` +
-      `setTimer('${name}', ${typical(delay)}); sample can draw the random delay.`,
+    `${reason}, but node ${node} sets its timer ${name} to ${law}(${given.join(', ')}). Use a constant delay, such as ` +
+      `setTimer('${name}', ${findTypicalDelay(delay)}), or use sample, which supports random delays.`,
   );
 }
 
-/** A typical value of a random delay: its mean; for a Pareto delay its minimum, since the mean may be infinite. */
-function typical(delay: RandomDelay): number {
+/** Returns the mean of a delay, or the minimum of a Pareto delay, whose mean may be infinite. */
+function findTypicalDelay(delay: RandomDelay): number {
   if (delay.law === 'uniform') return (delay.low + delay.high) / 2;
   return delay.law === 'exponential' ? delay.mean : delay.least;
 }

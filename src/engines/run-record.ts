@@ -6,57 +6,57 @@ import { formatValue } from '../util/argument-checks.js';
 import { ArgumentError } from '../util/errors.js';
 import type { Seed } from './simulate/random-streams.js';
 
-/** One event of a run: it happened to one node. */
+/** An event at one node of a run. */
 export interface RunEvent {
-  /** Its place in the run, from 0. */
+  /** The position in the run, starting at 0. */
   readonly index: number;
   /** In ms. */
   readonly time: number;
   readonly node: number;
   readonly kind: NodeEvent['event'];
-  /** Who sent the message; the node itself for a message to oneself. Messages only. */
+  /** The sender. Present only for messages. */
   readonly from?: number;
   readonly message?: Value;
-  /** The number of the message that arrived; absent for one to oneself, which crosses no channel. */
+  /** The number of the delivered message. Absent for a message to oneself, which does not cross the network. */
   readonly number?: number;
   /** The name of the timer or the toss. */
   readonly name?: string;
-  /** What the toss showed. */
+  /** The result of the toss. */
   readonly face?: number;
   readonly before: Value;
   readonly after: Value;
-  /** What the node decided now. */
+  /** The value that the node decided in this event. */
   readonly decided?: Value;
-  /** The timers that it set, and those that it stopped, by name; absent where there are none. */
+  /** The names of the timers that the event set, and of those that it canceled. Absent if there are none. */
   readonly setTimers?: readonly string[];
   readonly cancelTimers?: readonly string[];
 }
 
 /** One copy of a message from one node to another. */
 export interface RunMessage {
-  /** Counted from 1, in the order of sending. */
+  /** The position in sending order, starting at 1. */
   readonly number: number;
   readonly from: number;
   readonly to: number;
   readonly message: Value;
   /** In ms. */
   readonly sent: number;
-  /** The index of the event that sent it; null for a message that a Byzantine node of `explore` sends at any time. */
+  /** The index of the sending event. Null for a message that `explore` injects on behalf of a Byzantine node. */
   readonly sentBy: number | null;
   readonly lost: boolean;
-  /** When the network made this copy of a message that was sent once. */
+  /** When the network created this duplicate. */
   readonly duplicatedAt?: number;
-  /** When it was lost, in ms, where that is known to be later than when it was sent. */
+  /** When the message was lost, in ms, if that was later than its sending. */
   readonly lostAt?: number;
-  /** When it arrived, in ms; null where it was lost, or still in flight when the run was cut off. */
+  /** The arrival time in ms. Null if the message was lost, or was still in flight when the run was cut off. */
   readonly arrived: number | null;
-  /** The index of the event it caused; null where it caused none, such as at a crashed node. */
+  /** The index of the receiving event. Null if there is none, for example because the receiver had crashed. */
   readonly receivedBy: number | null;
 }
 
-/** One execution, from beginning to end. */
+/** The record of one execution: its events, messages, final states and outcomes. */
 export interface Run<Outcome extends string = string> {
-  /** Says that a handler depends on the order of object keys; absent otherwise. */
+  /** Reports a handler that depends on the order of object keys. Absent otherwise. */
   readonly warning?: string;
   readonly system: string;
   readonly parameters: Parameters;
@@ -69,20 +69,20 @@ export interface Run<Outcome extends string = string> {
   readonly messages: readonly RunMessage[];
   readonly end: End;
   readonly outcomes: { readonly [name in Outcome]: boolean };
-  /** False where it was cut off after `maxEvents`. */
+  /** False if the run was cut off at `limits.events`. */
   readonly finished: boolean;
-  /** When `until` stopped it, in ms, with more to come; absent where it came to its end by itself. */
+  /** The time in ms at which `until` stopped the run. Absent if the run ended by itself. */
   readonly stoppedAt?: number;
 }
 
-/** The part of a run that describes its system. */
+/** Returns the fields of a run that describe its system. */
 export function describeRunSystem({ name, parameters, nodes, faults }: System) {
   return { system: name, parameters, nodes, byzantine: Object.keys(faults.byzantine).map(Number) };
 }
 
 export type Writable<T> = { -readonly [key in keyof T]: T[key] };
 
-/** One handler call as an event of a run. `number` is that of the message that arrived, if one did. */
+/** Converts a handler call to an event of a run. `number` identifies the delivered message, if any. */
 export function toRunEvent(
   { event, before, after, effects }: HandlerCall,
   index: number,
@@ -90,7 +90,7 @@ export function toRunEvent(
   node: number,
   number: number | undefined,
 ): RunEvent {
-  // Part by part: to spread the optional ones took half the time of a run.
+  // Assigned field by field, because spreading the optional fields took half the time of a run.
   const one = { index, time, node, kind: event.event } as Writable<RunEvent>;
   if (event.event === 'message') {
     one.from = event.from;
@@ -110,7 +110,7 @@ export function toRunEvent(
   return one;
 }
 
-/** Refuses anything but a run; `what` is the function that takes it. */
+/** Checks that an argument is a run. `what` names the calling function in the error. */
 export function requireRun(what: string, given: unknown): Run {
   const { nodes, events, messages, end } = (given ?? {}) as Partial<Run>;
   const isRun = typeof nodes === 'number' && [events, messages, end?.nodes].every(Array.isArray);

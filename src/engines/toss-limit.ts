@@ -1,22 +1,22 @@
 import { ArgumentError } from '../util/errors.js';
 
-/** The largest number of sides: each face is a branch, and more are surely a mistake. */
-const MOST_FACES = 10_000;
+/** Each side is a branch of the search, so a larger toss is almost certainly unintended. */
+const MAX_SIDES = 10_000;
 
 /**
- * Refuses a toss with too many sides to try each face.
+ * Rejects a toss that has too many sides to enumerate.
  *
- * @param does what an engine does with a toss, such as 'explore looks at every face of a toss'
+ * @param reason why the engine cannot handle it, such as 'solve branches on every face of a toss'
  * @throws ArgumentError that names the node and the toss
  */
 export function checkTossSides(
-  does: string,
+  reason: string,
   node: number,
   { name, sides }: { name: string; sides: number },
 ): void {
-  if (sides <= MOST_FACES) return;
+  if (sides <= MAX_SIDES) return;
   throw new ArgumentError(
-    `${does}, and node ${node} tosses ${name} with ${sides.toLocaleString('en')} sides; ` +
-      `it takes up to ${MOST_FACES.toLocaleString('en')}.`,
+    `${reason}, but node ${node} tosses ${name} with ${sides.toLocaleString('en')} sides. ` +
+      `Use at most ${MAX_SIDES.toLocaleString('en')} sides, or use sample.`,
   );
 }

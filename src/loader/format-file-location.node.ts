@@ -2,17 +2,17 @@ import { readFileSync } from 'node:fs';
 import { relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-/** A place in a file as people and editors read it: `lease.ts:12`, from the working directory where it lies below that. */
+/** Formats a location such as `lease.ts:12`. The path is relative if the file is under the working directory. */
 export function formatFileLocation(url: string, line?: number): string {
   const path = fileURLToPath(url);
-  const near = relative(process.cwd(), path);
-  return `${near.startsWith('..') ? path : near}${line === undefined ? '' : `:${line}`}`;
+  const relativePath = relative(process.cwd(), path);
+  return `${relativePath.startsWith('..') ? path : relativePath}${line === undefined ? '' : `:${line}`}`;
 }
 
-/** The place of the first line that looks so; the file alone where none does. */
-export function locateLine(url: string, looks: RegExp): string {
+/** Formats the location of the first line that matches, or only the file if none does. */
+export function locateLine(url: string, pattern: RegExp): string {
   const line = readFileSync(fileURLToPath(url), 'utf8')
     .split('\n')
-    .findIndex((text) => looks.test(text));
+    .findIndex((text) => pattern.test(text));
   return formatFileLocation(url, line === -1 ? undefined : line + 1);
 }

@@ -5,10 +5,9 @@ const HOOKS = new URL('./module-hooks.node.js', import.meta.url);
 let ready: Promise<void> | undefined;
 
 /**
- * Imports a file as it lies there: TypeScript too, with `quorumlab` being this library.
+ * Imports a JavaScript or TypeScript file, with `quorumlab` resolved to this library.
  *
- * @param url of the file
- * @throws whatever the file throws, or what is wrong with its text
+ * @throws SyntaxError if the file does not parse, and anything that the file throws
  */
 export async function importFile(url: string): Promise<{ readonly [name: string]: unknown }> {
   ready ??= addHooks();
@@ -16,7 +15,7 @@ export async function importFile(url: string): Promise<{ readonly [name: string]
   return import(url);
 }
 
-/** Node 20 has only the older way. */
+/** Node 20 lacks `registerHooks`. */
 async function addHooks(): Promise<void> {
   if (modules.registerHooks === undefined) modules.register(HOOKS);
   else modules.registerHooks(await import(HOOKS.href));

@@ -1,17 +1,17 @@
-/** Names, with the numbers, texts or truth values that stand beside them; undefined where none does. */
+/** Parameter names with their literal defaults, or undefined if there is none. */
 export type ParameterDefaults = { readonly [name: string]: number | string | boolean | undefined };
 
 /**
- * What a function reads of its argument, `({ nodes = 3, loss } = {}) => …`: the names in their order, with their defaults.
- * Those that it will only read later, `options.nodes` in a handler, are found in its text.
+ * Infers the parameters and defaults of a function such as `({ nodes = 3, loss } = {}) => …`. Properties that it reads
+ * only later, such as `options.nodes` in a handler, are found in its source.
  */
 export const inferParameters = (make: (given: object) => unknown): ParameterDefaults =>
-  inferParametersFromSource(textOf(make), namesRead(make));
+  inferParametersFromSource(readSource(make), traceReads(make));
 
-/** The names that a function reads of its argument at once. */
-function namesRead(make: (given: object) => unknown): Set<string> {
+/** Calls a function to find the properties that it reads from its argument. */
+function traceReads(make: (given: object) => unknown): Set<string> {
   const names = new Set<string>();
-  const asked = new Proxy(
+  const tracer = new Proxy(
     {},
     {
       get(_, name) {
@@ -21,36 +21,36 @@ function namesRead(make: (given: object) => unknown): Set<string> {
     },
   );
   try {
-    make(asked);
+    make(tracer);
   } catch {
-    // Without a value for each of its parameters it may not get far: the names are read by then.
+    // It may fail without real values, but it has read the names by then.
   }
   return names;
 }
 
-/** The same where the function itself is not to be had: of its text, and the names that it reads at once. */
+/** Infers parameters from a function's source and the names that a call read, for a function in a sandbox. */
 export function inferParametersFromSource(text: string, read: Iterable<string>): ParameterDefaults {
   const names = new Set(read);
-  const argument = /^\(?\s*([\w$]+)/.exec(parametersIn(text))?.[1];
+  const argument = /^\(?\s*([\w$]+)/.exec(skipToParameters(text))?.[1];
   if (argument !== undefined) {
     const later = new RegExp(`(?<![\\w$.])${argument.replaceAll('$', '\\$')}\\??\\.([\\w$]+)`, 'g');
     for (const [, name] of text.matchAll(later)) names.add(name as string);
   }
-  return Object.fromEntries([...names].map((name) => [name, defaultOf(name, parametersIn(text))]));
+  return Object.fromEntries([...names].map((name) => [name, findDefault(name, skipToParameters(text))]));
 }
 
-/** Whether a function has several parameters, `(nodes, loss) => …`, in place of one object with all of them. */
+/** Whether a function takes positional parameters, `(nodes, loss) => …`, instead of one object. */
 export const takesPositionalParameters = (make: (...given: never[]) => unknown): boolean =>
-  /^\(\s*[\w$]+\s*(=[^,(){}]*)?,/.test(parametersIn(textOf(make)));
+  /^\(\s*[\w$]+\s*(=[^,(){}]*)?,/.test(skipToParameters(readSource(make)));
 
-const textOf = (make: (...given: never[]) => unknown): string =>
+const readSource = (make: (...given: never[]) => unknown): string =>
   Function.prototype.toString.call(make).replace(/\/\*[\s\S]*?\*\/|(?<=^|\s)\/\/.*$/gm, '');
 
-/** The text from a function's parameters on, without `async` and `function` and its name. */
-const parametersIn = (text: string): string => text.replace(/^(async\b\s*)?(function\b[^(]*)?/, '');
+/** Removes everything before a function's parameter list. */
+const skipToParameters = (text: string): string => text.replace(/^(async\b\s*)?(function\b[^(]*)?/, '');
 
-/** The default of a name among destructured parameters, where it is written as a literal. */
-function defaultOf(name: string, parameters: string): number | string | boolean | undefined {
+/** Returns the default of a destructured parameter, if it is a literal. */
+function findDefault(name: string, parameters: string): number | string | boolean | undefined {
   const within = /^\(\s*\{([^}]*)\}/.exec(parameters)?.[1] ?? '';
   const escaped = name.replaceAll('$', '\\$');
   const literal = new RegExp(

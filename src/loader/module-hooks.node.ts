@@ -5,12 +5,12 @@ import { fileURLToPath } from 'node:url';
 import { checkSyntax, stripTypes } from '../syntax/strip-types.node.js';
 import { resolveFile } from './resolve-file.node.js';
 
-// How Node finds and reads what a protocol's file imports. The functions serve both `registerHooks`, which calls them in
-// the same thread, and `register` of Node 20, which awaits them in another: so they hand on what the next one answers.
+// Module hooks for protocol files. They serve both the synchronous `registerHooks` and Node 20's asynchronous
+// `register`, so they return the next hook's result without inspecting it.
 
 type Next<Context, Answer> = (what: string, context?: Partial<Context>) => Answer;
 
-/** `quorumlab` is this very library, wherever the file lies: two would not know each other's errors. */
+/** Resolves `quorumlab` to this copy of the library, because a second copy would have different error classes. */
 export function resolve(
   specifier: string,
   context: ResolveHookContext,
@@ -19,14 +19,14 @@ export function resolve(
   if (specifier === 'quorumlab' && context.conditions.includes('require')) {
     return { url: new URL('../index.js', import.meta.url).href, format: 'module', shortCircuit: true };
   }
-  // A program that came as a text has no place of its own.
+  // A `data:` module has no location to resolve from.
   if (/^quorumlab(\/|$)/.test(specifier) || context.parentURL?.startsWith('data:')) {
     return nextResolve(specifier, { ...context, parentURL: import.meta.url });
   }
   const isPath = /^(\.{0,2}\/|file:)/.test(specifier);
-  if (!isPath || isOfPackage(context.parentURL ?? '')) return nextResolve(specifier, context);
+  if (!isPath || isInPackage(context.parentURL ?? '')) return nextResolve(specifier, context);
   const file = resolveFile(specifier, context.parentURL) ?? specifier;
-  // `require` takes no address.
+  // `require` does not accept URLs.
   const isRequired = context.conditions.includes('require') && file.startsWith('file:');
   return nextResolve(isRequired ? fileURLToPath(file) : file, context);
 }
@@ -37,28 +37,31 @@ export function load(
   nextLoad: Next<LoadHookContext, LoadFnOutput>,
 ): LoadFnOutput {
   if (!url.startsWith('file:')) return nextLoad(url, context);
-  tellWatcher(url);
+  notifyWatcher(url);
   const text = () => readFileSync(fileURLToPath(url), 'utf8');
-  const ending = extname(new URL(url).pathname);
-  if (ending === '.json') return { format: 'json', source: text(), shortCircuit: true };
-  if (/^\.[cm]?ts$/.test(ending)) {
-    const format = ending === '.cts' ? 'commonjs' : 'module';
+  const extension = extname(new URL(url).pathname);
+  if (extension === '.json') return { format: 'json', source: text(), shortCircuit: true };
+  if (/^\.[cm]?ts$/.test(extension)) {
+    const format = extension === '.cts' ? 'commonjs' : 'module';
     return { format, source: stripTypes(text(), url), shortCircuit: true };
   }
-  if (/^\.m?js$/.test(ending) && !isOfPackage(url) && isModule(text())) checkSyntax(text(), url);
+  if (/^\.m?js$/.test(extension) && !isInPackage(url) && isModule(text())) checkSyntax(text(), url);
   return nextLoad(url, context);
 }
 
-/** What is no module may use words that a module may not. */
+/** Scripts are not checked, because they may use words that are reserved in modules. */
 const isModule = (source: string): boolean => /^\s*(import|export)\b/m.test(source);
 
-const isOfPackage = (url: string): boolean => url.startsWith(OURS) || url.includes('/node_modules/');
+const isInPackage = (url: string): boolean => url.startsWith(LIBRARY_ROOT) || url.includes('/node_modules/');
 
-/** Where this library was built. */
-const OURS = new URL('../', import.meta.url).href;
+/** The root of the built library. */
+const LIBRARY_ROOT = new URL('../', import.meta.url).href;
 
-/** `--watch` hears of each file that is read, from whatever thread, and also where it then never ends. */
-function tellWatcher(url: string): void {
+/**
+ * Reports each loaded file to `--watch`. The write is synchronous, so it works from any thread and if the file then
+ * hangs.
+ */
+function notifyWatcher(url: string): void {
   const { QUORUMLAB_WATCHER: pipe } = process.env;
-  if (pipe !== undefined && !isOfPackage(url)) writeSync(Number(pipe), `${url}\n`);
+  if (pipe !== undefined && !isInPackage(url)) writeSync(Number(pipe), `${url}\n`);
 }

@@ -2,7 +2,7 @@ import { serializeClosure } from '../engines/batches/serializer/closure-serializ
 import { stripTypes } from '../syntax/strip-types.node.js';
 import { importFile } from './import-file.node.js';
 import { isFileSource, type Source } from './load-protocol.node.js';
-import { needsOf } from './module-dependencies.node.js';
+import { findDependencies } from './module-dependencies.node.js';
 
 /** Source text that would read the worker's environment instead of the caller's. */
 const READS_ENVIRONMENT =
@@ -16,7 +16,7 @@ const READS_ENVIRONMENT =
  */
 export async function portable(source: Source): Promise<Source> {
   if (!isFileSource(source)) return source;
-  const { files, packages } = needsOf(source);
+  const { files, packages } = findDependencies(source);
   const isAlone = files.size === 1 && [...packages].every((name) => /^quorumlab(\/|$)/.test(name));
   if (!isAlone || READS_ENVIRONMENT.test(files.get(source) as string)) {
     const { default: protocol, parameters } = await importFile(source);

@@ -2,21 +2,27 @@ import { statSync } from 'node:fs';
 import { extname } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-/** Each ending in an import that may stand for the TypeScript it would be built from. */
-const BUILT_FROM: { readonly [ending: string]: string } = { '.js': '.ts', '.mjs': '.mts', '.cjs': '.cts' };
+/** The TypeScript extension that each JavaScript extension in an import may refer to. */
+const SOURCE_EXTENSIONS: { readonly [extension: string]: string } = {
+  '.js': '.ts',
+  '.mjs': '.mts',
+  '.cjs': '.cts',
+};
 
-const LEFT_OUT = ['.ts', '.mts', '.js', '.mjs', '.cts', '.cjs', '.json', '/index.ts', '/index.js'];
+const IMPLIED_SUFFIXES = ['.ts', '.mts', '.js', '.mjs', '.cts', '.cjs', '.json', '/index.ts', '/index.js'];
 
-/** The file behind `./role`, or behind `./role.js` where there is only a role.ts; undefined where there is none. */
+/**
+ * Resolves `./role` or `./role.js` to the URL of an existing file, such as role.ts. Returns undefined if there is none.
+ */
 export function resolveFile(specifier: string, from?: string): string | undefined {
   if (!URL.canParse(specifier, from)) return undefined;
   const { href } = new URL(specifier, from);
-  const ending = extname(href);
-  const built = BUILT_FROM[ending];
+  const extension = extname(href);
+  const sourceExtension = SOURCE_EXTENSIONS[extension];
   return [
     href,
-    ...(built === undefined ? [] : [href.slice(0, -ending.length) + built]),
-    ...LEFT_OUT.map((more) => href + more),
+    ...(sourceExtension === undefined ? [] : [href.slice(0, -extension.length) + sourceExtension]),
+    ...IMPLIED_SUFFIXES.map((suffix) => href + suffix),
   ].find(isFile);
 }
 

@@ -1,40 +1,34 @@
+/** Drives the batch planner for `quorumlab/parallel`: in a thread pool or on a queue, with checkpoints and cancellation. */
+import { once } from 'node:events';
 import { availableParallelism } from 'node:os';
+import { setImmediate } from 'node:timers/promises';
 import Tinypool from 'tinypool';
-import { known, piecesOf, type Stretch, split } from '../engines/batches/batch-planner.js';
+import { type Batch, BatchPlanner, type TrialRange } from '../engines/batches/batch-planner.js';
 import { MAX_WORKERS } from '../engines/batches/sync-driver.js';
-import {
-  areCountsEqual,
-  createMismatch,
-  splitHead,
-  type TrialRange,
-  WorkerAudit,
-} from '../engines/batches/worker-audit.js';
+import { areCountsEqual, createMismatch, splitHead, WorkerAudit } from '../engines/batches/worker-audit.js';
 import { workerExecArgv } from '../engines/batches/worker-exec-argv.node.js';
+import { addStage, planStage } from '../engines/simulate/precision-stages.js';
 import { addCounts, type Counts, type SampleOptions } from '../engines/simulate/sample.js';
 import { isFileSource, type Source } from '../loader/load-protocol.node.js';
-import { checkInteger } from '../util/argument-checks.js';
 import { runMuted } from '../util/mute-console.js';
-import type { Found, ParameterValues, Part } from './batch-worker.node.js';
+import type { BatchReply, BatchRequest, ParameterValues } from './batch-worker.node.js';
 import type { Checkpoint } from './checkpoint.node.js';
-import { Sums } from './ordered-sums.js';
 import { deserializeError } from './serialize-error.js';
 
+/** The options that `sampleInParallel` and `sweepInParallel` accept in addition to those of `sample`. */
 export interface ParallelOptions {
-  /** How many threads count. Default: one for each core, fewer where there is little to do. */
+  /** The number of threads. Default: one per core, or a single thread for a short job. */
   readonly workers?: number | undefined;
-  /** Told now and then how many trials of how many are counted. */
+  /** Called after each batch with the number of finished trials and the total. */
   readonly onProgress?: ((done: number, of: number) => void) | undefined;
-  /**
-   * A file that keeps finished parts while it counts, and from which the next call with the same question goes on. It is left
-   * there at the end: delete it when the result is safe.
-   */
+  /** A file to which finished batches are saved, so that the same call can resume. Delete it once you have stored the result. */
   readonly checkpoint?: string | undefined;
   /**
-   * Where other machines count: the address of a Redis or Valkey, `redis://…`, on which workers wait (`quorumlab worker`), or the
-   * name of an environment variable that has it. It needs the packages bullmq and ioredis.
+   * Distributes the batches to `quorumlab worker` processes through Redis or Valkey. It is a `redis://…` address, or the name of
+   * an environment variable that holds one. It needs the packages bullmq and ioredis.
    */
   readonly queue?: string | undefined;
-  /** Told of what does not stop the counting, such as a full disk. Default: a warning of Node's. */
+  /** Receives problems that do not stop the job, such as a full disk. Default: `process.emitWarning`. */
   readonly onWarning?: ((text: string) => void) | undefined;
 }
 
@@ -46,78 +40,76 @@ export interface StoppableOptions extends ParallelOptions {
   readonly signal?: AbortSignal | undefined;
 }
 
-/** How long one thread counts alone, in ms, to see how long all of it will take. */
-const ALONE = 1000;
+/** How long batches are timed on one thread before the rest is planned. */
+const CALIBRATION_MS = 1000;
 
-/** A thread has to start and to compile; what takes less than so many ms is done before that pays. */
-const WORTH_THREADS = 2000;
+/** By default, a job shorter than this gets no more threads, because they need time to start and compile. */
+const MIN_PARALLEL_MS = 2000;
 
-/** The trials of a point are counted in parts of at most this many, so that no thread is long alone at the end. */
-const LARGEST_PART = 250_000;
+/** Keeps one thread from running long after the others have finished. */
+const MAX_BATCH_TRIALS = 250_000;
 
-/** And of about so many ms, as one that is stopped in the middle is lost. */
-const LONGEST_PART = 2000;
+/** Limits the work that is lost when a batch is aborted. */
+const MAX_BATCH_MS = 2000;
 
-/** Nobody knows how many others count: so many parts are handed out at once. */
-const MOST_REMOTE = 256;
+/** The number of batches in flight on a queue, whose number of workers is unknown. */
+const MAX_REMOTE_BATCHES = 256;
 
-/** And parts last so many ms at least, as each has to be carried there and back. */
-const SHORTEST_REMOTE = 200;
+/** Amortizes the round trip to a remote worker. */
+const MIN_REMOTE_BATCH_MS = 200;
 
 /** Simulates a batch in a worker thread or on another machine. */
-export type Counter = (part: Part) => Promise<Found>;
+export type BatchRunner = (request: BatchRequest) => Promise<BatchReply>;
 
-/** Trials of a point, for the random numbers of the point with this number. */
-export interface Asked {
-  readonly given: ParameterValues;
-  readonly point: number;
-  /** Default: from the first trial on, as many as the options say. */
-  readonly from?: number;
-  readonly trials?: number;
-}
-
-/** The protocol to simulate. */
 export interface Workload {
   /** Runs the caller's own protocol on this thread. Workers are audited against it. */
   readonly simulate: (range: TrialRange) => Counts;
   /** What workers load. Without it, everything runs on this thread. */
   readonly source: Source | undefined;
+  /** The parameters of each point, by its number. */
+  readonly parameters: ReadonlyMap<number, ParameterValues>;
 }
 
-/** How it is counted. None of it changes what is found. */
-export interface Ways extends Pick<StoppableOptions, 'workers' | 'onProgress' | 'signal'> {
-  /** Its parts are not counted again, and new ones are added to it. */
+/** How a job is executed. None of this affects the counts. */
+interface Execution extends Pick<StoppableOptions, 'workers' | 'onProgress' | 'signal'> {
   readonly checkpoint?: Checkpoint | undefined;
-  /** Counts instead of threads here. */
-  readonly remote?: Counter | undefined;
+  /** Replaces the local thread pool. */
+  readonly remote?: BatchRunner | undefined;
 }
 
 /**
- * The counts of each point, put together from parts; where it is stopped, of the first trials of each, or none.
+ * Simulates every point, in the same stages as `sample`. After an abort, a point has the counts of its first trials, or none.
  *
  * @throws WorkerMismatch if a worker's result differs from this thread's
  */
-export async function countAll(
-  { simulate, source }: Workload,
-  points: readonly Asked[],
-  options: SampleOptions,
-  { workers, onProgress, signal, checkpoint, remote }: Ways,
+export async function simulatePoints(
+  workload: Workload,
+  { precision, confidence = 0.95, ...options }: SampleOptions,
+  execution: Execution,
 ): Promise<Counts[]> {
-  const byDefault = checkInteger('trials', options.trials ?? 10_000, 1);
-  const asked = source === undefined ? 1 : workers;
-  const wanted = points.map(({ from = 0, trials = byDefault }, index) => ({ index, from, trials }));
-  const sums = new Sums(wanted);
-  const tell = () => onProgress?.(sums.total - sums.left, sums.total);
-  let left = wanted.flatMap((stretch) => {
-    const { point } = points[stretch.index] as Asked;
-    const before = known(stretch, checkpoint?.counted.get(point) ?? []);
-    for (const { from, counts } of before.taken) sums.take(stretch.index, from, counts);
-    return before.left;
-  });
-  if (sums.left < sums.total) tell();
+  const points = [...workload.parameters.keys()];
+  const sums: Counts[] = [];
+  for (;;) {
+    const stage = planStage(points, sums, 0, { precision, confidence, trials: options.trials });
+    if (stage.length === 0 || execution.signal?.aborted) return sums;
+    const before = sums.reduce((sum, { trials }) => sum + trials, 0);
+    const onProgress = (done: number, of: number) => execution.onProgress?.(before + done, before + of);
+    addStage(sums, stage, await runBatches(workload, stage, options, { ...execution, onProgress }));
+  }
+}
+
+async function runBatches(
+  { simulate, source, parameters }: Workload,
+  ranges: readonly TrialRange[],
+  options: SampleOptions,
+  { workers: requested, onProgress, signal, checkpoint, remote }: Execution,
+): Promise<Counts[]> {
+  const workers = source === undefined ? 1 : requested;
+  const planner = new BatchPlanner(ranges, addCounts, (point) => checkpoint?.batches.get(point) ?? []);
+  if (planner.done > 0) onProgress?.(planner.done, planner.total);
 
   let pool: Tinypool | undefined;
-  const pooled = (threads: number): Counter => {
+  const usePool = (threads: number): BatchRunner => {
     pool ??= new Tinypool({
       filename: new URL('./batch-worker.node.js', import.meta.url).href,
       minThreads: 1,
@@ -126,93 +118,82 @@ export async function countAll(
       argv: process.argv.slice(2),
       ...workerExecArgv(),
     });
-    return (part) => (pool as Tinypool).run(part);
+    return (request) => (pool as Tinypool).run(request);
   };
-  // A handler of somebody's file may never return: then this thread would not hear that it is to stop.
-  const isApart = signal !== undefined && source !== undefined && isFileSource(source);
-  const alone = isApart ? pooled(asked ?? availableParallelism()) : undefined;
+  // A handler in a user's file may never return. On this thread, it would block the abort signal.
+  const needsIsolation = signal !== undefined && source !== undefined && isFileSource(source);
+  const serialRunner = needsIsolation ? usePool(workers ?? availableParallelism()) : undefined;
 
   const audit = new WorkerAudit(simulate, areCountsEqual);
-  const accept = (found: Found, range: TrialRange): Counts => {
-    if ('counts' in found) {
-      audit.checkResult(found.worker, splitHead(range)[0], found.counts[0] as Counts);
-      return found.counts.reduce((a, b) => addCounts(a, b));
+  const accept = (reply: BatchReply, range: TrialRange): Counts => {
+    if ('counts' in reply) {
+      audit.checkResult(reply.worker, splitHead(range)[0], reply.counts[0] as Counts);
+      return reply.counts.reduce((a, b) => addCounts(a, b));
     }
-    if (found.isSandboxError) throw deserializeError(found.failure);
+    if (reply.isSandboxError) throw deserializeError(reply.failure);
     // An error of the protocol itself is thrown here too.
     runMuted(() => simulate(range));
-    throw createMismatch(`only a worker failed (${found.failure.message})`);
+    throw createMismatch(`only a worker failed (${reply.failure.message})`);
   };
   /** Set when this call ends, after which batches still in flight are dropped. */
   let isClosed = false;
-  /** @param counter undefined for this thread */
-  const count = async ({ index, from, trials }: Stretch, counter: Counter | undefined): Promise<void> => {
-    const { given, point } = points[index] as Asked;
-    const range = { point, from, trials };
-    const found = await (counter && source
-      ? counter({ source, given, options: { ...options, ...range } })
-      : turn());
+  const nextBatch = (size: number) => (isClosed || signal?.aborted ? undefined : planner.nextBatch(size));
+  /** Without a runner, the batch runs on this thread, after the event loop has had a turn to deliver signals. */
+  const runBatch = async (batch: Batch, runner: BatchRunner | undefined): Promise<void> => {
+    const { index, ...range } = batch;
+    const given = parameters.get(range.point) as ParameterValues;
+    const reply = await (runner && source
+      ? runner({ source, given, options: { ...options, ...range } })
+      : setImmediate(undefined));
     if (isClosed) return;
-    const counts = found ? accept(found, range) : simulate(range);
-    checkpoint?.keep({ point, from, counts });
-    sums.take(index, from, counts);
-    tell();
+    const counts = reply ? accept(reply, range) : simulate(range);
+    checkpoint?.append({ point: range.point, from: range.from, counts });
+    planner.complete(batch, counts);
+    onProgress?.(planner.done, planner.total);
   };
-  const countThem = async (): Promise<void> => {
-    let threads = asked ?? 1;
-    let perTrial = 0;
-    // What may be stopped, or killed, has to be in short parts, so it is asked how long they take.
-    if (threads === 1 || signal !== undefined || checkpoint !== undefined || remote !== undefined) {
-      let began = performance.now();
-      const timings: number[] = [];
-      // Others may begin as soon as it is known how long the later trials take.
-      const enough = (size: number) => (remote !== undefined && size >= 1024 ? SHORTEST_REMOTE : ALONE);
-      for (let size = 16; left.length > 0 && performance.now() - began < enough(size); size *= 2) {
-        const [next, ...others] = left as [Stretch, ...Stretch[]];
-        const [now, ...later] = split(next, size);
-        left = [...later, ...others];
-        const before = performance.now();
-        await count(now, alone);
-        if (signal?.aborted) return;
-        // The first batch may include starting a thread and loading a file, which says nothing about the trials.
-        if (timings.length === 0) began = performance.now();
-        timings.push((performance.now() - before) / now.trials);
-        // One stalled or very short batch must not make all later ones tiny.
-        perTrial = Math.min(...timings.slice(-3));
-      }
-      if (asked === undefined && sums.left * perTrial > WORTH_THREADS) {
-        threads = Math.min(availableParallelism(), MAX_WORKERS);
-      }
+
+  const calibrate = async (): Promise<void> => {
+    let started = performance.now();
+    for (let size = 16; ; size *= 2) {
+      // Remote workers should start as soon as the batches are large enough to give a good estimate.
+      const duration = remote !== undefined && size >= 1024 ? MIN_REMOTE_BATCH_MS : CALIBRATION_MS;
+      const batch = performance.now() - started < duration ? nextBatch(size) : undefined;
+      if (batch === undefined) return;
+      const before = performance.now();
+      await runBatch(batch, serialRunner);
+      // The first batch may include starting a thread and loading a file, which says nothing about the trials.
+      if (size === 16) started = performance.now();
+      planner.recordDuration(batch, performance.now() - before);
     }
-    const lanes = remote === undefined ? threads : MOST_REMOTE;
-    // Where nobody knows how long a trial takes, the parts are many.
-    const share = sums.left / ((perTrial > 0 ? 4 : 32) * lanes);
-    const least = remote === undefined ? 1 : SHORTEST_REMOTE / perTrial;
-    const size = Math.min(LARGEST_PART, LONGEST_PART / perTrial, Math.max(least, share));
-    const parts = piecesOf(left, 2 ** Math.max(0, Math.ceil(Math.log2(size))));
-    const counter = remote ?? (threads === 1 ? alone : pooled(threads));
-    const countOn = async (): Promise<void> => {
-      for (let part = parts.next(); !part.done && !isClosed && !signal?.aborted; part = parts.next())
-        await count(part.value, counter);
+  };
+  const runAll = async (): Promise<void> => {
+    // Timing is needed to choose the number of threads, and to keep batches short if the job can be interrupted.
+    if ((workers ?? 1) === 1 || signal || checkpoint || remote) await calibrate();
+    const { msPerTrial } = planner;
+    const remaining = planner.total - planner.done;
+    if (isClosed || signal?.aborted || remaining === 0) return;
+    const isLong = remaining * msPerTrial > MIN_PARALLEL_MS;
+    const threads = workers ?? (isLong ? Math.min(availableParallelism(), MAX_WORKERS) : 1);
+    const lanes = remote === undefined ? threads : MAX_REMOTE_BATCHES;
+    // Without timing, use more batches per lane.
+    const share = remaining / ((msPerTrial > 0 ? 4 : 32) * lanes);
+    const minimum = remote === undefined ? 1 : MIN_REMOTE_BATCH_MS / msPerTrial;
+    const size = Math.min(MAX_BATCH_TRIALS, MAX_BATCH_MS / msPerTrial, Math.max(minimum, share));
+    const runner = remote ?? (threads === 1 ? serialRunner : usePool(threads));
+    const runLane = async (): Promise<void> => {
+      for (let batch = nextBatch(size); batch !== undefined; batch = nextBatch(size))
+        await runBatch(batch, runner);
     };
-    await Promise.all(Array.from({ length: lanes }, countOn));
+    await Promise.all(Array.from({ length: lanes }, runLane));
   };
 
   try {
-    await Promise.race([countThem(), ...(signal === undefined ? [] : [abortOf(signal)])]);
+    // The signal may already have been aborted by `onProgress`, in which case `runAll` returns at once.
+    await Promise.race([runAll(), ...(signal === undefined ? [] : [once(signal, 'abort')])]);
   } finally {
     isClosed = true;
     checkpoint?.write();
     await pool?.destroy();
   }
-  return sums.ofStretches;
+  return planner.sums;
 }
-
-/** Lets whoever waits for the event loop have its turn: a signal, above all. */
-const turn = () => new Promise<void>((done) => setImmediate(done));
-
-const abortOf = (signal: AbortSignal) =>
-  new Promise<void>((done) => {
-    if (signal.aborted) done();
-    else signal.addEventListener('abort', () => done(), { once: true });
-  });

@@ -1,5 +1,6 @@
 import { randomUUID } from 'node:crypto';
-import { splitHead, type TrialRange } from '../engines/batches/worker-audit.js';
+import type { TrialRange } from '../engines/batches/batch-planner.js';
+import { splitHead } from '../engines/batches/worker-audit.js';
 import {
   countOutcomes,
   type SampleOptions,
@@ -11,18 +12,18 @@ import type { Delay } from '../model/network.js';
 import type { System } from '../model/system.js';
 import { type SerializedError, serializeError } from './serialize-error.js';
 
-/** Values for the parameters of some experiment, and the delay of its messages; the experiment checks them. */
+/** The parameter values of an experiment, including its message delay. The experiment validates them. */
 export type ParameterValues = { readonly [parameter: string]: number | string | boolean | Delay | undefined };
 
-/** A part of a sample, for a worker to count. A system is made of functions, so it is sent by its name, or by its file. */
-export interface Part {
+/** A batch for a worker. Functions cannot be posted, so the system is sent as a source and its parameters. */
+export interface BatchRequest {
   readonly source: Source;
   readonly given: ParameterValues;
   readonly options: SampleOptions & TrialRange;
 }
 
-/** What a worker found, or why it could not. */
-export type Found =
+/** A worker's counts, or its error. */
+export type BatchReply =
   /** The counts of the batch's head, which the caller may audit, and of the rest. */
   | { readonly worker: string; readonly counts: readonly Counts[] }
   /** `isSandboxError` marks a failure in a sandbox. The caller reports it, and does not retry the batch without one. */
@@ -32,34 +33,34 @@ const WORKER_ID = randomUUID();
 
 export function simulateBatch(
   system: System,
-  options: Part['options'],
-  learned: SimulationCache = {},
-): Found {
-  const counts = splitHead(options).map((range) => countOutcomes(system, range, learned));
+  options: BatchRequest['options'],
+  cache: SimulationCache = {},
+): BatchReply {
+  const counts = splitHead(options).map((range) => countOutcomes(system, range, cache));
   return { worker: WORKER_ID, counts };
 }
 
-/** The system of the part before: the next one is mostly of the same, and need not learn it anew. */
-interface Before {
+/** The system of the previous batch. The next batch usually shares it, and reuses its step cache. */
+interface PreviousBatch {
   point?: string;
   system?: System;
-  learned?: SimulationCache;
+  cache?: SimulationCache;
 }
 
-const last: Before = {};
+const previous: PreviousBatch = {};
 
-export default async function countPart(part: Part): Promise<Found> {
-  const { source, given, options } = part;
+export default async function runBatch(request: BatchRequest): Promise<BatchReply> {
+  const { source, given, options } = request;
   try {
     const point = JSON.stringify([source, given, options.until, options.maxEvents, options.maxCells]);
-    if (last.point !== point || last.system === undefined) {
+    if (previous.point !== point || previous.system === undefined) {
       const { protocol } = await loadProtocol(source);
-      Object.assign(last, { point, system: protocol(given), learned: {} });
+      Object.assign(previous, { point, system: protocol(given), cache: {} });
     }
-    return simulateBatch(last.system as System, options, last.learned);
+    return simulateBatch(previous.system as System, options, previous.cache);
   } catch (error) {
-    // It may have stopped in the middle of a trial.
-    last.point = '';
+    // The simulation may have stopped in the middle of a trial, and must not be reused.
+    previous.point = '';
     return { failure: serializeError(error) };
   }
 }

@@ -1,40 +1,45 @@
 import { createHash } from 'node:crypto';
 import { appendFileSync, readFileSync, statSync, truncateSync } from 'node:fs';
 import { setImmediate } from 'node:timers/promises';
-import type { Counted } from '../engines/batches/batch-planner.js';
-import { areCountsEqual, formatRange, type TrialRange } from '../engines/batches/worker-audit.js';
+import type { BatchResult, TrialRange } from '../engines/batches/batch-planner.js';
+import { areCountsEqual, formatRange } from '../engines/batches/worker-audit.js';
 import type { Counts } from '../engines/simulate/counts.js';
 import { formatValue } from '../util/argument-checks.js';
 import { ArgumentError } from '../util/errors.js';
 import { runMuted } from '../util/mute-console.js';
 
-/** What counts depend on, by name: other counts are never mixed in. */
-export type Basis = { readonly [name: string]: unknown };
+/** The inputs that identify a job. Counts from a job with another fingerprint are never mixed in. */
+export type Fingerprint = { readonly [name: string]: unknown };
 
-/** A part of a sweep that is counted, with the number of its point. */
-export interface Kept extends Counted {
+/** A finished batch, as stored on one line of the file. */
+export interface StoredBatch {
   readonly point: number;
+  readonly from: number;
+  readonly counts: Counts;
 }
 
-/** So often it is written, at most, in ms: what takes less needs no file. */
-const OFTEN = 1000;
+/** The minimum time between writes, in ms. */
+const WRITE_INTERVAL_MS = 1000;
 
 const FORMAT = 'quorumlab checkpoint 1';
 
-/** The `protocol` of a basis whose closure has no digest. */
+/** The `protocol` of a fingerprint whose closure has no hash. */
 export const UNSERIALIZABLE = 'a closure that cannot be serialized';
 
-/** Whether a basis names a closure. Its digest covers library code too, so it is comparable only within one version. */
-const isClosure = ({ protocol }: Basis): boolean =>
+/**
+ * Whether a fingerprint refers to a closure. Its hash covers library code too, so it is comparable only within one
+ * version.
+ */
+const isClosure = ({ protocol }: Fingerprint): boolean =>
   protocol === UNSERIALIZABLE || /^[0-9a-f]{32}$/.test(String(protocol));
 
 /**
- * A file of finished parts, which the next run goes on from. Its first line says what they depend on; each other one has a part.
- * Lines begin with a checksum, so a part of a line, a damaged one and one of another file are all found.
+ * An append-only file of finished batches, from which a job can resume. The first line holds the job's fingerprint, and
+ * each later line one batch. Every line starts with a checksum, which detects truncated, damaged and foreign lines.
  */
 export class Checkpoint {
-  /** What the file had, by the number of the point. */
-  readonly counted: ReadonlyMap<number, readonly Counted[]>;
+  /** The batches that the file held when it was opened, by point. */
+  readonly batches: ReadonlyMap<number, readonly BatchResult<Counts>[]>;
   private readonly path: string;
   /** The first line. An existing file keeps its own, because every checksum depends on it. */
   private head: string;
@@ -44,21 +49,21 @@ export class Checkpoint {
   private isProtocolKnown = true;
   private readonly initialSize: number;
   private readonly warn: (text: string) => void;
-  private waiting = '';
+  private buffer = '';
   private written = performance.now();
   private isFailing = false;
 
   /**
-   * @param warn told of what does not stop the counting: a damaged line, a full disk
-   * @throws ArgumentError where the file is of other counts, or is no checkpoint, or cannot be read
+   * @param warn receives problems that do not stop the job, such as a damaged line or a full disk
+   * @throws ArgumentError if the file belongs to another job, is not a checkpoint, or cannot be read
    */
-  constructor(path: string, basis: Basis, warn: (text: string) => void) {
+  constructor(path: string, fingerprint: Fingerprint, warn: (text: string) => void) {
     this.path = path;
     this.warn = warn;
-    this.head = JSON.stringify({ format: FORMAT, ...basis }, (_, value) =>
+    this.head = JSON.stringify({ format: FORMAT, ...fingerprint }, (_, value) =>
       typeof value === 'number' && !Number.isFinite(value) ? String(value) : value,
     );
-    this.counted = this.read();
+    this.batches = this.read();
     this.initialSize = this.measureSize();
   }
 
@@ -69,18 +74,17 @@ export class Checkpoint {
    * @throws ArgumentError if a batch gives other counts than the stored ones
    */
   async verify(simulate: (range: TrialRange) => Counts, signal: AbortSignal | undefined): Promise<void> {
-    const points = [...this.counted].map(([point, batches]) => batches.map((batch) => ({ ...batch, point })));
+    const points = [...this.batches].map(([point, batches]) => batches.map((batch) => ({ ...batch, point })));
     const first = points[0]?.[0];
     if (first === undefined) return;
     const isUnchanged = this.otherVersion === undefined && this.isProtocolKnown;
     const largest = (isUnchanged ? points.slice(-1) : points).map((batches) =>
-      batches.reduce((a, b) => (b.counts.trials > a.counts.trials ? b : a)),
+      batches.reduce((a, b) => (b.trials > a.trials ? b : a)),
     );
-    for (const { point, from, counts } of new Set([first, ...largest])) {
+    for (const { result, ...range } of new Set([first, ...largest])) {
       await setImmediate();
       signal?.throwIfAborted();
-      const range = { point, from, trials: counts.trials };
-      if (areCountsEqual(runMuted(() => simulate(range)).answer, counts)) continue;
+      if (areCountsEqual(runMuted(() => simulate(range)).answer, result)) continue;
       const original = this.otherVersion === undefined ? 'environment' : `quorumlab ${this.otherVersion}`;
       throw new ArgumentError(
         `The checkpoint '${this.path}' cannot be resumed: ${formatRange(range)} now give different counts. Finish it with the original protocol and ${original}, or delete it to start again.`,
@@ -94,7 +98,7 @@ export class Checkpoint {
 
   /** Removes the batches that were added since the file was opened. */
   rollBack(): void {
-    this.waiting = '';
+    this.buffer = '';
     if (this.measureSize() > this.initialSize) truncateSync(this.path, this.initialSize);
   }
 
@@ -102,35 +106,35 @@ export class Checkpoint {
     return statSync(this.path, { throwIfNoEntry: false })?.size ?? 0;
   }
 
-  keep(part: Kept): void {
-    const text = JSON.stringify(part);
-    this.waiting += `${checksum(this.head, text)} ${text}\n`;
-    if (performance.now() - this.written >= OFTEN) this.write();
+  append(batch: StoredBatch): void {
+    const text = JSON.stringify(batch);
+    this.buffer += `${checksum(this.head, text)} ${text}\n`;
+    if (performance.now() - this.written >= WRITE_INTERVAL_MS) this.write();
   }
 
-  /** Writes what waits to be written. Where it cannot be, it waits on, and the counting with it goes on. */
+  /** Appends the buffered batches. If that fails, they stay buffered and the job continues. */
   write(): void {
     this.written = performance.now();
-    if (this.waiting === '') return;
+    if (this.buffer === '') return;
     const { path } = this;
     const size = this.measureSize();
     try {
-      appendFileSync(path, size === 0 ? `${this.firstLine()}${this.waiting}` : this.waiting);
-      this.waiting = '';
+      appendFileSync(path, size === 0 ? `${this.firstLine()}${this.buffer}` : this.buffer);
+      this.buffer = '';
     } catch (error) {
-      this.complain(error as Error);
+      this.warnOnce(error as Error);
       try {
         truncateSync(path, size);
       } catch {
-        // Then its last line is a part of one, which the next run leaves out.
+        // The next run discards the incomplete last line.
       }
     }
   }
 
-  private complain({ message }: Error): void {
+  private warnOnce({ message }: Error): void {
     if (!this.isFailing) {
       this.warn(
-        `The checkpoint '${this.path}' cannot be written (${message}). The counting goes on; if it is interrupted, the next run begins from what the file has.`,
+        `The checkpoint '${this.path}' cannot be written (${message}). The simulation continues, but if it is interrupted, the batches that were not saved will have to be repeated.`,
       );
     }
     this.isFailing = true;
@@ -138,10 +142,10 @@ export class Checkpoint {
 
   private firstLine = (): string => `${checksum('', this.head)} ${this.head}\n`;
 
-  private read(): Map<number, Counted[]> {
+  private read(): Map<number, BatchResult<Counts>[]> {
     const { path } = this;
-    const counted = new Map<number, Counted[]>();
-    const bytes = contentOf(path);
+    const batches = new Map<number, BatchResult<Counts>[]>();
+    const bytes = readContent(path);
     const damaged: number[] = [];
     let number = 0;
     for (let at = 0; at < bytes.length; ) {
@@ -150,7 +154,7 @@ export class Checkpoint {
       const line = bytes.toString('utf8', at, end === -1 ? undefined : end).trim();
       number++;
       if (number === 1) this.checkHead(line, end !== -1);
-      // The program was killed while it wrote this: what comes next must not stand behind it.
+      // The process was killed during a write. Remove the incomplete line before appending.
       if (end === -1) {
         truncateSync(path, at);
         break;
@@ -162,31 +166,32 @@ export class Checkpoint {
         damaged.push(number);
         continue;
       }
-      const { point, ...part } = JSON.parse(text) as Kept;
-      const others = counted.get(point);
-      if (others === undefined) counted.set(point, [part]);
-      else others.push(part);
+      const { point, from, counts } = JSON.parse(text) as StoredBatch;
+      const batch = { from, trials: counts.trials, result: counts };
+      const others = batches.get(point);
+      if (others === undefined) batches.set(point, [batch]);
+      else others.push(batch);
     }
     if (damaged.length > 0) {
       const [which, are] = damaged.length === 1 ? ['line', 'is'] : ['lines', 'are'];
       this.warn(
-        `In the checkpoint '${path}', ${which} ${damaged.join(', ')} ${are} damaged: those trials are counted again.`,
+        `In the checkpoint '${path}', ${which} ${damaged.join(', ')} ${are} damaged. Those trials will be simulated again.`,
       );
     }
-    return counted;
+    return batches;
   }
 
-  /** @throws ArgumentError unless the first line asks the same question, with any version of the library */
+  /** @throws ArgumentError unless the first line describes the same job, with any version of the library */
   private checkHead(line: string, isWhole: boolean): void {
     const { path, head } = this;
     if (!isWhole && this.firstLine().startsWith(line)) return;
     const text = line.slice(line.indexOf(' ') + 1);
     if (!isWhole || line !== `${checksum('', text)} ${text}`) {
       throw new ArgumentError(
-        `'${path}' is no checkpoint, or its first line is damaged: delete it to begin anew, or name another file.`,
+        `'${path}' is not a checkpoint, or its first line is damaged. Delete it to start again, or choose another file.`,
       );
     }
-    const [before, now] = [JSON.parse(text) as Basis, JSON.parse(head) as Basis];
+    const [before, now] = [JSON.parse(text) as Fingerprint, JSON.parse(head) as Fingerprint];
     if (before.quorumlab !== now.quorumlab) this.otherVersion = String(before.quorumlab);
     const hasDigest = before.protocol !== UNSERIALIZABLE;
     const isComparable = hasDigest && (this.otherVersion === undefined || before.protocol === now.protocol);
@@ -194,22 +199,22 @@ export class Checkpoint {
     const differences = Object.keys({ ...before, ...now })
       .filter((name) => name !== 'quorumlab' && (name !== 'protocol' || this.isProtocolKnown))
       .filter((name) => JSON.stringify(before[name]) !== JSON.stringify(now[name]))
-      .map((name) => `${name} was ${told(before[name])} and is now ${told(now[name])}`);
+      .map((name) => `${name} was ${formatSetting(before[name])} and is now ${formatSetting(now[name])}`);
     this.head = text;
     if (differences.length === 0) return;
     throw new ArgumentError(
-      `'${path}' is the checkpoint of something else: ${differences.join('; ')}. Ask for the same as before to go on from it, or delete it to begin anew.`,
+      `'${path}' is the checkpoint of a different job: ${differences.join('; ')}. Restore the original settings to resume, or delete the file to start again.`,
     );
   }
 }
 
-const told = (value: unknown): string =>
+const formatSetting = (value: unknown): string =>
   value === undefined ? 'not given' : formatValue(typeof value === 'object' ? JSON.stringify(value) : value);
 
 const checksum = (head: string, text: string): string =>
   createHash('sha256').update(head).update('\n').update(text).digest('hex').slice(0, 16);
 
-function contentOf(path: string): Buffer {
+function readContent(path: string): Buffer {
   try {
     return readFileSync(path);
   } catch (error) {

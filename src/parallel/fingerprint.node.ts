@@ -4,29 +4,36 @@ import { basename, dirname, join, relative, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { SampleOptions } from '../engines/simulate/sample.js';
 import { isFileSource, type Source } from '../loader/load-protocol.node.js';
-import { needsOf } from '../loader/module-dependencies.node.js';
-import { type Basis, UNSERIALIZABLE } from './checkpoint.node.js';
+import { findDependencies } from '../loader/module-dependencies.node.js';
+import { type Fingerprint, UNSERIALIZABLE } from './checkpoint.node.js';
 
-/** All that the counts of one trial depend on, but for its own number and that of its point. */
+/** Collects everything that a trial's result depends on, apart from its trial and point numbers. */
 export function fingerprintJob(
   source: Source | undefined,
   parameters: object,
   { seed = 1, until, maxEvents }: SampleOptions,
-): Basis {
-  return { quorumlab: libraryVersion(), protocol: codeOf(source), parameters, seed, until, maxEvents };
+): Fingerprint {
+  return {
+    quorumlab: libraryVersion(),
+    protocol: fingerprintProtocol(source),
+    parameters,
+    seed,
+    until,
+    maxEvents,
+  };
 }
 
-function codeOf(source: Source | undefined): string {
+function fingerprintProtocol(source: Source | undefined): string {
   if (source === undefined) return UNSERIALIZABLE;
   if (typeof source !== 'string') return hashTexts([source.program]);
   if (!isFileSource(source)) return source;
-  const { files, packages } = needsOf(source);
+  const { files, packages } = findDependencies(source);
   return `${basename(fileURLToPath(source))} (${short(hashTexts([...files.values(), ...packages]))})`;
 }
 
 let code: string | undefined;
 
-/** The version of this library, and a digest of its code: two that were built from different sources may count differently. */
+/** Returns the library's version with a hash of its code, because different builds may give different results. */
 export function libraryVersion(): string {
   if (code !== undefined) return code;
   const here = fileURLToPath(import.meta.url);
@@ -35,7 +42,7 @@ export function libraryVersion(): string {
   const { version } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as { version: string };
   const built = join(root, relative(root, here).split(sep)[0] as string);
   const files = readdirSync(built, { recursive: true, encoding: 'utf8' })
-    // In `modules` the same stands once more, for bundlers.
+    // `modules` is a second copy, for bundlers.
     .filter((name) => /(?<!\.d)\.[jt]s$/.test(name) && !name.startsWith('modules'))
     .map((name) => name.replaceAll(sep, '/'))
     .sort();
@@ -50,5 +57,5 @@ export function hashTexts(texts: readonly string[]): string {
   return hash.digest('hex').slice(0, 32);
 }
 
-/** As people can compare it. */
+/** Shortens a hash for display. */
 const short = (digest: string): string => digest.slice(0, 12);

@@ -13,17 +13,16 @@ import { isSystem, type System } from '../model/system.js';
 import { checkInteger, checkString } from '../util/argument-checks.js';
 import { ArgumentError } from '../util/errors.js';
 import { runMuted } from '../util/mute-console.js';
-import type { Counter, StoppableOptions } from './async-driver.node.js';
+import { type BatchRunner, type StoppableOptions, simulatePoints } from './async-driver.node.js';
 import type { ParameterValues } from './batch-worker.node.js';
 import { Checkpoint } from './checkpoint.node.js';
-import { countEnough } from './count-to-precision.node.js';
 import { fingerprintJob } from './fingerprint.node.js';
 import { connectCaller } from './queue/caller.node.js';
 
 interface Target {
   /** The caller's own protocol, never a copy. */
   readonly protocol: Protocol;
-  /** What workers load, or why there is nothing that they could. */
+  /** What workers load, or the reason why the protocol cannot be serialized. */
   readonly source: Source | SerializationError;
   /** See `SerializedClosure`. */
   readonly findChange?: () => string | undefined;
@@ -62,16 +61,17 @@ export async function runJob(
   target: Target,
   points: readonly Point[],
   parameters: object,
-  asked: SampleOptions & StoppableOptions,
+  allOptions: SampleOptions & StoppableOptions,
 ): Promise<JobResult<Counts[]>> {
-  const { workers, onProgress, signal, checkpoint: path, queue, onWarning = warn, ...options } = asked;
+  const { workers, onProgress, signal, checkpoint: path, queue, onWarning = warn, ...options } = allOptions;
   if (workers !== undefined) checkInteger('workers', workers, 1, MAX_WORKERS);
   if (workers !== undefined && queue !== undefined) {
     throw new ArgumentError(
-      'workers are threads of this machine, and with a queue other machines count: give one of the two.',
+      'workers and queue cannot be combined: workers starts threads on this machine, and queue sends the work to other machines. Remove one of them.',
     );
   }
   const systems = new Map(points.map(({ point, system }) => [point, system]));
+  const givenAt = new Map(points.map(({ point, given }) => [point, given]));
   const simulate = createRangeSimulator((point) => systems.get(point) as System, options);
   const source = target.source instanceof SerializationError ? undefined : target.source;
   const checkpoint =
@@ -84,8 +84,14 @@ export async function runJob(
         );
   await checkpoint?.verify(simulate, signal);
 
-  const run = (source: Source | undefined, remote?: Counter): Promise<Counts[]> =>
-    countEnough({ simulate, source }, points, options, { workers, onProgress, signal, checkpoint, remote });
+  const run = (source: Source | undefined, remote?: BatchRunner): Promise<Counts[]> =>
+    simulatePoints({ simulate, source, parameters: givenAt }, options, {
+      workers,
+      onProgress,
+      signal,
+      checkpoint,
+      remote,
+    });
   const runOnQueue = async (source: Source): Promise<Counts[]> => {
     const sent = await portable(source);
     const remote = await connectCaller(queue, onWarning);

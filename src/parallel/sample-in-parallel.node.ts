@@ -1,4 +1,4 @@
-import { RUN_OPTION_ALIASES } from '../engines/simulate/run-limits.js';
+import { resolveSampleOptions } from '../engines/simulate/count-outcomes.js';
 import { buildSample, type Counts, type Sample, type SampleOptions } from '../engines/simulate/sample.js';
 import {
   type Build,
@@ -11,8 +11,6 @@ import {
 } from '../engines/simulate/sweep.js';
 import type { System } from '../model/system.js';
 import { checkConfidence } from '../stats/confidence-interval.js';
-import { checkOptionNames } from '../util/argument-checks.js';
-import { resolveAliases } from '../util/option-aliases.js';
 import type { ParallelOptions, StoppableOptions } from './async-driver.node.js';
 import type { ParameterValues } from './batch-worker.node.js';
 import { loadTarget, runJob } from './run-job.node.js';
@@ -20,22 +18,20 @@ import { loadTarget, runJob } from './run-job.node.js';
 export type { ParallelOptions, StoppableOptions };
 
 /**
- * What to run: an experiment or its name, a system, or a function from parameters to a system; or a file that has one of these as
- * its default export. Each thread imports the file, so it should hold the protocol and no more.
+ * A protocol to simulate: an experiment or its name, a system, a function from parameters to a system, or a file with
+ * one of these as its default export. Every worker imports the file, so it should contain only the protocol.
  */
 export type Runnable = string | URL | { readonly experiment: string } | System | Build;
 
-const OPTIONS = [
-  ...['trials', 'seed', 'precision', 'confidence', 'until', 'maxEvents', 'maxCells'],
-  ...['workers', 'onProgress', 'checkpoint', 'queue', 'onWarning', 'signal'],
-];
+const OPTIONS = ['onProgress', 'checkpoint', 'queue', 'onWarning', 'signal'];
 
 /**
- * The same as `sample`, counted by several threads. The result does not depend on how many.
+ * Runs `sample` asynchronously on several threads. The result does not depend on their number.
  *
- * @param what a name, or a file as its URL or its path from the working directory; it may be TypeScript
- * @param given values for its parameters
- * @throws ArgumentError for an unknown experiment or a missing file, and what the experiment and `sample` refuse
+ * @param what the protocol. A file is given by URL or by a path from the working directory, and may be TypeScript.
+ * @param given the values of its parameters
+ * @throws ArgumentError if the experiment or file does not exist, or if the experiment or `sample` rejects its
+ *   arguments
  * @example
  * await sampleInParallel('paxos-round', { nodes: 5 }, { trials: 10_000_000, workers: 4 })
  * await sampleInParallel(new URL('./raft.js', import.meta.url), { nodes: 5 }, { trials: 1_000_000 })
@@ -45,45 +41,43 @@ export async function sampleInParallel(
   given: ParameterValues = {},
   options: Omit<SampleOptions, 'from'> & StoppableOptions = {},
 ): Promise<Sample> {
-  const asked = resolveAliases('sampleInParallel', options, RUN_OPTION_ALIASES);
-  checkOptionNames('sampleInParallel', asked, [...OPTIONS, 'point']);
-  const { point = 0, signal } = asked;
-  checkConfidence(asked.confidence ?? 0.95);
+  const resolved = resolveSampleOptions('sampleInParallel', options, [...OPTIONS, 'point']);
+  const { point = 0, signal } = resolved;
+  checkConfidence(resolved.confidence ?? 0.95);
   signal?.throwIfAborted();
   const target = await loadTarget(what);
   const system = target.protocol(given);
-  const { result, warning } = await runJob(target, [{ given, point, system }], { ...given, point }, asked);
+  const { result, warning } = await runJob(target, [{ given, point, system }], { ...given, point }, resolved);
   const [counts] = result;
-  // Not one was counted.
+  // The signal aborted before any batch finished.
   if (counts === undefined) signal?.throwIfAborted();
-  return buildSample(system, counts as Counts, asked, warning);
+  return buildSample(system, counts as Counts, resolved, warning);
 }
 
 /**
- * The same as `sweep`, counted by several threads. The result does not depend on how many.
+ * Runs `sweep` asynchronously on several threads. The result does not depend on their number.
  *
- * @param what see `sampleInParallel`
- * @throws ArgumentError for an unknown experiment or a missing file, before anything is counted for any point that the
- *   experiment refuses, and for what `sweep` refuses; also for a checkpoint of something else
+ * @param what the protocol, as for `sampleInParallel`
+ * @throws ArgumentError if the experiment or file does not exist, the checkpoint belongs to another job, or the
+ *   experiment or `sweep` rejects its arguments. All points are validated before any is simulated.
  */
 export async function sweepInParallel(
   what: Runnable,
   grid: Grid,
   options: SweepOptions & StoppableOptions = {},
 ): Promise<Sweep> {
-  const asked = resolveAliases('sweepInParallel', options, RUN_OPTION_ALIASES);
-  checkOptionNames('sweepInParallel', asked, OPTIONS);
-  checkConfidence(asked.confidence ?? 0.95);
+  const resolved = resolveSampleOptions('sweepInParallel', options, OPTIONS);
+  checkConfidence(resolved.confidence ?? 0.95);
   const target = await loadTarget(what);
   const build = target.protocol;
   const combinations = gridPoints(grid);
   const systems = combinations.map((parameters) => build(parameters));
   const wanted = combinations.map((given, point) => ({ given, point, system: systems[point] as System }));
-  const { result: counts, warning } = await runJob(target, wanted, grid, asked);
-  asked.signal?.throwIfAborted();
+  const { result: counts, warning } = await runJob(target, wanted, grid, resolved);
+  resolved.signal?.throwIfAborted();
   const points = combinations.map((parameters, point) => {
     const system = systems[point] as System;
-    const sample = buildSample(system, counts[point] as Counts, { ...asked, point });
+    const sample = buildSample(system, counts[point] as Counts, { ...resolved, point });
     return buildSweepPoint(system, parameters, sample);
   });
   return buildSweep(build, grid, systems[0] as System, points, warning);

@@ -4,22 +4,32 @@ import { type System, system } from '../model/system.js';
 import { createSandbox, type Sandbox } from '../sandbox/quickjs-sandbox.node.js';
 import { toCommonJs } from '../syntax/strip-types.node.js';
 import { ArgumentError } from '../util/errors.js';
-import { type Found, type Part, simulateBatch } from './batch-worker.node.js';
+import { type BatchReply, type BatchRequest, simulateBatch } from './batch-worker.node.js';
 import { serializeError } from './serialize-error.js';
 
 /**
- * Counts a part whose protocol came as a text that nobody here trusts: its functions run in a box, one call at a time, and the
- * engines outside of it. A thread's work, like `countPart`.
+ * Simulates a batch of an untrusted protocol. Its functions run in a sandbox, one call at a time, and the engine runs
+ * outside. It is the counterpart of `batch-worker.node.ts`.
  */
-export default async function countBoxed({ source, given, options }: Part): Promise<Found> {
+export default async function runSandboxedBatch({
+  source,
+  given,
+  options,
+}: BatchRequest): Promise<BatchReply> {
   try {
-    const box = await createSandbox(NAMES, true);
+    const box = await createSandbox(MISSING_GLOBALS, true);
     try {
-      return simulateBatch(protocolIn(box, (source as { program: string }).program)(given), options);
+      return simulateBatch(
+        loadSandboxedProtocol(box, (source as { program: string }).program)(given),
+        options,
+      );
     } catch (error) {
       const [limit, lacked] = [box.limit(), box.takeUnavailable()];
       if (limit !== null) throw new ArgumentError(`In the sandbox of a worker: ${limit}`);
-      if (lacked !== null) throw new ArgumentError(`The sandbox of a worker has no ${lacked}.`);
+      if (lacked !== null)
+        throw new ArgumentError(
+          `${lacked} is not available in the sandbox of a worker. Remove it from the protocol, or start the worker with --trust-code.`,
+        );
       throw error;
     }
   } catch (error) {
@@ -27,14 +37,14 @@ export default async function countBoxed({ source, given, options }: Part): Prom
   }
 }
 
-/** What is there outside of a box, and a protocol may look for. */
-const NAMES = [
+/** Globals that the sandbox lacks, so that using one gives a clear error. */
+const MISSING_GLOBALS = [
   ...new Set(['experiment', 'process', 'fetch', 'setTimeout', ...Object.getOwnPropertyNames(globalThis)]),
 ];
 
-/** In the box a system is only what it is to be made of: it is made, and so checked, outside. */
-const BEFORE = `{
-  const lacking = (name) => { throw new ArgumentError('The sandbox of a worker has no ' + name + '.'); };
+/** Inside the sandbox, `system` only returns its options. The system is built and validated outside. */
+const PROLOGUE = `{
+  const lacking = (name) => { throw new ArgumentError(name + ' is not available in the sandbox of a worker. Remove it from the protocol, or start the worker with --trust-code.'); };
   const system = (options) => ({ toBeSystem: options });
   const quorumlab = new Proxy({ __esModule: true, system }, {
     get: (own, name) => name in own ? own[name] : name in globalThis ? globalThis[name] : lacking(String(name)),
@@ -42,7 +52,7 @@ const BEFORE = `{
   const require = (name) => /^quorumlab(\\/|$)/.test(name) ? quorumlab : lacking(name);
   const exports = {};
   (() => {`;
-const AFTER = `
+const EPILOGUE = `
   })();
   const make = exports.default;
   const read = [];
@@ -51,20 +61,20 @@ const AFTER = `
   check.protocol({ make, read, text: String(make), parameters: exports.parameters });
 }`;
 
-interface Told {
+interface SandboxExports {
   readonly make: unknown;
   readonly read: readonly string[];
   readonly text: string;
   readonly parameters: unknown;
 }
 
-function protocolIn(box: Sandbox, program: string): Protocol {
-  box.run(BEFORE + toCommonJs(program, 'protocol.js') + AFTER);
-  // It may hand in whatever it likes, but as data: these are the parts that are read here.
-  const { make, read, text, parameters } = (box.checkCalls()[0]?.given[0] ?? {}) as Partial<Told>;
+function loadSandboxedProtocol(box: Sandbox, program: string): Protocol {
+  box.run(PROLOGUE + toCommonJs(program, 'protocol.js') + EPILOGUE);
+  // The sandboxed code controls this value, so only these fields are read.
+  const { make, read, text, parameters } = (box.checkCalls()[0]?.given[0] ?? {}) as Partial<SandboxExports>;
   const names = [read].flat().filter((name) => typeof name === 'string' && /^[\w$]{1,100}$/.test(name));
   const made =
-    typeof make === 'function' ? (given: object): unknown => systemOf(make(given)) : systemOf(make);
+    typeof make === 'function' ? (given: object): unknown => buildSystem(make(given)) : buildSystem(make);
   const from = {
     name: 'protocol',
     place: 'protocol.js',
@@ -73,12 +83,12 @@ function protocolIn(box: Sandbox, program: string): Protocol {
   return protocolFromExport(made, from, parameters);
 }
 
-/** Anything else is refused by whoever gets it. */
-function systemOf(told: unknown): System | unknown {
-  const { toBeSystem, ...others } = (told ?? {}) as { readonly toBeSystem?: Parameters<typeof system>[0] };
-  if (toBeSystem === undefined) return told;
+/** Builds the system that the sandbox described. Any other value is passed on for the caller to reject. */
+function buildSystem(value: unknown): System | unknown {
+  const { toBeSystem, ...others } = (value ?? {}) as { readonly toBeSystem?: Parameters<typeof system>[0] };
+  if (toBeSystem === undefined) return value;
   if (Object.keys(others).length === 0) return system(toBeSystem);
   throw new ArgumentError(
-    `The sandbox of a worker takes a system as \`system\` makes it, without ${Object.keys(others)[0]}.`,
+    `The sandbox of a worker accepts only an unmodified result of system(), but '${Object.keys(others)[0]}' was added to it. Pass it to system() as an option.`,
   );
 }

@@ -1,14 +1,14 @@
 import { ArgumentError, ProtocolError } from '../util/errors.js';
 
-/** An error as plain data. Sent from thread to thread as itself it would lose its class and its name. */
+/** An error as plain data. Posting the error itself to another thread would lose its class and name. */
 export interface SerializedError {
   readonly name: string;
   readonly message: string;
   readonly stack: string | undefined;
-  /** A ProtocolError's. */
+  /** Set for a ProtocolError. */
   readonly node?: number;
   readonly handler?: string;
-  /** What a handler threw, so that its line is known. */
+  /** The error that a handler threw, whose stack gives the line. */
   readonly cause?: SerializedError;
 }
 
@@ -20,16 +20,16 @@ export function serializeError(error: unknown): SerializedError {
   return { name, message, stack, ...cause, node: error.node, handler: error.handler };
 }
 
-/** The error that a failure was made from, as it would have been thrown here. */
+/** Rebuilds an error with its original class, message and stack. */
 export function deserializeError({ name, message, stack, node, handler, cause }: SerializedError): Error {
-  const error = made();
-  // Its constructor puts node and handler before the message, which has them already.
+  const error = construct();
+  // The constructor of ProtocolError adds a prefix that the message already has.
   error.message = message;
   if (stack !== undefined) error.stack = stack;
   if (cause !== undefined) error.cause = deserializeError(cause);
   return error;
 
-  function made(): Error {
+  function construct(): Error {
     if (name === 'ArgumentError') return new ArgumentError(message);
     if (node !== undefined && handler !== undefined) return new ProtocolError(node, handler, message);
     return Object.assign(new Error(message), { name });

@@ -336,20 +336,20 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     [() => call.everyRun(), /^everyRun takes a system.*undefined/],
     [
       () => call.everyRun(paxosRound({ loss: 0 }), { runs: 3 }),
-      /^everyRun has no option 'runs': it takes most\.$/,
+      /^everyRun has no option 'runs': it takes limits\.$/,
     ],
     [
       () => call.everyRun(paxosRound({ loss: 0 }), { most: 0 }),
       /^`most` of everyRun .* at least 1, but is 0\.$/,
     ],
-    [() => call.everyRun(paxosRound()), /^everyRun tries what tosses can show, and nothing else/],
+    [() => call.everyRun(paxosRound()), /^everyRun supports no randomness other than tosses/],
     [
       () => call.everyRun(library.majorityVote({ nodes: 5 }), { most: 100 }),
-      /^The tosses of majority-vote can fall in 256 ways \(2\^8\); everyRun tries 100 at most\.$/,
+      /^The tosses of majority-vote have 256 combinations \(2\^8\), but everyRun is limited to 100 runs\. .* limits\.runs\.$/,
     ],
     [
       () => call.everyRun(library.system({ nodes: 1, role: ticking })),
-      /^A run of system has more than 100,000 events; everyRun takes a system whose runs all end\.$/,
+      /^A run of system has more than 100,000 events\. everyRun needs a system whose runs all terminate\.$/,
     ],
   ],
   bracha: withTraitors('bracha', ['sender', 'sender']),
@@ -481,7 +481,7 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     ],
     [
       () => explored({ properties: [library.always('sure', () => 1 as never)] }),
-      /^The property 'sure' must answer true or false, but answered 1\.$/,
+      /^The property 'sure' must return true or false, but returned 1\.$/,
     ],
     [
       () => explored({ faults: { loss: 1 } }),
@@ -637,8 +637,11 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
   termination: 'a property, which takes nothing',
   measure: [
     [() => call.measure(), /^measure takes a system.*undefined/],
-    [() => call.measure(paxosRound()), /^What to measure takes its options as an object.*undefined/],
-    [() => call.measure(paxosRound(), {}), /^measure needs something to measure, by name\.$/],
+    [
+      () => call.measure(paxosRound()),
+      /^The second argument of measure takes its options as an object.*undefined/,
+    ],
+    [() => call.measure(paxosRound(), {}), /^measure needs at least one function to measure, such as /],
     [() => call.measure(paxosRound(), { time: 3 }), /^The measure 'time' must be a function.*, but is 3\.$/],
     [
       () => call.measure(paxosRound(), { time: () => 'soon' }),
@@ -683,7 +686,7 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     [() => call.historyOf(one), /^`callsOf` of historyOf must be a function .*, but is undefined\.$/],
     [
       () => call.historyOf(one, () => 3),
-      /^callsOf of historyOf must give an array of calls, .*, but gave 3 for node 0\.$/,
+      /^callsOf of historyOf must return an array of calls, .*, but returned 3 for node 0\.$/,
     ],
   ],
   conflictIn: [
@@ -716,7 +719,10 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
       () => call.observed(talk, { ...watcher, clients: 1 }),
       /^`clients` of observed must be an array, but is 1\.$/,
     ],
-    [() => call.observed(talk, { ...watcher, clients: [] }), /^clients of observed must name a node, /],
+    [
+      () => call.observed(talk, { ...watcher, clients: [] }),
+      /^clients of observed is empty\. List at least one node/,
+    ],
     [
       () => call.observed(talk, { ...watcher, clients: [2] }),
       /^A client of observed must be .* to 1, but is 2\.$/,
@@ -740,11 +746,11 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     ],
     [
       () => call.linearize([{ ...asked, answered: null }], register),
-      /^history\[0\] has an answer, but no time when it came: both are null, or neither\.$/,
+      /^history\[0\] has an answer, but no answer time\. Set both answer and answered, or set both to null\.$/,
     ],
     [
       () => call.linearize([{ ...asked, answer: null }], register),
-      /^history\[0\] has no answer, but was answered at 4 ms: both are null, or neither\.$/,
+      /^history\[0\] has no answer, but was answered at 4 ms\. Set both answer and answered, or set both to null\.$/,
     ],
     [
       () => call.linearize([{ ...asked, operation: () => 1 }], register),
@@ -756,15 +762,15 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     ],
     [
       () => call.linearize([asked], { ...register, apply: () => 3 }),
-      /^apply of 'register' must give \[state, answer\], .*, but gave 3 for "read"\.$/,
+      /^apply of 'register' must return \[state, answer\] .*, but returned 3 for "read"\.$/,
     ],
     [
       () => call.linearize([asked], { ...register, apply: () => [Number.NaN, 1] }),
-      /^the state that apply of 'register' gave is NaN\. Use only/,
+      /^the state that apply of 'register' returned is NaN\. Use only/,
     ],
     [
       () => call.linearize([asked], register, { most: 3 }),
-      /^linearize has no option 'most': it takes mostSteps\.$/,
+      /^linearize has no option 'most': it takes limits\.$/,
     ],
     [() => call.linearize([asked], register, { mostSteps: 0 }), /^`mostSteps` of linearize .*, but is 0\.$/],
   ],
@@ -775,7 +781,7 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     [() => call.run(paxosRound(), { seeds: 1 }), /'seeds'.*seed/],
     [() => call.run(paxosRound(), { trial: -1 }), /trial.*-1/],
     [() => call.run(paxosRound(), { lose: 3 }), /lose must be/],
-    [() => call.run(paxosRound(), { timers: [5, -1] }), /timers must be an array of how long timers run/],
+    [() => call.run(paxosRound(), { timers: [5, -1] }), /timers must be an array of timer delays in ms/],
   ],
   sample: [
     [() => call.sample(paxosRound), /sample takes a system.*a function/],
@@ -808,7 +814,7 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     ],
     [
       () => call.solve(paxosRound(), { outcomes: { sure: () => 1 } }),
-      /^The outcome 'sure' must answer true or false, but answered 1\.$/,
+      /^The outcome 'sure' must return true or false, but returned 1\.$/,
     ],
     [
       () => call.solve(paxosRound(), { unknowns: 'loss' }),
@@ -857,7 +863,7 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     ],
     [
       () => call.solve(paxosRound(), { given: () => 1 }),
-      /^The given condition must answer true or false, but answered 1\.$/,
+      /^The given condition must return true or false, but returned 1\.$/,
     ],
     [
       () => call.solve(paxosRound(), { given: () => false }),
@@ -896,7 +902,7 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
   gridPoints: [
     [() => call.gridPoints(), /grid.*undefined/],
     [() => call.gridPoints([3]), /grid.*an array of length 1/],
-    [() => call.gridPoints({ loss: [] }), /'loss' is empty/],
+    [() => call.gridPoints({ loss: [] }), /empty list for 'loss'/],
   ],
   rare: [
     [() => call.rare(paxosRound), /^rare takes a system.*a function/],

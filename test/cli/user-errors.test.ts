@@ -38,37 +38,37 @@ const mistakes: readonly [what: string, text: string, code: number, said: string
     'no default export',
     greetingAnd('export const greet = greeting;'),
     2,
-    ' has no default export, only greet: write `export default system({ nodes: 3, role })`, or a function from parameters to a system.',
+    ' has no default export, only greet. Write `export default system({ nodes: 3, role })`, or export a function from parameters to a system.',
   ],
   [
     'a role as its default export',
     greetingAnd('\nexport default greeting;'),
     2,
-    ':8: The default export is a role, which is not yet a system: write `export default system({ nodes: 3, role })`.',
+    ':8: The default export is a role instead of a system. Write `export default system({ nodes: 3, role })`.',
   ],
   [
     'a number as its default export',
     'export default 5;',
     2,
-    ':1: The default export is 5, but must be a system, an experiment, or a function from parameters to a system: write `export default system({ nodes: 3, role })`.',
+    ':1: The default export is 5, but must be a system, an experiment, or a function from parameters to a system. Write `export default system({ nodes: 3, role })`.',
   ],
   [
     'a function without a return',
     greetingAnd('export default () => {\n  system({ nodes: 2, role: greeting });\n};'),
     2,
-    ':7: The default export is a function that returns nothing: it must return a system, such as system({ nodes: 3, role }).',
+    ':7: The default export is a function that returns nothing. It must return a system, such as system({ nodes: 3, role }).',
   ],
   [
     'an async function',
     greetingAnd('export default async () => system({ nodes: 2, role: greeting });'),
     2,
-    ':7: The default export is a function that returns a promise: await what it needs at the top of the file, and return the system itself.',
+    ':7: The default export is a function that returns a promise. Use await at the top level of the file, and return the system itself.',
   ],
   [
     'parameters one by one',
     greetingAnd('export default (nodes = 2, loss = 0) => system({ nodes, role: greeting });'),
     2,
-    ':7: The default export takes its parameters one by one; they come as one object: ({ nodes = 3, loss = 0 } = {}) => system({ … }).',
+    ':7: The default export takes several arguments, but parameters are passed as one object. Write ({ nodes = 3, loss = 0 } = {}) => system({ … }).',
   ],
   [
     'a function that throws',
@@ -161,7 +161,7 @@ describe('what cannot be run is refused, with what would be right:', () => {
 
   it.each([
     ['sample ./nowhere.ts', "There is no file './nowhere.ts' ("],
-    ['sample ./folder', "'./folder' is a folder: name the file in it"],
+    ['sample ./folder', "'./folder' is a folder. Give the path of the file"],
     ['sample C:\\work\\raft.ts', "There is no file 'C:\\work\\raft.ts'"],
     ['sample .\\raft', "There is no file '.\\raft'"],
     [

@@ -74,7 +74,7 @@ describe('a checkpoint', () => {
     expect(points).toEqual(expected(500));
     expect(known).toBeLessThan(2000);
     expect(warnings).toEqual([
-      `In the checkpoint '${path}', line 3 is damaged: those trials are counted again.`,
+      `In the checkpoint '${path}', line 3 is damaged. Those trials will be simulated again.`,
     ]);
   });
 
@@ -83,7 +83,7 @@ describe('a checkpoint', () => {
     await swept(path, 500);
     const before = readFileSync(path, 'utf8');
     await expect(swept(path, 500, 4)).rejects.toThrow(
-      `'${path}' is the checkpoint of something else: seed was 3 and is now 4. Ask for the same as before to go on from it, or delete it to begin anew.`,
+      `'${path}' is the checkpoint of a different job: seed was 3 and is now 4. Restore the original settings to resume, or delete the file to start again.`,
     );
     await expect(sampleInParallel('paxos', {}, { checkpoint: path })).rejects.toThrow(
       /parameters was .*loss/,
@@ -91,7 +91,7 @@ describe('a checkpoint', () => {
     expect(readFileSync(path, 'utf8')).toBe(before);
     for (const text of ['my notes', 'my notes\nand more\n']) {
       writeFileSync(path, text);
-      await expect(swept(path, 500)).rejects.toThrow(`'${path}' is no checkpoint`);
+      await expect(swept(path, 500)).rejects.toThrow(`'${path}' is not a checkpoint`);
       expect(readFileSync(path, 'utf8')).toBe(text);
     }
   });
@@ -126,7 +126,9 @@ describe('a checkpoint', () => {
     expect(JSON.parse(printed)).toEqual({
       success: expected.success,
       warnings: [
-        expect.stringMatching(/^The checkpoint 'full.part' cannot be written \(.*\)\. The counting goes on/),
+        expect.stringMatching(
+          /^The checkpoint 'full.part' cannot be written \(.*\)\. The simulation continues/,
+        ),
       ],
     });
     expect(readFileSync(join(folder, 'full.part'), 'utf8')).toMatch(/^(.*\n)*$/);
@@ -149,7 +151,7 @@ describe('a checkpoint written by d3982ea', () => {
 
   it('is refused for another seed', async () => {
     const { stderr } = await resume(readStored('half.csv.part'), '8');
-    expect(stderr).toContain('something else: seed was 7 and is now 8.');
+    expect(stderr).toContain('a different job: seed was 7 and is now 8.');
   });
 
   it('is refused, and kept, if that version counted one point differently', async () => {

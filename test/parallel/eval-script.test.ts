@@ -17,7 +17,7 @@ async function printed(program: string): Promise<string> {
 test('a search has its threads', async () => {
   expect(
     await printed(`
-      import { startThreads } from './dist/engines/explore/threads.node.js';
+      import { startThreads } from './dist/engines/explore/workers/threads.node.js';
       const threads = startThreads(2);
       while (!threads.areReady()) await new Promise((go) => setTimeout(go, 10));
       threads.end();
@@ -28,7 +28,7 @@ test('a search has its threads', async () => {
 test('the threads of `workers` start, and load modules as the program does', async () => {
   expect(
     await printed(`
-      import { startPool } from './dist/engines/threads/worker-pool.node.js';
+      import { startPool } from './dist/engines/batches/worker-pool.node.js';
       const pool = startPool("export default () => () => process.execArgv.join(' ')", 1);
       pool.submit(0, 0);
       let done;

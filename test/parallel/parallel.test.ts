@@ -70,7 +70,9 @@ describe('sampleInParallel', () => {
   it('refuses what is no option', async () => {
     const wrong = { threads: 2 } as object;
     await expect(sampleInParallel('paxos', {}, wrong)).rejects.toThrow(/no option 'threads'/);
-    await expect(sampleInParallel('paxos', {}, { workers: 1.5 })).rejects.toThrow(/workers .* whole number/);
+    await expect(sampleInParallel('paxos', {}, { workers: 1.5 })).rejects.toThrow(
+      /`workers` .* whole number/,
+    );
     // Before it counts: so many trials would take years.
     const unsure = { trials: 1e12, workers: 1, confidence: 2 };
     await expect(sampleInParallel('paxos', {}, unsure)).rejects.toThrow(/confidence .* is 2/);
@@ -156,10 +158,10 @@ describe('a protocol in a file', () => {
       ['loss'],
       [50, 0],
       9,
-      "greet has no parameter 'nodse'; it has nodes, loss.",
+      "greet has no parameter 'nodse'. Its parameters are nodes, loss.",
       'none',
-      expect.stringMatching(/^Threads are told what to run by the name .* not by an object\.$/),
-      'main.mjs is the program that runs: put the protocol into a file of its own, as each thread imports that file.',
+      expect.stringMatching(/^The protocol must be an experiment or its name, .* but is an object\.$/),
+      'main.mjs is the running program. Move the protocol to its own file, because every worker imports that file.',
     ]);
   });
 });

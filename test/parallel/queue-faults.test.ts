@@ -292,7 +292,7 @@ describe.skipIf(process.platform === 'win32')('on a signal', () => {
     const caller = await startSubmitting('grade class', second);
     await worker.prints(/Waiting for work/);
     await Promise.all([first.stop(), second.stop()]);
-    await worker.prints(/does not answer/);
+    await worker.prints(/is not responding/);
     expect(await Promise.all([worker.end('SIGTERM'), caller.end('SIGTERM')])).toMatchObject([
       { code: 0 },
       { code: 143, stderr: expect.stringMatching(/Could not delete .* expires within 60 seconds/) },

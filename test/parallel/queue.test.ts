@@ -93,7 +93,7 @@ describe.skipIf(process.platform === 'win32')('a queue', () => {
     const { code, stdout, stderr } = await swept;
     expect({ code, stdout }).toEqual({ code: 0, stdout: (await called(line)).stdout });
     expect(stderr).toMatch(
-      /^(The queue rediss:\/\/localhost:\d+ (does not answer: waiting for it|is unavailable: LOADING.*)\.\n|No worker .*\n)*$/,
+      /^(The queue rediss:\/\/localhost:\d+ (is not responding\. Waiting for it|is unavailable: LOADING.*)\.\n|No worker .*\n)*$/,
     );
     await expect
       .poll(() => queue.getJobCounts('wait', 'active', 'completed', 'failed'))
@@ -163,10 +163,10 @@ describe.skipIf(process.platform === 'win32')('a queue', () => {
     const greeted = (options: object) =>
       sampleInParallel(join(folder, 'greet.ts'), { nodes: 4 }, { trials: 50_000, ...options });
     await expect(greeted({ queue: redis.address(), trials: 1e9 })).rejects.toThrow(
-      /refused a job: it came with code of its own. Start the worker with --untrusted/,
+      /refused a job: it contains its own protocol code. Start the worker with --untrusted/,
     );
     const ended = await Promise.all(alive.map((worker) => worker.end('SIGINT')));
-    expect(ended.map(({ stderr }) => stderr).join()).toContain('it came with code of its own');
+    expect(ended.map(({ stderr }) => stderr).join()).toContain('it contains its own protocol code');
     const boxed = await startWorker(['--untrusted']);
     expect(await greeted({ queue: redis.address() })).toEqual(await greeted({}));
     // One that was made here goes the same way, with the constants that it uses.
@@ -225,9 +225,9 @@ describe.skipIf(process.platform === 'win32')('a queue', () => {
     expect({ code, stdout }).toEqual({ code: 2, stdout: '' });
     expect(stderr).toMatch(/The queue redis:\/\/127.0.0.1:\d+ cannot be used: WRONGPASS/);
     await expect(counted({ queue: redis.address().replace('redis:', 'http:') })).rejects.toThrow(
-      /^The address of the queue must be like redis:/,
+      /^The address of the queue must have the form redis:/,
     );
-    await expect(counted({ queue: 'NO_SUCH_NAME' })).rejects.toThrow(/there is no variable NO_SUCH_NAME/);
+    await expect(counted({ queue: 'NO_SUCH_NAME' })).rejects.toThrow(/The variable NO_SUCH_NAME is not set/);
     await expect(counted({ queue: redis.address(), workers: 2 })).rejects.toThrow(/give one of the two/);
   });
 });

@@ -10,10 +10,10 @@ const built = <Module>(path: string): Promise<Module> =>
 const { portable } = await built<typeof import('../../src/loader/portable-source.node.js')>(
   'loader/portable-source.node',
 );
-const { default: countPart } = await built<typeof import('../../src/parallel/batch-worker.node.js')>(
+const { default: runBatch } = await built<typeof import('../../src/parallel/batch-worker.node.js')>(
   'parallel/batch-worker.node',
 );
-const { default: countBoxed } = await built<
+const { default: runSandboxedBatch } = await built<
   typeof import('../../src/parallel/sandboxed-batch-worker.node.js')
 >('parallel/sandboxed-batch-worker.node');
 
@@ -35,10 +35,10 @@ describe('a protocol that is sent to another machine', () => {
     const source = pathToFileURL(join(folderWith(files), 'greet.ts')).href;
     const sent = await portable(source);
     const given = { loss: 0.4 };
-    const here = await countPart({ source, given, options });
+    const here = await runBatch({ source, given, options });
     expect('counts' in here && here.counts.reduce((sum, { trials }) => sum + trials, 0)).toBe(500);
-    expect(await countPart({ source: sent, given, options })).toEqual(here);
-    expect(await countBoxed({ source: sent, given, options })).toEqual(here);
+    expect(await runBatch({ source: sent, given, options })).toEqual(here);
+    expect(await runSandboxedBatch({ source: sent, given, options })).toEqual(here);
   });
 
   it("carries the caller's environment with it", async () => {
@@ -47,7 +47,7 @@ describe('a protocol that is sent to another machine', () => {
     const source = await portable(pathToFileURL(join(folderWith({ 'greet.ts': text }), 'greet.ts')).href);
     vi.unstubAllEnvs();
     const allLost = { outcomes: { met: 0 } };
-    expect(await countPart({ source, given: {}, options })).toMatchObject({ counts: [allLost, allLost] });
+    expect(await runBatch({ source, given: {}, options })).toMatchObject({ counts: [allLost, allLost] });
   });
 
   it('is refused where it holds what cannot be copied', async () => {
@@ -71,13 +71,17 @@ describe('the sandbox', () => {
       `${role} { for (;;); } }) })`,
       'Your code ran too long. Check it for an infinite loop.',
     ],
-    ['the process', 'export default process.exit(3)', 'The sandbox of a worker has no process.'],
-    ['files', "import fs from 'node:fs'; export default fs.readdirSync('.')", 'has no node:fs.'],
-    ['an experiment', "import { paxos } from 'quorumlab'; export default () => paxos()", 'has no paxos.'],
+    ['the process', 'export default process.exit(3)', 'process is not available in the sandbox of a worker.'],
+    ['files', "import fs from 'node:fs'; export default fs.readdirSync('.')", 'node:fs is not available'],
+    [
+      'an experiment',
+      "import { paxos } from 'quorumlab'; export default () => paxos()",
+      'paxos is not available',
+    ],
     ['too many nodes', `${role} ({}) }), nodes: 1e9 })`, '`nodes` must be a whole number from 1 to 10000'],
     ['no protocol', 'export default 5', 'The default export is 5, but must be a system'],
   ])('ends or refuses %s', async (_, program, message) => {
-    expect(await countBoxed({ source: { program }, given: {}, options })).toEqual({
+    expect(await runSandboxedBatch({ source: { program }, given: {}, options })).toEqual({
       isSandboxError: true,
       failure: expect.objectContaining({ name: 'ArgumentError', message: expect.stringContaining(message) }),
     });

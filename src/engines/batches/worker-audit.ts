@@ -6,12 +6,7 @@
 import { areHistogramsEqual } from '../../stats/histogram.js';
 import { runMuted } from '../../util/mute-console.js';
 import type { Counts } from '../simulate/counts.js';
-
-export interface TrialRange {
-  readonly point: number;
-  readonly from: number;
-  readonly trials: number;
-}
+import type { TrialRange } from './batch-planner.js';
 
 /** The workers' counts must be discarded. The message is the warning for the user. */
 export class WorkerMismatch extends Error {}

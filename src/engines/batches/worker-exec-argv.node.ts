@@ -1,16 +1,15 @@
-/** Node's options that say how modules are loaded, and what a program may do. */
-const OF_MODULES =
+/** The Node options that control module loading and permissions. */
+const MODULE_OPTIONS =
   /^(-[rC]$|--(import|require|conditions|(experimental-)?(loader|permission)|allow-|experimental-\w+-types))/;
 
 /**
- * The options of Node for a new thread; none where it can inherit them. It cannot where the program was given as text with
- * `--input-type`: the thread would refuse to load its file. It is then given only what it needs, since it refuses options of the
- * whole process too.
+ * Returns the `execArgv` option for a new worker thread, if it needs one. A worker that inherits `--input-type` cannot
+ * load its file. An explicit list must not contain process-wide options, so only the necessary ones are passed.
  */
 export function workerExecArgv(): { execArgv?: string[] } {
   const { execArgv } = process;
   if (!execArgv.some((option) => option.startsWith('--input-type'))) return {};
   const optionAt = (at: number): string =>
     execArgv.slice(0, at + 1).findLast((word) => word.startsWith('-')) ?? '';
-  return { execArgv: execArgv.filter((_, at) => OF_MODULES.test(optionAt(at))) };
+  return { execArgv: execArgv.filter((_, at) => MODULE_OPTIONS.test(optionAt(at))) };
 }

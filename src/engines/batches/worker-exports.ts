@@ -1,6 +1,5 @@
 /**
- * What a thread of a crew has from the start: the steps of protocols, and what counts them. The build puts all of it into one file
- * with the thread's own code.
+ * The internals that a serialized task imports instead of copying. Some have state or identity that a copy would lose.
  */
 export * from '../../model/actions.js';
 export { BoundHandler, bindHandler, findHandler, getSelf } from '../../model/bound-handler.js';

@@ -1,6 +1,7 @@
 import { MessageChannel, type MessagePort, receiveMessageOnPort, Worker } from 'node:worker_threads';
+import type { TrialRange } from './batch-planner.js';
 import { type SerializedClosure, serializeClosure } from './serializer/closure-serializer.node.js';
-import { knownToEngine, type Names } from './serializer/library-names.node.js';
+import { listWorkerNames } from './serializer/library-names.node.js';
 import { SerializationError } from './serializer/serialization-error.js';
 import { workerExecArgv } from './worker-exec-argv.node.js';
 
@@ -38,21 +39,20 @@ let latestJob = 0;
 /**
  * Serializes a task for `startPool`.
  *
- * @param begin called once in each worker; it returns the function that processes a batch
+ * @param begin called once in each worker; it returns the function that simulates a range
  * @returns the task, or the reason why it cannot be serialized
  */
-export function serializeTask(begin: () => unknown): SerializedClosure | string {
-  const attempt = (known?: Names): SerializedClosure | string => {
-    try {
-      return serializeClosure(begin, {}, known);
-    } catch (error) {
-      if (error instanceof SerializationError) return error.message;
-      throw error;
-    }
+export function serializeTask(begin: () => (range: TrialRange) => unknown): SerializedClosure | string {
+  const beginWorker = () => {
+    const simulate = begin();
+    return (ranges: readonly TrialRange[]) => ranges.map(simulate);
   };
-  // The whole library takes longer to load than the engine, so it is the second choice.
-  const task = attempt(knownToEngine());
-  return typeof task === 'string' ? attempt() : task;
+  try {
+    return serializeClosure(beginWorker, {}, listWorkerNames());
+  } catch (error) {
+    if (error instanceof SerializationError) return error.message;
+    throw error;
+  }
 }
 
 /** Loads a serialized task into `size` workers. */

@@ -1,19 +1,13 @@
-/*
- * Runs in each thread of the worker pool. The build makes one file of it and all that it imports, and programs find the engine in it, so
- * that a thread need not load the library.
- */
+/* The entry point of each thread in the worker pool. */
 import { Console } from 'node:console';
 import { Writable } from 'node:stream';
 import { type MessagePort, workerData } from 'node:worker_threads';
-import { importProgram } from './serializer/import-program.js';
-import { ENGINE } from './serializer/library-modules.js';
+import { importProgram } from './serializer/library-modules.js';
 import type { Reply, Request } from './worker-pool.node.js';
-
-export * from './worker-exports.js';
 
 const port = workerData as MessagePort;
 
-/** The first thread prints what its own parts print; that is enough. */
+/** Output is dropped, because the main thread prints that of its own batches. */
 globalThis.console = new Console(new Writable({ write: (_, __, done) => done() }));
 
 type Work = (batch: unknown) => unknown;
@@ -22,7 +16,7 @@ let work: Promise<Work>;
 
 port.on('message', async (request: Request) => {
   if ('program' in request) {
-    work = importProgram(request.program, placeOf).then((begin) => (begin as () => Work)());
+    work = importProgram(request.program).then((begin) => (begin as () => Work)());
     // A failure to load is reported with each batch.
     work.catch(() => undefined);
     return;
@@ -34,6 +28,3 @@ port.on('message', async (request: Request) => {
     port.postMessage({ job, id, error: String(error) } satisfies Reply);
   }
 });
-
-const placeOf = (module: string): string =>
-  module === ENGINE ? import.meta.url : import.meta.resolve(module);

@@ -3,30 +3,30 @@ import { formatValue } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';
 
 /**
- * When the calls of each client were made and answered, as far as it matters: calls at whole numbers, answers halfway to the
- * next; null: no answer yet. Time only goes on where it has to, at a call after an answer. So this is the same value where
- * the same was over before the same began, and `explore` goes on from there once.
+ * The logical times of each client's calls and answers. Calls are at integers and answers at half-integers, or null if
+ * pending. Time advances only at a call that follows an answer, so histories with the same precedence relation have
+ * equal values, and `explore` visits them once.
  */
 export interface Order {
   readonly [client: number]: readonly (readonly [called: number, answered: number | null])[];
 }
 
 /**
- * The order after a step of a client.
+ * Returns the order after a step of a client.
  *
- * @param calls all its calls so far
- * @throws ArgumentError where there is no such list, or calls are missing that it had before
+ * @param calls all of the client's calls so far
+ * @throws ArgumentError if `calls` is not an array, or has become shorter
  */
 export function updateCallOrder(order: Order, client: number, calls: readonly Call<unknown>[]): Order {
   if (!Array.isArray(calls)) {
     throw new ArgumentError(
-      `calls of observed must give an array of calls for each client, but gave ${formatValue(calls)} for node ${client}`,
+      `calls of observed must return an array of calls for each client, but returned ${formatValue(calls)} for node ${client}`,
     );
   }
   const known = order[client] ?? [];
   if (calls.length < known.length) {
     throw new ArgumentError(
-      `node ${client} has made ${known.length} calls, but its state knows of ${calls.length}: it must keep them all`,
+      `node ${client} has made ${known.length} calls, but its state lists only ${calls.length}. Keep every call in the state`,
     );
   }
   let now = 0;

@@ -5,21 +5,21 @@ import { type AnyRole, normalizeStep, type Step } from '../../model/role.js';
 import type { System } from '../../model/system.js';
 import { ArgumentError } from '../../util/errors.js';
 
-/** A handler, whatever its arguments are. */
+/** A handler of any kind. */
 export type Handler = (...given: unknown[]) => Step<unknown, unknown>;
 
 /**
- * How a system's nodes find each other where its clients are one node. They keep the numbers that they know each other by;
- * a message to or from a client names it in its type.
+ * Routes messages after the clients are merged into one node. Handlers keep using the original node numbers, and a
+ * message to or from a client names the client in its type.
  */
 export interface ClientRouting {
   readonly system: System;
   readonly clients: readonly number[];
-  /** Where each node of the system is now: all clients are in the same place. */
+  /** The new number of each original node. All clients have the same one. */
   readonly places: readonly number[];
 }
 
-export const handlersOf = (role: AnyRole, kind: 'on' | 'timer' | 'toss'): [string, Handler][] =>
+export const listHandlers = (role: AnyRole, kind: 'on' | 'timer' | 'toss'): [string, Handler][] =>
   Object.entries(role[kind] ?? {}) as [string, Handler][];
 
 export const from = (type: string, client: number): string => `${type} from node ${client}`;
@@ -28,14 +28,14 @@ export const to = (type: string, client: number): string => `${type} to node ${c
 /** Undoes {@link from} and {@link to}. */
 export const stripClient = (type: string): string => type.replace(/ (from|to) node \d+$/, '');
 
-/** A message under another type; what is no message is left for the engine to refuse. */
-export const retyped = (message: unknown, typeOf: (type: string) => string): unknown => {
+/** Changes the type of a message. An invalid message is left for the engine to reject. */
+export const changeType = (message: unknown, typeOf: (type: string) => string): unknown => {
   const type: unknown = (message as { readonly type?: unknown } | null | undefined)?.type;
   return typeof type === 'string' ? { ...(message as object), type: typeOf(type) } : message;
 };
 
-/** An action of a node as single messages: a broadcast is one for each other node. */
-export function sentBy(
+/** Expands a send or broadcast into individual messages. Returns null for any other action. */
+export function expandSends(
   id: number,
   action: Action,
   { system }: ClientRouting,
@@ -46,50 +46,52 @@ export function sentBy(
   }
   if (action?.action !== 'send') return null;
   if (action.to in system.roles) return [action];
-  throw new ArgumentError(`node ${id} sends to node ${action.to}; the nodes are 0 to ${system.nodes - 1}`);
+  throw new ArgumentError(
+    `node ${id} sends to node ${action.to}, but the nodes are numbered 0 to ${system.nodes - 1}`,
+  );
 }
 
-/** The role of a server among clients that are one node: it sees what it would see if each were a node of its own. */
-export function wrapServer(id: number, passage: ClientRouting): AnyRole {
-  const { system, clients, places } = passage;
+/** Wraps a server's role so that it sees the merged clients as separate nodes. */
+export function wrapServer(id: number, routing: ClientRouting): AnyRole {
+  const { system, clients, places } = routing;
   const role = system.roles[id] as AnyRole;
-  // The same as in the system that it was written for.
+  // The server keeps its identity from the original system.
   const self = getSelf(system, id);
   const servers = places.flatMap((place, node) => (clients.includes(node) ? [] : [[place, node] as const]));
   const serverIn = new Map(servers);
 
-  const answered = (step: Step<unknown, unknown>): Step<unknown, unknown> => {
+  const routeStep = (step: Step<unknown, unknown>): Step<unknown, unknown> => {
     const [state, ...actions] = normalizeStep(step);
-    return [state, ...actions.flatMap(passedOn)];
+    return [state, ...actions.flatMap(routeAction)];
   };
-  const passedOn = (action: Action): readonly Action[] =>
-    sentBy(id, action, passage)?.map(({ to: node, message }) => ({
+  const routeAction = (action: Action): readonly Action[] =>
+    expandSends(id, action, routing)?.map(({ to: node, message }) => ({
       action: 'send',
       to: places[node] as number,
-      message: clients.includes(node) ? retyped(message, (type) => to(type, node)) : message,
+      message: clients.includes(node) ? changeType(message, (type) => to(type, node)) : message,
     })) ?? [action];
 
   const handlers = (kind: 'timer' | 'toss') =>
-    handlersOf(role, kind).map(([name, handler]): [string, Handler] => [
+    listHandlers(role, kind).map(([name, handler]): [string, Handler] => [
       name,
-      // The last argument is the node itself; a toss has its face before it.
-      (...given) => answered(handler(...given.slice(0, -1), self)),
+      // Replace the last argument, which is the node itself.
+      (...given) => routeStep(handler(...given.slice(0, -1), self)),
     ]);
-  const messages = handlersOf(role, 'on').flatMap(([type, handler]): [string, Handler][] => [
-    [type, (me, message, sender) => answered(handler(me, message, serverIn.get(sender as number), self))],
+  const messages = listHandlers(role, 'on').flatMap(([type, handler]): [string, Handler][] => [
+    [type, (me, message, sender) => routeStep(handler(me, message, serverIn.get(sender as number), self))],
     ...clients.map((client): [string, Handler] => [
       from(type, client),
-      (me, message) => answered(handler(me, { ...(message as object), type }, client, self)),
+      (me, message) => routeStep(handler(me, { ...(message as object), type }, client, self)),
     ]),
   ]);
   const { recover, stable } = role;
   return {
     ...mergeNeeds(role),
-    start: () => answered(role.start(self)),
+    start: () => routeStep(role.start(self)),
     on: Object.fromEntries(messages),
     timer: Object.fromEntries(handlers('timer')),
     toss: Object.fromEntries(handlers('toss')),
     ...(stable === undefined ? {} : { stable }),
-    ...(recover === undefined ? {} : { recover: (kept: never) => answered(recover(kept, self)) }),
+    ...(recover === undefined ? {} : { recover: (kept: never) => routeStep(recover(kept, self)) }),
   };
 }

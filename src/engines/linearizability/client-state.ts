@@ -1,17 +1,17 @@
 import type { Call } from '../../model/sequential-object.js';
 import type { Order } from './call-order.js';
 
-/** From a client's state to its calls. */
+/** Returns the calls in a client's state. */
 export type CallsOf = (state: never) => readonly Call<unknown>[];
 
-/** The state of the node that all clients are together. */
+/** The state of the merged client node. */
 export interface Clients {
   /** The state of each client, by its number; null before it has started. */
   readonly clients: { readonly [node: number]: unknown };
   readonly callOrder: Order;
 }
 
-/** The states of those clients that have started, by their numbers; null where a state is not one of {@link Clients}. */
+/** Lists the started clients with their states. Returns null if `state` is not that of a merged node. */
 export function listStartedClients(
   state: unknown,
 ): readonly (readonly [client: number, state: unknown])[] | null {

@@ -12,24 +12,24 @@ import { ArgumentError } from '../../util/errors.js';
 import { type Run, requireRun } from '../run-record.js';
 import { listStartedClients } from './client-state.js';
 
-/** An operation as it can be seen from the outside: who asked for what, when, and what came back, and when. */
+/** An operation in a history: the calling node, the request, the answer, and their times. */
 export interface TimedCall<Operation = Value> extends Call<Operation> {
   readonly node: number;
-  /** When it was asked for, in ms. */
+  /** The time of the call, in ms. */
   readonly called: number;
-  /** When the answer came, in ms; null where none did: then the operation may have taken effect, or not. */
+  /** The time of the answer, in ms. Null if the operation is pending, so it may or may not have taken effect. */
   readonly answered: number | null;
 }
 
 type Writable<T> = { -readonly [key in keyof T]: T[key] };
 
 /**
- * The history of a run: all operations that its nodes have asked for, in the order in which they did.
+ * Extracts the history of a run: all operations that its nodes called, in call order.
  *
- * @param run whose nodes keep their calls in their states
- * @param callsOf a node's calls, out of its state: the list grows at its end only, and an answer that has come stays.
- *   Byzantine nodes are not asked; in a run of an `observed` system, only its clients are
- * @throws ArgumentError for what is no run, or where callsOf gives no such list
+ * @param run a run whose nodes record their calls in their states
+ * @param callsOf returns the calls in a node's state. The list must be append-only, and an answer must not change once
+ *   set. Byzantine nodes are skipped, as are the servers of an `observed` system.
+ * @throws ArgumentError if `run` is not a run, or `callsOf` does not return such a list
  * @example
  * type Client = { calls: readonly Call[] };
  * const client = role<Client, { type: 'Read' } | { type: 'Value'; value: number }>({
@@ -62,12 +62,12 @@ export function historyOf<State, Operation = Value>(
     const calls = callsOf(state as State);
     if (!Array.isArray(calls)) {
       throw new ArgumentError(
-        `callsOf of historyOf must give an array of calls, empty for a node that makes none, but gave ${formatValue(calls)} for node ${node}.`,
+        `callsOf of historyOf must return an array of calls, empty for a node that makes none, but returned ${formatValue(calls)} for node ${node}.`,
       );
     }
     if (calls.length < own.length) {
       throw new ArgumentError(
-        `Node ${node} has made ${own.length} calls, but at ${time} ms its state knows of ${calls.length}: a state must keep them all, over a crash, too.`,
+        `Node ${node} has made ${own.length} calls, but at ${time} ms its state lists only ${calls.length}. Keep every call in the state, even across a crash.`,
       );
     }
     for (const [i, { operation, answer }] of calls.entries()) {
@@ -86,10 +86,10 @@ export function historyOf<State, Operation = Value>(
 }
 
 /**
- * The operations of a history, those with an answer first, each sort in the order of their calls; and how many have one.
+ * Validates a history, and sorts it by call time with the answered operations first.
  *
- * @param what the function that was given it
- * @throws ArgumentError saying which entry cannot be, and why
+ * @param what names the calling function in errors
+ * @returns the sorted operations, and how many of them are answered
  */
 export function sortHistory<Operation>(
   what: string,
@@ -114,7 +114,7 @@ function checkCall(what: string, given: unknown): void {
   checkNumber(`called of ${what}`, called, 0);
   if ((answer === null) !== (answered === null)) {
     throw new ArgumentError(
-      `${what} has ${answer === null ? `no answer, but was answered at ${formatValue(answered)} ms` : 'an answer, but no time when it came'}: both are null, or neither.`,
+      `${what} has ${answer === null ? `no answer, but was answered at ${formatValue(answered)} ms` : 'an answer, but no answer time'}. Set both answer and answered, or set both to null.`,
     );
   }
   if (answered === null) return;

@@ -1,33 +1,35 @@
 import type { SequentialObject } from '../../model/sequential-object.js';
-import { checkInteger, checkOptionNames } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';
+import { resolveLimitOptions } from '../limit-options.js';
 import { sortHistory, type TimedCall } from './history.js';
 import { MemoizedObject } from './memoized-object.js';
 
 export interface LinearizeOptions {
-  /** How many operations to try on the object, in whatever order, before giving up. Default 200,000: some seconds at most. */
-  readonly mostSteps?: number;
+  /** `steps` is the number of operations that the search may try before it gives up. Default: 200,000, a few seconds at most. */
+  readonly limits?: { readonly steps?: number | undefined } | undefined;
+  /** Equivalent to `limits.steps`. */
+  readonly maxSteps?: number | undefined;
+  /** @deprecated Use `limits.steps`. */
+  readonly mostSteps?: number | undefined;
 }
 
 /**
- * Looks for an order of a history's operations in which a single machine would have given the same answers, each
- * operation at some moment between its call and its answer. Where there is one, nobody can tell the object from one on
- * a single machine: it is linearizable.
+ * Checks whether a history is linearizable. It searches for an order in which a single machine would have given the
+ * same answers, with each operation taking effect between its call and its answer.
  *
- * An operation comes before another one if it was answered earlier than the other was called. An answer and a call in the
- * very same ms overlap, but for a node that asks for the next thing when it has the answer to the last. An operation
- * without an answer may have taken effect at any time after its call, or not at all: it is in the order only where
- * somebody's answer needs it.
+ * One operation precedes another if it was answered before the other was called. An answer and a call in the same ms
+ * overlap, unless the same node makes its next call on receiving the answer. A pending operation may take effect at any
+ * time after its call, or never. It appears in the order only if another operation's answer requires it.
  *
- * Source: M. Herlihy and J. Wing, "Linearizability: a correctness condition for concurrent objects", ACM TOPLAS 12
- * (1990), for what it is; J. Wing and C. Gong, "Testing and verifying concurrent objects", Journal of Parallel and
- * Distributed Computing 17 (1993), for the search; G. Lowe, "Testing for linearizability", Concurrency and Computation 29
- * (2017), for remembering where it has been.
+ * Sources: M. Herlihy and J. Wing, "Linearizability: a correctness condition for concurrent objects", ACM TOPLAS 12
+ * (1990), for the definition; J. Wing and C. Gong, "Testing and verifying concurrent objects", Journal of Parallel and
+ * Distributed Computing 17 (1993), for the search; G. Lowe, "Testing for linearizability", Concurrency and Computation
+ * 29 (2017), for memoization.
  *
- * @param history operations in any order, such as `historyOf` gives; a node may have several under way
- * @param object what a single machine would do
- * @returns the history's own entries in such an order, or null where there is none
- * @throws ArgumentError for what is no history or no object, and where the search takes more than `mostSteps`
+ * @param history operations in any order, such as the result of `historyOf`. A node may have several in progress.
+ * @param object the sequential specification
+ * @returns the entries of `history` in a valid order, or null if there is none
+ * @throws ArgumentError if the history or the object is malformed, or the search exceeds `limits.steps`
  * @example
  * const register: SequentialObject<number, number | 'read'> = {
  *   name: 'register',
@@ -38,18 +40,18 @@ export interface LinearizeOptions {
  * const early = { node: 1, operation: 'read' as const, answer: 5, called: 1, answered: 2 };
  * const late = { node: 1, operation: 'read' as const, answer: 0, called: 3, answered: 6 };
  * linearize([write, early], register)?.map(({ node }) => node)   // [0, 1]: the write took effect before 2 ms
- * linearize([write, early, late], register)                      // null: 5 was there already
+ * linearize([write, early, late], register)                      // null: 5 had already been read
  */
 export function linearize<Timed extends TimedCall<unknown>>(
   history: readonly Timed[],
-  // biome-ignore lint/suspicious/noExplicitAny: a history out of a run knows its operations as plain data only
+  // biome-ignore lint/suspicious/noExplicitAny: the operations of a recorded history are untyped
   object: SequentialObject<any, any>,
   options: LinearizeOptions = {},
 ): Timed[] | null {
   return findLinearization('linearize', history, object, options);
 }
 
-/** The same, for another function to call: errors name it as `what`. */
+/** Implements `linearize`. `what` names the calling function in errors. */
 export function findLinearization<Timed extends TimedCall<unknown>>(
   what: string,
   history: readonly Timed[],
@@ -57,72 +59,71 @@ export function findLinearization<Timed extends TimedCall<unknown>>(
   object: SequentialObject<any, any>,
   options: LinearizeOptions,
 ): Timed[] | null {
-  // Those with an answer have the numbers below `answered`, in the order of their calls; the rest follow.
+  // Answered operations have the indices below `answered`, in call order. Pending ones follow.
   const { calls, answered } = sortHistory(what, history);
-  checkOptionNames(what, options, ['mostSteps']);
-  const mostSteps = checkInteger(`mostSteps of ${what}`, options.mostSteps ?? 200_000, 1);
+  const { maxSteps = 200_000 } = resolveLimitOptions(what, options, [], ['steps']);
   const machine = new MemoizedObject(object, calls);
 
-  // Depth first, but with an operation that has no answer only when all goes wrong without it. So an order holds none that
-  // could be left out. Beginnings with the same answered operations that leave the object in the same state go on alike, but
-  // for those without an answer: one that has used none but what another has used can do all that the other can.
-  let open: Beginning[] = [{ state: machine.first, until: 0, beyond: [], pending: [], last: null }];
-  let later: Beginning[] = [];
+  // Depth-first search that defers pending operations until all else fails, so the order contains no unnecessary ones.
+  // Among prefixes with the same answered operations and the same state, one that uses a subset of another's pending
+  // operations dominates it.
+  let open: Prefix[] = [{ state: machine.first, until: 0, beyond: [], pending: [], last: null }];
+  let deferred: Prefix[] = [];
   const seen = new Map<string, (readonly number[])[]>();
   let steps = 0;
   for (;;) {
-    if (open.length === 0) [open, later] = [later.reverse(), open];
-    const beginning = open.pop();
-    if (beginning === undefined) return null;
-    const { state, until, beyond, pending } = beginning;
-    if (until === answered) return operationsOf(beginning).map((one) => calls[one] as Timed);
+    if (open.length === 0) [open, deferred] = [deferred.reverse(), open];
+    const prefix = open.pop();
+    if (prefix === undefined) return null;
+    const { state, until, beyond, pending } = prefix;
+    if (until === answered) return listOperations(prefix).map((one) => calls[one] as Timed);
     const key = `${state} ${until} ${beyond.join()}`;
     const used = seen.get(key) ?? [];
     if (used.some((others) => others.every((one) => pending.includes(one)))) continue;
     seen.set(key, [...used, pending]);
-    const { last } = beginning;
+    const { last } = prefix;
     const withoutLast = (operation: number) =>
       last !== null && last.operation >= answered ? machine.after(last.before.state, operation) : null;
-    // What is put there last is gone on with first: of several, the one called first.
-    for (const operation of mayBeNext(calls, answered, beginning, machine).reverse()) {
+    // Reversed, so that the earliest call is popped first.
+    for (const operation of listCandidates(calls, answered, prefix, machine).reverse()) {
       steps += 1;
-      if (steps > mostSteps) throw tooLong(what, calls.length, mostSteps);
+      if (steps > maxSteps) throw createLimitError(what, calls.length, maxSteps);
       const next = machine.after(state, operation);
       if (next === null) continue;
-      if (operation < answered) open.push(extended(beginning, operation, next, answered));
-      // Without an answer, and without an effect: nobody needs it. Nor the last one, where nothing of it is left now.
+      if (operation < answered) open.push(extendPrefix(prefix, operation, next, answered));
+      // Skip a pending operation that has no effect, or that overwrites the pending one before it.
       else if (next !== state && next !== withoutLast(operation)) {
-        later.push({
-          ...beginning,
+        deferred.push({
+          ...prefix,
           state: next,
           pending: [...pending, operation],
-          last: { operation, before: beginning },
+          last: { operation, before: prefix },
         });
       }
     }
   }
 }
 
-const tooLong = (what: string, calls: number, mostSteps: number) =>
+const createLimitError = (what: string, calls: number, maxSteps: number) =>
   new ArgumentError(
-    `${what} has tried ${mostSteps} steps and knows no answer: of the ${calls} operations, too many overlap. Give it a shorter history, or more mostSteps.`,
+    `${what} gave up after ${maxSteps} steps, because too many of the ${calls} operations overlap. Use a shorter history, or raise limits.steps.`,
   );
 
-/** The operations with which an order begins, by their numbers in what `checkedHistory` gives. */
-interface Beginning {
+/** A prefix of a linearization. Operations are indices into the result of `sortHistory`. */
+interface Prefix {
   /** The object's state after them. */
   readonly state: number;
-  /** All answered operations below this number are among them, … */
+  /** The prefix contains every answered operation below this index. */
   readonly until: number;
-  /** … and these, in order. */
+  /** Its other answered operations, in ascending order. */
   readonly beyond: readonly number[];
-  /** Those among them without an answer. */
+  /** Its pending operations. */
   readonly pending: readonly number[];
-  /** The last one, and what was before it. */
-  readonly last: { readonly operation: number; readonly before: Beginning } | null;
+  /** Its last operation, and the prefix before that. */
+  readonly last: { readonly operation: number; readonly before: Prefix } | null;
 }
 
-function extended(before: Beginning, operation: number, state: number, answered: number): Beginning {
+function extendPrefix(before: Prefix, operation: number, state: number, answered: number): Prefix {
   const beyond = [...before.beyond, operation].sort((a, b) => a - b);
   let { until } = before;
   while (until < answered && beyond[0] === until) {
@@ -132,48 +133,48 @@ function extended(before: Beginning, operation: number, state: number, answered:
   return { state, until, beyond, pending: before.pending, last: { operation, before } };
 }
 
-function operationsOf(beginning: Beginning): number[] {
+function listOperations(prefix: Prefix): number[] {
   const operations: number[] = [];
-  for (let { last } = beginning; last !== null; { last } = last.before) operations.push(last.operation);
+  for (let { last } = prefix; last !== null; { last } = last.before) operations.push(last.operation);
   return operations.reverse();
 }
 
 /**
- * Which operations may come next: those that nothing comes before but what is among the beginning's already.
+ * Lists the operations whose predecessors are all in the prefix.
  *
- * @param answered how many of the operations have an answer; those come first
+ * @param answered the number of answered operations, which come first in `calls`
  */
-function mayBeNext(
+function listCandidates(
   calls: readonly TimedCall<unknown>[],
   answered: number,
-  { until, beyond, pending }: Beginning,
+  { until, beyond, pending }: Prefix,
   machine: MemoizedObject,
 ): number[] {
   const next: number[] = [];
-  // Of those that are not among them, the first that was over. What was called later comes after it.
-  let over = Infinity;
+  // The earliest answer outside the prefix. Any operation called after it has to wait.
+  let firstAnswer = Infinity;
   for (let i = until; i < answered; i++) {
     const call = calls[i] as TimedCall<unknown>;
-    if (call.called > over) break;
+    if (call.called > firstAnswer) break;
     if (beyond.includes(i)) continue;
-    if (!next.some((other) => isNext(calls[other] as TimedCall<unknown>, call))) next.push(i);
-    over = Math.min(over, call.answered as number);
+    if (!next.some((other) => followsDirectly(calls[other] as TimedCall<unknown>, call))) next.push(i);
+    firstAnswer = Math.min(firstAnswer, call.answered as number);
   }
   const others = [...next];
   const asked = new Set<number>();
   for (let i = answered; i < calls.length; i++) {
     const call = calls[i] as TimedCall<unknown>;
-    if (call.called > over) break;
-    // Of several that ask for the same, the one called first will do.
+    if (call.called > firstAnswer) break;
+    // Of several identical pending operations, the earliest is enough.
     const kind = machine.kindOf(i);
     if (asked.has(kind) || pending.includes(i)) continue;
-    if (others.some((other) => isNext(calls[other] as TimedCall<unknown>, call))) continue;
+    if (others.some((other) => followsDirectly(calls[other] as TimedCall<unknown>, call))) continue;
     asked.add(kind);
     next.push(i);
   }
   return next;
 }
 
-/** Whether a node asked for the second in the very ms in which it had the answer to the first. */
-const isNext = (first: TimedCall<unknown>, second: TimedCall<unknown>): boolean =>
+/** Whether a node called `second` in the same ms in which it received the answer to `first`. */
+const followsDirectly = (first: TimedCall<unknown>, second: TimedCall<unknown>): boolean =>
   first.node === second.node && first.answered === second.called && first.called < second.called;

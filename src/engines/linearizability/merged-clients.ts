@@ -5,20 +5,28 @@ import { type AnyRole, normalizeStep, type Step } from '../../model/role.js';
 import { ArgumentError } from '../../util/errors.js';
 import { formatList } from '../../util/format-list.js';
 import { updateCallOrder } from './call-order.js';
-import { type ClientRouting, from, type Handler, handlersOf, retyped, sentBy, to } from './client-routing.js';
+import {
+  type ClientRouting,
+  changeType,
+  expandSends,
+  from,
+  type Handler,
+  listHandlers,
+  to,
+} from './client-routing.js';
 import type { CallsOf, Clients } from './client-state.js';
 
 /**
- * One node that does what all clients do, and sees the order of all their calls and answers. Their timers and tosses name
- * the client.
+ * Builds the role of one node that runs all clients, and so sees the order of all their calls and answers. The names of
+ * timers and tosses include the client's number.
  */
-export function mergeClients(passage: ClientRouting, callsOf: CallsOf): AnyRole {
-  const { system, clients, places } = passage;
+export function mergeClients(routing: ClientRouting, callsOf: CallsOf): AnyRole {
+  const { system, clients, places } = routing;
   const roleOf = (client: number) => system.roles[client] as AnyRole;
   const of = (name: string, client: number) => `${name} of node ${client}`;
   const starts = (client: number) => `node ${client} starts`;
 
-  /** What comes of it where a client, whose state is at hand, answers an event. */
+  /** Converts a client's step to a step of the merged node. */
   const step = (me: Clients, client: number, answer: Step<unknown, unknown>): Step<Clients, unknown> => {
     const [state, ...actions] = normalizeStep(answer);
     // A missing state is passed on, so that the engine refuses it with its usual error.
@@ -26,43 +34,43 @@ export function mergeClients(passage: ClientRouting, callsOf: CallsOf): AnyRole 
     const callOrder = updateCallOrder(me.callOrder, client, callsOf(state as never));
     return [
       { clients: { ...me.clients, [client]: state }, callOrder },
-      ...actions.flatMap((action) => passedOn(client, action)),
+      ...actions.flatMap((action) => routeAction(client, action)),
     ];
   };
 
-  const passedOn = (client: number, action: Action): readonly Action[] => {
-    // Nobody asks what clients decide: only their calls count.
+  const routeAction = (client: number, action: Action): readonly Action[] => {
+    // Only the clients' calls matter, so their decisions are dropped.
     if (action?.action === 'decide') return [];
     if (action !== null && typeof action === 'object' && 'name' in action) {
       return [{ ...action, name: of(action.name, client) }];
     }
-    const sent = sentBy(client, action, passage);
+    const sent = expandSends(client, action, routing);
     if (sent === null) return [action];
     return sent.flatMap(({ to: node, message }): readonly Action[] => {
       const isClient = clients.includes(node);
-      if (isClient && node !== client) return unheard(client, node, message);
+      if (isClient && node !== client) return dropClientMessage(client, node, message);
       const type = isClient ? to : from;
       return [
         {
           action: 'send',
           to: places[node] as number,
-          message: retyped(message, (name) => type(name, client)),
+          message: changeType(message, (name) => type(name, client)),
         },
       ];
     });
   };
 
-  /** A message from client to client would cross no network here. One that is not listened to does not matter. */
-  const unheard = (client: number, node: number, message: unknown): readonly [] => {
+  /** A message between clients would bypass the network. It is harmless only if the receiver has no handler for it. */
+  const dropClientMessage = (client: number, node: number, message: unknown): readonly [] => {
     const type = String((message as { readonly type?: unknown } | null | undefined)?.type);
     if (!Object.hasOwn(roleOf(node).on ?? {}, type)) return [];
     throw new ArgumentError(
-      `client ${client} sends ${type} to client ${node}, but all clients of observed are one node, with no network between them; clients may send to servers only`,
+      `client ${client} sends ${type} to client ${node}, but observed merges all clients into one node, with no network between them. Let clients send only to servers`,
     );
   };
 
-  /** The client starts now, if it has not: a message that came earlier would have waited for it. */
-  const started = (me: Clients, client: number): readonly [Clients, ...Action[]] => {
+  /** Starts the client if necessary, because a message that arrives before the start would have waited for it. */
+  const ensureStarted = (me: Clients, client: number): readonly [Clients, ...Action[]] => {
     if (me.clients[client] !== null) return [me];
     return normalizeStep(step(me, client, roleOf(client).start(getSelf(system, client)))) as readonly [
       Clients,
@@ -71,10 +79,10 @@ export function mergeClients(passage: ClientRouting, callsOf: CallsOf): AnyRole 
   };
 
   const messages = (client: number) =>
-    handlersOf(roleOf(client), 'on').map(([type, handler]) => [
+    listHandlers(roleOf(client), 'on').map(([type, handler]) => [
       to(type, client),
       (me: Clients, message: object, sender: number) => {
-        const [now, ...first] = started(me, client);
+        const [now, ...first] = ensureStarted(me, client);
         const author = sender === places[client] ? client : senderIn(sender);
         const answer = handler(now.clients[client], { ...message, type }, author, getSelf(system, client));
         const [next, ...then] = normalizeStep(step(now, client, answer));
@@ -85,9 +93,9 @@ export function mergeClients(passage: ClientRouting, callsOf: CallsOf): AnyRole 
     places.findIndex((other, node) => other === place && !clients.includes(node));
 
   const named = (kind: 'timer' | 'toss') => (client: number) =>
-    handlersOf(roleOf(client), kind).map(([name, handler]): [string, Handler] => [
+    listHandlers(roleOf(client), kind).map(([name, handler]): [string, Handler] => [
       of(name, client),
-      // The first argument is the state, the last one the node itself; a toss has its face between them.
+      // The arguments are the state, the result if this is a toss, and the node itself.
       (me, ...given) =>
         step(
           me as Clients,
@@ -98,20 +106,20 @@ export function mergeClients(passage: ClientRouting, callsOf: CallsOf): AnyRole 
 
   return {
     ...mergeNeeds(...clients.map(roleOf)),
-    // Each client starts by itself, so that one may have been served before another one begins.
+    // Each client has its own start timer, so one can finish before another begins.
     start: () => [
       { clients: Object.fromEntries(clients.map((client) => [client, null])), callOrder: {} },
       ...clients.map((client) => setTimer(starts(client), 0)),
     ],
     on: Object.fromEntries(clients.flatMap(messages)),
     timer: Object.fromEntries([
-      ...clients.map((client) => [starts(client), (me: Clients) => started(me, client)]),
+      ...clients.map((client) => [starts(client), (me: Clients) => ensureStarted(me, client)]),
       ...clients.flatMap(named('timer')),
     ]),
     toss: Object.fromEntries(clients.flatMap(named('toss'))),
     recover: () => {
       throw new ArgumentError(
-        `clients ${formatList(clients.map(String))} are one node in observed, which cannot come back from a crash; let servers crash only, such as crash: { nodes: [0], atMost: 1 }`,
+        `clients ${formatList(clients.map(String))} are merged into one node by observed, and that node cannot recover from a crash. Let only servers crash, for example with crash: { nodes: [0], atMost: 1 }`,
       );
     },
   };

@@ -3,17 +3,17 @@ import type { TimedCall } from './history.js';
 import { findLinearization, type LinearizeOptions } from './linearize.js';
 
 /**
- * The operations of a history that contradict one another: no single machine could have given their answers at their
- * times, whatever the other operations did. Each of them is needed for that. Where there are other such sets, this is one
- * that was complete as early as any.
+ * Finds a minimal set of operations that make a history non-linearizable: no single machine could have given their
+ * answers at their times, whatever the other operations did. Among several such sets, it returns one that completes
+ * earliest.
  *
- * That the others may have done anything means: each may have taken effect at any time, or not at all, and have got any
- * answer. So a read of 5 is no conflict by itself where somebody wrote 5, early or late.
+ * Each operation outside the set may take effect at any time or never, with any answer. A read of 5 is therefore not a
+ * conflict by itself if any operation writes 5, whether earlier or later.
  *
- * @param history as `linearize` takes it
- * @param object what a single machine would do
- * @returns the history's own entries, in the order of their calls; none where the history is linearizable
- * @throws ArgumentError as `linearize` does, also where a search takes more than `mostSteps`
+ * @param history the operations, as for `linearize`
+ * @param object the sequential specification
+ * @returns entries of `history` in call order, or an empty array if it is linearizable
+ * @throws ArgumentError as `linearize` does, including when a search exceeds `limits.steps`
  * @example
  * const register: SequentialObject<number, number | 'read'> = {
  *   name: 'register',
@@ -28,14 +28,14 @@ import { findLinearization, type LinearizeOptions } from './linearize.js';
  */
 export function conflictIn<Timed extends TimedCall<unknown>>(
   history: readonly Timed[],
-  // biome-ignore lint/suspicious/noExplicitAny: a history out of a run knows its operations as plain data only
+  // biome-ignore lint/suspicious/noExplicitAny: the operations of a recorded history are untyped
   object: SequentialObject<any, any>,
   options: LinearizeOptions = {},
 ): Timed[] {
   return findConflict('conflictIn', history, object, options);
 }
 
-/** The same, for another function to call: errors name it as `what`. */
+/** Implements `conflictIn`. `what` names the calling function in errors. */
 export function findConflict<Timed extends TimedCall<unknown>>(
   what: string,
   history: readonly Timed[],
@@ -45,31 +45,30 @@ export function findConflict<Timed extends TimedCall<unknown>>(
 ): Timed[] {
   const isPossible = (some: readonly Timed[]) => findLinearization(what, some, object, options) !== null;
   if (isPossible(history)) return [];
-  const contradict = (some: readonly Timed[]) =>
-    !isPossible(history.map((call) => (some.includes(call) ? call : freed(call))));
-  // The shortest beginning of the history that contradicts itself needs its last operation. Of what is before that one, the
-  // shortest beginning that contradicts itself together with it needs its last one, too; and so on.
+  const conflicts = (some: readonly Timed[]) =>
+    !isPossible(history.map((call) => (some.includes(call) ? call : relax(call))));
+  // The last operation of the shortest conflicting prefix is needed. Find it by binary search, then repeat on the
+  // operations before it.
   const end = ({ answered }: Timed) => answered ?? Number.MAX_VALUE;
   let rest = [...history].sort((a, b) => end(a) - end(b));
   const needed: Timed[] = [];
-  while (!contradict(needed)) {
-    let [few, enough] = [0, rest.length];
-    while (enough - few > 1) {
-      const half = (few + enough) >> 1;
-      if (contradict([...needed, ...rest.slice(0, half)])) enough = half;
-      else few = half;
+  while (!conflicts(needed)) {
+    let [low, high] = [0, rest.length];
+    while (high - low > 1) {
+      const middle = (low + high) >> 1;
+      if (conflicts([...needed, ...rest.slice(0, middle)])) high = middle;
+      else low = middle;
     }
-    needed.push(rest[enough - 1] as Timed);
-    rest = rest.slice(0, enough - 1);
+    needed.push(rest[high - 1] as Timed);
+    rest = rest.slice(0, high - 1);
   }
   return needed.sort((a, b) => a.called - b.called);
 }
 
 /**
- * The same operation, free to take effect at any time or not at all. Left out altogether it would be missed: a read of what
- * it wrote would look wrong.
+ * Lets an operation take effect at any time or never. Removing it instead would make a read of its value look wrong.
  */
-const freed = <Timed extends TimedCall<unknown>>(call: Timed): Timed => ({
+const relax = <Timed extends TimedCall<unknown>>(call: Timed): Timed => ({
   ...call,
   answer: null,
   called: 0,

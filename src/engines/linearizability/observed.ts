@@ -14,32 +14,32 @@ import { linearize } from './linearize.js';
 import { mergeClients } from './merged-clients.js';
 
 export interface ObservedOptions<State = unknown, Operation = unknown> {
-  /** The nodes that use the object. They may send messages to the other nodes only. */
+  /** The nodes that call the object. They may send messages only to nodes that are not clients. */
   readonly clients: readonly number[];
-  /** A client's calls, out of its state: the list grows at its end only, and an answer that has come stays. */
+  /** Returns the calls in a client's state. The list must be append-only, and an answer must not change once set. */
   readonly calls: (state: State) => readonly Call<Operation>[];
-  /** What a single machine would do. */
+  /** The sequential specification. */
   // biome-ignore lint/suspicious/noExplicitAny: whatever the object's states are
   readonly object: SequentialObject<any, any>;
 }
 
 /**
- * The same system with somebody who watches its clients: one node that does what they all do, and keeps the order of their
- * calls and answers in its state. So the end of a run tells whether its history is linearizable: the outcome `linearizable`
- * for `sample` and `solve`, and the property {@link linearizable} for `explore`.
+ * Instruments a system for checking linearizability. The clients are merged into one node, which records the order of
+ * their calls and answers in its state. The result has the outcome `linearizable` for `sample` and `solve`, and
+ * supports the property {@link linearizable} for `explore`.
  *
- * The other nodes notice nothing: they see the numbers, inputs and messages that they saw before. In runs the clients have
- * the place of the first of them, and nodes behind the others move up. Messages to and from a client name it in their type,
- * such as `Answer to node 3`, also those that a Byzantine node of `explore` may send. So do a client's timers and tosses. The
- * system's own outcomes, measures and symmetry, and what clients decide, are left out.
+ * Handlers see the same node numbers, inputs and messages as before. In runs, the merged node takes the position of the
+ * first client, and the remaining nodes are renumbered consecutively. A message to or from a client names the client in
+ * its type, such as `Answer to node 3`. This also applies to a client's timers and tosses, and to the messages of a
+ * Byzantine node in `explore`. The original outcomes, measures and symmetry are dropped, as are the clients' decisions.
  *
- * An answer and a call in the very same ms come one after the other here, as they happen in the run; `linearize` takes them
- * to overlap.
+ * An answer and a call in the same ms are ordered as they happen in the run, whereas `linearize` treats them as
+ * overlapping.
  *
- * @param plain the system, in which each client is a node of its own
- * @param options `clients`; `calls`: from a client's state; `object`
- * @throws ArgumentError for what is no system or no option; for a client that is Byzantine or crashes; and for a network that
- *   does not treat all clients alike, or keeps the order of messages: they share one link
+ * @param plain the system, with one node per client
+ * @param options the `clients`, a function that reads their `calls`, and the sequential `object`
+ * @throws ArgumentError if an argument is invalid, a client is Byzantine or crashes, or the network is FIFO or treats
+ *   the clients differently. The merged clients share one link to each server.
  * @example
  * type Message = { type: 'Read' } | { type: 'Value'; value: number };
  * const server = role<{ value: number }, Message>({
@@ -63,7 +63,7 @@ export function observed(
 ): System<'linearizable'> {
   checkSystem('observed', plain);
   checkOptionNames('observed', options, ['clients', 'calls', 'object']);
-  const clients = checkedClients(options.clients, plain);
+  const clients = checkClients(options.clients, plain);
   checkFunction('calls of observed', options.calls, "from a client's state to its calls");
   const object = checkSequentialObject('observed', options.object);
 
@@ -71,17 +71,17 @@ export function observed(
   const isOther = (node: number) => node !== first && clients.includes(node);
   const nodes = plain.roles.flatMap((_, node) => (isOther(node) ? [] : [node]));
   const places = plain.roles.map((_, node) => nodes.indexOf(isOther(node) ? first : node));
-  const passage: ClientRouting = { system: plain, clients, places };
+  const routing: ClientRouting = { system: plain, clients, places };
   const roles = nodes.map((node) =>
-    node === first ? mergeClients(passage, options.calls) : wrapServer(node, passage),
+    node === first ? mergeClients(routing, options.calls) : wrapServer(node, routing),
   );
 
-  // In many states of the system, its clients are in the same.
+  // Many global states share the same client state.
   const known = markAsCache(new WeakMap<object, boolean>());
   const isLinearizable = ({ nodes: ends }: End): boolean => {
     const state = ends[places[first] as number]?.state as Clients | null;
     if (state === null) return true;
-    const holds = known.get(state) ?? linearize(historyIn(state, options.calls), object) !== null;
+    const holds = known.get(state) ?? linearize(buildHistory(state, options.calls), object) !== null;
     known.set(state, holds);
     return holds;
   };
@@ -92,7 +92,7 @@ export function observed(
     ...(until === undefined ? {} : { until }),
     nodes: nodes.length,
     role: (place) => roles[place] as AnyRole,
-    network: networkOf(passage),
+    network: mapNetwork(routing),
     faults: {
       crash: faults.crash.map((crash) => ({ ...crash, node: places[crash.node] as number })),
       byzantine: Object.fromEntries(
@@ -107,18 +107,19 @@ export function observed(
 }
 
 /**
- * Claims that all clients of an {@link observed} system get answers that a single machine could have given.
- *
+ * The property that the history of an {@link observed} system is always linearizable.
  * @example
  * linearizable.kind   // 'always'
  */
 export const linearizable: Property = always('linearizable', (at, { outcomes }) => {
   if (outcomes.linearizable !== undefined) return outcomes.linearizable(at);
-  throw new ArgumentError('it is about systems made by observed(system, { clients, calls, object })');
+  throw new ArgumentError(
+    'this property needs a system created by observed(system, { clients, calls, object })',
+  );
 });
 
-/** The history that the clients' node has seen. Its times tell only what was before what. */
-const historyIn = (state: Clients, callsOf: CallsOf): readonly TimedCall<unknown>[] =>
+/** Builds the history that the merged node has recorded. Its times are logical. */
+const buildHistory = (state: Clients, callsOf: CallsOf): readonly TimedCall<unknown>[] =>
   (listStartedClients(state) ?? []).flatMap(([node, own]) =>
     callsOf(own as never).map(({ operation, answer }, i) => {
       const times = state.callOrder[node] as Order[number];
@@ -127,50 +128,49 @@ const historyIn = (state: Clients, callsOf: CallsOf): readonly TimedCall<unknown
     }),
   );
 
-function checkedClients(given: unknown, { nodes, faults }: System): readonly number[] {
+function checkClients(given: unknown, { nodes, faults }: System): readonly number[] {
   const clients = checkArray('clients of observed', given).map((client) =>
     checkInteger('A client of observed', client, 0, nodes - 1),
   );
-  if (clients.length === 0) throw new ArgumentError('clients of observed must name a node, but is empty.');
+  if (clients.length === 0) throw new ArgumentError('clients of observed is empty. List at least one node.');
   for (const client of clients) {
-    const does =
+    const problem =
       client in faults.byzantine
         ? 'is Byzantine'
         : faults.crash.some(({ node }) => node === client)
           ? 'crashes'
           : null;
-    if (does !== null) {
+    if (problem !== null) {
       throw new ArgumentError(
-        `Node ${client} ${does}, so it cannot be a client of observed: all clients are one node there, which follows the protocol. Let servers fail only.`,
+        `Node ${client} ${problem}, so it cannot be a client of observed, which merges all clients into one correct node. Restrict faults to servers.`,
       );
     }
   }
   return [...new Set(clients)].sort((a, b) => a - b);
 }
 
-/** The same network between fewer nodes, as far as it treats all clients alike. */
-function networkOf({ system: { network, nodes }, clients, places }: ClientRouting): NetworkOptions {
+/** Maps the network to the merged nodes. It must treat all clients identically. */
+function mapNetwork({ system: { network, nodes }, clients, places }: ClientRouting): NetworkOptions {
   const { loss, lifetime, partitions } = network;
-  const refuse = (does: string, right: string): never => {
+  const refuse = (problem: string, fix: string): never => {
     throw new ArgumentError(
-      `The network ${does}, but all clients of observed are one node, with one link to each server. Right would be ${right}.`,
+      `The network ${problem}, but observed merges all clients into one node, with one link to each server. ${fix}.`,
     );
   };
-  if (network.fifo && clients.length > 1)
-    refuse('keeps the order of the messages of each link (fifo: true)', 'fifo: false');
+  if (network.fifo && clients.length > 1) refuse('has FIFO links', 'Set fifo to false');
   const first = clients[0] as number;
   const kept = Array.from({ length: nodes }, (_, node) => node).filter(
     (node) => node === first || !clients.includes(node),
   );
-  const isUnlike = (client: number) =>
+  const hasDifferentLoss = (client: number) =>
     typeof loss !== 'number' &&
     kept.some(
       (node) =>
         node !== first &&
         (loss[node]?.[client] !== loss[node]?.[first] || loss[client]?.[node] !== loss[first]?.[node]),
     );
-  if (clients.some(isUnlike))
-    refuse('loses more messages of one client than of another', 'the same loss for all of them');
+  if (clients.some(hasDifferentLoss))
+    refuse('has different loss rates for different clients', 'Give all clients the same loss rates');
   return {
     ...network,
     loss: typeof loss === 'number' ? loss : kept.map((from) => kept.map((to) => loss[from]?.[to] as number)),
@@ -179,7 +179,7 @@ function networkOf({ system: { network, nodes }, clients, places }: ClientRoutin
       const sides = new Set(
         clients.map((client) => partition.groups.findIndex((group) => group.includes(client))),
       );
-      if (sides.size > 1) refuse('has a partition between clients', 'all clients in one group');
+      if (sides.size > 1) refuse('has a partition between clients', 'Put all clients in the same group');
       return {
         ...partition,
         groups: partition.groups.map((group) => [...new Set(group.map((node) => places[node] as number))]),

@@ -1,84 +1,89 @@
 import type { Local } from '../../model/local-step.js';
 import { checkSystem, type System } from '../../model/system.js';
 import { addToHistogram, evaluateMeasure } from '../../stats/histogram.js';
-import { checkInteger, checkOptionNames } from '../../util/argument-checks.js';
+import { checkInteger } from '../../util/argument-checks.js';
 import { runMuted } from '../../util/mute-console.js';
-import { resolveAliases } from '../../util/option-aliases.js';
 import { buildEnd, evaluateOutcomes } from '../end-state.js';
+import { resolveLimitOptions } from '../limit-options.js';
 import type { Counts } from './counts.js';
 import { type Seed, type StreamState, trialStreams } from './random-streams.js';
 import { RowInterner } from './row-interner.js';
-import { RUN_OPTION_ALIASES, type RunLimits, resolveRunLimits } from './run-limits.js';
+import { type RunLimits, resolveRunLimits } from './run-limits.js';
 import { Simulation } from './simulation.js';
 
 export interface SampleOptions extends RunLimits {
-  /** How many trials. Default 10,000. With `precision`, the most that may be spent; default: as many as it takes. */
+  /** The number of trials. Default: 10,000. With `precision` it is the maximum, and there is no default. */
   readonly trials?: number;
   /**
-   * Counts until every interval lies within rate ± `precision`, such as 0.001. With 95 % confidence that takes up to
-   * 0.96 / precision² trials, and fewer for rates near 0 and 1.
+   * Samples until every interval lies within rate ± `precision`, such as 0.001. At 95% confidence this takes up to 0.96
+   * / precision² trials, and fewer for rates near 0 or 1.
    */
   readonly precision?: number | undefined;
-  /** Default 1. */
+  /** The random seed. Default: 1. */
   readonly seed?: Seed;
-  /** The number of the first trial; with `trials` it says which part of a sample this is. Default 0. */
+  /** The number of the first trial, for simulating a slice of a larger sample. Default: 0. */
   readonly from?: number;
-  /** Which point of a sweep this is: it has random numbers of its own. Default 0. */
+  /** The index of the sweep point. Each point has its own random numbers. Default: 0. */
   readonly point?: number;
-  /** Of the intervals. Default 0.95. */
+  /** The confidence level of the intervals. Default: 0.95. */
   readonly confidence?: number;
-  /** How many threads count; the result is the same. They pay for work of a second or more. Default 1. */
+  /** The number of threads, which does not affect the result. It helps for jobs of a second or more. Default: 1. */
   readonly workers?: number | undefined;
-  /** How large the tables of remembered steps may grow, in cells of 4 bytes. Default 16,777,216. */
+  readonly limits?:
+    | {
+        /** A trial with more events than this is cut off, and counts as unfinished. Default: 100,000. */
+        readonly events?: number | undefined;
+        /** The maximum size of the step cache, in cells of 4 bytes. Default: 16,777,216. */
+        readonly cells?: number | undefined;
+      }
+    | undefined;
+  /** @deprecated Use `limits.cells`. */
   readonly maxCells?: number;
-  /** @deprecated the old name of `maxCells` */
+  /** @deprecated Use `limits.cells`. */
   readonly mostCells?: number;
 }
 
-export const OPTIONS = [
-  ...[
-    'trials',
-    'seed',
-    'from',
-    'point',
-    'precision',
-    'confidence',
-    'until',
-    'maxEvents',
-    'maxCells',
-    'workers',
-  ],
-];
+/** Validates and normalizes the options of `sample` or a related function, which also accepts the `others`. */
+export const resolveSampleOptions = <Options extends SampleOptions>(
+  what: string,
+  options: Options,
+  others: readonly string[],
+): Options =>
+  resolveLimitOptions(
+    what,
+    options,
+    ['trials', 'seed', 'precision', 'confidence', 'until', 'workers', ...others],
+    ['events', 'cells'],
+  );
 
-/** How many numbers the distinct ends may take together. Then their counts are added up, and they are forgotten. */
-const MOST_ENDS = 1 << 20;
+/** When the distinct end states take up this many integers, they are evaluated and cleared. */
+const MAX_END_CELLS = 1 << 20;
 
-/** The simulation of one part of a sample, to be used again for the next part with the same system and options. */
+/** Holds a simulation and its step cache for the next batch with the same system and options. */
 export interface SimulationCache {
   simulation?: Simulation;
 }
 
-/** Runs trials `from` to `from + trials − 1`, and counts; see {@link sample}. */
+/** Simulates trials `from` to `from + trials − 1` and counts their outcomes. See {@link sample}. */
 export function countOutcomes(
   system: System,
   options: SampleOptions = {},
-  learned: SimulationCache = {},
+  cache: SimulationCache = {},
 ): Counts {
   checkSystem('sample', system);
-  const given = resolveAliases('sample', options, RUN_OPTION_ALIASES);
-  checkOptionNames('sample', given, OPTIONS);
+  const given = resolveSampleOptions('sample', options, ['from', 'point']);
   const trials = checkInteger('trials', given.trials ?? 10_000, 1);
   const from = checkInteger('from', given.from ?? 0, 0);
   const limits = resolveRunLimits(system, given);
-  const maxCells = checkInteger('maxCells', given.maxCells ?? 1 << 24, 1024, 1 << 28);
+  const maxCells = given.maxCells ?? 1 << 24;
   const stream = trialStreams(given.seed ?? 1, given.point);
-  learned.simulation ??= new Simulation(system, { ...limits, maxCells });
-  const { simulation } = learned;
+  cache.simulation ??= new Simulation(system, { ...limits, maxCells });
+  const { simulation } = cache;
   Object.assign(simulation.tally, { sent: 0, lost: 0, delivered: 0 });
   simulation.trialNumber = from;
   simulation.keyOrder.clear();
 
-  // Trials are counted by their end. Outcomes are asked only once for each different end.
+  // Trials are grouped by end state, so that outcomes are evaluated once per distinct state.
   const ends = new RowInterner(system.nodes);
   let times = new Float64Array(64);
   const outcomes = Object.fromEntries(Object.keys(system.outcomes).map((name) => [name, 0]));
@@ -88,7 +93,7 @@ export function countOutcomes(
     histogram: {} as { [value: string]: number },
   }));
   let violations = 0;
-  const judge = (locals: readonly Local[], trials: number): void => {
+  const evaluate = (locals: readonly Local[], trials: number): void => {
     const end = buildEnd(system, locals);
     for (const [name, holds] of Object.entries(evaluateOutcomes(system, end))) {
       if (holds) outcomes[name] = (outcomes[name] as number) + trials;
@@ -99,25 +104,25 @@ export function countOutcomes(
     }
     if (end.nodes.some((node) => !node.byzantine && node.decisions.length > 1)) violations += trials;
   };
-  const settle = (): void => {
+  const flush = (): void => {
     for (let i = 0; i < ends.size; i++) {
-      const locals = Array.from(ends.row(i), (number) => simulation.tables.locals[number] as Local);
-      judge(locals, times[i] as number);
+      const locals = Array.from(ends.row(i), (number) => simulation.cache.locals[number] as Local);
+      evaluate(locals, times[i] as number);
     }
     ends.clear();
     times.fill(0);
   };
-  simulation.beforeForgetting = settle;
+  simulation.beforeCacheReset = flush;
 
   const state: StreamState = { s0: 0, s1: 0, s2: 0, c: 1 };
   let unfinished = 0;
   const count = (trial: number) => {
     stream(trial, state);
     if (!simulation.trial(state)) unfinished++;
-    if (!simulation.remembers) {
-      // No other trial ends so. Those before it are judged first, so that sums are formed in the order of the trials.
-      if (ends.size > 0) settle();
-      judge(simulation.locals(), 1);
+    if (!simulation.isCaching) {
+      // Uncached end states cannot be grouped. Earlier trials are evaluated first, to keep the sums in trial order.
+      if (ends.size > 0) flush();
+      evaluate(simulation.locals(), 1);
       return;
     }
     const end = ends.number(simulation.now);
@@ -127,16 +132,16 @@ export function countOutcomes(
       times = larger;
     }
     times[end] = (times[end] as number) + 1;
-    if (ends.size * system.nodes >= MOST_ENDS) settle();
+    if (ends.size * system.nodes >= MAX_END_CELLS) flush();
   };
-  // The console is exchanged once, as to do so for each check of a handler would take longer than the check.
+  // Replace the console once here. Doing so for each handler check would take longer than the check.
   runMuted(
     () => {
       for (let trial = from; trial < from + trials; trial++) count(trial);
     },
     () => true,
   );
-  settle();
+  flush();
   return {
     trials,
     outcomes,

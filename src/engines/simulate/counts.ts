@@ -1,22 +1,22 @@
 import { type Histogram, mergeHistograms } from '../../stats/histogram.js';
 import type { Tally } from './simulation.js';
 
-/** The counts behind a sample. Those of two parts of it add up. */
+/** The raw counts of a sample, or of a batch of its trials. */
 export interface Counts {
   readonly trials: number;
   readonly outcomes: { readonly [name: string]: number };
-  /** What the system's measures gave. */
+  /** A histogram for each of the system's measures. */
   readonly measures: { readonly [name: string]: Histogram };
   readonly traffic: Tally;
-  /** Trials in which a node that is not Byzantine decided twice, and differently. */
+  /** The number of trials in which a non-Byzantine node decided two different values. */
   readonly violations: number;
-  /** Trials that were cut off. They count by the state that they had reached. */
+  /** The number of trials that were cut off. They are evaluated in the state that they reached. */
   readonly unfinished: number;
   /** The handlers that were found to depend on key order, sorted; absent if there are none. */
   readonly keyOrder?: readonly string[];
 }
 
-/** The sum of two parts of a sample. */
+/** Adds the counts of two batches. */
 export function addCounts(a: Counts, b: Counts): Counts {
   const sums = Object.entries(a.outcomes).map(([name, count]) => [name, count + (b.outcomes[name] ?? 0)]);
   const keyOrder = [...new Set([...(a.keyOrder ?? []), ...(b.keyOrder ?? [])])].sort();

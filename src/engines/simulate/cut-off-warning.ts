@@ -1,7 +1,7 @@
 /**
- * Says how many trials were cut off, and what that means for their rates; null where none was.
+ * Formats the warning about trials that were cut off. Returns null if there were none.
  *
- * @param advice what to write to have them judged at a time, such as 'until: 1000'
+ * @param advice how the caller's user sets a time limit, such as 'until: 1000'
  */
 export function formatCutOffWarning(
   { unfinished, trials }: { readonly unfinished: number; readonly trials: number },
@@ -13,7 +13,7 @@ export function formatCutOffWarning(
   const which =
     unfinished === trials ? `All ${number(trials)}` : `${number(unfinished)} of ${number(trials)}`;
   return (
-    `${which} trials were cut off after ${number(maxEvents)} events, and count with what they had reached; ` +
-    `${advice} judges each at 1,000 ms.`
+    `${which} trials were cut off after ${number(maxEvents)} events and evaluated in the state they had reached. ` +
+    `Use ${advice} to evaluate every trial at 1,000 ms instead.`
   );
 }

@@ -1,20 +1,21 @@
 /** An insertion that moves more entries than this turns the sorted array into a heap, until the next `clear`. */
-const LONGEST_WALK = 48;
+const MAX_SHIFT = 48;
 
 /**
- * The pending events in the order of their times; events at the same time leave in the order in which they were added.
+ * A priority queue of events by time. Events with equal times leave in insertion order.
  *
- * While there are few this is a sorted array, filled from its end: with constant delays an insertion moves no entry, and with
- * random ones only a few. When one moves many, the array becomes a binary heap (a sorted array already is one).
+ * It starts as a sorted array filled from the end, where an insertion moves no entries with constant delays and few
+ * with random ones. If an insertion moves many, the array is treated as a binary heap, which a sorted array already is.
  *
- * `time`, `item` and `ticket` hold the queue from `head` to `end`. The simulation reads them
- * directly, so that nothing is allocated and no number is boxed; it takes the first by `removeFirst`
- * after reading it at `head`.
+ * `time`, `item` and `ticket` hold the entries from `head` to `end`. To avoid allocation, the simulation reads the
+ * entry at `head` directly and then calls `removeFirst`.
  */
 export class EventQueue {
   time: Float64Array = new Float64Array(256);
   item: Int32Array = new Int32Array(256);
-  /** A running number for each insertion: it breaks ties, and tells a restarted timer from its older entry. */
+  /**
+   * The sequence number of each insertion. It breaks ties, and distinguishes a restarted timer from its stale entry.
+   */
   ticket: Int32Array = new Int32Array(256);
   head = 0;
   end = 0;
@@ -34,7 +35,7 @@ export class EventQueue {
 
   /** Adds `item`, due at `time`; returns its ticket. */
   add(time: number, item: number): number {
-    if (this.end === this.time.length) this.makeRoom();
+    if (this.end === this.time.length) this.ensureCapacity();
     const ticket = ++this.tickets;
     if (this.heap) {
       this.siftUp(time, item, ticket);
@@ -54,7 +55,7 @@ export class EventQueue {
     times[i] = time;
     items[i] = item;
     numbers[i] = ticket;
-    if (this.end - i > LONGEST_WALK) this.becomeHeap();
+    if (this.end - i > MAX_SHIFT) this.becomeHeap();
     return ticket;
   }
 
@@ -64,17 +65,17 @@ export class EventQueue {
     else this.head++;
   }
 
-  private makeRoom(): void {
+  private ensureCapacity(): void {
     // Where half of the entries have left, no larger array is needed.
     if (this.head <= this.time.length / 2) {
       const grown = <Numbers extends Float64Array | Int32Array>(from: Numbers, to: Numbers): Numbers => {
         to.set(from);
         return to;
       };
-      const room = this.time.length * 2;
-      this.time = grown(this.time, new Float64Array(room));
-      this.item = grown(this.item, new Int32Array(room));
-      this.ticket = grown(this.ticket, new Int32Array(room));
+      const capacity = this.time.length * 2;
+      this.time = grown(this.time, new Float64Array(capacity));
+      this.item = grown(this.item, new Int32Array(capacity));
+      this.ticket = grown(this.ticket, new Int32Array(capacity));
     }
     this.moveToFront();
   }

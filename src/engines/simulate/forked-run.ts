@@ -2,35 +2,34 @@ import type { NodeEvent } from '../../model/event.js';
 import type { End, System } from '../../model/system.js';
 import { evaluateMeasure } from '../../stats/histogram.js';
 import { buildEnd, callPredicate } from '../end-state.js';
-import type { Course, Turn } from './multilevel-splitting.js';
+import type { Fork, Trajectory } from './multilevel-splitting.js';
 import { drawFrom, type StreamState } from './random-streams.js';
 import { RowInterner } from './row-interner.js';
 import type { resolveRunLimits } from './run-limits.js';
 import { Simulation } from './simulation.js';
 import type { TrialObserver } from './trial-observer.js';
 
-/** How far the nodes have got, as somebody says who knows the protocol; null is lower than any number. */
+/** Measures a run's progress toward the rare outcome. Null is lower than any number. */
 export type Level = (end: End) => number | null;
 
-/** So many different states of all nodes are remembered, with what was asked about them. */
-const MOST_MET = 1 << 16;
+/** The maximum number of global states whose evaluation is cached. */
+const MAX_CACHED_STATES = 1 << 16;
 
-/** What is asked about the states of all nodes, at any time of a run. */
-interface Asked {
+/** The cached level and outcome of a global state. */
+interface Evaluation {
   level?: number;
   holds?: boolean;
 }
 
 /**
- * Runs a system again and again, each time with other turns. To copy a run that is half done, it is run again with the same
- * random numbers up to there.
+ * Simulates the runs of multilevel splitting. A run is cloned by replaying its random numbers up to the fork.
  *
- * Whether a message is lost is decided when it would arrive, which comes to the same: so all that are under way where a copy
- * begins can get lost in it or not. In FIFO channels with random delays a lost one would hold up the others; there it is decided
- * when they are sent.
+ * Loss is decided at delivery instead of at sending. The distribution is the same, and it lets each clone decide the
+ * fate of the messages in flight at its fork. FIFO channels with random delays are the exception, because a message
+ * that is later lost would hold up the ones behind it.
  */
 export class ForkedRun implements TrialObserver {
-  /** How many runs there were, and how many of them were cut off. */
+  /** The number of runs, and of those that were cut off. */
   played = 0;
   unfinished = 0;
   private readonly system: System;
@@ -38,20 +37,20 @@ export class ForkedRun implements TrialObserver {
   private readonly level: Level | undefined;
   private readonly streams: (number: number, state: StreamState) => void;
   readonly simulation: Simulation;
-  private readonly isLate: boolean;
-  /** What was asked before, by the nodes' states. */
-  private readonly met: RowInterner;
-  private answers: Asked[] = [];
+  private readonly losesAtDelivery: boolean;
+  /** Indexes `evaluations` by global state. */
+  private readonly states: RowInterner;
+  private evaluations: Evaluation[] = [];
 
-  // The run under way.
-  private turns: readonly Turn[] = [];
-  private turn = 0;
-  private rises: Course['rises'][number][] = [];
+  // The current run.
+  private forks: readonly Fork[] = [];
+  private fork = 0;
+  private rises: Trajectory['rises'][number][] = [];
   private highest = -Infinity;
   private events = 0;
   private started = 0;
-  /** How many messages have met the fate that is the less likely one. */
-  private oddities = 0;
+  /** The default level: the number of messages that had the less likely of the two fates, loss and delivery. */
+  private unlikelyFates = 0;
 
   constructor(
     system: System,
@@ -65,58 +64,58 @@ export class ForkedRun implements TrialObserver {
     this.level = level;
     this.streams = streams;
     this.simulation = new Simulation(system, { ...limits, maxCells: 1 << 24 });
-    this.isLate = !(system.network.fifo && system.network.delay.law !== 'constant');
-    this.met = new RowInterner(system.nodes);
-    this.simulation.beforeForgetting = () => this.forget();
+    this.losesAtDelivery = !(system.network.fifo && system.network.delay.law !== 'constant');
+    this.states = new RowInterner(system.nodes);
+    this.simulation.beforeCacheReset = () => this.clearCache();
   }
 
-  private forget(): void {
-    this.met.clear();
-    this.answers = [];
+  private clearCache(): void {
+    this.states.clear();
+    this.evaluations = [];
   }
 
-  play(turns: readonly Turn[]): Course {
+  play(forks: readonly Fork[]): Trajectory {
     Object.assign(this, {
-      turns,
-      turn: 1,
+      forks,
+      fork: 1,
       rises: [],
       highest: -Infinity,
       events: 0,
       started: 0,
-      oddities: 0,
+      unlikelyFates: 0,
     });
     const stream: StreamState = { s0: 0, s1: 0, s2: 0, c: 1 };
-    this.streams((turns[0] as Turn).stream, stream);
+    this.streams((forks[0] as Fork).stream, stream);
     this.played++;
     if (!this.simulation.trial(stream, this)) this.unfinished++;
-    // What the last event has brought about leaves nothing to chance any more.
+    // No randomness remains after the last event.
     this.rise(this.levelNow(), Infinity);
-    const asked = this.asked();
-    asked.holds ??= callPredicate(
+    const evaluation = this.lookUp();
+    evaluation.holds ??= callPredicate(
       `The outcome '${this.outcome}'`,
       this.system.outcomes[this.outcome] as (end: End) => boolean,
       this.end(),
     );
-    if (asked.holds) this.rise(Infinity, Infinity);
-    return { turns, rises: this.rises };
+    if (evaluation.holds) this.rise(Infinity, Infinity);
+    return { forks, rises: this.rises };
   }
 
   happens(event: NodeEvent, node: number, stream: StreamState): boolean {
-    // A node that has not started has no state that one could ask about.
+    // The user's level function needs a state for every node.
     if (this.level === undefined || this.started === this.system.nodes) {
       this.rise(this.levelNow(), this.events);
     }
-    const next = this.turns[this.turn];
+    const next = this.forks[this.fork];
     if (next?.at === this.events) {
       this.streams(next.stream, stream);
-      this.turn++;
+      this.fork++;
     }
     this.events++;
     if (event.event === 'start') this.started++;
-    if (event.event !== 'message' || !this.isLate) return true;
+    if (event.event !== 'message' || !this.losesAtDelivery) return true;
     const loss = this.lossOf(event.from, node);
     const isLost = loss > 0 && (loss === 1 || drawFrom(stream) < loss);
-    if (isLost === loss < 0.5) this.oddities++;
+    if (isLost === loss < 0.5) this.unlikelyFates++;
     return !isLost;
   }
 
@@ -132,18 +131,18 @@ export class ForkedRun implements TrialObserver {
   }
 
   private levelNow(): number {
-    if (this.level === undefined) return this.oddities;
-    const asked = this.asked();
-    asked.level ??= evaluateMeasure('The level', this.level, this.end()) ?? -Infinity;
-    return asked.level;
+    if (this.level === undefined) return this.unlikelyFates;
+    const evaluation = this.lookUp();
+    evaluation.level ??= evaluateMeasure('The level', this.level, this.end()) ?? -Infinity;
+    return evaluation.level;
   }
 
-  private asked(): Asked {
-    if (!this.simulation.remembers) return {};
-    if (this.met.size >= MOST_MET) this.forget();
-    const number = this.met.number(this.simulation.now);
-    this.answers[number] ??= {};
-    return this.answers[number] as Asked;
+  private lookUp(): Evaluation {
+    if (!this.simulation.isCaching) return {};
+    if (this.states.size >= MAX_CACHED_STATES) this.clearCache();
+    const number = this.states.number(this.simulation.now);
+    this.evaluations[number] ??= {};
+    return this.evaluations[number] as Evaluation;
   }
 
   private end(): End {
@@ -153,7 +152,7 @@ export class ForkedRun implements TrialObserver {
   step(): void {}
 
   copy(_time: number, from: number, to: number, _event: NodeEvent, ticket: number): void {
-    if (!this.isLate && (ticket === 0) === this.lossOf(from, to) < 0.5) this.oddities++;
+    if (!this.losesAtDelivery && (ticket === 0) === this.lossOf(from, to) < 0.5) this.unlikelyFates++;
   }
 
   face(): null {
@@ -161,6 +160,6 @@ export class ForkedRun implements TrialObserver {
   }
 
   fate(): false | null {
-    return this.isLate ? false : null;
+    return this.losesAtDelivery ? false : null;
   }
 }

@@ -11,33 +11,34 @@ import {
 import { checkFunction, checkInteger, checkOptionNames } from '../../util/argument-checks.js';
 import { drain } from '../../util/drain.js';
 import { ArgumentError } from '../../util/errors.js';
-import { resolveAliases } from '../../util/option-aliases.js';
-import { runWithWorkers, type Stretch } from '../batches/sync-driver.js';
+import type { TrialRange } from '../batches/batch-planner.js';
+import { runWithWorkers } from '../batches/sync-driver.js';
+import { resolveLimitOptions } from '../limit-options.js';
 import type { Seed } from './random-streams.js';
 import { createRunner, type Run } from './run.js';
-import { RUN_OPTION_ALIASES, type RunLimits, resolveRunLimits } from './run-limits.js';
+import { type RunLimits, resolveRunLimits } from './run-limits.js';
 import { recordOrigin } from './sample-origin.js';
 
 export interface MeasureOptions extends RunLimits {
-  /** How many runs. Default 1,000. */
+  /** The number of runs. Default: 1,000. */
   readonly trials?: number;
-  /** Default 1. */
+  /** The random seed. Default: 1. */
   readonly seed?: Seed;
-  /** Default 0. */
+  /** The index of the sweep point whose random numbers to use. Default: 0. */
   readonly point?: number;
-  /** Of the mean's interval. Default 0.95. */
+  /** The confidence level of the mean's interval. Default: 0.95. */
   readonly confidence?: number;
-  /** How many threads measure; the result is the same. Default 1. */
+  /** The number of threads, which does not affect the result. Default: 1. */
   readonly workers?: number | undefined;
 }
 
 /**
- * Runs a system many times and measures each run: how long it took, what it cost. `sample` is much faster, but sees only the
- * end of a run. The runs are those that `sample` counts with the same seed.
+ * Computes statistics over many runs, such as their duration or message count. The runs are the trials of `sample` with
+ * the same seed. `sample` is much faster, but sees only the end of each run.
  *
- * @param of what to measure, by name: of a run, a number, or null where it has none
- * @throws ArgumentError for an option that is unknown or out of range, or a measure that gives no number
- * @throws ProtocolError where a handler breaks a rule
+ * @param of named functions that map a run to a number, or to null if the run has no such value
+ * @throws ArgumentError if an option is unknown or out of range, or a function returns something else
+ * @throws ProtocolError if a handler breaks a rule
  * @example
  * const { messages, time } = measure(paxosRound({ nodes: 3, loss: 0 }), {
  *   messages: (one) => one.messages.length,
@@ -51,27 +52,26 @@ export function measure<Name extends string>(
   options: MeasureOptions = {},
 ): { readonly [name in Name]: Measured } {
   checkSystem('measure', system);
-  checkOptionNames('What to measure', of, Object.keys(of ?? {}));
+  checkOptionNames('The second argument of measure', of, Object.keys(of ?? {}));
   const measures = Object.entries(of) as [Name, (run: Run) => number | null][];
-  if (measures.length === 0) throw new ArgumentError('measure needs something to measure, by name.');
+  if (measures.length === 0)
+    throw new ArgumentError(
+      'measure needs at least one function to measure, such as { messages: (run) => run.messages.length }.',
+    );
   for (const [name, formula] of measures)
     checkFunction(`The measure '${name}'`, formula, 'from a run to a number');
-  const given = resolveAliases('measure', options, RUN_OPTION_ALIASES);
-  checkOptionNames('measure', given, [
-    'trials',
-    'seed',
-    'point',
-    'confidence',
-    'until',
-    'maxEvents',
-    'workers',
-  ]);
+  const given = resolveLimitOptions(
+    'measure',
+    options,
+    ['trials', 'seed', 'point', 'confidence', 'until', 'workers'],
+    ['events'],
+  );
   const { seed = 1, point = 0, confidence = 0.95, workers = 1 } = given;
   const trials = checkInteger('trials', given.trials ?? 1_000, 1);
   const limits = resolveRunLimits(system, given);
-  const begin = () => measuring(system, measures, limits, { seed, point });
-  const counter = { begin, add: addHistograms, isEqual: areAllEqual };
-  const { result } = drain(runWithWorkers(counter, workers, (count) => count([{ point, from: 0, trials }])));
+  const begin = () => createRangeMeasurer(system, measures, limits, { seed, point });
+  const task = { begin, add: addHistograms, isEqual: areAllEqual };
+  const { result } = drain(runWithWorkers(task, workers, (count) => count([{ point, from: 0, trials }])));
   const [histograms] = result as [Histogram[]];
   const measured = Object.fromEntries(
     measures.map(([name], i) => [name, summarizeHistogram(histograms[i] as Histogram, confidence)]),
@@ -84,13 +84,13 @@ export function measure<Name extends string>(
   return measured;
 }
 
-/** What runs come to, for each measure. */
-export function measuring(
+/** Returns a function that simulates a range of trials and builds a histogram for each measure. */
+export function createRangeMeasurer(
   system: System,
   measures: readonly [name: string, formula: (run: Run) => number | null][],
   { maxEvents, until }: ReturnType<typeof resolveRunLimits>,
   { seed, point }: { readonly seed: Seed; readonly point: number },
-): (stretch: Stretch) => Histogram[] {
+): (range: TrialRange) => Histogram[] {
   const next = createRunner(system, maxEvents, { until });
   return ({ from, trials }) => {
     const histograms = measures.map((): { [value: string]: number } => ({}));

@@ -1,57 +1,54 @@
-/** From this event on, a run draws its random numbers from another stream. */
-export interface Turn {
+/** A point at which a run switches to another random stream. */
+export interface Fork {
   /** The number of the event, from 0. */
   readonly at: number;
   readonly stream: number;
 }
 
-/** How far a run got. */
-export interface Course {
-  readonly turns: readonly Turn[];
-  /**
-   * Each level that was higher than all before it, and the event before which it was reached. Whoever comes to the goal has the
-   * level Infinity last.
-   */
+/** A run, identified by its forks, and the levels that it reached. */
+export interface Trajectory {
+  readonly forks: readonly Fork[];
+  /** Each new maximum level, and the event before which it was reached. Reaching the goal is level Infinity. */
   readonly rises: readonly { readonly level: number; readonly at: number }[];
 }
 
-const highest = ({ rises }: Course): number => rises.at(-1)?.level ?? -Infinity;
+const highest = ({ rises }: Trajectory): number => rises.at(-1)?.level ?? -Infinity;
 
 /**
- * Adaptive multilevel splitting: how likely a run comes to its goal. Some runs are started. Then, again and again, all that got
- * least far are replaced by copies of others, which go on by themselves from where these first got farther; and the estimate is
- * multiplied by the share of the others. Its mean is the probability, whatever the levels are; with good ones it varies less.
+ * Estimates the probability of reaching the goal by adaptive multilevel splitting. In each round, the runs with the
+ * lowest level are replaced by clones of the others, forked where those first exceeded that level, and the estimate is
+ * multiplied by the surviving fraction. It is unbiased for any level function, and a good one reduces its variance.
  *
- * Source: C.-E. Bréhier, M. Gazeau, L. Goudenège, T. Lelièvre, M. Rousset, "Unbiasedness of some generalized adaptive multilevel
- * splitting algorithms", Annals of Applied Probability 26 (2016), 3559–3601.
+ * Source: C.-E. Bréhier, M. Gazeau, L. Goudenège, T. Lelièvre, M. Rousset, "Unbiasedness of some generalized adaptive
+ * multilevel splitting algorithms", Annals of Applied Probability 26 (2016), 3559–3601.
  *
- * @param runs how many go on side by side
- * @param play runs once, with these turns
- * @param stream the number of a random stream that no run has had
- * @param draw a random number from 0 to just below 1
+ * @param runs the population size
+ * @param play simulates one run with the given forks
+ * @param stream returns the number of an unused random stream
+ * @param draw returns a uniform number in [0, 1)
  */
-export function splitting(
+export function estimateBySplitting(
   runs: number,
-  play: (turns: readonly Turn[]) => Course,
+  play: (forks: readonly Fork[]) => Trajectory,
   stream: () => number,
   draw: () => number,
 ): number {
-  const courses = Array.from({ length: runs }, () => play([{ at: 0, stream: stream() }]));
+  const trajectories = Array.from({ length: runs }, () => play([{ at: 0, stream: stream() }]));
   for (let share = 1; ; ) {
-    const lowest = courses.reduce((least, course) => Math.min(least, highest(course)), Infinity);
+    const lowest = trajectories.reduce((least, trajectory) => Math.min(least, highest(trajectory)), Infinity);
     if (lowest === Infinity) return share;
-    const ahead = courses.filter((course) => highest(course) > lowest);
+    const ahead = trajectories.filter((trajectory) => highest(trajectory) > lowest);
     if (ahead.length === 0) return 0;
     share *= ahead.length / runs;
-    for (const [i, course] of courses.entries()) {
-      if (highest(course) > lowest) continue;
-      const other = ahead[Math.floor(draw() * ahead.length)] as Course;
-      const { at } = other.rises.find(({ level }) => level > lowest) as Course['rises'][number];
-      // Whoever got farther only by coming to the goal has ended there, so a copy is the same.
-      courses[i] =
+    for (const [i, trajectory] of trajectories.entries()) {
+      if (highest(trajectory) > lowest) continue;
+      const other = ahead[Math.floor(draw() * ahead.length)] as Trajectory;
+      const { at } = other.rises.find(({ level }) => level > lowest) as Trajectory['rises'][number];
+      // A run that exceeded the level only at its end has nothing left to fork.
+      trajectories[i] =
         at === Infinity
           ? other
-          : play([...other.turns.filter((turn) => turn.at < at), { at, stream: stream() }]);
+          : play([...other.forks.filter((fork) => fork.at < at), { at, stream: stream() }]);
     }
   }
 }

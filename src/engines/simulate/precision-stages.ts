@@ -1,17 +1,17 @@
 import { checkPrecision, countRemainingTrials, type Precision } from '../../stats/sample-size.js';
 import { checkInteger } from '../../util/argument-checks.js';
-import type { Stretch } from '../batches/sync-driver.js';
+import type { TrialRange } from '../batches/batch-planner.js';
 import { addCounts, type Counts } from './counts.js';
 
-/** Trials of a point that are to be counted next. */
-export interface StageStretch extends Stretch {
-  /** Which of the points it is. */
+/** The trials that one point needs in a stage. */
+export interface StageRange extends TrialRange {
+  /** The position of the point in `points`. */
   readonly index: number;
 }
 
 /**
- * What is to be counted next: at first the trials of all points; with `precision`, then as many of each point as its counts so far
- * ask for. None where all are counted.
+ * Plans the next stage of sampling, which is empty when the job is done. Without `precision` there is one stage. With
+ * it, the counts so far determine how many more trials each point needs.
  *
  * @param from the number of the first trial
  */
@@ -24,7 +24,7 @@ export function planStage(
     confidence,
     trials,
   }: Omit<Precision, 'precision'> & { readonly precision: number | undefined },
-): StageStretch[] {
+): StageRange[] {
   if (trials !== undefined) checkInteger('trials', trials, 1);
   if (precision !== undefined) checkPrecision(precision);
   return points.flatMap((point, index) => {
@@ -37,14 +37,14 @@ export function planStage(
   });
 }
 
-/** Adds what was found in a stage. Stopped in the middle of it, some stretches have nothing. */
+/** Adds the results of a stage to `sums`. Some are missing if the stage was aborted. */
 export function addStage(
   sums: Counts[],
-  stage: readonly StageStretch[],
-  found: readonly (Counts | undefined)[],
+  stage: readonly StageRange[],
+  results: readonly (Counts | undefined)[],
 ): void {
   for (const [i, { index }] of stage.entries()) {
-    const [sum, more] = [sums[index], found[i]];
+    const [sum, more] = [sums[index], results[i]];
     if (more !== undefined) sums[index] = sum === undefined ? more : addCounts(sum, more);
   }
 }

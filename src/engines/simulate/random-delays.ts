@@ -1,12 +1,9 @@
 import type { RandomDelay } from '../../model/network.js';
 import { exp } from '../../stats/stdlib/special-functions.js';
-import { drawFrom, type StreamState } from './random-streams.js';
+import { drawFrom, type Seed, type StreamState, trialStreams } from './random-streams.js';
 import { certain, pointDistance, resolveEdgePoint } from './ziggurat.js';
 
-/**
- * Draws a random delay, in ms, from a stream. The simulation draws the delays of messages in its own loop, for speed; both
- * draw the same from the same stream.
- */
+/** Draws a delay in ms. The simulation loop inlines the same computation for messages, and the two must agree. */
 export function drawDelay(delay: RandomDelay, stream: StreamState): number {
   switch (delay.law) {
     case 'uniform':
@@ -19,7 +16,7 @@ export function drawDelay(delay: RandomDelay, stream: StreamState): number {
   }
 }
 
-/** With mean 1, by the ziggurat of exponential.ts. */
+/** Draws an exponential variate with mean 1. See `ziggurat.ts`. */
 function drawExponential(stream: StreamState): number {
   for (;;) {
     const bits = drawFrom(stream) * 2 ** 32;
@@ -29,4 +26,19 @@ function drawExponential(stream: StreamState): number {
     const closer = resolveEdgePoint(layer, drawn, drawFrom(stream));
     if (closer >= 0) return closer;
   }
+}
+
+/**
+ * Returns a source of common random numbers for runs that are compared. A node's k-th random timer gets the same delay
+ * in every run, whatever the other nodes do.
+ */
+export function createPairedDelays(seed: Seed): (node: number, delay: RandomDelay) => number {
+  const nodes: { readonly stream: ReturnType<typeof trialStreams>; set: number }[] = [];
+  const state: StreamState = { s0: 0, s1: 0, s2: 0, c: 1 };
+  return (node, delay) => {
+    nodes[node] ??= { stream: trialStreams(seed, node), set: 0 };
+    const own = nodes[node];
+    own.stream(own.set++, state);
+    return drawDelay(delay, state);
+  };
 }

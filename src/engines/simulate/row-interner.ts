@@ -1,6 +1,6 @@
 /**
- * Numbers rows of small integers: equal rows, and no others, get the same number, counted from 0.
- * An open-addressed hash table over one long typed array; no object is made for a row.
+ * Assigns consecutive numbers to distinct rows of integers. It is an open-addressing hash table over one typed array,
+ * so it allocates nothing per row.
  */
 export class RowInterner {
   private readonly width: number;
@@ -13,7 +13,7 @@ export class RowInterner {
     this.cells = new Int32Array(width * 16);
   }
 
-  /** The number of the row; a new one for a new row. */
+  /** Returns the number of a row, adding the row if it is new. */
   number(row: Int32Array): number {
     const width = this.width;
     let hash = 0;
@@ -31,7 +31,7 @@ export class RowInterner {
     }
   }
 
-  /** The row with that number, as a view: do not keep it. */
+  /** Returns a view of a row, valid until the next change. */
   row(number: number): Int32Array {
     return this.cells.subarray(number * this.width, (number + 1) * this.width);
   }

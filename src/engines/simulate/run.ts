@@ -3,10 +3,10 @@ import { formatKeyOrderWarning } from '../../model/key-order-check.js';
 import { type Local, type LocalStep, localStep } from '../../model/local-step.js';
 import { checkSystem, type System } from '../../model/system.js';
 import type { Value } from '../../model/value.js';
-import { checkInteger, checkOptionNames } from '../../util/argument-checks.js';
+import { checkInteger } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';
-import { resolveAliases } from '../../util/option-aliases.js';
 import { buildEnd, evaluateOutcomes } from '../end-state.js';
+import { resolveLimitOptions } from '../limit-options.js';
 import {
   describeRunSystem,
   type Run,
@@ -18,7 +18,7 @@ import {
 import { warnInCell } from '../warn-in-cell.js';
 import { isMemoryNearlyFull } from './heap-usage.node.js';
 import { type Seed, trialStreams } from './random-streams.js';
-import { RUN_OPTION_ALIASES, type RunLimits, resolveRunLimits } from './run-limits.js';
+import { type RunLimits, resolveRunLimits } from './run-limits.js';
 import { forcedChoices } from './sample-origin.js';
 import { Simulation } from './simulation.js';
 import type { TrialObserver } from './trial-observer.js';
@@ -26,37 +26,41 @@ import type { TrialObserver } from './trial-observer.js';
 export type { Run, RunEvent, RunMessage };
 
 export interface RunOptions extends RunLimits {
-  /** Default 1. */
+  /** The random seed. Default: 1. */
   readonly seed?: Seed;
-  /** The point of the sweep that the trial belongs to. Default 0. */
+  /** The index of the sweep point that the trial belongs to. Default: 0. */
   readonly point?: number;
-  /** Which trial of the sample. Default 0. */
+  /** The number of the trial within its sample. Default: 0. */
   readonly trial?: number;
-  /** The numbers of the messages to lose (see {@link RunMessage}); all others arrive. Default: chance decides. */
+  /** The numbers of the messages to lose (see {@link RunMessage}). All others arrive. Default: random loss. */
   readonly lose?: readonly number[];
-  /** What the first tosses show, from 0, in the order in which they are made; chance decides the others. Default: all. */
+  /** The results of the first tosses, in order, each starting at 0. Later tosses are random. */
   readonly faces?: readonly number[];
-  /** How long the first timers with a random delay run, in ms, in the order in which they are set; chance decides the others. */
+  /** The delays in ms of the first random timers, in the order in which they are set. Later ones are random. */
   readonly timers?: readonly number[];
 }
 
 /**
- * Runs a system once and keeps all that happened. With the seed, point and trial of a sample it is
- * exactly the run that was counted there. Times are in ms.
+ * Runs a system once and records every event and message. Given the seed, point and trial number of a sample, it
+ * replays exactly that trial. Times are in ms.
  *
- * @throws ArgumentError for an option that is unknown or out of range; in Node also where the events would fill the memory
- * @throws ProtocolError where a handler breaks a rule
+ * @throws ArgumentError if an option is unknown or out of range, or if the events would exhaust Node's heap
+ * @throws ProtocolError if a handler breaks a rule
  * @example
  * run(twoGenerals({ messages: 3, loss: 0.2 }), { lose: [3] }).outcomes.alone   // true
  *
- * // A round takes 4 ms. Its Begins are under way after 2.5, and nobody has accepted yet.
+ * // A round takes 4 ms. At 2.5 ms the Begin messages are in flight, and no node has accepted yet.
  * const half = run(paxosRound({ nodes: 3, loss: 0 }), { until: 2.5 });
  * [half.stoppedAt, half.outcomes.success]   // [2.5, false]
  */
 export function run<Outcome extends string>(system: System<Outcome>, options: RunOptions = {}): Run<Outcome> {
   checkSystem('run', system);
-  const given = resolveAliases('run', options, RUN_OPTION_ALIASES);
-  checkOptionNames('run', given, ['seed', 'point', 'trial', 'lose', 'faces', 'timers', 'until', 'maxEvents']);
+  const given = resolveLimitOptions(
+    'run',
+    options,
+    ['seed', 'point', 'trial', 'lose', 'faces', 'timers', 'until'],
+    ['events'],
+  );
   const { lose } = given;
   const { maxEvents, until } = resolveRunLimits(system, given);
   checkInteger('trial', given.trial ?? 0, 0);
@@ -71,45 +75,45 @@ export function run<Outcome extends string>(system: System<Outcome>, options: Ru
     faces !== undefined &&
     !(Array.isArray(faces) && faces.every((face) => Number.isInteger(face) && face >= 0))
   ) {
-    throw new ArgumentError('faces must be an array of what tosses show, counted from 0, such as [1, 0].');
+    throw new ArgumentError('faces must be an array of toss results, counted from 0, such as [1, 0].');
   }
   const { timers } = given;
   if (
     timers !== undefined &&
     !(Array.isArray(timers) && timers.every((delay) => Number.isFinite(delay) && delay >= 0))
   ) {
-    throw new ArgumentError('timers must be an array of how long timers run, in ms, such as [150, 220.5].');
+    throw new ArgumentError('timers must be an array of timer delays in ms, such as [150, 220.5].');
   }
-  return createRunner(system, maxEvents, { until, isAloud: true })(given);
+  return createRunner(system, maxEvents, { until, repeatsOutput: true })(given);
 }
 
 interface RunnerOptions extends Pick<TrialObserver, 'randomTimer'> {
   readonly until?: number;
-  /** Whether a handler that prints is called again although its answer is known, so that it prints for each event. */
-  readonly isAloud?: boolean;
+  /** Whether to bypass the cache for handlers that print, so that they print for every event. */
+  readonly repeatsOutput?: boolean;
 }
 
 /**
- * Prepares a system to be run many times: the answers of its handlers are remembered from run to run. This is for
- * callers that try thousands of runs, such as an adversary; the options are not checked.
+ * Returns a function that runs a system, and caches steps between its calls. It is meant for callers that try thousands
+ * of runs, such as adversaries, and does not validate its options.
  */
 export function createRunner<Outcome extends string>(
   system: System<Outcome>,
   maxEvents: number,
-  { until = system.until ?? Infinity, randomTimer, isAloud = false }: RunnerOptions = {},
+  { until = system.until ?? Infinity, randomTimer, repeatsOutput = false }: RunnerOptions = {},
 ): (options: Omit<RunOptions, keyof RunLimits>) => Run<Outcome> {
-  // The simulation gives the same local state, and the same event, as the same object each time that it remembers them.
+  // While it caches, the simulation interns local states and events, so they can be keyed by identity.
   const known = new WeakMap<Local, Map<NodeEvent, LocalStep>>();
   let last: { readonly before: Local; readonly event: NodeEvent; readonly step: LocalStep } | undefined;
-  /** Takes a step before the simulation does, which then finds the answer and need not call the handler. */
+  /** Executes a step ahead of the simulation, which then reuses the result. */
   const steps = (node: number, before: Local, event: NodeEvent): LocalStep => {
     const answers = known.get(before) ?? new Map<NodeEvent, LocalStep>();
-    const met = answers.get(event);
-    const isHeard = met === undefined || (isAloud && met.calls.some(({ prints }) => prints));
-    const step = isHeard ? localStep(system, node, before, event) : met;
+    const cached = answers.get(event);
+    const mustCall = cached === undefined || (repeatsOutput && cached.calls.some(({ prints }) => prints));
+    const step = mustCall ? localStep(system, node, before, event) : cached;
     last = { before, event, step };
-    // Steps that do not recur would fill the memory: each leads to the state that the next one begins with.
-    if (isHeard && simulation.remembers) known.set(before, answers.set(event, step));
+    // Uncached steps would never be collected, because each one holds the key of the next.
+    if (mustCall && simulation.isCaching) known.set(before, answers.set(event, step));
     return step;
   };
   const simulation = new Simulation(
@@ -155,8 +159,8 @@ export function createRunner<Outcome extends string>(
   };
 }
 
-/** After so many steps a run looks whether there is memory for more. */
-const STEPS_BETWEEN_LOOKS = 1024;
+/** The number of steps between checks of the heap. */
+const HEAP_CHECK_INTERVAL = 1024;
 
 /** Records the events and messages of a run. */
 class Trace implements TrialObserver {
@@ -170,8 +174,8 @@ class Trace implements TrialObserver {
   private readonly faces: readonly number[];
   private tosses = 0;
   private taken = 0;
-  private readonly underWay = new Map<number, Writable<RunMessage>>();
-  /** For each effect of the step under way, the index of the event that caused it. */
+  private readonly inFlight = new Map<number, Writable<RunMessage>>();
+  /** For each effect of the current step, the index of the event that caused it. */
   private sentBy: number[] = [];
 
   constructor(
@@ -187,13 +191,13 @@ class Trace implements TrialObserver {
   }
 
   step(time: number, node: number, event: NodeEvent, before: Local, ticket: number): void {
-    const arrived = event.event === 'message' ? this.underWay.get(ticket) : undefined;
+    const arrived = event.event === 'message' ? this.inFlight.get(ticket) : undefined;
     if (arrived !== undefined) {
-      this.underWay.delete(ticket);
+      this.inFlight.delete(ticket);
       arrived.arrived = time;
     }
     if (before.up === (event.event === 'recover')) return;
-    if (++this.taken % STEPS_BETWEEN_LOOKS === 0 && isMemoryNearlyFull()) this.refuseMore(time);
+    if (++this.taken % HEAP_CHECK_INTERVAL === 0 && isMemoryNearlyFull()) this.throwOutOfMemory(time);
     if (arrived !== undefined) arrived.receivedBy = this.events.length;
     this.sentBy = [];
     for (const [i, call] of this.steps(node, before, event).calls.entries()) {
@@ -205,12 +209,12 @@ class Trace implements TrialObserver {
     }
   }
 
-  /** An error of ours, before V8 ends the process. */
-  private refuseMore(time: number): never {
+  /** Throws a catchable error before V8 aborts the process. */
+  private throwOutOfMemory(time: number): never {
     const count = this.events.length.toLocaleString('en-US');
     throw new ArgumentError(
-      `The memory is nearly full: this run has kept ${count} events, up to ${Math.floor(time)} ms. End it earlier, with until or maxEvents, ` +
-        'or count with sample, which keeps no events.',
+      `Memory is nearly full: this run has recorded ${count} events, up to ${Math.floor(time)} ms. Shorten it with until or limits.events, ` +
+        'or use sample, which records no events.',
     );
   }
 
@@ -218,7 +222,7 @@ class Trace implements TrialObserver {
     const face = this.faces[this.tosses++] ?? null;
     if (face === null || face < sides) return face;
     throw new ArgumentError(
-      `faces[${this.tosses - 1}] is ${face}, but that toss has ${sides} sides: it can show 0 to ${sides - 1}.`,
+      `faces[${this.tosses - 1}] is ${face}, but that toss has ${sides} sides. Use a value from 0 to ${sides - 1}.`,
     );
   }
 
@@ -239,6 +243,6 @@ class Trace implements TrialObserver {
       receivedBy: null,
     };
     this.messages.push(message);
-    if (ticket !== 0) this.underWay.set(ticket, message);
+    if (ticket !== 0) this.inFlight.set(ticket, message);
   }
 }

@@ -1,12 +1,12 @@
 /**
- * The timers that are running: for each timer's event the ticket of its entry in the queue; 0 where it is not running.
- * A timer that was restarted or stopped leaves its old entry in the queue, with a ticket that is no longer valid.
+ * Maps each timer event to the ticket of its queue entry, or to 0 if the timer is not running. A restarted or canceled
+ * timer leaves a stale entry in the queue, which its ticket identifies.
  */
 export class Timers {
   private tickets = new Int32Array(64);
   private any = false;
 
-  /** Stops all, before a new trial. */
+  /** Cancels all timers. */
   clear(): void {
     if (this.any) this.tickets.fill(0);
     this.any = false;
@@ -23,19 +23,19 @@ export class Timers {
     this.any = true;
   }
 
-  /** Whether the entry with that ticket is the valid one; if so, the timer fires and stops. */
-  runsOut(timer: number, ticket: number): boolean {
+  /** Fires the timer and returns true, unless the ticket is stale. */
+  fire(timer: number, ticket: number): boolean {
     if (this.tickets[timer] !== ticket) return false;
     this.tickets[timer] = 0;
     return true;
   }
 
-  /** Stops every timer that `of` is true for. */
-  stop(of: (timer: number) => boolean): void {
-    for (let timer = 0; timer < this.tickets.length; timer++) if (of(timer)) this.tickets[timer] = 0;
+  /** Cancels every timer that matches. */
+  stop(matches: (timer: number) => boolean): void {
+    for (let timer = 0; timer < this.tickets.length; timer++) if (matches(timer)) this.tickets[timer] = 0;
   }
 
-  /** Gives the events of timers new numbers. */
+  /** Renumbers the timer events after the step cache was replaced. */
   renumber(renumbered: (timer: number) => number): void {
     const running = [...this.tickets.entries()].filter(([, ticket]) => ticket !== 0);
     this.tickets.fill(0);

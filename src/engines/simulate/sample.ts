@@ -3,64 +3,68 @@ import { checkSystem, type System } from '../../model/system.js';
 import { checkConfidence, type Estimate, wilson } from '../../stats/confidence-interval.js';
 import { type Measured, summarizeHistogram } from '../../stats/histogram.js';
 import { formatPrecisionWarning } from '../../stats/sample-size.js';
-import { checkInteger, checkOptionNames } from '../../util/argument-checks.js';
+import { checkInteger } from '../../util/argument-checks.js';
 import { drain } from '../../util/drain.js';
-import { resolveAliases } from '../../util/option-aliases.js';
-import { type JobResult, runWithWorkers, type Stretch, type TrialsDone } from '../batches/sync-driver.js';
+import type { TrialRange } from '../batches/batch-planner.js';
+import { type JobResult, runWithWorkers, type TrialsDone } from '../batches/sync-driver.js';
 import { areCountsEqual } from '../batches/worker-audit.js';
 import { warnInCell } from '../warn-in-cell.js';
-import { countOutcomes, OPTIONS, type SampleOptions, type SimulationCache } from './count-outcomes.js';
+import {
+  countOutcomes,
+  resolveSampleOptions,
+  type SampleOptions,
+  type SimulationCache,
+} from './count-outcomes.js';
 import { addCounts, type Counts } from './counts.js';
 import { formatCutOffWarning } from './cut-off-warning.js';
 import { addStage, planStage } from './precision-stages.js';
 import type { Seed } from './random-streams.js';
-import { RUN_OPTION_ALIASES, resolveRunLimits } from './run-limits.js';
+import { resolveRunLimits } from './run-limits.js';
 import { recordOrigin } from './sample-origin.js';
 import type { Tally } from './simulation.js';
 
 export { addCounts, type Counts, countOutcomes, type SampleOptions };
 
 /**
- * The result of `sample`: an estimate for each outcome, by its name, and how it was made.
+ * The result of `sample`: an estimate for each outcome by name, and the settings that produced it.
  *
- * `outcomes` holds the same estimates, as in the results of `run` and `solve`. It does not show where a sample is printed or
- * copied, so that nothing is there twice.
+ * `outcomes` holds the same estimates, to match the results of `run` and `solve`. It is not enumerable, so printing or
+ * copying a sample does not repeat them.
  */
 export type Sample<Outcome extends string = string> = { readonly [name in Outcome]: Estimate } & {
   readonly outcomes: { readonly [name in Outcome]: Estimate };
   /**
-   * Says that trials were cut off, which makes the rates doubtful, and what to do; or that `trials` were too few for
-   * `precision`; or why one thread ran instead of the requested `workers`; or that a handler depends on the order of
-   * object keys. Absent otherwise.
+   * Reports that trials were cut off, that `trials` was too low for `precision`, that the job fell back to one thread,
+   * or that a handler depends on the order of object keys. Absent otherwise.
    */
   readonly warning?: string;
   readonly trials: number;
   readonly seed: Seed;
   readonly point: number;
-  /** When the clock was stopped, in ms, and each trial judged; absent where trials went on to their end. */
+  /** The time in ms at which each trial was stopped and evaluated. Absent if trials ran to completion. */
   readonly until?: number;
-  /** Copies of messages, over all trials. */
+  /** Message counts, summed over all trials. */
   readonly traffic: Tally;
-  /** By name, what the system's `measures` come to. */
+  /** The statistics of each of the system's `measures`. */
   readonly measured: { readonly [name: string]: Measured };
   readonly violations: number;
   readonly unfinished: number;
 };
 
 /**
- * Runs a system many times and says how often each outcome came about.
+ * Runs a system many times and estimates the probability of each outcome.
  *
- * Each trial has random numbers of its own, found from (seed, point, trial): `run` with the same
- * three is exactly the run that was counted here.
+ * Each trial has its own random stream, derived from (seed, point, trial). Pass the same three values to `run` to
+ * replay it.
  *
- * @throws ArgumentError for an option that is unknown or out of range
- * @throws ProtocolError where a handler breaks a rule
+ * @throws ArgumentError if an option is unknown or out of range
+ * @throws ProtocolError if a handler breaks a rule
  * @example
  * const rounds = sample(paxosRound({ nodes: 5, loss: 0.2 }), { trials: 100_000, seed: 7 });
  * rounds.success.rate            // 0.746…
  * rounds.outcomes.success.rate   // 0.746…
  *
- * // Heartbeats have no end. How often is there a leader within 20 ms?
+ * // Heartbeats never stop. How often is there a leader within 20 ms?
  * const leading = role<{ leads: boolean }, { type: 'Alive' }>({
  *   start: () => [{ leads: false }, setTimer('beat', exponential(20))],
  *   timer: { beat: () => [{ leads: true }, broadcast({ type: 'Alive' }), setTimer('beat', 10)] },
@@ -77,8 +81,8 @@ export function sample<Outcome extends string>(
 }
 
 /**
- * {@link sample} in steps of a fraction of a second, so that a progress bar can be drawn in between, and the work be stopped and
- * resumed.
+ * Runs {@link sample} as a generator that yields several times per second, so that the caller can show progress, pause
+ * and resume.
  *
  * @throws ArgumentError as `sample` does, at the first step
  * @example
@@ -91,22 +95,21 @@ export function* sampleSteps<Outcome extends string>(
   options: SampleOptions = {},
 ): Generator<TrialsDone, Sample<Outcome>, undefined> {
   checkSystem('sample', system);
-  const given = resolveAliases('sample', options, RUN_OPTION_ALIASES);
-  checkOptionNames('sample', given, OPTIONS);
+  const given = resolveSampleOptions('sample', options, ['from', 'point']);
   const { point = 0 } = given;
-  const { result, warning } = yield* countSteps(() => system, [point], given);
+  const { result, warning } = yield* simulatePointSteps(() => system, [point], given);
   return buildSample(system, result[0] as Counts, given, warning);
 }
 
-/** Counts each point of a sweep; with `precision`, in stages, until it is precise enough. */
-export function* countSteps(
+/** Simulates each point. With `precision`, it adds stages until every point is precise enough. */
+export function* simulatePointSteps(
   systemAt: (point: number) => System,
   points: readonly number[],
   { trials, precision, confidence = 0.95, from = 0, workers = 1, ...options }: SampleOptions,
 ): Generator<TrialsDone, JobResult<Counts[]>, undefined> {
   checkConfidence(confidence);
   checkInteger('from', from, 0);
-  const asked = { precision, confidence, trials };
+  const target = { precision, confidence, trials };
   const begin = () => createRangeSimulator(systemAt, options);
   return yield* runWithWorkers(
     { begin, add: addCounts, isEqual: areCountsEqual },
@@ -114,12 +117,12 @@ export function* countSteps(
     function* (count) {
       const sums: Counts[] = [];
       for (;;) {
-        const stage = planStage(points, sums, from, asked);
+        const stage = planStage(points, sums, from, target);
         if (stage.length === 0) return sums;
-        const counting = count(stage);
-        let step = counting.next();
-        for (; !step.done; step = counting.next()) {
-          // A point may need more after this stage; those that are not in it are done.
+        const steps = count(stage);
+        let step = steps.next();
+        for (; !step.done; step = steps.next()) {
+          // With `precision`, only the points outside the current stage are known to be finished.
           const { stretches } = step.value;
           yield {
             ...step.value,
@@ -136,19 +139,19 @@ export function* countSteps(
 export function createRangeSimulator(
   systemAt: (point: number) => System,
   options: SampleOptions,
-): (range: Stretch) => Counts {
-  let learned: SimulationCache & { readonly point?: number } = {};
+): (range: TrialRange) => Counts {
+  let cache: SimulationCache & { readonly point?: number } = {};
   return ({ point, from, trials }) => {
-    const current = learned.point === point ? learned : { point };
+    const current = cache.point === point ? cache : { point };
     // A simulation that throws stops in the middle of a trial, and must not be reused.
-    learned = {};
+    cache = {};
     const counts = countOutcomes(systemAt(point), { ...options, point, from, trials }, current);
-    learned = current;
+    cache = current;
     return counts;
   };
 }
 
-/** The estimates that counts give; the options are those with which they were counted. */
+/** Builds a sample from its counts and the options that produced them. */
 export function buildSample<Outcome extends string>(
   system: System<Outcome>,
   counts: Counts,

@@ -17,76 +17,73 @@ import { certain, pointDistance, resolveEdgePoint } from './ziggurat.js';
 
 type Timer = Extract<NodeEvent, { event: 'timer' }>;
 
-/** With more events than this, tables that remember nothing are replaced: the faces of many tosses may have filled them. */
-const MOST_PASSING = 1 << 16;
+/** While caching is off, the step cache is replaced once it has this many events, which toss results can add. */
+const MAX_UNCACHED_EVENTS = 1 << 16;
 
-/** How a trial went. */
+/** Message counts. Each duplicate counts as a message. */
 export interface Tally {
-  /** Copies of messages that nodes sent to others, lost ones included. */
+  /** Messages sent to other nodes, including lost ones. */
   sent: number;
   lost: number;
-  /** Copies that arrived. */
+  /** Messages that arrived. */
   delivered: number;
 }
 
 export interface SimulationOptions {
   /** A trial with more events than this is cut off. */
   readonly maxEvents: number;
-  /** What is due later than this, in ms, does not happen any more. Default: all happens. */
+  /** Events later than this time, in ms, are not executed. Default: no limit. */
   readonly until?: number;
-  /** How many cells the tables may have before they start afresh. */
+  /** The size at which the step cache is cleared. */
   readonly maxCells: number;
 }
 
 /**
- * The discrete-event simulation of one system, a trial at a time. Everything random comes from the
- * stream that `trial` is given, in a fixed order: first which crashes there will be; then for each message,
- * whether it is duplicated; for each copy, whether it is lost, then its delay, which may outlast it; and the delay of a
- * timer, when it is set. A draw is made only where the result depends on it.
+ * A discrete-event simulation of one system, one trial at a time. Seeded results depend on the order of random draws:
+ * first the crashes; then, for each message, duplication; for each copy, loss and then delay; and a timer's delay when
+ * it is set. A draw is made only if the result depends on it.
  *
- * What happens in which order is written in docs/architecture.md, "The order of events".
+ * See "The order of events" in docs/architecture.md.
  */
 export class Simulation {
   readonly tally: Tally = { sent: 0, lost: 0, delivered: 0 };
-  /** Each node's local state, by its number in `tables`. */
+  /** Each node's local state, as its number in `cache`. */
   readonly now: Int32Array;
-  /** Whether the last trial was stopped at `until`, with more to come. */
+  /** Whether `until` stopped the last trial while events were pending. */
   stopped = false;
-  /** Called before new tables replace the old ones, while their numbers are still valid. */
-  beforeForgetting: () => void = () => {};
-  tables: StepCache;
-  /**
-   * False where steps seldom recur. Then the handlers are called each time, and a number in `now` says nothing in another trial.
-   */
-  remembers = true;
-  /** The number of the trial under way, or else of the next one. It selects the steps that are spot-checked. */
+  /** Called before the step cache is replaced, while its numbers are still valid. */
+  beforeCacheReset: () => void = () => {};
+  cache: StepCache;
+  /** False while caching is paused. The numbers in `now` are then not comparable between trials. */
+  isCaching = true;
+  /** The number of the current or next trial. It selects the steps that are spot-checked. */
   trialNumber = 0;
   /** The handlers that depended on key order in a spot-checked step. */
   readonly keyOrder = new Set<string>();
 
   private readonly system: System;
   private readonly options: SimulationOptions;
-  private readonly recurrence = new StepCachePolicy();
+  private readonly policy = new StepCachePolicy();
   private eventsBefore = 0;
   private readonly queue = new EventQueue();
   private readonly timers = new Timers();
-  /** Events that happen before anything else: the faces of tosses, and crashes that are due now. */
-  private readonly atOnce: number[] = [];
-  /** Crashes that count events: how many events each node has left; 0 where it has no such crash. */
+  /** Events that bypass the queue: toss results, and crashes that are due now. */
+  private readonly immediate: number[] = [];
+  /** For `afterEvents` crashes, the number of events that each node has left. Otherwise 0. */
   private readonly eventsLeft: Int32Array;
   private readonly crashesByCount: boolean;
   private readonly fresh: Int32Array;
   private readonly starts: Int32Array;
-  /** For nodes that crash: the number of the event, by node. */
+  /** The crash and recovery event of each node that can crash. */
   private readonly crashes: Int32Array;
   private readonly recoveries: Int32Array;
   private readonly lossOf: Float64Array | null;
   private readonly lastDue: Float64Array | null;
-  private readonly parted: ReturnType<typeof createPartitionTest>;
+  private readonly isPartitioned: ReturnType<typeof createPartitionTest>;
   private readonly step: typeof localStep;
-  private passing: UncachedSteps;
+  private uncached: UncachedSteps;
 
-  /** @param step takes a node's step; given by callers that know some of the results already */
+  /** @param step executes a step; callers that have their own cache replace it */
   constructor(system: System, options: SimulationOptions, step = localStep) {
     const { nodes, network, faults } = system;
     this.system = system;
@@ -97,48 +94,59 @@ export class Simulation {
     this.crashes = new Int32Array(nodes);
     this.recoveries = new Int32Array(nodes);
     this.step = step;
-    this.tables = new StepCache(system, options.maxCells, step);
-    this.passing = new UncachedSteps(system, this.tables, step);
-    this.numberStarts();
+    this.cache = new StepCache(system, options.maxCells, step);
+    this.uncached = new UncachedSteps(system, this.cache, step);
+    this.internStarts();
     this.lossOf = typeof network.loss === 'number' ? null : Float64Array.from(network.loss.flat());
     this.lastDue = network.fifo ? new Float64Array(nodes * nodes) : null;
-    this.parted = createPartitionTest(system);
+    this.isPartitioned = createPartitionTest(system);
     this.eventsLeft = new Int32Array(nodes);
     this.crashesByCount = faults.crash.some((crash) => 'afterEvents' in crash);
   }
 
-  /** Numbers the first states and events, and all faults, so that later only the protocol's own events are new. */
-  private numberStarts(): void {
+  /** Interns the initial states and the start, crash and recovery events. */
+  private internStarts(): void {
     for (let node = 0; node < this.system.nodes; node++) {
-      this.fresh[node] = this.tables.unstarted(node);
-      this.starts[node] = this.tables.event(node, { event: 'start' });
+      this.fresh[node] = this.cache.unstarted(node);
+      this.starts[node] = this.cache.event(node, { event: 'start' });
     }
     for (const { node } of this.system.faults.crash) {
-      this.crashes[node] = this.tables.event(node, { event: 'crash' });
-      this.recoveries[node] = this.tables.event(node, { event: 'recover' });
+      this.crashes[node] = this.cache.event(node, { event: 'crash' });
+      this.recoveries[node] = this.cache.event(node, { event: 'recover' });
     }
   }
 
   /**
-   * Runs one trial to its end, leaving the nodes in `now`, and adds to `tally`.
+   * Runs one trial, leaves the final states in `now`, and updates `tally`.
    *
-   * @returns whether it came to an end, or to `until`; false where it was cut off after too many events
+   * @returns false if the trial was cut off at the event limit
    */
-  trial(stream: StreamState, watch: TrialObserver | null = null): boolean {
+  trial(stream: StreamState, observer: TrialObserver | null = null): boolean {
     this.stopped = false;
-    this.remembers = this.recurrence.begins(this.eventsBefore);
+    this.isCaching = this.policy.beginTrial(this.eventsBefore);
     this.queue.clear();
     this.timers.clear();
-    if (!this.remembers) {
-      if (this.tables.events.length > MOST_PASSING) this.startAfresh(0);
-      this.passing.beginTrial();
+    if (!this.isCaching) {
+      if (this.cache.events.length > MAX_UNCACHED_EVENTS) this.replaceCache(0);
+      this.uncached.beginTrial();
     }
     this.scheduleCrashes(stream);
-    // The generator lives in local variables: alea's step is a multiplication and two additions,
-    // which a function call with its state in an object would more than double.
+    // The generator is inlined: a step of alea is a multiplication and two additions, and a call that keeps the state
+    // in an object would more than double its cost.
     let { s0, s1, s2, c } = stream;
     const { network, nodes } = this.system;
-    const { queue, now, fresh, lossOf, lastDue, parted, starts, atOnce, eventsLeft, crashesByCount } = this;
+    const {
+      queue,
+      now,
+      fresh,
+      lossOf,
+      lastDue,
+      isPartitioned,
+      starts,
+      immediate,
+      eventsLeft,
+      crashesByCount,
+    } = this;
     const { duplication, delay, lifetime } = network;
     const uniformLoss = typeof network.loss === 'number' ? network.loss : 0;
     const law =
@@ -153,13 +161,13 @@ export class Simulation {
             ? delay.least
             : 0;
     const tail = delay.law === 'pareto' ? 1 / delay.shape : 0;
-    let { tables, passing } = this;
-    // The tables' arrays, in local variables too: looked up again only after the tables have grown.
-    let { memo, row, column, next, effects, effectsFrom, to: toOf } = tables;
+    let { cache, uncached } = this;
+    // The cache's arrays are held in locals too, and reloaded whenever they may have grown.
+    let { memo, row, column, next, effects, effectsFrom, to: toOf } = cache;
     let sent = 0;
     let lost = 0;
     let delivered = 0;
-    let eventsToGo = this.options.maxEvents;
+    let eventBudget = this.options.maxEvents;
     const { until = Infinity } = this.options;
 
     for (let node = 0; node < nodes; node++) now[node] = fresh[node] as number;
@@ -170,10 +178,10 @@ export class Simulation {
     let event: number;
     let ticket = 0;
     for (;;) {
-      // What happens next: what happens at once, a start, or what is due first.
+      // Immediate events come first, then the starts, then the queue.
       let message = false;
-      if (atOnce.length > 0) {
-        event = atOnce.shift() as number;
+      if (immediate.length > 0) {
+        event = immediate.shift() as number;
         ticket = 0;
       } else if (started < nodes) {
         event = starts[started++] as number;
@@ -188,41 +196,41 @@ export class Simulation {
         message = event >= 0;
         if (!message) event = ~event;
       }
-      if (!message && !this.stillHappens(event, ticket, clock)) continue;
+      if (!message && !this.prepareEvent(event, ticket, clock)) continue;
       if (clock > until) {
         this.stopped = true;
         break;
       }
-      if (eventsToGo-- === 0) break;
+      if (eventBudget-- === 0) break;
 
       const node = toOf[event] as number;
       const local = now[node] as number;
-      if (watch !== null) {
-        if (watch.happens !== undefined) {
+      if (observer !== null) {
+        if (observer.happens !== undefined) {
           Object.assign(stream, { s0, s1, s2, c });
-          const happens = watch.happens(tables.events[event] as NodeEvent, node, stream);
+          const happens = observer.happens(cache.events[event] as NodeEvent, node, stream);
           ({ s0, s1, s2, c } = stream);
           if (!happens) {
-            eventsToGo++;
+            eventBudget++;
             lost++;
             continue;
           }
         }
-        watch.step(clock, node, tables.events[event] as NodeEvent, tables.locals[local] as Local, ticket);
+        observer.step(clock, node, cache.events[event] as NodeEvent, cache.locals[local] as Local, ticket);
       }
       if (message) delivered++;
       let result: number;
-      if (!this.remembers) {
-        result = passing.take(node, local, event, this.selectSpotCheck(eventsToGo));
-        ({ next, effects, effectsFrom, to: toOf } = tables);
+      if (!this.isCaching) {
+        result = uncached.take(node, local, event, this.selectSpotCheck(eventBudget));
+        ({ next, effects, effectsFrom, to: toOf } = cache);
       } else {
         result = memo[(row[local] as number) + (column[event] as number)] as number;
         if (result < 0) {
-          result = this.learn(node, event, eventsToGo);
-          ({ tables, passing } = this);
-          ({ memo, row, column, next, effects, effectsFrom, to: toOf } = tables);
+          result = this.handleMiss(node, event, eventBudget);
+          ({ cache, uncached } = this);
+          ({ memo, row, column, next, effects, effectsFrom, to: toOf } = cache);
         }
-        if (tables.keyOrder !== null) this.reportKeyOrder(result, eventsToGo);
+        if (cache.keyOrder !== null) this.reportKeyOrder(result, eventBudget);
       }
       now[node] = next[result] as number;
 
@@ -231,7 +239,7 @@ export class Simulation {
       for (let j = begin; j < end; j++) {
         const effect = effects[j] as number;
         if (effect < 0) {
-          const special = tables.specials[~effect];
+          const special = cache.specials[~effect];
           if (special === undefined) throw new Error('unreachable: an effect without an entry');
           if (special.action === 'toss') {
             const { chance } = special;
@@ -243,10 +251,10 @@ export class Simulation {
               c = x | 0;
               s2 = x - c;
               face = chance === undefined ? Math.floor(s2 * special.sides) : s2 < chance ? 1 : 0;
-              if (watch !== null) face = watch.face(special.sides) ?? face;
+              if (observer !== null) face = observer.face(special.sides) ?? face;
             }
-            atOnce.push(tables.face(special, face));
-            ({ memo, row, column, to: toOf } = tables);
+            immediate.push(cache.face(special, face));
+            ({ memo, row, column, to: toOf } = cache);
           } else if (special.action === 'setRandomTimer') {
             const { timer, delay } = special;
             stream.s0 = s0;
@@ -255,8 +263,8 @@ export class Simulation {
             stream.c = c;
             let runs = drawDelay(delay, stream);
             ({ s0, s1, s2, c } = stream);
-            if (watch !== null) {
-              runs = watch.randomTimer?.(node, (tables.events[timer] as Timer).name, delay) ?? runs;
+            if (observer !== null) {
+              runs = observer.randomTimer?.(node, (cache.events[timer] as Timer).name, delay) ?? runs;
             }
             this.timers.set(timer, queue.add(clock + runs, ~timer));
           } else {
@@ -280,20 +288,21 @@ export class Simulation {
         for (; copies > 0; copies--) {
           sent++;
           const loss = lossOf === null ? uniformLoss : (lossOf[node * nodes + to] as number);
-          let gone = loss >= 1;
+          let isLost = loss >= 1;
           if (loss > 0 && loss < 1) {
             const x = 2091639 * s0 + c * UNIT;
             s0 = s1;
             s1 = s2;
             c = x | 0;
             s2 = x - c;
-            gone = s2 < loss;
+            isLost = s2 < loss;
           }
-          if (watch !== null) gone = watch.fate() ?? gone;
-          if (parted?.(node, to, clock)) gone = true;
-          if (gone) {
+          if (observer !== null) isLost = observer.fate() ?? isLost;
+          if (isPartitioned?.(node, to, clock)) isLost = true;
+          if (isLost) {
             lost++;
-            if (watch !== null) watch.copy(clock, node, to, tables.events[effect] as NodeEvent, 0, j - begin);
+            if (observer !== null)
+              observer.copy(clock, node, to, cache.events[effect] as NodeEvent, 0, j - begin);
             continue;
           }
           let due = clock + shift;
@@ -307,7 +316,7 @@ export class Simulation {
             let random: number;
             if (law === 2) random = scale * s2;
             else {
-              // Exponential, and Pareto, whose logarithm is exponential: see exponential.ts.
+              // Exponential, and Pareto, whose logarithm is exponential: see ziggurat.ts.
               let bits = s2 * 4294967296;
               let drawn = (pointDistance[bits & 255] as number) * (bits >>> 8);
               while (bits >>> 8 >= (certain[bits & 255] as number)) {
@@ -333,7 +342,8 @@ export class Simulation {
           }
           if (travel > lifetime) {
             lost++;
-            if (watch !== null) watch.copy(clock, node, to, tables.events[effect] as NodeEvent, 0, j - begin);
+            if (observer !== null)
+              observer.copy(clock, node, to, cache.events[effect] as NodeEvent, 0, j - begin);
             continue;
           }
           if (lastDue !== null) {
@@ -341,56 +351,56 @@ export class Simulation {
             due = Math.max(due, lastDue[link] as number);
             lastDue[link] = due;
           }
-          const number = queue.add(due, this.remembers ? effect : passing.post(effect, j - begin));
-          if (watch !== null)
-            watch.copy(clock, node, to, tables.events[effect] as NodeEvent, number, j - begin);
+          const number = queue.add(due, this.isCaching ? effect : uncached.post(effect, j - begin));
+          if (observer !== null)
+            observer.copy(clock, node, to, cache.events[effect] as NodeEvent, number, j - begin);
         }
       }
       if (crashesByCount && (eventsLeft[node] as number) > 0) {
         eventsLeft[node] = (eventsLeft[node] as number) - 1;
-        if (eventsLeft[node] === 0) atOnce.unshift(this.crashes[node] as number);
+        if (eventsLeft[node] === 0) immediate.unshift(this.crashes[node] as number);
       }
     }
-    if (atOnce.length > 0) atOnce.length = 0;
-    this.eventsBefore += this.options.maxEvents - eventsToGo;
+    if (immediate.length > 0) immediate.length = 0;
+    this.eventsBefore += this.options.maxEvents - eventBudget;
     this.trialNumber++;
     this.tally.sent += sent;
     this.tally.lost += lost;
     this.tally.delivered += delivered;
-    return eventsToGo >= 0;
+    return eventBudget >= 0;
   }
 
-  /** Takes a step that is not known yet; returns the number of its result. New tables may have replaced the old ones. */
-  private learn(node: number, event: number, eventsToGo: number): number {
-    this.remembers = this.recurrence.isLikely(this.eventsBefore + this.options.maxEvents - eventsToGo);
-    // What was learned in vain would only make the tables larger.
-    const number = this.tables.full || !this.remembers ? this.startAfresh(event) : event;
+  /** Handles a cache miss, and returns the number of the result. It may replace the cache. */
+  private handleMiss(node: number, event: number, eventBudget: number): number {
+    this.isCaching = this.policy.recordMiss(this.eventsBefore + this.options.maxEvents - eventBudget);
+    // When caching pauses, its entries would only waste memory.
+    const number = this.cache.full || !this.isCaching ? this.replaceCache(event) : event;
     const local = this.now[node] as number;
-    return this.remembers
-      ? this.tables.fill(node, local, number)
-      : this.passing.take(node, local, number, this.selectSpotCheck(eventsToGo));
+    return this.isCaching
+      ? this.cache.fill(node, local, number)
+      : this.uncached.take(node, local, number, this.selectSpotCheck(eventBudget));
   }
 
   /** Where the findings of the current step go; null if it is not spot-checked. */
-  private selectSpotCheck(eventsToGo: number): Set<string> | null {
-    return isSpotChecked(this.trialNumber, this.options.maxEvents - eventsToGo) ? this.keyOrder : null;
+  private selectSpotCheck(eventBudget: number): Set<string> | null {
+    return isSpotChecked(this.trialNumber, this.options.maxEvents - eventBudget) ? this.keyOrder : null;
   }
 
   /** Reports a cached step only where an uncached one would be checked: which steps are cached differs between workers. */
-  private reportKeyOrder(result: number, eventsToGo: number): void {
-    const found = this.selectSpotCheck(eventsToGo);
-    if (found !== null) for (const handler of this.tables.keyOrder?.get(result) ?? []) found.add(handler);
+  private reportKeyOrder(result: number, eventBudget: number): void {
+    const found = this.selectSpotCheck(eventBudget);
+    if (found !== null) for (const handler of this.cache.keyOrder?.get(result) ?? []) found.add(handler);
   }
 
-  /** The nodes as the last trial left them, for users' functions, which may not change them. */
+  /** Returns the final local states, frozen so that users' functions cannot modify them. */
   locals(): Local[] {
     return Array.from(this.now, (number) => {
-      const local = this.tables.locals[number] as Local;
+      const local = this.cache.locals[number] as Local;
       return { ...local, state: freezeCanonical(local.state, 'a state') };
     });
   }
 
-  /** Sets the crashes of a new trial. Those at time 0 come before the node's start. */
+  /** Schedules the crashes of a trial. A crash at time 0 precedes the node's start. */
   private scheduleCrashes(stream: StreamState): void {
     if (this.crashesByCount) this.eventsLeft.fill(0);
     for (const crash of this.system.faults.crash) {
@@ -398,21 +408,21 @@ export class Simulation {
       if (chance === 0 || (chance < 1 && drawFrom(stream) >= chance)) continue;
       const event = this.crashes[crash.node] as number;
       const when = 'at' in crash ? crash.at : crash.afterEvents;
-      if (when === 0) this.atOnce.push(event);
+      if (when === 0) this.immediate.push(event);
       else if ('at' in crash) this.queue.add(crash.at, ~event);
       else this.eventsLeft[crash.node] = when;
     }
   }
 
-  /** Whether an event that is not a message takes place after all; a crash stops the node's timers. */
-  private stillHappens(event: number, ticket: number, clock: number): boolean {
-    const what = (this.tables.events[event] as NodeEvent).event;
+  /** Applies the side effects of an event other than a message. Returns false for a stale timer. */
+  private prepareEvent(event: number, ticket: number, clock: number): boolean {
+    const what = (this.cache.events[event] as NodeEvent).event;
     if (what === 'timer') {
-      return this.timers.runsOut(event, ticket);
+      return this.timers.fire(event, ticket);
     }
     if (what === 'crash') {
-      const node = this.tables.to[event] as number;
-      this.timers.stop((timer) => this.tables.to[timer] === node);
+      const node = this.cache.to[event] as number;
+      this.timers.stop((timer) => this.cache.to[timer] === node);
       this.eventsLeft[node] = 0;
       const after = this.system.faults.crash.find((crash) => crash.node === node)?.recoverAfter;
       if (after !== undefined) this.queue.add(clock + after, ~(this.recoveries[node] as number));
@@ -421,29 +431,29 @@ export class Simulation {
   }
 
   /**
-   * Replaces tables that have grown too large by new ones, which know only what is still alive: a
-   * protocol that never repeats itself (a counter, a log) is simulated in bounded memory so.
+   * Replaces the step cache with one that holds only the live states and events. This bounds the memory of a protocol
+   * that never repeats a state.
    *
    * @returns the new number of `event`
    */
-  private startAfresh(event: number): number {
-    this.beforeForgetting();
-    const old = this.tables;
-    const tables = old.successor();
+  private replaceCache(event: number): number {
+    this.beforeCacheReset();
+    const old = this.cache;
+    const cache = old.successor();
     const renumbered = (number: number): number =>
-      tables.event(old.to[number] as number, old.events[number] as NodeEvent);
-    this.tables = tables;
-    this.passing = new UncachedSteps(this.system, tables, this.step);
-    this.numberStarts();
+      cache.event(old.to[number] as number, old.events[number] as NodeEvent);
+    this.cache = cache;
+    this.uncached = new UncachedSteps(this.system, cache, this.step);
+    this.internStarts();
     for (let node = 0; node < this.system.nodes; node++) {
-      this.now[node] = tables.local(node, old.locals[this.now[node] as number] as Local);
+      this.now[node] = cache.local(node, old.locals[this.now[node] as number] as Local);
     }
     const { item, head, end } = this.queue;
     for (let i = head; i < end; i++) {
       const entry = item[i] as number;
       item[i] = entry >= 0 ? renumbered(entry) : ~renumbered(~entry);
     }
-    for (const [i, entry] of this.atOnce.entries()) this.atOnce[i] = renumbered(entry);
+    for (const [i, entry] of this.immediate.entries()) this.immediate[i] = renumbered(entry);
     this.timers.renumber(renumbered);
     return renumbered(event);
   }

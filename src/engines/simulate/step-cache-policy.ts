@@ -1,41 +1,40 @@
-/** Whether steps recur is decided after so many new ones, and then after twice as many each time. */
-const FIRST_LOOK = 1024;
+/** The hit rate is first reviewed after this many misses. The interval then doubles each time. */
+const FIRST_REVIEW = 1024;
 
 /**
- * Decides whether it pays to remember the steps of a simulation. Most protocols repeat their steps, so the more are
- * remembered, the fewer are new. But terms, logical clocks and logs keep growing: to remember such steps takes longer
- * than to call the handlers. So where many steps are new, and hardly fewer than before, none are remembered for a
- * while. Then it tries again, since with many nodes it takes long until most steps are known.
+ * Decides whether caching steps is worthwhile. In most protocols steps repeat, and the miss rate falls. With growing
+ * terms, logical clocks or logs they do not, and caching is slower than calling the handlers. If the miss rate is high
+ * and barely falling, caching pauses. It is retried later, because a system with many nodes takes long to warm up.
  */
 export class StepCachePolicy {
-  /** The present period: the event at which it began, how many steps were new since, and how many end it. */
+  /** The current period: its first event, its misses so far, and the number of misses that ends it. */
   private from = 0;
   private misses = 0;
-  private enough = FIRST_LOOK;
-  /** The share of new steps in the last period. */
-  private share = 1;
-  /** The length of the next pause, in lengths of the period before it. */
+  private missLimit = FIRST_REVIEW;
+  /** The miss rate of the previous period. */
+  private missRate = 1;
+  /** The length of the next pause, as a multiple of the preceding period. */
   private pause = 32;
 
-  /** Called before each trial, with the number of events so far: whether to remember, as no pause is under way. */
-  begins(events: number): boolean {
+  /** Returns whether to cache in the next trial. `events` is the total number of events so far. */
+  beginTrial(events: number): boolean {
     if (events < this.from) return false;
     // A pause ends in the middle of a trial, but the period after it begins with the next one.
     if (this.misses === 0) this.from = events;
     return true;
   }
 
-  /** Called for each new step, with the number of events so far: whether to go on remembering. */
-  isLikely(events: number): boolean {
-    if (++this.misses < this.enough) return true;
+  /** Records a miss, and returns whether to keep caching. */
+  recordMiss(events: number): boolean {
+    if (++this.misses < this.missLimit) return true;
     const length = events - this.from;
-    const share = this.misses / length;
-    const isLikely = share < 1 / 4 || share < 0.85 * this.share;
-    this.share = share;
+    const missRate = this.misses / length;
+    const isWorthwhile = missRate < 1 / 4 || missRate < 0.85 * this.missRate;
+    this.missRate = missRate;
     this.misses = 0;
-    this.enough = isLikely ? 2 * this.enough : FIRST_LOOK;
-    this.from = isLikely ? events : events + this.pause * length;
-    if (!isLikely) this.pause *= 4;
-    return isLikely;
+    this.missLimit = isWorthwhile ? 2 * this.missLimit : FIRST_REVIEW;
+    this.from = isWorthwhile ? events : events + this.pause * length;
+    if (!isWorthwhile) this.pause *= 4;
+    return isWorthwhile;
   }
 }

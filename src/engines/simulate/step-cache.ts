@@ -4,7 +4,7 @@ import type { RandomDelay } from '../../model/network.js';
 import { serializeDelay } from '../../model/parse-delay.js';
 import type { System } from '../../model/system.js';
 
-/** An effect that is not a message, in numbers. */
+/** An effect other than sending, with its events interned. */
 export type LocalEffect =
   | { readonly action: 'setTimer'; readonly timer: number; readonly delay: number }
   | { readonly action: 'setRandomTimer'; readonly timer: number; readonly delay: RandomDelay }
@@ -16,22 +16,21 @@ export type LocalEffect =
       readonly sides: number;
       /** The probability that a flip shows 1; undefined for a toss with equally likely sides. */
       readonly chance: number | undefined;
-      /** The numbers of the events, for the faces that came up so far. */
+      /** The event number of each result that has occurred so far. */
       readonly faces: Map<number, number>;
     };
 
 /**
- * A system's local behaviour in integers: every local state and every event seen so far has a number, and from the
- * second time on the result of an event is looked up. A handler runs once for each distinct (node, state, event);
- * everything else is integer work.
+ * Memoizes a system's steps. Local states and events are interned as integers, and a handler runs once for each
+ * distinct (node, state, event).
  *
- * The simulation's loop reads the typed arrays directly:
+ * The simulation loop reads the typed arrays directly:
  *
- * - `memo[row[local] + column[event]]` is the number of a result, or −1 where it is not known yet; a row
- *   is as wide as the node has events, so that a leader's many do not widen those of its followers
- * - `next[result]` is the local state after it
- * - `effects[effectsFrom[result]]` up to `effects[effectsFrom[result + 1]]` are its effects: the
- *   number of a message's event to send, or `~i` for `specials[i]`
+ * - `memo[row[local] + column[event]]` is the number of a result, or −1 for a miss. Row width is per node, so a
+ *   leader's many events do not widen its followers' rows.
+ * - `next[result]` is the local state after the step.
+ * - `effects[effectsFrom[result]]` up to `effects[effectsFrom[result + 1]]` are its effects: the event number of a
+ *   message to send, or `~i` for `specials[i]`.
  */
 export class StepCache {
   readonly locals: Local[] = [];
@@ -41,7 +40,7 @@ export class StepCache {
 
   /** The node that an event happens to. */
   to: Int32Array = new Int32Array(64);
-  /** An event's place among those of its node. */
+  /** The index of an event among those of its node. */
   column: Int32Array = new Int32Array(64);
   /** Where a local state's row begins in `memo`. */
   row: Int32Array = new Int32Array(64);
@@ -53,12 +52,12 @@ export class StepCache {
   keyOrder: Map<number, readonly string[]> | null = null;
 
   private readonly system: System;
-  private readonly mostCells: number;
+  private readonly maxCells: number;
   private readonly step: typeof localStep;
   private readonly localNumbers = new Map<string, number>();
   private readonly eventNumbers = new Map<string, number>();
   private readonly specialNumbers = new Map<string, number>();
-  /** For each node: how many events it has had, how wide its rows are, and its local states. */
+  /** Each node's column count, row width and local states. */
   private readonly columns: Int32Array;
   private readonly widths: Int32Array;
   private readonly localsOf: readonly number[][];
@@ -68,32 +67,30 @@ export class StepCache {
   private end = 0;
 
   /**
-   * @param mostCells how large `memo` may grow before {@link full} says so
-   * @param step takes a node's step; given by callers that know some of the results already
+   * @param maxCells the size of `memo` at which {@link full} becomes true
+   * @param step executes a step; callers that have their own cache replace it
    */
-  constructor(system: System, mostCells: number, step = localStep) {
+  constructor(system: System, maxCells: number, step = localStep) {
     this.step = step;
     this.system = system;
-    this.mostCells = mostCells;
-    // Column 0 stays unknown: it is the column of all messages that are not remembered.
+    this.maxCells = maxCells;
+    // Column 0 is shared by all uncached messages, and always misses.
     this.columns = new Int32Array(system.nodes).fill(1);
     this.widths = new Int32Array(system.nodes).fill(4);
     this.localsOf = Array.from({ length: system.nodes }, () => []);
   }
 
-  /** Whether new tables should replace these, so that memory stays bounded. */
+  /** Whether the cache has reached its size limit and should be replaced. */
   get full(): boolean {
-    return (
-      this.cells > this.mostCells || this.results > this.mostCells || this.events.length > this.mostCells
-    );
+    return this.cells > this.maxCells || this.results > this.maxCells || this.events.length > this.maxCells;
   }
 
-  /** New, empty tables. */
+  /** Returns an empty cache with the same settings. */
   successor(): StepCache {
-    return new StepCache(this.system, this.mostCells, this.step);
+    return new StepCache(this.system, this.maxCells, this.step);
   }
 
-  /** The number of a node's local state. */
+  /** Interns a node's local state. */
   local(node: number, local: Local): number {
     const { state, decisions, up, started } = local;
     const key = `${node}:${up}:${started}:${JSON.stringify(decisions)}${JSON.stringify(state)}`;
@@ -105,27 +102,27 @@ export class StepCache {
     return number;
   }
 
-  /** For each node its local states, in the order in which they were found. */
+  /** Lists each node's local states in order of discovery. */
   statesByNode(): Local[][] {
     return this.localsOf.map((numbers) => numbers.map((number) => this.locals[number] as Local));
   }
 
-  /** The local state that a node is in before its start. */
+  /** Interns the state of a node that has not started. */
   unstarted(node: number): number {
     return this.local(node, UNSTARTED);
   }
 
-  /** A new number for a local state, whatever it is. */
+  /** Allocates a number for a local state without interning it. */
   newLocal(node: number, local: Local): number {
     const number = this.locals.length;
     this.locals.push(local);
     this.localsOf[node]?.push(number);
-    if (number >= this.row.length) this.row = grown(this.row, number * 2, 0);
+    if (number >= this.row.length) this.row = grow(this.row, number * 2, 0);
     this.row[number] = this.newRow(this.widths[node] as number);
     return number;
   }
 
-  /** The number of an event at a node. */
+  /** Interns an event at a node. */
   event(node: number, event: NodeEvent): number {
     const key = `${node}:${JSON.stringify(event)}`;
     let number = this.eventNumbers.get(key);
@@ -140,30 +137,30 @@ export class StepCache {
     return number;
   }
 
-  /** A new number for an event, whatever it is. Without a column of its own it is passing: no result is remembered for it. */
+  /** Allocates a number for an event without interning it. It has no column, so its results are not cached. */
   newEvent(node: number, event: NodeEvent): number {
     const number = this.events.length;
     this.events.push(event);
     if (number >= this.to.length) {
-      this.to = grown(this.to, number * 2, 0);
-      this.column = grown(this.column, number * 2, 0);
+      this.to = grow(this.to, number * 2, 0);
+      this.column = grow(this.column, number * 2, 0);
     }
     this.to[number] = node;
     return number;
   }
 
-  isPassing(event: number): boolean {
+  isUncached(event: number): boolean {
     return this.column[event] === 0;
   }
 
-  /** The number of the event that a toss's face is. */
+  /** Interns the event that delivers a toss result. */
   face({ node, name, faces }: Extract<LocalEffect, { action: 'toss' }>, face: number): number {
     const event = faces.get(face) ?? this.event(node, { event: 'toss', name, face });
     faces.set(face, event);
     return event;
   }
 
-  /** Works out what a local state does on an event, remembers it, and returns the number of the result. */
+  /** Executes a step, caches it, and returns the number of its result. */
   fill(node: number, local: number, event: number): number {
     const before = this.locals[local] as Local;
     const step = this.step(this.system, node, before, this.events[event] as NodeEvent);
@@ -191,19 +188,16 @@ export class StepCache {
 
   /** @param effect the number of a message's event, or `~i` for `specials[i]` */
   addEffect(effect: number): void {
-    if (this.end === this.effects.length) this.effects = grown(this.effects, this.end * 2, 0);
+    if (this.end === this.effects.length) this.effects = grow(this.effects, this.end * 2, 0);
     this.effects[this.end++] = effect;
   }
 
-  /**
-   * Ends the next result with the local state that comes of it, and returns its number. The one after it has the same number,
-   * unless it is remembered.
-   */
+  /** Completes the open result and returns its number. Unless `fill` caches it, the next result overwrites it. */
   closeResult(after: number): number {
     const result = this.results;
     if (result + 2 > this.effectsFrom.length) {
-      this.next = grown(this.next, result * 2, 0);
-      this.effectsFrom = grown(this.effectsFrom, result * 2 + 1, 0);
+      this.next = grow(this.next, result * 2, 0);
+      this.effectsFrom = grow(this.effectsFrom, result * 2 + 1, 0);
     }
     this.next[result] = after;
     this.effectsFrom[result + 1] = this.end;
@@ -211,7 +205,7 @@ export class StepCache {
   }
 
   private special(node: number, effect: Exclude<Effect, { readonly action: 'send' }>): number {
-    const key = `${node}:${effect.action}:${detailsOf(effect)}:${effect.name}`;
+    const key = `${node}:${effect.action}:${formatDetails(effect)}:${effect.name}`;
     let number = this.specialNumbers.get(key);
     if (number === undefined) {
       const special = this.newSpecial(node, effect);
@@ -235,11 +229,11 @@ export class StepCache {
       : { action: 'setRandomTimer', timer, delay };
   }
 
-  /** Makes room for an empty row; returns where it begins. */
+  /** Allocates an empty row and returns its offset. */
   private newRow(width: number): number {
     const row = this.cells;
     this.cells += width;
-    while (this.cells > this.memo.length) this.memo = grown(this.memo, this.memo.length * 2, -1);
+    while (this.cells > this.memo.length) this.memo = grow(this.memo, this.memo.length * 2, -1);
     return row;
   }
 
@@ -259,14 +253,14 @@ export class StepCache {
   }
 }
 
-/** The details that tell apart two effects with the same action and name. */
-function detailsOf(effect: Exclude<Effect, { readonly action: 'send' }>): string {
+/** Formats what distinguishes two effects with the same action and name. */
+function formatDetails(effect: Exclude<Effect, { readonly action: 'send' }>): string {
   if (effect.action === 'cancelTimer') return ':';
   if (effect.action === 'toss') return `${effect.sides}:${effect.chance ?? ''}`;
   return `${typeof effect.delay === 'number' ? effect.delay : serializeDelay(effect.delay)}:`;
 }
 
-function grown(from: Int32Array, length: number, empty: number): Int32Array {
+function grow(from: Int32Array, length: number, empty: number): Int32Array {
   const to = new Int32Array(length).fill(empty, from.length);
   to.set(from);
   return to;

@@ -4,31 +4,32 @@ import { checkNumber, checkOptionNames, formatValue } from '../../util/argument-
 import { markAsCache } from '../../util/cache-marker.js';
 import { drain } from '../../util/drain.js';
 import { ArgumentError } from '../../util/errors.js';
-import { resolveAliases } from '../../util/option-aliases.js';
+import { resolveSampleOptions } from './count-outcomes.js';
 import type { Seed } from './random-streams.js';
-import { RUN_OPTION_ALIASES } from './run-limits.js';
-import { buildSample, type Counts, countSteps, type Sample, type SampleOptions } from './sample.js';
+import { buildSample, type Counts, type Sample, type SampleOptions, simulatePointSteps } from './sample.js';
 
-/** Builds a system from parameters: an experiment, or any function of one's own. */
+/** A function that builds a system from parameters, such as an experiment. */
 // biome-ignore lint/suspicious/noExplicitAny: each builder names its own parameters
 export type Build<Outcome extends string = string> = (parameters: any) => System<Outcome>;
 
-/** For each parameter one value, or the list of values it takes. */
+/** A parameter grid: one value or a list of values for each parameter. */
 export type Grid = { readonly [name: string]: number | string | readonly (number | string)[] };
 
 export interface SweepPoint<Outcome extends string = string> {
-  /** All parameters of the grid, with the values they have here. */
+  /** The value of every grid parameter at this point. */
   readonly parameters: Parameters;
   readonly sample: Sample<Outcome>;
-  /** The exact probabilities, where a formula gives them; none with `until`, as formulas are about whole runs. */
+  /**
+   * The exact probabilities, if a closed form exists. Empty with `until`, because closed forms describe complete runs.
+   */
   readonly exact: { readonly [name in Outcome]?: number };
 }
 
-/** A sample at each point of a grid. */
+/** The result of `sweep`: a sample at each point of a grid. */
 export interface Sweep<Outcome extends string = string> {
   /**
-   * Says that a handler depends on key order, why one thread ran instead of the requested `workers`, or what was amiss in a loaded
-   * file. Each point's sample has its own warning about its trials.
+   * Reports a handler that depends on key order, a fallback to one thread, or a problem in a loaded file. Warnings
+   * about trials are on each point's sample.
    */
   readonly warning?: string;
   /** The name of the system. */
@@ -38,25 +39,25 @@ export interface Sweep<Outcome extends string = string> {
   readonly outcomes: readonly Outcome[];
   /** In the order of the grid; its last parameter varies fastest. */
   readonly points: readonly SweepPoint<Outcome>[];
-  /** At each point; with `precision`, the most that any point took. */
+  /** The number of trials per point. With `precision`, the largest number that any point needed. */
   readonly trials: number;
   readonly seed: Seed;
-  /** When the clock was stopped, in ms, and each trial judged; absent where trials went on to their end. */
+  /** The time in ms at which each trial was stopped and evaluated. Absent if trials ran to completion. */
   readonly until?: number;
-  /** The exact probabilities between the points too, so that a figure can draw the curve through them. */
+  /** Computes the exact probabilities for any parameters, so that a figure can draw a curve between the points. */
   readonly exactAt?: (parameters: Parameters) => { readonly [name in Outcome]?: number };
-  /** The system that was sampled, so that a figure can solve it. */
+  /** Builds the sampled system for any parameters, so that a figure can solve it. */
   readonly systemAt?: (parameters: Parameters) => System<Outcome>;
 }
 
 export type SweepOptions = Omit<SampleOptions, 'from' | 'point'>;
 
 /**
- * Samples a system at every point of a grid.
+ * Samples a system at every point of a parameter grid.
  *
  * @param build an experiment such as `paxosRound`, or a function from parameters to a system
- * @param grid for each parameter its value, or the list of values it takes
- * @throws ArgumentError for an empty grid, or what `build` or `sample` refuse
+ * @param grid one value or a list of values for each parameter
+ * @throws ArgumentError if a list in the grid is empty, or if `build` or `sample` rejects its arguments
  * @example
  * const swept = sweep(paxosRound, { nodes: [3, 5], loss: [0, 0.1, 0.2] }, { trials: 2_000, seed: 6 });
  * swept.points.length                 // 6
@@ -70,14 +71,14 @@ export function sweep<Outcome extends string>(
   return drain(sweepSteps(build, grid, options));
 }
 
-/** How far a sweep is. */
+/** The progress of a sweep: `done` points out of `of`. */
 export interface SweepProgress {
   readonly done: number;
   readonly of: number;
 }
 
 /**
- * {@link sweep} a point at a time, so that a progress bar can be drawn in between.
+ * Runs {@link sweep} as a generator that yields after each point, so that the caller can show progress.
  *
  * @throws ArgumentError as `sweep` does, at the first step
  * @example
@@ -94,12 +95,9 @@ export function* sweepSteps<Outcome extends string>(
       `sweep takes an experiment, such as paxosRound, or a function from parameters to a system, but was given ${formatValue(build)}.`,
     );
   }
-  const given = resolveAliases('sweep', options, RUN_OPTION_ALIASES);
-  checkOptionNames('sweep', given, [
-    ...['trials', 'seed', 'precision', 'confidence', 'until', 'maxEvents', 'maxCells', 'workers'],
-  ]);
+  const given = resolveSampleOptions('sweep', options, []);
   const combinations = gridPoints(grid);
-  // Each is built once, here and in every other thread.
+  // Each thread builds each system once.
   const systems = markAsCache(new WeakMap<Parameters, System<Outcome>>());
   const systemAt = (point: number): System<Outcome> => {
     const parameters = combinations[point] as Parameters;
@@ -108,15 +106,15 @@ export function* sweepSteps<Outcome extends string>(
     return system;
   };
   const of = combinations.length;
-  const counting = countSteps(systemAt, [...combinations.keys()], given);
+  const steps = simulatePointSteps(systemAt, [...combinations.keys()], given);
   let done = 0;
-  let told = performance.now();
-  let step = counting.next();
-  for (; !step.done; step = counting.next()) {
-    for (; done < step.value.stretches; told = performance.now()) yield { done: ++done, of };
-    // Where a point takes long, there is something to see and to hear before it is done.
-    if (performance.now() - told < OFTEN) continue;
-    told = performance.now();
+  let lastYield = performance.now();
+  let step = steps.next();
+  for (; !step.done; step = steps.next()) {
+    for (; done < step.value.stretches; lastYield = performance.now()) yield { done: ++done, of };
+    // Also yield during a slow point, so that the caller can handle an interrupt.
+    if (performance.now() - lastYield < YIELD_INTERVAL_MS) continue;
+    lastYield = performance.now();
     yield { done, of };
   }
   const { result: counts, warning } = step.value;
@@ -131,10 +129,8 @@ export function* sweepSteps<Outcome extends string>(
   return buildSweep(build, grid, systemAt(of - 1), points, warning);
 }
 
-/** In ms. */
-const OFTEN = 100;
+const YIELD_INTERVAL_MS = 100;
 
-/** One point of a sweep. */
 export function buildSweepPoint<Outcome extends string>(
   system: System<Outcome>,
   parameters: Parameters,
@@ -143,7 +139,7 @@ export function buildSweepPoint<Outcome extends string>(
   return { parameters, sample, exact: sample.until === undefined ? system.exact : {} };
 }
 
-/** Makes a sweep of its points; `one` is the system at any of them. */
+/** Assembles a sweep from its points. `one` is the system at any of them. */
 export function buildSweep<Outcome extends string>(
   build: Build<Outcome>,
   grid: Grid,
@@ -162,7 +158,7 @@ export function buildSweep<Outcome extends string>(
     points,
     trials: points.reduce((most, { sample }) => Math.max(most, sample.trials), 0),
     seed,
-    // Exact probabilities are those of whole runs.
+    // Closed forms describe complete runs.
     ...(until === undefined
       ? { exactAt: (parameters: Parameters) => build(parameters).exact, systemAt: build }
       : { until }),
@@ -170,9 +166,9 @@ export function buildSweep<Outcome extends string>(
 }
 
 /**
- * Every combination of a grid's values; the last parameter varies fastest.
+ * Lists every combination of a grid's values, with the last parameter varying fastest.
  *
- * @throws ArgumentError for a grid that is no object, or an empty list of values
+ * @throws ArgumentError if the grid is not an object, or a list of values is empty
  * @example
  * gridPoints({ nodes: [3, 5], loss: 0.1 })   // [{ nodes: 3, loss: 0.1 }, { nodes: 5, loss: 0.1 }]
  */
@@ -181,17 +177,18 @@ export function gridPoints(grid: Grid): Parameters[] {
   let points: Parameters[] = [{}];
   for (const [name, values] of Object.entries(grid)) {
     const list = Array.isArray(values) ? (values as (number | string)[]) : [values as number | string];
-    if (list.length === 0) throw new ArgumentError(`The list of values for '${name}' is empty.`);
+    if (list.length === 0)
+      throw new ArgumentError(`The grid has an empty list for '${name}'. Give it at least one value.`);
     points = points.flatMap((point) => list.map((value) => ({ ...point, [name]: value })));
   }
   return points;
 }
 
 /**
- * The numbers from `first` to `last`, `step` apart, both ends included where the step meets them.
- * They are rounded to twelve decimals, so `range(0, 1, 0.05)[3]` is 0.15.
+ * Lists the numbers from `first` to `last` in increments of `step`, including `last` if a step lands on it. They are
+ * rounded to twelve decimals, so `range(0, 1, 0.05)[3]` is 0.15.
  *
- * @throws ArgumentError unless first ≤ last and step > 0, or where that is more than 100,000 numbers
+ * @throws ArgumentError unless first ≤ last and step > 0, or if the result would exceed 100,000 numbers
  * @example
  * range(0, 1, 0.25)   // [0, 0.25, 0.5, 0.75, 1]
  * range(3, 8, 2)      // [3, 5, 7]
@@ -204,6 +201,8 @@ export function range(first: number, last: number, step: number): number[] {
   }
   const count = Math.floor((last - first) / step + 1e-9) + 1;
   if (count > 100_000)
-    throw new ArgumentError(`A range of ${count} numbers is too long; it may have 100000.`);
+    throw new ArgumentError(
+      `The range would have ${count} numbers, but the maximum is 100000. Use a larger step.`,
+    );
   return Array.from({ length: count }, (_, i) => Math.round((first + i * step) * 1e12) / 1e12);
 }

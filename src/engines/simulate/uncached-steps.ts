@@ -9,31 +9,31 @@ import type { LocalEffect, StepCache } from './step-cache.js';
 type Toss = Extract<LocalEffect, { readonly action: 'toss' }>;
 
 /**
- * Steps that do not recur, so that it would not pay to remember them: handlers are called each time. The simulation finds the
- * result where it finds a remembered one, in the tables, but only until the next step. A message has a number until it arrives.
+ * Executes steps that are not worth caching, by calling the handler each time. The result goes into a scratch entry of
+ * the step cache, where it is valid until the next step. A message's event number is recycled when it is delivered.
  */
 export class UncachedSteps implements EffectSink {
   private readonly system: System;
-  private readonly tables: StepCache;
+  private readonly cache: StepCache;
   private readonly step: typeof localStep;
   private readonly direct: DirectStepper | null;
-  /** For each node, the number of its present state; −1 where it has none yet. */
+  /** The number of each node's scratch state, or −1 if it has none yet. */
   private readonly states: Int32Array;
-  /** All numbers that messages can have, and those that are free. */
-  private readonly places: number[] = [];
+  /** All event numbers allocated for messages, and the unused ones. */
+  private readonly slots: number[] = [];
   private free: number[] = [];
-  /** The step under way: how many effects it has so far, and for each of them a number, as a message and as anything else. */
-  private asked = 0;
+  /** The current step's effect count, and the scratch entries for each effect: as a message, and as a local effect. */
+  private effectCount = 0;
   private readonly sent: number[] = [];
   private readonly others: number[] = [];
-  /** For each node, by name: the events of timers, and the faces of tosses. */
+  /** Each node's timer events and toss results, by name. */
   private readonly timers: readonly Map<string, number>[];
   private readonly faces: readonly Map<string, Toss['faces']>[];
 
-  /** @param step takes a node's step; any other than `localStep` is called for each, as its caller wants to know of it */
-  constructor(system: System, tables: StepCache, step: typeof localStep) {
+  /** @param step executes a step. A custom function disables direct stepping, because its owner must see every step. */
+  constructor(system: System, cache: StepCache, step: typeof localStep) {
     this.system = system;
-    this.tables = tables;
+    this.cache = cache;
     this.step = step;
     this.direct = step === localStep ? new DirectStepper(system, this) : null;
     this.states = new Int32Array(system.nodes).fill(-1);
@@ -41,38 +41,38 @@ export class UncachedSteps implements EffectSink {
     this.faces = system.roles.map(() => new Map());
   }
 
-  /** To be called before a trial: no message of the last one is on its way any more. */
+  /** Frees the messages of the previous trial. */
   beginTrial(): void {
-    this.free = [...this.places];
+    this.free = [...this.slots];
     this.sent.length = 0;
   }
 
   /**
-   * Lets an event happen to a node, and returns the number of the result.
+   * Applies an event to a node, and returns the number of the result.
    *
-   * @param keyOrder given if the step is to be spot-checked: collects the handlers that depend on key order
+   * @param keyOrder if not null, the step is spot-checked, and handlers that depend on key order are added to it
    */
   take(node: number, local: number, event: number, keyOrder: Set<string> | null): number {
-    const { tables } = this;
-    const before = tables.locals[local] as Local;
-    const happened = tables.events[event] as NodeEvent;
-    if (tables.isPassing(event)) this.free.push(event);
+    const { cache } = this;
+    const before = cache.locals[local] as Local;
+    const happened = cache.events[event] as NodeEvent;
+    if (cache.isUncached(event)) this.free.push(event);
     this.begin();
     const after =
       this.direct?.take(node, before, happened, keyOrder) ??
-      this.takeWithCare(node, before, happened, keyOrder);
-    if ((this.states[node] as number) < 0) this.states[node] = tables.newLocal(node, after);
+      this.takeChecked(node, before, happened, keyOrder);
+    if ((this.states[node] as number) < 0) this.states[node] = cache.newLocal(node, after);
     const number = this.states[node] as number;
-    tables.locals[number] = after;
-    return tables.closeResult(number);
+    cache.locals[number] = after;
+    return cache.closeResult(number);
   }
 
   private begin(): void {
-    this.tables.openResult();
-    this.asked = 0;
+    this.cache.openResult();
+    this.effectCount = 0;
   }
 
-  private takeWithCare(node: number, before: Local, event: NodeEvent, keyOrder: Set<string> | null): Local {
+  private takeChecked(node: number, before: Local, event: NodeEvent, keyOrder: Set<string> | null): Local {
     this.begin();
     const step = this.step(this.system, node, before, event);
     const { effects, after } = step;
@@ -87,41 +87,40 @@ export class UncachedSteps implements EffectSink {
   }
 
   /**
-   * Puts a copy of a message on its way, unless the network loses it.
+   * Reserves an event number for a copy of a message until it is delivered, and returns it.
    *
-   * @param effect the number of the message, if it is one of these
-   * @param index which effect of the step it is
-   * @returns the number that this copy has until it arrives
+   * @param effect the message's event number
+   * @param index its position among the effects of the step
    */
   post(effect: number, index: number): number {
-    const { tables } = this;
-    if (!tables.isPassing(effect)) return effect;
-    const place = this.place();
+    const { cache } = this;
+    if (!cache.isUncached(effect)) return effect;
+    const slot = this.allocateSlot();
     if (this.sent[index] === effect) {
-      this.sent[index] = place;
+      this.sent[index] = slot;
       return effect;
     }
-    // The network has made a second copy.
-    tables.to[place] = tables.to[effect] as number;
-    tables.events[place] = tables.events[effect] as NodeEvent;
-    return place;
+    // A duplicate needs its own entry.
+    cache.to[slot] = cache.to[effect] as number;
+    cache.events[slot] = cache.events[effect] as NodeEvent;
+    return slot;
   }
 
-  private place(): number {
+  private allocateSlot(): number {
     const free = this.free.pop();
     if (free !== undefined) return free;
-    const place = this.tables.newEvent(0, { event: 'start' });
-    this.places.push(place);
-    return place;
+    const slot = this.cache.newEvent(0, { event: 'start' });
+    this.slots.push(slot);
+    return slot;
   }
 
   send(from: number, to: number, message: Value): void {
-    const { tables } = this;
-    this.sent[this.asked] ??= this.place();
-    const place = this.sent[this.asked++] as number;
-    tables.to[place] = to;
-    tables.events[place] = { event: 'message', from, message };
-    tables.addEffect(place);
+    const { cache } = this;
+    this.sent[this.effectCount] ??= this.allocateSlot();
+    const slot = this.sent[this.effectCount++] as number;
+    cache.to[slot] = to;
+    cache.events[slot] = { event: 'message', from, message };
+    cache.addEffect(slot);
   }
 
   setTimer(node: number, name: string, delay: number | RandomDelay): void {
@@ -148,17 +147,17 @@ export class UncachedSteps implements EffectSink {
     const known = this.timers[node] as Map<string, number>;
     let timer = known.get(name);
     if (timer === undefined) {
-      timer = this.tables.event(node, { event: 'timer', name });
+      timer = this.cache.event(node, { event: 'timer', name });
       known.set(name, timer);
     }
     return timer;
   }
 
   private add(special: LocalEffect): void {
-    const { specials } = this.tables;
-    this.others[this.asked] ??= specials.push(special) - 1;
-    const place = this.others[this.asked++] as number;
-    specials[place] = special;
-    this.tables.addEffect(~place);
+    const { specials } = this.cache;
+    this.others[this.effectCount] ??= specials.push(special) - 1;
+    const slot = this.others[this.effectCount++] as number;
+    specials[slot] = special;
+    this.cache.addEffect(~slot);
   }
 }

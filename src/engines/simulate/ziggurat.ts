@@ -1,14 +1,12 @@
 import { exp, ln } from '../../stats/stdlib/special-functions.js';
 
 /*
- * Exponential random numbers by the ziggurat method (G. Marsaglia and W. W. Tsang, "The ziggurat
- * method for generating random variables", Journal of Statistical Software 5, 2000). The area under
- * e^−x is covered by 256 layers of equal area. A random point in a random layer nearly always lies
- * under the curve, and then it is the result: that takes a multiplication and a comparison in place of a
- * logarithm. One point in ninety may lie above the curve and needs a closer look.
+ * Exponential variates by the ziggurat method (G. Marsaglia and W. W. Tsang, "The ziggurat method for generating random
+ * variables", Journal of Statistical Software 5, 2000). The area under e^−x is covered by 256 layers of equal area. A
+ * random point in a random layer nearly always lies under the curve, which takes a multiplication and a comparison
+ * instead of a logarithm. One point in ninety is near the edge and needs an exact test.
  *
- * The logarithm and the exponential are a library's pure JavaScript, so that every engine and every
- * platform draws the same numbers.
+ * `ln` and `exp` are pure JavaScript implementations, so every platform draws the same numbers.
  */
 const LAYERS = 256;
 /** Where the bottom layer's rectangle ends, and the area of each layer, for 256 of them. */
@@ -37,10 +35,9 @@ function layerEnds(): Float64Array {
 }
 
 /**
- * Decides on a point that is not certain: returns the number, or −1 where the point lies above the
- * curve and another has to be drawn.
+ * Tests a point near the edge of its layer. Returns the variate, or −1 if the point is rejected.
  *
- * @param u another random number, from 0 to 1 (not 1)
+ * @param u another uniform number in [0, 1)
  */
 export function resolveEdgePoint(layer: number, x: number, u: number): number {
   if (layer === 0) return TAIL - ln(1 - u);

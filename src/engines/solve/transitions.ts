@@ -168,7 +168,7 @@ export class Transitions {
   /** Returns the index of the step that `event` causes in state `local`, computing it on first use. */
   resultOf(local: number, event: number): number {
     const { tables } = this;
-    const tossKey = tables.isPassing(event) ? `${local} ${event}` : null;
+    const tossKey = tables.isUncached(event) ? `${local} ${event}` : null;
     const known =
       tossKey === null
         ? (tables.memo[(tables.row[local] as number) + (tables.column[event] as number)] as number)

@@ -25,6 +25,6 @@ export type Result = { readonly answer: unknown } | { readonly refused: string }
 export function serializeRequest(request: unknown): string {
   return JSON.stringify(request, (name, value) => {
     if (typeof value !== 'number' || Number.isFinite(value)) return value;
-    throw new ArgumentError(`With a queue ${name} must be a finite number, but is ${value}.`);
+    throw new ArgumentError(`To use a queue, ${name} must be a finite number, but is ${value}.`);
   });
 }

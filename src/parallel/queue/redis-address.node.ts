@@ -1,16 +1,16 @@
 import { isIP } from 'node:net';
 import { ArgumentError } from '../../util/errors.js';
 
-/** Where a queue is. What is told of it to anybody has no password in it. */
+/** The parsed address of a queue. */
 export interface Address {
   readonly connection: Connection;
-  /** For messages. */
+  /** The address without credentials, for messages. */
   readonly shown: string;
-  /** A message without the password, should it have got into one. */
-  readonly hushed: (message: string) => string;
+  /** Removes the password from a message. */
+  readonly redact: (message: string) => string;
 }
 
-/** In the words of Redis's client. */
+/** The connection options of ioredis. */
 export interface Connection {
   readonly host: string;
   readonly port: number;
@@ -35,17 +35,17 @@ function decodeCredential(text: string): string {
 }
 
 /**
- * Reads `redis://…`, or the name of an environment variable that has such an address: then it is in no notebook, no list of
- * processes and no shell's history.
+ * Parses a `redis://…` address, or the name of an environment variable that holds one. A variable keeps the password
+ * out of notebooks, process lists and shell history.
  *
- * @throws ArgumentError for anything else, without showing it: there may be a password in it
+ * @throws ArgumentError for anything else, without quoting it, because it may contain a password
  */
 export function parseAddress(given: unknown): Address {
   const isName = typeof given === 'string' && /^\w+$/.test(given);
   const text = isName ? process.env[given] : given;
   if (isName && text === undefined) {
     throw new ArgumentError(
-      `The queue must be an address, such as ${EXAMPLE}, or the name of an environment variable that has one; there is no variable ${given}.`,
+      `The queue must be an address, such as ${EXAMPLE}, or the name of an environment variable that holds one. The variable ${given} is not set.`,
     );
   }
   const [, scheme = '', user = '', secret = '', location = ''] =
@@ -54,7 +54,7 @@ export function parseAddress(given: unknown): Address {
   const db = url?.pathname.replace(/^\//, '') ?? '';
   if (url === undefined || url.hostname === '' || !/^\d*$/.test(db)) {
     const what = isName ? `The environment variable ${given}` : 'The address of the queue';
-    throw new ArgumentError(`${what} must be like ${EXAMPLE}.`);
+    throw new ArgumentError(`${what} must have the form ${EXAMPLE}.`);
   }
   const password = decodeCredential(secret);
   const host = url.hostname.replace(/^\[|\]$/g, '');
@@ -69,6 +69,6 @@ export function parseAddress(given: unknown): Address {
       ...(url.protocol === 'rediss:' && { tls: isIP(host) ? {} : { servername: host } }),
     },
     shown: `${url.protocol}//${url.host}${url.pathname.replace(/^\/$/, '')}`,
-    hushed: (message) => (password === '' ? message : message.replaceAll(password, '…')),
+    redact: (message) => (password === '' ? message : message.replaceAll(password, '…')),
   };
 }

@@ -42,7 +42,7 @@ export async function connect(given: unknown, warn: (text: string) => void): Pro
   const ioredis = await loadOptional<typeof import('ioredis')>('ioredis');
   if (bullmq === undefined || ioredis === undefined) {
     throw new ArgumentError(
-      'A queue needs two packages that come only where they are used: npm install bullmq ioredis',
+      'A queue needs two optional packages. Install them with: npm install bullmq ioredis',
     );
   }
   const redis = new ioredis.Redis({

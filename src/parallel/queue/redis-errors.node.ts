@@ -35,11 +35,11 @@ export const isTransient = (error: Error): boolean =>
   findReplyCode(error) in TRANSIENT || isDisconnected(error) || isNetworkError(error);
 
 /** The cause of an error, without the password and without a final period. */
-export function describeError(error: NodeJS.ErrnoException, { hushed }: Address): string {
+export function describeError(error: NodeJS.ErrnoException, { redact }: Address): string {
   const code = findReplyCode(error);
   if (code !== '') return `${code}: ${EXPLANATIONS[code]}`;
   // If a host has several addresses and all fail, the error has a code but no message.
-  return hushed(error.message || String(error.code)).replace(/\.$/, '');
+  return redact(error.message || String(error.code)).replace(/\.$/, '');
 }
 
 /** A problem that returns after this long is reported again. */
@@ -55,7 +55,7 @@ export function createReporter(address: Address, warn: (text: string) => void): 
     if (isDisconnected(error) && reported.size > 0) return;
     const text =
       isDisconnected(error) || isNetworkError(error)
-        ? 'does not answer: waiting for it.'
+        ? 'is not responding. Waiting for it.'
         : `is unavailable: ${describeError(error, address)}. Retrying.`;
     if (!reported.has(text)) warn(`The queue ${address.shown} ${text}`);
     reported.add(text);

@@ -140,8 +140,11 @@ export default system({ nodes: 1, role: heart, outcomes: { thrice: ({ nodes }) =
   it('is cut off without one, and says so before its rates', async () => {
     const line = 'sample ./heart.ts --trials 1000 --max-events 50';
     const { stdout } = await ask(line);
-    const warning = 'All 1,000 trials were cut off after 50 events, and count with what they had reached;';
-    expect(stdout.split('\n')[1]).toBe(`${warning} --until 1000 judges each at 1,000 ms.`);
+    const warning =
+      'All 1,000 trials were cut off after 50 events and evaluated in the state they had reached.';
+    expect(stdout.split('\n')[1]).toBe(
+      `${warning} Use --until 1000 to evaluate every trial at 1,000 ms instead.`,
+    );
     expect(await printedBy(ask(`${line} --json`))).toMatchObject({
       unfinished: 1000,
       warning: expect.stringContaining(warning),

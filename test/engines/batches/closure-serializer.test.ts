@@ -7,19 +7,20 @@ import { createServer } from 'node:net';
 import fc from 'fast-check';
 import { afterEach, expect, test } from 'vitest';
 import { serializeClosure } from '../../../dist/engines/batches/serializer/closure-serializer.node.js';
-import { importProgram } from '../../../dist/engines/batches/serializer/import-program.js';
-import { knownToEngine } from '../../../dist/engines/batches/serializer/library-names.node.js';
+import { importProgram } from '../../../dist/engines/batches/serializer/library-modules.js';
+import { listWorkerNames } from '../../../dist/engines/batches/serializer/library-names.node.js';
 import { SerializationError } from '../../../dist/engines/batches/serializer/serialization-error.js';
+import { countOutcomes } from '../../../dist/engines/simulate/count-outcomes.js';
 import { experiments, recorded, sample, solve } from '../../../dist/index.js';
+import { ed25519 } from '../../../dist/protocols/byzantine/ed25519.js';
 import * as protocols from '../../../dist/protocols/index.js';
 import { buildClosure, COPYABLE, REFUSED, removeGlobals, shapeChains } from './random-closures.js';
 
 afterEach(removeGlobals);
 
-/** As the threads that count have it: protocols and experiments are copied, and no more of the library is loaded than counts them. */
-const copyForEngine = async <Value>(value: Value): Promise<Value> => {
-  const { program } = serializeClosure(value, {}, knownToEngine());
-  expect(program).not.toContain("'quorumlab'");
+/** Copies a value as the worker pool does. */
+const copyForWorker = async <Value>(value: Value): Promise<Value> => {
+  const { program } = serializeClosure(value, {}, listWorkerNames());
   return (await importProgram(program)) as Value;
 };
 
@@ -31,12 +32,12 @@ test.each(experiments.map((one) => [one.experiment, one] as const))('%s: the sam
   const copy = await copyOf(system);
   const counts = sample(system, { trials: 20, seed: 3 });
   expect(sample(copy, { trials: 20, seed: 3 })).toEqual(counts);
-  expect(sample(await copyForEngine(system), { trials: 20, seed: 3 })).toEqual(counts);
-  expect(sample((await copyForEngine(one))(), { trials: 20, seed: 3 })).toEqual(counts);
+  expect(sample(await copyForWorker(system), { trials: 20, seed: 3 })).toEqual(counts);
+  expect(sample((await copyForWorker(one))(), { trials: 20, seed: 3 })).toEqual(counts);
 });
 
 test('every protocol of the library can be serialized, so none falls back to one thread', () => {
-  expect(() => serializeClosure({ ...protocols }, {}, knownToEngine())).not.toThrow();
+  expect(() => serializeClosure({ ...protocols }, {}, listWorkerNames())).not.toThrow();
 });
 
 test.each(['alternating-bit', 'gossip', 'mutual-exclusion', 'primary-backup', 'raft'])(
@@ -125,14 +126,17 @@ test('a variable is what its own function says, whatever is called alike outside
   ]);
 });
 
-test('what needs more of the library than counts trials is told apart', () => {
-  expect(() => serializeClosure(() => solve, {}, knownToEngine())).toThrow(
-    /solve' .* needs the whole library/,
-  );
-  expect(() => serializeClosure(() => recorded, {}, knownToEngine())).toThrow(
-    /recorded' .* needs the whole library/,
-  );
-  expect(serializeClosure(() => [solve, recorded]).program).toContain("from 'quorumlab'");
+test('library values are imported, without deprecated deep imports', async () => {
+  const value = { solve, recorded, countOutcomes, ed25519 };
+  const { program } = serializeClosure(value, {}, listWorkerNames());
+  expect(program).not.toContain('quorumlab/dist');
+  const copy = (await importProgram(program)) as typeof value;
+  expect([copy.solve.name, copy.recorded.name, copy.countOutcomes.name]).toEqual([
+    'solve',
+    'recorded',
+    'countOutcomes',
+  ]);
+  expect(copy.ed25519.getPublicKey(new Uint8Array(32))).toEqual(ed25519.getPublicKey(new Uint8Array(32)));
 });
 
 test('what cannot be copied is named, with the way there', () => {

@@ -1,15 +1,16 @@
-/** However many threads count, and in whatever parts, the same comes out. Threads are started from what was built. */
+/** Results depend on neither the number of threads nor the batches. Worker threads need the built library. */
 import { expect, test, vi } from 'vitest';
-import { type Counter, runWithWorkers, type Stretch } from '../../../dist/engines/batches/sync-driver.js';
+import type { TrialRange } from '../../../dist/engines/batches/batch-planner.js';
+import { type BatchTask, runWithWorkers } from '../../../dist/engines/batches/sync-driver.js';
 import { broadcast, measure, paxosRound, role, sample, sweep, system } from '../../../dist/index.js';
 import { drain } from '../../../dist/util/drain.js';
 import { PATIENCE } from '../../patience.js';
 
-const countInParts = <Found>(counter: Counter<Found>, ranges: Stretch[], workers: number) =>
+const runRanges = <Result>(counter: BatchTask<Result>, ranges: TrialRange[], workers: number) =>
   runWithWorkers(counter, workers, (count) => count(ranges));
 
 /** Adds up the numbers of the trials, slowly enough for other threads to join in. */
-const slowSum: Counter<{ sum: number; order: number[] }> = {
+const slowSum: BatchTask<{ sum: number; order: number[] }> = {
   begin: () => {
     const spin = (rounds: number): number => (rounds === 0 ? 0 : Math.sqrt(spin(rounds - 1)));
     return ({ point, from, trials }) => {
@@ -22,33 +23,31 @@ const slowSum: Counter<{ sum: number; order: number[] }> = {
   isEqual: (a, b) => a.sum === b.sum,
 };
 
-test('sums of every stretch, in the order of the trials', () => {
-  const stretches = [
+test('sums of every range, in the order of the trials', () => {
+  const ranges = [
     { point: 0, from: 0, trials: 30_000 },
     { point: 1, from: 10, trials: 1 },
     { point: 2, from: 0, trials: 3_000 },
   ];
-  const found = drain(countInParts(slowSum, stretches, 3)).result;
+  const found = drain(runRanges(slowSum, ranges, 3)).result;
   expect(found.map(({ sum }) => sum)).toEqual([(30_000 * 29_999) / 2, 20, (3 * 3_000 * 2_999) / 2]);
   for (const { order } of found) expect(order).toEqual(order.toSorted((a, b) => a - b));
 });
 
 test('the error of the first trial that fails, whoever has met it', () => {
-  const failing: Counter<number> = {
+  const failing: BatchTask<number> = {
     begin: () => {
       const count = slowSum.begin();
-      return (stretch: Stretch) => {
-        const end = stretch.from + stretch.trials;
-        if (end > 9_000) throw new RangeError(`trial ${Math.max(9_000, stretch.from) - (stretch.from % 1)}`);
-        return count(stretch).sum;
+      return (range: TrialRange) => {
+        const end = range.from + range.trials;
+        if (end > 9_000) throw new RangeError(`trial ${Math.max(9_000, range.from) - (range.from % 1)}`);
+        return count(range).sum;
       };
     },
     add: (a, b) => a + b,
     isEqual: Object.is,
   };
-  expect(() => drain(countInParts(failing, [{ point: 0, from: 0, trials: 40_000 }], 2))).toThrow(
-    'trial 9000',
-  );
+  expect(() => drain(runRanges(failing, [{ point: 0, from: 0, trials: 40_000 }], 2))).toThrow('trial 9000');
 });
 
 test('where threads cannot have the protocol, one counts and says why', () => {
@@ -61,10 +60,10 @@ test('where threads cannot have the protocol, one counts and says why', () => {
     ...slowSum,
     begin: () => {
       const count = slowSum.begin();
-      return (s: Stretch) => ({ ...count(s), known: known.one() });
+      return (s: TrialRange) => ({ ...count(s), known: known.one() });
     },
   };
-  expect(drain(countInParts(counter, [{ point: 0, from: 0, trials: 20_000 }], 2)).result).toMatchObject([
+  expect(drain(runRanges(counter, [{ point: 0, from: 0, trials: 20_000 }], 2)).result).toMatchObject([
     { sum: 199_990_000 },
   ]);
   expect(warn.mock.calls).toEqual([[expect.stringMatching(/'known' .* is an instance of Cache/)]]);
@@ -77,7 +76,7 @@ test.each([
 ])('the audit catches what the serializer cannot see: %s', (inWorker, finding) => {
   const warn = vi.spyOn(console, 'warn').mockImplementation(() => undefined);
   const source = `if (process.getBuiltinModule('worker_threads').isMainThread) return 1; ${inWorker}`;
-  const counter: Counter<number> = {
+  const counter: BatchTask<number> = {
     begin: () => (range) => range.trials * Object.constructor(source)() + 0 * slowSum.begin()(range).sum,
     add: (a, b) => a + b,
     isEqual: Object.is,

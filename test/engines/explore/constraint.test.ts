@@ -94,7 +94,7 @@ test('a constraint or a property that does not answer is told with the way there
   expect(() => explore(counters(1), { within: upset })).toThrow(way);
   expect(() => explore(counters(1), { properties: [always('calm', upset)] })).toThrow(way);
   expect(() => explore(counters(1), { within: (() => 1) as never })).toThrow(
-    'The constraint within must answer true or false, but answered 1.',
+    'The constraint within must return true or false, but returned 1.',
   );
   expect(() => explore(counters(1), { within: { n: 3 } as never })).toThrow(
     /`within` of explore must be a function/,

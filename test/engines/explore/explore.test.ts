@@ -486,7 +486,7 @@ test('a handler that breaks a rule deep inside is told with the way there', () =
 test('a property that throws, or does not answer, is named', () => {
   const wrong = always('wrong', () => undefined as never);
   expect(() => explore(pingPong(1), { properties: [wrong] })).toThrow(
-    "The property 'wrong' must answer true or false, but answered undefined.",
+    "The property 'wrong' must return true or false, but returned undefined.",
   );
   const broken = always('broken', () => {
     throw new Error('no');

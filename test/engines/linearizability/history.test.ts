@@ -78,7 +78,7 @@ describe('the history of a run', () => {
     const faults = { crash: [{ node: 1, at: 4, recoverAfter: 2 }] };
     const one = run(system({ nodes: 2, role: (id) => (id === 0 ? clerk : client), faults }));
     expect(() => historyOf(one, callsOf)).toThrow(
-      /^Node 1 has made 2 calls, but at 6 ms its state knows of 0: a state must keep them all, over a crash, too\.$/,
+      /^Node 1 has made 2 calls, but at 6 ms its state lists only 0\. Keep every call in the state, even across a crash\.$/,
     );
   });
 });

@@ -131,13 +131,13 @@ describe('a history of hundreds of operations', () => {
   test('by five clients who never rest takes thousands of steps, not millions, whether there is an order or not', () => {
     for (const seed of [1, 2, 3, 4, 5]) {
       const history = usedBy(5, 400, seed);
-      const order = linearize(history, register, { mostSteps: 100_000 }) ?? [];
+      const order = linearize(history, register, { limits: { steps: 100_000 } }) ?? [];
       expect(order).toHaveLength(400);
       expect(isRight(order as never, register as never)).toBe(true);
       // The last read of all sees what nobody wrote.
       const last = history.findLastIndex(({ operation }) => operation === 'read');
       const broken = history.map((call, i) => (i === last ? { ...call, answer: -1 } : call));
-      expect(linearize(broken, register, { mostSteps: 100_000 })).toBeNull();
+      expect(linearize(broken, register, { limits: { steps: 100_000 } })).toBeNull();
     }
   });
 
@@ -153,7 +153,7 @@ describe('a history of hundreds of operations', () => {
       ...lost,
       { node: 100, operation: 'read' as const, answer: 1, called: 200, answered: 201 },
     ];
-    expect(linearize(history, register, { mostSteps: 200 })).toBeNull();
+    expect(linearize(history, register, { limits: { steps: 200 } })).toBeNull();
   });
 
   test('that all overlap is given up, with an error that says so', () => {
@@ -165,8 +165,8 @@ describe('a history of hundreds of operations', () => {
       answered: 9,
     }));
     const impossible = { node: 30, operation: 'read' as const, answer: -1, called: 0, answered: 9 };
-    expect(() => linearize([...all, impossible], register, { mostSteps: 10_000 })).toThrow(
-      /tried 10000 steps and knows no answer: of the 31 operations, too many overlap\..* more mostSteps/,
+    expect(() => linearize([...all, impossible], register, { limits: { steps: 10_000 } })).toThrow(
+      /gave up after 10000 steps, because too many of the 31 operations overlap\..* raise limits\.steps/,
     );
   });
 });

@@ -85,7 +85,9 @@ describe('explore', () => {
       }).properties[0]?.verdict;
     // It forgets what was written.
     expect(search([0])).toBe('violated');
-    expect(() => search([2])).toThrow(/clients 2 and 3 are one node in observed, .*; let servers crash only/);
+    expect(() => search([2])).toThrow(
+      /clients 2 and 3 are merged into one node by observed, .*\. Let only servers crash/,
+    );
   });
 });
 
@@ -176,17 +178,17 @@ describe('what one node cannot stand for is refused, with the reason', () => {
     [
       'an order of messages',
       { network: { fifo: true } },
-      /^The network keeps the order .* would be fifo: false\.$/,
+      /^The network has FIFO links, .* Set fifo to false\.$/,
     ],
     [
       'a partition between clients',
       { network: { partitions: [{ from: 0, until: 9, groups: [[0, 1]] }] } },
-      /^The network has a partition between clients, .* all clients in one group\.$/,
+      /^The network has a partition between clients, .* all clients in the same group\.$/,
     ],
     [
       'a link of one client that is worse',
       { network: { loss: [0, 1, 2, 3].map((from) => [0, from === 2 ? 0.5 : 0, 0, 0]) } },
-      /^The network loses more messages of one client than of another, /,
+      /^The network has different loss rates for different clients, /,
     ],
   ])('%s', (_, options, reason) => {
     expect(() => observed(talk(options), talkers)).toThrow(reason);
@@ -194,12 +196,14 @@ describe('what one node cannot stand for is refused, with the reason', () => {
 
   test('messages from client to client', () => {
     const all = observed(talk({ role: noting }), talkers);
-    expect(() => run(all)).toThrow(/client 0 sends Well to client 2, .*; clients may send to servers only/);
+    expect(() => run(all)).toThrow(/client 0 sends Well to client 2, .*\. Let clients send only to servers/);
   });
 
   test('what is no list of calls', () => {
     const none = observed(talk(), { ...talkers, calls: () => 3 as never });
-    expect(() => run(none)).toThrow(/must give an array of calls for each client, but gave 3 for node 0/);
+    expect(() => run(none)).toThrow(
+      /must return an array of calls for each client, but returned 3 for node 0/,
+    );
   });
 
   test('a client that forgets its calls', () => {
@@ -209,13 +213,11 @@ describe('what one node cannot stand for is refused, with the reason', () => {
       timer: { forget: () => ({ calls: [] }) },
     });
     const one = observed(talk({ role: forgetful }), talkers);
-    expect(() => run(one)).toThrow(
-      /node 0 has made 1 calls, but its state knows of 0: it must keep them all/,
-    );
+    expect(() => run(one)).toThrow(/node 0 has made 1 calls, but its state lists only 0\. Keep every call/);
   });
 
   test('a system without an observer, where the property is asked', () => {
-    expect(() => explore(talk(), { properties: [linearizable] })).toThrow(/systems made by observed\(/);
+    expect(() => explore(talk(), { properties: [linearizable] })).toThrow(/a system created by observed\(/);
   });
 });
 

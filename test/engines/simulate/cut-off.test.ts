@@ -34,8 +34,8 @@ describe('a sample whose trials were cut off', () => {
   test('begins with that, wherever it is printed', () => {
     const found = sample(heart({ loss: 1 }), { trials: 1200, maxEvents: 50 });
     expect(found.warning).toBe(
-      'All 1,200 trials were cut off after 50 events, and count with what they had reached; until: 1000 judges each ' +
-        'at 1,000 ms.',
+      'All 1,200 trials were cut off after 50 events and evaluated in the state they had reached. Use until: 1000 to evaluate every trial ' +
+        'at 1,000 ms instead.',
     );
     expect(inspect(found)).toMatch(/^\{\s+warning: 'All 1,200 trials/);
     expect(JSON.stringify(found)).toMatch(/^\{"warning":"All/);

@@ -35,7 +35,7 @@ test('a run that would fill the memory ends with an error that says how far it c
       console.log(String(error));
     }`);
   expect(error).toMatch(
-    /^ArgumentError: The memory is nearly full: this run has kept [\d,]+ events, up to \d+ ms\. End it earlier, with until or maxEvents, or count with sample, which keeps no events\.\n$/,
+    /^ArgumentError: Memory is nearly full: this run has recorded [\d,]+ events, up to \d+ ms\. Shorten it with until or limits\.events, or use sample, which records no events\.\n$/,
   );
 });
 

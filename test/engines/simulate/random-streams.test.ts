@@ -130,7 +130,7 @@ test('a toss shows each face equally often, and is drawn anew each time', () => 
 
 test.each([[Number.NaN], [Infinity], [null], [{}], [true]])('a seed of %s is refused', (seed) => {
   expect(() => trialStreams(seed as never)).toThrow(ArgumentError);
-  expect(() => trialStreams(seed as never)).toThrow(/seed must be a number or a text/);
+  expect(() => trialStreams(seed as never)).toThrow(/seed must be a finite number or a string/);
 });
 
 test('only what depends on chance draws: without chance the seed changes nothing but itself', () => {

@@ -124,12 +124,16 @@ describe('where chance has no say', () => {
 
   test.each([
     ['solve', () => solve(two(uniform(150, 300))), /^solve needs timers with constant delays/],
-    ['everyRun', () => everyRun(two(uniform(150, 300))), /^everyRun tries what tosses can show/],
+    [
+      'everyRun',
+      () => everyRun(two(uniform(150, 300))),
+      /^everyRun supports no randomness other than tosses/,
+    ],
     ['defeat', () => defeat(two(uniform(150, 300)), 'any'), /^defeat chooses the losses/],
   ])('%s refuses it, and says who sets it and what to write', (_, ask, begins) => {
     expect(ask).toThrow(begins);
     expect(ask).toThrow(
-      /node 0 sets its timer wake to uniform\(150, 300\)\. Write a number there, such as setTimer\('wake', 225\)/,
+      /node 0 sets its timer wake to uniform\(150, 300\)\. Use a constant delay, such as setTimer\('wake', 225\)/,
     );
   });
 

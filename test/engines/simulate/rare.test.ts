@@ -135,7 +135,9 @@ describe('rare', () => {
     });
     expect(rate).toBe(0);
     expect(high).toBeGreaterThan(1e-9);
-    expect(warning).toMatch(/^No run came to the outcome 'won'\. .* where one draw decides, neither does\.$/);
+    expect(warning).toMatch(
+      /^No run reached the outcome 'won'\. .* Neither helps if a single random draw decides the outcome\.$/,
+    );
   });
 
   test('gives the same for the same seed', () => {

@@ -234,7 +234,7 @@ test.each<[string, () => unknown, string[]]>([
   ],
   ['a range that goes down', () => range(1, 0, 0.1), ['range', 'from 1', '0']],
   ['a range without steps', () => range(0, 1, 0), ['step', 'above 0', '0']],
-  ['a range of millions', () => range(0, 1, 1e-9), ['too long', '100000']],
+  ['a range of millions', () => range(0, 1, 1e-9), ['the maximum is 100000', '100000']],
 ])('%s is refused', (_, attempt, says) => {
   expect(attempt).toThrow(ArgumentError);
   for (const words of says) expect(attempt).toThrow(words);
@@ -243,10 +243,10 @@ test.each<[string, () => unknown, string[]]>([
 describe('outcomes', () => {
   const judged = (ok: unknown) => system({ nodes: 1, role: { start: () => 0 }, outcomes: { ok: any(ok) } });
 
-  test('must answer true or false', () => {
+  test('must return true or false', () => {
     for (const engine of [run, sample]) {
-      expect(() => engine(judged(() => 1))).toThrow(/outcome 'ok' must answer true or false, but answered 1/);
-      expect(() => engine(judged(() => undefined))).toThrow(/outcome 'ok' must answer true or false/);
+      expect(() => engine(judged(() => 1))).toThrow(/outcome 'ok' must return true or false, but returned 1/);
+      expect(() => engine(judged(() => undefined))).toThrow(/outcome 'ok' must return true or false/);
       expect(() => engine(judged(() => any(null).x))).toThrow(/outcome 'ok' threw TypeError/);
     }
   });

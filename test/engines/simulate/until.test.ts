@@ -206,7 +206,7 @@ describe('the old names of options', () => {
 
   test('are refused beside the new ones', () => {
     expect(() => run(round, { mostEvents: 4, maxEvents: 5 })).toThrow(
-      'run was given both maxEvents and mostEvents, its old name; give maxEvents alone.',
+      'run was given both maxEvents and mostEvents, two old names of limits.events; give limits.events alone.',
     );
   });
 });

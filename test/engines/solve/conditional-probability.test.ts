@@ -99,7 +99,7 @@ describe('a condition is refused', () => {
   const one = twoGenerals({ messages: 1 });
   test.each([
     ['that never holds', () => false, /^The given condition is false at the end of every run/],
-    ['that does not answer', () => 1, /^The given condition must answer true or false, but answered 1\.$/],
+    ['that does not answer', () => 1, /^The given condition must return true or false, but returned 1\.$/],
     [
       'that throws',
       (): boolean => {

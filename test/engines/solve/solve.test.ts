@@ -254,7 +254,7 @@ describe('solve refuses', () => {
     const one = system({ nodes: 1, role: role<object, never>({ start: () => ({}) }) });
     expect(() => solve(one)).toThrow(/^solve needs an outcome/);
     expect(() => solve(one, { outcomes: { odd: () => 1 as never } })).toThrow(
-      /^The outcome 'odd' must answer true or false, but answered 1\.$/,
+      /^The outcome 'odd' must return true or false, but returned 1\.$/,
     );
   });
 
@@ -264,7 +264,7 @@ describe('solve refuses', () => {
       toss: { wheel: (me) => me },
     });
     expect(() => solve(system({ nodes: 1, role: gambler, outcomes: { any: () => true } }))).toThrow(
-      'node 0 tosses wheel with 20,000 sides; it takes up to 10,000.',
+      'node 0 tosses wheel with 20,000 sides. Use at most 10,000 sides',
     );
   });
 });

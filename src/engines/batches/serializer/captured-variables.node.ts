@@ -1,13 +1,15 @@
 import { Session } from 'node:inspector';
 import { SerializationError } from './serialization-error.js';
 
-/** The variables around a function that it, or another one beside it, uses: of the innermost scope first. */
+/**
+ * The scopes that a function closes over, innermost first. They also hold variables that only sibling functions use.
+ */
 export type Scopes = readonly { readonly [name: string]: unknown }[];
 
-/** Where a value is held while V8 is asked about it, by the name of a global variable. */
+/** The name of the global that passes values to and from the inspector. */
 const HELD = 'quorumlab: the function asked about';
 
-/** As V8 keeps it. */
+/** An entry of V8's internal `[[Scopes]]` list. */
 interface Scope {
   readonly description: string;
   readonly object: Scopes[number];
@@ -19,14 +21,14 @@ interface Remote {
 }
 
 /**
- * Asks V8 for the variables that functions have captured. There is no other way to them, and to read them changes nothing.
+ * Reads captured variables through V8's inspector, which is the only way to reach them and has no side effects.
  *
- * @param ask gets a function that tells the scopes of another one
+ * @param use receives a function that returns the scopes of a function
  */
-export function withScopes<Answer>(ask: (scopesOf: (one: object) => Scopes) => Answer): Answer {
+export function withScopes<Answer>(use: (scopesOf: (one: object) => Scopes) => Answer): Answer {
   const session = new Session();
   session.connect();
-  // In its own thread a session answers at once.
+  // A session in the same thread replies synchronously.
   const post = (method: string, params: object): { readonly [part: string]: unknown } => {
     let answer: object | undefined;
     session.post(method, params, (error, result) => {
@@ -42,7 +44,7 @@ export function withScopes<Answer>(ask: (scopesOf: (one: object) => Scopes) => A
   const held: { one?: object; scopes: ArrayLike<Scope> } = { scopes: [] };
   Object.defineProperty(globalThis, HELD, { value: held, configurable: true });
   try {
-    return ask((one) => {
+    return use((one) => {
       held.one = one;
       const { result } = post('Runtime.evaluate', { expression: `globalThis['${HELD}'].one` });
       const { objectId } = result as Remote['value'];

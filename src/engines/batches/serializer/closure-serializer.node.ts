@@ -10,8 +10,8 @@ import {
   isNamespace,
   listFunctionKeys,
 } from './copyable-shapes.node.js';
-import { ENGINE, LIBRARY } from './library-modules.js';
-import { knownByName, type Names } from './library-names.node.js';
+import { LIBRARY_MODULES } from './library-modules.js';
+import { listPublicNames, type Names } from './library-names.node.js';
 import { type Code, parseFunction } from './parse-function.node.js';
 import {
   extendPath,
@@ -33,12 +33,12 @@ export interface SerializedClosure {
  *
  * @param others further exports of the module
  * @param known library values that the module imports instead of copying
- * @throws SerializationError unless everything is known to copy exactly; see `shapes.node.ts`
+ * @throws SerializationError unless everything is known to copy exactly; see `copyable-shapes.node.ts`
  */
 export function serializeClosure(
   value: unknown,
   others: { readonly [name: string]: unknown } = {},
-  known: Names = knownByName(),
+  known: Names = listPublicNames(),
 ): SerializedClosure {
   const serialize = (): Serialized =>
     withScopes((scopesOf) => new Serializer(scopesOf, known).serializeModule({ ...others, default: value }));
@@ -60,8 +60,6 @@ interface Serialized {
   /** The serialized content of each object and variable, in traversal order. */
   readonly contents: readonly { readonly at: Location; readonly text: string }[];
 }
-
-const MODULES = { ...LIBRARY, engine: ENGINE };
 
 /** Captured variables are bound last, so that functions can refer to each other and to the objects that hold them. */
 const PRELUDE = [
@@ -103,9 +101,9 @@ class Serializer {
     for (const finish of this.pending) finish();
     const bind = 'for (const bind of q$bindings) bind();';
     const body = [...PRELUDE, ...this.declarations, bind, ...exports, ''].join('\n');
-    const imports = Object.entries(MODULES)
+    const imports = Object.entries(LIBRARY_MODULES)
       .filter(([name]) => body.includes(`${name}$.`))
-      .map(([name, module]) => `import * as ${name}$ from '${module}';\n`);
+      .map(([name, { specifier }]) => `import * as ${name}$ from '${specifier}';\n`);
     return { program: imports.join('') + body, contents: this.contents };
   }
 
@@ -118,7 +116,6 @@ class Serializer {
     if (this.ancestors.has(value)) refuse(at, 'is a circular reference');
     const known = this.names.get(value) ?? this.known.get(value) ?? this.builtins.names.get(value);
     if (known !== undefined) return known;
-    if (this.known.has(value)) refuse(at, 'needs the whole library');
     if (types.isProxy(value)) refuse(at, 'is a Proxy');
     if (this.ancestors.size > MAX_DEPTH)
       refuse({ ...at, path: `${at.path.slice(0, 40)}…` }, 'is nested too deeply');

@@ -19,7 +19,7 @@ import { type TimeAxis, timeAxisFor } from '../time-axis.js';
 import { placeBarTexts } from './label-placement.js';
 import { assignLanes } from './lanes.js';
 
-export interface TimelineOptions extends FigureOptions, Pick<LinearizeOptions, 'mostSteps'> {
+export interface TimelineOptions extends FigureOptions, LinearizeOptions {
   /** The title of the time axis. Default: 'Time (ms)' or 'Step'. */
   readonly xTitle?: string;
   /** One name per node. Default: 'node 0', 'node 1', … */
@@ -75,14 +75,16 @@ export function timeline(
     'label',
     'unit',
     'name',
+    'limits',
+    'maxSteps',
     'mostSteps',
     'xTitle',
     ...FIGURE_OPTIONS,
   ]);
-  const { mostSteps, label = callText } = options;
+  const { limits, maxSteps, mostSteps, label = callText } = options;
   checkFunction('label of timeline', label, 'from a call to its label');
   const clock = timeAxisFor(checkChoice('unit of timeline', options.unit ?? 'ms', ['ms', 'steps']));
-  const conflict = findConflict('timeline', history, object, mostSteps === undefined ? {} : { mostSteps });
+  const conflict = findConflict('timeline', history, object, { limits, maxSteps, mostSteps });
   if (history.length === 0)
     throw new ArgumentError('timeline needs at least one operation, but the history is empty.');
   const names = resolveNodeNames(
