@@ -1,48 +1,92 @@
-/** Begins to answer, in a process that is a kernel from now on. */
+/** Runs the kernel in this process, with the arguments `[--package <folder> …] <connection file>`. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { parseArgs } from 'node:util';
 import { guardModuleLoading } from './interrupt/atomic-module-load.js';
 import { guardProcessExit } from './interrupt/guard-process-exit.js';
 import { guardTimers } from './interrupt/interruptible-timers.js';
 import { guardWorkers } from './interrupt/terminate-workers.js';
+import { providePackages } from './modules/provided-packages.js';
 import { captureChildOutput } from './output/capture-child-output.js';
 import { captureStreams } from './output/capture-streams.js';
-import type { IoThread } from './protocol/io-thread-client.js';
+import { IoThread } from './protocol/io-thread-client.js';
 import { Handler } from './protocol/request-handler.js';
 import { Server } from './protocol/server.js';
-import type { Connection, Wire } from './protocol/wire-format.js';
+import { type Connection, Wire } from './protocol/wire-format.js';
 import { scheduleSnapshotBuild } from './snapshot/build-in-background.js';
 import { snapshot } from './snapshot/snapshot-contents.js';
 
-/** Resolves when requests can come. */
-export async function startKernel(connection: Connection, wire: Wire, io: IoThread): Promise<void> {
-  const { version } = JSON.parse(readFileSync(new URL('../package.json', import.meta.url), 'utf8')) as {
-    version: string;
-  };
-  // Where the kernel keeps what outlives it; the kernelspec says so.
-  const state = process.env.QUORUMLAB_STATE;
-  const handler = new Handler({
-    cwd: process.cwd(),
-    version,
-    history: state ? join(state, 'history.sqlite') : undefined,
-  });
-  const server = new Server(connection, wire, io, handler);
-  const onUncaught = (error: unknown): void => handler.stray('Uncaught', error);
+const usage =
+  'Usage: quorumlab-kernel install, which tells Jupyter of this kernel. Jupyter then starts it: ' +
+  'quorumlab-kernel [--package <folder>] <connection file>.';
+const { connectionFile, packages } = parseCommandLine();
+if (connectionFile === undefined) fail(usage);
+try {
+  providePackages(packages);
+} catch (error) {
+  fail(`--package names no folder of a package: ${(error as Error).message}`);
+}
 
-  captureStreams();
-  guardProcessExit();
-  guardWorkers();
-  captureChildOutput();
-  guardTimers(onUncaught);
-  guardModuleLoading();
-  process.on('SIGINT', () => handler.interrupt());
-  process.on('uncaughtException', onUncaught);
-  process.on('unhandledRejection', (reason) => handler.stray('Unhandled rejection', reason));
-  // One that a later cell waits for after all: Node would warn of it, and name the process.
-  process.on('rejectionHandled', () => {});
-  const started = server.start();
-  // While the other thread begins: it is soon done, where most of it is in the snapshot.
-  if (snapshot) handler.warmUp();
-  else scheduleSnapshotBuild();
-  await started;
+const connection = readConnection(connectionFile);
+const wire = new Wire(connection);
+const io = new IoThread(connectionFile, wire.session);
+
+const { version } = JSON.parse(readFileSync(new URL('../package.json', import.meta.url), 'utf8')) as {
+  version: string;
+};
+// The kernelspec names the folder for state that outlives the kernel.
+const state = process.env.QUORUMLAB_STATE;
+const handler = new Handler({
+  cwd: process.cwd(),
+  version,
+  history: state ? join(state, 'history.sqlite') : undefined,
+});
+const server = new Server(connection, wire, io, handler);
+const onUncaught = (error: unknown): void => handler.stray('Uncaught', error);
+
+captureStreams();
+guardProcessExit();
+guardWorkers();
+captureChildOutput();
+guardTimers(onUncaught);
+guardModuleLoading();
+process.on('SIGINT', () => handler.interrupt());
+process.on('uncaughtException', onUncaught);
+process.on('unhandledRejection', (reason) => handler.stray('Unhandled rejection', reason));
+// A later cell may await a rejected promise, and Node would print a warning.
+process.on('rejectionHandled', () => {});
+server.start().catch((error: Error) => {
+  fail(`The kernel could not bind its sockets: ${error.message}`);
+});
+// From a snapshot the compiler loads quickly, so load it while the I/O thread starts.
+if (snapshot) handler.warmUp();
+else scheduleSnapshotBuild();
+
+function parseCommandLine() {
+  try {
+    const { values, positionals } = parseArgs({
+      options: { package: { type: 'string', multiple: true, default: [] } },
+      allowPositionals: true,
+    });
+    return { connectionFile: positionals[0], packages: values.package };
+  } catch (error) {
+    fail(`${(error as Error).message} ${usage}`);
+  }
+}
+
+function readConnection(file: string): Connection {
+  try {
+    const connection = JSON.parse(readFileSync(file, 'utf8')) as Connection;
+    if (typeof connection?.key !== 'string') throw new Error('it holds no connection.');
+    return connection;
+  } catch (error) {
+    // Node's JSON error quotes the text, which may contain the key.
+    const reason = error instanceof SyntaxError ? 'it is not JSON.' : (error as Error).message;
+    fail(`The connection file ${file} cannot be read: ${reason}`);
+  }
+}
+
+function fail(message: string): never {
+  console.error(message);
+  process.exit(1);
 }

@@ -10,4 +10,4 @@ if (snapshot >= 0) {
 }
 // Speeds up later starts.
 enableCompileCache?.();
-require('./kernel.js');
+require('./start-kernel.js');

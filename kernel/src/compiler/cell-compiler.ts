@@ -16,12 +16,6 @@ import type { Converter, ConvertResult, Tslab } from './load-tslab.js';
 import { stripExports } from './strip-exports.js';
 import { AWAIT_OUTSIDE_ASYNC, findTopLevelAwaits } from './top-level-await.js';
 
-/** It has something of what many cells have. */
-const PRACTICE = `
-const votes = [1, 2].map((by) => ({ by, yes: by > 1 }));
-for (const { by } of votes) console.log(by.toFixed(1));
-export { votes };`;
-
 /** How many compiled cells are kept for stack traces. */
 const MAX_SCRIPTS = 1000;
 
@@ -72,13 +66,6 @@ export class Compiler {
     close: () => this.#inner?.close(),
   };
 
-  /** Converts a cell that nobody has typed, and forgets it: what has run often runs faster. */
-  practise(turn: number): void {
-    // A text that it knows would give it nothing to do.
-    const code = `${PRACTICE} ${turn};`;
-    critical(() => this.#withConverter((inner) => inner.convert(this.#declarations.for(code), code)));
-  }
-
   /** Sets the label and source of the next cell. */
   begin(label: string, code: string): void {
     this.#cell = { label, code };
@@ -115,12 +102,12 @@ export class Compiler {
    * Calls tslab's converter. A crash (on deeply nested code, for example) corrupts its program for all later cells, so
    * the converter is then discarded.
    */
-  #withConverter<T>(use: (inner: Converter) => T, isRun = false): T {
+  #withConverter<T>(use: (inner: Converter) => T): T {
     const { program } = this.#tslab;
     let answered = false;
     try {
       this.#inner ??= this.#recreateConverter();
-      program.refresh(isRun);
+      program.refresh();
       const answer = use(this.#inner);
       answered = !program.failed;
       return answer;
@@ -188,7 +175,7 @@ export class Compiler {
 
   #compile(code: string): { result: ConvertResult; awaits: ReadonlySet<number> } {
     const whole = exportAllDeclarations(this.#tslab, code);
-    const result = this.#withConverter((inner) => inner.convert(this.#declarations.for(code), whole), true);
+    const result = this.#withConverter((inner) => inner.convert(this.#declarations.for(code), whole));
     const awaits = findTopLevelAwaits(this.#tslab.ts, parseCell(this.#tslab, code));
     this.diagnostics = this.#convertDiagnostics(this.#tslab.program.diagnostics, awaits);
     return { result, awaits };

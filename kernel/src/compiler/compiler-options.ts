@@ -17,14 +17,14 @@ export function createCompilerOptions(
     ...options,
     ...readStrictness(ts, folder),
     // The latest library that this compiler has. `types/ecmascript` declares later additions.
-    lib: [...(options.lib ?? []), 'lib.es2023.array.d.ts', `${cellTypes}/ecmascript/index.d.ts`],
+    lib: [...(options.lib ?? []), 'lib.es2023.array.d.ts'],
     // tslab runs cells in sloppy mode, and the compiler rejects `noImplicitUseStrict` together with this option.
     alwaysStrict: false,
     // Use standard decorators: `(value, context)`.
     experimentalDecorators: false,
     inlineSourceMap: true,
     // Without a list, every installed @types package would be loaded (0.9 s).
-    types: ['node', 'cell'],
+    types: ['ecmascript', 'node', 'cell'],
     typeRoots: [...typeRoots(options.typeRoots ?? []), cellTypes],
     // Supports `exports` in package.json, and relative imports without an extension.
     moduleResolution: ts.ModuleResolutionKind.Bundler,

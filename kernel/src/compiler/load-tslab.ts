@@ -116,11 +116,7 @@ function load(): Tslab {
     },
   };
   overrideModule(compilerPath, Object.create(ts, Object.getOwnPropertyDescriptors(overrides)));
-  // tslab asks it for one number, and it is 45 files.
-  const semver = fromTslab.resolve('semver');
-  overrideModule(semver, { major: (version: string) => Number.parseInt(version.slice(1), 10) });
   const converter = fromTslab('./dist/converter.js') as typeof import('tslab/dist/converter.js');
-  delete require.cache[semver];
   disableBreakOnSigint();
   const executor = fromTslab('./dist/executor.js') as typeof import('tslab/dist/executor.js');
   const jupyter = fromTslab('./dist/jupyter.js') as { lastWriteDisplayData: unknown };

@@ -7,9 +7,7 @@ import { dirname } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type * as Ts from '@tslab/typescript-for-tslab';
 import { findProvidedName } from '../modules/provided-packages.js';
-import { getCachedImport, getCachedTypes } from '../snapshot/snapshot-contents.js';
 import { type FileStamp, isUnchanged, stampFile } from '../util/file-changes.js';
-import { findOnDemandTypes, isImportNeeded } from './merge-lib-declarations.js';
 
 type Found = Ts.ResolvedModuleWithFailedLookupLocations;
 
@@ -23,7 +21,7 @@ export interface Resolver {
   >;
   readonly hasInvalidatedResolutions: (path: string) => boolean;
   /** Finds the files whose imports now resolve differently. Call it before updating the program. */
-  refresh(): boolean;
+  refresh(): void;
   /** Returns the paths that were tried for an unresolved import. */
   lookedFor(specifier: string, containingFile: string): readonly string[];
 }
@@ -49,10 +47,9 @@ export function createResolver(
   const classic = { ...options, moduleResolution: ts.ModuleResolutionKind.Node10 };
 
   function find(written: string, file: string): Found {
-    if (!isImportNeeded(written, file)) return { resolvedModule: undefined };
     const specifier = written.startsWith('file:') ? slashed(fileURLToPath(written)) : written;
     // Built-in modules take precedence, and their types are ambient declarations.
-    if (isBuiltin(specifier)) return { resolvedModule: declaring(specifier, file) };
+    if (isBuiltin(specifier)) return { resolvedModule: undefined };
     const found = ts.resolveModuleName(specifier, file, options, host, cache);
     if (isRelative(specifier) || isTyped(found)) return found;
     const older = ts.resolveModuleName(specifier, file, classic, host);
@@ -60,14 +57,6 @@ export function createResolver(
     if (found.resolvedModule || findProvidedName(specifier) === undefined) return found;
     // Provided packages are mounted in the notebook's folder, so resolve them from there.
     return ts.resolveModuleName(specifier, cell, options, host, cache);
-  }
-
-  /** What must be in the program for Node's module `specifier`, if that is not there anyway. */
-  function declaring(specifier: string, file: string): Ts.ResolvedModuleFull | undefined {
-    const index = types.get('node')?.resolvedTypeReferenceDirective?.resolvedFileName;
-    const path = index && findOnDemandTypes(specifier, file, index);
-    if (!path || !host.fileExists(path)) return undefined;
-    return { resolvedFileName: path, extension: ts.Extension.Dts, isExternalLibraryImport: true };
   }
 
   function remember(specifier: string, file: string, found: Found): void {
@@ -89,8 +78,6 @@ export function createResolver(
   return {
     resolveModuleNameLiterals: (literals, containingFile) =>
       literals.map(({ text }) => {
-        const known = getCachedImport(text, containingFile);
-        if (known) return known;
         const found = find(text, containingFile);
         remember(text, containingFile, found);
         return found;
@@ -99,12 +86,8 @@ export function createResolver(
     resolveTypeReferenceDirectiveReferences: (references, containingFile, redirected, options) =>
       references.map((one) => {
         const name = typeof one === 'string' ? one : one.fileName.toLowerCase();
-        const known =
-          types.get(name) ?? getCachedTypes(name, options.typeRoots ?? [], ts.sys.directoryExists);
-        if (known) {
-          types.set(name, known);
-          return known;
-        }
+        const known = types.get(name);
+        if (known) return known;
         const found = ts.resolveTypeReferenceDirective(name, containingFile, options, host, redirected);
         // A primary resolution does not depend on the containing file.
         if (found.resolvedTypeReferenceDirective?.primary) types.set(name, found);
@@ -138,7 +121,6 @@ export function createResolver(
           break;
         }
       }
-      return invalid.size > 0;
     },
 
     lookedFor: (specifier, containingFile) => lookups(find(specifier, containingFile)),

@@ -9,11 +9,3 @@ interface Binder {
 export function bindFile(ts: typeof Ts, file: Ts.SourceFile, options: Ts.CompilerOptions): void {
   (ts as unknown as Binder).bindSourceFile(file, options);
 }
-
-/** One of the files that tslab gives to every program. */
-export function rootFile(
-  builder: Ts.BuilderProgram,
-  is: (name: string) => boolean,
-): Ts.SourceFile | undefined {
-  return builder.getSourceFile(builder.getProgram().getRootFileNames().find(is) as string);
-}

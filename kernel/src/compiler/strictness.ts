@@ -26,28 +26,11 @@ const STRICT_OPTIONS = [
 export function readStrictness(ts: typeof Ts, folder: string): Ts.CompilerOptions {
   const file = ts.findConfigFile(folder, ts.sys.fileExists);
   if (file === undefined) return DEFAULTS;
-  const config = parsed(ts.sys.readFile(file)) ?? ts.readConfigFile(file, ts.sys.readFile).config;
+  const { config } = ts.readConfigFile(file, ts.sys.readFile);
   // Ignore the other options, and do not search for the project's files.
   const relevant = { extends: config?.extends, compilerOptions: strict(config?.compilerOptions), files: [] };
-  if (
-    !relevant.extends &&
-    Object.values(relevant.compilerOptions).every((value) => typeof value === 'boolean')
-  ) {
-    return { ...DEFAULTS, ...relevant.compilerOptions };
-  }
   const { options } = ts.parseJsonConfigFileContent(relevant, ts.sys, dirname(file), undefined, file);
   return { ...DEFAULTS, ...strict(options) };
-}
-
-/** What is plain JSON need not wait for the compiler's way to read it. */
-function parsed(
-  text = '',
-): { readonly extends?: unknown; readonly compilerOptions?: Ts.CompilerOptions } | undefined {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return undefined;
-  }
 }
 
 function strict(options: Ts.CompilerOptions = {}): Ts.CompilerOptions {

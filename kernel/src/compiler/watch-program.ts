@@ -11,13 +11,10 @@ import { isCellFile } from './cell-source.js';
 import { checkFile, createModuleChecker, findUserModules, isInNodeModules } from './check-modules.js';
 import { createCompilerOptions } from './compiler-options.js';
 import { withAugmentationsHidden } from './global-augmentations.js';
-import { deferDocComments } from './lazy-doc-comments.js';
-import { mergeDeclarations } from './merge-lib-declarations.js';
 import { createResolver, type Resolver } from './module-resolver.js';
-import { isSelfContained, SameChecker } from './same-checker.js';
 import { shareVariables } from './shared-scope.js';
 import { resolveShorthandsToVariables } from './shorthand-properties.js';
-import { bindFile, rootFile } from './source-files.js';
+import { bindFile } from './source-files.js';
 import { isImplicitAny } from './strictness.js';
 import { checkTopLevelForAwait } from './top-level-await.js';
 
@@ -27,7 +24,7 @@ type Bound = Ts.SourceFile & { readonly locals?: Map<Ts.__String, unknown> };
 
 export interface Program {
   /** Checks for changed files. Call it before each request to the converter. */
-  refresh(isRun: boolean): void;
+  refresh(): void;
   /** Whether updating the program has failed since the last refresh. */
   readonly failed: boolean;
   readonly current: Ts.Program | undefined;
@@ -50,11 +47,8 @@ export function patchProgram(ts: typeof Ts): { patches: Partial<typeof Ts>; prog
     isInNodeModules(path) ? { close() {} } : watch.watchFile(path, callback);
   ts.sys.watchDirectory = () => ({ close() {} });
 
-  const parseNoComments = deferDocComments(ts);
   const checkModules = createModuleChecker();
   let resolver: Resolver | undefined;
-  let same: SameChecker | undefined;
-  let isShared = false;
   let failure: { readonly error: unknown } | undefined;
   let options: Ts.CompilerOptions = {};
   let current: Ts.Program | undefined;
@@ -72,12 +66,8 @@ export function patchProgram(ts: typeof Ts): { patches: Partial<typeof Ts>; prog
       _create: unknown,
       ...others: unknown[]
     ) => {
-      // The compiler would look for packages that take the place of each of them, for each cell.
-      const { lib = [], ...rest } = createCompilerOptions(ts, given, sys.getCurrentDirectory());
-      options = rest;
+      options = createCompilerOptions(ts, given, sys.getCurrentDirectory());
       mountProvided(sys, sys.getCurrentDirectory());
-      const library = mergeDeclarations(sys, lib);
-      parseNoComments(sys);
       // The other builders recompute the dependency graph of all files for each cell, which takes longer than
       // everything else.
       const host = createHost(
@@ -87,7 +77,6 @@ export function patchProgram(ts: typeof Ts): { patches: Partial<typeof Ts>; prog
         withCachedDeclarations(ts.createAbstractBuilder),
         ...others,
       );
-      host.getDefaultLibFileName = () => library;
       const cell = roots.find(isCellFile) as string;
       resolver = createResolver(ts, options, host as never, cell);
       host.resolveModuleNameLiterals = resolver.resolveModuleNameLiterals;
@@ -97,26 +86,19 @@ export function patchProgram(ts: typeof Ts): { patches: Partial<typeof Ts>; prog
     },
     createWatchProgram: (host: Ts.WatchCompilerHost<Builder>) => {
       const created = host.afterProgramCreate;
-      const handOver = (builder: Builder): void => {
-        bindCell(ts, builder);
-        created?.call(host, builder);
-      };
-      same = new SameChecker(ts, host);
       host.afterProgramCreate = (updated) => {
         current = updated.getProgram();
         patchChecker(ts, current);
         emitOnlyTheCell(ts, updated);
         nameFiles(current);
-        if (isShared) same?.keep(updated);
-        handOver(updated);
+        bindCell(ts, updated);
+        created?.call(host, updated);
       };
       onUpdate(host, (makeProgram) => {
         // If an update throws, tslab keeps its timer and rejects all later updates. So defer the error until it asks
         // for diagnostics.
         try {
-          const kept = same?.next();
-          if (kept) handOver(kept);
-          else makeProgram();
+          makeProgram();
         } catch (error) {
           failure = { error };
         }
@@ -150,11 +132,10 @@ export function patchProgram(ts: typeof Ts): { patches: Partial<typeof Ts>; prog
   return {
     patches: patches as unknown as Partial<typeof Ts>,
     program: {
-      refresh(isRun) {
-        isShared = isRun;
+      refresh() {
         failure = undefined;
         watch.poll();
-        if (resolver?.refresh() || !isRun) same?.forget();
+        resolver?.refresh();
       },
       get failed() {
         return failure !== undefined;
@@ -190,7 +171,7 @@ function onUpdate(host: Ts.WatchCompilerHost<Builder>, update: (makeProgram: () 
 
 /** tslab reads the cell's symbols before the type checker has bound them. */
 function bindCell(ts: typeof Ts, builder: Builder): void {
-  const cell = rootFile(builder, isCellFile);
+  const cell = builder.getSourceFile(builder.getProgram().getRootFileNames().find(isCellFile) as string);
   if (!cell) return;
   bindFile(ts, cell, builder.getCompilerOptions());
   hideNames(cell);
@@ -219,11 +200,6 @@ type Emit = (
   ...args: [...Parameters<Ts.Program['emit']>, forceDtsEmit?: boolean]
 ) => ReturnType<Ts.Program['emit']>;
 
-/** The compiler's `EmitOnly.Js`, which it takes in the place of `emitOnlyDtsFiles`. */
-const ONLY_JS = 0 as unknown as boolean;
-/** Where tslab expects them. */
-const CELL_DECLARATIONS = 'outDir/__tslab__.d.ts';
-
 /**
  * Hides the cell's dependencies, which tslab would emit too. Also forces the cell's declarations to be emitted despite
  * declaration errors, since only later cells use them.
@@ -233,10 +209,8 @@ function emitOnlyTheCell(ts: typeof Ts, builder: Builder): void {
   const emit = program.emit as Emit;
   builder.emit = (file, write, token, onlyDts, given) => {
     const after = [...(given?.after ?? []), shareVariables(ts)];
-    const declaresNothing = file && (file as Bound).locals?.size === 0 && isSelfContained(file.text);
-    if (declaresNothing) write?.(CELL_DECLARATIONS, '', false);
     return withAugmentationsHidden(ts, program.getTypeChecker(), () =>
-      emit(file, write, token, declaresNothing ? ONLY_JS : onlyDts, { ...given, after }, true),
+      emit(file, write, token, onlyDts, { ...given, after }, true),
     );
   };
   builder.getAllDependencies = (file) => [file.fileName];

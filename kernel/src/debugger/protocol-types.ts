@@ -23,14 +23,6 @@ export interface Breakpoint {
   readonly message?: string;
 }
 
-export interface StackFrame {
-  readonly id: number;
-  readonly name: string;
-  readonly source: Source;
-  readonly line: number;
-  readonly column: number;
-}
-
 export type Emit = (event: string, body: Content) => void;
 
 /** Only the main thread is debugged. */

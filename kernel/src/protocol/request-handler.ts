@@ -102,11 +102,6 @@ export class Handler {
     this.#load();
   }
 
-  /** Lets the compiler convert a cell, so that it is faster with the next ones. */
-  practise(turn: number): void {
-    this.#load().compiler.practise(turn);
-  }
-
   #load(): CellRunner {
     this.#cells ??= critical(() => this.#loadNow());
     return this.#cells;

@@ -24,9 +24,6 @@ import { bind, zmq } from './zeromq-sockets.js';
 /** The delay between a `kernel_info_reply` and loading the compiler. */
 const WARM_UP_MS = 700;
 
-/** How many cells the compiler practises on, until the first is run: after so many it hardly gets faster. */
-const PRACTICES = 50;
-
 /** Unknown message types are truncated to this length in errors. */
 const TYPE_CHARS = 100;
 
@@ -143,18 +140,6 @@ export class Server {
     if (message.header.msg_type === 'shutdown_request') void this.#exit();
   }
 
-  /** One at a time, so that no request waits long. */
-  #practise(left: number): void {
-    if (left === 0) return;
-    try {
-      this.#handler.practise(left);
-    } catch {
-      // The first cell will say what is wrong.
-      return;
-    }
-    this.#warmUp = setTimeout(() => this.#practise(left - 1), 0);
-  }
-
   async #dispatch(message: Message, aborted: boolean, reply: Reply): Promise<void> {
     const { content, header } = message;
     const handler = this.#handler;
@@ -167,7 +152,6 @@ export class Server {
         this.#warmUp = setTimeout(() => {
           handler.warmUp();
           preloadProvided();
-          this.#practise(PRACTICES);
         }, WARM_UP_MS);
         return;
       case 'execute_request':

@@ -3,13 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import type {
-  CompilerOptions,
-  ResolvedModuleWithFailedLookupLocations,
-  SourceFile,
-} from '@tslab/typescript-for-tslab';
-import type { WithResolvedModules } from '../compiler/check-modules.js';
-import { loadTslab, type Tslab } from '../compiler/load-tslab.js';
+import { loadTslab } from '../compiler/load-tslab.js';
 import { distUrl } from '../dist-url.js';
 import { isProvidedType, providedTypes, providePackages } from '../modules/provided-packages.js';
 import { stampFile } from '../util/file-changes.js';
@@ -60,19 +54,18 @@ export function buildSnapshot(packages: readonly string[]): void {
   const { current } = program;
   if (!current) throw new Error('The compiler has made no program.');
   const files = current.getSourceFiles().filter(({ fileName }) => read.has(fileName));
-  const collectStamps = (lent: boolean): Record<string, string> =>
+  const collectStamps = (provided: boolean): Record<string, string> =>
     Object.fromEntries(
-      [...read].filter((path) => isProvidedType(path) === lent).map((path) => [path, stampFile(path).stamp]),
+      [...read]
+        .filter((path) => isProvidedType(path) === provided)
+        .map((path) => [path, stampFile(path).stamp]),
     );
   const input: SnapshotInput = {
     compiler,
     code: existsSync(MINIFIED_COMPILER) ? MINIFIED_COMPILER : compiler,
     options: current.getCompilerOptions(),
-    library: files.find((file) => current.isSourceFileDefaultLibrary(file))?.fileName ?? '',
     declarations: Object.fromEntries(files.map(({ fileName, text }) => [fileName, text])),
-    imports: Object.fromEntries(files.map((file) => [file.fileName, importsOf(file)])),
-    types: typesFor(ts, current.getCompilerOptions()),
-    lent: collectStamps(true),
+    providedStamps: collectStamps(true),
     cell: { name: `${current.getCurrentDirectory()}/cell.ts`, text: CELL },
   };
   // Build in a temporary folder, so that a partial snapshot is never used.
@@ -92,23 +85,4 @@ export function buildSnapshot(packages: readonly string[]): void {
   } finally {
     rmSync(scratch, { recursive: true, force: true, maxRetries: 3 });
   }
-}
-
-/** What the types were found to be that every cell has. */
-function typesFor(ts: Tslab['ts'], options: CompilerOptions): SnapshotInput['types'] {
-  const { types = [], typeRoots = [] } = options;
-  return Object.fromEntries(
-    types.map((name) => [
-      typeRoots.map((root) => `${root}/${name}`).find(ts.sys.directoryExists),
-      ts.resolveTypeReferenceDirective(name, undefined, options, ts.sys),
-    ]),
-  );
-}
-
-function importsOf(file: SourceFile): Record<string, ResolvedModuleWithFailedLookupLocations> {
-  const found: Record<string, ResolvedModuleWithFailedLookupLocations> = {};
-  (file as WithResolvedModules).resolvedModules?.forEach(({ resolvedModule }, name) => {
-    if (resolvedModule) found[name] = { resolvedModule };
-  });
-  return found;
 }

@@ -8,18 +8,10 @@ export interface SnapshotInput {
   readonly compiler: string;
   readonly code: string;
   readonly options: Ts.CompilerOptions;
-  /** The file with the declarations of JavaScript. */
-  readonly library: string;
   /** The text of the declaration files that every cell needs, by path. */
   readonly declarations: Readonly<Record<string, string>>;
-  /** What each of these files imports, and what that was found to be. */
-  readonly imports: Readonly<
-    Record<string, Readonly<Record<string, Ts.ResolvedModuleWithFailedLookupLocations>>>
-  >;
-  /** The types that every cell has, by their folders. */
-  readonly types: Readonly<Record<string, Ts.ResolvedTypeReferenceDirectiveWithFailedLookupLocations>>;
   /** The stamps of provided packages' declarations, which may be rebuilt after the snapshot. */
-  readonly lent: Readonly<Record<string, string>>;
+  readonly providedStamps: Readonly<Record<string, string>>;
   readonly cell: { readonly name: string; readonly text: string };
 }
 
@@ -28,9 +20,7 @@ interface Snapshot {
   readonly ts: typeof Ts;
   /** Parsed and bound. */
   readonly declarations: ReadonlyMap<string, Ts.SourceFile>;
-  readonly imports: SnapshotInput['imports'];
-  readonly types: SnapshotInput['types'];
-  readonly lent: SnapshotInput['lent'];
+  readonly providedStamps: SnapshotInput['providedStamps'];
 }
 
 const globals = globalThis as { quorumlabSnapshot?: Snapshot };
@@ -45,20 +35,12 @@ let areProvidedUnchanged: boolean | undefined;
 /** Checks whether the snapshot has an up-to-date copy of `file`. */
 function isCached(file: string): boolean {
   if (!snapshot?.declarations.has(file)) return false;
-  const { lent } = snapshot;
-  if (!Object.hasOwn(lent, file)) return true;
-  areProvidedUnchanged ??= Object.entries(lent).every(([path, stamp]) => stampFile(path).stamp === stamp);
+  const { providedStamps } = snapshot;
+  if (!Object.hasOwn(providedStamps, file)) return true;
+  areProvidedUnchanged ??= Object.entries(providedStamps).every(
+    ([path, stamp]) => stampFile(path).stamp === stamp,
+  );
   return areProvidedUnchanged;
-}
-
-/** What the file `importer` was found to import as `specifier`. */
-export const getCachedImport = (specifier: string, importer: string) =>
-  isCached(importer) ? snapshot?.imports[importer]?.[specifier] : undefined;
-
-/** What the types `name` were found to be, where the first of the folders `roots` that has any is the same as then. */
-export function getCachedTypes(name: string, roots: readonly string[], isFolder: (path: string) => boolean) {
-  const folder = snapshot && roots.map((root) => `${root}/${name}`).find(isFolder);
-  return folder === undefined ? undefined : snapshot?.types[folder];
 }
 
 type Create = typeof Ts.createAbstractBuilder;

@@ -10,7 +10,7 @@ const { dirname } = require('node:path');
 
 /** @typedef {typeof import('@tslab/typescript-for-tslab')} Compiler */
 
-const { compiler, code, options, library, declarations, imports, types, lent, cell } =
+const { compiler, code, options, declarations, providedStamps, cell } =
   /** @type {import('./snapshot-contents.js').SnapshotInput} */ (
     JSON.parse(readFileSync(String(process.argv.at(-1)), 'utf8'))
   );
@@ -21,7 +21,6 @@ const files = new Map();
 const host = {
   ...ts.createCompilerHost(options),
   getCurrentDirectory: () => dirname(cell.name),
-  getDefaultLibFileName: () => library,
   /** @type {import('@tslab/typescript-for-tslab').CompilerHost['getSourceFile']} */
   getSourceFile(name, how) {
     const text = name === cell.name ? cell.text : declarations[name];
@@ -33,7 +32,7 @@ const host = {
   writeFile() {},
 };
 // Compile a sample cell, so that the snapshot includes the compiler's bytecode.
-const program = ts.createProgram([cell.name, ...Object.keys(lent)], options, host);
+const program = ts.createProgram([cell.name, ...Object.keys(providedStamps)], options, host);
 const file = program.getSourceFile(cell.name);
 const diagnostics = [...program.getSyntacticDiagnostics(), ...program.getSemanticDiagnostics(file)];
 if (diagnostics.length > 0) throw new Error(ts.formatDiagnostics(diagnostics, host));
@@ -43,7 +42,7 @@ files.delete(cell.name);
 const { config } = ts.parseConfigFileTextToJson('tsconfig.json', '{ "compilerOptions": { "strict": true } }');
 ts.parseJsonConfigFileContent(config, { ...ts.sys, readDirectory: () => [] }, dirname(cell.name));
 
-Object.assign(globalThis, { quorumlabSnapshot: { ts, declarations: files, imports, types, lent } });
+Object.assign(globalThis, { quorumlabSnapshot: { ts, declarations: files, providedStamps } });
 
 /**
  * Evaluates the compiler.

@@ -49,7 +49,7 @@ test.runIf(process.platform === 'linux')(
       start: (command, args, options) =>
         spawn(
           command,
-          args.map((arg) => arg.replace(/main\.js$/, 'kernel.js')),
+          args.map((arg) => arg.replace(/main\.js$/, 'start-kernel.js')),
           options,
         ),
     });

@@ -1,8 +1,7 @@
-/** Cells share a type checker. They must get the verdicts that each would get from a new one. */
+/** Types across cells: redeclared names, edited files and augmentations. */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { setTimeout as pause } from 'node:timers/promises';
 import { stripVTControlCharacters } from 'node:util';
 import { expect, test } from 'vitest';
 import { Client } from '../support/kernel-client.js';
@@ -13,12 +12,7 @@ type Step = readonly [code: string, expected?: string | RegExp] | { readonly quo
 const NAMES_AND_FILES: readonly Step[] = [
   ['let size = 3;'],
   ['size.toFixed(1)', "'3.0'"],
-  // The same mistake at the same place, and then none there.
-  ['size.length; 1', /'length' does not exist/],
-  ['size.length; 2', /'length' does not exist/],
-  ['size.toFixed; 3', '3'],
-  ['// @ts-ignore\nsize.length; 4', '4'],
-  ['// no mistake\nsize.toFixed; 5', '5'],
+  ['size.length', /'length' does not exist/],
   // Names that mean something else from cell to cell.
   ["let size = 'three';"],
   ['size.length', '5'],
@@ -34,18 +28,14 @@ const NAMES_AND_FILES: readonly Step[] = [
   // A type of another file, which a later cell is the first to name.
   ["import { quorum } from './quorum';"],
   ['quorum().size', '2'],
-  ['quorum().size + 1', '3'],
   ['const first = quorum();'],
   ['first.size + 2', '4'],
   ['first.nodes', /'nodes' does not exist/],
-  ['first.size', '2'],
-  ['first.size + 1', '3'],
   { quorum: 'export const quorum = () => ({ nodes: [0, 1] });' },
   ['quorum().size', /'size' does not exist/],
 ];
 
 const AUGMENTATIONS: readonly Step[] = [
-  ['1', '1'],
   ['declare global { var rounds: number }\nrounds = 2;', '2'],
   ['rounds + 1', '3'],
   ['rounds.length', /'length' does not exist/],
@@ -61,10 +51,9 @@ const AUGMENTATIONS: readonly Step[] = [
 ];
 
 test.concurrent.for([
-  ['one after the other', NAMES_AND_FILES, false],
-  ['with a new checker for each, as after Tab', NAMES_AND_FILES, true],
-  ['that add to what is global, or to a module', AUGMENTATIONS, false],
-] as const)('cells %s', async ([, steps, isNew], { onTestFinished }) => {
+  ['that redeclare names and import edited files', NAMES_AND_FILES],
+  ['that augment the global scope or a module', AUGMENTATIONS],
+] as const)('cells %s', async ([, steps], { onTestFinished }) => {
   const folder = mkdtempSync(join(tmpdir(), 'quorumlab-checker-'));
   const write = (name: string, text: string) => writeFileSync(join(folder, name), text);
   write('types.ts', 'export interface Quorum { size: number }');
@@ -72,8 +61,7 @@ test.concurrent.for([
     'quorum.ts',
     "import type { Quorum } from './types'; export const quorum = (): Quorum => ({ size: 2 });",
   );
-  // A file that is younger counts as changed before each cell.
-  const [kernel] = await Promise.all([Client.start(folder), pause(2100)]);
+  const kernel = await Client.start(folder);
   onTestFinished(async () => {
     await kernel.close();
     rmSync(folder, { recursive: true, force: true });
@@ -84,7 +72,6 @@ test.concurrent.for([
       continue;
     }
     const [code, expected] = step;
-    if (isNew) await kernel.ask('complete_request', { code: 'Math.', cursor_pos: 5 });
     const { reply, outputs } = await kernel.run(code);
     const error = stripVTControlCharacters((reply.traceback ?? []).join('\n'));
     if (expected instanceof RegExp) expect(error, code).toMatch(expected);
