@@ -7,10 +7,14 @@ import { originalPosition, type Position } from '../diagnostics/source-map.js';
 import { critical, isInterrupted } from '../interrupt/shared-state.js';
 import { createLoader, type Loader } from '../modules/module-loader.js';
 import { evictOldest } from '../util/evict-oldest.js';
-import { CellDeclarations, exportAllDeclarations, findDeclarationLine } from './cell-declarations.js';
+import {
+  CellDeclarations,
+  exportAllDeclarations,
+  findDeclarationLine,
+  parseAndBind,
+} from './cell-declarations.js';
 import { type CellDiagnostic, type CellSource, isCellFile, type Script } from './cell-source.js';
 import { parseCell } from './cell-syntax.js';
-import { defineDirname } from './define-dirname.js';
 import { declareInferredFields } from './infer-class-fields.js';
 import type { Converter, ConvertResult, Tslab } from './load-tslab.js';
 import { stripExports } from './strip-exports.js';
@@ -164,7 +168,7 @@ export class Compiler {
     });
     const { lastExpressionVar: _, ...rest } = result;
     // tslab's wrapper gets a line of its own, so that columns are preserved.
-    const above = defineDirname(result.output);
+    const above = defineDirname(this.#tslab, result.output);
     return {
       ...rest,
       hasToplevelAwait: awaits.size > 0,
@@ -223,3 +227,18 @@ const STOP: ConvertResult['diagnostics'][number] = {
   category: 1,
   code: 0,
 };
+
+/**
+ * Returns one line that defines `__dirname` and `__filename`, if the compiled cell uses them without declaring them. Node's
+ * types promise both, but only files have them.
+ */
+function defineDirname(tslab: Tslab, output: string): string {
+  return ['dirname', 'filename']
+    .filter((name) => output.includes(`__${name}`))
+    .filter(
+      (name) =>
+        !parseAndBind(tslab, output).locals.has(tslab.ts.escapeLeadingUnderscores(`__${name}`) as string),
+    )
+    .map((name) => `var __${name} = require.importMeta.${name};`)
+    .join(' ');
+}

@@ -5,7 +5,7 @@
 import type * as Ts from '@tslab/typescript-for-tslab';
 import { isAugmentation, mayAugment, removeRedeclared } from './global-augmentations.js';
 import type { Tslab } from './load-tslab.js';
-import { bindFile } from './source-files.js';
+import { bindFile } from './typescript-api.js';
 
 /** Superseded names end in this letter and a number. */
 const MARK = 'ʹ';
@@ -37,7 +37,7 @@ export class CellDeclarations {
     const redeclared = [...shapes.keys()].filter((name) => text.split(name).length > 2);
     if (redeclared.length === 0) return text;
     const before = parseAndBind(this.#tslab, text);
-    const statements = before.file.statements.map((node) => namesOf(this.#tslab.ts, before, node));
+    const statements = analyzeStatements(this.#tslab.ts, before);
     const changed = new Set(redeclared.filter((name) => shapes.get(name) !== this.#shapes.get(name)));
     // Redeclared names that depend on a changed one have changed too.
     for (const name of changed) {
@@ -148,11 +148,8 @@ interface Bound {
   readonly locals: ReadonlyMap<string, { readonly declarations?: readonly Ts.Node[] }>;
 }
 
-let last: { readonly text: string; readonly bound: Bound } | undefined;
-
 /** Parses `text` and finds its top-level symbols with the compiler's binder. */
 export function parseAndBind({ ts }: Pick<Tslab, 'ts'>, text: string): Bound {
-  if (last?.text === text) return last.bound;
   // The export makes it a module, so that its names are local.
   const file = ts.createSourceFile('declared.ts', `${text}\nexport {};`, ts.ScriptTarget.ESNext, true);
   bindFile(ts, file, {});
@@ -160,8 +157,7 @@ export function parseAndBind({ ts }: Pick<Tslab, 'ts'>, text: string): Bound {
   const locals = new Map(
     [...all].filter(([, one]) => !one.declarations?.some((node) => isAugmentation(ts, node))),
   );
-  last = { text, bound: { file, locals } };
-  return last.bound;
+  return { file, locals };
 }
 
 /** Returns the tokens of each top-level declaration, without function bodies. */
@@ -200,39 +196,27 @@ interface Statement {
   readonly refers: readonly Ts.Identifier[];
 }
 
-function namesOf(ts: typeof Ts, { file, locals }: Bound, node: Ts.Statement): Statement {
-  const declares: Ts.Identifier[] = [];
-  const refers: Ts.Identifier[] = [];
-  const visit = (node: Ts.Node): void => {
-    if (ts.isIdentifier(node) && locals.has(node.text)) {
-      if (nameOf(node.parent) === node && locals.get(node.text)?.declarations?.includes(node.parent)) {
-        declares.push(node);
-      } else if (isReference(node)) refers.push(node);
-    }
-    ts.forEachChild(node, visit);
-  };
-  visit(node);
-  return { node, declares, refers };
-
-  function isReference(name: Ts.Identifier): boolean {
-    const { right, propertyName } = name.parent as {
-      readonly right?: unknown;
-      readonly propertyName?: unknown;
+/** Lists the top-level names that each statement declares and refers to. */
+function analyzeStatements(ts: typeof Ts, { file, locals }: Bound): Statement[] {
+  // A program of this file alone is enough to resolve its own names.
+  const options = { noLib: true, noResolve: true, types: [] };
+  const host = { ...ts.createCompilerHost(options), getSourceFile: () => file };
+  const checker = ts.createProgram([file.fileName], options, host).getTypeChecker();
+  return file.statements.map((node) => {
+    const declares: Ts.Identifier[] = [];
+    const refers: Ts.Identifier[] = [];
+    const visit = (child: Ts.Node): void => {
+      ts.forEachChild(child, visit);
+      if (!ts.isIdentifier(child)) return;
+      const topLevel = locals.get(child.text)?.declarations;
+      if (!topLevel) return;
+      if (ts.getNameOfDeclaration(child.parent as Ts.Declaration) === child) {
+        if (topLevel.includes(child.parent)) declares.push(child);
+      } else if (checker.getSymbolAtLocation(child)?.declarations?.some((one) => topLevel.includes(one))) {
+        refers.push(child);
+      }
     };
-    if ([nameOf(name.parent), right, propertyName].includes(name)) return false;
-    // A parameter, or that of a type, hides what the file declares.
-    for (let at: Ts.Node = name.parent; at !== file; at = at.parent) {
-      const inner = at as {
-        readonly locals?: ReadonlyMap<string, unknown>;
-        readonly typeParameters?: readonly Ts.TypeParameterDeclaration[];
-      };
-      if (inner.locals?.has(name.text) || inner.typeParameters?.some((one) => one.name.text === name.text))
-        return false;
-    }
-    return true;
-  }
-}
-
-function nameOf(node: Ts.Node): unknown {
-  return (node as { readonly name?: unknown }).name;
+    visit(node);
+    return { node, declares, refers };
+  });
 }

@@ -43,7 +43,8 @@ export function isInNodeModules(path: string): boolean {
   return path.includes('/node_modules/');
 }
 
-export interface WithResolvedModules {
+/** An internal field of source files. */
+interface WithResolvedModules {
   readonly resolvedModules?: {
     forEach(use: (found: { resolvedModule?: Ts.ResolvedModuleFull | undefined }, name: string) => void): void;
   };

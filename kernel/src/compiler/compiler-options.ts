@@ -5,6 +5,7 @@ import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type * as Ts from '@tslab/typescript-for-tslab';
 import { distUrl } from '../dist-url.js';
+import { toPosixPath } from '../util/posix-path.js';
 import { readStrictness } from './strictness.js';
 
 /** Extends tslab's options for notebooks in `folder`. */
@@ -35,7 +36,7 @@ export function createCompilerOptions(
 }
 
 /** The kernel's own type packages. */
-const cellTypes = slashed(fileURLToPath(distUrl('types')));
+const cellTypes = toPosixPath(fileURLToPath(distUrl('types')));
 
 const require = createRequire(import.meta.url);
 const tslab = require.resolve('tslab/package.json');
@@ -43,18 +44,14 @@ const tslab = require.resolve('tslab/package.json');
 /** Returns the type roots above the notebook, followed by a fallback for Node's types. */
 function typeRoots(given: readonly string[]): string[] {
   // Exclude tslab's own types, which describe an older Node.
-  const tslabRoot = slashed(join(dirname(tslab), 'node_modules/@types'));
-  const above = given.filter((root) => slashed(root) !== tslabRoot);
+  const tslabRoot = toPosixPath(join(dirname(tslab), 'node_modules/@types'));
+  const above = given.filter((root) => toPosixPath(root) !== tslabRoot);
   for (const from of [require, createRequire(tslab)]) {
     try {
-      return [...above, slashed(dirname(dirname(from.resolve('@types/node/package.json'))))];
+      return [...above, toPosixPath(dirname(dirname(from.resolve('@types/node/package.json'))))];
     } catch {
       // Try the next location.
     }
   }
   return above;
-}
-
-function slashed(path: string): string {
-  return path.replaceAll('\\', '/');
 }

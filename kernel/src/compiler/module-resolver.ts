@@ -2,12 +2,14 @@
  * Resolves imports for the compiler, and invalidates the results when a folder changes. Unresolved imports are retried
  * before each cell. It also finds types that a package omits from its `exports`.
  */
+
 import { isBuiltin } from 'node:module';
 import { dirname } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type * as Ts from '@tslab/typescript-for-tslab';
 import { findProvidedName } from '../modules/provided-packages.js';
 import { type FileStamp, isUnchanged, stampFile } from '../util/file-changes.js';
+import { toPosixPath } from '../util/posix-path.js';
 
 type Found = Ts.ResolvedModuleWithFailedLookupLocations;
 
@@ -47,7 +49,7 @@ export function createResolver(
   const classic = { ...options, moduleResolution: ts.ModuleResolutionKind.Node10 };
 
   function find(written: string, file: string): Found {
-    const specifier = written.startsWith('file:') ? slashed(fileURLToPath(written)) : written;
+    const specifier = written.startsWith('file:') ? toPosixPath(fileURLToPath(written)) : written;
     // Built-in modules take precedence, and their types are ambient declarations.
     if (isBuiltin(specifier)) return { resolvedModule: undefined };
     const found = ts.resolveModuleName(specifier, file, options, host, cache);
@@ -130,10 +132,6 @@ export function createResolver(
 /** Checks whether `specifier` is a path rather than a package name. */
 export function isRelative(specifier: string): boolean {
   return /^(\.\.?(\/|$)|\/|[a-zA-Z]:[\\/])/.test(specifier);
-}
-
-function slashed(path: string): string {
-  return path.replaceAll('\\', '/');
 }
 
 function lookups(found: Found): readonly string[] {

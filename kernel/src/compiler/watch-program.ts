@@ -14,9 +14,9 @@ import { withAugmentationsHidden } from './global-augmentations.js';
 import { createResolver, type Resolver } from './module-resolver.js';
 import { shareVariables } from './shared-scope.js';
 import { resolveShorthandsToVariables } from './shorthand-properties.js';
-import { bindFile } from './source-files.js';
 import { isImplicitAny } from './strictness.js';
 import { checkTopLevelForAwait } from './top-level-await.js';
+import { bindFile } from './typescript-api.js';
 
 type Builder = Ts.BuilderProgram;
 
@@ -94,15 +94,17 @@ export function patchProgram(ts: typeof Ts): { patches: Partial<typeof Ts>; prog
         bindCell(ts, updated);
         created?.call(host, updated);
       };
-      onUpdate(host, (makeProgram) => {
-        // If an update throws, tslab keeps its timer and rejects all later updates. So defer the error until it asks
-        // for diagnostics.
-        try {
-          makeProgram();
-        } catch (error) {
-          failure = { error };
-        }
-      });
+      // tslab fires the compiler's update timer itself. If the update throws, tslab keeps the timer and rejects all
+      // later updates, so defer the error until it asks for diagnostics.
+      const { setTimeout } = host;
+      host.setTimeout = (update, ms) =>
+        setTimeout?.(() => {
+          try {
+            update();
+          } catch (error) {
+            failure = { error };
+          }
+        }, ms);
       return createProgram(host);
     },
     getPreEmitDiagnosticsOfFiles: (updated: Ts.Program, [cell]: Ts.SourceFile[]) => {
@@ -152,21 +154,6 @@ export function patchProgram(ts: typeof Ts): { patches: Partial<typeof Ts>; prog
       lookedFor: (specifier, file) => resolver?.lookedFor(specifier, file) ?? [],
     },
   };
-}
-
-/** Intercepts the timer with which the compiler schedules a program update, and which tslab fires immediately. */
-function onUpdate(host: Ts.WatchCompilerHost<Builder>, update: (makeProgram: () => void) => void): void {
-  const { setTimeout } = host;
-  let timer: unknown;
-  host.setTimeout = (makeProgram, ms) => {
-    timer ??= setTimeout?.(() => {
-      timer = undefined;
-      update(makeProgram);
-    }, ms);
-    return timer;
-  };
-  // The compiler would clear a timer that has already fired, which tslab treats as an error.
-  host.clearTimeout = () => {};
 }
 
 /** tslab reads the cell's symbols before the type checker has bound them. */

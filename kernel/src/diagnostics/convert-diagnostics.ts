@@ -1,8 +1,8 @@
 /** Converts the compiler's diagnostics to positions in the user's source, and adds hints. */
 import { dirname } from 'node:path';
-import type * as Ts from '@tslab/typescript-for-tslab';
 import { mentionsSuperseded, restoreNames } from '../compiler/cell-declarations.js';
 import { type CellDiagnostic, isCellFile } from '../compiler/cell-source.js';
+import { suggestSpelling, type Ts } from '../compiler/typescript-api.js';
 import { shortenPackageUrls } from '../compiler/watch-program.js';
 import { relativeLabel } from '../modules/resolve-local-file.js';
 import { adviseOnReadonly } from './readonly-array-hints.js';
@@ -64,7 +64,7 @@ function convertDiagnostic(
       importer: (specifier) => ({
         folder: dirname(file.fileName),
         lookedFor: context.lookedFor(specifier, file.fileName),
-        nearest: (name, names) => spellings(context.ts).getSpellingSuggestion(name, names, (other) => other),
+        nearest: (name, names) => suggestSpelling(context.ts, name, names),
       }),
       label: (path) => relativeLabel(path, context.cwd),
       importsOf: (name) => suggestImports(context.ts, name),
@@ -74,17 +74,6 @@ function convertDiagnostic(
   if (isCellFile(file.fileName)) return { ...text, ...found };
   const code = file.text.split('\n').slice(prefix).join('\n');
   return { ...text, ...found, file: relativeLabel(file.fileName, context.cwd), code };
-}
-
-/** How the compiler finds what it asks `Did you mean …?` of. */
-function spellings(ts: typeof Ts): {
-  getSpellingSuggestion(
-    name: string,
-    names: readonly string[],
-    nameOf: (name: string) => string,
-  ): string | undefined;
-} {
-  return ts as never;
 }
 
 /** Flattens a message chain, in which each message explains the previous one. */

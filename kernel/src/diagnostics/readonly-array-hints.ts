@@ -1,5 +1,5 @@
 /** Suggests alternatives to mutating a readonly array. */
-import type * as Ts from '@tslab/typescript-for-tslab';
+import { findTokenAt, type Ts } from '../compiler/typescript-api.js';
 import type { Advice } from './missing-import-hints.js';
 
 /** The copying equivalent of each mutating method. */
@@ -38,11 +38,8 @@ export function adviseOnReadonly(
   const instead = Object.hasOwn(ALTERNATIVES, method) ? ALTERNATIVES[method] : undefined;
   const isElement = /^Index signature in type 'readonly .* only permits reading/.test(message);
   if (!file || (!instead && !isElement)) return undefined;
-  const { getTokenAtPosition } = ts as unknown as {
-    getTokenAtPosition(file: Ts.SourceFile, position: number): Ts.Node;
-  };
   // The diagnostic covers only the name in `list.sort`, but all of `list[0]`.
-  let node = getTokenAtPosition(file, start);
+  let node = findTokenAt(ts, file, start);
   while (node.end < start + length || !('expression' in node)) node = node.parent;
   const { expression, argumentExpression } = node as Ts.ElementAccessExpression;
   const list = expression.getText(file);

@@ -1,6 +1,6 @@
 /** Suggests imports for an unknown name, from provided packages and Node's modules. */
 import { readFileSync } from 'node:fs';
-import type * as Ts from '@tslab/typescript-for-tslab';
+import type { Ts } from '../compiler/typescript-api.js';
 import { providedTypes } from '../modules/provided-packages.js';
 
 /** Returns up to two import statements that would provide `name`. */

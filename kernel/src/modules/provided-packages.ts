@@ -2,10 +2,12 @@
  * Packages provided with `--package`. Every notebook can import them as if they were in its `node_modules`. An
  * installed copy takes precedence.
  */
+
 import { existsSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
-import type * as Ts from '@tslab/typescript-for-tslab';
+import type { Ts } from '../compiler/typescript-api.js';
+import { toPosixPath } from '../util/posix-path.js';
 
 interface ProvidedPackage {
   readonly name: string;
@@ -26,7 +28,7 @@ export function providePackages(folders: readonly string[]): void {
     };
     return {
       name,
-      folder: slashed(folder).replace(/\/$/, ''),
+      folder: toPosixPath(folder).replace(/\/$/, ''),
       types: types && join(folder, types),
     };
   });
@@ -45,7 +47,7 @@ export const providedTypes = (): readonly { readonly name: string; readonly path
 /** Checks whether `path` is a declaration file in or below the folder of a package's main one. */
 export const isProvidedType = (path: string): boolean =>
   path.endsWith('.d.ts') &&
-  provided.some(({ types }) => types && path.startsWith(`${slashed(dirname(types))}/`));
+  provided.some(({ types }) => types && path.startsWith(`${toPosixPath(dirname(types))}/`));
 
 /** Returns the name of the provided package that `specifier` refers to, if any. */
 export function findProvidedName(specifier: string): string | undefined {
@@ -72,7 +74,7 @@ export function preloadProvided(): void {
 
 /** Patches `sys` so that the compiler finds the packages in `folder`/node_modules. */
 export function mountProvided(sys: Ts.System, folder: string): void {
-  const nodeModules = `${slashed(folder)}/node_modules`;
+  const nodeModules = `${toPosixPath(folder)}/node_modules`;
   const mounts = provided
     .filter(({ name }) => !isInstalled(name, folder))
     .map((one) => ({ from: `${nodeModules}/${one.name}`, to: one.folder }));
@@ -92,8 +94,4 @@ export function isInstalled(name: string, folder: string): boolean {
   if (existsSync(join(folder, 'node_modules', name))) return true;
   const above = dirname(folder);
   return above !== folder && isInstalled(name, above);
-}
-
-function slashed(path: string): string {
-  return path.replaceAll('\\', '/');
 }

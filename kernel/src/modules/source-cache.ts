@@ -1,9 +1,9 @@
 /** Reads and compiles the user's modules, and caches them until their files change. */
 import { readFileSync } from 'node:fs';
-import type * as Ts from '@tslab/typescript-for-tslab';
 import type { Script } from '../compiler/cell-source.js';
 import { renameLocalRequire, rewriteDynamicImports } from '../compiler/import-transformers.js';
 import type { Tslab } from '../compiler/load-tslab.js';
+import type { Ts } from '../compiler/typescript-api.js';
 import { type MapPayload, stripInlineMap } from '../diagnostics/source-map.js';
 import { critical } from '../interrupt/shared-state.js';
 import { type FileStamp, isFile, isUnchanged, stampFile } from '../util/file-changes.js';

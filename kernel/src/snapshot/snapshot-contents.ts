@@ -1,5 +1,5 @@
 /** Gives access to the compiler and the parsed declarations in the start-up snapshot. */
-import type * as Ts from '@tslab/typescript-for-tslab';
+import type { Ts } from '../compiler/typescript-api.js';
 import { stampFile } from '../util/file-changes.js';
 
 /** What `build-snapshot.ts` passes to `snapshot-entry.cjs`. */

@@ -20,6 +20,10 @@ const NAMES_AND_FILES: readonly Step[] = [
   ['interface Vote { yes: boolean }\nconst other: Vote = { yes: true };'],
   ['[vote.by, other.yes]', '[ 1, true ]'],
   ['vote.yes', /'yes' does not exist/],
+  // A parameter does not hide a type of the same name.
+  ['type ballot = { by: number };\nconst copy = (ballot: ballot): ballot => ballot;'],
+  ['type ballot = { yes: boolean };'],
+  ['copy({ by: 2 }).by', '2'],
   ['enum Phase { One, Two }\nclass Box<T> { constructor(readonly value: T) {} }'],
   ['const box = new Box(Phase.Two);'],
   ['({ box }).box.value', '1'],
