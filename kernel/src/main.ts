@@ -22,19 +22,19 @@ if (command === 'install') {
   const { install } = await import('./install-kernelspec.js');
   const usage = 'quorumlab-kernel install [--prefix <Python environment>]';
   const { prefix } = await options({ prefix: { type: 'string' } }, usage);
-  console.log(`Jupyter has TypeScript now: ${install(prefix)}`);
+  console.log(`Installed the TypeScript kernel in ${install(prefix)}`);
 } else if (command === 'snapshot') {
-  const { buildSnapshot: makeSnapshot } = await import('./snapshot/build-snapshot.js');
+  const { buildSnapshot } = await import('./snapshot/build-snapshot.js');
   const usage = 'quorumlab-kernel snapshot [--package <folder> …]';
   const { package: packages = [] } = await options({ package: { type: 'string', multiple: true } }, usage);
   try {
-    makeSnapshot(packages);
+    buildSnapshot(packages);
   } catch (error) {
-    fail(`There is no snapshot, and the kernel starts without: ${(error as Error).message}`);
+    fail(`Could not build the snapshot, so the kernel will start more slowly: ${(error as Error).message}`);
   }
 } else {
-  const { restartFromSnapshot: startAgain } = await import('./snapshot/restart-from-snapshot.js');
-  startAgain();
+  const { restartFromSnapshot } = await import('./snapshot/restart-from-snapshot.js');
+  restartFromSnapshot();
   createRequire(import.meta.url)('./start.cjs');
 }
 

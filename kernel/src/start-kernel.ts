@@ -17,14 +17,14 @@ import { scheduleSnapshotBuild } from './snapshot/build-in-background.js';
 import { snapshot } from './snapshot/snapshot-contents.js';
 
 const usage =
-  'Usage: quorumlab-kernel install, which tells Jupyter of this kernel. Jupyter then starts it: ' +
+  'Usage: run quorumlab-kernel install to register the kernel. Jupyter then starts it with: ' +
   'quorumlab-kernel [--package <folder>] <connection file>.';
 const { connectionFile, packages } = parseCommandLine();
 if (connectionFile === undefined) fail(usage);
 try {
   providePackages(packages);
 } catch (error) {
-  fail(`--package names no folder of a package: ${(error as Error).message}`);
+  fail(`--package must name a folder that contains a package.json: ${(error as Error).message}`);
 }
 
 const connection = readConnection(connectionFile);
@@ -77,11 +77,12 @@ function parseCommandLine() {
 function readConnection(file: string): Connection {
   try {
     const connection = JSON.parse(readFileSync(file, 'utf8')) as Connection;
-    if (typeof connection?.key !== 'string') throw new Error('it holds no connection.');
+    if (typeof connection?.key !== 'string')
+      throw new Error('it has no "key" field. Pass the connection file that Jupyter created.');
     return connection;
   } catch (error) {
     // Node's JSON error quotes the text, which may contain the key.
-    const reason = error instanceof SyntaxError ? 'it is not JSON.' : (error as Error).message;
+    const reason = error instanceof SyntaxError ? 'it is not valid JSON.' : (error as Error).message;
     fail(`The connection file ${file} cannot be read: ${reason}`);
   }
 }

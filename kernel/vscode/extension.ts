@@ -44,7 +44,7 @@ async function connectToKernel({ document }: vscode.NotebookCell): Promise<Socke
     return socket;
   } catch (cause) {
     throw new Error(
-      'No TypeScript kernel on this machine has run a cell of this notebook since it started. Run any cell, then debug.',
+      'Cannot connect to the TypeScript kernel of this notebook. Make sure that it runs on this machine, run any cell, and try again.',
       { cause },
     );
   }

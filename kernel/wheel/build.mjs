@@ -16,7 +16,9 @@ const [folder] = process.argv.slice(2);
 const npm = findSystemNpm();
 if (folder === undefined || npm === undefined) {
   console.error(
-    folder === undefined ? 'Usage: node kernel/wheel/build.mjs FOLDER' : 'There is no npm beside Node.',
+    folder === undefined
+      ? 'Usage: node kernel/wheel/build.mjs FOLDER'
+      : 'Cannot find npm next to Node. Install a Node distribution that includes npm.',
   );
   process.exit(2);
 }

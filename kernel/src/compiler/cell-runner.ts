@@ -109,7 +109,13 @@ export class CellRunner {
         this.executor.interrupt();
         return { ok: false, error: interrupted };
       }
-      return { ok: false, error: plainError('CompilerError', `The compiler failed on this cell: ${error}`) };
+      return {
+        ok: false,
+        error: plainError(
+          'CompilerError',
+          `The TypeScript compiler crashed on this cell (${error}). Try simplifying or splitting the cell.`,
+        ),
+      };
     }
     const { diagnostics } = this.compiler;
     if (diagnostics.length > 0)

@@ -53,7 +53,7 @@ function readOrExplain(name: string, { get }: PropertyDescriptor): unknown {
     return get?.();
   } catch {
     throw new ReferenceError(
-      `'${name}' has no value: the cell that declares it ended before it got one. Run that cell again.`,
+      `'${name}' is not initialized, because the cell that declares it stopped early. Run that cell again.`,
     );
   }
 }

@@ -7,7 +7,8 @@ import { type CellDiagnostic, PREFIX } from './cell-source.js';
 import { parseCell, positionInCell } from './cell-syntax.js';
 import type { Tslab } from './load-tslab.js';
 
-const NO_EXPORTS = 'A cell needs no export: later cells know what it declares.';
+const NO_EXPORTS =
+  'This export is not supported in a cell. Later cells can already use everything that it declares.';
 
 /** Replaces redundant `export` keywords with spaces, and reports the unsupported ones. */
 export function stripExports(
@@ -49,7 +50,7 @@ export function stripExports(
       const other = names?.find(({ propertyName }) => propertyName !== undefined);
       return other
         ? `Write const ${other.name.text} = ${other.propertyName?.text}; instead.`
-        : 'Leave this out.';
+        : 'Remove this statement.';
     }
     const isDefault = exportKeywords(statement).some(({ kind }) => kind === ts.SyntaxKind.DefaultKeyword);
     const isNamed = (statement as { name?: unknown }).name !== undefined;

@@ -39,7 +39,7 @@ export class Adapter {
     const reply = { type: 'response', seq: this.#nextSeq(), request_seq: seq, command };
     try {
       const answer = Object.hasOwn(this.#handlers, String(command)) && this.#handlers[String(command)];
-      if (!answer) throw new Error(`The debugger does not know the request ${JSON.stringify(command)}.`);
+      if (!answer) throw new Error(`The debugger does not support the request ${JSON.stringify(command)}.`);
       return { ...reply, success: true, body: (await answer(isRecord(args) ? args : {})) ?? {} };
     } catch (error) {
       return { ...reply, success: false, message: (error as Error).message, body: {} };
@@ -69,7 +69,7 @@ export class Adapter {
 
   #started(): Connection {
     if (this.#connection?.execution.isStarted) return this.#connection;
-    throw new Error('The debugger has not been started: send initialize first.');
+    throw new Error('The debugger has not been started. Send an initialize request first.');
   }
 
   readonly #handlers: Readonly<Record<string, RequestHandler>> = {
@@ -107,7 +107,8 @@ export class Adapter {
     },
 
     dumpCell: ({ code }) => {
-      if (typeof code !== 'string') throw new Error('dumpCell needs the text of a cell, as code.');
+      if (typeof code !== 'string')
+        throw new Error('dumpCell needs a `code` argument with the text of the cell.');
       const sourcePath = cellPath(code);
       evictOldest(this.#dumped, MAX_DUMPED_CELLS);
       this.#dumped.set(sourcePath, code);
@@ -116,7 +117,8 @@ export class Adapter {
     source: async (args) => {
       const path = getSourcePath(args);
       const content = this.#dumped.get(path) ?? (await (await this.#connected()).breakpoints.text(path));
-      if (content === undefined) throw new Error(`There is no source ${path}: no cell has had this text.`);
+      if (content === undefined)
+        throw new Error(`Unknown source ${path}. Run the cell or send dumpCell first.`);
       return { content };
     },
     modules: async () => {
@@ -184,7 +186,7 @@ function count(args: unknown): number {
 
 function getSourcePath({ source }: Content): string {
   if (isRecord(source) && typeof source.path === 'string') return source.path;
-  throw new Error('This request needs the path of a source: { source: { path } }.');
+  throw new Error('This request needs a source path in its arguments: { source: { path } }.');
 }
 
 function isBreakpoint(args: unknown): args is RequestedBreakpoint {

@@ -119,7 +119,7 @@ export class Breakpoints {
     for (const scriptId of scripts) await this.#setIn(scriptId, active);
     return active.map(({ id, line, found }) => {
       if (found !== undefined || scripts.length === 0) return { id, verified: true, line: found ?? line };
-      return { id, verified: false, line, message: 'There is nothing to stop at, here or below.' };
+      return { id, verified: false, line, message: 'There is no executable code on or after this line.' };
     });
   }
 

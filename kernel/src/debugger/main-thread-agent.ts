@@ -122,7 +122,7 @@ export function createDebugAgent(tslab: Tslab, compiler: Compiler, scope: Scope)
     set(reference: number, name: string, value: unknown): void {
       const owner = registry.get(reference);
       if (owner instanceof Map || owner instanceof Set || !Reflect.set(Object(owner), name, value))
-        throw new TypeError(`${name} cannot be set here: evaluate an assignment instead.`);
+        throw new TypeError(`Cannot set ${name} from the variables view. Evaluate an assignment instead.`);
     },
 
     /**

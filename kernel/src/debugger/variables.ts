@@ -29,7 +29,7 @@ export class Values {
   #frame(id: unknown): Frame {
     const frame = this.#execution.frames[Number(id)];
     if (frame) return frame;
-    throw new Error(`There is no frame ${id}: the cell runs, or has ended.`);
+    throw new Error(`Stack frame ${id} does not exist. Frames are available only while a cell is paused.`);
   }
 
   #forClient({ type, ...rest }: Variable): Variable {
@@ -119,7 +119,7 @@ export class Values {
   async copy(from: string, to: string, frameId: unknown): Promise<void> {
     const wrong = [from, to].find((name) => !NAME.test(name));
     if (wrong !== undefined)
-      throw new Error(`copyToGlobals needs the names of two variables: ${wrong} is none.`);
+      throw new Error(`copyToGlobals needs two variable names, but '${wrong}' is not a valid name.`);
     await this.#inspector.call('declare', to, await this.#evaluate(from, this.#frame(frameId)));
   }
 

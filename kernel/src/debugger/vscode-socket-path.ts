@@ -7,13 +7,16 @@ import { join } from 'node:path';
 /** @throws Error if other users could reach the socket, since a debugger can run any code */
 export function socketPath(cell: string): string {
   const user = process.getuid?.();
-  if (user === undefined) throw new Error('Cells can be debugged in VS Code on Linux, macOS and WSL only.');
+  if (user === undefined)
+    throw new Error(
+      'Debugging cells in VS Code needs Linux, macOS or WSL. On Windows, use the debugger in JupyterLab.',
+    );
   const folder = join(tmpdir(), `quorumlab-debug-${user}`);
   mkdirSync(folder, { recursive: true, mode: 0o700 });
   const found = lstatSync(folder);
   if (!found.isDirectory() || found.uid !== user || (found.mode & 0o077) !== 0) {
     throw new Error(
-      `${folder} must be a folder that only you can open: remove it, or set TMPDIR to another place.`,
+      `${folder} must be a folder that only you can open, because it holds the debug socket. Remove it, or set TMPDIR to another folder.`,
     );
   }
   const [notebook = ''] = cell.split('#');

@@ -10,7 +10,7 @@ import type { Position } from './source-map.js';
 import { suggestImports } from './suggest-imports.js';
 import { adviseOnDiagnostic } from './type-error-hints.js';
 
-const REDECLARED = 'The type has been declared again since: run the cells again, too, that use it.';
+const REDECLARED = 'This type was redeclared after the value was created. Rerun the cells that use it.';
 
 export interface DiagnosticContext {
   readonly ts: typeof Ts;

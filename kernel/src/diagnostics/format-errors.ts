@@ -35,7 +35,7 @@ export function compileError(
   script: CellSource,
 ): CellError {
   const [first] = diagnostics;
-  if (!first) throw new Error('compileError needs a mistake');
+  if (!first) throw new Error('compileError needs at least one diagnostic.');
   const shown = diagnostics.slice(0, MAX_SHOWN).map((diagnostic) => {
     const label = diagnostic.file ?? script.label;
     const head = `${red(ename)}: ${diagnostic.message}`;

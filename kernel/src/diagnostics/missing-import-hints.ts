@@ -7,7 +7,7 @@ import { findProvidedName, isInstalled, providedNames } from '../modules/provide
 import { findProjectRoot, listImportable } from '../modules/resolve-local-file.js';
 import { adviseInstallFromClone } from '../modules/unpublished-packages.js';
 
-export const NODE_TYPES_HINT = "Add Node's types: npm install --save-dev @types/node";
+export const NODE_TYPES_HINT = "Install Node's types with: npm install --save-dev @types/node";
 
 const MAX_LISTED_PATHS = 8;
 
@@ -36,7 +36,7 @@ export function getPackageName(specifier: string): string {
 
 /** Says where to run `npm install` for a notebook in `folder`. */
 export function terminalHint(folder: string): string {
-  return `Type that in a terminal (JupyterLab: File > New > Terminal), in the folder ${findProjectRoot(folder)}`;
+  return `Run that command in a terminal (JupyterLab: File > New > Terminal), in the folder ${findProjectRoot(folder)}`;
 }
 
 export function adviseOnMissingImport(specifier: string, importer: Importer): Advice {
@@ -45,8 +45,8 @@ export function adviseOnMissingImport(specifier: string, importer: Importer): Ad
   if (scheme === 'node') return missingInNode(specifier, importer);
   if (scheme !== undefined) {
     return {
-      message: `A cell cannot import from an address: '${specifier}'.`,
-      details: ['Import a package that is installed, or download the file and import that.'],
+      message: `A cell cannot import from a URL: '${specifier}'.`,
+      details: ['Install the package with %npm install, or download the file and import it by its path.'],
     };
   }
   const name = getPackageName(specifier);
@@ -54,8 +54,8 @@ export function adviseOnMissingImport(specifier: string, importer: Importer): Ad
   const isUnknownSubpath = fromClone && specifier !== name && isInstalled(name, importer.folder);
   if (findProvidedName(specifier) !== undefined || isUnknownSubpath) {
     return {
-      message: `The package '${name}' has no part '${specifier}'.`,
-      details: [`Its names come from the whole: import { … } from '${name}';`],
+      message: `The package '${name}' has no entry point '${specifier}'.`,
+      details: [`Import from the package itself: import { … } from '${name}';`],
     };
   }
   if (fromClone) {
@@ -64,11 +64,11 @@ export function adviseOnMissingImport(specifier: string, importer: Importer): Ad
   }
   const isBeside = listImportable(importer.folder).includes(specifier);
   return {
-    message: `Cannot find the package '${name}'. Add it: npm install ${name}`,
+    message: `Cannot find the package '${name}'. Install it with: npm install ${name}`,
     details: [
       terminalHint(importer.folder),
       ...didYouMean(importer.nearest(specifier, [...providedNames(), ...builtinModules])),
-      ...(isBeside ? [`Or, if you mean the file beside the notebook: import … from '../${specifier}';`] : []),
+      ...(isBeside ? [`Or, if you mean the file next to the notebook: import … from './${specifier}';`] : []),
     ],
   };
 }
@@ -95,11 +95,11 @@ function missingFile(specifier: string, { folder, lookedFor, nearest }: Importer
   const message = `Cannot find the file '${specifier}'.`;
   const path = resolve(folder, specifier);
   const within = dirname(path);
-  if (!existsSync(within)) return { message, details: [`There is no folder ${within}`] };
+  if (!existsSync(within)) return { message, details: [`The folder ${within} does not exist.`] };
   if (statSync(path, { throwIfNoEntry: false })?.isDirectory()) {
     const [file] = listImportable(path);
-    const example = file && `: name a file in it, such as '${specifier.replace(/\/$/, '')}/${file}'`;
-    return { message, details: [`'${specifier}' is a folder, and has no index.ts${example ?? ''}`] };
+    const example = file && `. Import a file in it, such as '${specifier.replace(/\/$/, '')}/${file}'`;
+    return { message, details: [`'${specifier}' is a folder without an index.ts${example ?? ''}`] };
   }
   const existing = new Map(listImportable(within).map((name) => [name.replace(/[./].*/, ''), name]));
   const wanted = basename(path).replace(/\..*/, '');

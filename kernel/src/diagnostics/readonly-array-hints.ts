@@ -30,7 +30,7 @@ export function adviseOnReadonly(
   if (file && code === ARGUMENT && reasons.some((reason) => READONLY_ARGUMENT.test(reason))) {
     const copy = `[...${file.text.slice(start, start + length)}]`;
     return {
-      message: `This list is readonly, and could be changed there. Pass a copy: ${copy}`,
+      message: `This array is readonly, but the function could modify it. Pass a copy: ${copy}`,
       details: [],
     };
   }
@@ -44,5 +44,8 @@ export function adviseOnReadonly(
   const { expression, argumentExpression } = node as Ts.ElementAccessExpression;
   const list = expression.getText(file);
   const better = instead?.(list) ?? `${list}.with(${argumentExpression.getText(file)}, …)`;
-  return { message: `This list cannot be changed, it is readonly. Make another: ${better}`, details: [] };
+  return {
+    message: `This array is readonly and cannot be modified. Create a new one instead: ${better}`,
+    details: [],
+  };
 }

@@ -60,12 +60,12 @@ export function adviseOnDiagnostic(code: number, message: string, context: HintC
 }
 
 const AWAIT =
-  "'await' is for cells and for async functions: a module that is imported cannot wait at its top level.";
+  "An imported module cannot use 'await' outside an async function. Move it into an async function or a cell.";
 
 const AWAIT_IN_CELL =
-  "'await' cannot stand here: make the function async, or wait on a line of the cell's own, const value = await …;";
+  "'await' is not allowed here. Make the function async, or await at the top level of the cell: const value = await …;";
 
-const EXPORT = 'Write export before what other files may import.';
+const EXPORT = "Add 'export' to the declarations that you want to import.";
 
 function toSpecifier(file: string): string {
   return file.startsWith('.') ? file : `./${file}`;
@@ -76,9 +76,9 @@ function adviseOnMissingTypes(specifier: string, { folder }: Importer): Advice {
   return {
     message: `There are no types for '${name}'.`,
     details: [
-      `Add them: npm install --save-dev ${typesPackage(name)}`,
+      `Install them with: npm install --save-dev ${typesPackage(name)}`,
       terminalHint(folder),
-      'If there are none, write // @ts-expect-error on the line above the import: it is untyped then.',
+      'If that package does not exist, write // @ts-expect-error above the import to use it without types.',
     ],
   };
 }
@@ -92,14 +92,14 @@ function adviseOnUnknownName(name: string, { declaring, importsOf }: HintContext
   const message = `Cannot find name '${name}'.`;
   if (NODE_GLOBALS.test(name)) return { message, details: [NODE_TYPES_HINT] };
   if (BROWSER_GLOBALS.test(name)) {
-    return { message, details: ['Cells run in Node: there is no page here.'] };
+    return { message, details: ['This name exists only in a browser page, and cells do not run in one.'] };
   }
   return withImports(message, declaring(name), importsOf(name)) ?? { message, details: [RUN_FIRST] };
 }
 
 const RUN_FIRST = 'If a cell declares it, run that cell first.';
 const RUN_OTHERS =
-  'Run that cell first, or all above this one (in JupyterLab: Run > Run All Above Selected Cell).';
+  'Run that cell first, or run all cells above this one (in JupyterLab: Run > Run All Above Selected Cell).';
 
 /** Suggests running the cell that declares an unknown name, or importing it. */
 function withImports(

@@ -10,8 +10,8 @@ export function guardProcessExit(): void {
   process.exit = (code) => {
     if (!owningCell()) return exit.call(process, code);
     throw new ExitError(
-      'process.exit() would end the kernel, and lose its variables. ' +
-        'To end a cell, throw an error; to end the kernel, use its menu.',
+      'process.exit() is disabled in cells, because it would end the kernel and lose all variables. ' +
+        'To stop a cell, throw an error. To stop the kernel, use the Kernel menu.',
     );
   };
 }

@@ -61,7 +61,7 @@ export function runNpm(folder: string, requested: readonly string[]): void {
   try {
     run(requested, 'inherit');
   } catch {
-    throw new Error(`npm ${requested.join(' ')} failed.`);
+    throw new Error(`npm ${requested.join(' ')} failed. See npm's output above for the reason.`);
   }
   if (!isInstall) return;
   for (const types of requested.slice(1).flatMap((name) => findMissingTypes(folder, name))) {

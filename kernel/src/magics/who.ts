@@ -22,7 +22,7 @@ export function formatVariables(variables: Record<string, unknown>, requested: r
   const all = notebookVariables(variables);
   const unknown = requested.find((name) => !(name in all));
   if (unknown !== undefined)
-    throw new Error(`There is no variable ${unknown}: %who without a name lists those that there are.`);
+    throw new Error(`There is no variable ${unknown}. Run %who without a name to list all variables.`);
   const rows = (requested.length > 0 ? requested : Object.keys(all)).map((name) => {
     const value = previewValue(all[name]);
     return [

@@ -204,7 +204,7 @@ function isAsyncModuleError(error: unknown): boolean {
 
 function topLevelAwaitMessage(specifier: string): string {
   return (
-    `'${specifier}' waits at its top level (top-level await), which an import statement cannot do here. ` +
+    `'${specifier}' uses top-level await, so an import statement cannot load it here. ` +
     `Write: const { … } = await import('${specifier}');`
   );
 }

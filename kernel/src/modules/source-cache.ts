@@ -71,7 +71,10 @@ export function createSources(tslab: Tslab, cwd: string): Sources {
     version: (path) => current(path)?.code,
     read(path) {
       const source = current(path);
-      if (!source) throw new Error(`${relativeLabel(path, cwd)} was there a moment ago, and is gone.`);
+      if (!source)
+        throw new Error(
+          `${relativeLabel(path, cwd)} was deleted while it was being imported. Restore it and run the cell again.`,
+        );
       source.text ??= compile(path, source);
       return { version: source.code, text: source.text };
     },

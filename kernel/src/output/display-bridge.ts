@@ -16,7 +16,7 @@ export function installBridge(getFailureHandler: () => OnFailure, comms: CommBri
   const bridge: KernelBridge = {
     display(bundle, { atOnce, ...options } = {}) {
       const output = currentOutput();
-      if (!output) return log('something was shown before any cell ran');
+      if (!output) return log('ignored a display call, because no cell has run yet');
       if (atOnce) {
         const transient = { display_id: randomUUID() };
         output.message('display_data', content(atOnce, { transient }));

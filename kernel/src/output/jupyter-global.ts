@@ -16,7 +16,10 @@ export function installJupyter(show: KernelBridge['display']): void {
       toDisplayable({ 'text/latex': String.raw(parts, ...values) }),
     image: (from: string | URL | Uint8Array) => {
       const bundle = detectImage(from instanceof Uint8Array ? from : readFileSync(from));
-      if (!bundle) throw new TypeError('jupyter.image shows a PNG, JPEG, GIF or WebP, which this is not.');
+      if (!bundle)
+        throw new TypeError(
+          'jupyter.image needs a PNG, JPEG, GIF or WebP image, but got another format. For SVG, use jupyter.svg.',
+        );
       return toDisplayable(bundle);
     },
   };

@@ -19,7 +19,7 @@ export function inspectText(value: unknown): string {
   const end = text.lastIndexOf('\n', MAX_CHARS);
   const shown = text.slice(0, end > 0 ? end : MAX_CHARS).replace(TRAILING_HIGH_SURROGATE, '');
   const more = (text.length - shown.length).toLocaleString('en');
-  return `${shown}\n… and ${more} characters more, which console.dir(…, { depth: 4 }) prints`;
+  return `${shown}\n… and ${more} more characters. To print everything, use console.dir(…, { depth: 4 }).`;
 }
 
 /** Renders `value` as a bundle that is ready to send. */
@@ -47,7 +47,7 @@ function text(type: string, value: unknown): string {
   if (value instanceof Uint8Array) return Buffer.from(value).toString('base64');
   // The notebook format stores text as an array of lines.
   if (Array.isArray(value) && value.every((line) => typeof line === 'string')) return value.join('');
-  throw new TypeError(`What is shown as ${type} must be a string, not ${inspectShort(value)}.`);
+  throw new TypeError(`The ${type} data of a display must be a string, not ${inspectShort(value)}.`);
 }
 
 /** Returns `value` if it is an object like `example`. Jupyter clients crash on anything else. */
@@ -61,7 +61,7 @@ export function cloneAsJson(what: string, value: unknown): unknown {
   try {
     return JSON.parse(JSON.stringify(value) ?? 'null');
   } catch (error) {
-    throw new TypeError(`This ${what} cannot be written as JSON: ${(error as Error).message}`);
+    throw new TypeError(`The ${what} value cannot be serialized as JSON: ${(error as Error).message}`);
   }
 }
 

@@ -72,7 +72,8 @@ export class Overflow {
     try {
       appendFileSync(this.#file, this.#buffer);
       this.#written += this.#buffer.length;
-      if (this.#written >= FILE_CHARS) this.#discardRest(`${this.#relativePath()} is full`);
+      if (this.#written >= FILE_CHARS)
+        this.#discardRest(`${this.#relativePath()} has reached its size limit`);
     } catch (error) {
       this.#discardRest((error as Error).message);
     }
@@ -110,7 +111,7 @@ export class Overflow {
     try {
       mkdirSync(this.#folder, { recursive: true });
       this.#file = create(join(this.#folder, this.#name));
-      this.#notice += `This is too much for a page: the output goes on in ${this.#relativePath()}.\n`;
+      this.#notice += `The output is too long to display. It continues in ${this.#relativePath()}.\n`;
     } catch (error) {
       this.#discardRest((error as Error).message);
     }
@@ -118,7 +119,7 @@ export class Overflow {
 
   #discardRest(reason: string): void {
     this.#isDiscarding = true;
-    this.#notice += `This is too much for a page, and the rest of the output is not kept: ${reason}.\n`;
+    this.#notice += `The output is too long to display, and the rest could not be saved: ${reason}.\n`;
   }
 
   #relativePath(): string {

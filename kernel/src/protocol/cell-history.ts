@@ -58,7 +58,7 @@ export class History {
       const { insert, session } = this.#open();
       insert.run(session, line, source);
     } catch (error) {
-      log(`a cell could not be added to the history: ${(error as Error).message}`);
+      log(`could not add a cell to the history: ${(error as Error).message}`);
     }
   }
 
@@ -69,7 +69,7 @@ export class History {
         .map(({ source }) => source)
         .reverse();
     } catch (error) {
-      log(`the history could not be searched: ${(error as Error).message}`);
+      log(`could not search the history: ${(error as Error).message}`);
       return [];
     }
   }
@@ -135,7 +135,9 @@ function openWithFallback(file: string | undefined): Opened {
     mkdirSync(dirname(file), { recursive: true, mode: 0o700 });
     return openOrMoveAside(file);
   } catch (error) {
-    log(`the history in ${file} cannot be used, and ends with this session: ${(error as Error).message}`);
+    log(
+      `cannot use the history file ${file}, so this session's history will not be saved: ${(error as Error).message}`,
+    );
     return open(':memory:');
   }
 }
@@ -150,7 +152,9 @@ function openOrMoveAside(file: string): Opened {
     for (const part of ['', '-wal', '-shm']) {
       if (existsSync(file + part)) renameSync(file + part, aside + part);
     }
-    log(`the history in ${file} is damaged (${(error as Error).message}): it is now ${aside}`);
+    log(
+      `the history in ${file} is damaged (${(error as Error).message}); moved it to ${aside} and started a new one`,
+    );
     return open(file);
   }
 }

@@ -60,7 +60,7 @@ export class Comms {
     this.#replyTo.run(publish, () => {
       if (header.msg_type === 'comm_open') return this.#opened(id, String(content.target_name), message);
       const channel = this.#open.get(id);
-      if (!channel) return log(`got a ${header.msg_type} for a comm that is not open`);
+      if (!channel) return log(`ignored a ${header.msg_type} for a comm that is not open`);
       if (header.msg_type === 'comm_msg') return channel.receiveMessage(message);
       this.#open.delete(id);
       channel.receiveClose(message);
@@ -75,7 +75,7 @@ export class Comms {
     }
     if (target !== WIDGET_CONTROL)
       log(
-        `closed a comm for ${JSON.stringify(target)}: ${handler ? 'its id is taken' : 'no cell registered that target'}`,
+        `closed a comm for ${JSON.stringify(target)}: ${handler ? 'its ID is already in use' : 'no cell registered that target'}`,
       );
     this.#send('comm_close', { comm_id: id }, { data: {} });
   }
@@ -103,7 +103,7 @@ export class Comms {
     const output = currentOutput();
     if (publish) publish(type, whole, extra);
     else if (output) output.message(type, whole, extra);
-    else log(`a ${type} was sent before any cell ran`);
+    else log(`ignored a ${type}, because no cell has run yet`);
   }
 
   /** Reports an error that ended the running handler from outside, such as an interrupt. */
@@ -155,7 +155,7 @@ class Channel implements Comm {
 
   send(data: unknown, more: Omit<CommMessage, 'data'> = {}): void {
     if (!this.isOpen)
-      throw new Error(`This comm (${this.target}) is closed: nothing can be sent through it.`);
+      throw new Error(`Cannot send on the comm '${this.target}', because it is closed. Open a new one.`);
     this.#owner.send({ ...more, data });
   }
 

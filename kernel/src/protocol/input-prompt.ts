@@ -16,10 +16,13 @@ export class NoInputError extends Error {
 export function installPrompt(getChannel: () => InputChannel | undefined, interrupt: () => void): void {
   const prompt = (question: unknown = 'Prompt', fallback?: unknown): string => {
     const cell = getChannel();
-    if (!cell) throw new NoInputError('prompt() asks only while its cell runs; this one has ended.');
+    if (!cell)
+      throw new NoInputError(
+        'prompt() was called after its cell ended. Await the code that calls it, so that the cell is still running.',
+      );
     if (!cell.allowed) {
       throw new NoInputError(
-        'prompt() cannot ask here: this program runs cells without anyone to answer. ' +
+        'prompt() is not available, because the program running this notebook does not accept input. ' +
           'Open the notebook in JupyterLab, or write the value into the cell.',
       );
     }

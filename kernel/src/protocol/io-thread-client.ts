@@ -70,7 +70,7 @@ export class IoThread {
       this.#worker.on('error', (error) => {
         reject(error);
         // The kernel is useless without its sockets. Exit, so that Jupyter restarts it.
-        log(`the I/O thread ended, and the kernel with it: ${error?.stack ?? error}`);
+        log(`exiting because the I/O thread crashed: ${error?.stack ?? error}`);
         process.exit(1);
       });
       this.#worker.on('message', (message: FromIo) => {

@@ -85,7 +85,9 @@ parentPort?.on('message', (message: ToIo) => {
     case 'debuggable':
       return void debugRequests()
         .then(({ socket }) => socket.open(message.cell))
-        .catch((error: Error) => notifyMain({ kind: 'log', text: `VS Code cannot debug: ${error.message}` }));
+        .catch((error: Error) =>
+          notifyMain({ kind: 'log', text: `cannot open the debug socket for VS Code: ${error.message}` }),
+        );
     case 'interrupted':
       clearTimeout(forceTimer);
       debugging?.enablePauses();

@@ -232,7 +232,10 @@ export class Handler {
     if (found) return [{ source: 'page', data, start: 0 }];
     // The name may be importable: inspect it as if it were imported.
     const [statement] = suggestImports(loadTslab().ts, name);
-    output.write('stdout', statement ? `To use it: ${statement}\n` : `Nothing is known about ${name}.\n`);
+    output.write(
+      'stdout',
+      statement ? `To use it, import it: ${statement}\n` : `No help found for ${name}.\n`,
+    );
     output.flush();
     if (!statement) return [];
     const code = `${statement}\n${name}`;
@@ -309,7 +312,7 @@ export class Handler {
     return {
       status: 'aborted',
       execution_count: this.#count,
-      ...errorContent(plainError('Aborted', 'An earlier cell failed, so this one did not run.')),
+      ...errorContent(plainError('Aborted', 'This cell did not run, because an earlier cell failed.')),
     };
   }
 

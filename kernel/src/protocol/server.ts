@@ -120,7 +120,7 @@ export class Server {
     try {
       await this.#answerWithStatus(message, aborted, reply);
     } catch (error) {
-      log(`a message could not be answered: ${(error as Error)?.stack ?? error}`);
+      log(`could not answer a message: ${(error as Error)?.stack ?? error}`);
     }
   }
 
@@ -176,9 +176,9 @@ export class Server {
       case 'shutdown_request':
         return reply('shutdown_reply', { status: 'ok', restart: content.restart === true });
       default:
-        log(`does not know the message type ${JSON.stringify(shortType(message))}`);
+        log(`unsupported message type ${JSON.stringify(shortType(message))}`);
         if (header.msg_type.endsWith('_request')) {
-          const evalue = `The kernel does not know ${shortType(message)}.`;
+          const evalue = `The kernel does not support the message type ${shortType(message)}.`;
           reply(replyType(message), {
             status: 'error',
             ename: 'UnknownMessage',

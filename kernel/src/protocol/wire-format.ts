@@ -101,9 +101,10 @@ export class Wire {
     if (typeof header.msg_type !== 'string' || typeof header.msg_id !== 'string') {
       throw new WireError('a message whose header has no msg_type or no msg_id');
     }
-    if (!isShallow(header, MAX_HEADER_DEPTH)) throw new WireError('a message whose header nests too deep');
+    if (!isShallow(header, MAX_HEADER_DEPTH))
+      throw new WireError('a message whose header is nested too deeply');
     // A subscriber could send our own signed messages back to us.
-    if (header.session === this.session) throw new WireError("a message of the kernel's own");
+    if (header.session === this.session) throw new WireError('a message that the kernel itself sent');
     return {
       identities: frames.slice(0, at),
       header: header as unknown as Header,
@@ -116,7 +117,7 @@ export class Wire {
 
   #refuseReplay(signature: string): void {
     if (signature === '') return;
-    if (this.#seen.has(signature)) throw new WireError('a message that came before');
+    if (this.#seen.has(signature)) throw new WireError('a message that was already received (a replay)');
     evictOldest(this.#seen, MAX_SIGNATURES);
     this.#seen.add(signature);
   }

@@ -33,7 +33,8 @@ export { Box, votes, total, read };
  * @throws Error if the platform does not support it, or the build fails
  */
 export function buildSnapshot(packages: readonly string[]): void {
-  if (!canUseSnapshot) throw new Error('on this system Node cannot begin anew in a running process.');
+  if (!canUseSnapshot)
+    throw new Error('snapshots need process.execve, which is not available on this system.');
   providePackages(packages.map((folder) => resolve(folder)));
   // Use the types that notebooks get when they have installed none.
   process.chdir(dirname(dirname(snapshotFile)));
@@ -52,7 +53,7 @@ export function buildSnapshot(packages: readonly string[]): void {
   if (imports.length > 0) converter.convert('', imports.join(''));
   converter.close();
   const { current } = program;
-  if (!current) throw new Error('The compiler has made no program.');
+  if (!current) throw new Error('the compiler did not create a program.');
   const files = current.getSourceFiles().filter(({ fileName }) => read.has(fileName));
   const collectStamps = (provided: boolean): Record<string, string> =>
     Object.fromEntries(

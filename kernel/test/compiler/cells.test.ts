@@ -155,7 +155,7 @@ test('a result that would fill a book is cut, and the way to see it whole is the
   expect(all).toContain('page98');
   // The end of the line that is printed is no part of the text.
   const left = (all.length - 1 - shown.length).toLocaleString('en');
-  expect(note).toBe(` and ${left} characters more, which console.dir(…, { depth: 4 }) prints`);
+  expect(note).toBe(` and ${left} more characters. To print everything, use console.dir(…, { depth: 4 }).`);
   expect(String(result(await kernel.run('globalThis'))).length).toBeLessThan(101_000);
 });
 
@@ -184,7 +184,7 @@ test('an await where none can stand is told what to do', async () => {
   for (const code of ['class A extends (await Promise.resolve(Array)) {}', 'function f() { await null; }']) {
     const { reply } = await kernel.run(code);
     expect(reply.evalue).toContain(
-      "'await' cannot stand here: make the function async, or wait on a line of the cell's own",
+      "'await' is not allowed here. Make the function async, or await at the top level of the cell",
     );
   }
 });

@@ -91,7 +91,7 @@ test('%who lists what the notebook has, with types and values', async () => {
   expect(stdout).toMatch(/^counted +number +3$/m);
   expect(stdout).toMatch(/^count +function +\[Function: count\]$/m);
   expect((await kernel.run('%who los')).reply.evalue).toBe(
-    'There is no variable los: %who without a name lists those that there are.',
+    'There is no variable los. Run %who without a name to list all variables.',
   );
 });
 

@@ -49,12 +49,12 @@ test('a readonly list that would be changed: one error says what to write', asyn
   ] as const) {
     const { text } = await fail(code);
     expect(text.split('\n')[0]).toBe(
-      `TypeScriptError: This list cannot be changed, it is readonly. Make another: ${better}`,
+      `TypeScriptError: This array is readonly and cannot be modified. Create a new one instead: ${better}`,
     );
     expect(text.match(/TypeScriptError/g)).toHaveLength(1);
   }
   expect((await fail('function first(all: number[]) { return all.shift(); }\nfirst(opinions)')).evalue).toBe(
-    'This list is readonly, and could be changed there. Pass a copy: [...opinions] (line 2, column 7)',
+    'This array is readonly, but the function could modify it. Pass a copy: [...opinions] (line 2, column 7)',
   );
 });
 
@@ -90,12 +90,13 @@ test('an await in a function that is not async is wrong, wherever the function s
 });
 
 test('a cell that exports more than what it declares is told what to write', async () => {
-  const needsNone = 'A cell needs no export: later cells know what it declares.';
+  const needsNone =
+    'This export is not supported in a cell. Later cells can already use everything that it declares.';
   const { text, count } = await fail('const y = 2;\nexport { y };');
   expect(text).toBe(
     [
       `TypeScriptError: ${needsNone}`,
-      '  Leave this out.',
+      '  Remove this statement.',
       `Cell [${count}], line 2, column 1`,
       '  2 | export { y };',
       '    | ^^^^^^^^^^^^^',
@@ -140,7 +141,7 @@ test('a variable whose cell failed before it had a value says so', async () => {
   const { text } = await fail('votes.length');
   expect(text).toBe(
     [
-      "ReferenceError: 'votes' has no value: the cell that declares it ended before it got one. Run that cell again.",
+      "ReferenceError: 'votes' is not initialized, because the cell that declares it stopped early. Run that cell again.",
       `Cell [${count + 2}], line 1, column 1`,
       '  1 | votes.length',
       '    | ^',
@@ -283,7 +284,7 @@ test('a name of the library, or of Node, that was not imported: the import is na
 
 test('name? before its import shows the comment all the same, and the import', async () => {
   const { reply, stdout } = await kernel.run('wilson?');
-  expect(stdout).toBe("To use it: import { wilson } from 'quorumlab';\n");
+  expect(stdout).toBe("To use it, import it: import { wilson } from 'quorumlab';\n");
   expect(reply.payload).toHaveLength(1);
   expect(reply.payload[0].data['text/plain']).toContain('B. Wilson');
 });

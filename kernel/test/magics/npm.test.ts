@@ -32,7 +32,7 @@ test('a package is there for the same cell, with types that somebody else has wr
 
 test('one that does not exist is told by npm, and the cell does not run', async () => {
   const { reply, outputs } = await kernel.run("console.log('ran');\n%npm install ./nowhere");
-  expect(reply.evalue).toBe('npm install ./nowhere failed.');
+  expect(reply.evalue).toBe("npm install ./nowhere failed. See npm's output above for the reason.");
   const printed = outputs.map(({ content }) => content.text ?? '').join('');
   expect(printed).toContain('nowhere');
   expect(printed).not.toContain('ran');

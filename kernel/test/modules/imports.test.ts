@@ -103,7 +103,7 @@ test('a module that no one edited keeps its state', async () => {
 test('a file that was missing is found once it is there', async () => {
   const cell = "import { late } from './later/late';\nlate";
   expect(await failure(cell)).toContain(
-    `TypeScriptError: Cannot find the file './later/late'.\n  There is no folder ${join(root, 'notebook/later')}\n`,
+    `TypeScriptError: Cannot find the file './later/late'.\n  The folder ${join(root, 'notebook/later')} does not exist.\n`,
   );
   write('later/lately.ts', 'export const late = 4;\n');
   expect(await failure(cell)).toContain(
@@ -294,17 +294,17 @@ test('a mistake in a module is shown where it is, and mended there', async () =>
   write('../lib/wrong.ts', 'export const wrong = "right";\n');
   expect(await result(cell)).toBe("'right'");
   write('../lib/wrong.ts', 'export const wrong = await 1;\n');
-  expect(await failure(cell)).toContain('cannot wait at its top level');
+  expect(await failure(cell)).toContain("cannot use 'await' outside an async function");
   write('../lib/wrong.ts', 'export const wrong = 1;\nfor await (const one of [1]) console.log(one);\n');
   expect(await failure(cell)).toMatch(
-    /cannot wait at its top level\.\n\.\.\/lib\/wrong\.ts, line 2, column 5\n/,
+    /cannot use 'await' outside an async function\. .* or a cell\.\n\.\.\/lib\/wrong\.ts, line 2, column 5\n/,
   );
 });
 
 test('a file with nothing to import says so', async () => {
   write('nothing.ts', 'const nothing = 1;\nconsole.log(nothing);\n');
   expect(await failure("import { nothing } from './nothing';\nnothing")).toContain(
-    "The file 'nothing.ts' exports nothing.\n  Write export before what other files may import.",
+    "The file 'nothing.ts' exports nothing.\n  Add 'export' to the declarations that you want to import.",
   );
   write('nothing.ts', 'export const nothing = 1;\n');
   expect(await failure("import nothing from './nothing';\nnothing")).toContain(
@@ -376,7 +376,7 @@ test('packages are imported: CommonJS, and those for import alone', async () => 
   expect(await failure('made.wrong')).toContain("Property 'wrong' does not exist on type 'Hidden'.");
   write('../above-package.ts', "import { tool } from 'common';\nexport const x = tool;\n");
   expect(await failure("import { x } from '../above-package';\nx")).toContain(
-    "Cannot find the package 'common'. Add it: npm install common",
+    "Cannot find the package 'common'. Install it with: npm install common",
   );
 });
 
@@ -397,11 +397,13 @@ test('a package that waits at its top level is loaded by import(), and an import
 
 test('what is missing is named, and found when it is added', async () => {
   const cell = "import pad from 'untyped';\npad('a', 3)";
-  expect(await failure(cell)).toContain("Cannot find the package 'untyped'. Add it: npm install untyped");
+  expect(await failure(cell)).toContain(
+    "Cannot find the package 'untyped'. Install it with: npm install untyped",
+  );
   install('untyped', { main: 'main.js' }, { 'main.js': 'module.exports = (text, n) => text.padStart(n);' });
   const text = await failure(cell);
   expect(text).toContain(
-    "There are no types for 'untyped'.\n  Add them: npm install --save-dev @types/untyped\n",
+    "There are no types for 'untyped'.\n  Install them with: npm install --save-dev @types/untyped\n",
   );
   expect(text).toContain('write // @ts-expect-error on the line above the import');
   expect(await result(`// @ts-expect-error\n${cell}`)).toBe("'  a'");
@@ -431,7 +433,7 @@ test('a file that is called nearly so is named', async () => {
     "Did you mean './near/points.json'?",
   );
   expect(await failure("import { help } from './near';\nhelp")).toContain(
-    "'./near' is a folder, and has no index.ts: name a file in it, such as './near/helper'",
+    "'./near' is a folder without an index.ts. Import a file in it, such as './near/helper'",
   );
   expect(await failure("import { sweep } from 'quorumlabs';\nsweep")).toContain(
     "Or did you mean 'quorumlab'?",
@@ -442,10 +444,10 @@ test('a file that is called nearly so is named', async () => {
 test('what npm cannot help with does not send one to npm', async () => {
   const part = await failure("import { sweep } from 'quorumlab/nosuch';\nsweep");
   expect(part).toContain(
-    "The package 'quorumlab' has no part 'quorumlab/nosuch'.\n  Its names come from the whole: import { … } from 'quorumlab';",
+    "The package 'quorumlab' has no entry point 'quorumlab/nosuch'.\n  Import from the package itself: import { … } from 'quorumlab';",
   );
   const address = await failure("import confetti from 'https://esm.sh/confetti';\nconfetti");
-  expect(address).toContain("A cell cannot import from an address: 'https://esm.sh/confetti'.");
+  expect(address).toContain("A cell cannot import from a URL: 'https://esm.sh/confetti'.");
   // Without a name nothing is wrong with the types.
   const bare = await failure("import 'https://esm.sh/confetti';");
   const node = await failure("import fs from 'node:fss';\nfs");
@@ -466,10 +468,10 @@ test('where npm is to be called is said, and that a file beside the notebook beg
   write('beside.ts', 'export const beside = 1;\n');
   const text = await failure("import { beside } from 'beside';\nbeside");
   const where = (folder: string) =>
-    `Type that in a terminal (JupyterLab: File > New > Terminal), in the folder ${folder}\n`;
+    `Run that command in a terminal (JupyterLab: File > New > Terminal), in the folder ${folder}\n`;
   // There is no package.json: the folder is its own project.
   expect(text).toContain(where(join(root, 'notebook')));
-  expect(text).toContain("Or, if you mean the file beside the notebook: import … from './beside';");
+  expect(text).toContain("Or, if you mean the file next to the notebook: import … from './beside';");
   write('../package.json', '{}');
   expect(await failure("import none from 'none';\nnone")).toContain(where(root));
   expect(await failure("await import('no' + 'ne')")).toContain(where(root));

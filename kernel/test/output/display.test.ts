@@ -144,12 +144,12 @@ test('what is no MIME bundle is refused, and said so', async () => {
   const number = await kernel.run(`({ ${symbol}: () => 5 })`);
   expect(number.reply.evalue).toMatch(/must be an object/);
   const big = await kernel.run(`({ ${symbol}: () => ({ 'application/json': { n: 5n } }) })`);
-  expect(big.reply.evalue).toMatch(/application\/json.*cannot be written as JSON/);
+  expect(big.reply.evalue).toMatch(/application\/json.*cannot be serialized as JSON/);
   // Whoever saves the notebook would fail at these.
   const text = await kernel.run(`({ ${symbol}: () => ({ 'text/plain': 42 }) })`);
-  expect(text.reply.evalue).toBe('What is shown as text/plain must be a string, not 42.');
+  expect(text.reply.evalue).toBe('The text/plain data of a display must be a string, not 42.');
   const tslabs = await kernel.run("import { display } from 'tslab'; display.html({ bold: true } as any);");
-  expect(tslabs.reply.evalue).toBe('What is shown as text/html must be a string, not { bold: true }.');
+  expect(tslabs.reply.evalue).toBe('The text/html data of a display must be a string, not { bold: true }.');
   expect((await kernel.run('1')).reply.status).toBe('ok');
 });
 

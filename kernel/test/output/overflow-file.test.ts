@@ -28,7 +28,7 @@ test('of 300,000 lines the page gets the first 200,000, and the file that is nam
   expect(reply.status).toBe('ok');
   expect(stdout === lines(0, 200_000)).toBe(true);
   expect(stderr).toBe(
-    `This is too much for a page: the output goes on in ${file}.\n100,000 more lines are in ${file}.\n`,
+    `The output is too long to display. It continues in ${file}.\n100,000 more lines are in ${file}.\n`,
   );
   expect(readFileSync(join(folder, file), 'utf8') === lines(200_000, 300_000)).toBe(true);
 });
@@ -69,7 +69,7 @@ test('what comes late, when the page is full and the cell has ended, is soon in 
 test('a cell that is interrupted while it prints too much loses no line', async () => {
   for (const after of [50, 110]) {
     const id = await kernel.begin('for (let i = 0; ; i += 1) console.log(i)');
-    await kernel.until(() => kernel.printed(id).includes('too much for a page'));
+    await kernel.until(() => kernel.printed(id).includes('too long to display'));
     await sleep(after);
     await kernel.ask('interrupt_request', {}, 'control');
     const { stdout, reply } = await kernel.answer(id);
@@ -140,5 +140,5 @@ test('where no file can be written, the reader is told that the rest is not kept
   writeFileSync(place, '');
   const { shown, notice } = overflowing(place);
   expect(shown).toBe('\n'.repeat(OUTPUT_LIMITS.lines));
-  expect(notice).toMatch(/^This is too much for a page, and the rest of the output is not kept: E[A-Z]+/);
+  expect(notice).toMatch(/^The output is too long to display, and the rest could not be saved: E[A-Z]+/);
 });

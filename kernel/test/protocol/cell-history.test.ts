@@ -48,7 +48,7 @@ test('after a restart, a name leads to the cell that declares it; kernels that r
   expect(stripVTControlCharacters(reply.traceback.join('\n')).split('\n').slice(0, 3)).toEqual([
     "TypeScriptError: Cannot find name 'counts'.",
     '  Another cell declares it: const counts = { yes: 2 };',
-    '  Run that cell first, or all above this one (in JupyterLab: Run > Run All Above Selected Cell).',
+    '  Run that cell first, or run all cells above this one (in JupyterLab: Run > Run All Above Selected Cell).',
   ]);
   const asked = await kernel.ask('history_request', {
     raw: true,

@@ -113,13 +113,13 @@ test('a comm that is closed takes no more messages, and says so', async () => {
   const { reply } = await kernel.run(
     "const gone = openComm('gone', { data: {} }); gone.close(); gone.close(); gone.send(1)",
   );
-  expect(reply.evalue).toBe('This comm (gone) is closed: nothing can be sent through it.');
+  expect(reply.evalue).toBe("Cannot send on the comm 'gone', because it is closed. Open a new one.");
 });
 
 test('data that is no JSON is refused where it was sent', async () => {
   const { reply } = await kernel.run("openComm('x', { data: { big: 1n } })");
   expect(reply).toMatchObject({ status: 'error', ename: 'TypeError' });
-  expect(reply.evalue).toContain('cannot be written as JSON');
+  expect(reply.evalue).toContain('cannot be serialized as JSON');
 });
 
 test('data that is no object is refused where it was sent, as other programs would fail at it', async () => {

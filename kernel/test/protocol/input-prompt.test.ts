@@ -53,7 +53,7 @@ test('where no one can answer, a clear error instead of a wait', async () => {
     status: 'error',
     ename: 'NoInputError',
     evalue:
-      'prompt() cannot ask here: this program runs cells without anyone to answer. ' +
+      'prompt() is not available, because the program running this notebook does not accept input. ' +
       'Open the notebook in JupyterLab, or write the value into the cell.',
   });
 });

@@ -183,7 +183,7 @@ test('names that end in a question mark are looked up in the pager', async () =>
   expect(reply.payload[0].data['text/plain']).toContain('const nodes: 5');
   expect(reply.payload[0].data['text/plain']).toContain('How many nodes there are.');
   expect((await kernel.run('nothing_of_that_name?')).stdout).toBe(
-    'Nothing is known about nothing_of_that_name.\n',
+    'No help found for nothing_of_that_name.\n',
   );
   // A condition is one still.
   expect((await kernel.run('nodes ? 1 : 2')).outputs[0]?.content.data['text/plain']).toBe('1');

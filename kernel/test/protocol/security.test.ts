@@ -71,7 +71,7 @@ test('what the kernel itself has said is no request', async () => {
   const before = kernel.log.length;
   await line.send(message);
   await line.answered();
-  await kernel.until(() => kernel.log.slice(before).includes("kernel's own"));
+  await kernel.until(() => kernel.log.slice(before).includes('the kernel itself sent'));
   line.close();
 });
 
