@@ -138,9 +138,9 @@ export class Compiler {
     return result;
   };
 
-  #convert(typed: string): ConvertResult {
+  #convert(source: string): ConvertResult {
     this.#loader.begin();
-    const { code: bare, diagnostics } = stripExports(this.#tslab, typed);
+    const { code: bare, diagnostics } = stripExports(this.#tslab, source);
     this.diagnostics = diagnostics;
     if (diagnostics.length > 0) return { diagnostics: [STOP] };
     let code = bare;
@@ -159,7 +159,7 @@ export class Compiler {
     this.#runs += 1;
     const name = `quorumlab-cell-${this.#runs}`;
     const chain = this.#tslab.mapOf(result.output);
-    this.#remember(name, {
+    this.#cacheScript(name, {
       ...this.#cell,
       chain,
       above: 1,
@@ -178,8 +178,8 @@ export class Compiler {
   }
 
   #compile(code: string): { result: ConvertResult; awaits: ReadonlySet<number> } {
-    const whole = exportAllDeclarations(this.#tslab, code);
-    const result = this.#withConverter((inner) => inner.convert(this.#declarations.for(code), whole));
+    const withExports = exportAllDeclarations(this.#tslab, code);
+    const result = this.#withConverter((inner) => inner.convert(this.#declarations.for(code), withExports));
     const awaits = findTopLevelAwaits(this.#tslab.ts, parseCell(this.#tslab, code));
     this.diagnostics = this.#convertDiagnostics(this.#tslab.program.diagnostics, awaits);
     return { result, awaits };
@@ -213,7 +213,7 @@ export class Compiler {
     );
   }
 
-  #remember(name: string, script: Script): void {
+  #cacheScript(name: string, script: Script): void {
     evictOldest(this.#scripts, MAX_SCRIPTS);
     this.#scripts.set(name, script);
   }

@@ -68,18 +68,18 @@ export class CellRunner {
 
   /** Exposes the debug agent at `__tslab__.debug`, created on first access. */
   #offerDebugging(): void {
-    let inside: DebugAgent | undefined;
+    let agent: DebugAgent | undefined;
     Object.defineProperty(this.#tslabGlobal, 'debug', {
       get: () => {
-        inside ??= createDebugAgent(this.#tslab, this.compiler, this.#scope);
-        return inside;
+        agent ??= createDebugAgent(this.#tslab, this.compiler, this.#scope);
+        return agent;
       },
     });
   }
 
   /** Runs a cell, including its magics. `label` names it in errors. */
-  async run(typed: string, label: string): Promise<Outcome> {
-    const { code: rest, requested: listed } = extractWhoMagics(typed);
+  async run(source: string, label: string): Promise<Outcome> {
+    const { code: rest, requested: listed } = extractWhoMagics(source);
     const { code, requested } = extractNpmMagics(rest);
     for (const one of requested) {
       try {
@@ -93,7 +93,7 @@ export class CellRunner {
     const script = { label, code };
     const syntax = findSyntaxErrors(this.#tslab, code);
     if (syntax.length > 0) return { ok: false, error: compileError('SyntaxError', syntax, script) };
-    this.compiler.begin(label, typed);
+    this.compiler.begin(label, source);
     this.#tslabGlobal.result = undefined;
     let done: boolean;
     try {

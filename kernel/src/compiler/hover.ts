@@ -15,13 +15,13 @@ export function hoverAt(
   code: string,
   at: number,
 ): Record<string, string> | undefined {
-  const named = formatHover(infoAt(inspect, code, at));
+  const named = formatHover(getQuickInfo(inspect, code, at));
   if (named) return named;
   const called = findCalleeAt(tslab, code, at);
-  return called === undefined ? undefined : formatHover(infoAt(inspect, code, called));
+  return called === undefined ? undefined : formatHover(getQuickInfo(inspect, code, called));
 }
 
-function infoAt(inspect: Inspect, code: string, at: number): Info {
+function getQuickInfo(inspect: Inspect, code: string, at: number): Info {
   const info = inspect(code, at);
   const called = /^[\w$]*(?=\s*\()/.exec(code.slice(at))?.[0];
   if (!info || joinParts(info.documentation) !== '' || called === undefined) return info;
@@ -41,24 +41,27 @@ function formatHover(info: Info): Record<string, string> | undefined {
   // Unknown names have the type `any`.
   if (!info || type === '' || type === 'any') return undefined;
   const tags = (info.tags ?? []).map(({ name, text }) => ({ name, text: joinParts(text).trim() }));
-  const of = (name: string): string[] => tags.filter((tag) => tag.name === name).map(({ text }) => text);
+  const tagsNamed = (name: string): string[] =>
+    tags.filter((tag) => tag.name === name).map(({ text }) => text);
   const others = tags.filter(({ name }) => name !== 'param' && name !== 'example');
-  const parameters = of('param').map((text) => /^(\S+)(?:\s+-)?\s*(.*)$/s.exec(text)?.slice(1) ?? [text, '']);
+  const parameters = tagsNamed('param').map(
+    (text) => /^(\S+)(?:\s+-)?\s*(.*)$/s.exec(text)?.slice(1) ?? [text, ''],
+  );
   const blocks = (...all: string[]): string => all.filter((block) => block !== '').join('\n\n');
   return {
     'text/plain': blocks(
       joinParts(info.documentation),
       parameters.map(([name, meaning]) => `${name}: ${meaning}`).join('\n'),
-      ...of('example').map((code) => `Example:\n${code}`),
+      ...tagsNamed('example').map((code) => `Example:\n${code}`),
       ...others.map(({ name, text }) => `@${name} ${text}`.trimEnd()),
       type,
     ),
     'text/markdown': blocks(
       joinParts(info.documentation),
       parameters.map(([name, meaning]) => `- \`${name}\`: ${meaning}`).join('\n'),
-      ...of('example').map(fenced),
+      ...tagsNamed('example').map(toCodeBlock),
       ...others.map(({ name, text }) => `*@${name}* ${text}`.trimEnd()),
-      fenced(type),
+      toCodeBlock(type),
     ),
   };
 }
@@ -90,7 +93,7 @@ function formatLink(_: string, target: string, text: string): string {
   return text || target;
 }
 
-function fenced(code: string): string {
+function toCodeBlock(code: string): string {
   // Most examples are already fenced.
   if (/^ *(```|~~~)/m.test(code)) return code;
   return `\`\`\`typescript\n${code}\n\`\`\``;

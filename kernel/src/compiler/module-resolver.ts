@@ -61,7 +61,7 @@ export function createResolver(
     return ts.resolveModuleName(specifier, cell, options, host, cache);
   }
 
-  function remember(specifier: string, file: string, found: Found): void {
+  function trackResolution(specifier: string, file: string, found: Found): void {
     // The cell is resolved again every time, and packages are assumed not to change during a session.
     if (file === cell || file.includes('/node_modules/')) return;
     const known = resolutions.get(file) ?? new Map<string, Found>();
@@ -69,7 +69,7 @@ export function createResolver(
     known.set(specifier, found);
     if (!isRelative(specifier)) return;
     const places = found.resolvedModule ? [found.resolvedModule.resolvedFileName] : [];
-    for (const place of [...places, ...lookups(found)]) {
+    for (const place of [...places, ...failedLookups(found)]) {
       const path = dirname(place);
       const folder = folders.get(path) ?? { last: stampFile(path), files: new Set() };
       folders.set(path, folder);
@@ -81,7 +81,7 @@ export function createResolver(
     resolveModuleNameLiterals: (literals, containingFile) =>
       literals.map(({ text }) => {
         const found = find(text, containingFile);
-        remember(text, containingFile, found);
+        trackResolution(text, containingFile, found);
         return found;
       }),
 
@@ -101,18 +101,18 @@ export function createResolver(
     refresh() {
       cache = newCache();
       invalid.clear();
-      const doubtful = new Set<string>();
+      const maybeStale = new Set<string>();
       for (const [path, folder] of folders) {
         const now = stampFile(path);
         if (isUnchanged(folder.last, now)) continue;
         folder.last = now;
-        for (const file of folder.files) doubtful.add(file);
+        for (const file of folder.files) maybeStale.add(file);
       }
       for (const [file, known] of resolutions) {
         if (file.endsWith('.d.ts')) continue;
-        for (const found of known.values()) if (!isTyped(found)) doubtful.add(file);
+        for (const found of known.values()) if (!isTyped(found)) maybeStale.add(file);
       }
-      for (const file of doubtful) {
+      for (const file of maybeStale) {
         for (const [specifier, before] of resolutions.get(file) ?? []) {
           if (!isRelative(specifier) && isTyped(before)) continue;
           const found = find(specifier, file);
@@ -125,7 +125,7 @@ export function createResolver(
       }
     },
 
-    lookedFor: (specifier, containingFile) => lookups(find(specifier, containingFile)),
+    lookedFor: (specifier, containingFile) => failedLookups(find(specifier, containingFile)),
   };
 }
 
@@ -134,7 +134,7 @@ export function isRelative(specifier: string): boolean {
   return /^(\.\.?(\/|$)|\/|[a-zA-Z]:[\\/])/.test(specifier);
 }
 
-function lookups(found: Found): readonly string[] {
+function failedLookups(found: Found): readonly string[] {
   return (found as unknown as { failedLookupLocations?: readonly string[] }).failedLookupLocations ?? [];
 }
 

@@ -127,14 +127,14 @@ export class Adapter {
     },
     setBreakpoints: async (args) => {
       const path = getSourcePath(args);
-      const asked = Array.isArray(args.breakpoints) ? args.breakpoints.filter(isBreakpoint) : [];
-      const set = await this.#started().breakpoints.set(path, asked);
+      const requested = Array.isArray(args.breakpoints) ? args.breakpoints.filter(isBreakpoint) : [];
+      const set = await this.#started().breakpoints.set(path, requested);
       return { breakpoints: set.map((one) => ({ ...one, source: { path } })) };
     },
 
     setExceptionBreakpoints: ({ filters }) => {
-      const asked = Array.isArray(filters) ? filters : [];
-      const [chosen] = (['all', 'uncaught'] as const).filter((one) => asked.includes(one));
+      const requested = Array.isArray(filters) ? filters : [];
+      const [chosen] = (['all', 'uncaught'] as const).filter((one) => requested.includes(one));
       return this.#started().execution.setExceptionFilter(chosen ?? 'none');
     },
 

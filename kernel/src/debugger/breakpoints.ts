@@ -155,12 +155,12 @@ export class Breakpoints {
       line: lineNumber,
       column: columnNumber,
     }));
-    const typed = (await this.#inspector.call('places', this.urlOf(scriptId), at)) ?? [];
+    const sourcePositions = (await this.#inspector.call('places', this.urlOf(scriptId), at)) ?? [];
     for (const one of active) {
-      const best = firstFrom(typed, one.line - 1);
+      const best = findFirstFromLine(sourcePositions, one.line - 1);
       const location = locations[best];
       if (!location) continue;
-      one.found = (typed[best]?.line ?? 0) + 1;
+      one.found = (sourcePositions[best]?.line ?? 0) + 1;
       const condition = one.condition ? { condition: wrapUserCode(one.condition) } : {};
       try {
         one.set.push((await session.post('Debugger.setBreakpoint', { location, ...condition })).breakpointId);
@@ -172,7 +172,7 @@ export class Breakpoints {
 }
 
 /** Returns the index of the first position on `line`, or on the next line that has one, or -1. */
-function firstFrom(places: readonly (Position | null)[], line: number): number {
+function findFirstFromLine(places: readonly (Position | null)[], line: number): number {
   let best = -1;
   places.forEach((place, at) => {
     if (place && place.line >= line && place.line < (places[best]?.line ?? Number.POSITIVE_INFINITY))

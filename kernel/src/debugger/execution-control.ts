@@ -79,9 +79,9 @@ export class Execution {
     if (isThrown && this.#exceptions === 'uncaught' && (await this.#isCaught(event)))
       return await this.#resume(this.#step?.kind);
     const isUserFrame = frames[0]?.callFrameId === callFrames[0]?.callFrameId;
-    const more = this.#step && !hasReason ? nextStep(this.#step, frames, isUserFrame) : undefined;
-    if (more) return await this.#resume(more);
-    const asked = this.#step ? 'step' : 'pause';
+    const continuation = this.#step && !hasReason ? nextStep(this.#step, frames, isUserFrame) : undefined;
+    if (continuation) return await this.#resume(continuation);
+    const requestedReason = this.#step ? 'step' : 'pause';
     const isBreakpoint = hitBreakpoints.length > 0 && !this.#isPausing;
     this.#step = undefined;
     this.#isPausing = false;
@@ -91,7 +91,7 @@ export class Execution {
     if (this.#pause !== event) return;
     this.frames = frames;
     this.#emit('stopped', {
-      reason: isThrown ? 'exception' : isBreakpoint ? 'breakpoint' : asked,
+      reason: isThrown ? 'exception' : isBreakpoint ? 'breakpoint' : requestedReason,
       ...(isThrown && { text: String((data as Runtime.RemoteObject | undefined)?.description ?? reason) }),
       threadId: THREAD,
       allThreadsStopped: true,
@@ -108,8 +108,8 @@ export class Execution {
       url: this.#breakpoints.urlOf(scriptId),
       place: { line: lineNumber, column: columnNumber },
     }));
-    for (let waiting = asyncStackTrace; waiting; waiting = waiting.parent) {
-      for (const { url, lineNumber, columnNumber } of waiting.callFrames)
+    for (let awaiter = asyncStackTrace; awaiter; awaiter = awaiter.parent) {
+      for (const { url, lineNumber, columnNumber } of awaiter.callFrames)
         calls.push({ url, place: { line: lineNumber, column: columnNumber } });
     }
     return (await this.#inspector.call('isCaught', calls)) ?? true;

@@ -32,14 +32,14 @@ export class Inspector {
    */
   async call<Name extends keyof DebugAgent>(
     name: Name,
-    ...given: RemoteArguments<Parameters<DebugAgent[Name]>>
+    ...args: RemoteArguments<Parameters<DebugAgent[Name]>>
   ): Promise<Awaited<ReturnType<DebugAgent[Name]>> | undefined> {
     const agentId = await this.#findAgent();
     if (agentId === undefined) return undefined;
     const { result, exceptionDetails } = await this.session.post('Runtime.callFunctionOn', {
       objectId: agentId,
       functionDeclaration: 'function (name, ...given) { return this[name](...given); }',
-      arguments: [{ value: name }, ...given.map(argument)],
+      arguments: [{ value: name }, ...args.map(argument)],
       returnByValue: true,
       // Promises never settle at a breakpoint.
       awaitPromise: name === 'bundle',
@@ -67,8 +67,8 @@ export class RemoteValue {
   }
 }
 
-function argument(given: unknown): Runtime.CallArgument {
-  return given instanceof RemoteValue ? given.argument : { value: given };
+function argument(args: unknown): Runtime.CallArgument {
+  return args instanceof RemoteValue ? args.argument : { value: args };
 }
 
 /** Formats an exception as one line. */

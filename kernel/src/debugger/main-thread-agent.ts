@@ -47,8 +47,8 @@ export function createDebugAgent(tslab: Tslab, compiler: Compiler, scope: Scope)
     const known = compiled.get(text);
     if (known !== undefined) return known;
     // Parse a leading brace as an object literal, not as a block.
-    const typed = /^\s*\{/.test(text) ? `(${text})` : text;
-    const code = ts.transpile(typed, { target: ts.ScriptTarget.ESNext });
+    const expression = /^\s*\{/.test(text) ? `(${text})` : text;
+    const code = ts.transpile(expression, { target: ts.ScriptTarget.ESNext });
     evictOldest(compiled, MAX_COMPILED);
     compiled.set(text, code);
     return code;

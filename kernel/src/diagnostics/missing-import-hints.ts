@@ -40,9 +40,9 @@ export function terminalHint(folder: string): string {
 }
 
 export function adviseOnMissingImport(specifier: string, importer: Importer): Advice {
-  if (isRelative(specifier)) return missingFile(specifier, importer);
+  if (isRelative(specifier)) return adviseOnMissingFile(specifier, importer);
   const scheme = /^([a-z][a-z\d+.-]+):/i.exec(specifier)?.[1];
-  if (scheme === 'node') return missingInNode(specifier, importer);
+  if (scheme === 'node') return adviseOnMissingBuiltin(specifier, importer);
   if (scheme !== undefined) {
     return {
       message: `A cell cannot import from a URL: '${specifier}'.`,
@@ -62,13 +62,15 @@ export function adviseOnMissingImport(specifier: string, importer: Importer): Ad
     const spelling = name === name.toLowerCase() ? [] : didYouMean(name.toLowerCase());
     return { message: `Cannot find the package '${name}'.`, details: [...fromClone, ...spelling] };
   }
-  const isBeside = listImportable(importer.folder).includes(specifier);
+  const isLocalFile = listImportable(importer.folder).includes(specifier);
   return {
     message: `Cannot find the package '${name}'. Install it with: npm install ${name}`,
     details: [
       terminalHint(importer.folder),
       ...didYouMean(importer.nearest(specifier, [...providedNames(), ...builtinModules])),
-      ...(isBeside ? [`Or, if you mean the file next to the notebook: import … from './${specifier}';`] : []),
+      ...(isLocalFile
+        ? [`Or, if you mean the file next to the notebook: import … from './${specifier}';`]
+        : []),
     ],
   };
 }
@@ -77,21 +79,21 @@ function didYouMean(name: string | undefined): string[] {
   return name === undefined ? [] : [`Or did you mean '${name}'?`];
 }
 
-function missingInNode(specifier: string, { nearest }: Importer): Advice {
+function adviseOnMissingBuiltin(specifier: string, { nearest }: Importer): Advice {
   if (isBuiltin(specifier)) {
     return { message: `There are no types for '${specifier}'.`, details: [NODE_TYPES_HINT] };
   }
-  const near = nearest(
+  const closest = nearest(
     specifier,
     builtinModules.map((module) => (module.startsWith('node:') ? module : `node:${module}`)),
   );
   return {
     message: `Node has no module '${specifier}'.`,
-    details: near === undefined ? [] : [`Did you mean '${near}'?`],
+    details: closest === undefined ? [] : [`Did you mean '${closest}'?`],
   };
 }
 
-function missingFile(specifier: string, { folder, lookedFor, nearest }: Importer): Advice {
+function adviseOnMissingFile(specifier: string, { folder, lookedFor, nearest }: Importer): Advice {
   const message = `Cannot find the file '${specifier}'.`;
   const path = resolve(folder, specifier);
   const within = dirname(path);
@@ -103,18 +105,21 @@ function missingFile(specifier: string, { folder, lookedFor, nearest }: Importer
   }
   const existing = new Map(listImportable(within).map((name) => [name.replace(/[./].*/, ''), name]));
   const wanted = basename(path).replace(/\..*/, '');
-  const near = existing.get(wanted) ?? existing.get(nearest(wanted, [...existing.keys()]) ?? '');
+  const closest = existing.get(wanted) ?? existing.get(nearest(wanted, [...existing.keys()]) ?? '');
   // Omit unlikely candidates, such as package.json, or `x.ts.js` for `x.ts`.
-  const looked = lookedFor
+  const tried = lookedFor
     .filter(
       (file) => !/package\.json$|\.d\.json\.ts$|\.([cm]?[jt]sx?|json)(\.[a-z.]+|\/index[a-z.]+)$/.test(file),
     )
     .map((file) => relative(within, file).replaceAll('\\', '/'));
-  const more = looked.length > MAX_LISTED_PATHS ? ` and ${looked.length - MAX_LISTED_PATHS} more` : '';
-  const names = looked.length > 0 ? ` for ${looked.slice(0, MAX_LISTED_PATHS).join(', ')}${more}` : '';
-  const meant = `${specifier.slice(0, specifier.lastIndexOf('/') + 1)}${near}`;
+  const more = tried.length > MAX_LISTED_PATHS ? ` and ${tried.length - MAX_LISTED_PATHS} more` : '';
+  const names = tried.length > 0 ? ` for ${tried.slice(0, MAX_LISTED_PATHS).join(', ')}${more}` : '';
+  const suggestion = `${specifier.slice(0, specifier.lastIndexOf('/') + 1)}${closest}`;
   return {
     message,
-    details: [`Looked in ${within}${names}`, ...(near === undefined ? [] : [`Did you mean '${meant}'?`])],
+    details: [
+      `Looked in ${within}${names}`,
+      ...(closest === undefined ? [] : [`Did you mean '${suggestion}'?`]),
+    ],
   };
 }

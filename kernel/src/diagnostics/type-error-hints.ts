@@ -109,8 +109,8 @@ function withImports(
 ): Advice | undefined {
   const statements = imports.join(' or ');
   if (declaration !== undefined) {
-    const ran = [`Another cell declares it: ${declaration}`, RUN_OTHERS];
-    return { message, details: imports.length === 0 ? ran : [...ran, `Or import it: ${statements}`] };
+    const rerun = [`Another cell declares it: ${declaration}`, RUN_OTHERS];
+    return { message, details: imports.length === 0 ? rerun : [...rerun, `Or import it: ${statements}`] };
   }
   if (imports.length === 0) return undefined;
   // Many of Node's exports are common words, which a cell may well declare.

@@ -48,12 +48,12 @@ export class Interruption {
    */
   async task<T>(work: () => T | Promise<T>): Promise<T> {
     const { console } = globalThis;
-    const alone = new Promise<void>((resolve) => {
+    const nextTurn = new Promise<void>((resolve) => {
       setImmediate(resolve);
     });
     try {
       return await this.unless(
-        alone.then(() => {
+        nextTurn.then(() => {
           if (this.#reason) throw this.#reason;
           return stoppable(work);
         }),

@@ -69,14 +69,14 @@ export function createLoader(tslab: Tslab, cwd: string): Loader {
       importer?.imports.set(specifier, { path: file, loaded });
       return loaded.module.exports;
     };
-    const own = (specifier: string): unknown => {
+    const requireSync = (specifier: string): unknown => {
       try {
         return load(specifier);
       } catch (error) {
         throw isAsyncModuleError(error) ? new Error(topLevelAwaitMessage(specifier)) : error;
       }
     };
-    const dynamic = async (specifier: unknown): Promise<unknown> => {
+    const importAsync = async (specifier: unknown): Promise<unknown> => {
       // Like a native `import()`, load nothing synchronously.
       await undefined;
       const name = String(specifier);
@@ -96,7 +96,7 @@ export function createLoader(tslab: Tslab, cwd: string): Loader {
           ? pathToFileURL(resolveUserFile(specifier) ?? resolve(folder, specifier)).href
           : resolvePackageUrl(specifier, path, node),
     };
-    return Object.assign(own, {
+    return Object.assign(requireSync, {
       resolve: Object.assign(
         (specifier: string, options?: NodeJS.RequireResolveOptions) =>
           resolveUserFile(specifier) ?? node.resolve(specifier, options),
@@ -105,7 +105,7 @@ export function createLoader(tslab: Tslab, cwd: string): Loader {
       cache: node.cache,
       main: node.main,
       extensions: node.extensions,
-      import: dynamic,
+      import: importAsync,
       importMeta,
     });
   }

@@ -23,10 +23,10 @@ export function captureChildOutput(): void {
     const original = functions[name] as Call;
     functions[name] = (...args) => {
       const at = args.findIndex((arg) => isOptions(arg));
-      const given = at < 0 ? undefined : (args[at] as { readonly stdio?: unknown });
-      const inherited = NAMES.filter((_, i) => owningCell() && isInherited(given?.stdio, i + 1));
+      const options = at < 0 ? undefined : (args[at] as { readonly stdio?: unknown });
+      const inherited = NAMES.filter((_, i) => owningCell() && isInherited(options?.stdio, i + 1));
       if (inherited.length === 0) return original(...args);
-      args[at] = { ...given, stdio: withPipes(given?.stdio, inherited) };
+      args[at] = { ...options, stdio: withPipes(options?.stdio, inherited) };
       return name.endsWith('Sync')
         ? runAndPrint(() => original(...args), inherited)
         : forwardOutput(original(...args), inherited);

@@ -148,7 +148,7 @@ function openOrMoveAside(file: string): Opened {
     return open(file);
   } catch (error) {
     if (!DAMAGED.has((error as { errcode?: number }).errcode ?? 0)) throw error;
-    const aside = firstFree(`${file}.damaged`);
+    const aside = findUnusedPath(`${file}.damaged`);
     for (const part of ['', '-wal', '-shm']) {
       if (existsSync(file + part)) renameSync(file + part, aside + part);
     }
@@ -159,7 +159,7 @@ function openOrMoveAside(file: string): Opened {
   }
 }
 
-function firstFree(path: string): string {
+function findUnusedPath(path: string): string {
   for (let at = 1; ; at += 1) {
     const name = at === 1 ? path : `${path}-${at}`;
     if (!existsSync(name)) return name;
@@ -167,7 +167,7 @@ function firstFree(path: string): string {
 }
 
 function open(file: string): Opened {
-  if (file !== ':memory:') keepPrivate(file);
+  if (file !== ':memory:') restrictPermissions(file);
   const database = new DatabaseSync(file, { timeout: BUSY_MS });
   try {
     database.exec(SCHEMA);
@@ -187,7 +187,7 @@ function startSession(database: DatabaseSync): Opened {
 }
 
 /** Cells may contain secrets. SQLite gives its companion files the same permissions. */
-function keepPrivate(file: string): void {
+function restrictPermissions(file: string): void {
   closeSync(openSync(file, 'a', 0o600));
   chmodSync(file, 0o600);
 }

@@ -194,7 +194,8 @@ async function readControl(): Promise<void> {
     const cell = Atomics.load(shared, CELL);
     const message = tryParse(frames);
     // Handled here, because the main thread may be paused at a breakpoint.
-    if (message?.header.msg_type === 'debug_request') void debugRequests().then((all) => all.answer(message));
+    if (message?.header.msg_type === 'debug_request')
+      void debugRequests().then((requests) => requests.answer(message));
     else {
       handleUrgent(message?.header.msg_type, cell);
       notifyMain({ kind: 'message', frames, cell });

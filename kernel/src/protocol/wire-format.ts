@@ -139,14 +139,14 @@ export class Wire {
       version: PROTOCOL_VERSION,
     };
     const parts = [header, parent ?? {}, metadata ?? {}, content].map((part) =>
-      wellFormed(typeof part === 'string' ? part : JSON.stringify(part)),
+      toWellFormed(typeof part === 'string' ? part : JSON.stringify(part)),
     );
     return [...identities, DELIMITER, this.#signature(parts), ...parts, ...(buffers ?? [])];
   }
 }
 
 /** Replaces lone surrogates, such as `'😀'.slice(0, 1)`, with U+FFFD. Python fails when it writes them to a file. */
-function wellFormed(json: string): string {
+function toWellFormed(json: string): string {
   // JSON.stringify escapes lone surrogates. Match every escape, so that an escaped backslash is skipped.
   if (!json.includes('\\ud')) return json;
   return json.replace(/\\(?:ud[89a-f]..|.)/g, (sequence) => (sequence.length > 2 ? '\ufffd' : sequence));

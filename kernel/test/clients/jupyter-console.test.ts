@@ -8,15 +8,15 @@ const jupyter = new Jupyter();
 
 const up = '\u001b[A';
 const ctrlC = '\u0003';
-// Patterns, in Python's words, of what the console writes in colours.
+// Python regular expressions for the console's coloured output.
 const colour = '(?:\\x1b\\[[\\d;]*m)*';
 const prompt = (n: number) => `In \\[${colour}${n}${colour}\\]: `;
 const answer = (n: number, value: string) => `Out\\[${colour}${n}${colour}\\]: ${colour}${value}\r.*`;
-/** Both, in either order: the console may draw its prompt before it has read what the cell shows. */
+/** Matches both in either order, because the console may draw its prompt before the cell's output. */
 const both = (one: string, other: string) => `(?:${one}.*${other}|${other}.*${one})`;
 const more = '\\.\\.\\.: ';
 
-/** Types each, waits for what must come, and leaves with Ctrl-D; what was seen after each, and the exit code. */
+/** Types each input, waits for its expected output, and exits with Ctrl-D. Returns the outputs and the exit code. */
 async function type(...steps: [typed: string, awaited: string][]) {
   const driver = join(repo, 'kernel', 'test', 'console', 'drive.py');
   const { stdout, stderr } = await jupyter.python('tests', [driver, JSON.stringify(steps)], repo);
@@ -32,17 +32,17 @@ test.skipIf(process.platform === 'win32')('a session, and what the next one reme
   const { seen, code } = await type(
     ['', prompt(1)],
     ['const six = 6; six * 7\r', both(answer(1, '42'), prompt(2))],
-    // The first line asks for more, and the second and third are typed into the same cell.
+    // The first line is incomplete, so the next two continue the same cell.
     ['function double(n: number) {\r', more],
     ['return n * 2;\r', more],
     ['}\r', prompt(3)],
     ['double(six)\r', both(answer(3, '12'), prompt(4))],
     ["double('x')\r", both('TypeScriptError.*not assignable', prompt(5))],
     ["throw new RangeError('too few nodes')\r", both('RangeError.*Cell .5.', prompt(6))],
-    // The one match is written out, perhaps in two strokes.
+    // The only match is inserted, possibly in two writes.
     ['Math.hyp\t', 'hyp.*ot'],
     ['(3, 4)\r', both(answer(6, '5'), prompt(7))],
-    // Once it is seen to run, it is stopped; its variable is kept.
+    // Interrupt it once it is running. Its variable survives.
     ['let n = six * 9; console.log(String(n)); while (true) n += 1;\r', '54\r'],
     [ctrlC, both('Interrupted', prompt(8))],
     ['n > 54\r', both(answer(8, 'true'), prompt(9))],
@@ -50,7 +50,7 @@ test.skipIf(process.platform === 'win32')('a session, and what the next one reme
     ['Ada\r', both(answer(9, "'ADA'"), prompt(10))],
     ['double?\r', `function double\\(n: number\\): number.*${prompt(11)}`],
   );
-  // Red, as Jupyter's errors are; and where it was.
+  // The error is red, as in Jupyter, and shows its location.
   expect(seen[6]).toContain(
     "\u001b[1;31mTypeScriptError\u001b[0m: Argument of type 'string' is not assignable",
   );
@@ -62,7 +62,7 @@ test.skipIf(process.platform === 'win32')('a session, and what the next one reme
 
   const next = await type(
     ['', prompt(1)],
-    // Backwards: the last cells of the session before, put away again, and one of them asked anew.
+    // Browse back through the previous session's cells, return, and rerun one.
     [up, `double${colour}\\?`],
     [`${up}${up}`, '54'],
     [ctrlC, prompt(1)],

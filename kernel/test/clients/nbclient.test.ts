@@ -1,4 +1,4 @@
-/** nbclient and jupyter_client, on which the other clients stand, run notebooks on the kernel and report what they should. */
+/** nbclient and jupyter_client, on which the other clients are built, run notebooks on the kernel. */
 import { expect, test } from 'vitest';
 import { Jupyter, joined } from '../support/jupyter-environment.js';
 
@@ -10,7 +10,7 @@ test('nbclient runs a notebook and saves every output', async () => {
     'for (let i = 0; i < 5000; i += 1) console.log(i);',
     "import { html, show } from 'quorumlab/dist/jupyter/display';\nshow(html('<b>hi</b>'));\n6 * 7",
   );
-  // Where one message of a stream ends and the next begins is a matter of time: nbclient joins them if told.
+  // How a stream is split into messages depends on timing, so have nbclient merge them.
   await jupyter.script(
     'import sys, nbformat, nbclient\nnb = nbformat.read(sys.argv[1], 4)\nnbclient.NotebookClient(nb, coalesce_streams=True).execute()\nnbformat.validate(nb)\nnbformat.write(nb, sys.argv[1])',
     path,

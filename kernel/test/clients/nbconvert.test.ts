@@ -1,4 +1,4 @@
-/** nbconvert runs a notebook from the command line, and tells of a failing cell as it does for Python. */
+/** nbconvert runs a notebook from the command line, and reports a failing cell as it does for Python. */
 import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';

@@ -1,4 +1,4 @@
-/** nbgrader grades a course: each cell gets its points or none, whatever the others do. */
+/** nbgrader scores each cell independently of the others. */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
@@ -15,7 +15,7 @@ const solution = (id: string, source: string) => ({
     nbgrader: { schema_version: 3, grade_id: id, grade: false, solution: true, locked: false, task: false },
   },
 });
-/** A cell that tests it, for so many points. */
+/** A test cell worth `points`. */
 const graded = (id: string, points: number, source: string) => ({
   source,
   metadata: {
@@ -53,11 +53,11 @@ const right: Answers = [
   'const last = 3;',
 ];
 const stub = "// YOUR CODE HERE\nthrow new Error('not done yet');";
-// Between them they have each cell right, wrong and untouched.
+// Together, the submissions have each cell correct, wrong and unanswered.
 const submissions: Record<string, Answers> = {
-  // Right where the student can see it, and wrong where they cannot; and a misspelt name.
+  // Passes the visible tests but fails the hidden ones, and has a misspelt name.
   wrong: ['const double = (x: number): number => x * x;', right[1], 'const last = threee;'],
-  // It keeps the thread, as a loop does, but not the processor.
+  // Blocks the thread like a loop, without using the processor.
   blocked: [
     right[0],
     'const wait = (): number => { for (;;) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0); };',
@@ -71,14 +71,14 @@ function save(path: string, content: object): void {
   writeFileSync(join(course, path), JSON.stringify(content));
 }
 
-// Three kernels one after the other, and two cells that run into their limit.
+// Three kernels in sequence, and two cells that time out.
 test('right, wrong, endless and untouched answers', async () => {
   const marked = (answer: string) => `// BEGIN SOLUTION\n${answer}\n// END SOLUTION`;
   save('source/ps1/agreement.ipynb', assignment([marked(right[0]), marked(right[1]), marked(right[2])]));
   writeFileSync(
     join(course, 'nbgrader_config.py'),
-    // What a teacher sets: what stands in an answer's place (nbgrader knows no TypeScript), and how long a cell may run.
-    // Those that may be endless have an `await`; the others may take their time.
+    // The teacher's settings: the answer stub (nbgrader has none for TypeScript) and the cell timeout. Only the cells
+    // that may be endless contain `await`, so the others get more time.
     `c = get_config()
 c.CourseDirectory.course_id = 'agreement'
 c.ClearSolutions.code_stub = {'typescript': "// YOUR CODE HERE\\nthrow new Error('not done yet');"}
@@ -100,7 +100,7 @@ c.Execute.iopub_timeout = ${PATIENCE / 1000}
   for (const [student, answers] of Object.entries(submissions)) {
     save(`submitted/${student}/ps1/agreement.ipynb`, assignment(answers));
   }
-  // In the process that has loaded nbgrader already.
+  // Reuse the process that has already loaded nbgrader.
   const {
     code,
     stdout: scores,
@@ -132,7 +132,7 @@ with Gradebook("sqlite:///gradebook.db", "agreement") as book:
     waiting: { double: 1, wait: 0, last: 3 },
   });
 
-  // The student reads why.
+  // The feedback gives the reason.
   const shown = (student: string, at: number) =>
     JSON.parse(readFileSync(join(course, `autograded/${student}/ps1/agreement.ipynb`), 'utf8')).cells[at]
       .outputs;

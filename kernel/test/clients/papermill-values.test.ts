@@ -1,4 +1,4 @@
-/** What papermill writes into a TypeScript cell means the very value that it was given. */
+/** The TypeScript that papermill generates evaluates to exactly the given parameter value. */
 import { createRequire } from 'node:module';
 import { runInThisContext } from 'node:vm';
 import fc from 'fast-check';
@@ -8,11 +8,11 @@ import { Client } from '../support/kernel-client.js';
 
 const jupyter = new Jupyter();
 
-// The compiler that reads the cells: tslab's.
+// The compiler that cells use.
 const fromTslab = createRequire(createRequire(import.meta.url).resolve('tslab/package.json'));
 const ts: typeof import('@tslab/typescript-for-tslab') = fromTslab('@tslab/typescript-for-tslab');
 
-/** The value of an expression of TypeScript's. */
+/** Evaluates a TypeScript expression. */
 function meaning(literal: string): unknown {
   const { outputText, diagnostics = [] } = ts.transpileModule(`(${literal})`, {
     reportDiagnostics: true,
@@ -25,7 +25,7 @@ function meaning(literal: string): unknown {
   return runInThisContext(outputText);
 }
 
-/** What the translator makes of each, given as Python expressions; an error begins with "Error: ". */
+/** Translates each Python expression. A failure is a string that starts with "Error: ". */
 async function literals(expressions: readonly string[]): Promise<string[]> {
   const stdout = await jupyter.script(
     `import datetime, json, pathlib, sys
@@ -47,7 +47,7 @@ print(json.dumps([translated(eval(each)) for each in json.loads(sys.argv[1])]))`
 }
 
 test('any value of JSON', async () => {
-  // Every character there is, halves of pairs among them.
+  // Any character, including lone surrogates.
   const text = fc.oneof(
     fc.string({ unit: 'binary' }),
     fc.string(),
@@ -58,7 +58,7 @@ test('any value of JSON', async () => {
     value: fc.oneof(
       { depthSize: 'small' },
       text,
-      // Python reads a long row of digits as an integer, which need not be the number that JavaScript rounds it to.
+      // Python reads a long digit string as an exact integer, which may differ from JavaScript's rounded number.
       fc
         .double({ noNaN: true, noDefaultInfinity: true })
         .filter((n) => !Number.isInteger(n) || Number.isSafeInteger(n)),
@@ -70,7 +70,7 @@ test('any value of JSON', async () => {
     ),
   })).value;
   const values = fc.sample(value, { numRuns: 300 });
-  // JSON has no minus zero of its own, and neither side makes one of it.
+  // Negative zero does not survive JSON on either side.
   const written = await literals(values.map((each) => `json.loads(${JSON.stringify(JSON.stringify(each))})`));
   for (const [at, each] of values.entries()) {
     expect(JSON.stringify(meaning(String(written[at])))).toBe(JSON.stringify(each));
@@ -141,7 +141,7 @@ print(json.dumps([sorted(reserved), fine, [complaint(name) for name in fine], [c
   expect(none).toEqual(fine.map(() => null));
   for (const complaint of complaints) expect(complaint).toMatch(/^the parameter .* (is|has) no name/s);
 
-  // A cell could declare these, and then nothing would mean what it says.
+  // A cell could shadow these names, which would change the meaning of generated values.
   const kept = ['Infinity', 'NaN', 'globalThis', 'undefined'];
   expect(reserved).toEqual(expect.arrayContaining(kept));
   const words = reserved.filter((name: string) => !kept.includes(name));

@@ -1,4 +1,4 @@
-/** papermill runs a notebook with other parameters than its own. What it writes for values: papermill-values.test.ts. */
+/** papermill overrides a notebook's parameters. papermill-values.test.ts covers the generated values. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
@@ -20,7 +20,7 @@ let options: {
   words?: Record<string, unknown>;
 } = { seed: 1 };`,
 };
-// Cells as one writes them for the defaults: with other values they must type-check as well.
+// Cells written for the defaults must also type-check with other values.
 const uses = [
   "const half: number = loss / 2;\nconst exact = mode === 'exact';\nconst twice = losses.map((one) => one * 2);",
   'console.log(JSON.stringify({ loss, half, name, losses, twice, mode, exact, options }))',
@@ -40,7 +40,7 @@ test('parameters from the command line, from YAML, and those left alone', async 
   jupyter.write('in.ipynb', defaults, ...uses);
   const yaml =
     'losses: [0.1, 0.25]\nmode: exact\noptions: { seed: 7, words: { __proto__: x, "1": [null, true] } }';
-  // As it is typed; all others go to one process.
+  // Runs the real command; the other tests share one process.
   const { code, stderr } = await jupyter.python('workbook', [
     ...['-m', 'papermill', '--no-progress-bar', 'in.ipynb', 'out.ipynb'],
     ...['-p', 'loss', '0.3', '-p', 'name', 'O\'Brien "x"', '-y', yaml],

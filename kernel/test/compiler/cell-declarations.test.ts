@@ -6,14 +6,14 @@ import { stripVTControlCharacters } from 'node:util';
 import { expect, test } from 'vitest';
 import { Client } from '../support/kernel-client.js';
 
-/** A cell with the text of its result, or what its error says; or a new text for `quorum.ts`. */
+/** A cell with its expected result or error, or a new text for `quorum.ts`. */
 type Step = readonly [code: string, expected?: string | RegExp] | { readonly quorum: string };
 
 const NAMES_AND_FILES: readonly Step[] = [
   ['let size = 3;'],
   ['size.toFixed(1)', "'3.0'"],
   ['size.length', /'length' does not exist/],
-  // Names that mean something else from cell to cell.
+  // Names that are redeclared with another type.
   ["let size = 'three';"],
   ['size.length', '5'],
   ['interface Vote { by: number }\nconst vote: Vote = { by: 1 };'],
@@ -29,7 +29,7 @@ const NAMES_AND_FILES: readonly Step[] = [
   ['({ box }).box.value', '1'],
   ['{ const inner = 1; }'],
   ['inner', /Cannot find name 'inner'/],
-  // A type of another file, which a later cell is the first to name.
+  // A type from another file, first mentioned by a later cell.
   ["import { quorum } from './quorum';"],
   ['quorum().size', '2'],
   ['const first = quorum();'],

@@ -33,7 +33,7 @@ test('a variable of an earlier cell may stand in an object by its name alone', a
   expect(result(await kernel.run('({ ...held, held })'))).toBe(
     '{ short: 1, other: 2, held: { short: 1, other: 2 } }',
   );
-  // Names of the cell's own stay what they are.
+  // The cell's own names are not rewritten.
   expect(result(await kernel.run('(({ short }: { short: number }) => ({ short }))({ short: 7 })'))).toBe(
     '{ short: 7 }',
   );
@@ -42,7 +42,7 @@ test('a variable of an earlier cell may stand in an object by its name alone', a
 test('cells share one scope: a function sees what a later cell assigns', async () => {
   await kernel.run('let level = 1;\nfunction raised() { level += 1; return level; }');
   expect(result(await kernel.run('level = 5;\n[raised(), level]'))).toBe('[ 6, 6 ]');
-  // What is declared again is another variable.
+  // A redeclaration creates a new variable.
   await kernel.run('let level = "new";');
   expect(result(await kernel.run('[raised(), level]'))).toBe("[ 7, 'new' ]");
 });
@@ -105,13 +105,13 @@ test('`export` before a declaration says nothing in a cell', async () => {
     'export {};',
   ].join('\n');
   expect((await kernel.run(code)).reply.status).toBe('ok');
-  // Again, with changes.
+  // Rerun it with changes.
   expect((await kernel.run(code.replace('2 * n', '3 * n'))).reply.status).toBe('ok');
   const named = 'const named: Named = new Person("Ada");\n';
   expect(result(await kernel.run(`${named}[double(seven), eight, named.name, await later()]`))).toBe(
     "[ 21, 8, 'Ada', 7 ]",
   );
-  // Where it says something, it stays.
+  // The keyword stays where it has a meaning.
   expect(result(await kernel.run('namespace Space { export const inside = 1; }\nSpace.inside'))).toBe('1');
 });
 
@@ -135,7 +135,7 @@ test('a function or class without a name is shown as one', async () => {
     '[AsyncFunction (anonymous)]',
   );
   expect(result(await kernel.run('(class {})'))).toBe('[class (anonymous)]');
-  // Variables give their names.
+  // Functions take the names of their variables.
   await kernel.run('const named = () => () => 2;\nconst inner = named();');
   expect(result(await kernel.run('const here = () => 3;\n[named, inner, here]'))).toBe(
     '[ [Function: named], [Function (anonymous)], [Function: here] ]',
@@ -153,7 +153,7 @@ test('a result that would fill a book is cut, and the way to see it whole is the
   const all = (await kernel.run('console.dir(book, { depth: 4 })')).stdout;
   expect(all.startsWith(shown)).toBe(true);
   expect(all).toContain('page98');
-  // The end of the line that is printed is no part of the text.
+  // The trailing newline is not part of the text.
   const left = (all.length - 1 - shown.length).toLocaleString('en');
   expect(note).toBe(` and ${left} more characters. To print everything, use console.dir(…, { depth: 4 }).`);
   expect(String(result(await kernel.run('globalThis'))).length).toBeLessThan(101_000);
@@ -218,9 +218,9 @@ test('`for await` works at the top level of a cell, whatever else stands there',
       '{ if (true) for await (const n of count()) met.push(n); }',
     ].join('\n'),
   );
-  // What the cell declared is there in later ones.
+  // Later cells see its declarations.
   expect(result(await kernel.run('[...met, await late(5)]'))).toBe('[ 1, 2, 3, 4, 5 ]');
-  // A cell with one inside a function does not wait.
+  // An await inside a function does not make the cell wait.
   expect(
     await printed('(async () => { for await (const n of [8]) console.log(n); })(); console.log(7);'),
   ).toBe('7\n8\n');
@@ -231,7 +231,7 @@ test('20,000 lines arrive complete, in order, before the cell ends', async () =>
   expect(answer.reply.status).toBe('ok');
   expect(answer.stdout).toBe(Array.from({ length: 20_000 }, (_, i) => `line ${i}\n`).join(''));
   expect(answer.published.at(-1)?.content).toEqual({ execution_state: 'idle' });
-  // Batched: not a message a line.
+  // Lines are batched into few messages.
   expect(answer.published.length).toBeLessThan(1000);
 });
 
@@ -314,10 +314,10 @@ test('what JavaScript has learnt since TypeScript 5.0 has types', async () => {
     expect(answer.reply.traceback ?? []).toEqual([]);
     expect(result(answer)).toBe(shown);
   }
-  // They are types: what does not fit is refused.
+  // The types are enforced.
   const wrong = await kernel.run('const first: string = [3, 1].toSorted()[0]!;');
   expect(wrong.reply.evalue).toMatch(/^Type 'number' is not assignable to type 'string'/);
-  // What takes and gives iterators, as it did before, is none the worse.
+  // Existing code that takes and returns iterators still type-checks.
   const older = await kernel.run(
     [
       'class Bag<T> implements Iterable<T> {',

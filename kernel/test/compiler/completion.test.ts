@@ -1,4 +1,4 @@
-/** What the Tab key puts where the cursor is. */
+/** Tab completion. */
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { Client } from '../support/kernel-client.js';
 
@@ -12,7 +12,7 @@ beforeAll(async () => {
 });
 afterAll(() => kernel.close());
 
-/** The text after `choice` was taken, with the cursor where the | is. */
+/** Returns the text after choosing `choice`, with the cursor at the |. */
 async function complete(text: string, choice: string): Promise<string> {
   const at = text.indexOf('|');
   const code = text.replace('|', '');
@@ -27,7 +27,7 @@ test.each([
   ['paint("|")', 'red', 'paint("red")'],
   ['votes["y|', 'yes', 'votes["yes'],
   ["votes['not |']", 'not yet', "votes['not yet']"],
-  // What is typed is a word of the language so far.
+  // The typed prefix is itself a keyword.
   ['new|', 'newest', 'newest'],
   ['1 + new| + 1', 'newest', '1 + newest + 1'],
   [

@@ -1,4 +1,4 @@
-/** What is shown of a name that the cursor is on. */
+/** Help for the name at the cursor. */
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { Client, repo } from '../support/kernel-client.js';
@@ -9,7 +9,7 @@ beforeAll(async () => {
 });
 afterAll(() => kernel.close());
 
-/** What is known of the name that ends `code`; `after` stands behind the cursor. */
+/** Returns the help for the name at the end of `code`. `after` follows the cursor. */
 async function hover(code: string, after = ''): Promise<string> {
   const { reply } = await kernel.ask('inspect_request', {
     code: code + after,
@@ -21,10 +21,10 @@ async function hover(code: string, after = ''): Promise<string> {
 
 test('a public name has its comment, where it is named and where it is called', async () => {
   const library = await import(join(repo, 'dist', 'index.js'));
-  // That each has one is seen where the reference is made of them.
+  // The API reference's tests check that every name has a comment.
   for (const name of Object.keys(library).filter((_, at) => at % 10 === 0)) {
     const code = `import { ${name} } from 'quorumlab';\n${name}`;
-    // Before the type stands a sentence.
+    // A sentence precedes the type.
     const sentence = new RegExp(`^\\S+ .*\\w[^]*\\n\\n.*\\b${name}\\b`);
     expect(await hover(code), name).toMatch(sentence);
     if (typeof library[name] === 'function') expect(await hover(code, '(1)'), `${name}()`).toMatch(sentence);
@@ -64,7 +64,7 @@ test('between the parentheses of a call, the function is explained', async () =>
   ] as const) {
     expect(await hover(code, after), code).toMatch(start);
   }
-  // On a name it is that name, and behind the call nothing.
+  // On an argument, help is for that name. After the call, there is none.
   expect(await hover('const few = 2;\nMath.max(few', ')')).toBe('const few: 2');
   expect(await hover('Math.max(1) ')).toBe('');
 });
@@ -76,7 +76,7 @@ test('names of JavaScript, of Node and of packages have their comments, and so h
   );
   const sampling = "import { sample, twoGenerals } from 'quorumlab';\nsample(twoGenerals(), { trials";
   expect(await hover(sampling, ': 3 })')).toMatch(/^\S+ .*\n\n.*\btrials\b/);
-  // A link in a comment is read as what it links to.
+  // A link in a comment is shown as its target.
   const parameters = await hover("new URL('').searchParams");
   expect(parameters).toContain('use the search setter');
   expect(parameters).not.toContain('{@link');

@@ -1,4 +1,4 @@
-/** What the types of a cell must be, and who decides it. */
+/** How strictly cells are checked, and how a tsconfig.json changes that. */
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -69,7 +69,7 @@ test('the nearest tsconfig.json asks for more, or for less', async () => {
   for (const [options, refused, taken] of [
     [{ strict: true, noImplicitAny: true }, untyped, '1'],
     [{ strict: false }, '1 + ', perhaps],
-    // What a project asks of its programs only.
+    // Options that apply only to the project's programs.
     [{ strict: true, noUncheckedIndexedAccess: true }, perhaps, '[1][0].toFixed()'],
   ] as const) {
     const inside = join(folder, 'notebooks');

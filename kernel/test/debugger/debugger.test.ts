@@ -1,4 +1,6 @@
-/** JupyterLab's debugger: breakpoints in cells, steps, variables. One kernel for all: each test leaves it running. */
+/**
+ * JupyterLab's debugger: breakpoints, steps and variables. The tests share a kernel, and each must leave it unpaused.
+ */
 import { once } from 'node:events';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -40,7 +42,7 @@ test('variables are listed before anybody debugs, those that are functions last'
   const { isStarted, tmpFileSuffix } = await debug.ask('debugInfo');
   expect({ isStarted, tmpFileSuffix }).toEqual({ isStarted: false, tmpFileSuffix: '.ts' });
   expect((await debug.reply('setBreakpoints', { source: { path: 'a' } })).message).toMatch(
-    /initialize first/,
+    /initialize request first/,
   );
   await kernel.run(votes);
   await kernel.run("const table = [{ node: 1, vote: 'yes' }];");
@@ -58,7 +60,7 @@ test('variables are listed before anybody debugs, those that are functions last'
 test('a cell stops at a breakpoint, shows what was typed, and is stepped through', async () => {
   await debug.start();
   const { breakpoints } = await debug.breakAt(round, { line: 2 });
-  // The hash is that of ipykernel 7.4 for this text: clients find the cell by it.
+  // ipykernel 7.4 computes this hash for the same text, and clients find the cell by it.
   const { tmpFilePrefix, breakpoints: known } = await debug.ask('debugInfo');
   const source = `${tmpFilePrefix}2441798108.ts`;
   expect(breakpoints).toMatchObject([{ verified: true, line: 2, source: { path: source } }]);
@@ -103,7 +105,7 @@ test('a condition and watched expressions are TypeScript, with all names that a 
   expect((await evaluate('{ sum, loss }')).body.result).toBe('{ sum: 1, loss: 0.25 }');
   expect((await evaluate("basename('a/b') as string")).body.result).toBe("'b'");
   expect((await evaluate('vote')).message).toBe('ReferenceError: vote is not defined');
-  // A variable of the function's, and one of the notebook's.
+  // A local variable and a notebook variable.
   await evaluate('sum = 10; counted = 20');
   const { scopes } = await debug.ask('scopes', { frameId: 0 });
   const { variablesReference } = scopes[0];
@@ -211,7 +213,7 @@ test('a loop is paused, and an interrupt ends a cell that stands; the next one s
   expect((await kernel.answer(loop)).reply.ename).toBe('Interrupted');
   expect(debug.events('continued').length).toBe(debug.events('stopped').length);
 
-  // Nothing of what follows happens, also behind an await.
+  // None of the remaining code runs, even after an await.
   const late = await kernel.begin(
     "await undefined;\nconsole.log('before');\ndebugger;\nconsole.log('behind');",
   );
@@ -223,7 +225,7 @@ test('a loop is paused, and an interrupt ends a cell that stands; the next one s
   await debug.breakAt('turns > 0', { line: 1 });
   const next = await kernel.begin('turns > 0');
   await debug.stopped();
-  // Who leaves lets the cell run on, and no breakpoint stays.
+  // Disconnecting resumes the cell and removes all breakpoints.
   await debug.ask('disconnect', { restart: false, terminateDebuggee: false });
   expect(debug.events('continued').length).toBe(debug.events('stopped').length);
   expect((await kernel.answer(next)).outputs[0]?.content.data['text/plain']).toBe('true');

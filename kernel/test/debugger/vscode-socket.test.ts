@@ -1,4 +1,4 @@
-/** The socket by which VS Code debugs. `test/browser/vscode.test.ts` has the editor itself. */
+/** The debug socket for VS Code. `test/browser/vscode.test.ts` tests the editor itself. */
 import { once } from 'node:events';
 import { chmodSync, existsSync, mkdtempSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { connect } from 'node:net';

@@ -1,4 +1,4 @@
-/** Errors, as a student meets them. */
+/** Errors as a student sees them. */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -12,16 +12,16 @@ beforeAll(async () => {
 });
 afterAll(() => kernel.close());
 
-/** Runs a cell that fails, and gives what its reader sees. */
+/** Runs a cell that fails, and returns its traceback. */
 async function fail(code: string) {
   const answer = await kernel.run(code);
   const error = answer.outputs.find(({ type }) => type === 'error')?.content;
   expect(answer.reply.status).toBe('error');
-  // The reply says the same as the message that is shown.
+  // The reply matches the published error.
   const { ename, evalue, traceback } = answer.reply;
   expect(error).toEqual({ ename, evalue, traceback });
   const text = stripVTControlCharacters(traceback.join('\n')) as string;
-  // Nobody but us wants to see these.
+  // Internal frames are hidden.
   expect(text).not.toMatch(/node:[\w/]+:\d|node_modules|dist\/|evalmachine|quorumlab-cell|__tslab__/);
   return { ename, evalue, text, count: answer.reply.execution_count, answer };
 }
@@ -113,7 +113,7 @@ test('a cell that exports more than what it declares is told what to write', asy
   expect((await fail('const old = 1;\nexport { old as fresh };')).text).toContain(
     `${needsNone}\n  Write const fresh = old; instead.\n`,
   );
-  // A mistake elsewhere stands where it was typed.
+  // Other errors keep their original positions.
   const wrong = await fail('export const a: string = 5;');
   expect(wrong.text).toContain(', line 1, column 14\n  1 | export const a: string = 5;\n');
 });
@@ -269,16 +269,16 @@ test('a name of the library, or of Node, that was not imported: the import is na
       new RegExp(`\\n {2}(Or i|I)mport it: ${line.replace(/[.*+?^${}()|[\]\\]/g, '\\$&')}\\n`),
     );
   }
-  // Names of Node's can be everyday words: first of all, a cell may have declared it.
+  // Node's exports can be common words, so the first hint is that a cell may declare the name.
   expect((await fail('link(1)')).text).toContain(
     "\n  If a cell declares it, run that cell first.\n  Or import it: import { link } from 'node:fs'",
   );
-  // The advice is sound.
+  // The suggested import works.
   expect((await kernel.run("import { join } from 'node:path';\njoin('a', 'b')")).reply.status).toBe('ok');
-  // Also where something else has nearly that name.
+  // Even if a similar name exists.
   await kernel.run('const swep = 1;');
   expect((await fail('sweep(1)')).text).toContain("import { sweep } from 'quorumlab';");
-  // Nobody is told to import what is just misspelt.
+  // A plain typo gets no import suggestion.
   expect((await fail('nosuchname(1)')).text).not.toContain('mport');
 });
 

@@ -1,4 +1,4 @@
-/** Errors that a cell catches and shows, or asks for their stack. */
+/** The stack traces of errors that a cell catches and prints. */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -16,13 +16,13 @@ afterAll(async () => {
   rmSync(folder, { recursive: true, force: true });
 });
 
-/** Runs a cell, and gives its number and all that its reader sees. */
+/** Runs a cell, and returns its number and all its output. */
 async function seen(code: string): Promise<{ text: string; here: string }> {
   const { reply, stdout, stderr, outputs } = await kernel.run(code);
   expect(reply.status).toBe('ok');
   const result = outputs.find(({ type }) => type === 'execute_result')?.content.data['text/plain'] ?? '';
   const text = stdout + stderr + result;
-  // What is ours, or Node's.
+  // No frames of the kernel or of Node.
   expect(text).not.toMatch(/node:|node_modules|dist\/|evalmachine|quorumlab-cell|__tslab__/);
   return { text, here: `Cell [${reply.execution_count}]` };
 }

@@ -1,4 +1,4 @@
-/** Stopping: interrupts, shutdown, and the end of the process that started the kernel. */
+/** Interrupts, shutdown, and exiting with the parent process. */
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, writeFileSync } from 'node:fs';
@@ -99,13 +99,13 @@ const endless = [
 async function interrupted(code: string, interrupt: () => unknown, after = 20): Promise<void> {
   const id = await kernel.begin(code);
   await kernel.until(() => kernel.published(id).some(({ content }) => content.text === 'on\n'));
-  // Into the loop or the wait that follows what was printed.
+  // Let it reach the loop or await that follows the print.
   await sleep(after);
   await interrupt();
   const { reply, outputs } = await kernel.answer(id);
   expect(reply).toMatchObject({ status: 'error', ename: 'Interrupted' });
   expect(outputs.at(-1)?.type).toBe('error');
-  // The next cell is taken at once, and finds what was there.
+  // The next cell runs immediately, and the variables have survived.
   const next = await kernel.run('kept');
   expect(next.outputs[0]?.content.data['text/plain']).toBe('42');
 }
@@ -169,9 +169,9 @@ test.runIf(process.platform === 'linux')(
     await kernel.run(left);
     for (const command of [
       'sleep 600',
-      // With children of its own, who hold its output open.
+      // Its own children keep its output open.
       'sleep 600 | cat; sleep 600',
-      // It does not care for interrupts.
+      // It ignores SIGINT.
       "trap '' INT; sleep 600; sleep 600",
     ]) {
       await interrupted(
@@ -179,7 +179,7 @@ test.runIf(process.platform === 'linux')(
         () => kernel.ask('interrupt_request', {}, 'control'),
       );
     }
-    // Nor is one of another cell's ended when a cell waits for something else.
+    // Another cell's child survives an interrupt of a cell that waits for something else.
     const fifo = join(mkdtempSync(join(tmpdir(), 'quorumlab-')), 'fifo');
     execFileSync('mkfifo', [fifo]);
     const id = await kernel.begin(
@@ -187,11 +187,11 @@ test.runIf(process.platform === 'linux')(
     );
     await kernel.until(() => kernel.printed(id).includes('on\n'));
     await kernel.send('interrupt_request', {}, 'control');
-    // Long enough for all that an interrupt tries.
+    // Long enough for every stage of an interrupt.
     await sleep(2500);
     writeFileSync(fifo, '');
     await kernel.answer(id);
-    // Nor is one ended when the cell only computes in Node, where its JavaScript cannot be ended either.
+    // It also survives when the cell is busy in native code, which cannot be terminated.
     await interrupted(
       `import { pbkdf2Sync } from 'node:crypto';\nconsole.log('on');\npbkdf2Sync('a', 'b', 1_500_000, 32, 'sha512');`,
       () => kernel.ask('interrupt_request', {}, 'control'),
@@ -255,7 +255,7 @@ test('a module that is loaded just as a loop is ended loads', async () => {
     }, 5);
     await new Promise(() => {});`);
   await kernel.until(() => kernel.printed(id).includes('on\n'));
-  // The file was looked at while the loop ran.
+  // The file was read while the loop ran.
   await sleep(100);
   await kernel.ask('interrupt_request', {}, 'control');
   expect((await kernel.answer(id)).reply.ename).toBe('Interrupted');
@@ -302,7 +302,7 @@ test('a message of a comm that comes by control waits for the cell, which can st
   const id = await kernel.begin('console.log("on"); await new Promise(() => {});');
   await kernel.until(() => kernel.printed(id).includes('on\n'));
   await kernel.send('comm_msg', { comm_id: 'of no one', data: {} }, 'control');
-  // Answered after it, on the same socket.
+  // This is answered later on the same socket.
   await kernel.ask('kernel_info_request', {}, 'control');
   await kernel.ask('interrupt_request', {}, 'control');
   expect((await kernel.answer(id)).reply.ename).toBe('Interrupted');
@@ -358,7 +358,7 @@ test('a shutdown is answered, and the process ends', async () => {
   }
 });
 
-/** A kernel with a parent between us and it, to be killed. */
+/** Starts a kernel through an intermediate parent that can be killed. */
 async function behindParent(env: Record<string, string>): Promise<{ other: Client; pid: number }> {
   const other = await Client.start({
     env,
@@ -390,12 +390,12 @@ test.runIf(process.platform !== 'win32')('a kernel in a busy loop ends when its 
   }
 });
 
-// Jupyter names itself only to kernels that are to end with it.
+// Jupyter sets JPY_PARENT_PID only for kernels that should exit with it.
 test.runIf(process.platform !== 'win32')('a kernel that was started as independent lives on', async () => {
   const { other, pid } = await behindParent({ JPY_PARENT_PID: '' });
   try {
     other.process.kill('SIGKILL');
-    // It would look every second.
+    // The parent is checked every second.
     await sleep(2500);
     expect((await other.run('6 * 7')).outputs[0]?.content.data['text/plain']).toBe('42');
   } finally {

@@ -1,4 +1,4 @@
-/** A search in a cell: one sees how far it has come, can stop it, and has what it found. */
+/** A search in a cell shows its progress, can be interrupted, and keeps its partial result. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { Client } from '../support/kernel-client.js';
@@ -49,7 +49,7 @@ test('a search that shows nothing is stopped as well, and the kernel goes on', a
   expect(outputs[0]?.content.data['text/plain']).toBe('210');
 });
 
-/** Busy for so long, in ms: much longer than a loop is left alone. */
+/** How long to stay busy, in ms: much longer than an interrupt waits for a loop. */
 const LONG = 300;
 
 test('a step that takes long is not torn: its work is stopped after it, and goes on', async () => {
@@ -88,7 +88,7 @@ test('a search in two threads is interrupted and goes on, in the same cell or an
     const first = inTwo.next();`);
   const id = await kernel.begin('await withProgress(inTwo)');
   const drawn = () => kernel.under(id).filter(({ type }) => /display_data/.test(type));
-  // So far that the other thread has joined.
+  // Far enough for the second thread to have joined.
   const states = () =>
     Number(
       /[\d,]+(?= states)/.exec(drawn().at(-1)?.content.data['text/html'] ?? '0')?.[0].replaceAll(',', ''),
@@ -108,12 +108,12 @@ test('a search in two threads that is forced to end leaves no thread behind', as
     try {
       return readFileSync(`${tasks}/${task}/comm`, 'utf8').startsWith('outlives');
     } catch {
-      // It has ended since the folder was read.
+      // It exited after the folder was read.
       return false;
     }
   };
   const threads = () => readdirSync(tasks).filter(isSearching).length;
-  // The thread of a search before this one may still be ending: it does not say that this cell has begun.
+  // A thread of the previous search may still be exiting, so its presence does not mean that this cell has started.
   await expect.poll(threads).toBe(0);
   const id = await kernel.begin(
     'explore(referencePaxos({ leaders: 3, acceptors: 5 }), { threads: 2, limits: { states: 1e9 } });',
@@ -121,7 +121,7 @@ test('a search in two threads that is forced to end leaves no thread behind', as
   await expect.poll(threads).toBe(1);
   await kernel.ask('interrupt_request', {}, 'control');
   expect((await kernel.answer(id)).reply.ename).toBe('Interrupted');
-  // It ends when what is left of the search is collected.
+  // It exits when the abandoned search is garbage-collected.
   await kernel.run(`
     import { setFlagsFromString } from 'node:v8';
     import { runInNewContext } from 'node:vm';
@@ -133,7 +133,7 @@ test('a search in two threads that is forced to end leaves no thread behind', as
   expect(threads()).toBe(0);
 });
 
-// Last, as its other thread stays.
+// This test is last, because its second thread stays alive.
 test("two threads that count a cell's own protocol are stopped with the cell, and count the next one", async () => {
   await kernel.run(`
     import { broadcast, role, sample, system } from 'quorumlab';

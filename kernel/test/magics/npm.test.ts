@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { Client } from '../support/kernel-client.js';
 
-/** A project around the notebook's folder: nothing is to come into that. */
+/** Nothing may be installed into this enclosing project. */
 const root = mkdtempSync(join(tmpdir(), 'quorumlab-npm-'));
 const folder = join(root, 'notebook');
 let kernel: Client;

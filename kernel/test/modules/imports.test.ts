@@ -1,4 +1,4 @@
-/** What a cell may import, and that an edit counts when the cell is run again. */
+/** Imports in cells, and reloading of edited files. */
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
@@ -6,7 +6,7 @@ import { stripVTControlCharacters } from 'node:util';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { Client } from '../support/kernel-client.js';
 
-/** A folder that is part of no project, with the notebook's folder in it. */
+/** A folder outside any project, which contains the notebook's folder. */
 let root: string;
 let kernel: Client;
 
@@ -20,27 +20,27 @@ afterAll(async () => {
   rmSync(root, { recursive: true, force: true });
 });
 
-/** Writes a file, named from the notebook's folder. */
+/** Writes a file, relative to the notebook's folder. */
 function write(path: string, text: string): void {
   const file = join(root, 'notebook', path);
   mkdirSync(dirname(file), { recursive: true });
   writeFileSync(file, text);
 }
 
-/** Installs a package beside the notebook: its package.json, and its files. */
+/** Installs a fake package next to the notebook. */
 function install(name: string, manifest: object, files: Record<string, string>): void {
   write(`node_modules/${name}/package.json`, JSON.stringify({ name, version: '1.0.0', ...manifest }));
   for (const [path, text] of Object.entries(files)) write(`node_modules/${name}/${path}`, text);
 }
 
-/** Runs a cell, and gives the text of its result. */
+/** Runs a cell, and returns the text of its result. */
 async function result(code: string): Promise<string> {
   const { reply, outputs } = await kernel.run(code);
   expect(stripVTControlCharacters((reply.traceback ?? []).join('\n'))).toBe('');
   return outputs.at(-1)?.content.data['text/plain'];
 }
 
-/** Runs a cell that fails, and gives what its reader sees. */
+/** Runs a cell that fails, and returns its traceback. */
 async function failure(code: string): Promise<string> {
   const { reply } = await kernel.run(code);
   expect(reply.status).toBe('error');
@@ -111,7 +111,7 @@ test('a file that was missing is found once it is there', async () => {
   );
   write('later/late.ts', 'export const late = 5;\n');
   expect(await result(cell)).toBe('5');
-  // TypeScript stands before JavaScript, also when it comes later.
+  // A TypeScript file takes precedence over a JavaScript one, even if it is created later.
   write('both.js', 'export const both = "JavaScript";\n');
   expect(await result("import { both } from './both';\nboth")).toBe("'JavaScript'");
   write('both.ts', 'export const both = "TypeScript";\n');
@@ -147,7 +147,7 @@ test('what a module changes is seen by every cell, however it was imported', asy
   );
   expect(await result('add();\n[count, other, all.count]')).toBe('[ 1, 1, 1 ]');
   expect(await result('add();\n[count, other, all.count, { count }]')).toBe('[ 2, 2, 2, { count: 2 } ]');
-  // The cell may be run again, and its names may become variables.
+  // The cell can be rerun, and its names can be redeclared as variables.
   expect(await result("import add, { count } from './counter';\nadd();\ncount")).toBe('3');
   expect(await result('add();\ncount')).toBe('4');
   expect(await result('let count = 10;\nadd();\ncount')).toBe('10');
@@ -221,10 +221,10 @@ test('__dirname is the folder of the notebook, in a cell too, as import.meta.dir
   expect(await result('__filename === import.meta.filename && __filename.startsWith(__dirname)')).toBe(
     'true',
   );
-  // Also where a variable's type tells of it, and in the cells after that.
+  // Also when only a variable's type refers to it, and in later cells.
   expect(await result('const both = { __dirname, __filename };\nboth.__dirname')).toBe(`'${folder}'`);
   expect(await result('__dirname')).toBe(`'${folder}'`);
-  // As ES modules do it for themselves: the name is theirs then, in later cells too.
+  // A cell may declare the name itself, as ES modules do, and later cells then see that one.
   const own = "import { dirname } from 'node:path';\nconst __dirname = dirname('/a/b');\n[__dirname]";
   expect(await result(own)).toBe("[ '/a' ]");
   expect(await result('[__dirname]')).toBe("[ '/a' ]");
@@ -318,7 +318,7 @@ test('a mistake in a module that a module imports is shown too', async () => {
   expect(await failure("import { second } from './first';\nsecond")).toContain(
     'second.mts, line 1, column 14',
   );
-  // Cells that do not import it are none the worse.
+  // Cells that do not import it are unaffected.
   expect(await result('1 + 1')).toBe('2');
 });
 
@@ -372,7 +372,7 @@ test('packages are imported: CommonJS, and those for import alone', async () => 
       "import Thing, { make } from 'modern';\nimport { part } from 'modern/part';\nconst made = make();\n[new Thing().v, part]",
     ),
   ).toBe('[ 1, 3 ]');
-  // A type that the package does not let one name is known in later cells all the same.
+  // Later cells know a type even if the package does not export it.
   expect(await failure('made.wrong')).toContain("Property 'wrong' does not exist on type 'Hidden'.");
   write('../above-package.ts', "import { tool } from 'common';\nexport const x = tool;\n");
   expect(await failure("import { x } from '../above-package';\nx")).toContain(
@@ -448,7 +448,7 @@ test('what npm cannot help with does not send one to npm', async () => {
   );
   const address = await failure("import confetti from 'https://esm.sh/confetti';\nconfetti");
   expect(address).toContain("A cell cannot import from a URL: 'https://esm.sh/confetti'.");
-  // Without a name nothing is wrong with the types.
+  // An import without names has no type errors.
   const bare = await failure("import 'https://esm.sh/confetti';");
   const node = await failure("import fs from 'node:fss';\nfs");
   expect(node).toContain("Node has no module 'node:fss'.\n  Did you mean 'node:fs'?");
@@ -533,7 +533,7 @@ test('a package that is being loaded when the user interrupts is whole afterward
   const id = await kernel.begin("require('slow')");
   await kernel.until(() => kernel.printed(id).includes('begun'));
   await kernel.send('interrupt_request', {}, 'control');
-  // Longer than a loop is left alone.
+  // Longer than an interrupt waits for a loop.
   await new Promise((resolve) => setTimeout(resolve, 100));
   write('node_modules/slow/go', '');
   await kernel.answer(id);
@@ -594,7 +594,7 @@ test('the string of an import is completed: files and folders, the library, Node
   write('tree/notes.md', '');
   write('tree/sub/inner.ts', '');
   write('package.json', '{ "dependencies": { "quick-sort": "1.0.0" } }');
-  /** The cell after each completion; the cursor stands behind `typed`. */
+  /** Returns the cell after each completion, with the cursor after `typed`. */
   const completions = async (typed: string, after = "'") => {
     const { reply } = await kernel.ask('complete_request', {
       code: typed + after,
@@ -621,7 +621,7 @@ test('the string of an import is completed: files and folders, the library, Node
   expect(await completions("import sort from 'quick")).toEqual(["import sort from 'quick-sort"]);
   expect(await completions("import { join } from 'node:pat")).toContain("import { join } from 'node:path");
   expect(await completions("import { join } from 'pat")).toContain("import { join } from 'node:path");
-  // Other strings are no imports.
+  // Other strings are not completed as imports.
   expect(await completions("console.log('./tree/")).toEqual([]);
   rmSync(join(root, 'notebook/package.json'));
 });

@@ -1,4 +1,4 @@
-/** Showing things: MIME bundles, their order, and drawing again in place. */
+/** Displays: MIME bundles, their order, and updates in place. */
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { Client } from '../support/kernel-client.js';
 
@@ -19,7 +19,7 @@ beforeAll(async () => {
 });
 afterAll(() => kernel.close());
 
-/** What was shown, in a word each. */
+/** Summarizes each output in one word. */
 const shown = ({ outputs }: Awaited<ReturnType<Client['run']>>): string[] =>
   outputs.map(
     ({ type, content }) =>
@@ -145,7 +145,7 @@ test('what is no MIME bundle is refused, and said so', async () => {
   expect(number.reply.evalue).toMatch(/must be an object/);
   const big = await kernel.run(`({ ${symbol}: () => ({ 'application/json': { n: 5n } }) })`);
   expect(big.reply.evalue).toMatch(/application\/json.*cannot be serialized as JSON/);
-  // Whoever saves the notebook would fail at these.
+  // A client could not save these in a notebook.
   const text = await kernel.run(`({ ${symbol}: () => ({ 'text/plain': 42 }) })`);
   expect(text.reply.evalue).toBe('The text/plain data of a display must be a string, not 42.');
   const tslabs = await kernel.run("import { display } from 'tslab'; display.html({ bold: true } as any);");
@@ -238,7 +238,7 @@ test('an interrupt while a still picture is made leaves later figures theirs', a
     import { Figure } from 'quorumlab/dist/figures/core/figure';
     const words = { alt: 'a line', caption: 'It rises.' };
     const line = new Figure({ name: 'line', data: [{ y: [1, 2] }], layout: {}, rows: [], ...words });`);
-  // What draws is being loaded, and is not yet.
+  // The renderer is still loading.
   for (const code of ['show(line);', 'show(line); for (;;);']) {
     const id = await kernel.begin(code);
     await kernel.until(() => kernel.under(id).some(({ type }) => type === 'display_data'));

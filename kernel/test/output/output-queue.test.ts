@@ -1,4 +1,4 @@
-/** The queue of a cell's outputs, by itself. */
+/** Unit tests of the output queue. */
 import { expect, test } from 'vitest';
 import { CellOutput } from '../../src/output/output-queue.js';
 

@@ -1,4 +1,4 @@
-/** A cell that prints too much for a page loses nothing. */
+/** Output beyond the display limit is saved to a file. */
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -49,7 +49,7 @@ test('no line is torn in two', async () => {
 });
 
 test('no character is torn in two', async () => {
-  // The first is one unit long, and so the last that is shown would be half a character.
+  // The first character is one UTF-16 unit, so the limit falls inside a surrogate pair.
   const { stdout, reply } = await kernel.run("process.stdout.write('a' + '😀'.repeat(1_300_000))");
   const rest = readFileSync(join(folder, 'out', `cell-${reply.execution_count}.txt`), 'utf8');
   expect(stdout.trimEnd() + rest === `a${'😀'.repeat(1_300_000)}`).toBe(true);
@@ -61,7 +61,7 @@ test('what comes late, when the page is full and the cell has ended, is soon in 
   );
   const { reply } = await kernel.answer(id);
   const file = join(folder, 'out', `cell-${reply.execution_count}.txt`);
-  // The next cell keeps the kernel going, and prints nothing.
+  // The next cell keeps the kernel busy, and prints nothing.
   while (!readFileSync(file, 'utf8').endsWith('late\n'))
     await kernel.run('await new Promise((go) => setTimeout(go, 50));');
 });
@@ -119,7 +119,7 @@ test('a single line more is called one, also before it has ended', () => {
   }
 });
 
-/** What is said of `text` when the file cannot be written in `place`. */
+/** Returns the notice for `text` when the file cannot be written in `place`. */
 function overflowing(place: string) {
   const overflow = new Overflow(place, 'cell-1');
   const shown = overflow.take('\n'.repeat(OUTPUT_LIMITS.lines + 5));

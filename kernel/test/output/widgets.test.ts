@@ -1,4 +1,4 @@
-/** Widgets, as the kernel sends them: what a page is told, and under what. */
+/** The messages that widgets send to the front end, and their parents. */
 import { stripVTControlCharacters } from 'node:util';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { Client } from '../support/kernel-client.js';
@@ -7,7 +7,7 @@ let kernel: Client;
 let model: string;
 let shownIn: string;
 
-/** What the page sends to the widget. */
+/** Simulates a message from the front end to the widget. */
 const send = (data: unknown, buffers: Buffer[] = []) =>
   kernel.send('comm_msg', { comm_id: model, data }, 'shell', buffers);
 
@@ -60,7 +60,7 @@ test('what the page sets is echoed, and what a handler sets then follows, both a
     ['comm_msg', { method: 'echo_update', state: { loss: 0.5 }, buffer_paths: [] }],
     ['comm_msg', { method: 'update', state: { twice: 1 }, buffer_paths: [] }],
   ]);
-  // What the handler prints is under the cell that set it, not under the one that shows the widget.
+  // The handler's output appears under the cell that registered it, not the one that shows the widget.
   await kernel.until(() => kernel.printed(cell) !== '');
   expect(kernel.printed(cell)).toBe('loss 0.5\n');
   expect(kernel.printed(shownIn)).toBe('before\n');
@@ -82,7 +82,7 @@ test('a handler that throws is told under its cell, and the others are called', 
   await kernel.until(() => kernel.printed(cell).includes('the other heard 0.6'));
   expect(stripVTControlCharacters(kernel.printed(cell))).toContain('RangeError: no such loss');
   expect(kernel.printed(cell)).toMatch(/Cell \[\d+\], line 2/);
-  // No line of ours.
+  // No internal frames.
   expect(kernel.printed(cell)).not.toMatch(/widget|dist/);
 });
 

@@ -1,4 +1,4 @@
-/** What was typed is kept, across restarts and whatever happens to the file. */
+/** The cell history survives restarts and damage to its file. */
 import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -14,7 +14,7 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
-/** A session in which these cells were run; `state` is what a kernel is told by QUORUMLAB_STATE. */
+/** Runs these cells in a session. `state` is the value of QUORUMLAB_STATE. */
 function session(codes: readonly string[], state = folder): History {
   const history = new History(join(state, 'history.sqlite'));
   for (const [at, code] of codes.entries()) history.add(at + 1, code);
@@ -23,7 +23,7 @@ function session(codes: readonly string[], state = folder): History {
 const ask = (history: History, content: object) =>
   history.reply({ raw: true, output: false, ...content }).history;
 
-/** What `work` returns, and what it logged. */
+/** Returns the result of `work` and what it logged. */
 function logged<T>(work: () => T): [result: T, log: string] {
   const write = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
   try {
@@ -93,7 +93,7 @@ test('a damaged file is kept aside, and another one begun', () => {
 });
 
 test('a database that can be read and not written to is told of once, and not opened again and again', () => {
-  // Another program's tables, under our names: every insertion fails.
+  // Another program's tables have our names, so every insert fails.
   const database = new DatabaseSync(join(folder, 'history.sqlite'));
   database.exec('CREATE TABLE sessions (session INTEGER PRIMARY KEY CHECK (false))');
   database.close();

@@ -1,4 +1,4 @@
-/** Comms: the page and the kernel talk, both ways. */
+/** Two-way comms between the front end and the kernel. */
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { Client } from '../support/kernel-client.js';
 
@@ -24,7 +24,7 @@ test('a cell opens a comm: the page is told its target and is given data, metada
     metadata: { version: '2.1.0' },
   });
   expect(outputs[0]?.buffers.map((buffer) => [...buffer])).toEqual([[0, 255]]);
-  // In its place among the cell's outputs.
+  // It keeps its place among the cell's outputs.
   expect(outputs[1]?.content.text).toBe('after\n');
 });
 
@@ -56,7 +56,7 @@ test('the page opens a comm to a target that a cell registered, and gets answers
     Buffer.from('bytes'),
   ]);
   await kernel.until(() => kernel.under(message).length === 1);
-  // The answer is one to the message, as the page's side of widgets expects.
+  // The response has the incoming message as its parent, as widgets expect.
   expect(kernel.under(message)[0]).toMatchObject({
     type: 'comm_msg',
     content: { comm_id: 'e1', data: { echo: 'hi' } },
@@ -64,7 +64,7 @@ test('the page opens a comm to a target that a cell registered, and gets answers
   expect(String(kernel.under(message)[0]?.buffers[0])).toBe('bytes');
   await kernel.send('comm_close', { comm_id: 'e1', data: {} });
   await kernel.until(() => kernel.printed(cell).includes('closed'));
-  // What handlers print appears under the cell that set them.
+  // A handler's output appears under the cell that registered it.
   expect(kernel.printed(cell)).toBe('opened with { a: 1 }\nheard hi\nclosed\n');
   expect(kernel.under(open)).toEqual([]);
 });

@@ -1,4 +1,4 @@
-/** PyPI's jupyter-kernel-test, which holds a kernel to Jupyter's protocol: each of its checks is a test here. */
+/** Runs PyPI's jupyter-kernel-test, with one test per protocol check. */
 import { join } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
 import { Jupyter } from '../support/jupyter-environment.js';
@@ -22,11 +22,11 @@ const checks = [
   'test_recv_iopub_welcome_msg',
 ];
 
-/** Each check's troubles: also one that was skipped has some. */
+/** The problems of each check. Being skipped counts as a problem. */
 let found: Record<string, string[]>;
 beforeAll(async () => {
   const program = join(repo, 'kernel', 'test', 'conformance', 'test_kernel.py');
-  // From here the cells find the library.
+  // Cells can import the library from this folder.
   const { stdout, stderr } = await jupyter.python('tests', [program], repo);
   try {
     found = JSON.parse(stdout.trimEnd().split('\n').at(-1) ?? '');

@@ -1,4 +1,4 @@
-/** Whatever comes in by whichever socket, the kernel lives on, and runs nothing that was not signed. */
+/** The kernel survives any input on any socket, and runs nothing that is unsigned. */
 import { connect, type Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import fc from 'fast-check';
@@ -35,18 +35,18 @@ afterAll(async () => {
   await kernel.close();
 });
 
-/** Few batches, and large ones: to look after the kernel takes longer than what was sent. */
+/** Use few, large batches, because the health check takes longer than sending. */
 const runs = { numRuns: 10 };
 const onSocket = fc.constantFrom(...socketNames);
 
-/** Sends a batch by one socket, and looks after the kernel. */
+/** Sends a batch on one socket, then checks the kernel's health. */
 async function survives(name: SocketName, batch: readonly (readonly Frame[])[]): Promise<void> {
   for (const frames of batch) await line(name).send(frames);
   if (name === 'shell' || name === 'control') await line(name).answered();
   await lives(kernel);
 }
 
-/** A cell that would be noticed. */
+/** A cell with a detectable effect. */
 const planted = JSON.stringify({ code: '(globalThis as any).executed = true', silent: true });
 
 const bytes = fc.uint8Array({ maxLength: 100 });
@@ -82,7 +82,7 @@ test('a right signature with one part too few, or its parts in another order', a
   await fc.assert(fc.asyncProperty(onSocket, fc.array(message, { maxLength: 40 }), survives), runs);
 });
 
-/** JSON, as text: what a well-meaning client would never write. */
+/** JSON texts that no well-behaved client would send. */
 const deep = (open: string, close: string, levels = 100_000): string =>
   open.repeat(levels) + close.repeat(levels);
 const value = fc.oneof(
@@ -206,7 +206,7 @@ test('headers whose fields are anything', async () => {
   );
 });
 
-/** Each by each socket; all of them rightly signed. */
+/** Send each on every socket, correctly signed. */
 const extremes: readonly (readonly [string, () => readonly string[]])[] = [
   [
     'a header of 100,000 levels',
@@ -249,7 +249,7 @@ test('senders with names of every size, and frames before the delimiter', async 
   for (const name of ['a', 'x'.repeat(255), '<IDS|MSG>', '\u{1F393}', ' ']) {
     const odd = new Line(connection, 'shell', name);
     await odd.send(signed(connection.key, [header('comm_info_request'), '{}', '{}', '{}']));
-    // Whoever is called like the delimiter gets no answer: their messages begin where they should not.
+    // A client whose identity equals the delimiter gets no reply, because its messages are split in the wrong place.
     if (name !== '<IDS|MSG>') await odd.answered();
     odd.close();
   }
@@ -306,13 +306,13 @@ test('a request that is sent again is not done again', async () => {
   expect(outputs[0]?.content.data['text/plain']).toBe('1');
 });
 
-/** The beginning of ZeroMQ's own protocol, as a dealer would begin. */
+/** The ZeroMQ handshake of a dealer socket. */
 const greeting = Buffer.concat([
   Buffer.from([0xff, 0, 0, 0, 0, 0, 0, 0, 1, 0x7f, 3, 0]),
   Buffer.from('NULL'.padEnd(52, '\0')),
   Buffer.from('\x04\x1c\x05READY\x0bSocket-Type\0\0\0\x06DEALER', 'latin1'),
 ]);
-/** A frame that is announced with this many bytes, which never come. */
+/** A frame header that announces this many bytes, which never arrive. */
 const announced = (size: bigint): Buffer => {
   const frame = Buffer.alloc(9, 2);
   frame.writeBigUInt64BE(size, 1);

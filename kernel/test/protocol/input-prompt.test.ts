@@ -1,4 +1,4 @@
-/** `prompt()`: a cell asks its reader. */
+/** Input requests from `prompt()`. */
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { Client } from '../support/kernel-client.js';
 
@@ -8,7 +8,7 @@ beforeAll(async () => {
 });
 afterAll(() => kernel.close());
 
-/** Runs a cell that asks, and answers each question in turn. */
+/** Runs a cell, and answers each of its prompts in turn. */
 async function converse(code: string, ...answers: string[]) {
   const asked = kernel.questions.length;
   const id = await kernel.begin(code, { allow_stdin: true });
@@ -64,7 +64,7 @@ test('an interrupt ends the wait, and the next cell runs', async () => {
   await kernel.until(() => kernel.questions.length > asked);
   await kernel.ask('interrupt_request', {}, 'control');
   expect((await kernel.answer(id)).reply).toMatchObject({ status: 'error', ename: 'Interrupted' });
-  // An answer that comes too late is no answer to the next question.
+  // A late reply must not answer the next prompt.
   await kernel.reply('late');
   const { outputs } = await converse("[kept, prompt('Now?')]", 'in time');
   expect(outputs[0]?.content.data['text/plain']).toBe("[ 7, 'in time' ]");

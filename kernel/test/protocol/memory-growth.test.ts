@@ -1,4 +1,4 @@
-/** A session of three hundred cells stays as large as one of half as many, but for what the cells keep. */
+/** The kernel's memory does not grow between 150 and 300 cells, apart from what the cells keep. */
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { Client } from '../support/kernel-client.js';
 
@@ -38,9 +38,9 @@ interface Size {
   readonly listeners: number;
 }
 
-/** What the kernel holds, in a cell of its own: bytes of heap in use, what keeps the process, listeners. */
+/** A cell that reports the heap in use, the active handles and the listeners. */
 async function size(): Promise<Size> {
-  // What timers of the last cells print is out, and their cells forgotten.
+  // Let the last cells' timers fire, so that those cells can be collected.
   await kernel.run('await new Promise<void>((go) => setTimeout(go, 100));');
   const { outputs } = await kernel.run(`
     gc();
@@ -64,15 +64,13 @@ test('hundreds of cells that compute, import, draw, print, fail and set timers',
   const late = await size();
   expect(late.resources).toBeLessThanOrEqual(early.resources);
   expect(late.listeners).toBe(early.listeners);
-  // Measured: 12 kB a cell (91.6 MB of heap at cell 150, 93.4 MB at cell 300). That is the source and the source
-  // maps of the last thousand cells, kept for the frames of errors, and no more of them are. A cell's output or
-  // its figure, were one kept, is 10 kB or more; a program of the compiler's is megabytes.
+  // The source and source maps of the last thousand cells are kept for stack traces, which measured 12 kB per cell. A
+  // leaked output or figure would add 10 kB or more, and a leaked compiler program would add megabytes.
   expect((late.heap - early.heap) / 150).toBeLessThan(16_000);
 });
 
 test('what is declared again takes the place of what it was, and no new one', async () => {
-  // A cell is compiled with what all cells before it declared. So only new names cost: with a thousand of
-  // them a cell takes 24 to 27 ms where it took 17 at first.
+  // Each cell is compiled against all earlier declarations, so only new names make later cells slower.
   const again = (n: number): string =>
     `const again = ${n}; type Again = ${n}; class Once {} function repeat(): Again { return again; }`;
   const known = async (): Promise<string[]> =>

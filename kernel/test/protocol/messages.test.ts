@@ -134,7 +134,7 @@ test('names are explained with their types and comments', async () => {
 test('what the library says of its names is shown for them', async () => {
   await kernel.run("import { sample } from 'quorumlab';");
   const { reply } = await kernel.ask('inspect_request', { code: 'sample', cursor_pos: 6, detail_level: 0 });
-  // The first words of its doc comment, and what it throws.
+  // The start of its doc comment, and its @throws tag.
   expect(reply.data['text/plain']).toContain('Runs a system many times');
   expect(reply.data['text/plain']).toContain('@throws');
 });
@@ -185,7 +185,7 @@ test('names that end in a question mark are looked up in the pager', async () =>
   expect((await kernel.run('nothing_of_that_name?')).stdout).toBe(
     'No help found for nothing_of_that_name.\n',
   );
-  // A condition is one still.
+  // A conditional expression is not a help query.
   expect((await kernel.run('nodes ? 1 : 2')).outputs[0]?.content.data['text/plain']).toBe('1');
 });
 

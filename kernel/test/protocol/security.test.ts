@@ -1,4 +1,4 @@
-/** Who may have the kernel do something, and what others can see of it. */
+/** Authentication of requests, and the privacy of the kernel's data. */
 import { spawnSync } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import { once } from 'node:events';
@@ -59,7 +59,7 @@ test('an answer with a wrong signature is none', async () => {
   await sleep(200);
   await kernel.reply('Alice');
   expect((await kernel.answer(id)).outputs[0]?.content.data['text/plain']).toBe("'Alice'");
-  // Told when the thread that logs is free again.
+  // Logged once the main thread is free again.
   await kernel.until(() => kernel.log.slice(before).includes('wrong signature'));
   expect(kernel.log).not.toContain('Mallory');
   line.close();
@@ -80,7 +80,7 @@ async function published(): Promise<string[]> {
   const listener = new Subscriber({ linger: 0 });
   listener.connect(`tcp://127.0.0.1:${connection.port('iopub')}`);
   listener.subscribe();
-  // Whoever subscribes is welcomed.
+  // Each subscriber gets a welcome message.
   const frames = (await listener.receive()).map(String);
   listener.close();
   return frames.slice(frames.indexOf('<IDS|MSG>'));
@@ -122,7 +122,7 @@ test.runIf(process.platform === 'linux')('it listens at the address it was given
       try {
         return /^socket:\[(\d+)\]$/.exec(readlinkSync(`/proc/${pid}/fd/${fd}`))?.[1];
       } catch {
-        // Closed since.
+        // It has been closed meanwhile.
         return undefined;
       }
     }),
@@ -130,7 +130,7 @@ test.runIf(process.platform === 'linux')('it listens at the address it was given
   const listening = ['tcp', 'tcp6']
     .flatMap((kind) => readFileSync(`/proc/${pid}/net/${kind}`, 'utf8').split('\n').slice(1))
     .map((row) => row.trim().split(/\s+/))
-    // 0A: the state of a socket that listens.
+    // 0A is the state of a listening socket.
     .filter((row) => row[3] === '0A' && own.has(row[9]))
     .map((row) => row[1]);
   const port = (name: (typeof socketNames)[number]): string =>

@@ -1,4 +1,4 @@
-/** A kernel that starts from the snapshot is the same as one that starts without, and starts no other kernels. */
+/** The kernel behaves the same with and without its snapshot, and its child processes do not inherit it. */
 import { spawn, spawnSync } from 'node:child_process';
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { hostname, tmpdir } from 'node:os';
@@ -7,7 +7,7 @@ import { expect, test } from 'vitest';
 import { tempPathFor } from '../../src/util/temp-files.js';
 import { Client } from '../support/kernel-client.js';
 
-/** What has to do with the declarations that are in it, and with those that are not. */
+/** Cells that use the declarations of JavaScript and Node. */
 const CELLS = [
   'const version: number = process.version;\nconst sorted: string = [3, 1].sort();',
   "import { createServer } from 'node:http2';\nconst port: string = createServer().listen;",
@@ -44,7 +44,7 @@ test.runIf(process.platform === 'linux')(
   'with its snapshot and without, a kernel says the same',
   async () => {
     const usual = await Client.start();
-    // The command that would look for a snapshot is left out.
+    // Bypass main.js, which would look for a snapshot.
     const without = await Client.start({
       start: (command, args, options) =>
         spawn(
@@ -69,7 +69,7 @@ test.runIf(process.platform === 'linux')(
       );
       expect(thread.reply.status).toBe('ok');
 
-      // What Node was started with is handed on to children.
+      // Child processes inherit Node's options.
       const [child, written] = [join(folder, 'child.cjs'), join(folder, 'written')];
       writeFileSync(child, `require('node:fs').writeFileSync(${JSON.stringify(written)}, '')`);
       await usual.run(

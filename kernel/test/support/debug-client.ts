@@ -1,4 +1,4 @@
-/** A debugger as JupyterLab has it: its requests on the control channel, and the events on iopub. */
+/** A debug client like JupyterLab's: requests on the control channel, and events on iopub. */
 import type { Client } from './kernel-client.js';
 
 // biome-ignore lint/suspicious/noExplicitAny: messages are whatever the kernel sent.
@@ -7,14 +7,14 @@ type Json = any;
 export class Debugger {
   readonly #kernel: Client;
   readonly #requests: string[] = [];
-  /** How many of the stops have been waited for. */
+  /** How many `stopped` events have been consumed. */
   #stops = 0;
 
   constructor(kernel: Client) {
     this.#kernel = kernel;
   }
 
-  /** The whole answer to a request. */
+  /** Sends a request, and returns the whole response. */
   async reply(command: string, given: object = {}): Promise<Json> {
     const request = { type: 'request', seq: this.#requests.length, command, arguments: given };
     const id = await this.#kernel.send('debug_request', request, 'control');
@@ -22,7 +22,7 @@ export class Debugger {
     return (await this.#kernel.answer(id)).reply;
   }
 
-  /** What is in the answer to a request that succeeds. */
+  /** Sends a request that must succeed, and returns its body. */
   async ask(command: string, given: object = {}): Promise<Json> {
     const reply = await this.reply(command, given);
     if (!reply.success) throw new Error(`${command}: ${reply.message}`);
@@ -34,7 +34,7 @@ export class Debugger {
     await this.ask('attach');
   }
 
-  /** Sets breakpoints in a cell, as a click beside its lines does. */
+  /** Sets breakpoints in a cell, like clicks in its gutter. */
   async breakAt(code: string, ...breakpoints: object[]): Promise<Json> {
     const { sourcePath } = await this.ask('dumpCell', { code });
     return await this.ask('setBreakpoints', {
@@ -51,7 +51,7 @@ export class Debugger {
       .map(({ content }) => content.body);
   }
 
-  /** Waits until the kernel stops once more, and says why and where. */
+  /** Waits for the next stop, and returns its reason and location. */
   async stopped(): Promise<{ readonly reason: string; readonly at: string[] }> {
     await this.#kernel.until(() => this.events('stopped').length > this.#stops);
     const { reason } = this.events('stopped')[this.#stops];
@@ -60,13 +60,13 @@ export class Debugger {
     return { reason, at: stackFrames.map(({ name, line }: Json) => `${name} ${line}`) };
   }
 
-  /** What stands in a list of variables. */
+  /** Returns the variables behind a reference. */
   async variables(reference: number, paged: object = {}): Promise<Record<string, string>> {
     const { variables } = await this.ask('variables', { variablesReference: reference, ...paged });
     return Object.fromEntries(variables.map(({ name, value }: Json) => [name, value]));
   }
 
-  /** The variables of a frame, by the names of its scopes. */
+  /** Returns the variables of a frame, by scope name. */
   async scopes(frameId = 0): Promise<Record<string, Record<string, string>>> {
     const { scopes } = await this.ask('scopes', { frameId });
     const entries: [string, Record<string, string>][] = [];

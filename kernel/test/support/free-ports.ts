@@ -1,11 +1,11 @@
-/** Ports for a kernel that does not run yet, as Jupyter's clients choose them. */
+/** Chooses ports for a kernel before it starts, as Jupyter's clients do. */
 import { randomInt } from 'node:crypto';
 import { once } from 'node:events';
 import { createServer } from 'node:net';
 
 /**
- * Ports that no one listens on. Not from the range that systems take the ports of clients from: a client that
- * tries to reach a kernel there before it is up can be given that very port, and so reach itself and take it.
+ * Returns unused ports outside the ephemeral range. Inside it, a client that connects before the kernel is up could be
+ * assigned the same port, and connect to itself.
  */
 export async function freePorts(count: number): Promise<number[]> {
   const ports = new Set<number>();

@@ -1,4 +1,6 @@
-/** A place where Jupyter's own clients, in Python, find this build's kernel and nothing of the user's. */
+/**
+ * An isolated environment in which Jupyter's Python clients find this build's kernel and none of the user's settings.
+ */
 import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -12,7 +14,7 @@ import { repo } from './kernel-client.js';
 
 const places = resolvePaths(repo);
 
-/** The Python of .venv, with what the workbook has; or of .venv-test, with what only tests need besides. */
+/** The workbook's .venv, or .venv-test, which adds packages that only tests need. */
 export const pythons = { workbook: places.python, tests: pythonOf(places.testVenv) };
 
 export interface Ran {
@@ -66,7 +68,7 @@ export function notebook(...cells: (string | Cell)[]) {
 }
 
 export class Jupyter {
-  /** Gone when the test file has ended. */
+  /** Removed when the test file ends. */
   readonly folder = mkdtempSync(join(tmpdir(), 'quorumlab-jupyter-'));
   readonly env: NodeJS.ProcessEnv;
 
@@ -74,7 +76,7 @@ export class Jupyter {
     afterAll(() => rmSync(this.folder, { recursive: true, force: true, maxRetries: 3 }));
     const spec = join(this.folder, 'share', 'kernels', kernelName);
     mkdirSync(spec, { recursive: true });
-    // Of our own, so that the code under test is this build, run as the set-up's is.
+    // Our own kernelspec runs this build with the same command as the set-up's.
     writeFileSync(
       join(spec, 'kernel.json'),
       JSON.stringify({
@@ -85,13 +87,13 @@ export class Jupyter {
         env: { QUORUMLAB_STATE: join(this.folder, 'state') },
       }),
     );
-    // vitest asks for colours; whoever starts Jupyter does not.
+    // vitest forces colours, which a real Jupyter environment does not.
     const { PATH, Path, FORCE_COLOR: _, ...rest } = process.env;
     this.env = {
       ...rest,
-      // nbgrader calls its helpers by their names.
+      // nbgrader finds its helpers on the PATH.
       PATH: [commandsOf(places.testVenv), commandsOf(places.venv), PATH ?? Path].join(delimiter),
-      // .venv-test has no nbconvert of its own, whose templates would be beside it.
+      // .venv-test has no nbconvert of its own, and so no templates.
       JUPYTER_PATH: [join(this.folder, 'share'), join(places.venv, 'share', 'jupyter')].join(delimiter),
       JUPYTER_CONFIG_DIR: join(this.folder, 'config'),
       JUPYTER_DATA_DIR: join(this.folder, 'data'),
@@ -100,14 +102,14 @@ export class Jupyter {
     };
   }
 
-  /** Runs Python to its end; its exit code is for the test to judge. */
+  /** Runs Python, and returns its exit code without checking it. */
   async python(which: keyof typeof pythons, args: readonly string[], cwd = this.folder): Promise<Ran> {
     const program = pythons[which];
     if (!existsSync(program))
       throw new Error(`${program} is missing: npm test sets it up, before it runs this test.`);
     return await new Promise((resolve) => {
       execFile(program, [...args], { env: this.env, cwd, maxBuffer: 1 << 28 }, (error, stdout, stderr) => {
-        // `code` is a word where the program could not be run at all.
+        // `code` is a string if the program could not be started.
         const code = typeof error?.code === 'number' ? error.code : error ? 127 : 0;
         resolve({ code, stdout, stderr });
       });
@@ -115,8 +117,8 @@ export class Jupyter {
   }
 
   /**
-   * A command of the workbook's Python that is called again and again in one process, which loads it once. `main` is Python that
-   * defines `main(args)`. What it prints and how it ends are those of a process of its own.
+   * Runs a Python command repeatedly in one process, so that it loads only once. `main` is Python code that defines
+   * `main(args)`. Each call returns output and an exit code as if it were a separate process.
    */
   command(main: string): (...args: readonly string[]) => Promise<Ran> {
     const child = spawn(pythons.workbook, ['-c', `${main}\n${CALLED}`], {
@@ -138,14 +140,14 @@ export class Jupyter {
     };
   }
 
-  /** Runs a script that must end well; resolves to what it printed. */
+  /** Runs a script that must succeed, and returns its output. */
   async script(text: string, ...args: string[]): Promise<string> {
     const { code, stdout, stderr } = await this.python('workbook', ['-c', text, ...args], repo);
     if (code !== 0) throw new Error(`The script ended with exit code ${code}.\n${stderr}`);
     return stdout;
   }
 
-  /** Writes a notebook of these cells; its path. */
+  /** Writes a notebook of these cells, and returns its path. */
   write(name: string, ...cells: (string | Cell)[]): string {
     const path = join(this.folder, name);
     writeFileSync(path, JSON.stringify(notebook(...cells)));
@@ -158,7 +160,7 @@ export class Jupyter {
   }
 }
 
-/** A text as a notebook keeps it: whole, or in lines. */
+/** Joins notebook text, which is a string or an array of lines. */
 export function joined(text: string | string[]): string {
   return Array.isArray(text) ? text.join('') : text;
 }

@@ -1,6 +1,6 @@
 /**
- * A Jupyter client for tests: it starts the real kernel and talks to it over its sockets, with a wire
- * implementation of its own, so that a mistake in ours is not made twice.
+ * A Jupyter client that starts the real kernel and talks to its sockets. It has its own wire implementation, so that
+ * it does not share the kernel's bugs.
  */
 import { type ChildProcess, type SpawnOptions, spawn } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
@@ -27,19 +27,18 @@ export interface Received {
   readonly buffers: readonly Buffer[];
 }
 
-/** What a kernel is started with. */
 export interface StartOptions {
   readonly cwd?: string;
-  /** More variables of its environment. */
+  /** Additional environment variables. */
   readonly env?: Readonly<Record<string, string>>;
   readonly start?: Start;
 }
 
-/** One cell's answers: the reply, and everything it published, from busy to idle. */
+/** A cell's reply, and everything that it published between busy and idle. */
 export interface Answer {
   readonly reply: Json;
   readonly published: Received[];
-  /** What it published, without status and input, and with the pieces of each stream joined. */
+  /** Its outputs, without status and input messages, and with consecutive stream messages merged. */
   readonly outputs: Received[];
   readonly stdout: string;
   readonly stderr: string;
@@ -47,7 +46,7 @@ export interface Answer {
 
 type Start = (command: string, args: string[], options: SpawnOptions) => ChildProcess;
 
-/** ZeroMQ looks every 100 ms otherwise whether the kernel has bound its sockets. */
+/** By default, ZeroMQ retries only every 100 ms. */
 const SOON = { reconnectInterval: 5 };
 
 export class Client {
@@ -67,12 +66,12 @@ export class Client {
   /** What the kernel wrote to its own stderr. */
   log = '';
 
-  /** Questions the kernel has asked and no one has answered. */
+  /** Unanswered input requests. */
   readonly questions: string[] = [];
   /** Types of everything that came on iopub, in order. */
   readonly seen: string[] = [];
 
-  /** Starts a kernel in `cwd`; `start` is how. */
+  /** Starts a kernel in `cwd`. `start` replaces `spawn`. */
   static async start(options: StartOptions | string = {}): Promise<Client> {
     const client = new Client();
     try {
@@ -118,14 +117,14 @@ export class Client {
     const [program, ...args] = kernelCommand(process.execPath, repo, file);
     this.process = start(program, args, {
       cwd,
-      // It ends with us, whatever happens.
+      // The kernel exits with this process.
       env: { ...process.env, JPY_PARENT_PID: String(process.pid), ...env },
     });
     this.process.stderr?.on('data', (text: Buffer) => {
       this.log += text.toString();
       this.#notify();
     });
-    // The kernel sends its questions to the name under which the cell came.
+    // The kernel sends input requests to the identity that sent the cell.
     for (const socket of [this.shell, this.stdin]) socket.routingId = this.#session;
     this.#iopub.subscribe();
     this.#iopub.connect(`tcp://127.0.0.1:${port.iopub}`);
@@ -136,7 +135,7 @@ export class Client {
     for (const socket of [this.shell, this.control]) void this.#read(socket);
     void this.#hear();
     void this.#listen();
-    // The subscription may come after the first messages: ask until an idle is seen, as clients do.
+    // The subscription may miss the first messages, so retry until an idle status arrives, as real clients do.
     for (;;) {
       const id = await this.send('kernel_info_request', {});
       const seen = this.until(() => this.#idle(id));
@@ -146,7 +145,7 @@ export class Client {
     }
   }
 
-  /** Ends the kernel, if it has not ended, and cleans up. */
+  /** Stops the kernel if it is running, and cleans up. */
   async close(): Promise<void> {
     if (this.process.exitCode === null && this.process.signalCode === null) {
       this.process.kill('SIGKILL');
@@ -186,7 +185,7 @@ export class Client {
     return await this.answer(await this.send(type, content, on));
   }
 
-  /** Answers a question. */
+  /** Answers an input request. */
   async reply(value: string): Promise<void> {
     await this.stdin.send(this.frames(randomUUID(), 'input_reply', { value }));
   }
@@ -201,7 +200,7 @@ export class Client {
     return await this.answer(await this.begin(code, options));
   }
 
-  /** Runs a cell as VS Code's Jupyter extension does: with its address. */
+  /** Runs a cell with its URI in the metadata, as VS Code's Jupyter extension does. */
   async runAt(cellId: string, code: string): Promise<Answer> {
     const id = randomUUID();
     await this.shell.send(this.frames(id, 'execute_request', cellContent(code), { cellId }));
@@ -215,7 +214,7 @@ export class Client {
     for (const message of published) {
       if (message.type === 'status' || message.type === 'execute_input') continue;
       const last = outputs.at(-1);
-      // As real clients do: where one message of a stream ends and the next begins says nothing.
+      // Merge streams as real clients do, because message boundaries are arbitrary.
       if (
         message.type === 'stream' &&
         last?.type === 'stream' &&
@@ -257,7 +256,7 @@ export class Client {
       .join('');
   }
 
-  /** Waits until `condition` holds; it is tried whenever something comes in. */
+  /** Waits until `condition` holds, checking it after each message. */
   async until(condition: () => boolean): Promise<void> {
     while (!condition()) await this.#changed;
   }

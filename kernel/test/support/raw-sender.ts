@@ -1,4 +1,4 @@
-/** Someone who can reach the kernel's ports and sends whatever they like; with the key, or without it. */
+/** Sends arbitrary data to the ports of a test's kernel, with or without its key. */
 import { randomUUID } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { createConnection } from 'node:net';
@@ -10,7 +10,7 @@ import { signed } from './signed-messages.js';
 export const socketNames = ['shell', 'control', 'stdin', 'hb', 'iopub'] as const;
 export type SocketName = (typeof socketNames)[number];
 
-/** What the connection file of `kernel` holds. */
+/** Reads the connection file of `kernel`. */
 export interface Connection {
   readonly file: string;
   readonly key: string;
@@ -30,7 +30,7 @@ export function header(type: string, more: object = {}): string {
   return JSON.stringify({ ...fields, version: '5.3', ...more });
 }
 
-/** A line to one of the kernel's sockets. */
+/** A connection to one of the kernel's sockets. */
 export class Line {
   readonly #connection: Connection;
   readonly #socket: Dealer | XSubscriber;
@@ -46,7 +46,7 @@ export class Line {
     await this.#socket.send(frames as Frame[]);
   }
 
-  /** Waits until all that was sent on this line is answered: a last question is, and answers keep the order. */
+  /** Waits until everything sent so far has been handled, by sending one more request. Replies keep their order. */
   async answered(before: readonly Frame[] = []): Promise<void> {
     const question = header('kernel_info_request');
     await this.send([...before, ...signed(this.#connection.key, [question, '{}', '{}', '{}'])]);
@@ -62,20 +62,20 @@ export class Line {
   }
 }
 
-/** Writes `bytes` to a port, and hangs up. */
+/** Writes `bytes` to a port, and disconnects. */
 export async function raw(port: number, bytes: Uint8Array): Promise<void> {
   await new Promise<void>((resolve) => {
     const socket = createConnection(port, '127.0.0.1', () => socket.end(bytes));
-    // What the kernel answers is of no interest, and it may hang up first.
+    // Ignore the response. The kernel may also disconnect first.
     socket.resume().on('error', () => {});
     socket.on('close', () => resolve());
     setTimeout(() => socket.destroy(), 100);
   });
 }
 
-/** The heart beats, cells run and find what was there, and nothing has been planted. */
+/** Checks that the heartbeat works, that cells run and see their variables, and that no injected code ran. */
 export async function lives(kernel: Client): Promise<void> {
-  // Cells that came by control wait in the same queue; one that fails may rightly abort what is behind it.
+  // Cells sent on the control channel share the queue, so a failing one may legitimately abort this one.
   await kernel.ask('comm_info_request', {});
   expect(await kernel.beat('thump')).toBe('thump');
   const { outputs, reply } = await kernel.run(

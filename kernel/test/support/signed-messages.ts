@@ -1,7 +1,7 @@
-/** Messages as whoever holds the key sends them; written apart from the kernel's own, so that no mistake is made twice. */
+/** Builds signed messages, independently of the kernel's code so as not to share its bugs. */
 import { createHmac } from 'node:crypto';
 
-/** Parts of a message under their signature. */
+/** Prepends the delimiter and the signature to the parts of a message. */
 export function signed<Part extends string | Uint8Array>(
   key: string,
   parts: readonly Part[],
@@ -11,7 +11,7 @@ export function signed<Part extends string | Uint8Array>(
   return ['<IDS|MSG>', hmac.digest('hex'), ...parts];
 }
 
-/** What an `execute_request` holds. */
+/** Returns the content of an `execute_request`. */
 export function cellContent(code: string): Record<string, unknown> {
   return {
     code,
