@@ -46,7 +46,7 @@ export function adviseOnMissingImport(specifier: string, importer: Importer): Ad
   if (scheme !== undefined) {
     return {
       message: `A cell cannot import from a URL: '${specifier}'.`,
-      details: ['Install the package with %npm install, or download the file and import it by its path.'],
+      details: ['Import an installed package by its name, or download the file and import it by its path.'],
     };
   }
   const name = getPackageName(specifier);

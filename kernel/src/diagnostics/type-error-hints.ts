@@ -78,7 +78,7 @@ function adviseOnMissingTypes(specifier: string, { folder }: Importer): Advice {
     details: [
       `Install them with: npm install --save-dev ${typesPackage(name)}`,
       terminalHint(folder),
-      'If that package does not exist, write // @ts-expect-error above the import to use it without types.',
+      'If that package does not exist, write // @ts-expect-error on the line above the import to use it without types.',
     ],
   };
 }

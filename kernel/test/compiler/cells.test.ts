@@ -71,7 +71,7 @@ test('a value keeps the type it was made with', async () => {
   );
   const { reply } = await kernel.run('const fresh: Msg = m;');
   expect(reply.evalue).toMatch(/^Property 'b' is missing in type 'Msg' but required in type 'Msg'/);
-  expect(reply.traceback.join('')).toContain('run the cells again, too, that use it');
+  expect(reply.traceback.join('')).toContain('Rerun the cells that use it');
 });
 
 test('a class may be run again, with changes, and what takes it still does', async () => {

@@ -99,7 +99,7 @@ test('a database that can be read and not written to is told of once, and not op
   database.close();
   const [history, log] = logged(() => session(['1', '2', '3', '4', '5']));
   expect(ask(history, { hist_access_type: 'tail', n: 1 })).toEqual([[1, 5, '5']]);
-  expect(log.match(/ends with this session/g)).toHaveLength(1);
+  expect(log.match(/history will not be saved/g)).toHaveLength(1);
 });
 
 test('where nothing can be written, history lasts as long as the kernel', () => {
@@ -108,6 +108,6 @@ test('where nothing can be written, history lasts as long as the kernel', () => 
   for (const state of [join(folder, 'a-file', 'below'), folder]) {
     const [history, log] = logged(() => session(['"kept"'], state));
     expect(ask(history, { hist_access_type: 'tail', n: 1 })).toEqual([[1, 1, '"kept"']]);
-    expect(log).toContain('ends with this session');
+    expect(log).toContain('history will not be saved');
   }
 });
