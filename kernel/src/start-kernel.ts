@@ -56,7 +56,9 @@ process.on('unhandledRejection', (reason) => handler.stray('Unhandled rejection'
 // A later cell may await a rejected promise, and Node would print a warning.
 process.on('rejectionHandled', () => {});
 server.start().catch((error: Error) => {
-  fail(`The kernel could not bind its sockets: ${error.message}`);
+  fail(
+    `The kernel could not bind its sockets (${error.message}). Restart it, so that Jupyter picks other ports.`,
+  );
 });
 // From a snapshot the compiler loads quickly, so load it while the I/O thread starts.
 if (snapshot) handler.warmUp();
