@@ -1,7 +1,7 @@
 import { type Displayable, displaySymbol } from '../jupyter/display.js';
 import { type FileCell, parseNotebookCells } from '../jupyter/parse-ipynb.js';
 import { ArgumentError } from '../util/errors.js';
-import { notebooksHere, type SavedNotebook } from './notebooks.node.js';
+import { readSavedNotebooks, type SavedNotebook } from './saved-notebooks.node.js';
 import { table } from './table.js';
 
 /**
@@ -12,7 +12,7 @@ import { table } from './table.js';
  * show(myPoints());
  */
 export function myPoints(): Displayable {
-  return { [displaySymbol]: async () => table(tallyPoints(await notebooksHere()))[displaySymbol]() };
+  return { [displaySymbol]: async () => table(tallyPoints(await readSavedNotebooks()))[displaySymbol]() };
 }
 
 type Row = {

@@ -24,7 +24,7 @@ export const KERNEL_STAND_INS = {
   // The library.
   'src/figures/saving/save.node.ts': 'web/src/stand-ins/library/save-figure.node.ts',
   'src/engines/explore/workers/parallel-search.ts': 'web/src/stand-ins/library/single-thread-search.ts',
-  'src/notebook/notebooks.node.ts': 'web/src/stand-ins/library/saved-notebooks.node.ts',
+  'src/notebook/saved-notebooks.node.ts': 'web/src/stand-ins/library/saved-notebooks.node.ts',
 };
 
 /** For the compiler's worker. @type {Readonly<Record<string, string>>} */

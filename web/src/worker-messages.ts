@@ -1,6 +1,6 @@
 /** The interfaces between the page and the kernel's worker. */
 import type { ProxyMarked, Remote } from 'comlink';
-import type { SavedNotebook } from '../../dist/notebook/notebooks.node.js';
+import type { SavedNotebook } from '../../dist/notebook/saved-notebooks.node.js';
 import type { Output } from '../../export/src/figure-types.js';
 import type { Line } from './stand-ins/kernel/interrupt-polling.js';
 

@@ -26,8 +26,8 @@ export function learning(answer: AnyRole): Feedback {
   return scoreCheck('8.3', 4, () => {
     const role = checkRole('Your failure detector', answer);
     const alive = runDetector(role);
-    const shape = checkShape(alive);
-    if (shape !== null) return shape;
+    const shapeProblem = checkShape(alive);
+    if (shapeProblem !== null) return shapeProblem;
     const crashed = runDetector(role, { crashAt: ADAPTED_AT });
     return (
       checkShortRuns(alive, crashed) ??
@@ -88,7 +88,7 @@ function checkShape(alive: Run): Finding | null {
 function checkShortRuns(alive: Run, crashed: Run): Finding | null {
   const names = ['A', 'B'];
   const suspicions = listSuspicions(alive).filter(({ time }) => time <= LAST);
-  const shows = { run: alive, names };
+  const evidence = { run: alive, names };
   const neverWrong = suspicions.every(({ suspects }) => suspects === false);
   const notices = listSuspicions(crashed).at(-1)?.suspects === true;
   if (neverWrong) {
@@ -97,7 +97,7 @@ function checkShortRuns(alive: Run, crashed: Run): Finding | null {
       message: notices
         ? 'Your detector starts with a timeout that is already long enough. But B does not know how often A sends a heartbeat. Start with 1 ms, and adapt.'
         : 'B never suspects A. When the timer expires, A has been silent for too long, and B must suspect it.',
-      ...shows,
+      ...evidence,
     };
   }
   if (!notices) {
@@ -114,7 +114,7 @@ function checkShortRuns(alive: Run, crashed: Run): Finding | null {
       verdict: 'known mistake',
       message:
         'Once B suspects A, it suspects it forever, although more heartbeats arrive. A heartbeat says that A is alive.',
-      ...shows,
+      ...evidence,
     };
   }
   const late = suspicions.find(({ time, suspects }) => time > ADAPTED_AT && suspects === true);
@@ -122,7 +122,7 @@ function checkShortRuns(alive: Run, crashed: Run): Finding | null {
     return {
       verdict: 'known mistake',
       message: `A is alive, and after ${BEATS / 2} heartbeats B still suspects it at ${late.time} ms. When a heartbeat comes from a node that B suspects, the timeout was too short: make it longer, by 1 ms at least.`,
-      ...shows,
+      ...evidence,
     };
   }
   const after = detectionDelay(crashed);

@@ -56,8 +56,8 @@ export function chain(answer: () => readonly [number, number], name?: string): F
       };
     },
     finding: (flood) => {
-      const shape = checkIsFunction(answer, 'stops()');
-      if (shape !== null) return shape;
+      const shapeProblem = checkIsFunction(answer, 'stops()');
+      if (shapeProblem !== null) return shapeProblem;
       const stops = callAnswer('stops', answer);
       return checkShape(stops, flood) ?? checkCrashes(stops as readonly [number, number], flood);
     },
@@ -93,26 +93,26 @@ function checkCrashes(stops: readonly [number, number], { nodes, zero, deceived 
   };
   const crash = [0, 1].map((node) => ({ node, afterEvents: eventsUntilSilent(run(system(flood)), node) }));
   const names = lettersOf(0, nodes).map((name, id) => (id === zero ? `${name}, value 0` : name));
-  const shows = { run: run(system({ ...flood, faults: { crash } })), names };
-  const decided = shows.run.end.nodes.slice(2).map((node) => node.decided);
+  const evidence = { run: run(system({ ...flood, faults: { crash } })), names };
+  const decided = evidence.run.end.nodes.slice(2).map((node) => node.decided);
   const zeros = lettersOf(2, nodes).filter((_, i) => decided[i] === 0);
   const ones = lettersOf(2, nodes).filter((_, i) => decided[i] === 1);
   const end = (who: readonly string[]) =>
     who.length === 1 ? `${who[0]} decides` : `${formatList(who)} decide`;
   if (zeros.length > 0 && ones.length > 0) {
     const both = `${end(zeros)} 0, and ${ones.length === 1 ? ones[0] : end(ones)} 1.`;
-    if (zeros.length !== deceived) return { verdict: 'wrong', message: `Nearly: ${both}`, ...shows };
+    if (zeros.length !== deceived) return { verdict: 'wrong', message: `Nearly: ${both}`, ...evidence };
     return {
       verdict: 'right',
       message: `${both} The 0 travelled along a chain of nodes, one of which stopped in each round. In a third round, no crash would be left to hide it.`,
-      ...shows,
+      ...evidence,
     };
   }
   const all = nodes === 4 ? 'C and D both' : `${formatList(lettersOf(2, nodes))} all`;
   return {
     verdict: 'known mistake',
     message: `${explainAgreement(stops, zero, nodes)} ${all} decide ${decided[0]}.`,
-    ...shows,
+    ...evidence,
   };
 }
 

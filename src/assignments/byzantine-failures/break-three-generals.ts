@@ -16,8 +16,8 @@ export function breakThree(answer: GeneralsTraitor): Feedback {
       };
     }
     const runs = ([1, 0] as const).flatMap((order) => {
-      const plot = generals({ nodes: 3, depth: 1, order, traitors: { 2: answer } });
-      return Array.from({ length: TRIALS }, (_, trial) => run(plot, { trial }));
+      const scenario = generals({ nodes: 3, depth: 1, order, traitors: { 2: answer } });
+      return Array.from({ length: TRIALS }, (_, trial) => run(scenario, { trial }));
     });
     const broken = runs.find(({ outcomes }) => !outcomes.both);
     if (broken !== undefined) {
@@ -30,7 +30,7 @@ export function breakThree(answer: GeneralsTraitor): Feedback {
       };
     }
     const [first] = runs as [(typeof runs)[number]];
-    const shows = { run: first, names: NAMES };
+    const evidence = { run: first, names: NAMES };
     const heard = first.messages.filter(({ from, to }) => from === 2 && to === 1);
     const truth = first.messages.find(({ from, to }) => from === 1 && to === 2);
     if (heard.length === 1 && JSON.stringify(heard[0]?.message) === JSON.stringify(truth?.message)) {
@@ -38,14 +38,14 @@ export function breakThree(answer: GeneralsTraitor): Feedback {
         verdict: 'known mistake',
         message:
           'Your traitor tells lieutenant 1 the truth, at least when the order is 1. What should lieutenant 1 hear instead?',
-        ...shows,
+        ...evidence,
       };
     }
     return {
       verdict: 'wrong',
       message:
         'Lieutenant 1 still obeys its commander. It has two votes, and a tie counts as 0. With which order does one lie change the result?',
-      ...shows,
+      ...evidence,
     };
   });
 }

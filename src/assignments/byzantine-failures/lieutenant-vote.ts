@@ -24,8 +24,8 @@ type Vote = (own: 0 | 1, others: readonly (0 | 1)[]) => number;
  */
 export function orderVote(answer: Vote): Feedback {
   return scoreCheck('9.2', 3, () => {
-    const shape = checkIsFunction(answer, 'vote(1, [0, 1])');
-    if (shape !== null) return shape;
+    const shapeProblem = checkIsFunction(answer, 'vote(1, [0, 1])');
+    if (shapeProblem !== null) return shapeProblem;
     // Always pass a copy, since some answers sort the array or append to it.
     const ask = (own: number, others: readonly number[]) =>
       callAnswer('vote', answer as unknown as (...given: (number | readonly number[])[]) => unknown, own, [
@@ -59,16 +59,16 @@ export function orderVote(answer: Vote): Feedback {
       };
     }
     const explanation = `Below, ${broken.outcomes.ic1 ? 'a loyal lieutenant does not obey its loyal commander' : 'two loyal lieutenants do different things'}.`;
-    const shows = {
+    const evidence = {
       run: broken,
       names: broken.end.nodes.map((_, id) => (id === 0 ? 'commander' : `lieutenant ${id}`)),
     };
     return mistake === undefined
-      ? { verdict: 'wrong', message: `${RULE} ${explanation}`, ...shows }
+      ? { verdict: 'wrong', message: `${RULE} ${explanation}`, ...evidence }
       : ({
           verdict: 'known mistake',
           message: `${mistake.message} ${explanation}`,
-          ...shows,
+          ...evidence,
         } satisfies Finding);
   });
 }
@@ -166,7 +166,7 @@ function findViolation(voteOf: (id: number) => Vote): Run | null {
   for (const nodes of [4, 5]) {
     for (const traitor of Array.from({ length: nodes }, (_, id) => id)) {
       for (const order of [1, 0]) {
-        const plot = system({
+        const scenario = system({
           name: 'order-vote',
           nodes,
           role: general,
@@ -174,7 +174,7 @@ function findViolation(voteOf: (id: number) => Vote): Run | null {
           faults: { byzantine: { [traitor]: anything(general(traitor)) } },
           outcomes: consistencyOutcomes,
         });
-        const { broken } = everyRun(plot).outcomes.both;
+        const { broken } = everyRun(scenario).outcomes.both;
         if (broken !== null) return broken;
       }
     }

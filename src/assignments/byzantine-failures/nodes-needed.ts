@@ -18,8 +18,8 @@ type Sizes = (probability: number, reliability: number) => number;
  */
 export function nodesFor(answer: Sizes): Feedback {
   return scoreCheck('9.4', 4, () => {
-    const shape = checkIsFunction(answer, 'nodesFor(0.1, 0.99)');
-    if (shape !== null) return shape;
+    const shapeProblem = checkIsFunction(answer, 'nodesFor(0.1, 0.99)');
+    if (shapeProblem !== null) return shapeProblem;
     const points = addStudentPoints(POINTS).map((at) => ({
       at,
       given: callAnswer('nodesFor', answer as (...given: number[]) => unknown, ...at),

@@ -41,8 +41,8 @@ export function folded(given: () => readonly number[], name?: string): Feedback 
       })),
     }),
     finding: (all) => {
-      const shape = checkIsFunction(given, 'folded()');
-      if (shape !== null) return shape;
+      const shapeProblem = checkIsFunction(given, 'folded()');
+      if (shapeProblem !== null) return shapeProblem;
       const answer: unknown = given();
       return checkShape(answer) ?? checkMajorities(answer as Votes, all);
     },

@@ -18,8 +18,8 @@ import { addStudentQuestions } from '../shared/per-student-questions.js';
  */
 export function accepts(answer: (token: number, newest: number) => boolean): Feedback {
   return scoreCheck('2.3', 3, () => {
-    const shape = checkIsFunction(answer, 'accepts(token, newest)');
-    if (shape !== null) return shape;
+    const shapeProblem = checkIsFunction(answer, 'accepts(token, newest)');
+    if (shapeProblem !== null) return shapeProblem;
     const ask = (token: number, newest: number): unknown =>
       callAnswer('accepts', answer as (...given: number[]) => unknown, token, newest);
     const pairs = addStudentQuestions(PAIRS, (draw) => {

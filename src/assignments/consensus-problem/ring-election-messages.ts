@@ -21,8 +21,8 @@ import { addStudentQuestions } from '../shared/per-student-questions.js';
  */
 export function ringMessages(answer: (names: readonly number[]) => number): Feedback {
   return scoreCheck('2.2', 3, () => {
-    const shape = checkIsFunction(answer, 'ringMessages([3, 1, 2])');
-    if (shape !== null) return shape;
+    const shapeProblem = checkIsFunction(answer, 'ringMessages([3, 1, 2])');
+    if (shapeProblem !== null) return shapeProblem;
     // Pass a copy, since some answers sort the array.
     const ask = (names: readonly number[]) => callAnswer('ringMessages', answer, [...names]);
     const all = addStudentQuestions(RINGS, (draw) => {
@@ -54,18 +54,18 @@ export function ringMessages(answer: (names: readonly number[]) => number): Feed
       };
     }
     const one = runElection(mismatch.names);
-    const shows = { run: one, names: mismatch.names.map((name) => `node ${name}`) };
+    const evidence = { run: one, names: mismatch.names.map((name) => `node ${name}`) };
     const summary = `${call(mismatch.names)} is ${mismatch.given}, but the run below sends ${one.messages.length} messages.`;
     const mistake = MISTAKES.find(({ count }) => !rings.some(misses(count)));
     if (mistake !== undefined) {
-      return { verdict: 'known mistake', message: `${mistake.message} ${summary}`, ...shows };
+      return { verdict: 'known mistake', message: `${mistake.message} ${summary}`, ...evidence };
     }
     const noCount = rings.find(({ given }) => !Number.isInteger(given) || given < 0);
     if (noCount !== undefined) return wrongShape(noCount.names, formatValue(noCount.given));
     return {
       verdict: 'wrong',
       message: `${summary} Follow each number in turn: where does it stop?`,
-      ...shows,
+      ...evidence,
     };
   });
 }

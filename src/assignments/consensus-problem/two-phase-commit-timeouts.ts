@@ -27,8 +27,8 @@ type TimeoutAction = Decision | 'wait';
  */
 export function onTimeout(answer: (awaited: Awaited) => TimeoutAction): Feedback {
   return scoreCheck('2.1', 3, () => {
-    const shape = checkIsFunction(answer, "onTimeout('decision')");
-    if (shape !== null) return shape;
+    const shapeProblem = checkIsFunction(answer, "onTimeout('decision')");
+    if (shapeProblem !== null) return shapeProblem;
     const given = PLACES.map((awaited) => ({ awaited, does: ignoreRejection(answer(awaited)) }));
     const malformed = given.find(({ does }) => !['abort', 'commit', 'wait'].includes(does as string));
     if (malformed !== undefined) {

@@ -14,8 +14,8 @@ export type MayDecide = readonly (readonly number[])[];
 /** 3.2: tests whether a protocol is non-trivial, given what it may decide for each input. Tries twelve protocols. */
 export function nonTrivial(answer: (mayDecide: MayDecide) => boolean): Feedback {
   return scoreCheck('3.2', 3, () => {
-    const shape = checkIsFunction(answer, 'isNonTrivial([[0], [0, 1], [0, 1], [1]])');
-    if (shape !== null) return shape;
+    const shapeProblem = checkIsFunction(answer, 'isNonTrivial([[0], [0, 1], [0, 1], [1]])');
+    if (shapeProblem !== null) return shapeProblem;
     const cases = addStudentQuestions(CASES, drawCandidate);
     // Pass a copy, since some answers modify the arrays.
     const given = cases.map(({ mayDecide }) =>

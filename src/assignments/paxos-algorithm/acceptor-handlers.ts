@@ -35,11 +35,11 @@ export interface AcceptorHandlers {
 export function acceptorHandlers(answer: AcceptorHandlers): Feedback {
   return scoreCheck('6.2', 5, () => {
     for (const name of ['Collect', 'Begin'] as const) {
-      const shape = checkIsFunction(
+      const shapeProblem = checkIsFunction(
         (answer as AcceptorHandlers | null)?.[name],
         `${name}(me, message, from)`,
       );
-      if (shape !== null) return { ...shape, message: `${name}: ${shape.message}` };
+      if (shapeProblem !== null) return { ...shapeProblem, message: `${name}: ${shapeProblem.message}` };
     }
     const yours = role<Acceptor, PaxosMessage>({ ...acceptor, on: answer as never });
     /** For partial credit, tests each handler together with the correct other one. */
@@ -83,7 +83,7 @@ export function acceptorHandlers(answer: AcceptorHandlers): Feedback {
       };
     }
     const { says, gives } = scoreHalf();
-    const { got, wanted, sequence } = difference;
+    const { got, wanted: expected, sequence } = difference;
     const last = sequence.at(-1) as PaxosMessage;
     if (got.decided !== undefined) {
       return {
@@ -93,7 +93,7 @@ export function acceptorHandlers(answer: AcceptorHandlers): Feedback {
       };
     }
     const earlier = sequence.slice(0, -1).map(formatMessage).join(', then ');
-    const explanation = `${earlier ? `After ${earlier}` : 'In its initial state'}, your acceptor gets ${formatMessage(last)} from node ${leaderOf(last)} and ${describeReplies(got.sent)}. It should have ${describeReplies(wanted.sent, 'answered', 'stayed silent')}.`;
+    const explanation = `${earlier ? `After ${earlier}` : 'In its initial state'}, your acceptor gets ${formatMessage(last)} from node ${leaderOf(last)} and ${describeReplies(got.sent)}. It should have ${describeReplies(expected.sent, 'answered', 'stayed silent')}.`;
     const mistake = MUTANTS.find(({ on }) => findDifference(yours, { ...acceptor, on }) === null);
     if (mistake === undefined) return { verdict: 'wrong', message: `${explanation}${says}`, ...gives };
     const named = {
@@ -103,8 +103,8 @@ export function acceptorHandlers(answer: AcceptorHandlers): Feedback {
     } as const;
     const run = mistake.agrees === false ? findConflictingDecisions(yours) : null;
     if (run === null) return named;
-    const shows = 'Below, two leaders decide different values with three acceptors like yours.';
-    return { ...named, message: `${named.message} ${shows}`, run, names: NODE_NAMES };
+    const evidence = 'Below, two leaders decide different values with three acceptors like yours.';
+    return { ...named, message: `${named.message} ${evidence}`, run, names: NODE_NAMES };
   });
 }
 
@@ -203,14 +203,14 @@ function findDifference(yours: AnyRole, model: AnyRole) {
       const next: typeof level = [];
       for (const { sequence, mine, its } of level) {
         for (const message of messages) {
-          const [got, wanted] = [one.on(mine, message), other.on(its, message)];
+          const [got, expected] = [one.on(mine, message), other.on(its, message)];
           asked.push({ mine, message, did: JSON.stringify(got) });
           const longer = [...sequence, message];
-          if (JSON.stringify(got.sent) !== JSON.stringify(wanted.sent) || got.decided !== undefined) {
-            return { sequence: longer, got, wanted, remembers };
+          if (JSON.stringify(got.sent) !== JSON.stringify(expected.sent) || got.decided !== undefined) {
+            return { sequence: longer, got, wanted: expected, remembers };
           }
-          const both = JSON.stringify([got.local, wanted.local]);
-          if (!seen.has(both)) next.push({ sequence: longer, mine: got.local, its: wanted.local });
+          const both = JSON.stringify([got.local, expected.local]);
+          if (!seen.has(both)) next.push({ sequence: longer, mine: got.local, its: expected.local });
           seen.add(both);
         }
       }

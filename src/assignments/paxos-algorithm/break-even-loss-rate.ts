@@ -18,8 +18,8 @@ import { addStudentQuestions } from '../shared/per-student-questions.js';
  */
 export function harmsFrom(answer: (nodes: number) => number): Feedback {
   return scoreCheck('6.3', 3, () => {
-    const shape = checkIsFunction(answer, 'harmsFrom(nodes)');
-    if (shape !== null) return shape;
+    const shapeProblem = checkIsFunction(answer, 'harmsFrom(nodes)');
+    if (shapeProblem !== null) return shapeProblem;
     const sizes = addStudentQuestions(SIZES, (draw) => 13 + 2 * draw(1000));
     const points = sizes.map((nodes) => ({
       nodes,

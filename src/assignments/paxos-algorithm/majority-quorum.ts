@@ -13,8 +13,8 @@ import { addStudentQuestions } from '../shared/per-student-questions.js';
  */
 export function isQuorum(answer: (voices: number, nodes: number) => boolean): Feedback {
   return scoreCheck('6.1', 2, () => {
-    const shape = checkIsFunction(answer, 'isQuorum(voices, nodes)');
-    if (shape !== null) return shape;
+    const shapeProblem = checkIsFunction(answer, 'isQuorum(voices, nodes)');
+    if (shapeProblem !== null) return shapeProblem;
     const points: Parameters<typeof quorumProblem>[0][] = [];
     for (const nodes of addStudentQuestions(SIZES, (draw) => 12 + draw(80))) {
       for (let voices = 0; voices <= nodes; voices++) {

@@ -45,7 +45,7 @@ export function roundsFor(answer: (success: number, sure: number) => number): Fe
       ],
       right:
         'All rounds fail with probability (1 − success)^rounds, so each extra round reduces the remaining risk by the same factor.',
-      story: ([success = 0, sure = 0], given) => {
+      explain: ([success = 0, sure = 0], given) => {
         if (given < 1) return 'At least one round is needed.';
         const chance = 1 - (1 - success) ** given;
         return chance < sure

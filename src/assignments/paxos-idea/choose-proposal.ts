@@ -20,8 +20,8 @@ type Answer = (opinions: readonly Opinion[], own: string) => string;
 /** 5.3: the value that a leader proposes after hearing from a majority: that of the newest attempt, or else its own. */
 export function proposal(answer: Answer): Feedback {
   return scoreCheck('5.3', 4, () => {
-    const shape = checkIsFunction(answer, "proposal(opinions, 'tea')");
-    if (shape !== null) return shape;
+    const shapeProblem = checkIsFunction(answer, "proposal(opinions, 'tea')");
+    if (shapeProblem !== null) return shapeProblem;
     const cases = addStudentQuestions(CASES, drawOpinions);
     const given = cases.map((opinions) =>
       ignoreRejection(answer(structuredClone(opinions) as Opinion[], OWN)),
@@ -46,7 +46,7 @@ export function proposal(answer: Answer): Feedback {
       cases.every((opinions, i) => given[i] === rule(opinions, OWN)),
     );
     if (mistake !== undefined)
-      return { verdict: 'known mistake', message: mistake.message, ...mistake.shows?.() };
+      return { verdict: 'known mistake', message: mistake.message, ...mistake.findEvidence?.() };
     return {
       verdict: 'wrong',
       message: `${formatCase(mismatch)} is '${given[mismatch]}'. ${WHY[newest(cases[mismatch] as Opinion[], OWN) === OWN ? 'free' : 'bound']}`,
@@ -113,7 +113,7 @@ const findFirstOpinionRun = (): Pick<Finding, 'run' | 'names'> => {
 const MISTAKES: readonly {
   readonly rule: Answer;
   readonly message: string;
-  readonly shows?: () => Pick<Finding, 'run' | 'names'>;
+  readonly findEvidence?: () => Pick<Finding, 'run' | 'names'>;
 }[] = [
   {
     rule: (_, own) => own,
@@ -124,7 +124,7 @@ const MISTAKES: readonly {
     rule: (opinions, own) => withoutNulls(opinions)[0]?.value ?? own,
     message:
       'The first value in the list may come from an attempt that failed, while a newer attempt has succeeded. This run shows what can happen.',
-    shows: findFirstOpinionRun,
+    findEvidence: findFirstOpinionRun,
   },
   {
     rule: (opinions, own) => withoutNulls(opinions).at(-1)?.value ?? own,

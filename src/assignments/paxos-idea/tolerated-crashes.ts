@@ -35,7 +35,7 @@ export function mayStop(answer: (nodes: number) => number): Feedback {
       ],
       right:
         'Fewer than half may stop. So four nodes tolerate no more crashes than three, and six no more than five.',
-      story: ([nodes = 0], given) => {
+      explain: ([nodes = 0], given) => {
         if (given < 0) return 'The number cannot be negative.';
         const left = nodes - given;
         return 2 * left > nodes

@@ -53,7 +53,7 @@ export function nextRound(answer: (node: number, nodes: number, newest: number) 
       right:
         'No two nodes ever share a round, and a node always has a newer one. One way to write it: begin with node + 1, and add nodes ' +
         'until the round is newer than newest.',
-      story: ([node = 0, nodes = 1, newest = 0], given) => {
+      explain: ([node = 0, nodes = 1, newest = 0], given) => {
         const rounds = `Node ${node} of ${nodes} has the rounds ${[1, 1 + nodes, 1 + 2 * nodes].map((one) => one + node).join(', ')} and so on.`;
         if (given <= newest) return `${rounds} The next one must be newer than round ${newest}.`;
         return (given - node - 1) % nodes === 0 && given > 0

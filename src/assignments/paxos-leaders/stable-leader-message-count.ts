@@ -44,7 +44,7 @@ export function steadyMessages(answer: (nodes: number, entries: number) => numbe
       right:
         'Each other node takes part in 3 messages for each entry, and in 2 more for the first one: (nodes - 1) * (3 * entries + 2). With many ' +
         'entries a steady leader saves two messages of five.',
-      story: ([nodes = 1, entries = 1]) =>
+      explain: ([nodes = 1, entries = 1]) =>
         nodes === 1
           ? 'A single node sends no messages to others.'
           : `Other nodes: ${nodes - 1}; entries: ${entries}. Count the kinds of messages in the figure, for the first entry and for a later one.`,

@@ -23,8 +23,8 @@ import { MISTAKES } from './consistency-property-mistakes.js';
  */
 export function oneValue(answer: Property): Feedback {
   return scoreCheck('7.1', 3, () => {
-    const shape = checkShape(answer);
-    if (shape !== null) return shape;
+    const shapeProblem = checkShape(answer);
+    if (shapeProblem !== null) return shapeProblem;
     try {
       for (const paxos of SYSTEMS) {
         const run = findDifference(answer.holds, paxos);
@@ -91,8 +91,8 @@ function evaluate(holds: Property['holds'], at: End, system: System): { said: un
 /** Returns a shortest run to a state in which the property is wrong, or null. */
 function findDifference(yours: Property['holds'], paxos: System): Run | null {
   const same = always('the same', (at) => {
-    const mine = evaluate(yours, at, paxos);
-    return 'said' in mine && mine.said === consistency.holds(at, paxos);
+    const actual = evaluate(yours, at, paxos);
+    return 'said' in actual && actual.said === consistency.holds(at, paxos);
   });
   // Properties cannot see messages that will always be ignored, so dropping them is safe.
   const { properties } = explore(paxos, { properties: [same], reduce: { dropDead: true } });
@@ -116,8 +116,8 @@ function everyState(): NonNullable<typeof cachedStates> {
 
 function areEquivalent(yours: Property['holds'], model: Property['holds']): boolean {
   return everyState().every(({ at, paxos }) => {
-    const mine = evaluate(yours, at, paxos);
-    return 'said' in mine && mine.said === model(at, paxos);
+    const actual = evaluate(yours, at, paxos);
+    return 'said' in actual && actual.said === model(at, paxos);
   });
 }
 
@@ -126,14 +126,14 @@ function explainMismatch(answer: Property, paxos: System, run: Run): Finding {
   const { end } = run;
   const found = evaluate(answer.holds, end, paxos);
   // An empty run has no diagram.
-  const shows = run.events.length > 0 ? { run, names: namesOf(paxos) } : {};
+  const evidence = run.events.length > 0 ? { run, names: namesOf(paxos) } : {};
   const state = `${run.events.length > 0 ? 'At the end of the run below' : 'At the beginning'}, ${describeDecisions(end, paxos)}`;
   if ('threw' in found) {
     if (isNotStarted(found.threw)) throw found.threw;
     return {
       verdict: 'wrong shape',
       message: `${state}: your property threw ${formatThrown(found.threw)}`,
-      ...shows,
+      ...evidence,
     };
   }
   const { said } = found;
@@ -141,16 +141,16 @@ function explainMismatch(answer: Property, paxos: System, run: Run): Finding {
     return {
       verdict: 'wrong shape',
       message: `${state}. Your property must be true or false there, but is ${describeResult(said)}.`,
-      ...shows,
+      ...evidence,
     };
   }
-  const wanted = consistency.holds(end, paxos);
-  if (said === wanted) return KEEPS_STATE;
-  const explanation = `${state}, so consistency ${wanted ? 'holds' : 'is violated'}. Your property is ${said} there, and should be ${wanted}.`;
+  const expected = consistency.holds(end, paxos);
+  if (said === expected) return KEEPS_STATE;
+  const explanation = `${state}, so consistency ${expected ? 'holds' : 'is violated'}. Your property is ${said} there, and should be ${expected}.`;
   const mistake = MISTAKES.find(({ holds }) => areEquivalent(answer.holds, holds));
   return mistake === undefined
-    ? { verdict: 'wrong', message: explanation, ...shows }
-    : { verdict: 'known mistake', message: `${mistake.message} ${explanation}`, ...shows };
+    ? { verdict: 'wrong', message: explanation, ...evidence }
+    : { verdict: 'known mistake', message: `${mistake.message} ${explanation}`, ...evidence };
 }
 
 function namesOf({ nodes, parameters }: System): string[] {

@@ -24,8 +24,8 @@ type Rule = (accepts: readonly HeardAccept[], nodes: number) => string | null;
  */
 export function decidedValue(answer: Rule): Feedback {
   return scoreCheck('7.2', 4, () => {
-    const shape = checkIsFunction(answer, 'decidedValue(accepts, nodes)');
-    if (shape !== null) return shape;
+    const shapeProblem = checkIsFunction(answer, 'decidedValue(accepts, nodes)');
+    if (shapeProblem !== null) return shapeProblem;
     const given = CASES.map(({ accepts, nodes }) => ignoreRejection(answer(structuredClone(accepts), nodes)));
     const malformed = given.findIndex((value) => typeof value !== 'string' && value !== null);
     if (malformed >= 0) {
@@ -38,17 +38,17 @@ export function decidedValue(answer: Rule): Feedback {
     if (matches(inOneRound)) return { verdict: 'right', message: RIGHT };
     const mistake = MISTAKES.find(({ rule }) => matches(rule));
     if (mistake !== undefined)
-      return { verdict: 'known mistake', message: mistake.message, ...mistake.shows?.() };
+      return { verdict: 'known mistake', message: mistake.message, ...mistake.findEvidence?.() };
     const mismatch = CASES.findIndex(({ accepts, nodes }, i) => given[i] !== inOneRound(accepts, nodes));
     const { accepts, nodes } = CASES[mismatch] as Case;
-    const wanted = inOneRound(accepts, nodes);
+    const expected = inOneRound(accepts, nodes);
     const why =
-      wanted === null
+      expected === null
         ? 'In no round have more than half of the acceptors accepted a value.'
         : 'In one round more than half of the acceptors have accepted it.';
     return {
       verdict: 'wrong',
-      message: `${describeCase(mismatch)} your function returns ${formatValue(given[mismatch])}, and should return ${formatValue(wanted)}. ${why}`,
+      message: `${describeCase(mismatch)} your function returns ${formatValue(given[mismatch])}, and should return ${formatValue(expected)}. ${why}`,
     };
   });
 }
@@ -137,13 +137,13 @@ const SAME_VALUE =
 const MISTAKES: readonly {
   readonly rule: Rule;
   readonly message: string;
-  readonly shows?: () => Pick<Finding, 'run' | 'names'>;
+  readonly findEvidence?: () => Pick<Finding, 'run' | 'names'>;
 }[] = [
-  { rule: grouped(({ value }) => value), message: SAME_VALUE, shows: buildCrossRoundRun },
+  { rule: grouped(({ value }) => value), message: SAME_VALUE, findEvidence: buildCrossRoundRun },
   {
     rule: (accepts, nodes) => grouped(({ value }) => value)(newestOfEach(accepts), nodes),
     message: SAME_VALUE,
-    shows: buildCrossRoundRun,
+    findEvidence: buildCrossRoundRun,
   },
   {
     rule: grouped(byRound, undefined, (accepts) => accepts.length),

@@ -16,8 +16,8 @@ type Rule = (lasts: number, accepts: number, nodes: number) => boolean;
  */
 export function safeQuorums(answer: Rule): Feedback {
   return scoreCheck('7.3', 3, () => {
-    const shape = checkIsFunction(answer, 'safeQuorums(lasts, accepts, nodes)');
-    if (shape !== null) return shape;
+    const shapeProblem = checkIsFunction(answer, 'safeQuorums(lasts, accepts, nodes)');
+    if (shapeProblem !== null) return shapeProblem;
     const answers = POINTS.map((at) => ({
       at,
       given: callAnswer('safeQuorums', answer as (...given: number[]) => unknown, ...at),

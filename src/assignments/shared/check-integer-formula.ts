@@ -19,14 +19,14 @@ export interface IntegerQuestion {
   /** The explanation of a right answer. */
   readonly right: string;
   /** Explains what would follow from a wrong result. */
-  readonly story: (at: readonly number[], given: number) => string;
+  readonly explain: (at: readonly number[], given: number) => string;
 }
 
 /** Compares a student's formula with the exact one at many points. */
 export function checkIntegerFormula(answer: unknown, question: IntegerQuestion): Finding {
-  const { call, counts, points, isPossible = () => true, exact, mistakes, right, story } = question;
-  const shape = checkIsFunction(answer, call);
-  if (shape !== null) return shape;
+  const { call, counts, points, isPossible = () => true, exact, mistakes, right, explain } = question;
+  const shapeProblem = checkIsFunction(answer, call);
+  if (shapeProblem !== null) return shapeProblem;
   const name = call.slice(0, call.indexOf('('));
   const possible = addStudentPoints(points).filter((at) => isPossible(...at));
   const answers = possible.map((at) => ({
@@ -51,5 +51,5 @@ export function checkIntegerFormula(answer: unknown, question: IntegerQuestion):
       message: `${summary} But ${counts} must be a whole number.`,
     };
   }
-  return { verdict: 'wrong', message: `${summary} ${story(mismatch.at, mismatch.given as number)}` };
+  return { verdict: 'wrong', message: `${summary} ${explain(mismatch.at, mismatch.given as number)}` };
 }

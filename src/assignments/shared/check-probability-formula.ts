@@ -27,8 +27,8 @@ export function checkProbabilityFormula(
   answer: unknown,
   { call, points, exact, mistakes, right, hint }: ProbabilityQuestion,
 ): Finding {
-  const shape = checkIsFunction(answer, call);
-  if (shape !== null) return shape;
+  const shapeProblem = checkIsFunction(answer, call);
+  if (shapeProblem !== null) return shapeProblem;
   const name = call.slice(0, call.indexOf('('));
   const ask = (at: readonly number[]) => callAnswer(name, answer as (...given: number[]) => unknown, ...at);
   const answers = addStudentPoints(points).map((at) => ({ at, given: ask(at) as number }));

@@ -115,19 +115,19 @@ function toFinding(
   { verdict, condition, assumption, why, run, isKnown = false }: ReturnType<Challenge['refute']>,
   names: readonly string[],
 ): Finding {
-  const shows = { run, names };
+  const evidence = { run, names };
   switch (verdict) {
     case 'defeated':
       return {
         verdict: isKnown ? 'known mistake' : 'wrong',
         message: `${why} That violates ${condition}, as the run below shows.`,
-        ...shows,
+        ...evidence,
       };
     case 'undecided':
       return {
         verdict: 'wrong',
         message: `${why} The run below shows the beginning, and could continue in the same way.`,
-        ...shows,
+        ...evidence,
       };
     case 'outside':
       return {

@@ -23,8 +23,8 @@ const SENDERS = [0, 2];
  */
 export function markerRule(answer: MarkerRule): Feedback {
   return scoreCheck('1.2', 5, () => {
-    const shape = checkIsFunction(answer, 'myMarkerRule(me, marker, from, self)');
-    if (shape !== null) return shape;
+    const shapeProblem = checkIsFunction(answer, 'myMarkerRule(me, marker, from, self)');
+    if (shapeProblem !== null) return shapeProblem;
     const findCorrectHalf = () =>
       HALVES.find((one) => passes(() => findDifference(one.with(answer), correctRule) === null));
     let difference: ReturnType<typeof findDifference>;
@@ -57,7 +57,7 @@ export function markerRule(answer: MarkerRule): Feedback {
     const mistake = MARKER_MUTANTS.find((one) => findDifference(answer, one.rule) === null);
     const explanation = `Node ${WATCHED} of three: ${difference.sequence.map(describeEvent).join(', then ')}. ${difference.what}`;
     // A wrong rule may send markers forever, so the run is limited.
-    const shows = { run: run(createBank(answer), { mostEvents: 40 }), names: ACCOUNTS };
+    const evidence = { run: run(createBank(answer), { mostEvents: 40 }), names: ACCOUNTS };
     const finding: Finding =
       mistake === undefined
         ? { verdict: 'wrong', message: explanation }
@@ -69,7 +69,7 @@ export function markerRule(answer: MarkerRule): Feedback {
       ...finding,
       message: `${said} In the run below, A begins a snapshot with your rule.`,
       ...partly,
-      ...shows,
+      ...evidence,
     };
   });
 }
@@ -179,17 +179,17 @@ function findDifference(
   model: MarkerRule,
   balance?: number,
 ): { sequence: readonly AccountEvent[]; what: string } | null {
-  const [mine, its] = [memoizeSteps(createBank(yours, balance)), memoizeSteps(createBank(model, balance))];
+  const [actual, its] = [memoizeSteps(createBank(yours, balance)), memoizeSteps(createBank(model, balance))];
   for (const sequence of SEQUENCES) {
-    let [one, other] = [mine.start, its.start];
+    let [one, other] = [actual.start, its.start];
     for (const happening of sequence) {
-      const [got, wanted] = [mine.does(one, happening), its.does(other, happening)];
-      const i = got.facts.findIndex(([, said], at) => said !== wanted.facts[at]?.[1]);
+      const [got, expected] = [actual.does(one, happening), its.does(other, happening)];
+      const i = got.facts.findIndex(([, said], at) => said !== expected.facts[at]?.[1]);
       if (i >= 0) {
         const [what, said] = got.facts[i] as Fact;
-        return { sequence, what: `Now ${what} ${said}; it should be ${wanted.facts[i]?.[1]}.` };
+        return { sequence, what: `Now ${what} ${said}; it should be ${expected.facts[i]?.[1]}.` };
       }
-      [one, other] = [got.after, wanted.after];
+      [one, other] = [got.after, expected.after];
     }
   }
   return null;

@@ -15,8 +15,8 @@ export type CutRole = 'orphan' | 'in channel' | 'neither';
 /** 1.3: classifies a message by the sides of a cut on which it was sent and received. Tests all four cases. */
 export function cutRole(answer: (sent: CutSide, received: CutSide) => CutRole): Feedback {
   return scoreCheck('1.3', 3, () => {
-    const shape = checkIsFunction(answer, "roleOf('before', 'after')");
-    if (shape !== null) return shape;
+    const shapeProblem = checkIsFunction(answer, "roleOf('before', 'after')");
+    if (shapeProblem !== null) return shapeProblem;
     const given = CASES.map(({ sent, received }) => ignoreRejection(answer(sent, received)));
     const malformed = given.findIndex((role) => !ROLES.includes(role as CutRole));
     if (malformed >= 0) {

@@ -21,44 +21,48 @@ export function acknowledge(
   answer: NonNullable<NonNullable<Role<General, ResentLetter>['on']>['Propose']>,
 ): Feedback {
   return scoreCheck('4.2', 3, () => {
-    const shape = checkIsFunction(answer, 'onPropose(me, letter, from)');
-    if (shape !== null) return shape;
+    const shapeProblem = checkIsFunction(answer, 'onPropose(me, letter, from)');
+    if (shapeProblem !== null) return shapeProblem;
     const yours: AnyRole = { start: () => ({ arrived: 0 }), on: { Propose: answer } };
     const createSystem = (general: AnyRole, tries: number) =>
       system({ nodes: 2, role: (id) => (id === A ? resendingGeneral(tries, 3) : general), outcomes });
 
-    const clean = run(createSystem(yours, 3), { lose: [] });
-    const mistake = checkLosslessRun(clean);
+    const lossless = run(createSystem(yours, 3), { lose: [] });
+    const mistake = checkLosslessRun(lossless);
     if (mistake !== null) return mistake;
     for (const { tries, lose } of PATTERNS) {
-      const mine = run(createSystem(yours, tries), { lose });
-      const copies = mine.messages.filter(({ to, lost }) => to === B && !lost).length;
-      const answers = mine.messages.filter(({ from }) => from === B).length;
+      const actual = run(createSystem(yours, tries), { lose });
+      const copies = actual.messages.filter(({ to, lost }) => to === B && !lost).length;
+      const answers = actual.messages.filter(({ from }) => from === B).length;
       if (answers < copies) {
         return withRun(
           'known mistake',
           `B got ${copies} copies of the proposal and answered ${answers}. An answer may be lost, so B must answer every copy.`,
-          mine,
+          actual,
         );
       }
       if (answers > copies) {
         return withRun(
           'known mistake',
-          `B got ${copies} ${copies === 1 ? 'copy' : 'copies'} of the proposal and sent ${answers} ${describeReplies(mine)}. B must send one acknowledgement for each copy.`,
-          mine,
+          `B got ${copies} ${copies === 1 ? 'copy' : 'copies'} of the proposal and sent ${answers} ${describeReplies(actual)}. B must send one acknowledgement for each copy.`,
+          actual,
         );
       }
-      const twice = checkDecidesOnce(mine);
+      const twice = checkDecidesOnce(actual);
       if (twice !== null) return twice;
       const model = run(createSystem(acknowledgingGeneral, tries), { lose });
-      if (mine.outcomes.both !== model.outcomes.both || mine.outcomes.alone !== model.outcomes.alone) {
-        return withRun('wrong', 'With these lost messages the generals do not decide as they should.', mine);
+      if (actual.outcomes.both !== model.outcomes.both || actual.outcomes.alone !== model.outcomes.alone) {
+        return withRun(
+          'wrong',
+          'With these lost messages the generals do not decide as they should.',
+          actual,
+        );
       }
-      if (arrivedAt(mine) !== copies) {
+      if (arrivedAt(actual) !== copies) {
         return withRun(
           copies > 1 ? 'known mistake' : 'wrong',
-          `B must count every copy of the proposal. ${copies} arrived, and \`arrived\` is ${formatValue(arrivedAt(mine))}.`,
-          mine,
+          `B must count every copy of the proposal. ${copies} arrived, and \`arrived\` is ${formatValue(arrivedAt(actual))}.`,
+          actual,
         );
       }
     }
@@ -70,27 +74,27 @@ export function acknowledge(
 }
 
 /** Checks the run in which no message is lost. */
-function checkLosslessRun(clean: Run): Finding | null {
-  const letter = clean.messages.find(({ from }) => from === B);
+function checkLosslessRun(lossless: Run): Finding | null {
+  const letter = lossless.messages.find(({ from }) => from === B);
   if (letter === undefined) {
-    const toItself = clean.events.some(({ node, from }) => node === B && from === B);
+    const toItself = lossless.events.some(({ node, from }) => node === B && from === B);
     return withRun(
       'known mistake',
       `${toItself ? `B sends the acknowledgement to itself: B is node ${B}, and A is node ${A}.` : 'B sends no acknowledgement.'} So A proposes again until it has no tries left, and never attacks.`,
-      clean,
+      lossless,
     );
   }
-  const other = checkDecidesAttack(clean);
+  const other = checkDecidesAttack(lossless);
   if (other !== null) return other;
-  if (clean.end.nodes[B]?.decided === undefined) {
-    return withRun('known mistake', 'No message is lost, but B does not attack. It must decide.', clean);
+  if (lossless.end.nodes[B]?.decided === undefined) {
+    return withRun('known mistake', 'No message is lost, but B does not attack. It must decide.', lossless);
   }
   const { type } = letter.message as { readonly type: string };
   if (type !== 'Acknowledge') {
     return withRun(
       'known mistake',
       `A waits for a message of type Acknowledge, but B sends one of type ${type}.`,
-      clean,
+      lossless,
     );
   }
   return null;

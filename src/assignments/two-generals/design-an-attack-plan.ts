@@ -30,8 +30,8 @@ const REQUIRED_RATE = 0.99;
  */
 export function plan(answer: Plan): Feedback {
   return scoreCheck('4.3', 5, () => {
-    const shape = checkShape(answer);
-    if (shape !== null) return shape;
+    const shapeProblem = checkShape(answer);
+    if (shapeProblem !== null) return shapeProblem;
     const generals = system({ nodes: 2, role: (id) => (id === A ? answer.A : answer.B), outcomes });
     const runs: PlanRun[] = [];
     const known = new Map<string, string>();

@@ -1,5 +1,5 @@
 /** Access to the reader's files, which JupyterLite stores in the browser. */
-import type { SavedNotebook } from '../../../dist/notebook/notebooks.node.js';
+import type { SavedNotebook } from '../../../dist/notebook/saved-notebooks.node.js';
 import type { Contents } from '../page/jupyterlab.js';
 import type { File } from '../worker-messages.js';
 

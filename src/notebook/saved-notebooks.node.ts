@@ -7,7 +7,7 @@ export interface SavedNotebook {
 }
 
 /** Reads the notebooks of the current folder, sorted by name. The website replaces this module. */
-export async function notebooksHere(): Promise<readonly SavedNotebook[]> {
+export async function readSavedNotebooks(): Promise<readonly SavedNotebook[]> {
   const fs = globalThis.process?.getBuiltinModule?.('node:fs');
   if (fs === undefined)
     throw new ArgumentError('myPoints reads notebooks from disk, so it only works in Node.js.');
