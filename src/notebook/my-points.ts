@@ -53,7 +53,7 @@ function findAssignments(bytes: Uint8Array): Assignment[] {
   const texts = cells.flatMap(({ isCode, source }) => (isCode ? [] : [source])).join('\n');
   return [...texts.matchAll(/^\*\*(\d+\w?\.\d+) \((\d+) points?\)/gm)].map(([, name = '', possible]) => {
     const score = outputs.match(
-      new RegExp(`\\(assignment ${name.replace('.', '\\.')}, (\\d+) of \\d+ points\\)`),
+      new RegExp(`\\(assignment ${name.replace('.', '\\.')}, (\\d+) of \\d+ points?\\)`),
     );
     return { name, possible: Number(possible), earned: Number(score?.[1] ?? 0) };
   });

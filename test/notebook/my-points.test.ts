@@ -1,4 +1,6 @@
 import { expect, test } from 'vitest';
+import { displaySymbol } from '../../src/jupyter/display.js';
+import { check } from '../../src/notebook/check-assignments.js';
 import { tallyPoints } from '../../src/notebook/my-points.js';
 
 const task = (name: string, points: number) => ({
@@ -35,4 +37,10 @@ test('the points of each notebook, what is still to do, and the sum', () => {
     { notebook: '07b-second', points: '0 of 1', 'still to do': '7b.1' },
     { notebook: 'all', points: '4 of 8', 'still to do': '2' },
   ]);
+});
+
+test('counts an assignment that is worth a single point', async () => {
+  const output = await check.folded(() => [0, 1, 0, 1])[displaySymbol]();
+  const notebook = saved('09.ipynb', task('9.1', 1), answered(output['text/plain'] as string));
+  expect(tallyPoints([notebook])[0]).toEqual({ notebook: '09', points: '1 of 1', 'still to do': '' });
 });
