@@ -84,7 +84,7 @@ describe('in a cell', () => {
 
 test.each([
   ['an unknown option', { size: 1 }, /no option 'size'/],
-  ['too few names', { names: ['A'] }, /array of 2 texts/],
+  ['too few names', { names: ['A'] }, /array of 2 strings/],
   ['a list of no events', { most: 0 }, /`most` must be a whole number of at least 1/],
 ])('%s is refused', (_, options, message) => {
   const draw = () => eventList(run(twoGenerals({ messages: 2 })), options as never);

@@ -31,7 +31,7 @@ export interface PlayedGenerals extends Displayable {
  *
  * @throws ArgumentError if an option is unknown or out of range, or no lieutenant is loyal
  * @example
- * playGenerals({ nodes: 4, depth: 1, traitors: [3] }).decided   // { 1, 2: 1 }: nobody has lied yet
+ * playGenerals({ nodes: 4, depth: 1, traitors: [3] }).decided   // { 1: 1, 2: 1 }: nobody has lied yet
  */
 export function playGenerals(options: PlayGeneralsOptions): PlayedGenerals {
   checkOptionNames('playGenerals', options, ['nodes', 'depth', 'order', 'traitors']);
