@@ -6,10 +6,10 @@ import { formatValue } from '../../util/argument-checks.js';
 import { formatList } from '../../util/format-list.js';
 import {
   callAnswer,
-  checkIsFunction,
   describeResult,
   type Feedback,
   type Finding,
+  requireFunction,
 } from '../shared/feedback.js';
 import { checkStudentCase } from '../shared/per-student-cases.js';
 
@@ -56,8 +56,7 @@ export function chain(answer: () => readonly [number, number], name?: string): F
       };
     },
     finding: (flood) => {
-      const shapeProblem = checkIsFunction(answer, 'stops()');
-      if (shapeProblem !== null) return shapeProblem;
+      requireFunction(answer, 'stops()');
       const stops = callAnswer('stops', answer);
       return checkShape(stops, flood) ?? checkCrashes(stops as readonly [number, number], flood);
     },

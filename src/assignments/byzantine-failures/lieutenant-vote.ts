@@ -10,11 +10,11 @@ import { anything } from '../../protocols/byzantine/traitors.js';
 import { formatValue } from '../../util/argument-checks.js';
 import {
   callAnswer,
-  checkIsFunction,
-  describeResult,
   type Feedback,
   type Finding,
+  requireFunction,
   scoreCheck,
+  wrongResult,
 } from '../shared/feedback.js';
 
 type Vote = (own: 0 | 1, others: readonly (0 | 1)[]) => number;
@@ -24,20 +24,13 @@ type Vote = (own: 0 | 1, others: readonly (0 | 1)[]) => number;
  */
 export function orderVote(answer: Vote): Feedback {
   return scoreCheck('9.2', 3, () => {
-    const shapeProblem = checkIsFunction(answer, 'vote(1, [0, 1])');
-    if (shapeProblem !== null) return shapeProblem;
+    requireFunction(answer, 'vote(1, [0, 1])');
     // Always pass a copy, since some answers sort the array or append to it.
-    const ask = (own: number, others: readonly number[]) =>
-      callAnswer('vote', answer as unknown as (...given: (number | readonly number[])[]) => unknown, own, [
-        ...others,
-      ]);
+    const ask = (own: number, others: readonly number[]) => callAnswer('vote', answer, own, [...others]);
     for (const [own, others] of VOTE_CASES) {
       const bit = ask(own, others);
       if (bit === 0 || bit === 1) continue;
-      return {
-        verdict: 'wrong shape',
-        message: `vote(${own}, [${others.join(', ')}]) must be 0 or 1, but is ${describeResult(bit)}.`,
-      };
+      return wrongResult(`vote(${own}, [${others.join(', ')}])`, '0 or 1', bit);
     }
     const mistake = MISTAKES.find(({ vote }) =>
       VOTE_CASES.every(([own, others]) => vote(own, others) === ask(own, others)),

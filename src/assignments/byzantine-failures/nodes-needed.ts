@@ -1,12 +1,12 @@
 import { binomialCdf } from '../../stats/stdlib/binomial-cdf.js';
 import {
   callAnswer,
-  checkIsFunction,
-  describeResult,
   type Feedback,
   type Finding,
   formatCall,
+  requireFunction,
   scoreCheck,
+  wrongResult,
 } from '../shared/feedback.js';
 import { addStudentPoints } from '../shared/per-student-questions.js';
 
@@ -18,18 +18,18 @@ type Sizes = (probability: number, reliability: number) => number;
  */
 export function nodesFor(answer: Sizes): Feedback {
   return scoreCheck('9.4', 4, () => {
-    const shapeProblem = checkIsFunction(answer, 'nodesFor(0.1, 0.99)');
-    if (shapeProblem !== null) return shapeProblem;
+    requireFunction(answer, 'nodesFor(0.1, 0.99)');
     const points = addStudentPoints(POINTS).map((at) => ({
       at,
-      given: callAnswer('nodesFor', answer as (...given: number[]) => unknown, ...at),
+      given: callAnswer('nodesFor', answer, ...at),
     }));
     const malformed = points.find(({ given }) => !Number.isInteger(given) || (given as number) < 1);
     if (malformed !== undefined) {
-      return {
-        verdict: 'wrong shape',
-        message: `${formatCall('nodesFor', ...malformed.at)} must be a number of nodes, such as 4, but is ${describeResult(malformed.given)}.`,
-      };
+      return wrongResult(
+        formatCall('nodesFor', ...malformed.at),
+        'a number of nodes, such as 4',
+        malformed.given,
+      );
     }
     const matches = (rule: Sizes) => points.every(({ at, given }) => rule(...at) === given);
     if (matches(smallest())) {

@@ -1,5 +1,5 @@
 import { formatValue } from '../../util/argument-checks.js';
-import { checkIsFunction, describeResult, type Feedback, type Finding } from '../shared/feedback.js';
+import { describeResult, type Feedback, type Finding, requireFunction } from '../shared/feedback.js';
 import { checkStudentCase } from '../shared/per-student-cases.js';
 
 type Votes = readonly number[];
@@ -41,8 +41,7 @@ export function folded(given: () => readonly number[], name?: string): Feedback 
       })),
     }),
     finding: (all) => {
-      const shapeProblem = checkIsFunction(given, 'folded()');
-      if (shapeProblem !== null) return shapeProblem;
+      requireFunction(given, 'folded()');
       const answer: unknown = given();
       return checkShape(answer) ?? checkMajorities(answer as Votes, all);
     },

@@ -4,11 +4,11 @@ import { exponential } from '../../model/network.js';
 import { fenced } from '../../protocols/services/lock-client-and-store.js';
 import {
   callAnswer,
-  checkIsFunction,
-  describeResult,
   type Feedback,
   type Finding,
+  requireFunction,
   scoreCheck,
+  wrongResult,
 } from '../shared/feedback.js';
 import { addStudentQuestions } from '../shared/per-student-questions.js';
 
@@ -18,10 +18,8 @@ import { addStudentQuestions } from '../shared/per-student-questions.js';
  */
 export function accepts(answer: (token: number, newest: number) => boolean): Feedback {
   return scoreCheck('2.3', 3, () => {
-    const shapeProblem = checkIsFunction(answer, 'accepts(token, newest)');
-    if (shapeProblem !== null) return shapeProblem;
-    const ask = (token: number, newest: number): unknown =>
-      callAnswer('accepts', answer as (...given: number[]) => unknown, token, newest);
+    requireFunction(answer, 'accepts(token, newest)');
+    const ask = (token: number, newest: number): unknown => callAnswer('accepts', answer, token, newest);
     const pairs = addStudentQuestions(PAIRS, (draw) => {
       const newest = 6 + draw(100);
       return [newest - 2 + draw(5), newest] as const;
@@ -30,10 +28,7 @@ export function accepts(answer: (token: number, newest: number) => boolean): Fee
     const malformed = given.find(({ said }) => typeof said !== 'boolean');
     if (malformed !== undefined) {
       const { token, newest, said } = malformed;
-      return {
-        verdict: 'wrong shape',
-        message: `accepts(${token}, ${newest}) must be true or false, but is ${describeResult(said)}.`,
-      };
+      return wrongResult(`accepts(${token}, ${newest})`, 'true or false', said);
     }
     const unstable = given.find(({ token, newest, said }) => ask(token, newest) !== said);
     if (unstable !== undefined) {

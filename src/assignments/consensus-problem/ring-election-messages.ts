@@ -2,15 +2,14 @@ import { type Run, run } from '../../engines/simulate/run.js';
 import type { AnyRole } from '../../model/role.js';
 import { system } from '../../model/system.js';
 import { ringElection } from '../../protocols/election/ring-election.js';
-import { formatValue } from '../../util/argument-checks.js';
 import {
   callAnswer,
-  checkIsFunction,
-  describeResult,
   type Feedback,
   type Finding,
   formatCall,
+  requireFunction,
   scoreCheck,
+  wrongResult,
 } from '../shared/feedback.js';
 import { addStudentQuestions } from '../shared/per-student-questions.js';
 
@@ -21,8 +20,7 @@ import { addStudentQuestions } from '../shared/per-student-questions.js';
  */
 export function ringMessages(answer: (names: readonly number[]) => number): Feedback {
   return scoreCheck('2.2', 3, () => {
-    const shapeProblem = checkIsFunction(answer, 'ringMessages([3, 1, 2])');
-    if (shapeProblem !== null) return shapeProblem;
+    requireFunction(answer, 'ringMessages([3, 1, 2])');
     // Pass a copy, since some answers sort the array.
     const ask = (names: readonly number[]) => callAnswer('ringMessages', answer, [...names]);
     const all = addStudentQuestions(RINGS, (draw) => {
@@ -32,7 +30,7 @@ export function ringMessages(answer: (names: readonly number[]) => number): Feed
     });
     const rings = all.map((names) => ({ names, given: ask(names) as number }));
     const noNumber = rings.find(({ given }) => typeof given !== 'number' || Number.isNaN(given));
-    if (noNumber !== undefined) return wrongShape(noNumber.names, describeResult(noNumber.given));
+    if (noNumber !== undefined) return wrongShape(noNumber.names, noNumber.given);
 
     const misses =
       (count: Count) =>
@@ -61,7 +59,7 @@ export function ringMessages(answer: (names: readonly number[]) => number): Feed
       return { verdict: 'known mistake', message: `${mistake.message} ${summary}`, ...evidence };
     }
     const noCount = rings.find(({ given }) => !Number.isInteger(given) || given < 0);
-    if (noCount !== undefined) return wrongShape(noCount.names, formatValue(noCount.given));
+    if (noCount !== undefined) return wrongShape(noCount.names, noCount.given);
     return {
       verdict: 'wrong',
       message: `${summary} Follow each number in turn: where does it stop?`,
@@ -72,10 +70,8 @@ export function ringMessages(answer: (names: readonly number[]) => number): Feed
 
 const call = (names: readonly number[]) => formatCall('ringMessages', names);
 
-const wrongShape = (names: readonly number[], description: string): Finding => ({
-  verdict: 'wrong shape',
-  message: `${call(names)} must be a number of messages, such as 5, but is ${description}.`,
-});
+const wrongShape = (names: readonly number[], result: unknown): Finding =>
+  wrongResult(call(names), 'a number of messages, such as 5', result);
 
 /** Runs an election without the final announcement, so that the diagram shows only the messages to count. */
 function runElection(names: readonly number[]): Run {

@@ -12,11 +12,11 @@ import {
   participant,
 } from '../../protocols/commit/two-phase-commit.js';
 import {
-  checkIsFunction,
-  describeResult,
   type Feedback,
   ignoreRejection,
+  requireFunction,
   scoreCheck,
+  wrongResult,
 } from '../shared/feedback.js';
 
 type TimeoutAction = Decision | 'wait';
@@ -27,15 +27,11 @@ type TimeoutAction = Decision | 'wait';
  */
 export function onTimeout(answer: (awaited: Awaited) => TimeoutAction): Feedback {
   return scoreCheck('2.1', 3, () => {
-    const shapeProblem = checkIsFunction(answer, "onTimeout('decision')");
-    if (shapeProblem !== null) return shapeProblem;
+    requireFunction(answer, "onTimeout('decision')");
     const given = PLACES.map((awaited) => ({ awaited, does: ignoreRejection(answer(awaited)) }));
     const malformed = given.find(({ does }) => !['abort', 'commit', 'wait'].includes(does as string));
     if (malformed !== undefined) {
-      return {
-        verdict: 'wrong shape',
-        message: `onTimeout('${malformed.awaited}') must be 'abort', 'commit' or 'wait', but is ${describeResult(malformed.does)}.`,
-      };
+      return wrongResult(`onTimeout('${malformed.awaited}')`, "'abort', 'commit' or 'wait'", malformed.does);
     }
     const mistake = MISTAKES.find(({ awaited, does }) =>
       given.some((one) => one.awaited === awaited && one.does === does),

@@ -1,10 +1,10 @@
 import {
-  checkIsFunction,
-  describeResult,
   type Feedback,
   type Finding,
   ignoreRejection,
+  requireFunction,
   scoreCheck,
+  wrongResult,
 } from '../shared/feedback.js';
 import { addStudentQuestions } from '../shared/per-student-questions.js';
 
@@ -14,8 +14,7 @@ export type MayDecide = readonly (readonly number[])[];
 /** 3.2: tests whether a protocol is non-trivial, given what it may decide for each input. Tries twelve protocols. */
 export function nonTrivial(answer: (mayDecide: MayDecide) => boolean): Feedback {
   return scoreCheck('3.2', 3, () => {
-    const shapeProblem = checkIsFunction(answer, 'isNonTrivial([[0], [0, 1], [0, 1], [1]])');
-    if (shapeProblem !== null) return shapeProblem;
+    requireFunction(answer, 'isNonTrivial([[0], [0, 1], [0, 1], [1]])');
     const cases = addStudentQuestions(CASES, drawCandidate);
     // Pass a copy, since some answers modify the arrays.
     const given = cases.map(({ mayDecide }) =>
@@ -24,10 +23,7 @@ export function nonTrivial(answer: (mayDecide: MayDecide) => boolean): Feedback 
     const malformed = given.findIndex((result) => typeof result !== 'boolean');
     if (malformed >= 0) {
       const asked = JSON.stringify(cases[malformed]?.mayDecide);
-      return {
-        verdict: 'wrong shape',
-        message: `isNonTrivial(${asked}) must be true or false, but is ${describeResult(given[malformed])}.`,
-      };
+      return wrongResult(`isNonTrivial(${asked})`, 'true or false', given[malformed]);
     }
     const mismatch = cases.findIndex(({ mayDecide }, i) => given[i] !== isNonTrivial(mayDecide));
     if (mismatch < 0) {

@@ -5,11 +5,11 @@ import type { Value } from '../../model/value.js';
 import { type Acceptor, acceptor, Begin, Collect, type PaxosMessage } from '../../protocols/paxos/paxos.js';
 import { formatValue } from '../../util/argument-checks.js';
 import {
-  checkIsFunction,
   type Feedback,
   type Finding,
   isNotStarted,
   passes,
+  requireFunction,
   scoreCheck,
 } from '../shared/feedback.js';
 import { getStudentRandom } from '../shared/per-student-questions.js';
@@ -35,11 +35,7 @@ export interface AcceptorHandlers {
 export function acceptorHandlers(answer: AcceptorHandlers): Feedback {
   return scoreCheck('6.2', 5, () => {
     for (const name of ['Collect', 'Begin'] as const) {
-      const shapeProblem = checkIsFunction(
-        (answer as AcceptorHandlers | null)?.[name],
-        `${name}(me, message, from)`,
-      );
-      if (shapeProblem !== null) return { ...shapeProblem, message: `${name}: ${shapeProblem.message}` };
+      requireFunction((answer as AcceptorHandlers | null)?.[name], `${name}(me, message, from)`, `${name}: `);
     }
     const yours = role<Acceptor, PaxosMessage>({ ...acceptor, on: answer as never });
     /** For partial credit, tests each handler together with the correct other one. */
@@ -94,7 +90,10 @@ export function acceptorHandlers(answer: AcceptorHandlers): Feedback {
     }
     const earlier = sequence.slice(0, -1).map(formatMessage).join(', then ');
     const explanation = `${earlier ? `After ${earlier}` : 'In its initial state'}, your acceptor gets ${formatMessage(last)} from node ${leaderOf(last)} and ${describeReplies(got.sent)}. It should have ${describeReplies(expected.sent, 'answered', 'stayed silent')}.`;
-    const mistake = MUTANTS.find(({ on }) => findDifference(yours, { ...acceptor, on }) === null);
+    const mistake = MUTANTS.find(
+      ({ message: _, agrees: __, ...on }) =>
+        findDifference(yours, { ...acceptor, on: { ...acceptor.on, ...on } }) === null,
+    );
     if (mistake === undefined) return { verdict: 'wrong', message: `${explanation}${says}`, ...gives };
     const named = {
       verdict: 'known mistake',

@@ -3,8 +3,8 @@ import { Accept, acceptor, Last } from '../../protocols/paxos/paxos.js';
 
 type Handlers = NonNullable<(typeof acceptor)['on']>;
 
-interface Mutant {
-  readonly on: Handlers;
+/** The handlers that differ from the correct acceptor. */
+interface Mutant extends Partial<Handlers> {
   readonly message: string;
   /** False if the mistake lets two leaders decide different values. The feedback then shows such a run. */
   readonly agrees?: false;
@@ -29,134 +29,95 @@ export const MUTANTS: readonly Mutant[] = [
     message:
       'This follows the slide literally: its step 4 accepts every Begin. But a Begin of an older round must be ignored. Otherwise a majority could accept its value after a majority has accepted another value in a newer round.',
     agrees: false,
-    on: {
-      ...acceptor.on,
-      Begin: (me, { round, value }, from) => [
-        { promised: Math.max(me.promised, round), accepted: { round, value } },
-        send(from, Accept(round, value)),
-      ],
-    },
+    Begin: (me, { round, value }, from) => [
+      { promised: Math.max(me.promised, round), accepted: { round, value } },
+      send(from, Accept(round, value)),
+    ],
   },
   {
     message: 'Collect is answered, but the promise is not stored in the state.',
-    on: {
-      ...acceptor.on,
-      Collect: (me, { round }, from) =>
-        round <= me.promised ? me : [me, send(from, Last(round, me.accepted))],
-    },
+    Collect: (me, { round }, from) =>
+      round <= me.promised ? me : [me, send(from, Last(round, me.accepted))],
   },
   {
     message: 'Every Collect is answered, even one of a round older than the promised round.',
-    on: {
-      ...acceptor.on,
-      Collect: (me, { round }, from) => [
-        { ...me, promised: Math.max(me.promised, round) },
-        send(from, Last(round, me.accepted)),
-      ],
-    },
+    Collect: (me, { round }, from) => [
+      { ...me, promised: Math.max(me.promised, round) },
+      send(from, Last(round, me.accepted)),
+    ],
   },
   {
     message:
       'Last never reports the accepted value: either Begin does not store it in the state, or Collect does not send it.',
-    on: {
-      ...acceptor.on,
-      Collect: (me, { round }, from) =>
-        round <= me.promised ? me : [{ ...me, promised: round }, send(from, Last(round, null))],
-    },
+    Collect: (me, { round }, from) =>
+      round <= me.promised ? me : [{ ...me, promised: round }, send(from, Last(round, null))],
   },
   {
     message: 'A Begin of exactly the promised round is ignored. Compare with <, not with <=.',
-    on: {
-      ...acceptor.on,
-      Begin: (me, { round, value }, from) =>
-        round <= me.promised
-          ? me
-          : [{ promised: round, accepted: { round, value } }, send(from, Accept(round, value))],
-    },
+    Begin: (me, { round, value }, from) =>
+      round <= me.promised
+        ? me
+        : [{ promised: round, accepted: { round, value } }, send(from, Accept(round, value))],
   },
   {
     message:
       'A Begin of a round newer than the promised round is ignored. It must be accepted: its Collect may have been lost, and it breaks no promise.',
-    on: {
-      ...acceptor.on,
-      Begin: (me, { round, value }, from) =>
-        round !== me.promised
-          ? me
-          : [{ promised: round, accepted: { round, value } }, send(from, Accept(round, value))],
-    },
+    Begin: (me, { round, value }, from) =>
+      round !== me.promised
+        ? me
+        : [{ promised: round, accepted: { round, value } }, send(from, Accept(round, value))],
   },
   {
     message:
       'A repeated Collect of the promised round is answered again. Answer only newer rounds, or a leader that counts answers would count this acceptor twice.',
-    on: {
-      ...acceptor.on,
-      Collect: (me, { round }, from) =>
-        round < me.promised ? me : [{ ...me, promised: round }, send(from, Last(round, me.accepted))],
-    },
+    Collect: (me, { round }, from) =>
+      round < me.promised ? me : [{ ...me, promised: round }, send(from, Last(round, me.accepted))],
   },
   {
     message:
       'A repeated Begin is not answered again. It must be accepted unless a newer round has been promised.',
-    on: {
-      ...acceptor.on,
-      Begin: (me, { round, value }, from) =>
-        round < me.promised || me.accepted?.round === round
-          ? me
-          : [{ promised: round, accepted: { round, value } }, send(from, Accept(round, value))],
-    },
+    Begin: (me, { round, value }, from) =>
+      round < me.promised || me.accepted?.round === round
+        ? me
+        : [{ promised: round, accepted: { round, value } }, send(from, Accept(round, value))],
   },
   {
     message: 'Last reports the accepted value without its round, so the leader cannot tell which is newest.',
-    on: {
-      ...acceptor.on,
-      Collect: (me, { round }, from) =>
-        round <= me.promised
-          ? me
-          : [
-              { ...me, promised: round },
-              send(from, { type: 'Last', round, accepted: me.accepted?.value ?? null } as never),
-            ],
-    },
+    Collect: (me, { round }, from) =>
+      round <= me.promised
+        ? me
+        : [
+            { ...me, promised: round },
+            send(from, { type: 'Last', round, accepted: me.accepted?.value ?? null } as never),
+          ],
   },
   {
     message: 'The answers always go to node 0. They must go to the leader that asked.',
-    on: {
-      Collect: (me, { round }) =>
-        round <= me.promised ? me : [{ ...me, promised: round }, send(0, Last(round, me.accepted))],
-      Begin: (me, { round, value }) =>
-        round < me.promised
-          ? me
-          : [{ promised: round, accepted: { round, value } }, send(0, Accept(round, value))],
-    },
+    Collect: (me, { round }) =>
+      round <= me.promised ? me : [{ ...me, promised: round }, send(0, Last(round, me.accepted))],
+    Begin: (me, { round, value }) =>
+      round < me.promised
+        ? me
+        : [{ promised: round, accepted: { round, value } }, send(0, Accept(round, value))],
   },
   {
     message: 'The answers go to all nodes. They must go only to the leader that asked.',
-    on: {
-      Collect: (me, { round }) =>
-        round <= me.promised ? me : [{ ...me, promised: round }, broadcast(Last(round, me.accepted))],
-      Begin: (me, { round, value }) =>
-        round < me.promised
-          ? me
-          : [{ promised: round, accepted: { round, value } }, broadcast(Accept(round, value))],
-    },
+    Collect: (me, { round }) =>
+      round <= me.promised ? me : [{ ...me, promised: round }, broadcast(Last(round, me.accepted))],
+    Begin: (me, { round, value }) =>
+      round < me.promised
+        ? me
+        : [{ promised: round, accepted: { round, value } }, broadcast(Accept(round, value))],
   },
   {
     message: 'A Collect of a newer round makes the acceptor forget what it had accepted.',
-    on: {
-      ...acceptor.on,
-      Collect: (me, { round }, from) =>
-        round <= me.promised
-          ? me
-          : [{ promised: round, accepted: null }, send(from, Last(round, me.accepted))],
-    },
+    Collect: (me, { round }, from) =>
+      round <= me.promised ? me : [{ promised: round, accepted: null }, send(from, Last(round, me.accepted))],
   },
   {
     message:
       'A Begin of a newer round is accepted, but does not raise the promise. So a Begin of an older round may come later and replace the newer value. Raise the promise, or keep the value of the newest round.',
-    on: {
-      ...acceptor.on,
-      Begin: (me, { round, value }, from) =>
-        round < me.promised ? me : [{ ...me, accepted: { round, value } }, send(from, Accept(round, value))],
-    },
+    Begin: (me, { round, value }, from) =>
+      round < me.promised ? me : [{ ...me, accepted: { round, value } }, send(from, Accept(round, value))],
   },
 ];

@@ -1,10 +1,10 @@
 import {
   callAnswer,
-  checkIsFunction,
-  describeResult,
   type Feedback,
   type Finding,
+  requireFunction,
   scoreCheck,
+  wrongResult,
 } from '../shared/feedback.js';
 import { addStudentQuestions } from '../shared/per-student-questions.js';
 
@@ -18,15 +18,14 @@ import { addStudentQuestions } from '../shared/per-student-questions.js';
  */
 export function harmsFrom(answer: (nodes: number) => number): Feedback {
   return scoreCheck('6.3', 3, () => {
-    const shapeProblem = checkIsFunction(answer, 'harmsFrom(nodes)');
-    if (shapeProblem !== null) return shapeProblem;
+    requireFunction(answer, 'harmsFrom(nodes)');
     const sizes = addStudentQuestions(SIZES, (draw) => 13 + 2 * draw(1000));
     const points = sizes.map((nodes) => ({
       nodes,
-      given: callAnswer('harmsFrom', answer as (...given: number[]) => unknown, nodes),
+      given: callAnswer('harmsFrom', answer, nodes),
     }));
     const malformed = points.find(({ given }) => typeof given !== 'number' || Number.isNaN(given));
-    if (malformed !== undefined) return wrongShape(malformed.nodes, describeResult(malformed.given));
+    if (malformed !== undefined) return wrongShape(malformed.nodes, malformed.given);
     const misses =
       (formula: Formula) =>
       ({ nodes, given }: (typeof points)[number]) =>
@@ -48,7 +47,7 @@ export function harmsFrom(answer: (nodes: number) => number): Feedback {
       };
     }
     const outOfRange = points.find(({ given }) => (given as number) < 0 || (given as number) > 1);
-    if (outOfRange !== undefined) return wrongShape(outOfRange.nodes, String(outOfRange.given));
+    if (outOfRange !== undefined) return wrongShape(outOfRange.nodes, outOfRange.given);
     return {
       verdict: 'wrong',
       message:
@@ -58,10 +57,8 @@ export function harmsFrom(answer: (nodes: number) => number): Feedback {
   });
 }
 
-const wrongShape = (nodes: number, description: string): Finding => ({
-  verdict: 'wrong shape',
-  message: `harmsFrom(${nodes}) must be a loss rate, a number from 0 to 1, but is ${description}.`,
-});
+const wrongShape = (nodes: number, result: unknown): Finding =>
+  wrongResult(`harmsFrom(${nodes})`, 'a loss rate, a number from 0 to 1', result);
 
 type Formula = (nodes: number) => number;
 

@@ -1,10 +1,4 @@
-import {
-  callAnswer,
-  checkIsFunction,
-  describeResult,
-  type Feedback,
-  scoreCheck,
-} from '../shared/feedback.js';
+import { callAnswer, type Feedback, requireFunction, scoreCheck, wrongResult } from '../shared/feedback.js';
 import { addStudentQuestions } from '../shared/per-student-questions.js';
 
 /**
@@ -13,17 +7,13 @@ import { addStudentQuestions } from '../shared/per-student-questions.js';
  */
 export function isQuorum(answer: (voices: number, nodes: number) => boolean): Feedback {
   return scoreCheck('6.1', 2, () => {
-    const shapeProblem = checkIsFunction(answer, 'isQuorum(voices, nodes)');
-    if (shapeProblem !== null) return shapeProblem;
+    requireFunction(answer, 'isQuorum(voices, nodes)');
     const points: Parameters<typeof quorumProblem>[0][] = [];
     for (const nodes of addStudentQuestions(SIZES, (draw) => 12 + draw(80))) {
       for (let voices = 0; voices <= nodes; voices++) {
-        const given = callAnswer('isQuorum', answer as (...given: number[]) => unknown, voices, nodes);
+        const given = callAnswer('isQuorum', answer, voices, nodes);
         if (typeof given !== 'boolean') {
-          return {
-            verdict: 'wrong shape',
-            message: `isQuorum(${voices}, ${nodes}) must be true or false, but is ${describeResult(given)}.`,
-          };
+          return wrongResult(`isQuorum(${voices}, ${nodes})`, 'true or false', given);
         }
         points.push({ voices, nodes, given });
       }

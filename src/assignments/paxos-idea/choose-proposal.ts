@@ -3,12 +3,12 @@ import type { Run } from '../../engines/simulate/run.js';
 import { consistency } from '../../engines/state-space/properties.js';
 import { referencePaxos } from '../../experiments/paxos/reference-paxos.js';
 import {
-  checkIsFunction,
-  describeResult,
   type Feedback,
   type Finding,
   ignoreRejection,
+  requireFunction,
   scoreCheck,
+  wrongResult,
 } from '../shared/feedback.js';
 import { addStudentQuestions } from '../shared/per-student-questions.js';
 
@@ -20,8 +20,7 @@ type Answer = (opinions: readonly Opinion[], own: string) => string;
 /** 5.3: the value that a leader proposes after hearing from a majority: that of the newest attempt, or else its own. */
 export function proposal(answer: Answer): Feedback {
   return scoreCheck('5.3', 4, () => {
-    const shapeProblem = checkIsFunction(answer, "proposal(opinions, 'tea')");
-    if (shapeProblem !== null) return shapeProblem;
+    requireFunction(answer, "proposal(opinions, 'tea')");
     const cases = addStudentQuestions(CASES, drawOpinions);
     const given = cases.map((opinions) =>
       ignoreRejection(answer(structuredClone(opinions) as Opinion[], OWN)),
@@ -29,10 +28,7 @@ export function proposal(answer: Answer): Feedback {
     const formatCase = (i: number) => `proposal(${JSON.stringify(cases[i])}, '${OWN}')`;
     const malformed = given.findIndex((value) => typeof value !== 'string');
     if (malformed >= 0) {
-      return {
-        verdict: 'wrong shape',
-        message: `${formatCase(malformed)} must be a string, but is ${describeResult(given[malformed])}.`,
-      };
+      return wrongResult(formatCase(malformed), 'a string', given[malformed]);
     }
     const mismatch = cases.findIndex((opinions, i) => given[i] !== newest(opinions, OWN));
     if (mismatch < 0) {

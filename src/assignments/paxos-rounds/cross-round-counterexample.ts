@@ -24,15 +24,15 @@ const deliver = (from: number, to: number, message: PaxosMessage): Move => ({
 function round(
   number: number,
   value: number,
-  replies: readonly (readonly [acceptor: number, accepted: Accepted | null])[],
+  replies: { readonly [acceptor: number]: Accepted | null },
   accepting: readonly number[],
 ): readonly Move[] {
   const leader = number - 1;
   return [
     { move: 'start', node: leader },
-    ...replies.flatMap(([acceptor, accepted]) => [
-      deliver(leader, acceptor, Collect(number)),
-      deliver(acceptor, leader, Last(number, accepted)),
+    ...Object.entries(replies).flatMap(([acceptor, accepted]) => [
+      deliver(leader, Number(acceptor), Collect(number)),
+      deliver(Number(acceptor), leader, Last(number, accepted)),
     ]),
     ...accepting.map((acceptor) => deliver(leader, acceptor, Begin(number, value))),
   ];
@@ -42,42 +42,10 @@ function round(
 export function buildCrossRoundRun(): { readonly run: Run; readonly names: readonly string[] } {
   const [one, two] = [1, 2].map((number) => ({ round: number, value: number })) as [Accepted, Accepted];
   const moves = [
-    ...round(
-      1,
-      1,
-      [
-        [A, null],
-        [B, null],
-      ],
-      [A],
-    ),
-    ...round(
-      2,
-      2,
-      [
-        [B, null],
-        [C, null],
-      ],
-      [C],
-    ),
-    ...round(
-      3,
-      1,
-      [
-        [A, one],
-        [B, null],
-      ],
-      [B],
-    ),
-    ...round(
-      4,
-      2,
-      [
-        [A, one],
-        [C, two],
-      ],
-      [A, C],
-    ),
+    ...round(1, 1, { [A]: null, [B]: null }, [A]),
+    ...round(2, 2, { [B]: null, [C]: null }, [C]),
+    ...round(3, 1, { [A]: one, [B]: null }, [B]),
+    ...round(4, 2, { [A]: one, [C]: two }, [A, C]),
     ...[A, C].map((acceptor) => deliver(acceptor, 3, Accept(4, 2))),
   ];
   return {

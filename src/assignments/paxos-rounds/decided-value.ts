@@ -1,10 +1,10 @@
 import { formatValue } from '../../util/argument-checks.js';
 import {
-  checkIsFunction,
   describeResult,
   type Feedback,
   type Finding,
   ignoreRejection,
+  requireFunction,
   scoreCheck,
 } from '../shared/feedback.js';
 import { buildCrossRoundRun } from './cross-round-counterexample.js';
@@ -24,8 +24,7 @@ type Rule = (accepts: readonly HeardAccept[], nodes: number) => string | null;
  */
 export function decidedValue(answer: Rule): Feedback {
   return scoreCheck('7.2', 4, () => {
-    const shapeProblem = checkIsFunction(answer, 'decidedValue(accepts, nodes)');
-    if (shapeProblem !== null) return shapeProblem;
+    requireFunction(answer, 'decidedValue(accepts, nodes)');
     const given = CASES.map(({ accepts, nodes }) => ignoreRejection(answer(structuredClone(accepts), nodes)));
     const malformed = given.findIndex((value) => typeof value !== 'string' && value !== null);
     if (malformed >= 0) {

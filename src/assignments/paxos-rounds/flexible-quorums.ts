@@ -1,10 +1,4 @@
-import {
-  callAnswer,
-  checkIsFunction,
-  describeResult,
-  type Feedback,
-  scoreCheck,
-} from '../shared/feedback.js';
+import { callAnswer, type Feedback, requireFunction, scoreCheck, wrongResult } from '../shared/feedback.js';
 
 type Rule = (lasts: number, accepts: number, nodes: number) => boolean;
 
@@ -16,18 +10,14 @@ type Rule = (lasts: number, accepts: number, nodes: number) => boolean;
  */
 export function safeQuorums(answer: Rule): Feedback {
   return scoreCheck('7.3', 3, () => {
-    const shapeProblem = checkIsFunction(answer, 'safeQuorums(lasts, accepts, nodes)');
-    if (shapeProblem !== null) return shapeProblem;
+    requireFunction(answer, 'safeQuorums(lasts, accepts, nodes)');
     const answers = POINTS.map((at) => ({
       at,
-      given: callAnswer('safeQuorums', answer as (...given: number[]) => unknown, ...at),
+      given: callAnswer('safeQuorums', answer, ...at),
     }));
     const malformed = answers.find(({ given }) => typeof given !== 'boolean');
     if (malformed !== undefined) {
-      return {
-        verdict: 'wrong shape',
-        message: `safeQuorums(${malformed.at.join(', ')}) must be true or false, but is ${describeResult(malformed.given)}.`,
-      };
+      return wrongResult(`safeQuorums(${malformed.at.join(', ')})`, 'true or false', malformed.given);
     }
     const mismatches = answers.filter(({ at, given }) => given !== intersect(...at));
     // Prefer an unsafe answer, which is the more serious mistake, and the fewest acceptors.

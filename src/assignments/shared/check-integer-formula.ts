@@ -1,4 +1,4 @@
-import { callAnswer, checkIsFunction, describeResult, type Finding, formatCall } from './feedback.js';
+import { callAnswer, type Finding, formatCall, requireFunction, wrongResult } from './feedback.js';
 import { addStudentPoints } from './per-student-questions.js';
 
 type Formula = (...given: number[]) => number;
@@ -25,20 +25,16 @@ export interface IntegerQuestion {
 /** Compares a student's formula with the exact one at many points. */
 export function checkIntegerFormula(answer: unknown, question: IntegerQuestion): Finding {
   const { call, counts, points, isPossible = () => true, exact, mistakes, right, explain } = question;
-  const shapeProblem = checkIsFunction(answer, call);
-  if (shapeProblem !== null) return shapeProblem;
+  requireFunction(answer, call);
   const name = call.slice(0, call.indexOf('('));
   const possible = addStudentPoints(points).filter((at) => isPossible(...at));
   const answers = possible.map((at) => ({
     at,
-    given: callAnswer(name, answer as (...given: number[]) => unknown, ...at),
+    given: callAnswer(name, answer, ...at),
   }));
   const malformed = answers.find(({ given }) => typeof given !== 'number' || Number.isNaN(given));
   if (malformed !== undefined) {
-    return {
-      verdict: 'wrong shape',
-      message: `${formatCall(name, ...malformed.at)} must be ${counts}, but is ${describeResult(malformed.given)}.`,
-    };
+    return wrongResult(formatCall(name, ...malformed.at), counts, malformed.given);
   }
   const mismatch = answers.find(({ at, given }) => given !== exact(...at));
   if (mismatch === undefined) return { verdict: 'right', message: right };

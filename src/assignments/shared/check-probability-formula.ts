@@ -1,5 +1,4 @@
-import { formatValue } from '../../util/argument-checks.js';
-import { callAnswer, checkIsFunction, describeResult, type Finding, formatCall } from './feedback.js';
+import { callAnswer, type Finding, formatCall, requireFunction, wrongResult } from './feedback.js';
 import { addStudentPoints } from './per-student-questions.js';
 
 export type Formula = (...given: number[]) => number;
@@ -27,17 +26,14 @@ export function checkProbabilityFormula(
   answer: unknown,
   { call, points, exact, mistakes, right, hint }: ProbabilityQuestion,
 ): Finding {
-  const shapeProblem = checkIsFunction(answer, call);
-  if (shapeProblem !== null) return shapeProblem;
+  requireFunction(answer, call);
   const name = call.slice(0, call.indexOf('('));
-  const ask = (at: readonly number[]) => callAnswer(name, answer as (...given: number[]) => unknown, ...at);
+  const ask = (at: readonly number[]) => callAnswer(name, answer, ...at);
   const answers = addStudentPoints(points).map((at) => ({ at, given: ask(at) as number }));
-  const wrongShape = (at: readonly number[], description: string): Finding => ({
-    verdict: 'wrong shape',
-    message: `${formatCall(name, ...at)} must be a probability, a number from 0 to 1, but is ${description}.`,
-  });
+  const wrongShape = (at: readonly number[], result: unknown): Finding =>
+    wrongResult(formatCall(name, ...at), 'a probability, a number from 0 to 1', result);
   const noNumber = answers.find(({ given }) => typeof given !== 'number' || Number.isNaN(given));
-  if (noNumber !== undefined) return wrongShape(noNumber.at, describeResult(noNumber.given));
+  if (noNumber !== undefined) return wrongShape(noNumber.at, noNumber.given);
 
   const misses =
     (formula: Formula, tolerance = 1e-9) =>
@@ -62,6 +58,6 @@ export function checkProbabilityFormula(
     };
   }
   const outOfRange = answers.find(({ given }) => given < 0 || given > 1);
-  if (outOfRange !== undefined) return wrongShape(outOfRange.at, formatValue(outOfRange.given));
+  if (outOfRange !== undefined) return wrongShape(outOfRange.at, outOfRange.given);
   return { verdict: 'wrong', message: `${summary}. ${hint}` };
 }

@@ -43,7 +43,7 @@ class NotStarted extends Error {
   override readonly name = 'NotStarted';
 }
 
-/** An exception from a student's function, with the call that caused it. */
+/** An answer that cannot be called, or that threw. The message is ready to be shown. */
 class AnswerError extends Error {
   override readonly name = 'AnswerError';
 }
@@ -104,23 +104,26 @@ export function formatThrown(error: unknown): string {
   }
 }
 
-/** Returns a "wrong shape" finding if the answer is not a function, and otherwise null. */
-export function checkIsFunction(given: unknown, call: string): Finding | null {
-  if (typeof given === 'function') return null;
+/** Ends the check with the verdict "wrong shape" unless `answer` is a function. `prefix` starts the message. */
+export function requireFunction(answer: unknown, call: string, prefix = ''): void {
+  if (typeof answer === 'function') return;
+  throw new AnswerError(
+    `${prefix}The check needs a function that it can call as ${call}, but got ${formatValue(answer)}.`,
+  );
+}
+
+/** Reports that `call` returned `result` instead of what is `expected`, such as 'true or false'. */
+export function wrongResult(call: string, expected: string, result: unknown): Finding {
   return {
     verdict: 'wrong shape',
-    message: `The check needs a function that it can call as ${call}, but got ${formatValue(given)}.`,
+    message: `${call} must be ${expected}, but is ${describeResult(result)}.`,
   };
 }
 
 /** Calls a student's function. If it throws, the feedback names the arguments. */
-export function callAnswer<Given extends number | readonly number[]>(
-  name: string,
-  answer: (...given: Given[]) => unknown,
-  ...given: Given[]
-): unknown {
+export function callAnswer(name: string, answer: unknown, ...given: (number | readonly number[])[]): unknown {
   try {
-    return ignoreRejection(answer(...given));
+    return ignoreRejection((answer as (...given: unknown[]) => unknown)(...given));
   } catch (error) {
     if (error instanceof NotStarted) throw error;
     throw new AnswerError(`${formatCall(name, ...given)} threw ${formatThrown(error)}`);

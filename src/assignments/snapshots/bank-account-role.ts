@@ -34,12 +34,14 @@ export const stopRecording = (me: MarkedAccount, channel: number): MarkedAccount
   recording: me.recording.filter((from) => from !== channel),
 });
 
-/** The correct rule: the slide's, except that the first marker also closes its own channel. */
-export const correctRule: MarkerRule = (me, _, from, self) => {
-  if (me.recorded !== null) return stopRecording(me, from);
+/** Follows the slide, except that the first marker also closes its own channel. */
+export function handleFirstMarker(me: MarkedAccount, from: number, self: Self) {
   const [after, markers] = recordState(me, self);
   return [stopRecording(after, from), markers];
-};
+}
+
+export const correctRule: MarkerRule = (me, _, from, self) =>
+  me.recorded === null ? handleFirstMarker(me, from, self) : stopRecording(me, from);
 
 /** Creates an account role. Node 0 starts a snapshot after 1 ms. */
 const createAccount = (onMarker: MarkerRule, balance: number): AnyRole =>

@@ -1,5 +1,5 @@
 import { send } from '../../model/actions.js';
-import { type MarkerRule, recordState, stopRecording } from './bank-account-role.js';
+import { handleFirstMarker, type MarkerRule, recordState, stopRecording } from './bank-account-role.js';
 
 /** Common wrong marker rules. */
 export const MARKER_MUTANTS: readonly { readonly rule: MarkerRule; readonly message: string }[] = [
@@ -24,10 +24,7 @@ export const MARKER_MUTANTS: readonly { readonly rule: MarkerRule; readonly mess
   {
     message:
       'The node records its state again at every marker. It must record it only once, at the first marker. A later marker only stops the recording of its channel.',
-    rule: (me, _, from, self) => {
-      const [after, markers] = recordState(me, self);
-      return [stopRecording(after, from), markers];
-    },
+    rule: (me, _, from, self) => handleFirstMarker(me, from, self),
   },
   {
     message:
@@ -39,20 +36,13 @@ export const MARKER_MUTANTS: readonly { readonly rule: MarkerRule; readonly mess
   },
   {
     message: 'The node ignores a later marker. It must stop recording the channel of this marker.',
-    rule: (me, _, from, self) => {
-      if (me.recorded !== null) return me;
-      const [after, markers] = recordState(me, self);
-      return [stopRecording(after, from), markers];
-    },
+    rule: (me, _, from, self) => (me.recorded !== null ? me : handleFirstMarker(me, from, self)),
   },
   {
     message:
       'At a later marker, the node stops recording all channels. It must stop only the channel of this marker. In the other channels there may still be messages.',
-    rule: (me, _, from, self) => {
-      if (me.recorded !== null) return { ...me, recording: [] };
-      const [after, markers] = recordState(me, self);
-      return [stopRecording(after, from), markers];
-    },
+    rule: (me, _, from, self) =>
+      me.recorded !== null ? { ...me, recording: [] } : handleFirstMarker(me, from, self),
   },
   {
     message:
@@ -66,11 +56,8 @@ export const MARKER_MUTANTS: readonly { readonly rule: MarkerRule; readonly mess
   {
     message:
       'You have swapped the two cases. A node that has not recorded its state must do it now. A node that has recorded it must stop recording the channel.',
-    rule: (me, _, from, self) => {
-      if (me.recorded === null) return stopRecording(me, from);
-      const [after, markers] = recordState(me, self);
-      return [stopRecording(after, from), markers];
-    },
+    rule: (me, _, from, self) =>
+      me.recorded === null ? stopRecording(me, from) : handleFirstMarker(me, from, self),
   },
   { message: 'Your rule does nothing: the state stays as it is.', rule: (me) => me },
 ];

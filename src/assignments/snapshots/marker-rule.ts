@@ -3,11 +3,11 @@ import { type Local, localStep, UNSTARTED } from '../../model/local-step.js';
 import type { System } from '../../model/system.js';
 import type { Value } from '../../model/value.js';
 import {
-  checkIsFunction,
   type Feedback,
   type Finding,
   isNotStarted,
   passes,
+  requireFunction,
   scoreCheck,
 } from '../shared/feedback.js';
 import { correctRule, createBank, type MarkedAccount, type MarkerRule } from './bank-account-role.js';
@@ -23,8 +23,7 @@ const SENDERS = [0, 2];
  */
 export function markerRule(answer: MarkerRule): Feedback {
   return scoreCheck('1.2', 5, () => {
-    const shapeProblem = checkIsFunction(answer, 'myMarkerRule(me, marker, from, self)');
-    if (shapeProblem !== null) return shapeProblem;
+    requireFunction(answer, 'myMarkerRule(me, marker, from, self)');
     const findCorrectHalf = () =>
       HALVES.find((one) => passes(() => findDifference(one.with(answer), correctRule) === null));
     let difference: ReturnType<typeof findDifference>;

@@ -1,9 +1,9 @@
 import {
-  checkIsFunction,
-  describeResult,
   type Feedback,
   ignoreRejection,
+  requireFunction,
   scoreCheck,
+  wrongResult,
 } from '../shared/feedback.js';
 
 /** The side of a cut on which an event happened. */
@@ -15,15 +15,11 @@ export type CutRole = 'orphan' | 'in channel' | 'neither';
 /** 1.3: classifies a message by the sides of a cut on which it was sent and received. Tests all four cases. */
 export function cutRole(answer: (sent: CutSide, received: CutSide) => CutRole): Feedback {
   return scoreCheck('1.3', 3, () => {
-    const shapeProblem = checkIsFunction(answer, "roleOf('before', 'after')");
-    if (shapeProblem !== null) return shapeProblem;
+    requireFunction(answer, "roleOf('before', 'after')");
     const given = CASES.map(({ sent, received }) => ignoreRejection(answer(sent, received)));
     const malformed = given.findIndex((role) => !ROLES.includes(role as CutRole));
     if (malformed >= 0) {
-      return {
-        verdict: 'wrong shape',
-        message: `${formatCase(malformed)} must be 'orphan', 'in channel' or 'neither', but is ${describeResult(given[malformed])}.`,
-      };
+      return wrongResult(formatCase(malformed), "'orphan', 'in channel' or 'neither'", given[malformed]);
     }
     const mismatch = CASES.findIndex(({ role }, i) => role !== given[i]);
     if (mismatch < 0) {

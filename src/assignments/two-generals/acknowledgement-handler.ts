@@ -10,7 +10,7 @@ import {
   resendingGeneral,
 } from '../../protocols/two-generals.js';
 import { formatValue } from '../../util/argument-checks.js';
-import { checkIsFunction, type Feedback, type Finding, scoreCheck } from '../shared/feedback.js';
+import { type Feedback, type Finding, requireFunction, scoreCheck } from '../shared/feedback.js';
 import { checkDecidesAttack, checkDecidesOnce, outcomes, withRun } from './decision-checks.js';
 
 /**
@@ -21,8 +21,7 @@ export function acknowledge(
   answer: NonNullable<NonNullable<Role<General, ResentLetter>['on']>['Propose']>,
 ): Feedback {
   return scoreCheck('4.2', 3, () => {
-    const shapeProblem = checkIsFunction(answer, 'onPropose(me, letter, from)');
-    if (shapeProblem !== null) return shapeProblem;
+    requireFunction(answer, 'onPropose(me, letter, from)');
     const yours: AnyRole = { start: () => ({ arrived: 0 }), on: { Propose: answer } };
     const createSystem = (general: AnyRole, tries: number) =>
       system({ nodes: 2, role: (id) => (id === A ? resendingGeneral(tries, 3) : general), outcomes });
