@@ -400,7 +400,7 @@ describe('a mistake is named', () => {
     ['a date deep in it', made({ esm, state: { a: [{ b: new Date(0) }] } }), 'a[0].b of widget is a Date'],
     ['no number', made({ esm, state: { loss: Number.NaN } }), 'loss of widget is NaN'],
     ['floats as bytes', made({ esm, state: { xs: new Float64Array(2) } }), 'xs of widget is a Float64Array'],
-    ['itself in itself', made({ esm, state: { loop } }), 'nested more than 200 deep'],
+    ['itself in itself', made({ esm, state: { loop } }), 'nested more than 200 levels deep'],
     ["a name of the page's", made({ esm, state: { _esm: '' } }), "cannot have the key '_esm'"],
     ["another name of the page's", made({ esm, state: { layout: 1 } }), "cannot have the key 'layout'"],
     ['an option there is not', made({ esm, state: {}, html: '' }), "widget has no option 'html'"],
