@@ -10,7 +10,7 @@ import type { Seed } from './simulate/random-streams.js';
 export interface RunEvent {
   /** The position in the run, starting at 0. */
   readonly index: number;
-  /** In ms. */
+  /** The simulated time, in ms. */
   readonly time: number;
   readonly node: number;
   readonly kind: NodeEvent['event'];
@@ -39,7 +39,7 @@ export interface RunMessage {
   readonly from: number;
   readonly to: number;
   readonly message: Value;
-  /** In ms. */
+  /** The sending time, in ms. */
   readonly sent: number;
   /** The index of the sending event. Null for a message that `explore` injects on behalf of a Byzantine node. */
   readonly sentBy: number | null;

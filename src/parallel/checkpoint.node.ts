@@ -43,7 +43,7 @@ export class Checkpoint {
   private readonly path: string;
   /** The first line. An existing file keeps its own, because every checksum depends on it. */
   private head: string;
-  /** The version of the library that began the file, if it is not this one. */
+  /** The version of the library that created the file, if it is not this one. */
   private otherVersion: string | undefined;
   /** Whether the first line proves that the protocol's code is unchanged. */
   private isProtocolKnown = true;

@@ -228,6 +228,8 @@ describe.skipIf(process.platform === 'win32')('a queue', () => {
       /^The address of the queue must have the form redis:/,
     );
     await expect(counted({ queue: 'NO_SUCH_NAME' })).rejects.toThrow(/The variable NO_SUCH_NAME is not set/);
-    await expect(counted({ queue: redis.address(), workers: 2 })).rejects.toThrow(/give one of the two/);
+    await expect(counted({ queue: redis.address(), workers: 2 })).rejects.toThrow(
+      /workers and queue cannot be combined/,
+    );
   });
 });

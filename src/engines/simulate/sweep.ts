@@ -15,6 +15,7 @@ export type Build<Outcome extends string = string> = (parameters: any) => System
 /** A parameter grid: one value or a list of values for each parameter. */
 export type Grid = { readonly [name: string]: number | string | readonly (number | string)[] };
 
+/** One point of a sweep: its parameters and its sample. */
 export interface SweepPoint<Outcome extends string = string> {
   /** The value of every grid parameter at this point. */
   readonly parameters: Parameters;
@@ -37,7 +38,7 @@ export interface Sweep<Outcome extends string = string> {
   /** The parameters that vary, in the order of the grid. */
   readonly varied: readonly string[];
   readonly outcomes: readonly Outcome[];
-  /** In the order of the grid; its last parameter varies fastest. */
+  /** The points in grid order, with the last parameter varying fastest. */
   readonly points: readonly SweepPoint<Outcome>[];
   /** The number of trials per point. With `precision`, the largest number that any point needed. */
   readonly trials: number;

@@ -12,7 +12,7 @@ export const queueName = (): string => `jobs-${hashTexts([libraryVersion()]).sli
 
 /** A BullMQ job. It only points to a request: see `payloads.node.ts`. */
 export interface Job {
-  /** Identifies one call of `remoteAt`. */
+  /** Identifies one call of `connectCaller`. */
   readonly run: string;
   /** Identifies a request within the run. */
   readonly id: string;
