@@ -24,8 +24,7 @@ export {
   type WithTraitors,
 } from './byzantine/tolerance-table.js';
 export { traitorProbability } from './byzantine/traitor-probability.js';
-export { commit } from './commit/atomic-commit.js';
-export { lockTimes } from './commit/lock-times.js';
+export { commit, lockTimes } from './commit/atomic-commit.js';
 export { benOr, benOrRounds } from './consensus/ben-or.js';
 export { candidates } from './consensus/candidates.js';
 export { floodSet } from './consensus/flood-set.js';
@@ -43,8 +42,7 @@ export { gossip } from './gossip.js';
 export { type LockedCounterOptions, lockedCounter } from './locked-counter.js';
 export { mutualExclusion } from './mutual-exclusion.js';
 export { duel } from './paxos/leader-duel.js';
-export { paxos, paxosCrash, paxosRound } from './paxos/paxos.js';
-export { paxosCosts } from './paxos/paxos-costs.js';
+export { paxos, paxosCosts, paxosCrash, paxosRound } from './paxos/paxos.js';
 export {
   type ReferenceFaults,
   referencePaxos,

@@ -6,6 +6,7 @@ import {
   type AnyHandler,
   type AnyRole,
   checkRole,
+  mapHandlers,
   normalizeStep,
   type Role,
   type Self,
@@ -53,34 +54,29 @@ export function together<const Parts extends { readonly [name: string]: AnyRole 
     return [states, ...actions];
   };
 
-  const handlersOf = (name: string, kind: 'on' | 'timer' | 'toss') =>
-    new Map(Object.entries(part(name)[kind] ?? {}) as [string, AnyHandler][]);
-
   /** Creates one handler per event, which dispatches to every part that handles it. */
-  const handlers = (kind: 'on' | 'timer' | 'toss', shared: boolean) => {
-    const events = [...new Set(names.flatMap((name) => [...handlersOf(name, kind).keys()]))];
-    return Object.fromEntries(
-      events.map((event) => {
-        const named = names.filter((name) => handlersOf(name, kind).has(event));
-        if (named.length > 1 && !shared) {
-          throw new ArgumentError(
-            `The parts ${named.join(' and ')} both have a ${kind} '${event}'. Rename it in one of them.`,
-          );
-        }
-        const byPart = new Map(named.map((name) => [name, handlersOf(name, kind).get(event) as AnyHandler]));
-        const dispatch = (me: State, ...rest: unknown[]) =>
-          runParts(named, me, (name) => (byPart.get(name) as AnyHandler)(me[name], ...rest));
-        return [event, dispatch];
-      }),
-    );
+  const handlers = (kind: 'on' | 'timer' | 'toss') => {
+    const tables = new Map(names.map((name) => [name, new Map(Object.entries(part(name)[kind] ?? {}))]));
+    const events = Object.fromEntries([...tables.values()].flatMap((table) => [...table]));
+    return mapHandlers(events, (_, event) => {
+      const named = names.filter((name) => tables.get(name)?.has(event));
+      if (named.length > 1 && kind !== 'on') {
+        throw new ArgumentError(
+          `The parts ${named.join(' and ')} both have a ${kind} '${event}'. Rename it in one of them.`,
+        );
+      }
+      const byPart = new Map(named.map((name) => [name, tables.get(name)?.get(event) as AnyHandler]));
+      return (me: State, ...rest: unknown[]) =>
+        runParts(named, me, (name) => (byPart.get(name) as AnyHandler)(me[name], ...rest));
+    });
   };
 
   return {
     ...mergeNeeds(...Object.values(parts)),
     start: (self: Self) => runParts(names, {}, (name) => part(name).start(self)),
-    on: handlers('on', true),
-    timer: handlers('timer', false),
-    toss: handlers('toss', false),
+    on: handlers('on'),
+    timer: handlers('timer'),
+    toss: handlers('toss'),
     stable: (me: State) =>
       Object.fromEntries(names.map((name) => [name, part(name).stable?.(me[name]) ?? null])),
     recover: (kept: State, self: Self) =>

@@ -19,11 +19,6 @@ export function canonicalJson(value: unknown, path: string, depth = 0): string {
   return JSON.stringify(freezeCanonical(value, path, depth));
 }
 
-/** Parses JSON into a frozen, canonical value. */
-export function parseCanonical(text: string): Value {
-  return freezeCanonical(JSON.parse(text), 'the text');
-}
-
 /**
  * Validates a user-supplied value and returns a frozen, canonical copy.
  *

@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { canonicalJson, firstDifference, parseCanonical, type Value } from '../../src/model/value.js';
+import { freezeCanonical } from '../../src/model/freeze-canonical.js';
+import { canonicalJson, firstDifference, type Value } from '../../src/model/value.js';
 
 /** Any value the model allows. */
 const value = fc.letrec<{ value: Value }>((tie) => ({
@@ -42,7 +43,7 @@ describe('values are compared by structure', () => {
   test('the text gives the value back, frozen all the way down', () => {
     fc.assert(
       fc.property(value, (one) => {
-        const back = parseCanonical(canonicalJson(one, ''));
+        const back = freezeCanonical(JSON.parse(canonicalJson(one, '')), '');
         expect(firstDifference(back, one, 'value')).toBeNull();
         const frozen = (inner: unknown): boolean =>
           typeof inner !== 'object' ||

@@ -30,7 +30,7 @@ export function createTraitors<Outcome extends string>(cast: TraitorSetup<Outcom
   const each = (role: (id: number) => AnyRole): Traitors =>
     Object.fromEntries(traitors.map((id) => [id, role(id)]));
   if (traitors.length === 0) return {};
-  if (strategy === 'worst') return findWorstTraitors(build, each(given), outcome).traitors;
+  if (strategy === 'worst') return findWorstTraitors(build, each(given), outcome);
   if (strategy === 'random') {
     // A traitor that ignores messages has fewer states, and is faster to simulate.
     return each((id) =>

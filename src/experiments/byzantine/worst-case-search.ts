@@ -17,14 +17,13 @@ export type Traitors = { readonly [node: number]: AnyRole };
  *
  * @param build builds the system for given traitors. Its only randomness may be the loyal nodes' input tosses.
  * @param loyal the loyal role that each traitor replaces
- * @returns a role for each traitor, and the number of strategies tried
  * @throws ArgumentError if there are too many strategies
  */
 export function findWorstTraitors<Outcome extends string>(
   build: (traitors: Traitors) => System<Outcome>,
   loyal: Traitors,
   outcome: NoInfer<Outcome>,
-): { readonly traitors: Traitors; readonly tried: number } {
+): Traitors {
   const ids = Object.keys(loyal).map(Number);
   const { name, nodes, roles } = build(loyal);
   const listeners = roles.flatMap((_, id) => (ids.includes(id) ? [] : id));
@@ -60,8 +59,5 @@ export function findWorstTraitors<Outcome extends string>(
     fails.set(key, known);
   }
   const [worst] = [...fails.values()].sort((a, b) => b.times - a.times || a.lies - b.lies);
-  return {
-    traitors: each((role, node) => scriptedTraitor(role, worst?.faces.get(node) ?? [], listeners)),
-    tried: fails.size,
-  };
+  return each((role, node) => scriptedTraitor(role, worst?.faces.get(node) ?? [], listeners));
 }

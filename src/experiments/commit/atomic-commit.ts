@@ -1,8 +1,10 @@
+import { type Run, requireRun } from '../../engines/run-record.js';
 import { decisionsIn } from '../../engines/state-space/properties.js';
 import { type Delay, longestDelay } from '../../model/network.js';
 import type { AnyRole } from '../../model/role.js';
 import type { End } from '../../model/system.js';
 import { commitByPaxos } from '../../protocols/commit/commit-by-paxos.js';
+import type { CommitMessage } from '../../protocols/commit/two-phase-commit.js';
 import { COORDINATOR, coordinator, participant } from '../../protocols/commit/two-phase-commit.js';
 import { experiment } from '../define-experiment.js';
 
@@ -74,3 +76,29 @@ export const commit = experiment({
   }),
   exact: ({ crash, protocol }) => ({ atomic: 1, blocked: protocol === 'paxos' ? 0 : crash }),
 });
+
+/**
+ * Measures how long each participant holds its locks in a run: the time in ms from its yes vote to its decision, or
+ * Infinity if it never decides.
+ *
+ * @param run a run of two-phase commit or of commit by Paxos
+ * @returns one time for each participant that voted yes
+ * @throws ArgumentError if the argument is not a run
+ * @example
+ * // The coordinator crashes before it has all votes, 2 ms after its start, and comes back 50 ms later.
+ * const books = system({
+ *   nodes: 3,
+ *   role: (id) => (id === 0 ? coordinator() : participant()),
+ *   faults: { crash: [{ node: 0, afterEvents: 2, recoverAfter: 50 }] },
+ * });
+ * lockTimes(run(books))   // [52, 52]
+ */
+export function lockTimes(run: Run): number[] {
+  const { events, messages } = requireRun('lockTimes', run);
+  return messages
+    .filter(({ message }) => (message as unknown as CommitMessage).type === 'Yes')
+    .map(({ from, sent }) => {
+      const decides = events.find(({ node, decided }) => node === from && decided !== undefined);
+      return (decides?.time ?? Infinity) - sent;
+    });
+}

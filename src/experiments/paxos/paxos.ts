@@ -1,6 +1,8 @@
+import type { Run } from '../../engines/simulate/run.js';
 import { together } from '../../model/compose-roles.js';
 import type { Delay } from '../../model/network.js';
 import type { End } from '../../model/system.js';
+import type { PaxosMessage } from '../../protocols/paxos/paxos.js';
 import { acceptor, leader } from '../../protocols/paxos/paxos.js';
 import { binomialCdf } from '../../stats/stdlib/binomial-cdf.js';
 import { invalidArgument } from '../../util/argument-checks.js';
@@ -133,4 +135,24 @@ export const paxosCrash = experiment({
   exact: ({ nodes, crashed, rounds, loss }) => ({
     success: crashed >= nodes ? 0 : 1 - (1 - quorumProbability(nodes, loss, crashed) ** 2) ** rounds,
   }),
+});
+
+/**
+ * Cost measures of a Paxos run, for `measure`: the number of rounds started, the number of messages sent, and the time
+ * to the first decision in ms.
+ *
+ * @example
+ * const { rounds, messages, time } = measure(paxos({ nodes: 5, loss: 0 }), paxosCosts);
+ * [rounds.mean, messages.mean, time.mean]   // [1, 16, 4]
+ */
+export const paxosCosts = Object.freeze({
+  rounds: ({ messages }: Run): number =>
+    new Set(
+      messages.flatMap(({ message }) => {
+        const { type, round } = message as PaxosMessage;
+        return type === 'Collect' ? [round] : [];
+      }),
+    ).size,
+  messages: ({ messages }: Run): number => messages.length,
+  time: ({ events }: Run): number | null => events.find(({ decided }) => decided !== undefined)?.time ?? null,
 });

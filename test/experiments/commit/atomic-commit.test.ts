@@ -6,8 +6,7 @@ import { sample } from '../../../src/engines/simulate/sample.js';
 import { range, sweep } from '../../../src/engines/simulate/sweep.js';
 import { solve } from '../../../src/engines/solve/solve.js';
 import { consistency, termination } from '../../../src/engines/state-space/properties.js';
-import { commit } from '../../../src/experiments/commit/atomic-commit.js';
-import { lockTimes } from '../../../src/experiments/commit/lock-times.js';
+import { commit, lockTimes } from '../../../src/experiments/commit/atomic-commit.js';
 import { lossCurve } from '../../../src/figures/charts/loss-curve/loss-curve.js';
 import { constant, exponential, pareto, uniform } from '../../../src/model/network.js';
 
