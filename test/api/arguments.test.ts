@@ -595,7 +595,7 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     [() => call.replay(paxosRound(), [{}]), /^Move 1, \{\}, cannot be made: there is no such move\.$/],
     [
       () => call.replay(paxosRound(), [{ move: 'crash', node: 5 }]),
-      /^There is no node 5, but the node ids are 0 to 4\.$/,
+      /^There is no node 5; the nodes are 0 to 4\.$/,
     ],
     [
       () => call.replay(paxosRound(), [{ move: 'timer', node: 0, name: 'wake' }]),

@@ -16,9 +16,9 @@ const some = (holds: (node: RaftNode) => boolean) => (end: End) =>
  *
  * @throws ArgumentError if a parameter is out of range
  * @example
- * const { leader, unsafe } = sample(raft({ loss: 0.5 }), { trials: 1000 }).outcomes;
- * leader.rate > 0.3 && leader.rate < 0.6   // true
- * unsafe.rate                              // 0
+ * const { leader: elected, unsafe } = sample(raft({ loss: 0.5 }), { trials: 1000 }).outcomes;
+ * elected.rate > 0.3 && elected.rate < 0.6   // true
+ * unsafe.rate                                // 0
  */
 export const raft = experiment({
   name: 'raft',
