@@ -3,11 +3,11 @@
  * With many nodes the answer is r s, with r = 1 − e^(−3 (1 − loss) r) and s = 1 − (1 − (1 − loss) s)³: 0.940, 0.871 and 0.662 here.
  *
  * npx --no-install quorumlab sample gossip.ts --trials 2000
- *   0.9423 reached a trial, on average
+ *   0.9423 reached per trial, on average
  * npx --no-install quorumlab sample gossip.ts --trials 2000 --loss 0.2
- *   0.8778 reached a trial, on average
+ *   0.8778 reached per trial, on average
  * npx --no-install quorumlab sample gossip.ts --trials 2000 --loss 0.4
- *   0.6501 reached a trial, on average
+ *   0.6501 reached per trial, on average
  */
 import { type End, role, type Self, send, system, toss } from 'quorumlab';
 

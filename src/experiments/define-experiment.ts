@@ -204,11 +204,7 @@ const PARTS_BY_KIND = {
   delay: [],
 } as const;
 
-/**
- * Validates a {@link ParameterSpec}.
- *
- * @throws ArgumentError for what is no {@link ParameterSpec}
- */
+/** Validates a {@link ParameterSpec}. */
 export function checkSpec(name: string, given: unknown, of: string): void {
   const what = `The parameter '${name}' ${of}`;
   const kind = (given as { kind?: unknown } | null | undefined)?.kind;

@@ -51,8 +51,8 @@ export interface MutualExclusionOptions {
 const compareRequests = (a: ResourceRequest, b: ResourceRequest) => a.time - b.time || a.node - b.node;
 
 /**
- * Creates a node of Lamport's mutual exclusion algorithm. The resource is granted in request order. Each use takes 3 (n
- * − 1) messages: a request, an acknowledgement and a release for every other node.
+ * Creates a node of Lamport's mutual exclusion algorithm. The resource is granted in request order. Each use takes
+ * 3 (n − 1) messages: a request, an acknowledgement and a release for every other node.
  *
  * Source: L. Lamport (1978).
  *

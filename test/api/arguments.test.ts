@@ -619,7 +619,7 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     ],
     [
       () => call.replay(paxosRound(), [{ move: 'lie', from: 0, to: 77, message: { type: 'Last' } }]),
-      /^There is no node 77, but the node ids are 0 to 4\.$/,
+      /^There is no node 77; the nodes are 0 to 4\.$/,
     ],
     [
       () => call.replay(paxosRound(), [{ move: 'lie', from: 0, to: 0, message: { type: 'Last' } }]),

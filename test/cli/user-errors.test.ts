@@ -30,9 +30,9 @@ const mistakes: readonly [what: string, text: string, code: number, said: string
   ],
   [
     'an import of no export',
-    "\nimport { raft } from 'quorumlab';\nexport default raft;",
+    "\nimport { zab } from 'quorumlab';\nexport default zab;",
     1,
-    ":2: The requested module 'quorumlab' does not provide an export named 'raft'",
+    ":2: The requested module 'quorumlab' does not provide an export named 'zab'",
   ],
   [
     'no default export',

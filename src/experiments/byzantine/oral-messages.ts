@@ -38,11 +38,7 @@ const createLoyalRoles = ({ depth, delay = constant(1), order = null }: Plan) =>
   return { given, loyal: (id: number): AnyRole => (id === COMMANDER && order === null ? drawing : given) };
 };
 
-/**
- * Rejects sizes for which OM(m) sends too many orders to simulate.
- *
- * @throws ArgumentError where OM(m) sends more orders than can be simulated
- */
+/** Rejects sizes for which OM(m) sends too many orders to simulate. */
 export function checkOrders(nodes: number, depth: number): void {
   const orders = ordersSent(nodes, depth);
   if (orders <= MAX_ORDERS) return;

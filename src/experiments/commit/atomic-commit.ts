@@ -48,7 +48,7 @@ function rolesOf(protocol: (typeof protocols)[number], delay: Delay): (id: numbe
  */
 export const commit = experiment({
   name: 'commit',
-  about: 'all can commit a transaction, but their coordinator may crash: does anybody wait for ever?',
+  about: 'all can commit a transaction, but their coordinator may crash: does anybody wait forever?',
   slide: 'Consensus Problem',
   parameters: {
     participants: { kind: 'whole', least: 2, most: 50, default: 3, about: 'nodes besides the coordinator' },

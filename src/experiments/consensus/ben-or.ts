@@ -95,11 +95,7 @@ export const benOr = experiment({
       : { rounds: traffic.sent / (2 * (nodes - 1) * (nodes - crashed) * trials) - 1 },
 });
 
-/**
- * Rejects parameters whose runs would be cut off.
- *
- * @throws ArgumentError where runs take so long that they would be cut off
- */
+/** Rejects parameters whose runs would be cut off. */
 function checkLength(nodes: number, crashed: number): void {
   if (crashed > maxTolerated(nodes)) return;
   const rounds = benOrRounds({ nodes, crashed });

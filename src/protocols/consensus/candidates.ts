@@ -103,11 +103,7 @@ const majorityBit = ({ heard, ones }: Votes): Bit => (ones > heard / 2 ? 1 : 0);
 
 const sendVote = (self: Self): Action<Vote>[] => toEveryone(self, { type: 'Vote', bit: readInputBit(self) });
 
-/**
- * Returns the node's input, and throws unless it is a bit.
- *
- * @throws ArgumentError for a node whose input is no bit
- */
+/** Returns the node's input, and throws unless it is a bit. */
 export function readInputBit({ input }: Self): Bit {
   if (input === 0 || input === 1) return input;
   throw invalidArgument(
