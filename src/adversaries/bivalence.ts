@@ -20,7 +20,7 @@ import type { Roles } from './refutation.js';
 
 export interface BivalenceOptions {
   readonly nodes: number;
-  /** Where there is no end of configurations: for how many steps to keep the protocol undecided. Default 1,000. */
+  /** If the state space is infinite, the number of steps for which to keep the protocol undecided. Default: 1,000. */
   readonly steps?: number;
   /**
    * `states`: the state space counts as infinite if one assignment of inputs has more configurations than this. Default: 5,000.
@@ -31,23 +31,23 @@ export interface BivalenceOptions {
 }
 
 /**
- * Defeats any deterministic protocol for consensus in an asynchronous system in which one node may crash (slide "Consensus in
- * Asynchronous Systems"). Inputs are 0 and 1.
+ * Defeats any deterministic consensus protocol for an asynchronous system in which one node may crash (slide
+ * "Consensus in Asynchronous Systems"). Inputs are 0 and 1.
  *
- * Where there are finitely many configurations, it looks at all of them. Then agreement or validity is broken; or there is a node
- * whose silence keeps the others waiting; or a schedule that goes round for ever, with nobody down and nothing put off for ever.
+ * If the state space is finite, it examines every configuration. It then finds a violation of agreement or validity,
+ * a node whose silence blocks the others, or a fair cycle in which some node never decides.
  *
- * Where there is no end of them, as with rounds or terms, it takes the proof's step again and again: from a configuration in which
- * both 0 and 1 can still be decided to another one, such that what was due the longest has happened. (Where the inputs settle what is
- * decided, one node is silent, and its input is what the others wait for.) The verdict `undecided` says for how many steps. It claims
- * nothing beyond them; the theorem does.
+ * If the state space is infinite, as with rounds or terms, it repeats the proof's step: from a bivalent
+ * configuration, in which both 0 and 1 can still be decided, it reaches another one in which the oldest pending event
+ * has happened. If the inputs alone determine the decision, it instead silences a node whose input the others need.
+ * The verdict `undecided` covers the reported number of steps only; the theorem covers the rest.
  *
- * Source: M. J. Fischer, N. A. Lynch and M. S. Paterson, "Impossibility of distributed consensus with one faulty process", Journal of
- * the ACM 32 (1985).
+ * Source: M. J. Fischer, N. A. Lynch and M. S. Paterson, "Impossibility of distributed consensus with one faulty
+ * process", Journal of the ACM 32 (1985).
  *
- * @param protocol a role for all nodes, or a function from a node's number to its role
- * @throws ArgumentError for an option out of range
- * @throws ProtocolError where a handler breaks a rule
+ * @param protocol a role for all nodes, or a function from a node number to its role
+ * @throws ArgumentError for an invalid option
+ * @throws ProtocolError if a handler breaks a rule
  * @example
  * const patient = bivalence(waitForAll, { nodes: 3 });
  * [patient.verdict, patient.condition, patient.crashed]   // ['defeated', 'termination', 0]
@@ -60,70 +60,74 @@ export function bivalence(protocol: Roles, options: BivalenceOptions): Bivalence
   checkOptionNames('limits of bivalence', given.limits ?? {}, ['states']);
   const nodes = checkInteger('nodes of bivalence', options.nodes, 1, 12);
   const steps = checkInteger('steps of bivalence', options.steps ?? 1_000, 1);
-  const most = checkInteger('limits.states', given.limits?.states ?? 5_000, 1);
-  if (nodes === 1) return outsideResult('n ≥ 2', 'There is nobody to agree with.');
-  const systems = inputsOf(nodes).map((inputs) =>
+  const maxStates = checkInteger('limits.states', given.limits?.states ?? 5_000, 1);
+  if (nodes === 1) return outsideResult('n ≥ 2', 'A single node can always decide alone.');
+  const systems = listInputs(nodes).map((inputs) =>
     system({ name: 'protocol', nodes, role: protocol, inputs }),
   );
   const ordered = systems[0]?.roles.find(({ needs }) => needs?.inOrder !== undefined)?.needs?.inOrder;
   if (ordered !== undefined) {
-    return outsideResult('messages may overtake each other', `The protocol needs them in order: ${ordered}.`);
+    return outsideResult(
+      'messages may overtake each other',
+      `The protocol requires FIFO channels: ${ordered}.`,
+    );
   }
   try {
-    return decided(
+    return refute(
       systems.map((one) => new Configurations(one)),
-      most,
+      maxStates,
       steps,
     );
   } catch (error) {
     if (!(error instanceof CoinTossed)) throw error;
     return outsideResult(
       'deterministic',
-      `Node ${error.node} tosses a coin, and nobody can choose how it falls.`,
+      `Node ${error.node} tosses a coin, and the adversary cannot choose the outcome.`,
     );
   }
 }
 
-/** All inputs there are: those that are all the same first, where what is wrong is the simplest. */
-const inputsOf = (nodes: number): number[][] =>
+/** Lists all input assignments. Unanimous ones come first, since they give the simplest counterexamples. */
+const listInputs = (nodes: number): number[][] =>
   Array.from({ length: 2 ** nodes }, (_, bits) =>
     Array.from({ length: nodes }, (_, node) => (bits >> node) & 1),
   ).sort((a, b) => new Set(a).size - new Set(b).size);
 
-function decided(all: readonly Configurations[], most: number, steps: number): Bivalence {
+function refute(all: readonly Configurations[], maxStates: number, steps: number): Bivalence {
   const graphs: ConfigurationGraph[] = [];
   for (const one of all) {
-    const graph = buildConfigurationGraph(one, most);
+    const graph = buildConfigurationGraph(one, maxStates);
     if (graph.violation !== null) return violationResult(one, graph.violation.events, graph.violation);
-    if (!graph.isComplete) return withoutEnd(all, most, steps);
+    if (!graph.isComplete) return refuteUnbounded(all, maxStates, steps);
     graphs.push(graph);
   }
-  // Inputs first with which both decisions are possible.
+  // Try bivalent inputs first.
   const isBivalent = (graph: ConfigurationGraph) => computeValences(graph)[0] === 'both';
   const ordered = graphs.toReversed().sort((a, b) => Number(isBivalent(b)) - Number(isBivalent(a)));
-  // Nobody decides, or at least one node does not; with nobody down, or one node.
+  // Prefer runs in which no node decides, and then runs without a crash.
   const nodes = [...(all[0] as Configurations).system.inputs.keys()];
   for (const waiting of [null, ...nodes]) {
     for (const crashed of [null, ...nodes].filter((one) => one === null || one !== waiting)) {
       for (const graph of ordered) {
-        const endless = findNonTerminatingRun(graph, crashed, waiting);
-        if (endless !== null) return nonTerminationResult(graph, endless);
+        const nonTerminating = findNonTerminatingRun(graph, crashed, waiting);
+        if (nonTerminating !== null) return nonTerminationResult(graph, nonTerminating);
       }
     }
   }
-  throw new Error('a mistake in bivalence: the theorem says that there is such a run');
+  throw new Error(
+    'Internal error in bivalence: it found no failing run, although the theorem guarantees one. Please report this bug.',
+  );
 }
 
-/** There is no end of configurations. */
-function withoutEnd(all: readonly Configurations[], most: number, steps: number): Bivalence {
+function refuteUnbounded(all: readonly Configurations[], maxStates: number, steps: number): Bivalence {
   const mixedFirst = all.toReversed();
-  // Where one node has crashed there may be few: the case of the proof's lemma 2.
+  // With one node crashed the state space may be small, as in lemma 2 of the paper.
   for (const one of mixedFirst) {
     for (const crashed of one.system.inputs.keys()) {
-      const graph = buildConfigurationGraph(one, most / 20, crashed);
+      const graph = buildConfigurationGraph(one, maxStates / 20, crashed);
       if (graph.violation !== null) return violationResult(one, graph.violation.events, graph.violation);
-      const endless = graph.isComplete ? findNonTerminatingRun(graph, crashed, null) : null;
-      if (endless !== null) return { ...nonTerminationResult(graph, endless), valences: null };
+      const nonTerminating = graph.isComplete ? findNonTerminatingRun(graph, crashed, null) : null;
+      if (nonTerminating !== null) return { ...nonTerminationResult(graph, nonTerminating), valences: null };
     }
   }
   let longest: FoundSchedule | null = null;
@@ -139,7 +143,7 @@ function withoutEnd(all: readonly Configurations[], most: number, steps: number)
     }
     if (events.length >= steps) return undecidedResult(longest, steps);
   }
-  const hanging = findSilentSchedule(finders, steps);
-  const isLonger = hanging !== null && hanging.events.length > (longest?.events.length ?? 0);
-  return undecidedResult(isLonger ? hanging : (longest as FoundSchedule), steps);
+  const silentSchedule = findSilentSchedule(finders, steps);
+  const isLonger = silentSchedule !== null && silentSchedule.events.length > (longest?.events.length ?? 0);
+  return undecidedResult(isLonger ? silentSchedule : (longest as FoundSchedule), steps);
 }

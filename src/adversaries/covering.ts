@@ -9,63 +9,67 @@ import type { Violation } from './refutation.js';
 import { createRefutation, type Refutation, type Roles } from './refutation.js';
 
 export interface CoveringOptions {
-  /** n. */
+  /** The number of nodes, n. */
   readonly nodes: number;
-  /** k: how many traitors the protocol should tolerate. */
+  /** The number of traitors that the protocol should tolerate, k. */
   readonly traitors: number;
   /**
-   * What it is for. `consensus`: all loyal nodes decide the same, and where all have the same input, that. `commander`: all
-   * lieutenants obey the same order (IC1), and that of node 0, where it is loyal (IC2). `weak`: as consensus, but the inputs only
-   * count where nobody is a traitor. Default: `consensus`.
+   * The problem that the protocol solves. Default: `consensus`.
+   *
+   * - `consensus`: all loyal nodes decide the same value, and if they all have the same input, they decide it.
+   * - `commander`: all loyal lieutenants obey the same order (IC1), which is node 0's order if it is loyal (IC2).
+   * - `weak`: like consensus, but the inputs matter only if there are no traitors.
    */
   readonly form?: Form;
-  /** After so many events the ring is left as it is. Default: 20,000. */
+  /** The maximum number of events per copy of the system in the ring. Default: 20,000. */
   readonly maxEvents?: number;
 }
 
 /** A node of the ring. */
 export interface CoveredNode {
-  /** The real node that it takes itself for, and in which copy of the system it is. */
+  /** The node of the real system that it acts as. `copy` says which copy of the system it belongs to. */
   readonly id: number;
   readonly copy: number;
   readonly input: 0 | 1;
   readonly decided: unknown;
 }
 
-/** A part of the ring that looks like the real system to the nodes in it. */
+/** An arc of the ring whose nodes cannot distinguish it from the real system. */
 export interface Scenario {
-  /** The loyal nodes, as places of `ring`. All other nodes of the real system are traitors. */
+  /** The loyal nodes, as indexes into `ring`. All other nodes of the real system are traitors. */
   readonly loyal: readonly number[];
-  /** What they break, if they break something. */
+  /** The condition that they violate, or null. */
   readonly broken: Violation | null;
 }
 
-/** What the ring has made of a protocol. */
+/** The result of {@link covering}. */
 export interface Covering extends Refutation {
-  /** All copies of all nodes, in the order of the ring. Empty where no ring was needed. */
+  /** All copies of all nodes, in ring order. Empty if no ring was needed. */
   readonly ring: readonly CoveredNode[];
   readonly scenarios: readonly Scenario[];
-  /** Of the scenarios, the one that `run` shows; null where it shows none. */
+  /** The index of the scenario that `run` shows, or null. */
   readonly shown: number | null;
 }
 
 /**
- * Defeats any synchronous protocol for n ≤ 3k nodes, of which k may be traitors, without signatures (slide "Byzantine Failures").
+ * Defeats any synchronous protocol without signatures for n ≤ 3k nodes, of which k may be traitors (slide "Byzantine
+ * Failures").
  *
- * The proof: wire two copies of the system into one ring, in which every node has its real number and neighbours of the right numbers.
- * It runs, though nobody is a traitor in it. Each two neighbouring thirds of it look like the real system with the last third as
- * traitors, who say to each side what it hears in the ring. That makes three scenarios, and they contradict each other: in one a
- * condition is broken. That one is then run in the real system.
+ * The proof wires two copies of the system into a ring, in which every node has its usual id and one neighbour for
+ * each other id, and runs it without traitors. Any two adjacent groups of nodes see the same as in a real system
+ * whose third group are traitors, who tell each side what it hears in the ring. Three such scenarios contradict each
+ * other, so one violates a condition. That scenario is then run in the real system.
  *
- * Nodes may toss coins, and set timers with random delays: a protocol must *never* go wrong, and the run is one that has a chance to
- * happen. Signatures are outside the theorem: traitors do not forge what a loyal node has not signed with the `sign` of `signingWith`.
+ * Nodes may toss coins and use random timer delays: a protocol must *never* fail, and the run shown has a nonzero
+ * probability. The theorem does not cover signatures, so traitors never forge one made with the `sign` of
+ * `signingWith`.
  *
- * Source: M. J. Fischer, N. A. Lynch and M. Merritt, "Easy impossibility proofs for distributed consensus problems", Distributed
- * Computing 1 (1986). The theorem is of M. Pease, R. Shostak and L. Lamport (1980).
+ * Source: M. J. Fischer, N. A. Lynch and M. Merritt, "Easy impossibility proofs for distributed consensus problems",
+ * Distributed Computing 1 (1986). The theorem is due to M. Pease, R. Shostak and L. Lamport (1980).
  *
- * @param protocol a role for all nodes, or a function from a node's number to its role. Inputs are 0 and 1
- * @throws ArgumentError for an option out of range
- * @throws ProtocolError where a handler breaks a rule
+ * @param protocol a role for all nodes, or a function from a node number to its role. Inputs are 0 and 1
+ * @throws ArgumentError for an invalid option
+ * @throws ProtocolError if a handler breaks a rule
  * @example
  * const { verdict, condition, run: real } = covering(oralGeneral(1, 2), { nodes: 3, traitors: 1, form: 'commander' });
  * [verdict, condition]   // ['defeated', 'IC2']
@@ -87,20 +91,23 @@ export function covering(protocol: Roles, options: CoveringOptions): Covering {
     ...createRefutation({ verdict: 'outside', assumption, why, steps: 0 }),
     ...NO_RING,
   });
-  if (traitors === 0) return outside('k ≥ 1', 'There is no traitor.');
+  if (traitors === 0) return outside('k ≥ 1', 'There are no traitors.');
   if (nodes > 3 * traitors) {
-    return outside('n ≤ 3k', `${nodes} nodes are more than three times ${traitors}: that can be enough.`);
+    return outside(
+      'n ≤ 3k',
+      `With n = ${nodes} and k = ${traitors}, n exceeds 3k, so agreement is possible.`,
+    );
   }
   const least = form === 'consensus' ? 2 : 3;
   if (nodes < least) {
     return outside(`n ≥ ${least}`, `With ${nodes} node${nodes === 1 ? '' : 's'} there is nobody to deceive.`);
   }
 
-  // With coins: what goes wrong while they fall so can go wrong. If it does not end while all show 0, they fall otherwise.
+  // A failure under any one sequence of tosses defeats the protocol. Try the next sequence if it does not terminate.
   return withSigners((signers) => {
     let last: Covering | undefined;
     for (const face of COIN_SEQUENCES) {
-      const { found, tosses } = withCoins({ protocol, nodes, form, maxEvents, face, signers });
+      const { found, tosses } = refuteWithFaces({ protocol, nodes, form, maxEvents, face, signers });
       if (found.verdict !== 'open' || !tosses) return found;
       last ??= found;
     }
@@ -110,43 +117,42 @@ export function covering(protocol: Roles, options: CoveringOptions): Covering {
 
 const NO_RING = { ring: [], scenarios: [], shown: null } as const;
 
-function withCoins(question: Problem): { readonly found: Covering; readonly tosses: boolean } {
-  const { form, maxEvents } = question;
+function refuteWithFaces(problem: Problem): { readonly found: Covering; readonly tosses: boolean } {
+  const { form, maxEvents } = problem;
   let copies = 2;
   if (form === 'weak') {
-    // The ring must be so large that in the middle of each half nobody hears in time that others have another input.
+    // The ring must be so large that the middle of each half decides before it hears of the other input.
     for (const input of [0, 1] as const) {
-      const places = buildRing(question, 1, () => input);
+      const places = buildRing(problem, 1, () => input);
       const ring = runSynchronously(places, maxEvents);
-      const found = defeatedIn(question, places, ring, [[...places.keys()]]);
+      const found = findDefeat(problem, places, ring, [[...places.keys()]]);
       if (found.verdict === 'defeated' || !isOver(ring)) return { found, tosses: ring.tosses };
       copies = Math.max(copies, 2 * Math.ceil((2 * ring.time) / 3 + 1));
     }
   }
-  // The ring runs; scenarios are read off, and contradict each other.
-  const places = buildRing(question, copies);
+  const places = buildRing(problem, copies);
   const ring = runSynchronously(places, maxEvents * copies);
-  return { found: defeatedIn(question, places, ring, listScenarios(places, form)), tosses: ring.tosses };
+  return { found: findDefeat(problem, places, ring, listScenarios(places, form)), tosses: ring.tosses };
 }
 
-/** The scenario in which a condition is broken is run in the real system. */
-function defeatedIn(
-  question: Problem,
+/** Finds a scenario that violates a condition, and runs it in the real system. */
+function findDefeat(
+  problem: Problem,
   places: readonly RingPlace[],
   ring: SynchronousRun,
   parts: readonly (readonly number[])[],
 ): Covering {
-  const { nodes, form, maxEvents } = question;
+  const { nodes, form, maxEvents } = problem;
   const scenarios = parts.map((loyal): Scenario => {
     const ends = loyal.map((at) => ({ ...(places[at] as RingPlace), decisions: decisionsOf(ring, at) }));
     return { loyal, broken: findViolation(form, ends, isOver(ring), nodes - loyal.length) };
   });
-  const about = aroundTheRing(places, ring, scenarios);
+  const about = inRingOrder(places, ring, scenarios);
   const steps = scenarios.length;
   let forges = false;
   for (const [shown, { loyal, broken: isBroken }] of scenarios.entries()) {
     if (isBroken === null) continue;
-    const { real, broken } = verifyScenario(question, { places, ring, loyal });
+    const { real, broken } = verifyScenario(problem, { places, ring, loyal });
     forges ||= real.forges;
     if (broken === null) continue;
     const { witness } = real;
@@ -160,17 +166,17 @@ function defeatedIn(
     ? ({
         verdict: 'outside',
         assumption: 'no signatures',
-        why: 'To deceive them, traitors would have to forge the signatures of loyal nodes.',
+        why: 'The traitors could only succeed by forging the signatures of loyal nodes.',
       } as const)
     : ({
         verdict: 'open',
-        why: `The limit of ${maxEvents} events was reached, and not all nodes had decided.`,
+        why: `The limit of ${maxEvents} events was reached before all nodes had decided.`,
       } as const);
   return { ...createRefutation({ ...rest, steps }), ...about, shown: null };
 }
 
-/** For the reader, the nodes in the order in which they stand in the ring. */
-function aroundTheRing(
+/** Reorders the nodes as they appear around the ring. */
+function inRingOrder(
   places: readonly RingPlace[],
   run: SynchronousRun,
   scenarios: readonly Scenario[],

@@ -8,9 +8,9 @@ import { resolveAliases } from '../util/option-aliases.js';
 import { lossPatterns } from './loss-patterns.js';
 
 export interface DefeatOptions {
-  /** How many runs to try at most. Default 100,000. */
+  /** The maximum number of runs to try. Default: 100,000. */
   readonly maxRuns?: number | undefined;
-  /** A run with more events than this is cut off, and judged by the state that it had reached. Default 100,000. */
+  /** A run is cut off after this many events, and judged by the state that it reached. Default: 100,000. */
   readonly maxEvents?: number | undefined;
   /** `states`: the same limit as `maxRuns`, since each state of this search is one set of lost messages, and takes one run. */
   readonly limits?: { readonly states?: number | undefined } | undefined;
@@ -20,37 +20,35 @@ export interface DefeatOptions {
   readonly mostEvents?: number | undefined;
 }
 
-/** The present names of renamed options. */
-const OLD_NAMES = { mostRuns: 'maxRuns', mostEvents: 'maxEvents' } as const;
+const ALIASES = { mostRuns: 'maxRuns', mostEvents: 'maxEvents' } as const;
 
-/** What an adversary that chooses the lost messages could do. */
+/** The result of {@link defeat}. */
 export interface Defeat<Outcome extends string = string> {
-  /** The run that shows it; null where none was found. */
+  /** A run that reaches the goal, or null if none was found. */
   readonly run: Run<Outcome> | null;
-  /** The numbers of the messages it loses, in the order of sending. */
+  /** The numbers of the lost messages, counted from 1 in sending order. */
   readonly lost: readonly number[];
-  /** How many runs were tried. */
+  /** The number of runs tried. */
   readonly tried: number;
   /**
-   * Whether the search came to its end: a run was found, or every way to lose messages was tried and no
-   * run cut off. Then `run: null` means that there is none.
+   * Whether the search is conclusive: it found a run, or it tried every set of losses and no run was cut off. In that
+   * case, `run: null` means that no such run exists.
    */
   readonly complete: boolean;
 }
 
 /**
- * Lets an adversary choose which messages are lost, and looks for the fewest losses that bring about
- * what it wants: an outcome by its name, or anything that can be seen of a run. Losses are tried in
- * order of their number, so a run that is found is one with the fewest there are, and the earliest of those.
+ * Searches for the fewest message losses that make a system reach `goal`. Among the smallest sets of losses, it
+ * returns the earliest.
  *
- * A run must depend on the losses alone: so the system must have neither random delays (of messages or of timers), nor
- * duplication, nor random crashes, nor tosses. Its loss rate does not matter.
+ * A run must depend on the losses alone, so the system must have no random delays (of messages or timers),
+ * duplication, random crashes or tosses. Its loss rate is ignored.
  *
- * Source: the argument of the slide "Is it Difficult?": whatever the plan, lose the message that matters.
+ * Source: the argument on the slide "Is it Difficult?": whatever the plan, lose the message that matters.
  *
- * @param goal an outcome's name, or a function from a run to true or false
- * @returns the run, the numbers of the messages it loses (from 1), and how many runs were tried
- * @throws ArgumentError where the system has no such outcome, or leaves something else to chance
+ * @param goal the name of an outcome, or a predicate on runs
+ * @returns the run, the numbers of its lost messages, and the number of runs tried
+ * @throws ArgumentError if the system has no such outcome, or has another source of randomness
  * @example
  * defeat(twoGenerals({ messages: 8 }), 'alone').lost   // [8]: exactly the last
  * const stuck = defeat(paxosRound({ nodes: 5 }), (run) => !run.outcomes.success);
@@ -62,7 +60,7 @@ export function defeat<Outcome extends string>(
   options: DefeatOptions = {},
 ): Defeat<Outcome> {
   checkSystem('defeat', system);
-  const given = resolveAliases('defeat', options, OLD_NAMES);
+  const given = resolveAliases('defeat', options, ALIASES);
   checkOptionNames('defeat', given, ['maxRuns', 'maxEvents', 'limits']);
   checkOptionNames('limits of defeat', given.limits ?? {}, ['states']);
   const states = given.limits?.states;
@@ -73,26 +71,26 @@ export function defeat<Outcome extends string>(
   );
   if (states !== undefined && states !== maxRuns) {
     throw new ArgumentError(
-      'defeat was given different values for maxRuns and limits.states, which set the same limit. Give only one of them.',
+      'defeat was given different values for `maxRuns` and `limits.states`, which set the same limit. Give only one of them.',
     );
   }
   const { maxEvents } = resolveRunLimits(system, given);
-  const reached = reachedBy(system, goal);
+  const reached = createGoalTest(system, goal);
   if (system.network.delay.law !== 'constant' || system.network.duplication > 0) {
     throw new ArgumentError(
-      'defeat chooses the losses and nothing else: it needs constant delays and no duplication.',
+      'defeat needs runs that depend only on message losses. Give the network a constant delay, and set its `duplication` to 0.',
     );
   }
 
   if (system.faults.crash.some(({ chance = 1 }) => chance > 0 && chance < 1)) {
     throw new ArgumentError(
-      'defeat chooses the losses and nothing else: a crash may not have a chance; it happens, or it does not.',
+      'defeat needs runs that depend only on message losses, but a crash is random. Remove its `chance`, or set it to 0 or 1.',
     );
   }
 
   const runs = createRunner(system, maxEvents, {
     randomTimer: (node, name, delay) =>
-      refuseRandomTimer('defeat chooses the losses and nothing else', node, name, delay),
+      refuseRandomTimer('defeat needs runs that depend only on message losses', node, name, delay),
   });
   const patterns = lossPatterns((lose) => runs({ lose }), maxRuns);
   let tried = 0;
@@ -103,14 +101,16 @@ export function defeat<Outcome extends string>(
     const { lost, run } = next.value;
     tried++;
     if (run.events.some((event) => event.kind === 'toss')) {
-      throw new ArgumentError('defeat chooses the losses and nothing else: the protocol may not toss.');
+      throw new ArgumentError(
+        'defeat needs runs that depend only on message losses, but the protocol tosses a coin. Use explore, which tries every outcome of a toss.',
+      );
     }
     if (reached(run)) return { run, lost, tried, complete: true };
     cutOff ||= !run.finished;
   }
 }
 
-function reachedBy<Outcome extends string>(
+function createGoalTest<Outcome extends string>(
   system: System<Outcome>,
   goal: Outcome | ((run: Run<Outcome>) => boolean),
 ): (run: Run<Outcome>) => boolean {
@@ -119,7 +119,7 @@ function reachedBy<Outcome extends string>(
       const answer: unknown = goal(one);
       if (typeof answer === 'boolean') return answer;
       throw new ArgumentError(
-        `The goal of defeat must answer true or false for a run, but answered ${formatValue(answer)}.`,
+        `The goal of defeat must return true or false, but returned ${formatValue(answer)}.`,
       );
     };
   }
@@ -127,6 +127,6 @@ function reachedBy<Outcome extends string>(
     return ({ outcomes }) => outcomes[goal];
   const names = Object.keys(system.outcomes).join(', ') || 'none';
   throw new ArgumentError(
-    `The goal of defeat is an outcome's name or a function of a run, but is ${formatValue(goal)}; ${system.name} has the outcomes ${names}.`,
+    `The goal of defeat must be the name of an outcome or a function of a run, but is ${formatValue(goal)}. The outcomes of ${system.name} are: ${names}.`,
   );
 }

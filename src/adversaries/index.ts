@@ -1,5 +1,5 @@
 /**
- * Impossibility arguments that run: given a protocol, the execution that breaks it.
+ * Executable impossibility proofs: each takes a protocol and constructs an execution that breaks it.
  *
  * @packageDocumentation
  */

@@ -9,60 +9,59 @@ import type { Violation } from './refutation.js';
 import { createRefutation, type Refutation, type Roles, type Witness } from './refutation.js';
 
 export interface LastMessageOptions {
-  /** What a general decides who attacks. Default `'attack'`. */
+  /** The decision that means attacking. Default: `'attack'`. */
   readonly attack?: unknown;
   /**
-   * Who has not attacked by then, in ms, does not attack: for plans that could go on for ever. Default: ten times as long as it
-   * takes where nothing is lost, and 100 ms more; or less, where so many events would not fit into `maxEvents`.
+   * The time in ms by which a general must attack, for plans that may run for ever. Default: ten times the duration
+   * of the lossless run plus 100 ms, or less if that would exceed `maxEvents`.
    */
   readonly deadline?: number;
-  /** After so many events a run is cut off. Default 10,000. */
+  /** The maximum number of events per run. Default: 10,000. */
   readonly maxEvents?: number;
 }
 
-/** A run of the chain. */
+/** One run in the chain of indistinguishable runs. */
 export interface Link {
-  /** Who wants to attack: 1, or 0. */
+  /** Each general's input: 1 if it wants to attack, and otherwise 0. */
   readonly inputs: readonly [number, number];
-  /** So many messages arrive, the first ones; all later ones are lost. */
+  /** The number of messages that arrive. All later ones are lost. */
   readonly arrive: number;
-  /** The general who cannot tell this run from the one before; null for the first. */
+  /** The general that cannot distinguish this run from the previous one; null for the first run. */
   readonly same: number | null;
   readonly attacks: readonly [boolean, boolean];
   readonly run: Run;
 }
 
-/** What the chain has made of a plan. */
+/** The result of {@link lastMessage}. */
 export interface LastMessage extends Refutation {
-  /** From the run in which all arrives to the one that breaks the plan. */
+  /** The runs, from the lossless one to the one that breaks the plan. */
   readonly chain: readonly Link[];
 }
 
-/** What chance does in a chain: what every coin shows, and the seed of random timers. */
+/** The outcome of every toss in a chain, and the seed of its random timers. */
 type Chance = 0 | 1;
 
-/** All runs of a chain together have at most so many times the events that one may have. */
+/** A whole chain may have this many times `maxEvents` events. */
 const RUNS_OF_FULL_LENGTH = 100;
 
 /**
- * Defeats any plan of two generals whose messengers may be caught (slide "Is it Difficult?"): it constructs the run in which one
- * attacks alone, or both attack though neither wants to.
+ * Defeats any plan for two generals whose messages may be lost (slide "Is it Difficult?"). It constructs a run in
+ * which one attacks alone, or both attack although neither wants to.
  *
- * The proof: take the run in which nothing is lost and both attack. Lose the last message that arrives, and everything after it,
- * so that nobody can warn anybody. Whoever sent it sees the same as before, and so attacks. If the other one does not, that is the
- * run. Else go on with the message before it, until nothing arrives at all, and both still attack; then neither can know what the
- * other one wants.
+ * The proof starts from the lossless run, in which both attack, and loses the last delivered message and all later
+ * ones. Its sender sees no difference, so it still attacks. If the receiver does not, the plan is defeated. Otherwise
+ * the step repeats until no message arrives and both still attack, although neither can know what the other wants.
  *
- * Generals may toss coins, and set timers with random delays: a plan must *never* go wrong, and the run is one that has a chance to
- * happen.
+ * Generals may toss coins and use random timer delays: a plan must *never* fail, and the run shown has a nonzero
+ * probability.
  *
- * Source: J. N. Gray, "Notes on data base operating systems" (1978); as a theorem with this proof, N. A. Lynch, "Distributed
- * Algorithms" (1996), section 5.1.
+ * Source: J. N. Gray, "Notes on data base operating systems" (1978); as a theorem with this proof, N. A. Lynch,
+ * "Distributed Algorithms" (1996), section 5.1.
  *
- * @param plan a role for both, or a function from 0 and 1 to each one's. The input of a general is 1 where it wants to attack,
- *   and else 0
- * @throws ArgumentError for an option out of range
- * @throws ProtocolError where a handler breaks a rule
+ * @param plan a role for both generals, or a function from a node number (0 or 1) to its role. A general's input is 1
+ *   if it wants to attack, and otherwise 0
+ * @throws ArgumentError for an invalid option
+ * @throws ProtocolError if a handler breaks a rule
  * @example
  * const { verdict, condition, chain } = lastMessage(general(3));
  * [verdict, condition]                  // ['defeated', 'agreement']
@@ -75,19 +74,18 @@ export function lastMessage(plan: Roles, options: LastMessageOptions = {}): Last
   if (deadline !== undefined) checkNumber('deadline', deadline, 0);
   checkInteger('maxEvents', maxEvents, 1);
   const given = { attack: checkPlainValue('attack', attack), deadline, maxEvents };
-  const found = chainOf(plan, given, 0);
-  // A plan that attacks only if chance has it so is defeated where it does.
-  if (isTold(found) || !hasChance(found)) return found;
-  const other = chainOf(plan, given, 1);
-  return isTold(other) ? other : found;
+  const found = buildChain(plan, given, 0);
+  // A randomized plan may attack only on the other outcome, so try that too.
+  if (isConclusive(found) || !hasChance(found)) return found;
+  const other = buildChain(plan, given, 1);
+  return isConclusive(other) ? other : found;
 }
 
-/** Whether all that is wrong with a plan is that it never attacks. */
+/** Tests whether a plan's only flaw is that it never attacks. */
 export const neverAttacks = ({ condition, chain }: LastMessage): boolean =>
   condition === 'validity' && chain.length === 1;
 
-/** Whether there is more to say than that, or that a limit was reached. */
-const isTold = (found: LastMessage): boolean => found.verdict === 'defeated' && !neverAttacks(found);
+const isConclusive = (found: LastMessage): boolean => found.verdict === 'defeated' && !neverAttacks(found);
 
 function hasChance({ witness }: LastMessage): boolean {
   if (witness === null || !('options' in witness)) return false;
@@ -95,13 +93,13 @@ function hasChance({ witness }: LastMessage): boolean {
   return faces.length + timers.length > 0;
 }
 
-interface Given {
+interface ChainOptions {
   readonly attack: Value;
   readonly deadline: number | undefined;
   readonly maxEvents: number;
 }
 
-function chainOf(plan: Roles, { attack, deadline, maxEvents }: Given, chance: Chance): LastMessage {
+function buildChain(plan: Roles, { attack, deadline, maxEvents }: ChainOptions, chance: Chance): LastMessage {
   const faces = Array<number>(maxEvents).fill(chance);
   let delayOf = createPairedDelays(chance);
   let timers: number[] = [];
@@ -134,24 +132,24 @@ function chainOf(plan: Roles, { attack, deadline, maxEvents }: Given, chance: Ch
     attackOf(run, 1) !== undefined,
   ];
 
-  // How long does it take where nothing is lost?
-  const whole = runWith(pairWith([1, 1], deadline ?? Infinity), []);
-  const attacks = [0, 1].map((node) => attackOf(whole, node));
+  // Time the lossless run.
+  const lossless = runWith(pairWith([1, 1], deadline ?? Infinity), []);
+  const attacks = [0, 1].map((node) => attackOf(lossless, node));
   const last = attacks.every((event) => event !== undefined)
     ? attacks.reduce((a, b) => (a.index > b.index ? a : b))
     : undefined;
-  // Where it would go on for ever, or says more and more, the deadline is one that can be reached.
-  const reached = whole.finished ? Infinity : (whole.events.at(-1)?.time ?? 0) / 2;
-  const takes = last?.time ?? 0;
-  const until = deadline ?? Math.max(takes, Math.min(last ? 10 * takes + 100 : Infinity, reached));
+  // If the run does not end, choose a deadline that fits in the event limit.
+  const reached = lossless.finished ? Infinity : (lossless.events.at(-1)?.time ?? 0) / 2;
+  const duration = last?.time ?? 0;
+  const until = deadline ?? Math.max(duration, Math.min(last ? 10 * duration + 100 : Infinity, reached));
 
-  /** The run in which the first messages arrive, and no later one. */
-  const losing = (arrive: number, inputs: Link['inputs']): { run: Run; witness: Witness } => {
+  /** Runs the plan with only the first `arrive` messages delivered. */
+  const runWithFirst = (arrive: number, inputs: Link['inputs']): { run: Run; witness: Witness } => {
     const pair = pairWith(inputs, until);
-    for (let most = 64; ; most *= 4) {
-      const lose = Array.from({ length: most }, (_, i) => arrive + i + 1);
+    for (let count = 64; ; count *= 4) {
+      const lose = Array.from({ length: count }, (_, i) => arrive + i + 1);
       const run = runWith(pair, lose);
-      if (run.messages.length > arrive + most) continue;
+      if (run.messages.length > arrive + count) continue;
       const options = {
         lose: lose.filter((number) => number <= run.messages.length),
         faces: run.events.flatMap(({ face }) => face ?? []),
@@ -170,9 +168,9 @@ function chainOf(plan: Roles, { attack, deadline, maxEvents }: Given, chance: Ch
     chain,
   });
 
-  /** Adds a run to the chain; the answer, where it ends there. */
+  /** Adds a run to the chain. Returns the result if the chain ends there. */
   const next = (arrive: number, inputs: Link['inputs'], same: number | null): LastMessage | null => {
-    const { run, witness } = losing(arrive, inputs);
+    const { run, witness } = runWithFirst(arrive, inputs);
     const before = chain.at(-1);
     if (before && same !== null) checkSameView(before.run, run, same);
     chain.push({ inputs, arrive, same, attacks: attacksIn(run), run });
@@ -181,47 +179,54 @@ function chainOf(plan: Roles, { attack, deadline, maxEvents }: Given, chance: Ch
       const limit = run.finished ? `${RUNS_OF_FULL_LENGTH} runs of ${maxEvents}` : `${maxEvents}`;
       return answer({ verdict: 'open', why: `The limit of ${limit} events was reached.`, witness });
     }
-    const broken = brokenBy(run, attack, inputs);
-    return broken === null ? null : answer({ verdict: 'defeated', ...broken, witness });
+    const violation = findViolation(run, attack, inputs);
+    return violation === null ? null : answer({ verdict: 'defeated', ...violation, witness });
   };
 
-  // Of a plan without an end only that part counts in which both have come to attack.
+  // If the plan never ends, only the messages up to the second attack matter.
   const isNeeded = (index: number | null) =>
-    whole.finished || last === undefined || (index !== null && index <= last.index);
-  const arriving = whole.messages.filter(({ receivedBy }) => isNeeded(receivedBy)).length;
+    lossless.finished || last === undefined || (index !== null && index <= last.index);
+  const arriving = lossless.messages.filter(({ receivedBy }) => isNeeded(receivedBy)).length;
   let end = next(arriving, [1, 1], null);
   for (let left = arriving; end === null && left > 0; left--) {
     const sender = chain.at(-1)?.run.messages[left - 1]?.from as number;
     end = next(left - 1, [1, 1], sender);
   }
-  // Nothing arrives, and both attack. So neither can know that the other one does not want to.
+  // Nothing arrives and both attack, so neither can notice if the other's input changes.
   end ??= next(0, [1, 0], 0);
   end ??= next(0, [0, 0], 1);
-  if (end === null) throw new Error('unreachable: both attack, or one, or none');
+  if (end === null)
+    throw new Error(
+      'Internal error in lastMessage: the chain ended without a violation. Please report this bug.',
+    );
   return end;
 }
 
-/** On this the proof rests, so it is looked at each time. */
+/** Checks the indistinguishability on which the proof depends. */
 function checkSameView(before: Run, now: Run, node: number): void {
   const [one, other] = [viewOf(before, node), viewOf(now, node)];
-  // Where a run was cut off, the other one may go on.
+  // If one run was cut off, the other may be longer.
   const length = before.finished && now.finished ? Infinity : Math.min(one.length, other.length);
   if (deepEqual(one.slice(0, length), other.slice(0, length))) return;
-  throw new Error(`a mistake in lastMessage: node ${node} can tell two neighbouring runs apart`);
+  throw new Error(
+    `Internal error in lastMessage: node ${node} can distinguish two adjacent runs. Please report this bug.`,
+  );
 }
 
-/** What is wrong in a run, if something is: evaluated at its end. */
-function brokenBy(
+/** Evaluates agreement and validity at the end of a run. */
+function findViolation(
   { end, messages, stoppedAt }: Run,
   attack: Value,
   [a, b]: Link['inputs'],
 ): Violation | null {
   const by = stoppedAt === undefined ? '' : ` by ${Number(stoppedAt.toFixed(3))} ms`;
   const lost = messages.some((message) => message.lost) ? '' : 'Nothing is lost, and ';
-  const fickle = end.nodes.findIndex(({ decisions }) => decisions.length > 1);
-  if (fickle >= 0) {
-    const decisions = end.nodes[fickle]?.decisions.map((value) => JSON.stringify(value)).join(' and then ');
-    return { condition: 'agreement', why: `General ${fickle} decides ${decisions}.` };
+  const decidedTwice = end.nodes.findIndex(({ decisions }) => decisions.length > 1);
+  if (decidedTwice >= 0) {
+    const decisions = end.nodes[decidedTwice]?.decisions
+      .map((value) => JSON.stringify(value))
+      .join(' and then ');
+    return { condition: 'agreement', why: `General ${decidedTwice} decides ${decisions}.` };
   }
   const attacks = end.nodes.map(({ decided }) => deepEqual(decided, attack));
   if (attacks[0] !== attacks[1]) {

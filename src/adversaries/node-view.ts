@@ -1,15 +1,15 @@
 import type { Run } from '../engines/simulate/run.js';
 import type { Value } from '../model/value.js';
 
-/** Something that a node has seen. */
+/** An event as its node observes it. */
 export interface Observation {
   readonly time: number;
   readonly what: readonly Value[];
 }
 
 /**
- * All that a node has seen, in order. What it does is a function of this, so where a node sees the same in two runs, it does the
- * same in both: the step on which every one of these proofs rests.
+ * Returns everything that a node observed, in order. Its behaviour is a function of this view, so it acts the same in
+ * two runs with the same view. All three proofs rely on that.
  */
 export const viewOf = ({ events }: Run, node: number): readonly Observation[] =>
   events

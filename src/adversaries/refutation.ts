@@ -7,58 +7,58 @@ import type { System } from '../model/system.js';
 import { formatValue } from '../util/argument-checks.js';
 import { ArgumentError } from '../util/errors.js';
 
-/** A protocol: the one role that all nodes have, or which role each node has. */
+/** A protocol: one role for all nodes, or a function from a node number to its role. */
 export type Roles = AnyRole | ((node: number) => AnyRole);
 
-/** What a protocol for agreement promises. IC1 and IC2 are those of a commander and its lieutenants. */
+/** A correctness condition for agreement. IC1 and IC2 are the conditions for a commander and its lieutenants. */
 export type Condition = 'agreement' | 'validity' | 'termination' | 'IC1' | 'IC2';
 
-/** How to run a system once more: by `run` with these options, or by `replay` along these moves. */
+/** A recipe for reproducing a run: `options` for `run`, or `moves` for `replay`. */
 export type Witness =
   | { readonly system: System; readonly options: RunOptions }
   | {
       readonly system: System;
       readonly moves: readonly Move[];
-      /** When each move happens, in ms. Default: 0, 1, 2, … */
+      /** The time of each move, in ms. Default: 0, 1, 2, … */
       readonly times?: readonly number[];
       readonly faults?: ExploreFaults;
     };
 
-/** What the proof of an impossibility has made of a protocol. */
+/** The result of applying an impossibility proof to a protocol. */
 export interface Refutation {
   /**
-   * - `defeated`: `run` breaks `condition`.
-   * - `undecided`: `run` keeps the protocol undecided for as many steps as were asked for, and could go on.
-   * - `outside`: the theorem says nothing of this protocol, since it does not meet `assumption`.
-   * - `open`: a limit was reached before the proof had come to its end; `why` names it.
+   * - `defeated`: `run` violates `condition`.
+   * - `undecided`: `run` keeps the protocol undecided for the requested number of steps, and could continue.
+   * - `outside`: the theorem does not apply, because the protocol does not meet `assumption`.
+   * - `open`: a limit was reached before the proof finished; `why` names it.
    */
   readonly verdict: 'defeated' | 'undecided' | 'outside' | 'open';
-  /** Null unless `defeated`. */
+  /** The violated condition; null unless `defeated`. */
   readonly condition: Condition | null;
-  /** Null unless `outside`. */
+  /** The unmet assumption; null unless `outside`. */
   readonly assumption: string | null;
-  /** How many steps the argument has taken: runs of a chain, steps of a schedule, scenarios of a ring. */
+  /** The length of the argument: runs in a chain, steps in a schedule, or scenarios in a ring. */
   readonly steps: number;
-  /** The same as a sentence or two, with the nodes and what they decide. */
+  /** An explanation in a sentence or two. */
   readonly why: string;
-  /** Null where there is none to show. */
+  /** The run that demonstrates the verdict, or null. */
   readonly run: Run | null;
-  /** From this {@link rerun} makes `run` again. */
+  /** The argument with which {@link rerun} reproduces `run`. */
   readonly witness: Witness | null;
 }
 
 /** A violated condition, with its explanation. */
 export type Violation = Pick<Refutation, 'condition' | 'why'>;
 
-/** An answer of which only some parts have something to say. */
+/** Creates a refutation whose other fields are null. */
 export const createRefutation = (
   parts: Pick<Refutation, 'verdict' | 'steps' | 'why'> & Partial<Refutation>,
 ): Refutation => ({ condition: null, assumption: null, run: null, witness: null, ...parts });
 
 /**
- * Makes the run of a refutation again, from nothing but the system and what happens to it.
+ * Reproduces the run of a refutation from its witness.
  *
- * @throws ArgumentError for what is no witness
+ * @throws ArgumentError if the argument is not a witness
  * @example
  * const { witness } = lastMessage(general(3));
  * rerun(witness!).end.nodes.map(({ decided }) => decided)   // ['attack', undefined]
@@ -66,7 +66,7 @@ export const createRefutation = (
 export function rerun(witness: Witness): Run {
   if (typeof witness !== 'object' || witness === null || !('system' in witness)) {
     throw new ArgumentError(
-      `rerun takes the witness of a refutation, such as lastMessage(plan).witness, but was given ${formatValue(witness)}.`,
+      `rerun needs the witness of a refutation, such as lastMessage(plan).witness, but was given ${formatValue(witness)}.`,
     );
   }
   if ('options' in witness) return run(witness.system, witness.options);

@@ -54,7 +54,7 @@ export function* searchForHint(
   const closure = isReduced ? computeClosure(system, game.rules) : '';
   const behaviour = typeof closure === 'string' ? new Behaviour(system) : closure.behaviour;
   const isDead = typeof closure === 'string' ? undefined : findDeadEvents(closure).isDead;
-  // Numbered first, so that the player's own messages come first in a hint.
+  // Event numbers decide which of several shortest paths is found, and Byzantine messages get theirs first.
   listByzantineMessages(behaviour, rules);
   const space = new StateSpace(behaviour, isReduced ? { ...rules, lose: 0 } : rules, {
     order: 'sorted',

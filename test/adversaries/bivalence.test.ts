@@ -130,6 +130,6 @@ test('limits.states bounds the graph, and maxConfigurations is its alias', () =>
   expect(() => search({ maxConfigurations: 2, limits: { states: 3 } })).toThrow(
     /both limits.states and maxConfigurations/,
   );
-  expect(() => search({ limits: { states: 0 } })).toThrow(/^limits.states must be/);
+  expect(() => search({ limits: { states: 0 } })).toThrow(/^`limits.states` must be/);
   expect(() => search({ limits: { depth: 1 } })).toThrow(/no option 'depth'/);
 });

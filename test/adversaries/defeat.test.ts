@@ -143,7 +143,7 @@ describe('refused, with what is allowed:', () => {
     ['an exponential delay', { delay: exponential(1) }],
     ['duplication', { duplication: 0.1 }],
   ])('%s', (_, network) => {
-    expect(() => defeat(over(network), 'got')).toThrow(/needs constant delays and no duplication/);
+    expect(() => defeat(over(network), 'got')).toThrow(/constant delay, and set its `duplication` to 0/);
   });
 
   test('a crash that may happen or not; one that is sure is none of chance', () => {
@@ -154,7 +154,7 @@ describe('refused, with what is allowed:', () => {
         faults: { crash: [{ node: 1, at: 3, chance }] },
         outcomes: { got: ({ nodes }) => nodes[1]?.decided === 'got' },
       });
-    expect(() => defeat(crashing(0.5), 'got')).toThrow(/a crash may not have a chance/);
+    expect(() => defeat(crashing(0.5), 'got')).toThrow(/a crash is random. Remove its `chance`/);
     expect(defeat(crashing(1), 'got').lost).toEqual([]);
     expect(defeat(crashing(0), 'got').lost).toEqual([]);
   });
@@ -164,22 +164,24 @@ describe('refused, with what is allowed:', () => {
       start: () => [{}, toss('coin', 2)],
       toss: { coin: () => ({}) },
     });
-    expect(() => defeat(system({ nodes: 1, role: gambler }), () => false)).toThrow(/may not toss/);
+    expect(() => defeat(system({ nodes: 1, role: gambler }), () => false)).toThrow(
+      /the protocol tosses a coin/,
+    );
   });
 
   test('an outcome that the system has not', () => {
     expect(() => defeat(twoGenerals(), 'success' as never)).toThrow(
-      /is 'success'; two-generals has the outcomes both, alone, neither/,
+      /is 'success'. The outcomes of two-generals are: both, alone, neither/,
     );
     expect(() => defeat(twoGenerals(), 'toString' as never)).toThrow(/both, alone, neither/);
     expect(() => defeat(twoGenerals(), undefined as never)).toThrow(
-      /an outcome's name or a function of a run/,
+      /the name of an outcome or a function of a run/,
     );
   });
 
   test('a goal that answers neither true nor false', () => {
     expect(() => defeat(twoGenerals(), (() => undefined) as never)).toThrow(
-      /must answer true or false for a run, but answered undefined/,
+      /must return true or false, but returned undefined/,
     );
   });
 
@@ -201,9 +203,9 @@ describe('refused, with what is allowed:', () => {
     expect(search({ limits: { states: 2 } })).toMatchObject({ tried: 2, complete: false });
     expect(search({ limits: { states: 2 }, maxRuns: 2 }).tried).toBe(2);
     expect(() => search({ limits: { states: 2 }, mostRuns: 3 })).toThrow(
-      /different values for maxRuns and limits.states/,
+      /different values for `maxRuns` and `limits.states`/,
     );
-    expect(() => search({ limits: { states: 0 } })).toThrow(/^limits.states must be/);
+    expect(() => search({ limits: { states: 0 } })).toThrow(/^`limits.states` must be/);
     expect(() => search({ limits: { depth: 1 } })).toThrow(/no option 'depth'/);
   });
 

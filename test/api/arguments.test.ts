@@ -201,8 +201,8 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     [() => call.covering(library.ownBit, { nodes: 3 }), /^`traitors` of covering .*undefined/],
   ],
   rerun: [
-    [() => call.rerun(), /^rerun takes the witness of a refutation, .*undefined/],
-    [() => call.rerun({ moves: [] }), /^rerun takes the witness of a refutation, .*an object/],
+    [() => call.rerun(), /^rerun needs the witness of a refutation, .*undefined/],
+    [() => call.rerun({ moves: [] }), /^rerun needs the witness of a refutation, .*an object/],
   ],
   promising: 'a constant',
   chainOfRuns: [
@@ -473,11 +473,11 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     ],
     [
       () => explored({ properties: [() => true] }),
-      /^properties\[0\] must be made by always, sometimes or eventually, or be one such as consistency, but is a function\.$/,
+      /^`properties\[0\]` must be created by always\(\), sometimes\(\) or eventually\(\), or be a built-in property such as consistency, but is a function\.$/,
     ],
     [
       () => explored({ properties: [library.validity, library.validity] }),
-      /^Two properties are called 'validity'\.$/,
+      /^Two properties are named 'validity'\. Give each a different name\.$/,
     ],
     [
       () => explored({ properties: [library.always('sure', () => 1 as never)] }),
@@ -489,46 +489,55 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     ],
     [
       () => explored({ faults: { lose: 'some' } }),
-      /^lose \(a number, or 'any'\) must be a whole number from 0 to 1000000, but is 'some'\.$/,
+      /^`faults.lose`, unless it is 'any', must be a whole number from 0 to 1000000, but is 'some'\.$/,
     ],
-    [() => explored({ faults: { duplicate: -1 } }), /^`duplicate` must be a whole number .*, but is -1\.$/],
-    [() => explored({ faults: { crash: 'any' } }), /^`crash` must be a whole number .*, but is 'any'\.$/],
+    [
+      () => explored({ faults: { duplicate: -1 } }),
+      /^`faults.duplicate` must be a whole number .*, but is -1\.$/,
+    ],
+    [
+      () => explored({ faults: { crash: 'any' } }),
+      /^`faults.crash` must be a whole number .*, but is 'any'\.$/,
+    ],
     [
       () => explored({ faults: { crash: { nodes: [5], atMost: 1 } } }),
-      /^A node that may crash must be a whole number from 0 to 4, but is 5\.$/,
+      /^Each node in `faults.crash.nodes` must be a whole number from 0 to 4, but is 5\.$/,
     ],
     [
       () => explored({ faults: { crash: { node: 3 } } }),
-      /^`crash` of explore has no option 'node': it takes nodes, atMost\.$/,
+      /^`faults.crash` of explore has no option 'node': it takes nodes, atMost\.$/,
     ],
-    [() => explored({ faults: { recover: 1.5 } }), /^`recover` must be a whole number .*, but is 1\.5\.$/],
+    [
+      () => explored({ faults: { recover: 1.5 } }),
+      /^`faults.recover` must be a whole number .*, but is 1\.5\.$/,
+    ],
     [
       () => explored({ faults: { byzantine: { 0: ['Last'] } } }),
-      /^Message 1 of Byzantine node 0 must be an object with a type, but is 'Last'\.$/,
+      /^Message 1 of Byzantine node 0 must be an object with a string `type`, but is 'Last'\.$/,
     ],
     [
       () => explored({ faults: { byzantine: { traitor: [] } } }),
-      /^byzantine of explore goes by numbers of nodes, such as 1, but names 'traitor'\.$/,
+      /^The keys of `faults.byzantine` must be node numbers, such as 1, but one is 'traitor'\.$/,
     ],
     [
       () => explored({ faults: { byzantine: { 9: [] } } }),
-      /^A Byzantine node must be a whole number from 0 to 4, but is 9\.$/,
+      /^Each node in `faults.byzantine` must be a whole number from 0 to 4, but is 9\.$/,
     ],
     [
       () => explored({ faults: { byzantine: null } }),
-      /^byzantine of explore must give messages by node, such as .*, but is null\.$/,
+      /^`faults.byzantine` must map node numbers to lists of messages, such as .*, but is null\.$/,
     ],
-    [() => explored({ faults: { byzantine: 3 } }), /^byzantine of explore must .*, but is 3\.$/],
+    [() => explored({ faults: { byzantine: 3 } }), /^`faults.byzantine` must .*, but is 3\.$/],
     [
       () => explored({ faults: { byzantine: new Map([[0, []]]) } }),
-      /^byzantine of explore must .*, but is a Map\.$/,
+      /^`faults.byzantine` must .*, but is a Map\.$/,
     ],
     [
       () => explored({ limits: { steps: 3 } }),
       /^`limits` of explore has no option 'steps': it takes states, depth, copies\.$/,
     ],
-    [() => explored({ limits: { states: 0 } }), /^`states` of limits .* of at least 1, but is 0\.$/],
-    [() => explored({ limits: { depth: -1 } }), /^`depth` of limits .* of at least 0, but is -1\.$/],
+    [() => explored({ limits: { states: 0 } }), /^`limits.states` .* of at least 1, but is 0\.$/],
+    [() => explored({ limits: { depth: -1 } }), /^`limits.depth` .* of at least 0, but is -1\.$/],
     [() => explored({ workers: 0 }), /^`workers` must be a whole number from 1 to 64, but is 0\.$/],
     [() => explored({ workers: 65 }), /^`workers` must be a whole number .*, but is 65\.$/],
     [() => explored({ threads: 1.5 }), /^`workers` must be a whole number .*, but is 1\.5\.$/],
@@ -540,21 +549,21 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     [() => explored({ reduce: true }), /^`reduce` of explore takes .* as an object, but was given true\.$/],
     [
       () => explored({ reduce: { symmetry: [[1, 2]] } }),
-      /^symmetry of reduce must be true or false, but is an array of length 1\.$/,
+      /^`reduce.symmetry` must be true or false, but is an array of length 1\.$/,
     ],
-    [() => explored({ reduce: { dropDead: 1 } }), /^dropDead of reduce must be true or false, but is 1\.$/],
+    [() => explored({ reduce: { dropDead: 1 } }), /^`reduce.dropDead` must be true or false, but is 1\.$/],
     [
       () => explored({ reduce: { partialOrder: 'yes' } }),
-      /^partialOrder of reduce must be true or false, but is 'yes'\.$/,
+      /^`reduce.partialOrder` must be true or false, but is 'yes'\.$/,
     ],
     [
       () => explored({ reduce: { symmetry: true } }),
-      /^The system 'paxos-round' says of no nodes that they are interchangeable: .*leave symmetry out of reduce\.$/,
+      /^The system 'paxos-round' declares no interchangeable nodes\. .*remove `reduce.symmetry`\.$/,
     ],
-    [() => alike({}, { fifo: true }), /\(network fifo: true\), explore does without symmetry: leave it out/],
+    [() => alike({}, { fifo: true }), /does not support `reduce.symmetry` with FIFO channels\. Remove it/],
     [
       () => alike({ properties: [library.termination] }),
-      /^The property 'termination' is about whole runs \(eventually\), .*: leave symmetry out of reduce\.$/,
+      /^The property 'termination' uses eventually\(\), .*`reduce.symmetry`\. Remove the reduction/,
     ],
     [
       () =>
@@ -566,11 +575,11 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
             ),
           ],
         }),
-      /^The property 'one has promised' tells nodes 1 and 2 apart: .*Leave symmetry out of reduce/,
+      /^The property 'one has promised' distinguishes nodes 1 and 2: .*remove `reduce.symmetry`/,
     ],
     [
       () => alike({ faults: { crash: { nodes: [2], atMost: 1 } } }),
-      /^symmetry says that nodes 1 and 2 are interchangeable, but only node 2 may crash\.$/,
+      /^The system's `symmetry` declares nodes 1 and 2 interchangeable, but only node 2 may crash\. Change/,
     ],
   ],
   exploreSteps: [
@@ -583,7 +592,10 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
   possibleMoves: [
     [() => call.possibleMoves(), /^possibleMoves takes a system, such as .*, but was given undefined\.$/],
     [() => call.possibleMoves(paxosRound(), 3), /^`moves` of possibleMoves must be an array, but is 3\.$/],
-    [() => call.possibleMoves(paxosRound(), [{}]), /^Move 1, \{\}, cannot be made: there is no such move\.$/],
+    [
+      () => call.possibleMoves(paxosRound(), [{}]),
+      /^Move 1, \{\}, cannot be made: `move` must be one of start, crash, recover, timer, deliver, lose, duplicate, lie\.$/,
+    ],
     [
       () => call.possibleMoves(paxosRound(), [], { loss: 1 }),
       /^possibleMoves has no option 'loss': it takes faults\.$/,
@@ -592,38 +604,41 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
   replay: [
     [() => call.replay(), /^replay takes a system, such as .*, but was given undefined\.$/],
     [() => call.replay(paxosRound()), /^`moves` of replay must be an array, but is undefined\.$/],
-    [() => call.replay(paxosRound(), [{}]), /^Move 1, \{\}, cannot be made: there is no such move\.$/],
+    [
+      () => call.replay(paxosRound(), [{}]),
+      /^Move 1, \{\}, cannot be made: `move` must be one of start, crash, recover, timer, deliver, lose, duplicate, lie\.$/,
+    ],
     [
       () => call.replay(paxosRound(), [{ move: 'crash', node: 5 }]),
-      /^There is no node 5; the nodes are 0 to 4\.$/,
+      /^Move 1, .*, cannot be made: there is no node 5; the nodes are 0 to 4\.$/,
     ],
     [
       () => call.replay(paxosRound(), [{ move: 'timer', node: 0, name: 'wake' }]),
-      /^Move 1, .*"name":"wake".*, cannot be made: that timer does not run\.$/,
+      /^Move 1, .*"name":"wake".*, cannot be made: that timer is not running\.$/,
     ],
     [
       () => call.replay(paxosRound(), [{ move: 'recover', node: 0 }]),
-      /^Move 1, .*, cannot be made: node 0 is up\.$/,
+      /^Move 1, .*, cannot be made: node 0 has not crashed\.$/,
     ],
     [
       () => call.replay(paxosRound(), [3]),
-      /^Move 1, 3, cannot be made: a move is an object such as \{ move: 'start', node: 0 \}\.$/,
+      /^Move 1, 3, cannot be made: a move must be an object, such as \{ move: 'start', node: 0 \}\.$/,
     ],
     [
       () => call.replay(paxosRound(), [{ move: 'start', node: 0, faces: 3 }]),
-      /^Move 1, .*, cannot be made: faces must be an array of the numbers that tosses show, but is 3\.$/,
+      /^Move 1, .*, cannot be made: `faces` must be an array of whole numbers, one for each toss, but is 3\.$/,
     ],
     [
       () => call.replay(paxosRound(), [{ move: 'lose', from: 0, to: 1 }]),
-      /^The message of move 1 must be an object with a type, but is undefined\.$/,
+      /^The message of move 1 must be an object with a string `type`, but is undefined\.$/,
     ],
     [
       () => call.replay(paxosRound(), [{ move: 'lie', from: 0, to: 77, message: { type: 'Last' } }]),
-      /^There is no node 77; the nodes are 0 to 4\.$/,
+      /^Move 1, .*, cannot be made: there is no node 77; the nodes are 0 to 4\.$/,
     ],
     [
       () => call.replay(paxosRound(), [{ move: 'lie', from: 0, to: 0, message: { type: 'Last' } }]),
-      /^Move 1, .*, cannot be made: a node tells itself no lies\.$/,
+      /^Move 1, .*, cannot be made: a Byzantine node cannot send a message to itself\.$/,
     ],
     [
       () => call.replay(paxosRound(), [], { byzantine: {} }),
@@ -653,7 +668,7 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     [() => call.minimize(), /^minimize takes a system.*undefined/],
     [
       () => call.minimize(paxosRound(), run(paxosRound())),
-      /^properties\[0\] must be made by always, .* but is undefined\.$/,
+      /^`properties\[0\]` must be created by always\(\), .* but is undefined\.$/,
     ],
     [
       () =>
@@ -662,16 +677,16 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
           run(paxosRound()),
           library.sometimes('once', () => true),
         ),
-      /^minimize takes a property made by always, but 'once' is one of sometimes\.$/,
+      /^minimize needs a property created by always\(\), but 'once' was created by sometimes\(\)\.$/,
     ],
     [
       () => call.minimize(paxosRound(), run(paxosRound()), library.consistency),
-      /^The property 'consistency' does not fail in this run, so there is nothing to make shorter\.$/,
+      /^The property 'consistency' does not fail in this run, so there is nothing to minimize\. Pass a run that violates it\.$/,
     ],
-    [() => call.minimize(paxosRound(), {}, library.consistency), /^minimize takes a run.*an object/],
+    [() => call.minimize(paxosRound(), {}, library.consistency), /^minimize needs a run.*an object/],
     [
       () => call.minimize(paxosRound(), { events: [], messages: [] }, library.consistency),
-      /^minimize takes a run.*an object/,
+      /^minimize needs a run.*an object/,
     ],
   ],
   consistency: 'a property',

@@ -140,7 +140,7 @@ test('what was left out, or why nothing was; and a way that may not be a shortes
   });
   const reduce = { dropDead: true, partialOrder: true };
   expect(formatExploration(explore(inOrder, { reduce }), {}, 0, reduce)).toMatch(
-    /\nSkipped by reductions, which cannot change a verdict:\n {2}nothing: channels keep the order of their messages\n$/,
+    /\nSkipped by reductions, which cannot change a verdict:\n {2}nothing: dropDead and partialOrder have no effect with FIFO channels\n$/,
   );
   const found = explore(paxosRound({ nodes: 3 }), { properties: [decides('v0')], reduce });
   expect(formatExploration(found, {}, 0, reduce)).toMatch(

@@ -62,7 +62,7 @@ const refused: readonly [string, readonly (string | RegExp)[]][] = [
     'explore reference-paxos --property agreement',
     ["'agreement'", 'consistency, success, termination, validity'],
   ],
-  ['explore two-generals --property both,both', ["Two properties are called 'both'"]],
+  ['explore two-generals --property both,both', ["Two properties are named 'both'"]],
   ['explore reference-paxos --crash any', ['--crash', "'any'"]],
   ['explore reference-paxos --states 0', ['states', 'at least 1', 'is 0']],
   ['explore reference-paxos --depth deep', ['--depth', "'deep'"]],

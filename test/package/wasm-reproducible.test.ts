@@ -10,15 +10,17 @@ afterAll(() => project.remove());
 
 test('the loop of explore is what its source compiles to', async () => {
   const folder = join(project.folder, 'loop');
-  for (const file of ['build.mjs', 'package.json', 'package-lock.json', 'src']) {
+  for (const file of ['build.mjs', 'package.json', 'package-lock.json']) {
     cpSync(join(repository, 'loop', file), join(folder, file), { recursive: true });
   }
+  const source = join('src', 'engines', 'explore', 'wasm');
+  cpSync(join(repository, source), join(project.folder, source), { recursive: true });
   await npm(folder, 'ci', '--no-audit', '--no-fund');
-  const { modules } = (await import(
+  const { compileModules } = (await import(
     pathToFileURL(join(folder, 'build.mjs')).href
   )) as typeof import('../../loop/build.mjs');
-  const committed = join(repository, 'src', 'engines', 'explore', 'modules');
-  const made = await modules();
+  const committed = join(repository, 'src', 'engines', 'explore', 'packed-states', 'modules');
+  const made = await compileModules();
   expect([...made.keys()].sort()).toEqual(readdirSync(committed).sort());
   for (const [name, bytes] of made)
     expect(bytes.equals(readFileSync(join(committed, name))), name).toBe(true);

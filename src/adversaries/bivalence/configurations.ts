@@ -40,6 +40,7 @@ class DeterministicBehaviour extends Behaviour {
         stops.add(timer);
       }
     }
+    if (runs.size + stops.size === 0) return super.applyEffects(node, after, step);
     return super
       .applyEffects(node, after, step)
       .map((one) => ({ ...one, runs: [...runs], stops: [...stops] }));

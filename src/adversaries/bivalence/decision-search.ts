@@ -2,39 +2,42 @@ import type { Violation } from '../refutation.js';
 import type { Cause, Configuration, Configurations } from './configurations.js';
 import { findViolation } from './safety-conditions.js';
 
-/** A schedule that is easy to follow: one node takes no steps, and what concerns another one comes first. */
-interface Habit {
+/**
+ * A simple scheduling policy: the node `silent` takes no steps, and events that involve the node `first` have
+ * priority.
+ */
+interface Policy {
   readonly silent: number | null;
   readonly first: number;
 }
 
-/** Ways on from a configuration. */
+/** Continuations from a configuration. */
 export interface DecisionPaths {
-  /** Events after which 0 is decided, and after which 1 is; null where none were found, which proves nothing. */
+  /** Events that lead to deciding 0, and to deciding 1. Null if none were found, which proves nothing. */
   readonly to: readonly [readonly number[] | null, readonly number[] | null];
-  /** On the way, something was found that breaks a condition: with a node that has taken no steps, if need be. */
+  /** A violation found along the way, possibly with a silent node counted as crashed. */
   readonly violation:
     | (Violation & { readonly events: readonly number[]; readonly crashed: number | null })
     | null;
 }
 
-/** A way with more events is given up. Who was silent for long has a lot to read first, and to answer. */
+/** Longer paths are abandoned. A node that was silent for long has a backlog to handle first. */
 const maxPathLength = (nodes: number, due: number): number => 50 * nodes + 3 * due;
 
 /**
- * Looks for ways to both decisions. The habits that led to one are tried first the next time, since the next configuration is much
- * like the last.
+ * Searches heuristically for paths to both decisions. Policies that worked are tried first next time, since
+ * successive configurations are similar.
  */
 export class DecisionSearch {
   readonly all: Configurations;
-  /** From the first configuration. */
+  /** The paths from the initial configuration. */
   readonly first: DecisionPaths;
-  private habits: readonly Habit[];
+  private policies: readonly Policy[];
 
   constructor(all: Configurations) {
     this.all = all;
     const nodes = [...all.system.inputs.keys()];
-    this.habits = [null, ...nodes].flatMap((silent) =>
+    this.policies = [null, ...nodes].flatMap((silent) =>
       nodes.filter((first) => first !== silent).map((first) => ({ silent, first })),
     );
     this.first = this.from(all.space.initial());
@@ -43,38 +46,38 @@ export class DecisionSearch {
   /** @param wanted the decision to look for. Default: both */
   from(start: Configuration, wanted?: 0 | 1): DecisionPaths {
     const to: [readonly number[] | null, readonly number[] | null] = [null, null];
-    const longest = maxPathLength(start.locals.length, this.all.due(start).length);
-    for (const habit of this.habits) {
-      const { events, end, decided } = this.follow(habit, start, longest);
+    const maxLength = maxPathLength(start.locals.length, this.all.due(start).length);
+    for (const policy of this.policies) {
+      const { events, end, decided } = this.follow(policy, start, maxLength);
       const violation = findViolation(this.all, end);
       if (violation !== null) return { to, violation: { ...violation, events, crashed: null } };
       if (decided === undefined) {
-        if (events.length === longest) continue;
-        const { silent } = habit;
-        const who = silent === null ? 'Nobody has crashed' : `Only node ${silent} has crashed`;
+        if (events.length === maxLength) continue;
+        const { silent } = policy;
+        const who = silent === null ? 'No node has crashed' : `Only node ${silent} has crashed`;
         const why = `${who}, no message and no timer is left, and no node has decided.`;
         return { to, violation: { condition: 'termination', why, events, crashed: silent } };
       }
       if (to[decided] !== null) continue;
       to[decided] = events;
-      this.habits = [habit, ...this.habits.filter((one) => one !== habit)];
+      this.policies = [policy, ...this.policies.filter((one) => one !== policy)];
       if (decided === wanted || to[1 - decided] !== null) break;
     }
     return { to, violation: null };
   }
 
-  /** Until somebody decides, or nothing is left to happen. */
-  private follow({ silent, first }: Habit, start: Configuration, longest: number) {
+  /** Follows a policy until some node decides or nothing can happen. */
+  private follow({ silent, first }: Policy, start: Configuration, maxLength: number) {
     const { all } = this;
     const events: number[] = [];
     let end = start;
-    // Timers run out only where nothing else can happen: so the way is short.
+    // Timers fire only when nothing else can happen, which keeps the path short.
     const rank = (node: number, cause: Cause): number =>
       node === silent ? Infinity : (cause === 'timer' ? 2 : 0) + (node === first || cause === first ? 0 : 1);
     for (;;) {
       const decider = end.locals.findIndex((_, node) => all.decisions(end, node).length > 0);
       const decided = (decider < 0 ? undefined : all.decisions(end, decider)[0]) as 0 | 1 | undefined;
-      if (decided !== undefined || events.length === longest) return { events, end, decided };
+      if (decided !== undefined || events.length === maxLength) return { events, end, decided };
       const next = all.pickEvent(end, rank);
       if (next === undefined) return { events, end, decided };
       events.push(next);

@@ -7,18 +7,18 @@ import type { Configurations } from './configurations.js';
 import type { NonTerminatingRun } from './non-terminating-run.js';
 import { computeValences, type Valence } from './valence.js';
 
-/** Every configuration that can be reached, and what can still be decided there. */
+/** The graph of all reachable configurations, with the valence of each: the values that can still be decided. */
 export interface Valences {
   readonly valence: readonly Valence[];
-  /** From each one, by their places in `valence`, to those that can come next. The first one is 0. */
+  /** The successors of each configuration, as indexes into `valence`. The initial configuration is 0. */
   readonly next: readonly (readonly number[])[];
-  /** Those that `run` goes through. */
+  /** The configurations that `run` passes through. */
   readonly path: readonly number[];
 }
 
-/** A moment of an undecided schedule: what could come next so that 0 is decided, and what so that 1 is. */
+/** A point in an undecided schedule, with one continuation that decides 0 and one that decides 1. */
 export interface Undecided {
-  /** After so many moves of the schedule. */
+  /** The number of moves of the schedule before this point. */
   readonly at: number;
   readonly toZero: readonly Move[];
   readonly toOne: readonly Move[];
@@ -26,42 +26,52 @@ export interface Undecided {
 
 /** A schedule that keeps a protocol undecided. */
 export interface UndecidedSchedule {
-  /** Each step of the proof. */
+  /** One stage for each step of the proof. */
   readonly stages: readonly Undecided[];
   /**
-   * Who takes no steps, and may have crashed; null: nobody. Where there is one, its input is what the others cannot know, and on which
-   * the decision hangs.
+   * The node that takes no steps and may have crashed, or null. The decision depends on its input, which the others
+   * cannot know.
    */
   readonly silent: number | null;
-  /** The inputs with which 0 is decided, and those with which 1 is: the same, but for those of `silent`. */
+  /** The inputs that lead to 0, and those that lead to 1. They differ at most in the input of `silent`. */
   readonly inputs: readonly [readonly number[], readonly number[]];
 }
 
-/** What the proof has made of an asynchronous protocol. */
+/** The result of {@link bivalence}. */
 export interface Bivalence extends Refutation {
-  /** Of the run. Empty where there is none. */
+  /** The inputs of the run; empty if there is no run. */
   readonly inputs: readonly number[];
-  /** What happens in the run, as `replay` takes it. */
+  /** The moves of the run, for `replay`. */
   readonly moves: readonly Move[];
-  /** The last so many moves lead back to where they began, and so can be repeated for ever. */
+  /** How many of the last moves form a cycle that can repeat for ever. */
   readonly circle: number;
-  /** Who crashes in the run; null: nobody. */
+  /** The node that crashes in the run, or null. */
   readonly crashed: number | null;
-  /** Null where there is no end of configurations. */
+  /**
+   * The configuration graph of a run that never terminates. Null for other results, or if the state space is
+   * infinite.
+   */
   readonly valences: Valences | null;
-  /** Null where there are finitely many configurations, or a condition is broken. */
+  /** Null if the state space is finite or a condition is violated. */
   readonly undecided: UndecidedSchedule | null;
 }
 
-const NOTHING = { inputs: [], moves: [], circle: 0, crashed: null, valences: null, undecided: null } as const;
+const EMPTY_RESULT = {
+  inputs: [],
+  moves: [],
+  circle: 0,
+  crashed: null,
+  valences: null,
+  undecided: null,
+} as const;
 
-/** The theorem says nothing of it. */
+/** Builds the result for a protocol to which the theorem does not apply. */
 export const outsideResult = (assumption: string, why: string): Bivalence => ({
   ...createRefutation({ verdict: 'outside', assumption, why, steps: 0 }),
-  ...NOTHING,
+  ...EMPTY_RESULT,
 });
 
-/** A schedule that was found, in one system, or in two that differ in the input of a silent node. */
+/** An undecided schedule, for one system or for two that differ in the input of a silent node. */
 export interface FoundSchedule {
   readonly pair: readonly [Configurations, Configurations];
   readonly silent: number | null;
@@ -77,19 +87,19 @@ export function undecidedResult(
   const isReached = events.length >= steps;
   const undecided =
     silent === null
-      ? 'Nobody crashes, what was due the longest happens again and again, and each time both 0 and 1 could still be decided'
-      : `Node ${silent} takes no steps, and may have crashed. The others cannot know its input, on which it hangs whether 0 or 1 is decided`;
+      ? 'No node crashes, the oldest pending event always happens eventually, and after each such event both 0 and 1 can still be decided'
+      : `Node ${silent} takes no steps, and may have crashed. The others cannot know its input, which determines whether 0 or 1 is decided`;
   const why = isReached
     ? `Undecided for ${events.length} steps. ${undecided}.`
-    : `After ${events.length} steps no way was found to keep it undecided.`;
+    : `After ${events.length} steps, the search found no way to keep the protocol undecided.`;
   return {
     ...createRefutation({
       verdict: isReached ? 'undecided' : 'open',
       why,
       steps: events.length,
-      ...shown(zero, moves),
+      ...withWitness(zero, moves),
     }),
-    ...NOTHING,
+    ...EMPTY_RESULT,
     inputs: inputsIn(zero),
     moves,
     undecided: {
@@ -106,43 +116,48 @@ export function undecidedResult(
 
 const inputsIn = ({ system }: Configurations) => system.inputs as readonly number[];
 
-const crashOf = (node: number | null): Move[] => (node === null ? [] : [{ move: 'crash', node }]);
+const crashMoves = (node: number | null): Move[] => (node === null ? [] : [{ move: 'crash', node }]);
 
-const shown = ({ system }: Configurations, moves: readonly Move[]) => {
+const withWitness = ({ system }: Configurations, moves: readonly Move[]) => {
   const witness = { system, moves };
   return { witness, run: rerun(witness) };
 };
 
-/** A condition is broken after these events, where that node has crashed then, if one has. */
+/** Builds the result for a violation after `events`, followed by the crash of `crashed`, if any. */
 export function violationResult(
   all: Configurations,
   events: readonly number[],
   { condition, why }: Violation,
   crashed: number | null = null,
 ): Bivalence {
-  const moves = [...all.toMoves(events), ...crashOf(crashed)];
+  const moves = [...all.toMoves(events), ...crashMoves(crashed)];
   return {
-    ...createRefutation({ verdict: 'defeated', condition, why, steps: moves.length, ...shown(all, moves) }),
-    ...NOTHING,
+    ...createRefutation({
+      verdict: 'defeated',
+      condition,
+      why,
+      steps: moves.length,
+      ...withWitness(all, moves),
+    }),
+    ...EMPTY_RESULT,
     inputs: inputsIn(all),
     moves,
     crashed,
   };
 }
 
-/** Termination is broken. */
 export function nonTerminationResult(
   graph: ConfigurationGraph,
   { stem, cycle, crashed, waiting }: NonTerminatingRun,
 ): Bivalence {
   const { all } = graph;
-  const moves = [...all.toMoves(stem), ...crashOf(crashed), ...all.toMoves(cycle)];
-  const who = waiting === null ? 'nobody ever decides' : `node ${waiting} never decides`;
-  const down = crashed === null ? 'Nobody crashes' : `Node ${crashed} crashes`;
+  const moves = [...all.toMoves(stem), ...crashMoves(crashed), ...all.toMoves(cycle)];
+  const who = waiting === null ? 'no node ever decides' : `node ${waiting} never decides`;
+  const down = crashed === null ? 'No node crashes' : `Node ${crashed} crashes`;
   const end =
     cycle.length === 0
       ? 'no message and no timer is left'
-      : `the last ${cycle.length} steps can be repeated for ever, and put nothing off for ever`;
+      : `the last ${cycle.length} steps can repeat for ever without starving any message or timer`;
   const path = [0];
   for (const event of [...stem, ...cycle]) {
     const edge = graph.edges[path.at(-1) as number]?.find((one) => one.event === event);
@@ -154,7 +169,7 @@ export function nonTerminationResult(
       condition: 'termination',
       why: `${down}, and ${who}: ${end}.`,
       steps: moves.length,
-      ...shown(all, moves),
+      ...withWitness(all, moves),
     }),
     inputs: inputsIn(all),
     moves,

@@ -2,7 +2,7 @@ import { deepEqual } from '../../model/value.js';
 import type { Violation } from '../refutation.js';
 import type { Configuration, Configurations } from './configurations.js';
 
-/** What is wrong in a configuration, if something is: two values are decided, or one that is nobody's input. */
+/** Checks a configuration for a violation of agreement or validity. */
 export function findViolation(all: Configurations, configuration: Configuration): Violation | null {
   const { inputs } = all.system;
   const decided = inputs.flatMap((_, node) =>

@@ -2,23 +2,23 @@ import type { Stage } from './bivalent-schedule.js';
 import type { Configurations } from './configurations.js';
 import type { DecisionSearch } from './decision-search.js';
 
-/** Two systems that differ in the input of one node alone, who takes no steps. */
+/** A schedule for two systems that differ only in the input of a node that takes no steps. */
 export interface SilentSchedule {
   readonly silent: number;
-  /** The one that can decide 0, and the one that can decide 1. */
+  /** The system that can decide 0, and the one that can decide 1. */
   readonly pair: readonly [Configurations, Configurations];
   readonly events: readonly number[];
   readonly stages: readonly Stage[];
 }
 
 /**
- * Keeps a protocol undecided that decides one value for each of the inputs (lemma 2 of the paper). Then there are inputs that lead to 0
- * and others that lead to 1, which differ in one node. Let that one be silent, and what is due the longest happen at the others: they
- * cannot tell which inputs there are, and so may not decide. It may have crashed; or it may still speak, and settle the matter.
+ * Keeps a protocol undecided whose inputs determine its decision (lemma 2 of the paper). Some inputs that lead to 0
+ * and some that lead to 1 then differ at a single node. While that node is silent, the others cannot tell the two
+ * apart, so they must not decide: it may have crashed, or it may still speak.
  *
- * @param finders of the system with each of the inputs
- * @param steps how many events to ask for
- * @returns null where there are no such inputs, as far as was seen
+ * @param finders one for each input assignment
+ * @param steps the number of events wanted
+ * @returns null if no such pair of inputs was found
  */
 export function findSilentSchedule(finders: readonly DecisionSearch[], steps: number): SilentSchedule | null {
   let longest: SilentSchedule | null = null;
@@ -48,7 +48,7 @@ function keepSilent(
   const isDecided = () => inZero.locals.some((_, node) => zero.decisions(inZero, node).length > 0);
   const rank = (node: number) => (node === silent ? Infinity : 0);
   while (events.length < steps && !isDecided()) {
-    // Those who are up see the same in both systems, so the same is due to them.
+    // The other nodes see the same in both systems, so they have the same pending events.
     const next = zero.pickEvent(inZero, rank);
     const same = one.pickEvent(inOne, rank);
     if (next === undefined || same === undefined) break;
@@ -56,7 +56,7 @@ function keepSilent(
     inZero = zero.after(inZero, next);
     inOne = one.after(inOne, same);
   }
-  // What can be decided in the end could be decided all the time.
+  // A decision that is reachable at the end was reachable throughout.
   const toZero = toZeroes.from(inZero, 0).to[0];
   const toOne = toOnes.from(inOne, 1).to[1];
   const found = { silent, pair: [zero, one] } as const;

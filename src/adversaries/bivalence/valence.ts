@@ -1,10 +1,10 @@
 import type { ConfigurationGraph } from './configuration-graph.js';
 import type { Configuration } from './configurations.js';
 
-/** What can still be decided: nothing, only 0, only 1, or both. */
+/** The values that can still be decided in a configuration. */
 export type Valence = 'none' | '0' | '1' | 'both';
 
-/** The valence of each configuration of a graph: backwards from those in which somebody has decided. */
+/** Computes each configuration's valence by searching backwards from the decided ones. */
 export function computeValences({ all, tree, edges }: ConfigurationGraph): Valence[] {
   const { states } = tree;
   const before: number[][] = states.map(() => []);
@@ -13,7 +13,7 @@ export function computeValences({ all, tree, edges }: ConfigurationGraph): Valen
     state.locals.some((_, node) => all.decisions(state, node).includes(value));
   const [toZero, toOne] = [0, 1].map((value) => {
     const found = new Set([...states.keys()].filter((at) => decides(states[at] as Configuration, value)));
-    // The set grows while it is walked through.
+    // The set grows during iteration.
     for (const at of found) for (const from of before[at] as number[]) found.add(from);
     return found;
   });

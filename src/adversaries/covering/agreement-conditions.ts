@@ -2,7 +2,6 @@ import { deepEqual, type Value } from '../../model/value.js';
 import type { Violation } from '../refutation.js';
 import type { Form } from './problem.js';
 
-/** What has become of a loyal node. */
 export interface Loyal {
   readonly id: number;
   readonly input: 0 | 1;
@@ -10,14 +9,10 @@ export interface Loyal {
 }
 
 /**
- * Which condition the loyal nodes break, if they do.
+ * Returns the condition that the loyal nodes violate, or null. `CoveringOptions.form` lists the conditions.
  *
- * - `consensus`: all decide the same, and where all have the same input, that.
- * - `commander`: all lieutenants obey the same order (IC1), and that of the commander, where it is loyal (IC2).
- * - `weak`: as consensus, but where there is a traitor it does not matter what they agree on.
- *
- * @param isOver whether who has not decided never will
- * @param traitors how many there are
+ * @param isOver whether an undecided node will never decide
+ * @param traitors the number of traitors
  */
 export function findViolation(
   form: Form,
@@ -27,11 +22,11 @@ export function findViolation(
 ): Violation | null {
   const isCommander = form === 'commander';
   const judged = loyal.filter(({ id }) => !isCommander || id !== 0);
-  const same = isCommander ? 'IC1' : 'agreement';
-  const fickle = judged.find(({ decisions }) => decisions.length > 1);
-  if (fickle) {
-    const all = fickle.decisions.map(text).join(' and then ');
-    return { condition: same, why: `Node ${fickle.id} decides ${all}.` };
+  const agreement = isCommander ? 'IC1' : 'agreement';
+  const decidedTwice = judged.find(({ decisions }) => decisions.length > 1);
+  if (decidedTwice) {
+    const all = decidedTwice.decisions.map(text).join(' and then ');
+    return { condition: agreement, why: `Node ${decidedTwice.id} decides ${all}.` };
   }
   const decided = judged.filter(({ decisions }) => decisions.length > 0);
   const [first] = decided;
@@ -39,7 +34,7 @@ export function findViolation(
   if (first && other) {
     const [one, two] = [first, other].map(({ decisions }) => text(decisions[0]));
     const why = `Nodes ${first.id} and ${other.id} are loyal, and decide ${one} and ${two}.`;
-    return { condition: same, why };
+    return { condition: agreement, why };
   }
   const binding = isCommander ? loyal.filter(({ id }) => id === 0) : loyal;
   const inputs = new Set(binding.map(({ input }) => input));

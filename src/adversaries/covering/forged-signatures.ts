@@ -4,7 +4,8 @@ import type { Value } from '../../model/value.js';
 import type { SentMessage } from './synchronous-network.js';
 
 /**
- * The signatures in a message, at any depth. What only looks like one is none: anybody can write it.
+ * Finds the signatures in a message, at any depth. A string that merely looks like one does not count, since anyone
+ * can write it.
  *
  * @example
  * signaturesIn({ type: 'Order', bit: 1, by: ['0 signs 1'] }, new Map([['0 signs 1', 0]]))   // ['0 signs 1']
@@ -15,10 +16,13 @@ export function findSignatures(message: Value, signers: Signers): string[] {
   return Object.values(message).flatMap((part) => findSignatures(part as Value, signers));
 }
 
-/** What traitors cannot say in a run: it holds the signature of a loyal node that none of them has seen by then. */
+/**
+ * Finds the messages that traitors cannot send, because they contain a loyal node's signature that no traitor has
+ * seen yet.
+ */
 export function findForgeries(
   { byzantine, messages }: Run,
-  speeches: readonly SentMessage[],
+  sentMessages: readonly SentMessage[],
   signers: Signers,
 ): SentMessage[] {
   if (signers.size === 0) return [];
@@ -29,7 +33,7 @@ export function findForgeries(
       if (!seen.has(signature)) seen.set(signature, arrived);
     }
   }
-  return speeches.filter(({ message, time }) =>
+  return sentMessages.filter(({ message, time }) =>
     findSignatures(message, signers).some(
       (signature) =>
         !byzantine.includes(signers.get(signature) as number) && (seen.get(signature) ?? Infinity) > time,

@@ -1,13 +1,13 @@
 import type { Signers } from '../../model/signature-log.js';
 import type { Roles } from '../refutation.js';
 
-/** What a protocol for Byzantine nodes is to achieve. */
+/** The variant of Byzantine agreement that a protocol solves. */
 export type Form = 'consensus' | 'commander' | 'weak';
 
-/** What the toss with that number, from 0, of that node shows. */
+/** Returns the outcome of a node's toss, by its index from 0. */
 export type Face = (id: number, toss: number) => number;
 
-/** What is to be defeated, and how the coins fall. */
+/** The protocol to defeat, and the outcomes of its tosses. */
 export interface Problem {
   readonly protocol: Roles;
   readonly nodes: number;
@@ -17,7 +17,7 @@ export interface Problem {
   readonly signers: Signers;
 }
 
-/** Ways for coins to fall: one after the other, until the protocol ends. */
+/** The sequences of toss outcomes to try, until the protocol terminates. */
 export const COIN_SEQUENCES: readonly Face[] = [
   () => 0,
   () => 1,

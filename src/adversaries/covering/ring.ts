@@ -9,15 +9,14 @@ import type { Place } from './synchronous-network.js';
  *
  *     a0 – b0 – c0 – a1 – b1 – c1 – (a0)
  *
- * Every node has its real number, and as many neighbours as ever, one of each number. So it cannot tell where it is.
+ * Every node keeps its id and has one neighbour for each other id, so it cannot tell that it is in a ring.
  */
 
 export type Group = 'a' | 'b' | 'c';
 
-/** Two nodes are in different groups with a link that crosses from copy to copy. */
+/** Assigns nodes to groups. With only two nodes, their link must be the one that crosses between copies. */
 export const groupOf = (id: number, nodes: number): Group => (nodes === 2 ? 'ac' : 'abc')[id % 3] as Group;
 
-/** A place in the ring. */
 export interface RingPlace extends Place {
   readonly copy: number;
   readonly group: Group;
@@ -25,9 +24,9 @@ export interface RingPlace extends Place {
 }
 
 /**
- * So many copies in a ring. (Of a commander's system only the commander has an input.) One copy alone is the system itself.
+ * Wires `copies` copies of the system into a ring. A single copy is the system itself.
  *
- * @param inputOf the input of all nodes of a copy. Default: 0 in the first half of the copies, and 1 in the others
+ * @param inputOf the input of all nodes of a copy. Default: 0 in the first half of the copies, and 1 in the rest
  */
 export function buildRing(
   { protocol: role, nodes, form, face }: Problem,
@@ -55,7 +54,7 @@ export function buildRing(
   });
 }
 
-/** The system itself, where everybody is loyal or somebody is not. */
+/** Builds the real system. In the commander form, only node 0 has an input. */
 export const buildRealSystem = (
   role: Roles,
   nodes: number,
@@ -72,10 +71,10 @@ export const buildRealSystem = (
   });
 
 /**
- * The scenarios: two neighbouring groups of the ring are loyal, and the third one of the real system are traitors, who say to each
- * of the two what it hears in the ring. So every loyal node sees just what it sees in the ring.
+ * Lists the scenarios. In each, two adjacent groups of the ring are loyal, and the real system's third group are
+ * traitors who tell each of them what it hears in the ring.
  *
- * @returns for each, the places of the loyal nodes, in the order of the ring
+ * @returns the ring positions of each scenario's loyal nodes
  */
 export function listScenarios(ring: readonly RingPlace[], form: Form): (readonly number[])[] {
   const copies = (ring.at(-1) as RingPlace).copy + 1;
@@ -83,7 +82,7 @@ export function listScenarios(ring: readonly RingPlace[], form: Form): (readonly
     wanted.flatMap(([group, copy]) =>
       [...ring.keys()].filter((at) => ring[at]?.group === group && ring[at]?.copy === copy % copies),
     );
-  // A commander is in a: it gives the order 0 in one copy, and 1 in the other.
+  // The commander is in group a. It orders 0 in one copy, and 1 in the other.
   if (form === 'commander') {
     return [groups(['a', 0], ['b', 0]), groups(['b', 0], ['c', 0]), groups(['c', 0], ['a', 1])];
   }

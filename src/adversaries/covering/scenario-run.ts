@@ -14,32 +14,32 @@ export interface RealScenario {
   /** Builds the real system with these strategies for the traitors. */
   readonly system: (byzantine: { readonly [node: number]: AnyRole }) => System;
   readonly nodes: number;
-  /** The real numbers of the loyal nodes. */
+  /** The ids of the loyal nodes. */
   readonly loyal: readonly number[];
-  /** What the traitors say in the ring to these nodes: `to` is a real number here. */
-  readonly speeches: readonly SentMessage[];
-  /** When the ring was looked at, in ms; Infinity where nothing more happens in it. */
+  /** The messages that the traitors must send. Here `to` is a node id, not a ring position. */
+  readonly sentMessages: readonly SentMessage[];
+  /** The time at which the ring was stopped, in ms; Infinity if it ran to its end. */
   readonly until: number;
   readonly maxEvents: number;
-  /** Whether anybody tosses a coin in the ring. */
+  /** Whether any node tosses a coin in the ring. */
   readonly tosses: boolean;
   readonly face: (id: number, toss: number) => number;
   readonly signers: Signers;
 }
 
-/** The run of a scenario, and whether the traitors would have had to forge signatures. Then they say nothing in their place. */
+/** The run of a scenario. `forges` says whether messages were omitted because they needed forged signatures. */
 export interface RealRun {
   readonly run: Run;
   readonly witness: Witness;
   readonly forges: boolean;
 }
 
-/** By `run`: traitors are nodes that say at the right times what they have learnt by heart. All coins show 0. */
+/** Runs a scenario with `run`, using scripted traitors. All tosses show 0. */
 export const runScenario = (scenario: RealScenario): RealRun =>
-  withoutForging(scenario, (speeches) => {
+  withoutForging(scenario, (sentMessages) => {
     const traitors = traitorsIn(scenario).map((id) => [
       id,
-      reciting(speeches.filter(({ from }) => from === id)),
+      createScriptedRole(sentMessages.filter(({ from }) => from === id)),
     ]);
     const { until, maxEvents, tosses } = scenario;
     return {
@@ -53,14 +53,14 @@ export const runScenario = (scenario: RealScenario): RealRun =>
   });
 
 /**
- * By `replay`, where a protocol minds in which order it sees what comes at the same time: in that of the ring. Each message takes its
- * time, and each timer too.
+ * Runs a scenario with `replay`, for protocols that depend on the order of simultaneous events. Order and timing
+ * match the ring.
  */
 export const replayScenario = (scenario: RealScenario): RealRun =>
-  withoutForging(scenario, (speeches) => {
+  withoutForging(scenario, (sentMessages) => {
     const { loyal, nodes, until, maxEvents, face } = scenario;
     const traitors = traitorsIn(scenario);
-    const system = inOrder(scenario.system({}));
+    const system = withoutNeeds(scenario.system({}));
     const places = loyal.map(
       (id): Place => ({
         system,
@@ -69,15 +69,15 @@ export const replayScenario = (scenario: RealScenario): RealRun =>
         face: (toss) => face(id, toss),
       }),
     );
-    const told = speeches.map((speech) => ({ ...speech, to: loyal.indexOf(speech.to) }));
-    const timed = runSynchronously(places, maxEvents * nodes, told)
-      .happenings.filter(({ time }) => time <= until)
+    const scripted = sentMessages.map((sent) => ({ ...sent, to: loyal.indexOf(sent.to) }));
+    const timed = runSynchronously(places, maxEvents * nodes, scripted)
+      .handled.filter(({ time }) => time <= until)
       .flatMap(({ time, place, event, faces, isQuiet }): { time: number; move: Move }[] => {
         const node = loyal[place] as number;
         const shown = faces.length > 0 ? { faces } : {};
         if (event.event === 'timer')
           return [{ time, move: { move: 'timer', node, name: event.name, ...shown } }];
-        // For `replay` a start without effects lies before the first move.
+        // `replay` treats a start without effects as already done.
         if (event.event !== 'message')
           return isQuiet ? [] : [{ time, move: { move: 'start', node, ...shown } }];
         const { from, message } = event;
@@ -89,7 +89,7 @@ export const replayScenario = (scenario: RealScenario): RealRun =>
       .sort((a, b) => a.time - b.time);
     const lies = traitors.map((id): [number, Value[]] => [
       id,
-      speeches.filter(({ from }) => from === id).map(({ message }) => message),
+      sentMessages.filter(({ from }) => from === id).map(({ message }) => message),
     ]);
     return {
       system,
@@ -99,8 +99,11 @@ export const replayScenario = (scenario: RealScenario): RealRun =>
     };
   });
 
-/** Here messages keep their order, so nobody need insist on it, as `replay` would. */
-const inOrder = (system: System): System => ({
+/**
+ * Drops the roles' network requirements. These moves keep messages in order, but `replay` would insist on a FIFO
+ * network.
+ */
+const withoutNeeds = (system: System): System => ({
   ...system,
   roles: system.roles.map(({ needs: _, ...role }) => role),
 });
@@ -108,33 +111,33 @@ const inOrder = (system: System): System => ({
 const traitorsIn = ({ nodes, loyal }: RealScenario): number[] =>
   [...Array(nodes).keys()].filter((id) => !loyal.includes(id));
 
-/** Traitors can say anything, except what only a loyal node can sign and has not signed. */
 function withoutForging(
   scenario: RealScenario,
-  witnessOf: (speeches: readonly SentMessage[]) => Witness,
+  witnessOf: (sentMessages: readonly SentMessage[]) => Witness,
 ): RealRun {
-  for (let { speeches } = scenario; ; ) {
-    const witness = witnessOf(speeches);
+  for (let { sentMessages } = scenario; ; ) {
+    const witness = witnessOf(sentMessages);
     const run = rerun(witness);
-    const forged = new Set(findForgeries(run, speeches, scenario.signers));
-    if (forged.size === 0) return { run, witness, forges: speeches.length < scenario.speeches.length };
-    speeches = speeches.filter((speech) => !forged.has(speech));
+    const forged = new Set(findForgeries(run, sentMessages, scenario.signers));
+    if (forged.size === 0)
+      return { run, witness, forges: sentMessages.length < scenario.sentMessages.length };
+    sentMessages = sentMessages.filter((sent) => !forged.has(sent));
   }
 }
 
-/** A traitor: it says that at those times, whatever it hears. */
-function reciting(speeches: readonly SentMessage[]): AnyRole {
-  const times = [...new Set(speeches.map(({ time }) => time))];
-  const saidAt = (now: number) =>
-    speeches
+/** Creates a traitor that sends fixed messages at fixed times, whatever it receives. */
+function createScriptedRole(sentMessages: readonly SentMessage[]): AnyRole {
+  const times = [...new Set(sentMessages.map(({ time }) => time))];
+  const sendsAt = (now: number) =>
+    sentMessages
       .filter(({ time }) => time === now)
       .map(({ to, message }) => send(to, message as { readonly type: string }));
   return role<Record<string, never>, { readonly type: string }>({
     start: () => [
       {},
-      ...saidAt(0),
+      ...sendsAt(0),
       ...times.filter((time) => time > 0).map((time) => setTimer(`${time} ms`, time)),
     ],
-    timer: Object.fromEntries(times.map((time) => [`${time} ms`, () => [{}, ...saidAt(time)] as const])),
+    timer: Object.fromEntries(times.map((time) => [`${time} ms`, () => [{}, ...sendsAt(time)] as const])),
   });
 }

@@ -5,29 +5,29 @@ import type { System } from '../../model/system.js';
 import { canonicalJson, type Value } from '../../model/value.js';
 import type { Observation } from '../node-view.js';
 
-/** A node somewhere in a network of any shape: which one of the real system it takes itself for. */
+/** A position in a network of any shape, occupied by a node of the real system. */
 export interface Place {
-  /** The real system, with the inputs of this place. */
+  /** The real system, with this position's inputs. */
   readonly system: System;
   readonly id: number;
-  /** The place that stands for the real node with that number, as this one sees it. Null: nobody is there. */
+  /** Returns the position that this one sees as node `id`, or null if there is none. */
   readonly neighbour: (id: number) => number | null;
-  /** What the toss with that number, from 0, of this place shows, where it may. */
+  /** Returns the preferred outcome of this position's toss, by its index from 0. */
   readonly face: (toss: number) => number;
 }
 
-/** A message from a place, or from a traitor who is at none. */
+/** A message from a position, or from a traitor outside the network. */
 export interface SentMessage {
   readonly time: number;
-  /** The real node that it comes from, as the receiver sees it. */
+  /** The sender's id, as the receiver sees it. */
   readonly from: number;
-  /** The places that it comes from, and goes to. */
-  readonly speaker: number | null;
+  /** The positions of the sender and the receiver. */
+  readonly sender: number | null;
   readonly to: number;
   readonly message: Value;
 }
 
-/** Something that has happened, with what the tosses of that step showed. */
+/** An event that a position handled, with the outcomes of its tosses. */
 export interface HandledEvent {
   readonly time: number;
   readonly place: number;
@@ -39,75 +39,76 @@ export interface HandledEvent {
 
 export interface SynchronousRun {
   readonly locals: readonly Local[];
-  /** What each place has seen, as {@link viewOf} has it of a run. */
+  /** What each position observed, in the format of `viewOf`. */
   readonly views: readonly (readonly Observation[])[];
-  readonly speeches: readonly SentMessage[];
-  readonly happenings: readonly HandledEvent[];
-  /** Whether anybody has tossed a coin, or set a timer with a random delay. */
+  readonly sentMessages: readonly SentMessage[];
+  readonly handled: readonly HandledEvent[];
+  /** Whether any node tossed a coin or set a random timer. */
   readonly tosses: boolean;
   readonly hasRandomTimers: boolean;
   /** In ms. */
   readonly time: number;
   /**
-   * `over`: nothing more can happen. `decided`: all have decided. `circle`: all is as it was some time ago, and so goes on for ever.
-   * `cut`: there were too many events.
+   * Why the run ended. `over`: nothing more can happen. `decided`: all nodes have decided. `circle`: an earlier state
+   * recurred. `cut`: it reached the event limit.
    */
   readonly end: 'over' | 'decided' | 'circle' | 'cut';
 }
 
-/** Whether who has not decided never will. Where coins are tossed, nothing goes round for ever for certain. */
+/** Tests whether an undecided node will never decide. With tosses, a cycle does not prove that. */
 export const isOver = ({ end, tosses }: SynchronousRun): boolean =>
   end !== 'cut' && !(end === 'circle' && tosses);
 
-/** How long a message takes, in ms: as in a network without options. */
+/** The message delay in ms, as in the default network. */
 const DELAY = 1;
 
-/** After so many moments a run begins to look whether it goes round. */
-const MOMENTS_BEFORE_CIRCLES = 32;
+/** Cycle detection starts after this many distinct times. */
+const CYCLE_CHECK_START = 32;
 
 /**
- * Runs places in step. What comes to a place at the same time comes in an order that it can see: messages by their senders, those of
- * a sender as they were sent, and then timers as they were set. So a place whose neighbours behave alike sees the same in any
- * network. (The order of `run`, in which things were caused, depends on what happens elsewhere.)
+ * Runs a network synchronously. A position handles simultaneous events in an order that depends only on what it can
+ * observe: messages by sender and then in sending order, and then timers in the order they were set. So a position
+ * whose neighbours behave the same sees the same in any network. (`run` orders events by when they were caused, which
+ * depends on distant nodes.)
  *
- * @param told what traitors say
+ * @param scripted the traitors' messages
  */
 export function runSynchronously(
   places: readonly Place[],
   maxEvents: number,
-  told: readonly SentMessage[] = [],
+  scripted: readonly SentMessage[] = [],
 ): SynchronousRun {
   const locals: Local[] = places.map(() => UNSTARTED);
   const views: Observation[][] = places.map(() => []);
-  const speeches: SentMessage[] = [];
-  const happenings: HandledEvent[] = [];
+  const sentMessages: SentMessage[] = [];
+  const handled: HandledEvent[] = [];
   const tossed = places.map(() => 0);
   const timers = places.map(() => new Map<string, number>());
-  // Nodes with the same number must not be told apart by chance.
+  // Copies of a node must draw the same delays.
   const delayOf = places.map(() => createPairedDelays(1));
   let hasRandomTimers = false;
-  let arriving: SentMessage[] = [...told];
+  let arriving: SentMessage[] = [...scripted];
   let left = maxEvents;
   let time = 0;
 
-  const take = (at: number, event: NodeEvent): void => {
+  const handle = (at: number, event: NodeEvent): void => {
     const { system, id, neighbour, face } = places[at] as Place;
     const faces: number[] = [];
     const waiting: Toss[] = [];
     let isQuiet = false;
     let now: NodeEvent | null = event;
     while (now !== null) {
-      // A toss may lead to the next one for ever.
+      // Tosses may trigger each other for ever.
       if (left-- <= 0) return;
       const { after, effects, calls } = localStep(system, id, locals[at] as Local, now);
-      for (const call of calls) (views[at] as Observation[]).push({ time, what: sightOf(call.event) });
+      for (const call of calls) (views[at] as Observation[]).push({ time, what: toObservation(call.event) });
       locals[at] = after;
       isQuiet = now.event === 'start' && effects.length === 0 && after.decisions.length === 0;
       for (const effect of effects) {
         if (effect.action === 'toss') waiting.push(effect);
         else if (effect.action === 'cancelTimer') timers[at]?.delete(effect.name);
         else if (effect.action === 'setTimer') {
-          // Set again, it comes after those that were set before.
+          // A timer that is set again moves to the back.
           const { name, delay } = effect;
           const isRandom = typeof delay !== 'number';
           hasRandomTimers ||= isRandom;
@@ -116,9 +117,9 @@ export function runSynchronously(
         } else {
           const to = neighbour(effect.to);
           if (to !== null) {
-            const speech = { time, from: id, speaker: at, to, message: effect.message };
-            speeches.push(speech);
-            arriving.push(speech);
+            const sent = { time, from: id, sender: at, to, message: effect.message };
+            sentMessages.push(sent);
+            arriving.push(sent);
           }
         }
       }
@@ -131,62 +132,62 @@ export function runSynchronously(
         now = { event: 'toss', name: toss.name, face: faces.at(-1) as number };
       }
     }
-    happenings.push({ time, place: at, event, faces, isQuiet });
+    handled.push({ time, place: at, event, faces, isQuiet });
   };
 
-  const situation = (): string =>
+  const snapshot = (): string =>
     canonicalJson(
       [
         locals as unknown as Value,
         timers.map((running) => [...running].map(([name, due]) => [name, due - time])),
         arriving.map((one) => [one.time - time, one.from, one.to, one.message]),
       ],
-      'a situation',
+      'a state',
     );
 
   const ended = (end: SynchronousRun['end']): SynchronousRun => {
     const tosses = hasRandomTimers || tossed.some((count) => count > 0);
-    return { locals, views, speeches, happenings, tosses, hasRandomTimers, time, end };
+    return { locals, views, sentMessages, handled, tosses, hasRandomTimers, time, end };
   };
 
-  for (const at of places.keys()) take(at, { event: 'start' });
-  // One situation is kept, and a later one each time that twice as many moments have passed (R. P. Brent, 1980).
-  let kept = '';
+  for (const at of places.keys()) handle(at, { event: 'start' });
+  // Cycle detection by R. P. Brent (1980): compare with a snapshot that is renewed at every power of two.
+  let lastSnapshot = '';
   for (let moment = 1; ; moment++) {
     for (const at of places.keys()) fireTimers(at);
     if (locals.every(({ decisions }) => decisions.length > 0)) return ended('decided');
     const due = Math.min(
-      ...arriving.map((speech) => speech.time + DELAY),
+      ...arriving.map((sent) => sent.time + DELAY),
       ...timers.flatMap((all) => [...all.values()]),
     );
     if (due === Infinity) return ended('over');
     if (left <= 0) return ended('cut');
-    if (moment >= MOMENTS_BEFORE_CIRCLES) {
-      const now = situation();
-      if (now === kept) return ended('circle');
-      if ((moment & (moment - 1)) === 0) kept = now;
+    if (moment >= CYCLE_CHECK_START) {
+      const now = snapshot();
+      if (now === lastSnapshot) return ended('circle');
+      if ((moment & (moment - 1)) === 0) lastSnapshot = now;
     }
     time = due;
-    const here = arriving.filter((speech) => speech.time + DELAY === time);
-    arriving = arriving.filter((speech) => speech.time + DELAY !== time);
+    const here = arriving.filter((sent) => sent.time + DELAY === time);
+    arriving = arriving.filter((sent) => sent.time + DELAY !== time);
     here.sort((a, b) => a.to - b.to || a.from - b.from);
-    for (const { to, from, message } of here) take(to, { event: 'message', from, message });
+    for (const { to, from, message } of here) handle(to, { event: 'message', from, message });
   }
 
-  /** Also those that are set to 0 ms while others run out. */
+  /** Fires the timers that are due, including any that they set with delay 0. */
   function fireTimers(at: number): void {
     const running = timers[at] as Map<string, number>;
     for (;;) {
       const next = [...running].find(([, due]) => due <= time);
       if (next === undefined || left <= 0) return;
       running.delete(next[0]);
-      take(at, { event: 'timer', name: next[0] });
+      handle(at, { event: 'timer', name: next[0] });
     }
   }
 }
 
-/** As `viewOf` has it. */
-function sightOf(event: NodeEvent): readonly Value[] {
+/** Converts an event to the format of `viewOf`. */
+function toObservation(event: NodeEvent): readonly Value[] {
   switch (event.event) {
     case 'message':
       return ['message', event.from, event.message, null, null];

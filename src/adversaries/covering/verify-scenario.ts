@@ -7,44 +7,47 @@ import { buildRealSystem, type RingPlace } from './ring.js';
 import { type RealRun, type RealScenario, replayScenario, runScenario } from './scenario-run.js';
 import { isOver, type SynchronousRun } from './synchronous-network.js';
 
-/** A part of the ring: these places are loyal, and who is missing in the real system is a traitor. */
-interface Part {
+/** The loyal positions of a scenario. The real system's other nodes are traitors. */
+interface Arc {
   readonly places: readonly RingPlace[];
   readonly ring: SynchronousRun;
   readonly loyal: readonly number[];
 }
 
 /**
- * Runs a scenario of the ring in the real system, and evaluates the conditions there.
+ * Runs a scenario in the real system, and evaluates the conditions there.
  *
- * By `run`, if the loyal nodes see the same as in the ring then, up to the order of what comes at the same time, and that breaks a
- * condition. Else by `replay`, in the order of the ring.
+ * It prefers `run`, provided that this violates a condition and that the loyal nodes see the same as in the ring, up
+ * to the order of simultaneous events. Otherwise it uses `replay`, in the ring's order.
  */
 export function verifyScenario(
-  question: Problem,
-  part: Part,
+  problem: Problem,
+  arc: Arc,
 ): { readonly real: RealRun; readonly broken: Violation | null } {
-  const scenario = realScenario(question, part);
-  // Only where all coins show the same does it not matter whose turn it is to toss; whose random timer is set always matters.
-  if (question.face === COIN_SEQUENCES[0] && !part.ring.hasRandomTimers) {
+  const scenario = realScenario(problem, arc);
+  // `run` assigns tosses and random delays in global order, which is harmless only if all tosses are equal and no
+  // timer is random.
+  if (problem.face === COIN_SEQUENCES[0] && !arc.ring.hasRandomTimers) {
     const real = runScenario(scenario);
-    const broken = brokenIn(real, question, part);
-    if (broken !== null && (real.forges || differing(real, part, inAnyOrder) === undefined))
+    const broken = findViolationIn(real, problem, arc);
+    if (broken !== null && (real.forges || findDifferingNode(real, arc, sortSimultaneous) === undefined))
       return { real, broken };
   }
   const real = replayScenario(scenario);
-  const different = real.forges ? undefined : differing(real, part, (view) => view);
-  // On this the proof rests, so it is looked at each time.
+  const different = real.forges ? undefined : findDifferingNode(real, arc, (view) => view);
+  // The proof depends on this, so it is checked every time.
   if (different !== undefined) {
-    throw new Error(`a mistake in covering: node ${different} does not see what it sees in the ring`);
+    throw new Error(
+      `Internal error in covering: the view of node ${different} differs from its view in the ring. Please report this bug.`,
+    );
   }
-  return { real, broken: brokenIn(real, question, part) };
+  return { real, broken: findViolationIn(real, problem, arc) };
 }
 
-/** Each traitor says to each loyal node what that one hears in the ring from a node with the traitor's number. */
+/** Each traitor sends each loyal node what that node receives in the ring from the traitor's id. */
 function realScenario(
   { protocol, nodes, form, maxEvents, face, signers }: Problem,
-  { places, ring, loyal }: Part,
+  { places, ring, loyal }: Arc,
 ): RealScenario {
   const idOf = (at: number) => (places[at] as RingPlace).id;
   const ids = loyal.map(idOf);
@@ -53,9 +56,9 @@ function realScenario(
     system: (byzantine) => buildRealSystem(protocol, nodes, form, inputOf, byzantine),
     nodes,
     loyal: ids,
-    speeches: ring.speeches
+    sentMessages: ring.sentMessages
       .filter(({ from, to }) => loyal.includes(to) && !ids.includes(from))
-      .map((speech) => ({ ...speech, to: idOf(speech.to) })),
+      .map((sent) => ({ ...sent, to: idOf(sent.to) })),
     until: ring.end === 'over' ? Infinity : ring.time,
     maxEvents,
     tosses: ring.tosses,
@@ -64,10 +67,10 @@ function realScenario(
   };
 }
 
-function brokenIn(
+function findViolationIn(
   { run }: RealRun,
   { form, nodes }: Problem,
-  { places, ring, loyal }: Part,
+  { places, ring, loyal }: Arc,
 ): Violation | null {
   const ends = loyal.map((at) => {
     const { id, input } = places[at] as RingPlace;
@@ -78,16 +81,16 @@ function brokenIn(
 
 type View = readonly Observation[];
 
-const inAnyOrder = (view: View): View =>
+const sortSimultaneous = (view: View): View =>
   view
-    .map((sight) => ({ sight, text: JSON.stringify(sight.what) }))
-    .sort((a, b) => a.sight.time - b.sight.time || (a.text < b.text ? -1 : 1))
-    .map(({ sight }) => sight);
+    .map((observation) => ({ observation, text: JSON.stringify(observation.what) }))
+    .sort((a, b) => a.observation.time - b.observation.time || (a.text < b.text ? -1 : 1))
+    .map(({ observation }) => observation);
 
-/** A loyal node that does not see what its place sees in the ring. */
-function differing(
+/** Finds a loyal node whose view differs from its view in the ring. */
+function findDifferingNode(
   { run }: RealRun,
-  { places, ring, loyal }: Part,
+  { places, ring, loyal }: Arc,
   ordered: (view: View) => View,
 ): number | undefined {
   const idOf = (at: number) => (places[at] as RingPlace).id;
@@ -95,7 +98,7 @@ function differing(
     // `replay` does not show a start without effects.
     const later = (view: View) => ordered(view.filter(({ what }) => what[0] !== 'start'));
     const [real, there] = [later(viewOf(run, idOf(place))), later(ring.views[place] as View)];
-    // The real run is over when its own nodes have decided; others of the ring may take longer.
+    // The real run ends when its own nodes have decided, but the ring may run longer.
     const length = Math.min(real.length, there.length);
     return !deepEqual(real.slice(0, length), there.slice(0, length));
   });

@@ -30,60 +30,55 @@ import { createPackedCanonicaliser, createSymmetricLayout } from './symmetry/pac
 import { createInvariantEvaluator } from './symmetry/property-invariance.js';
 import { SymmetricBehaviour } from './symmetry/symmetric-behaviour.js';
 
-/** The state in which a property first failed; for `sometimes`, in which it first held. */
+/** The first state that violates an `always` property or satisfies a `sometimes` property. */
 export interface FoundState {
-  /** The number of the state, in the order in which they were found. */
+  /** States are numbered in order of discovery. */
   readonly number: number;
-  /** How many transitions lead there, at least. */
+  /** The length of a shortest path to it. */
   readonly depth: number;
 }
 
 /**
- * A breadth-first search, level by level: level `d` has the states whose shortest path from the first has `d`
- * transitions. So whatever is found first is found by a shortest path.
+ * A level-by-level breadth-first search over packed states. Level `d` holds the states at distance `d` from the
+ * initial state.
  */
 export class Search {
   readonly behaviour: Behaviour;
-  /** By the property's name. */
+  /** By property name. */
   readonly found = new Map<string, FoundState>();
-  /** The number of the first state of each level, the last one being expanded. */
+  /** The number of the first state of each level. The last level is being expanded. */
   readonly levels: number[] = [0];
-  /** The number after the last state of the level that is being expanded. */
+  /** The exclusive end of the current level. */
   levelEnd = 1;
-  /** The number of the state that is expanded next. */
+  /** The next state to expand. */
   number = 0;
 
   readonly rules: FaultRules;
-  /** What may be left out. */
   readonly reduction: Reduction | undefined;
   private readonly properties: readonly Property[];
-  readonly subject: SearchProblem;
-  /** The combinations of local states that properties were asked about. */
-  private readonly looked = new Set<number | string>();
-  /** The bits of nodes in each word that has some. */
+  readonly problem: SearchProblem;
+  /** The combinations of local states on which the properties have been evaluated. */
+  private readonly checkedLocals = new Set<number | string>();
+  /** For each word, the bits that hold local states. */
   private nodeBits: readonly number[] = [];
   layout: Layout;
-  /** How much there was to tell apart when the layout was made. */
+  /** The behaviour's sizes when the layout was created. */
   private sizes: Sizes;
-  /** How many bytes there are for steps. */
+  /** The bytes reserved for steps in the transition tables. */
   room = 1 << 17;
   store: StateStore;
-  /** Where some nodes are interchangeable: what they do. */
   private readonly symmetric: SymmetricBehaviour | undefined;
-  /** Whether a property holds for these local states. */
-  private readonly answer: (question: Predicate, locals: readonly number[]) => boolean;
-  /** Which states it expands; and the answers of `within` so far, by the local states. */
+  private readonly evaluate: (predicate: Predicate, locals: readonly number[]) => boolean;
   private readonly constraint: Constraint | undefined;
-  private readonly answered = new Map<number | string, boolean>();
-  /** How many states lie outside the constraint, of those that were due to be expanded. */
+  private readonly withinCache = new Map<number | string, boolean>();
+  /** How many states were left unexpanded because they are outside the constraint. */
   outside = 0;
-  /** The state that a property or the constraint is being asked about. */
-  asking: number | undefined;
+  /** The state on which a predicate is being evaluated, for error traces. */
+  evaluating: number | undefined;
 
   /**
-   * @param behaviour what the nodes do; it may know that some are interchangeable
-   * @param reduction what may be left out, in the behaviour's numbers
-   * @param constraint which states the search expands; default: all
+   * @param behaviour a SymmetricBehaviour enables symmetry reduction
+   * @param reduction in the behaviour's numbering
    */
   constructor(
     system: System,
@@ -99,20 +94,20 @@ export class Search {
     this.reduction = reduction;
     this.constraint = constraint;
     this.symmetric = behaviour instanceof SymmetricBehaviour ? behaviour : undefined;
-    this.answer = this.symmetric
+    this.evaluate = this.symmetric
       ? createInvariantEvaluator(system, this.symmetric)
-      : (question, locals) =>
-          evaluatePredicate(question, buildEnd(system, behaviour.localStates(locals)), system);
+      : (predicate, locals) =>
+          evaluatePredicate(predicate, buildEnd(system, behaviour.localStates(locals)), system);
     const start = new StateSpace(behaviour, rules).initial();
     const { counts, contents } = splitPending(behaviour, start);
-    this.subject = {
+    this.problem = {
       behaviour,
       rules,
       starting: behaviour.localStates(start.locals).flatMap(({ started }, node) => (started ? [] : node)),
       lies: listByzantineMessages(behaviour, rules),
       reduction,
       hasSleepSets: !(reduction || constraint || this.symmetric || behaviour.channels),
-      asking:
+      checkMode:
         properties.length === 0
           ? 'nothing'
           : properties.every(({ sees }) => sees === 'decisions')
@@ -134,7 +129,7 @@ export class Search {
     this.nodeBits = bitsByWord(this.layout.nodes);
     this.store = this.storeFor();
     this.store.add(this.pack(start.locals, budgets, counts, contents));
-    this.look(0);
+    this.checkNewStates(0);
   }
 
   /** Whether every property has its verdict. */
@@ -142,7 +137,6 @@ export class Search {
     return this.properties.length > 0 && this.properties.every(({ name }) => this.found.has(name));
   }
 
-  /** How many states have been found. */
   get states(): number {
     return this.store.states;
   }
@@ -151,28 +145,27 @@ export class Search {
     return this.store.transitions;
   }
 
-  /** The memory that the states take. */
   get bytes(): number {
     return this.store.bytes;
   }
 
-  /** How many states wait to be expanded. */
+  /** The number of states that are not expanded yet. */
   get waiting(): number {
     return this.states - this.number;
   }
 
-  /** Whether states were found beyond the present level. */
-  get isBeyond(): boolean {
+  /** Whether states of the next level have been found. */
+  get hasNextLevel(): boolean {
     return this.states > this.levelEnd;
   }
 
-  /** How many levels are expanded. */
+  /** The number of fully expanded levels. */
   get depth(): number {
     return this.levels.length - 1;
   }
 
-  /** Whether some states of the present level are expanded, and others not. */
-  get isAmidLevel(): boolean {
+  /** Whether the current level is partly expanded. */
+  get isMidLevel(): boolean {
     return this.number > (this.levels.at(-1) as number);
   }
 
@@ -181,11 +174,11 @@ export class Search {
     return this.levelEnd === this.levels.at(-1);
   }
 
-  /** Expands up to so many states of the present level; after the last one it begins the next level. */
-  advance(most: number): void {
-    const until = Math.min(this.number + most, this.levelEnd);
+  /** Expands up to `maxStates` states of the current level, and begins the next level after the last one. */
+  advance(maxStates: number): void {
+    const until = Math.min(this.number + maxStates, this.levelEnd);
     while (this.number < until) {
-      const end = this.insideFrom(this.number, until);
+      const end = this.endOfInside(this.number, until);
       if (end === this.number) {
         this.outside += 1;
         this.number += 1;
@@ -193,48 +186,48 @@ export class Search {
       while (this.number < end) this.expand(end);
     }
     this.store.settle();
-    this.look(this.levels.length);
+    this.checkNewStates(this.levels.length);
     if (until < this.levelEnd) return;
     this.levels.push(this.levelEnd);
     this.levelEnd = this.states;
   }
 
-  /** Expands states up to a number, or up to where the loop has to stop. */
+  /** Expands the states before `until`, or fewer if the loop has to stop. */
   private expand(until: number): void {
     this.number = this.store.expand(this.number, until);
     if (this.number === until) return;
-    // What was found before comes first.
+    // Earlier successors must be stored and checked before an error is reported.
     this.store.settle();
-    const { failed, outgrown } = this.store;
+    const { failed, overflowed } = this.store;
     if (failed) {
-      this.look(this.levels.length);
+      this.checkNewStates(this.levels.length);
       throw failed.error;
     }
-    if (outgrown) this.relayout();
+    if (overflowed) this.relayout();
   }
 
-  /** The number of the state from which another was first reached. */
-  reachedFrom(number: number): number {
-    // The state may be in the next level, while the present one is only partly expanded.
+  /** Returns the state from which `number` was first reached. */
+  findParent(number: number): number {
+    // The state may be in the next level while the current one is only partly expanded.
     const starts = [...this.levels, this.levelEnd];
     const level = starts.findLastIndex((start) => start <= number);
     const until = starts[level] as number;
-    // That is not stored for each state: the level before is expanded again, to see which state leads there.
+    // Parents are not stored, to save memory, so the previous level is expanded again.
     for (let at = starts[level - 1] as number; at < until; ) {
-      const end = this.insideFrom(at, until);
+      const end = this.endOfInside(at, until);
       const from = end === at ? undefined : this.store.seek(at, end, number);
       if (from === null) {
-        // The layout was too small for a step that was worked out again.
+        // A recomputed step overflowed the layout.
         this.relayout();
-        return this.reachedFrom(number);
+        return this.findParent(number);
       }
       if (from !== undefined && from < end) return from;
       at = Math.max(end, at + 1);
     }
-    throw new Error('A state that was found cannot be reached.');
+    throw new Error('Internal error in explore: a visited state has no predecessor. Please report this bug.');
   }
 
-  /** A state that was found, as a plain object. */
+  /** Unpacks a stored state. */
   globalState(number: number): GlobalState {
     const { nodes, budgets, channels, pendingEvents } = this.layout;
     const state = this.store.stateAt(number);
@@ -257,7 +250,7 @@ export class Search {
 
   private storeFor(): StateStore {
     const represent = this.symmetric && createPackedCanonicaliser(this.symmetric, this.layout);
-    return new StateStore(this.subject, this.layout, represent, this.room);
+    return new StateStore(this.problem, this.layout, represent, this.room);
   }
 
   private pack(
@@ -281,104 +274,107 @@ export class Search {
     return state;
   }
 
-  /** Asks the properties about the states that were found since the last time, at a distance from the first. */
-  private look(depth: number): void {
-    for (const number of this.store.toAsk.splice(0)) this.lookAt(this.store.stateAt(number), number, depth);
+  /** Evaluates the properties on the states found since the last call, which are at distance `depth`. */
+  private checkNewStates(depth: number): void {
+    for (const number of this.store.toCheck.splice(0))
+      this.checkState(this.store.stateAt(number), number, depth);
   }
 
-  /** Asks the properties without a verdict about a state, unless they were asked about the same local states before. */
-  lookAt(words: Int32Array, number: number, depth: number): void {
+  /** Evaluates the undecided properties on a state, unless its local states have been seen before. */
+  checkState(words: Int32Array, number: number, depth: number): void {
     const key = this.localsKey(words);
-    if (this.looked.has(key)) return;
-    this.looked.add(key);
+    if (this.checkedLocals.has(key)) return;
+    this.checkedLocals.add(key);
     const locals = this.localsIn(words);
     for (const property of this.properties) {
       if (this.found.has(property.name)) continue;
-      const holds = this.askAbout(number, property, locals);
+      const holds = this.evaluateAt(number, property, locals);
       if (holds === (property.kind === 'sometimes')) this.found.set(property.name, { number, depth });
     }
   }
 
-  /** The number after the last of the states that are to be expanded, from a number on: the first may be outside. */
-  private insideFrom(from: number, until: number): number {
+  /** Returns the exclusive end of the consecutive states from `from` that satisfy the constraint. */
+  private endOfInside(from: number, until: number): number {
     if (!this.constraint) return until;
     for (let number = from; number < until; number++) {
       try {
         if (!this.isInside(number, this.constraint)) return number;
       } catch (error) {
         if (number === from) throw error;
-        // The states before come first: it is asked again after them.
-        this.asking = undefined;
+        // Expand the earlier states first. The constraint throws again when this one is reached.
+        this.evaluating = undefined;
         return number;
       }
     }
     return until;
   }
 
-  /** Whether the constraint holds in a state. */
   private isInside(number: number, { within, copies }: Constraint): boolean {
     const words = this.store.stateAt(number);
-    return this.copiesIn(words, copies) <= copies && (!within || this.isWithin(words, number, within));
+    return this.maxCopies(words, copies) <= copies && (!within || this.isWithin(words, number, within));
   }
 
   private isWithin(words: Int32Array, number: number, within: Predicate): boolean {
     const key = this.localsKey(words);
-    let answer = this.answered.get(key);
-    if (answer === undefined) {
-      answer = this.askAbout(number, within, this.localsIn(words));
-      this.answered.set(key, answer);
+    let result = this.withinCache.get(key);
+    if (result === undefined) {
+      result = this.evaluateAt(number, within, this.localsIn(words));
+      this.withinCache.set(key, result);
     }
-    return answer;
+    return result;
   }
 
-  /** The largest number of copies of one message in flight; it is exact only above `atLeast`. */
-  private copiesIn(words: Int32Array, atLeast: number): number {
+  /** Returns the largest number of copies of one message in flight. The result is exact only above `atLeast`. */
+  private maxCopies(words: Int32Array, atLeast: number): number {
     const { channels, pendingEvents } = this.layout;
-    let most = 0;
+    let max = 0;
     // A narrower field cannot hold more than `atLeast`.
     for (const field of pendingEvents)
-      if (2 ** field.bits > atLeast + 1) most = Math.max(most, valueAt(words, 0, field));
+      if (2 ** field.bits > atLeast + 1) max = Math.max(max, valueAt(words, 0, field));
     for (const [channel, field] of channels.entries()) {
-      most = Math.max(most, this.behaviour.channels?.copies(channel, valueAt(words, 0, field)) ?? 0);
+      max = Math.max(max, this.behaviour.channels?.copies(channel, valueAt(words, 0, field)) ?? 0);
     }
-    return most;
+    return max;
   }
 
-  private askAbout(number: number, question: Predicate, locals: readonly number[]): boolean {
-    this.asking = number;
-    const answer = this.answer(question, locals);
-    this.asking = undefined;
-    return answer;
+  private evaluateAt(number: number, predicate: Predicate, locals: readonly number[]): boolean {
+    this.evaluating = number;
+    const result = this.evaluate(predicate, locals);
+    this.evaluating = undefined;
+    return result;
   }
 
   private localsIn(words: Int32Array): number[] {
     return this.layout.nodes.map((field) => valueAt(words, 0, field));
   }
 
-  /** A key for the local states in a state: the bits of the nodes. */
+  /** Returns a key for the local states of a packed state. */
   private localsKey(words: Int32Array): number | string {
     const [first = 0, second = 0] = this.nodeBits;
     const low = (words[0] as number) & first;
     if (this.nodeBits.length === 1) return low;
-    // Up to 53 bits are exact in one number, which is found sooner than a text.
+    // Up to 53 bits fit in a number, which is a faster key than a string.
     if (this.nodeBits.length === 2 && second >>> 21 === 0)
       return ((words[1] as number) & second) * 2 ** 32 + (low >>> 0);
     return this.nodeBits.map((bits, k) => (words[k] as number) & bits).join();
   }
 
-  /** Makes a layout that has room for what the present one is too small for, and packs all states again. */
+  /** Widens the layout after an overflow, and repacks all states. */
   private relayout(): void {
     const { behaviour, store, layout } = this;
-    if (!store.outgrown) throw new Error('The loop stopped without a reason.');
-    // To pack many states again costs far more than room that is never used.
+    if (!store.overflowed)
+      throw new Error(
+        'Internal error in explore: the search stopped without an overflow or an error. Please report this bug.',
+      );
+    // Repacking many states costs far more than unused capacity.
     this.room = Math.max(this.room, 4 * store.steps, Math.floor(store.states / 4));
-    this.layout = this.layoutFor(widenFields(layout, store.outgrown, behaviour, this.sizes));
+    this.layout = this.layoutFor(widenFields(layout, store.overflowed, behaviour, this.sizes));
     this.sizes = measureSizes(behaviour);
     this.store = this.storeFor();
-    this.store.takeOver(store);
-    // The keys are bits of the old layout, so properties are asked again; they answer the same.
-    this.looked.clear();
-    this.answered.clear();
+    this.store.copyFrom(store);
+    // These caches are keyed by bits of the old layout.
+    this.checkedLocals.clear();
+    this.withinCache.clear();
     this.nodeBits = bitsByWord(this.layout.nodes);
   }
 }

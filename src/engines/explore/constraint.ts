@@ -4,21 +4,14 @@ import type { Behaviour } from '../state-space/local-transitions.js';
 import { evaluatePredicate, type Predicate, type Property } from '../state-space/properties.js';
 import { countCopies, type GlobalState } from '../state-space/successors.js';
 
-/**
- * Which states a search expands. Those outside are counted, and properties are asked about them, but they are not expanded.
- */
+/** Restricts which states a search expands. States outside it are still counted and checked. */
 export interface Constraint {
-  /** What has to hold in a state, as a question with a name of its own in errors. */
   readonly within: Predicate | undefined;
-  /** How many copies of one message may be in flight. */
+  /** The maximum number of copies of one message in flight. */
   readonly copies: number;
 }
 
-/**
- * Checks the constraint that a user gave; undefined where there is none.
- *
- * @throws ArgumentError for what is no function, or no number from 1
- */
+/** Validates the options `within` and `limits.copies`. Returns undefined if neither is given. */
 export function checkConstraint(within: unknown, copies: unknown): Constraint | undefined {
   if (within === undefined && copies === undefined) return undefined;
   if (within !== undefined) {
@@ -26,8 +19,8 @@ export function checkConstraint(within: unknown, copies: unknown): Constraint | 
   }
   const holds = within as Property['holds'] | undefined;
   return {
-    within: holds && { name: 'within', called: 'The constraint within', holds },
-    copies: copies === undefined ? Number.POSITIVE_INFINITY : checkInteger('copies of limits', copies, 1),
+    within: holds && { name: 'within', called: 'The constraint `within`', holds },
+    copies: copies === undefined ? Number.POSITIVE_INFINITY : checkInteger('limits.copies', copies, 1),
   };
 }
 

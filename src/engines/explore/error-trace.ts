@@ -4,43 +4,49 @@ import type { Search } from './breadth-first-search.js';
 import { reconstructPath } from './path-reconstruction.js';
 
 /**
- * Expands up to so many states. Where a handler breaks a rule, or a property or the constraint fails, the error also
- * lists the moves that lead there.
- *
- * @throws ArgumentError where a property or the constraint fails
- * @throws ProtocolError where a handler breaks a rule
+ * Expands up to `maxStates` states. If a handler, property or constraint fails, adds the path to that state to the
+ * error.
  */
-export function advanceWithTrace(search: Search, most: number): void {
+export function advanceWithTrace(search: Search, maxStates: number): void {
   try {
-    search.advance(most);
+    search.advance(maxStates);
   } catch (error) {
-    if (error instanceof ArgumentError && search.asking !== undefined) {
-      const moves = reconstructPath(search, search.asking);
-      throw new ArgumentError(`${error.message}${cameBy(moves)}`, { cause: error });
+    if (error instanceof ArgumentError && search.evaluating !== undefined) {
+      const moves = reconstructPath(search, search.evaluating);
+      throw new ArgumentError(`${error.message}${formatTrace(moves)}`, { cause: error });
     }
     if (!(error instanceof ProtocolError)) throw error;
     const moves = reconstructPath(search, search.number);
-    throw new ProtocolError(error.node, error.handler, `${error.problem}${cameBy(moves)}`, { cause: error });
+    throw new ProtocolError(
+      error.node,
+      error.handler,
+      `${error.problem.replace(/[^.!?]$/, '$&.')}${formatTrace(moves)}`,
+      {
+        cause: error,
+      },
+    );
   }
 }
 
-function cameBy(moves: readonly Move[]): string {
-  if (moves.length === 0) return ' (It did so in the first state.)';
-  return ` It came to that by these moves: ${moves.map((move, i) => `${i + 1}. ${inWords(move)}`).join('; ')}.`;
+function formatTrace(moves: readonly Move[]): string {
+  if (moves.length === 0) return ' This happened in the initial state.';
+  return ` This happened after these moves: ${moves.map((move, i) => `${i + 1}. ${formatMove(move)}`).join('; ')}.`;
 }
 
-function inWords(move: Move): string {
+const FAULT_VERBS = { lose: 'lost', duplicate: 'duplicated', lie: 'sent as a lie' };
+
+function formatMove(move: Move): string {
   switch (move.move) {
     case 'deliver':
       return `${typeOf(move.message)} from node ${move.from} arrives at node ${move.to}`;
     case 'timer':
-      return `timer ${move.name} of node ${move.node} rings`;
+      return `timer ${move.name} of node ${move.node} fires`;
     case 'start':
     case 'crash':
     case 'recover':
       return `node ${move.node} ${move.move}s`;
     default:
-      return `${typeOf(move.message)} from node ${move.from} to node ${move.to}: ${move.move}`;
+      return `${typeOf(move.message)} from node ${move.from} to node ${move.to} is ${FAULT_VERBS[move.move]}`;
   }
 }
 

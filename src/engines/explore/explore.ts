@@ -29,25 +29,25 @@ import { ParallelSearch, SearchWorkers, SingleThreadRequired } from './workers/p
 export type { Verdict };
 
 export interface ExploreOptions {
-  /** What to check. Default: nothing, and every state is visited. */
+  /** The properties to check. Default: none, so every state is visited. */
   readonly properties?: readonly Property[];
-  /** What may go wrong. Default: nothing does. */
+  /** The faults to inject. Default: none. */
   readonly faults?: ExploreFaults;
   /**
-   * Moves that have happened already: the search goes on from there. Their faults are taken off `faults`. The result counts states,
-   * steps and moves from there; a run that it shows begins with these moves. Of `reduce` it can be combined with `dropDead` only, and one
-   * thread searches. Default: none.
+   * Moves that have already happened. The search continues from the resulting state, and the faults in these moves
+   * count against `faults`. The result's `states`, `steps` and `moves` are counted from there, but its runs begin
+   * with these moves. Such a search uses one thread, and supports no reduction except `dropDead`. Default: none.
    */
   readonly from?: readonly Move[];
   /**
-   * A constraint: the search expands only states in which it holds. It gets the states of the nodes, as a property
-   * does, and the system. A state outside is counted and the properties are asked about it, but its successors are not
-   * visited. So a protocol without an end can be explored up to a term, a length or a count. Where states lie outside,
-   * `complete` is false, and a verdict is 'holds within' and not 'holds'. Default: none.
+   * A state constraint: a predicate with the same arguments as a property. A state in which it is false is counted
+   * and checked, but its successors are not visited. Use it to explore an unbounded protocol up to a given term,
+   * length or count. If any state is outside the constraint, `complete` is false and a verdict is 'holds within'
+   * instead of 'holds'. Default: none.
    *
-   * With `symmetry` of `reduce` it must not tell interchangeable nodes apart. One thread searches, whatever `workers` says.
+   * With `reduce.symmetry`, it must treat interchangeable nodes alike. A constrained search uses one thread.
    *
-   * @throws ArgumentError where it throws or does not answer true or false; the error lists the moves that lead there
+   * @throws ArgumentError if it throws or does not return a boolean; the error lists the moves that lead there
    * @example
    * const counter = role<{ n: number }, never>({
    *   start: () => [{ n: 0 }, setTimer('tick', 1)],
@@ -60,45 +60,47 @@ export interface ExploreOptions {
    */
   // biome-ignore lint/suspicious/noExplicitAny: it may name the type of the states it looks at, or none
   readonly within?: (at: End<any>, system: System) => boolean;
-  /** Reductions: what may be left out because it cannot change a verdict. Default: nothing is. */
+  /** State-space reductions, which never change a verdict. Default: none. */
   readonly reduce?: ReduceOptions;
   /**
-   * Where to stop: at so many states, or so many transitions away from the first. Default: 10 million states.
+   * Stops the search after `states` states (default: 10 million) or at `depth` transitions from the initial state
+   * (default: unlimited).
    *
-   * `copies` ends nothing, but is a constraint as `within` is: the search does not expand a state in which more copies
-   * of one message are in flight, so that a protocol which resends for ever can be explored. Default: any number. It
-   * cannot be combined with `partialOrder`; with `dropDead`, copies that their node will ignore do not count.
+   * `copies` is a constraint like `within`: a state with more copies of one message in flight is not expanded, so a
+   * protocol that retransmits for ever can be explored. Default: unlimited. It cannot be combined with
+   * `partialOrder`. With `dropDead`, copies that their receiver will ignore do not count.
    */
   readonly limits?: { readonly states?: number; readonly depth?: number; readonly copies?: number };
   /**
-   * How many threads search. Default: 1. The result is the same for any number. Several threads save time from some
-   * millions of states on, and cost a little with fewer. With FIFO channels, and with partialOrder or symmetry of
-   * `reduce`, one thread searches, whatever this says. A search that the limit on states cuts off is repeated by one
-   * thread, so that it does not depend on chance which states were visited.
+   * The number of threads, which does not affect the result. Several threads pay off from a few million states, and
+   * cost a little below that. A search with FIFO channels, `partialOrder`, `symmetry`, a constraint or `from` always
+   * uses one. A search that reaches `limits.states` is repeated on one thread, so that the set of visited states is
+   * deterministic. Default: 1.
    */
   readonly workers?: number;
   /** @deprecated Use `workers`. */
   readonly threads?: number;
 }
 
-/** What a search has found so far. */
+/** The progress of a search. */
 export interface ExploreProgress {
-  /** Distinct states. */
+  /** The number of distinct states found. */
   readonly states: number;
   readonly transitions: number;
-  /** The largest distance of a state found so far from the first, in transitions. */
+  /** The largest distance from the initial state so far, in transitions. */
   readonly depth: number;
-  /** States found and not expanded yet. */
+  /** The number of states found but not yet expanded. */
   readonly waiting: number;
-  /** The memory that the states take, in bytes. */
+  /** The memory used by the states, in bytes. */
   readonly bytes: number;
 }
 
-/** What a search has found. */
+/** The result of {@link explore}. */
 export interface Exploration<Outcome extends string = string> extends ExploreProgress {
   /**
-   * Why the verdicts may mean less than they seem to, and what to do: for example, a message that no role handles, a fault
-   * that cannot happen, or a handler that depends on the order of object keys. Absent if there is no such reason.
+   * Explains why the verdicts may mean less than they seem to, and what to do about it: for example, a message that
+   * no role handles, a fault that cannot happen, or a handler that depends on the order of object keys. Absent if
+   * there is no such reason.
    */
   readonly warning?: string;
   readonly system: string;
@@ -106,46 +108,47 @@ export interface Exploration<Outcome extends string = string> extends ExplorePro
   /** Whether every state was visited. */
   readonly complete: boolean;
   /**
-   * Why the search ended before that: the limit that it reached; 'decided', when every property had its verdict; or
-   * 'outside', when only states beyond the constraint were left.
+   * Why the search is incomplete: the limit that it reached, 'decided' if every property has its verdict,
+   * 'interrupted' if the caller stopped it, or 'outside' if only states outside the constraint remain. Null if it is
+   * complete.
    */
   readonly stopped: 'states' | 'depth' | 'decided' | 'interrupted' | 'outside' | null;
-  /** How many of the states lie outside the constraint (`within`, `copies`): their successors were not visited. */
+  /** The number of states outside the constraint (`within`, `limits.copies`), whose successors were not visited. */
   readonly outside: number;
   /**
-   * Where states are left: the number in a node's state that seems to grow without a bound, such as 'term of node 2 keeps
-   * growing: 1, 2, 3, 4, …'; null where there is none.
+   * If the search was cut off, describes a number in a node's state that seems to grow without bound, such as 'term
+   * of node 2 keeps growing: 1, 2, 3, 4, …'. Otherwise null.
    */
   readonly growth: string | null;
-  /** The reductions that were made, in words. */
+  /** Descriptions of the reductions that were applied. */
   readonly reductions: readonly string[];
   readonly properties: readonly Verdict<Outcome>[];
   /** Which handlers ran, and which never did. */
   readonly coverage: Coverage;
 }
 
-const MOST_STATES = 10_000_000;
-const MOST_THREADS = 64;
-/** How many states are expanded at a time: many for speed, fewer where progress is shown. */
-const FAST = 1 << 16;
-const TALKATIVE = 1 << 12;
+const DEFAULT_MAX_STATES = 10_000_000;
+const MAX_WORKERS = 64;
+/** States expanded between two yields: many for speed, fewer when progress is shown. */
+const LARGE_CHUNK = 1 << 16;
+const SMALL_CHUNK = 1 << 12;
 
 /**
- * Visits every state that a system can reach, whatever is delivered next and whatever goes wrong within the given
- * limits: messages arrive in any order, each after any time; timers fire at any time; tosses show every possible face,
- * however unlikely. The delays, loss rates and crashes of the system itself are for the other engines.
+ * Model-checks a system: visits every reachable state, under every order of events and every fault allowed by
+ * `options.faults`. Messages arrive in any order after any delay, timers fire at any time, and tosses have every
+ * possible outcome, however unlikely. The system's own delays, loss rates and crashes apply only to the other
+ * engines.
  *
- * States are visited by their distance from the first, so a run that is shown is a shortest one. The search is exact:
- * states are compared, not fingerprints of them. It ends when all are visited, a limit is reached, or every property
- * has its verdict; then the states that are just as far away are visited as well.
+ * The search is breadth first, so counterexamples are shortest. It is exact: it compares states, not fingerprints. It
+ * ends when all states are visited, when a limit is reached, or at the end of the level in which every property has
+ * its verdict. `eventually` properties are checked separately on the full state graph, which suits small systems
+ * only.
  *
- * Source: the algorithm is breadth-first search, as in C. Baier and J.-P. Katoen, "Principles of model checking"
- * (2008), section 3.3.
+ * Source: C. Baier and J.-P. Katoen, "Principles of model checking" (2008), section 3.3.
  *
- * A property of the kind `eventually` is checked separately, on the graph of all states: this is for small systems.
- *
- * @throws ArgumentError for an option that is unknown or out of range, or a property that does not answer or is not pure
- * @throws ProtocolError where a handler breaks a rule; the error lists the moves that lead there
+ * @throws ArgumentError for an unknown or invalid option, or a property that throws, is impure or does not return a
+ *   boolean
+ * @throws ProtocolError if a handler breaks a rule; the error lists the moves that lead there
  * @example
  * const { states, properties } = explore(twoGenerals({ messages: 2 }), {
  *   faults: { lose: 'any' },
@@ -157,28 +160,28 @@ export function explore<Outcome extends string>(
   system: System<Outcome>,
   options: ExploreOptions = {},
 ): Exploration<Outcome> {
-  return drain(searching(system, options, FAST));
+  return drain(runSearch(system, options, LARGE_CHUNK));
 }
 
 /**
- * {@link explore} in pieces, for whoever shows how far it has come: yields that every few milliseconds, and returns the
- * result. `withProgress(steps)` draws it in a cell. Told `'stop'`, it returns what it has found so far.
+ * Runs {@link explore} as a generator that yields its progress every few milliseconds and returns the result.
+ * `withProgress(steps)` displays the progress in a cell. Pass `'stop'` to `next` to get the partial result.
  *
- * @throws as {@link explore}
+ * @throws the same errors as {@link explore}
  * @example
  * const steps = exploreSteps(referencePaxos({ leaders: 2, acceptors: 3 }));
  * steps.next();
  * const { done } = steps.next('stop');
- * done   // true: so far and no further
+ * done   // true: it stopped early
  */
 export function* exploreSteps<Outcome extends string>(
   system: System<Outcome>,
   options: ExploreOptions = {},
 ): Generator<ExploreProgress, Exploration<Outcome>, 'stop' | undefined> {
-  return yield* searching(system, options, TALKATIVE);
+  return yield* runSearch(system, options, SMALL_CHUNK);
 }
 
-function* searching<Outcome extends string>(
+function* runSearch<Outcome extends string>(
   given: System<Outcome>,
   userOptions: ExploreOptions,
   chunk: number,
@@ -197,8 +200,8 @@ function* searching<Outcome extends string>(
   checkOptionNames('limits of explore', options.limits ?? {}, ['states', 'depth', 'copies']);
   const givenProperties = checkProperties(options.properties ?? []).map(resolveSees);
   const givenConstraint = checkConstraint(options.within, options.limits?.copies);
-  const all = resolveFaults(options.faults ?? {}, given);
-  const system = withPrintOnce(silenceByzantineNodes(given, all) as System<Outcome>);
+  const faultRules = resolveFaults(options.faults ?? {}, given);
+  const system = withPrintOnce(silenceByzantineNodes(given, faultRules) as System<Outcome>);
   const propertyMonitors = givenProperties.map((property) => new PurityMonitor(property, system));
   const withinMonitor = givenConstraint?.within && new PurityMonitor(givenConstraint.within, system);
   const monitors = withinMonitor ? [...propertyMonitors, withinMonitor] : propertyMonitors;
@@ -207,64 +210,71 @@ function* searching<Outcome extends string>(
   const before = checkMoves(options.from ?? [], given, 'explore');
   if (before.length > 0 && (options.reduce?.symmetry || options.reduce?.partialOrder)) {
     throw new ArgumentError(
-      'Where explore goes on from moves, of the reductions it knows dropDead only: leave out the others, or from.',
+      'explore cannot combine `from` with `reduce.symmetry` or `reduce.partialOrder`. Remove `from`, or use only `reduce.dropDead`.',
     );
   }
-  const whole = advanceRules(system, all, before);
-  const ofStates = properties.filter(({ kind }) => kind !== 'eventually');
+  const remainingRules = advanceRules(system, faultRules, before);
+  const stateProperties = properties.filter(({ kind }) => kind !== 'eventually');
   const limits = {
-    states: checkInteger('states of limits', options.limits?.states ?? MOST_STATES, 1),
-    depth: checkInteger('depth of limits', options.limits?.depth ?? Number.MAX_SAFE_INTEGER, 0),
+    states: checkInteger('limits.states', options.limits?.states ?? DEFAULT_MAX_STATES, 1),
+    depth: checkInteger('limits.depth', options.limits?.depth ?? Number.MAX_SAFE_INTEGER, 0),
   };
-  const workers = checkInteger('workers', options.workers ?? 1, 1, MOST_THREADS);
+  const workers = checkInteger('workers', options.workers ?? 1, 1, MAX_WORKERS);
   const {
-    rules: kept,
+    rules: reducedRules,
     reductions,
     reductionOf,
-    byOne,
-  } = planReductions(all, options.reduce ?? {}, system, ofStates, constraint);
-  // A search that need not try losses need not count them either.
-  const rules = { ...whole, lose: Math.min(whole.lose, kept.lose) };
+    isSingleThreaded,
+  } = planReductions(faultRules, options.reduce ?? {}, system, stateProperties, constraint);
+  // If the reductions remove losses, no budget is needed for them.
+  const rules = { ...remainingRules, lose: Math.min(remainingRules.lose, reducedRules.lose) };
   const isSymmetric = options.reduce?.symmetry === true;
   const activity = new Activity(system.nodes);
   const behaviour = isSymmetric
     ? createSymmetricBehaviour(system, rules, properties, activity)
     : new Behaviour(system, activity);
-  const alone = new Search(system, rules, ofStates, behaviour, reductionOf?.(behaviour), constraint);
-  let search: Search | ParallelSearch = alone;
-  let stopped = reasonToStop(search, limits);
-  // The threads start only now: where the search cannot begin, nothing would end them.
-  const pool = new SearchWorkers(byOne || before.length > 0 ? 1 : workers);
-  let isOneNeeded = false;
+  const sequential = new Search(
+    system,
+    rules,
+    stateProperties,
+    behaviour,
+    reductionOf?.(behaviour),
+    constraint,
+  );
+  let search: Search | ParallelSearch = sequential;
+  let stopped = findStopReason(search, limits);
+  // Start the workers last, so that they cannot leak if the setup throws.
+  const pool = new SearchWorkers(isSingleThreaded || before.length > 0 ? 1 : workers);
+  let mustRepeat = false;
   try {
     while (stopped === null && !search.complete) {
-      const most = Math.min(chunk, Math.max(64, limits.states - search.states));
+      const count = Math.min(chunk, Math.max(64, limits.states - search.states));
       if (search instanceof Search) search = pool.join(search);
-      if (search instanceof Search) advanceWithTrace(search, most);
-      else search.advance(most);
-      const request = yield progressOf(search);
-      stopped = request === 'stop' ? 'interrupted' : reasonToStop(search, limits);
+      if (search instanceof Search) advanceWithTrace(search, count);
+      else search.advance(count);
+      const request = yield getProgress(search);
+      stopped = request === 'stop' ? 'interrupted' : findStopReason(search, limits);
     }
   } catch (error) {
-    if (!(search instanceof ParallelSearch && isForOne(error))) throw error;
-    isOneNeeded = true;
+    if (!(search instanceof ParallelSearch && needsSingleThread(error))) throw error;
+    mustRepeat = true;
   } finally {
     pool.end();
   }
-  // Before any path is rebuilt: that fails if the constraint has changed its mind.
+  // Verify before rebuilding a path, which would fail obscurely if the constraint is impure.
   for (const monitor of monitors) monitor.verify();
-  // The order in which threads reach states is random. But which run or error is shown, and which states of the last level
-  // were visited, should always be the same; so one thread repeats the search.
-  if (search instanceof ParallelSearch && (isOneNeeded || stopped === 'states' || search.found.size > 0)) {
-    return yield* searching(given, { ...options, workers: 1 }, chunk);
+  // Threads reach states in an unpredictable order. Repeat the search on one thread whenever that order could show in
+  // the result: in a witness, an error, or a partly visited level.
+  if (search instanceof ParallelSearch && (mustRepeat || stopped === 'states' || search.found.size > 0)) {
+    return yield* runSearch(given, { ...options, workers: 1 }, chunk);
   }
-  const verdicts = buildStateVerdicts(system, ofStates, search, before);
+  const verdicts = buildStateVerdicts(system, stateProperties, search, before);
   const known = new Map(verdicts.map((verdict) => [verdict.name, verdict]));
   const verdictOn = (property: Property): Verdict<Outcome> =>
     known.get(property.name) ??
     buildLivenessVerdict(
       system,
-      whole,
+      remainingRules,
       property,
       stopped === 'interrupted' ? 0 : limits.states,
       constraint,
@@ -272,13 +282,13 @@ function* searching<Outcome extends string>(
       activity,
     );
   const allVerdicts = properties.map(verdictOn);
-  const checkedLiveness = ofStates.length < properties.length && stopped !== 'interrupted';
+  const checkedLiveness = stateProperties.length < properties.length && stopped !== 'interrupted';
   if (checkedLiveness) for (const monitor of monitors) monitor.verify();
-  recordDeadEvents(alone);
+  recordDeadEvents(sequential);
   const result: Exploration<Outcome> = {
     system: system.name,
     parameters: system.parameters,
-    ...progressOf(search),
+    ...getProgress(search),
     complete: search.complete && search.outside === 0,
     stopped: search.complete ? (search.outside > 0 ? 'outside' : null) : stopped,
     outside: search.outside,
@@ -287,11 +297,11 @@ function* searching<Outcome extends string>(
     properties: allVerdicts,
     coverage: computeCoverage(system, activity, isSymmetric ? system.symmetry : []),
   };
-  alone.store.leave();
+  sequential.store.release();
   const warning = [
     ...findVacuity({
       system: given,
-      rules: all,
+      rules: faultRules,
       result,
       activity,
       properties: propertyMonitors,
@@ -308,34 +318,34 @@ function* searching<Outcome extends string>(
   return rememberSetup(found, { system, rules, reductionOf, isWhole, constraint: givenConstraint });
 }
 
-/** Whether one thread has to repeat the search: an error of a handler or a property, or a state that needs it. */
-const isForOne = (error: unknown): boolean =>
+/** Tests whether an error in a parallel search calls for repeating it on one thread. */
+const needsSingleThread = (error: unknown): boolean =>
   error instanceof ProtocolError || error instanceof ArgumentError || error instanceof SingleThreadRequired;
 
-/** Whether a search was ended by a limit, or by whoever waited for it. */
+/** Tests whether a limit or the caller ended the search. */
 const isCutOff = (stopped: Exploration['stopped'], search: Search | ParallelSearch): boolean =>
   stopped !== null && stopped !== 'decided' && !search.complete;
 
-function reasonToStop(
+function findStopReason(
   search: Search | ParallelSearch,
   limits: { readonly states: number; readonly depth: number },
 ): Exploration['stopped'] {
   if (search.states > limits.states) return 'states';
   // The other limits apply between two levels, so that all states at the same distance are visited.
-  if (search.isAmidLevel) return null;
+  if (search.isMidLevel) return null;
   if (search.decided) return 'decided';
   return search.depth >= limits.depth ? 'depth' : null;
 }
 
-function progressOf({
+function getProgress({
   states,
   transitions,
   depth,
   waiting,
-  isBeyond,
+  hasNextLevel,
   bytes,
 }: Search | ParallelSearch): ExploreProgress {
   // States of the next level may have been found already.
-  const farthest = waiting === 0 ? depth - 1 : depth + (isBeyond ? 1 : 0);
+  const farthest = waiting === 0 ? depth - 1 : depth + (hasNextLevel ? 1 : 0);
   return { states, transitions, depth: farthest, waiting, bytes };
 }

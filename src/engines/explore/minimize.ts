@@ -12,24 +12,24 @@ import { Replay, replay } from '../state-space/replay.js';
 export interface Minimized<Outcome extends string = string> {
   readonly moves: readonly Move[];
   readonly run: Run<Outcome>;
-  /** How many moves the original run had, up to where the property failed. */
+  /** The number of moves in the original run, up to the violation. */
   readonly before: number;
 }
 
 /**
- * Shortens a run in which a property fails, such as one that `sample` met, by leaving out moves until each one that is
- * left is needed for the failure. A move that is impossible without an earlier one, such as an arrival without its
- * sending, is left out together with it. The new run has no times: its moves are counted.
+ * Shortens a run that violates a property, such as one found by `sample`, by removing moves until every remaining one
+ * is needed. Moves that depend on a removed move are removed with it. In the new run, times count moves.
  *
- * Source: delta debugging, A. Zeller and R. Hildebrandt, "Simplifying and isolating failure-inducing input", IEEE
- * Transactions on Software Engineering 28 (2002), algorithm ddmin.
+ * Nodes that are Byzantine in the run but not in the system, as with `faults.byzantine` of `explore`, send what they
+ * sent in the run and do nothing else.
  *
- * Where `explore` was given Byzantine nodes, these follow the protocol in the system but not in the run. They then send
- * what they send in the run, and do nothing else.
+ * Source: delta debugging (ddmin), A. Zeller and R. Hildebrandt, "Simplifying and isolating failure-inducing input",
+ * IEEE Transactions on Software Engineering 28 (2002).
  *
- * @param run a run of that system, by `run`, `explore` or `replay`
- * @param property one made by `always`
- * @throws ArgumentError for a property of another kind, a run in which it does not fail, or a network that duplicates
+ * @param run a run of `system`, from `run`, `explore` or `replay`
+ * @param property a property created by `always`
+ * @throws ArgumentError if the property is of another kind, the run does not violate it, or the network duplicates
+ *   messages
  * @example
  * const generals = twoGenerals({ messages: 5 });
  * const agree = always('both or none', ({ nodes: [a, b] }) => a?.decided === b?.decided);
@@ -45,26 +45,30 @@ export function minimize<Outcome extends string>(
   checkRun(run, property);
   if (property.kind !== 'always') {
     throw new ArgumentError(
-      `minimize takes a property made by always, but '${property.name}' is one of sometimes.`,
+      `minimize needs a property created by always(), but '${property.name}' was created by ${property.kind}().`,
     );
   }
   if (system.network.duplication > 0) {
     throw new ArgumentError(
-      'minimize does not know which messages a network duplicated; give it duplication 0.',
+      'minimize does not support a network that duplicates messages. Set `network.duplication` to 0.',
     );
   }
-  const lying = silenceByzantineNodes(system, { byzantine: liarsOf(run, system) }) as System<Outcome>;
-  const beginning = initialLocals(lying);
+  const silenced = silenceByzantineNodes(system, {
+    byzantine: findByzantineNodes(run, system),
+  }) as System<Outcome>;
+  const beginning = initialLocals(silenced);
   const fails = (moves: readonly Move[]): Move[] | null =>
-    failing(new Replay(lying, beginning, 'lenient'), moves, (end) => evaluatePredicate(property, end, lying));
+    replayUntilFailure(new Replay(silenced, beginning, 'lenient'), moves, (end) =>
+      evaluatePredicate(property, end, silenced),
+    );
   const first = fails(extractMoves(run));
   if (first === null) {
     throw new ArgumentError(
-      `The property '${property.name}' does not fail in this run, so there is nothing to make shorter.`,
+      `The property '${property.name}' does not fail in this run, so there is nothing to minimize. Pass a run that violates it.`,
     );
   }
-  const moves = shortest(first, fails);
-  return { moves, run: replay(lying, moves), before: first.length };
+  const moves = shrink(first, fails);
+  return { moves, run: replay(silenced, moves), before: first.length };
 }
 
 function checkRun(run: unknown, property: unknown): void {
@@ -72,39 +76,42 @@ function checkRun(run: unknown, property: unknown): void {
   const { events, messages, byzantine } = (run ?? {}) as Partial<Run>;
   if ([events, messages, byzantine].every(Array.isArray)) return;
   throw new ArgumentError(
-    `minimize takes a run, such as run(system) gives, but was given ${formatValue(run)}.`,
+    `minimize needs a run as its second argument, such as the result of run(system), but was given ${formatValue(run)}.`,
   );
 }
 
-/** The nodes that are Byzantine in the run only, each with no messages to choose from: the run says what they send. */
-function liarsOf({ byzantine }: Run, { faults }: System): ReadonlyMap<number, readonly []> {
+/**
+ * Finds the nodes that are Byzantine only in the run. They need no list of messages, since the run says what they
+ * send.
+ */
+function findByzantineNodes({ byzantine }: Run, { faults }: System): ReadonlyMap<number, readonly []> {
   return new Map(byzantine.filter((node) => !(node in faults.byzantine)).map((node) => [node, []]));
 }
 
 /**
- * Tries to leave out one part after another, in smaller and smaller parts, and keeps each shorter list that still fails.
+ * Tries to remove ever smaller chunks of moves, and keeps each shorter list that still fails.
  *
- * @param fails the moves up to the failure; null where the property does not fail
+ * @param fails returns the moves up to the violation, or null if there is none
  */
-function shortest(moves: readonly Move[], fails: (moves: readonly Move[]) => Move[] | null): readonly Move[] {
-  let kept = moves;
-  for (let size = Math.ceil(kept.length / 2); size >= 1; ) {
-    const shorter = withoutAPart(kept, size, fails);
+function shrink(moves: readonly Move[], fails: (moves: readonly Move[]) => Move[] | null): readonly Move[] {
+  let best = moves;
+  for (let size = Math.ceil(best.length / 2); size >= 1; ) {
+    const shorter = removeChunk(best, size, fails);
     if (shorter !== null) {
-      kept = shorter;
-      // A part that was needed before may not be needed any more.
-      size = Math.min(size, Math.ceil(kept.length / 2));
+      best = shorter;
+      // A chunk that was needed before may be removable now.
+      size = Math.min(size, Math.ceil(best.length / 2));
     } else size = size === 1 ? 0 : Math.ceil(size / 2);
   }
-  return kept;
+  return best;
 }
 
-function withoutAPart(
+function removeChunk(
   moves: readonly Move[],
   size: number,
   fails: (moves: readonly Move[]) => Move[] | null,
 ): readonly Move[] | null {
-  // It begins at the end, since later moves depend on earlier ones.
+  // Start at the end, since later moves depend on earlier ones.
   for (let to = moves.length; to > 0; to -= size) {
     const rest = [...moves.slice(0, Math.max(0, to - size)), ...moves.slice(to)];
     const failed = fails(rest);
@@ -113,22 +120,26 @@ function withoutAPart(
   return null;
 }
 
-/** The moves that are possible, up to where the property fails; null where it does not. */
-function failing(made: Replay, moves: readonly Move[], holds: (end: End) => boolean): Move[] | null {
+/** Replays the moves, skipping impossible ones. Returns those made up to the violation, or null if there is none. */
+function replayUntilFailure(
+  replayer: Replay,
+  moves: readonly Move[],
+  holds: (end: End) => boolean,
+): Move[] | null {
   const done: Move[] = [];
-  if (!holds(made.end())) return done;
+  if (!holds(replayer.end())) return done;
   for (const move of moves) {
-    const really = made.attempt(move, done.length);
-    if (really === null) continue;
-    done.push(really);
-    if (!holds(made.end())) return done;
+    const actual = replayer.attempt(move, done.length);
+    if (actual === null) continue;
+    done.push(actual);
+    if (!holds(replayer.end())) return done;
   }
   return null;
 }
 
-/** A run as moves. */
+/** Converts a run to moves. */
 export function extractMoves({ events, messages }: Pick<Run, 'events' | 'messages'>): Move[] {
-  const fates = fatesOf(messages);
+  const networkFaults = groupNetworkFaults(messages);
   const moves: Move[] = [];
   for (const { index, node, kind, from, message, number, name, face } of events) {
     const last = moves.findLast((move) => 'node' in move || move.move === 'deliver') as
@@ -139,25 +150,25 @@ export function extractMoves({ events, messages }: Pick<Run, 'events' | 'message
       if (last) moves[moves.lastIndexOf(last)] = { ...last, faces: [...(last.faces ?? []), face as number] };
     } else if (kind === 'timer') moves.push({ move: 'timer', node, name: name as string });
     else if (kind !== 'message') moves.push({ move: kind, node });
-    // A message of a node to itself is part of the move before.
+    // A message to oneself is part of the previous move.
     else if (number !== undefined) {
       const what = { from: from as number, to: node, message: message ?? null };
-      // A Byzantine node may send at any time, so it does right before the arrival. A message that never arrives is left out.
+      // A Byzantine node may send at any time, so send just before the delivery. Undelivered lies are omitted.
       if (messages[number - 1]?.sentBy === null) moves.push({ move: 'lie', ...what });
       moves.push({ move: 'deliver', ...what });
     }
-    moves.push(...(fates.get(index) ?? []));
+    moves.push(...(networkFaults.get(index) ?? []));
   }
   return moves;
 }
 
-/** The losses and duplications of the messages that were sent at each event. */
-function fatesOf(messages: Run['messages']): ReadonlyMap<number | null, readonly Move[]> {
-  const fates = new Map<number | null, Move[]>();
-  const note = (move: 'duplicate' | 'lose', { from, to, message, sentBy }: RunMessage) =>
-    fates.set(sentBy, [...(fates.get(sentBy) ?? []), { move, from, to, message }]);
+/** Groups losses and duplications by the event that sent the message. */
+function groupNetworkFaults(messages: Run['messages']): ReadonlyMap<number | null, readonly Move[]> {
+  const networkFaults = new Map<number | null, Move[]>();
+  const add = (move: 'duplicate' | 'lose', { from, to, message, sentBy }: RunMessage) =>
+    networkFaults.set(sentBy, [...(networkFaults.get(sentBy) ?? []), { move, from, to, message }]);
   // Duplications come first, since a lost message cannot be duplicated.
-  for (const one of messages) if (one.duplicatedAt !== undefined) note('duplicate', one);
-  for (const one of messages) if (one.lost) note('lose', one);
-  return fates;
+  for (const one of messages) if (one.duplicatedAt !== undefined) add('duplicate', one);
+  for (const one of messages) if (one.lost) add('lose', one);
+  return networkFaults;
 }

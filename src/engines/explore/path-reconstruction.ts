@@ -13,7 +13,7 @@ import { SymmetricBehaviour } from './symmetry/symmetric-behaviour.js';
 export function reconstructPath(search: Search, number: number): Move[] {
   const { behaviour, rules, reduction } = search;
   const numbers: number[] = [];
-  for (let at = number; at > 0; at = search.reachedFrom(at)) numbers.push(at);
+  for (let at = number; at > 0; at = search.findParent(at)) numbers.push(at);
   const targets = numbers.reverse().map((at) => search.globalState(at));
   const space = new StateSpace(behaviour, rules, { isDead: reduction?.isDead });
   const canonicalise =

@@ -12,74 +12,72 @@ import { type GlobalState, StateSpace } from '../state-space/successors.js';
 import { type Constraint, createConstraintCheck } from './constraint.js';
 import type { Reduction } from './reduction/plan-reductions.js';
 
-/** A state of the graph that a search visited. */
+/** A visited state. */
 export interface StateNode {
-  /** How many transitions it is away from the first. */
+  /** Its distance from the initial state. */
   readonly depth: number;
-  /** The local state of each node. */
   readonly locals: readonly Local[];
-  /** The different values that nodes which follow the protocol have decided. */
+  /** The distinct values decided by non-Byzantine nodes. */
   readonly decided: readonly Value[];
-  /** Messages in flight, with all copies, and timers that run; what waits in a FIFO channel in its order. */
+  /** Every copy of the messages in flight, in channel order if FIFO, and the running timers. */
   readonly underWay: readonly PendingEvent[];
   /** Whether the search expanded this state. */
   readonly expanded: boolean;
 }
 
-/** All transitions from one state to another. States are numbered from 0, the first. */
+/** All transitions from one state to another. The initial state has number 0. */
 export interface StateEdge {
   readonly from: number;
   readonly to: number;
   readonly moves: readonly Move[];
 }
 
-/** The states that a search visited, by their distance from the first, and the transitions between them. */
+/** The visited states in breadth-first order, and the transitions between them. */
 export interface StateGraph {
   readonly states: readonly StateNode[];
   readonly edges: readonly StateEdge[];
 }
 
-/** What a search really worked on: the system with silent Byzantine nodes, and the rules after reductions. */
+/** The actual inputs of a search: the system with Byzantine nodes silenced, and the rules after reductions. */
 export interface SearchSetup {
   readonly system: System;
   readonly rules: FaultRules;
   readonly reductionOf: ((behaviour: Behaviour) => Reduction) | undefined;
-  /** Whether it took all transitions of each state, and no state represents others. */
+  /** Whether it expanded every move of every state, without symmetry or partial-order reduction. */
   readonly isWhole: boolean;
-  /** The constraint that it stayed within. */
   readonly constraint: Constraint | undefined;
 }
 
-const searches = new WeakMap<object, SearchSetup>();
+const setups = new WeakMap<object, SearchSetup>();
 
-/** Remembers what an exploration worked on. The graph itself is made only when it is asked for. */
-export function rememberSetup<Found extends object>(exploration: Found, searched: SearchSetup): Found {
-  searches.set(exploration, searched);
+/** Associates an exploration with its setup, so that its graph can be built on demand. */
+export function rememberSetup<Found extends object>(exploration: Found, setup: SearchSetup): Found {
+  setups.set(exploration, setup);
   return exploration;
 }
 
-/** What an exploration worked on; undefined for an object that no search returned, such as a copy. */
-export const getSearchSetup = (exploration: object): SearchSetup | undefined => searches.get(exploration);
+/** Returns undefined for an object that no search returned, such as a copy. */
+export const getSearchSetup = (exploration: object): SearchSetup | undefined => setups.get(exploration);
 
 /**
- * The graph that a search visited. It is worked out again, and slowly, so this is for small systems. Where the search
- * stopped at a depth, the graph has the states up to that depth, and those at that depth are not expanded.
+ * Rebuilds the graph that a search visited. This is slow, and meant for small systems. If the search stopped at some
+ * depth, the states at that depth are included but not expanded.
  */
 export function buildStateGraph(
-  searched: SearchSetup,
+  setup: SearchSetup,
   {
     complete,
     depth,
     stopped,
   }: { readonly complete: boolean; readonly depth: number; readonly stopped: string | null },
 ): StateGraph {
-  const deepest = complete || stopped === 'outside' ? Number.POSITIVE_INFINITY : depth;
-  const { behaviour, found, edges } = walk(searched, deepest, Number.POSITIVE_INFINITY);
-  const inside = createConstraintCheck(searched.constraint, behaviour);
+  const maxDepth = complete || stopped === 'outside' ? Number.POSITIVE_INFINITY : depth;
+  const { behaviour, found, edges } = walk(setup, maxDepth, Number.POSITIVE_INFINITY);
+  const inside = createConstraintCheck(setup.constraint, behaviour);
   const states = found.map(({ state, depth: at }): StateNode => {
     const locals = behaviour.localStates(state.locals);
-    const decided = decisionsIn(buildEnd(searched.system, locals));
-    const expanded = at < deepest && inside(state);
+    const decided = decisionsIn(buildEnd(setup.system, locals));
+    const expanded = at < maxDepth && inside(state);
     const underWay = state.pending.flatMap(({ event, copies }) =>
       Array<PendingEvent>(copies).fill(behaviour.pendingEvents[event] as PendingEvent),
     );
@@ -88,20 +86,20 @@ export function buildStateGraph(
   return { states, edges };
 }
 
-/** The terminal states of a graph: those without transitions. */
+/** Finds the expanded states that have no transitions. */
 export function findTerminalStates({ states, edges }: StateGraph): number[] {
   const leaving = new Set(edges.map(({ from }) => from));
   return [...states.keys()].filter((i) => states[i]?.expanded && !leaving.has(i));
 }
 
-/** The greatest depth up to which there are at most so many states, and how many those are. */
+/** Finds the greatest depth up to which there are at most `maxStates` states, and counts those. */
 export function findDepthWithin(
-  searched: SearchSetup,
-  most: number,
+  setup: SearchSetup,
+  maxStates: number,
 ): { readonly depth: number; readonly states: number } {
-  const depths = walk(searched, Number.POSITIVE_INFINITY, most).found.map(({ depth }) => depth);
-  // When the first state too many is found, all states that are nearer are known.
-  const depth = (depths[most] ?? Number.POSITIVE_INFINITY) - 1;
+  const depths = walk(setup, Number.POSITIVE_INFINITY, maxStates).found.map(({ depth }) => depth);
+  // By the time one state too many is found, all nearer states are known.
+  const depth = (depths[maxStates] ?? Number.POSITIVE_INFINITY) - 1;
   const within = depths.filter((at) => at <= depth);
   return { depth: Math.max(...within), states: within.length };
 }
@@ -112,8 +110,12 @@ interface Walk {
   readonly edges: readonly StateEdge[];
 }
 
-/** Breadth first, from states up to a depth, until there are more states than `most`. */
-function walk({ system, rules, reductionOf, constraint }: SearchSetup, deepest: number, most: number): Walk {
+/** Searches breadth first up to `maxDepth`, or until there are more than `maxStates` states. */
+function walk(
+  { system, rules, reductionOf, constraint }: SearchSetup,
+  maxDepth: number,
+  maxStates: number,
+): Walk {
   const behaviour = new Behaviour(system);
   const space = new StateSpace(behaviour, rules, { isDead: reductionOf?.(behaviour).isDead });
   const inside = createConstraintCheck(constraint, behaviour);
@@ -122,7 +124,7 @@ function walk({ system, rules, reductionOf, constraint }: SearchSetup, deepest: 
   const found = tree.states;
   const edges: StateEdge[] = [];
   for (const [from, { state, depth }] of found.entries()) {
-    if (depth >= deepest || found.length > most) break;
+    if (depth >= maxDepth || found.length > maxStates) break;
     if (!inside(state)) continue;
     const movesTo = new Map<number, Move[]>();
     for (const move of space.moves(state)) {

@@ -12,35 +12,38 @@ import { findLasso } from './liveness.js';
 import { reconstructPath } from './path-reconstruction.js';
 import type { ParallelSearch } from './workers/parallel-search.js';
 
-/** The result for a property. */
+/** The result for one property. */
 export interface Verdict<Outcome extends string = string> {
   readonly name: string;
   readonly kind: Property['kind'];
   /**
-   * 'holds' and 'never' mean that every state was visited. 'holds within' and 'never within' are true of every state
-   * that can be reached within the constraint (`within`, or `copies` of `limits`) and of its direct successors; nothing
-   * is known of states beyond. 'open': the search was cut off.
+   * 'holds' and 'never' mean that every state was visited. 'holds within' and 'never within' cover the states
+   * reachable within the constraint (`within` or `limits.copies`) and their direct successors, and say nothing about
+   * states beyond. 'open' means that the search was cut off.
    */
   readonly verdict: 'holds' | 'holds within' | 'violated' | 'found' | 'never' | 'never within' | 'open';
-  /** How many transitions lead to the state that is shown, or to the cycle; null where no run is shown. */
+  /** The number of transitions to the witness state, or to the start of the cycle. Null if there is no witness. */
   readonly steps: number | null;
   /**
-   * For a violated `eventually`: how many moves at the end of the run form a cycle that can repeat for ever; 0 where
-   * the run ends in a state in which no event is due. Null for all other properties.
+   * For a violated `eventually` property, how many of the last moves form a cycle that can repeat for ever; 0 if the
+   * run ends in a state in which only faults can happen. Otherwise null.
    */
   readonly cycle: number | null;
-  /** A shortest run to a state where it is violated, or found; for `eventually`, a run in which it never holds. */
+  /**
+   * A shortest run to a state that violates `always` or satisfies `sometimes`. For `eventually`, a run in which it
+   * never holds.
+   */
   readonly run: Run<Outcome> | null;
   /** The moves of this run, for {@link replay}. */
   readonly moves: readonly Move[] | null;
 }
 
-const NOTHING_SHOWN = { steps: null, cycle: null, run: null, moves: null } as const;
+const NO_WITNESS = { steps: null, cycle: null, run: null, moves: null } as const;
 
 /**
- * The verdicts of a search on properties of states.
+ * Builds the verdicts for `always` and `sometimes` properties.
  *
- * @param before the moves after which the search begins
+ * @param before the moves that precede the search's initial state
  */
 export function buildStateVerdicts<Outcome extends string>(
   system: System<Outcome>,
@@ -53,7 +56,7 @@ export function buildStateVerdicts<Outcome extends string>(
     if (found === undefined || !(search instanceof Search)) {
       const all = kind === 'always' ? 'holds' : 'never';
       const visited = search.outside > 0 ? (`${all} within` as const) : all;
-      return { name, kind, verdict: search.complete ? visited : 'open', ...NOTHING_SHOWN };
+      return { name, kind, verdict: search.complete ? visited : 'open', ...NO_WITNESS };
     }
     const moves = reconstructPath(search, found.number);
     const verdict = kind === 'always' ? 'violated' : 'found';
@@ -69,19 +72,19 @@ export function buildStateVerdicts<Outcome extends string>(
   });
 }
 
-/** The verdict on a property of the kind `eventually`: a run that violates it has the shape of a lasso. */
+/** Checks an `eventually` property and builds its verdict. */
 export function buildLivenessVerdict<Outcome extends string>(
   system: System<Outcome>,
   rules: FaultRules,
   property: Property,
-  mostStates: number,
+  maxStates: number,
   constraint: Constraint | undefined,
   before: readonly Move[],
   activity: Activity,
 ): Verdict<Outcome> {
   const { name, kind } = property;
-  const found = findLasso(new Behaviour(system, activity), rules, property, mostStates, constraint);
-  if (typeof found === 'string') return { name, kind, verdict: found, ...NOTHING_SHOWN };
+  const found = findLasso(new Behaviour(system, activity), rules, property, maxStates, constraint);
+  if (typeof found === 'string') return { name, kind, verdict: found, ...NO_WITNESS };
   const { moves, cycle } = found;
   const steps = moves.length - cycle;
   return { name, kind, verdict: 'violated', steps, cycle, run: replay(system, [...before, ...moves]), moves };

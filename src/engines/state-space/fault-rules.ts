@@ -6,81 +6,85 @@ import { checkPlainValue, type Value } from '../../model/value.js';
 import { checkArray, checkInteger, checkOptionNames, formatValue } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';
 
-/** What may go wrong while a system is explored. Each number is a limit for one run. */
+/** The faults that `explore` may inject. Each number is a budget for one run. */
 export interface ExploreFaults {
-  /** How many messages may be lost; 'any' for any number. Default 0. */
+  /** Maximum number of lost messages, or 'any'. Default: 0. */
   readonly lose?: number | 'any';
-  /**
-   * How many messages may be duplicated. Default 0. With FIFO channels the copy comes right behind the message.
-   */
+  /** Maximum number of duplicated messages. In a FIFO channel, the copy directly follows the original. Default: 0. */
   readonly duplicate?: number;
-  /** How many crashes there may be, of any nodes or of some. Default 0. */
+  /** Maximum number of crashes, optionally restricted to some `nodes`. Default: 0. */
   readonly crash?: number | { readonly nodes: readonly number[]; readonly atMost: number };
-  /** How many nodes that have crashed may come back. Default 0. */
+  /** Maximum number of recoveries after a crash. Default: 0. */
   readonly recover?: number;
   /**
-   * Nodes that follow no protocol, and the messages that each of them may send to any other node, at any time when the
-   * same message is not in flight. They do nothing else, whatever their role. (`replay(system, moves, { faults })`
-   * repeats what `explore` finds.)
+   * Byzantine nodes, each with the messages that it may send. Such a node ignores its role, and may send any of these
+   * messages to any other node at any time, unless the same message is already in flight. To repeat a run with such
+   * nodes, call `replay(system, moves, { faults })`.
    */
   readonly byzantine?: { readonly [node: number]: readonly unknown[] };
 }
 
-/** The same, checked, and with the defaults filled in. */
+/** Validated {@link ExploreFaults} with defaults filled in. */
 export interface FaultRules {
   readonly lose: number;
   readonly duplicate: number;
   readonly crash: number;
-  /** The nodes that may crash: those that follow the protocol, or some of them. */
+  /** The nodes that may crash. Byzantine nodes never do. */
   readonly crashing: readonly number[];
   readonly recover: number;
   readonly byzantine: ReadonlyMap<number, readonly Value[]>;
-  /** Where the search begins. Default: where the system does. */
+  /** Where the search begins. Default: the initial state. */
   readonly from?: Position;
 }
 
-/** Where a run stands, between two moves. */
+/** The state of a run between two moves. */
 export interface Position {
   readonly locals: readonly Local[];
-  /** Messages in flight; those of a FIFO channel in its order. */
+  /** Messages in flight, in channel order. */
   readonly messages: readonly { readonly from: number; readonly to: number; readonly message: Value }[];
-  /** Timers that run. */
+  /** Running timers. */
   readonly timers: readonly { readonly node: number; readonly name: string }[];
 }
 
-/** The largest budget for a kind of fault. */
-const MOST = 1_000_000;
+const MAX_BUDGET = 1_000_000;
 
 /**
- * Fills in the defaults and refuses what is not possible.
+ * Validates the faults and fills in defaults.
  *
- * @throws ArgumentError naming the fault and what is allowed
+ * @throws ArgumentError for an invalid fault, or a network that the roles do not support
  */
 export function resolveFaults(given: ExploreFaults, system: System): FaultRules {
   const { nodes, faults, network } = system;
   checkOptionNames('faults of explore', given, ['lose', 'duplicate', 'crash', 'recover', 'byzantine']);
   const { lose = 0, duplicate = 0, crash = 0, recover = 0, byzantine = {} } = given;
-  const liars = liarsOf(byzantine, nodes);
-  const who = typeof crash === 'object' && crash !== null ? crash : { atMost: crash };
-  checkOptionNames('crash of explore', who, ['nodes', 'atMost']);
+  const byzantineNodes = checkByzantine(byzantine, nodes);
+  const crashOptions = typeof crash === 'object' && crash !== null ? crash : { atMost: crash };
+  checkOptionNames('faults.crash of explore', crashOptions, ['nodes', 'atMost']);
   const everyone = Array.from({ length: nodes }, (_, node) => node);
-  const crashing = 'nodes' in who ? checkArray('nodes of crash', who.nodes) : everyone;
-  for (const node of crashing) checkInteger('A node that may crash', node, 0, nodes - 1);
-  if (network.fifo && liars.size > 0) {
+  const crashing = 'nodes' in crashOptions ? checkArray('faults.crash.nodes', crashOptions.nodes) : everyone;
+  for (const node of crashing) checkInteger('Each node in `faults.crash.nodes`', node, 0, nodes - 1);
+  if (network.fifo && byzantineNodes.size > 0) {
     throw new ArgumentError(
-      'Where channels keep the order of their messages (network fifo: true), explore knows no Byzantine nodes.',
+      'explore does not support `faults.byzantine` with FIFO channels. Remove that fault, or set `network.fifo` to false.',
     );
   }
   const rules = {
     lose:
-      lose === 'any' ? Number.POSITIVE_INFINITY : checkInteger("lose (a number, or 'any')", lose, 0, MOST),
-    duplicate: checkInteger('duplicate', duplicate, 0, MOST),
-    crash: checkInteger('crash', who.atMost, 0, MOST),
-    crashing: everyone.filter(
-      (node) => crashing.includes(node) && !liars.has(node) && !(node in faults.byzantine),
+      lose === 'any'
+        ? Number.POSITIVE_INFINITY
+        : checkInteger("`faults.lose`, unless it is 'any',", lose, 0, MAX_BUDGET),
+    duplicate: checkInteger('faults.duplicate', duplicate, 0, MAX_BUDGET),
+    crash: checkInteger(
+      crashOptions === crash ? 'faults.crash.atMost' : 'faults.crash',
+      crashOptions.atMost,
+      0,
+      MAX_BUDGET,
     ),
-    recover: checkInteger('recover', recover, 0, MOST),
-    byzantine: liars,
+    crashing: everyone.filter(
+      (node) => crashing.includes(node) && !byzantineNodes.has(node) && !(node in faults.byzantine),
+    ),
+    recover: checkInteger('faults.recover', recover, 0, MAX_BUDGET),
+    byzantine: byzantineNodes,
   };
   if (rules.duplicate > 0) {
     rejectUnmetNeed(
@@ -96,22 +100,26 @@ export function resolveFaults(given: ExploreFaults, system: System): FaultRules 
   return rules;
 }
 
-function liarsOf(byzantine: unknown, nodes: number): FaultRules['byzantine'] {
-  // A Map would be read as no nodes, and an array as all nodes from 0 on.
+function checkByzantine(byzantine: unknown, nodes: number): FaultRules['byzantine'] {
+  // A Map would be read as no nodes, and an array as nodes 0, 1, 2, …
   if (typeof byzantine !== 'object' || byzantine === null || Symbol.iterator in byzantine) {
     throw new ArgumentError(
-      `byzantine of explore must give messages by node, such as { 2: [{ type: 'Order' }] }, but is ${formatValue(byzantine)}.`,
+      `\`faults.byzantine\` must map node numbers to lists of messages, such as { 2: [{ type: 'Order' }] }, but is ${formatValue(byzantine)}.`,
     );
   }
-  return new Map(Object.entries(byzantine).map(([node, messages]) => liarOf(node, messages, nodes)));
+  return new Map(
+    Object.entries(byzantine).map(([node, messages]) => checkByzantineNode(node, messages, nodes)),
+  );
 }
 
-function liarOf(key: string, messages: unknown, nodes: number): [number, readonly Value[]] {
+function checkByzantineNode(key: string, messages: unknown, nodes: number): [number, readonly Value[]] {
   if (String(Number(key)) !== key) {
-    throw new ArgumentError(`byzantine of explore goes by numbers of nodes, such as 1, but names '${key}'.`);
+    throw new ArgumentError(
+      `The keys of \`faults.byzantine\` must be node numbers, such as 1, but one is '${key}'.`,
+    );
   }
-  const node = checkInteger('A Byzantine node', Number(key), 0, nodes - 1);
-  const alphabet = checkArray(`The messages of Byzantine node ${node}`, messages);
+  const node = checkInteger('Each node in `faults.byzantine`', Number(key), 0, nodes - 1);
+  const alphabet = checkArray(`faults.byzantine[${node}]`, messages);
   return [
     node,
     alphabet.map((message, i) => checkUserMessage(`Message ${i + 1} of Byzantine node ${node}`, message)),
@@ -119,22 +127,24 @@ function liarOf(key: string, messages: unknown, nodes: number): [number, readonl
 }
 
 /**
- * A message that a user gave, copied and frozen.
+ * Returns a frozen copy of a message from a user.
  *
- * @param what what to call it in an error
- * @throws ArgumentError where it has no type, or is not plain data
+ * @param what describes the message in errors
+ * @throws ArgumentError if it has no type or is not plain data
  */
 export function checkUserMessage(what: string, message: unknown): Value {
   if (typeof (message as { type?: unknown } | null | undefined)?.type === 'string') {
     return checkPlainValue(what, message);
   }
-  throw new ArgumentError(`${what} must be an object with a type, but is ${formatValue(message)}.`);
+  throw new ArgumentError(
+    `${what} must be an object with a string \`type\`, but is ${formatValue(message)}.`,
+  );
 }
 
-/** The role of a Byzantine node: the search sends its messages, and it does nothing by itself. */
+/** The role of a Byzantine node. It does nothing, because the search sends its messages. */
 const silent = role<Record<string, never>, never>({ start: () => ({}) });
 
-/** The system with its Byzantine nodes silent. */
+/** Returns the system with the Byzantine nodes' roles replaced by a silent one. */
 export function silenceByzantineNodes(system: System, { byzantine }: Pick<FaultRules, 'byzantine'>): System {
   if (byzantine.size === 0) return system;
   const strategies = Object.fromEntries([...byzantine.keys()].map((node) => [node, silent]));

@@ -1,7 +1,8 @@
 import type { PendingEvent } from './pending-event.js';
 
 /**
- * The loss or duplication of one message of a channel: which message, its place from the head, and the content afterwards.
+ * The loss or duplication of one message: its number, its position from the head, and the channel's content
+ * afterwards.
  */
 export interface ChannelFault {
   readonly pending: number;
@@ -10,8 +11,8 @@ export interface ChannelFault {
 }
 
 /**
- * FIFO channels, in numbers. The content of a channel, from the oldest message to the newest, has a number within that
- * channel; 0 is the empty one.
+ * Interns the contents of FIFO channels. Each sequence of messages gets a number within its channel; 0 is the empty
+ * sequence.
  */
 export class Channels {
   /** The receiver of each channel. */
@@ -19,24 +20,23 @@ export class Channels {
   private readonly numbers = new Map<string, number>();
   private readonly channelOf: number[] = [];
   private readonly pendingEvents: readonly PendingEvent[];
-  /** For each channel its contents so far, by number; and the numbers, by content. */
+  /** For each channel, its contents by number and their numbers by key. */
   private readonly contents: (readonly number[])[][] = [];
   private readonly known: Map<string, number>[] = [];
   private readonly lost: (readonly ChannelFault[])[][] = [];
   private readonly doubled: (readonly ChannelFault[])[][] = [];
 
-  /** @param pendingEvents the messages, by number */
   constructor(pendingEvents: readonly PendingEvent[]) {
     this.pendingEvents = pendingEvents;
   }
 
-  /** The channel that a message goes through. */
+  /** Returns the channel that carries a message. */
   of(pending: number): number {
-    this.channelOf[pending] ??= this.between(pending);
+    this.channelOf[pending] ??= this.findChannel(pending);
     return this.channelOf[pending];
   }
 
-  private between(pending: number): number {
+  private findChannel(pending: number): number {
     const { node, event } = this.pendingEvents[pending] as PendingEvent & {
       event: { readonly from: number };
     };
@@ -54,43 +54,40 @@ export class Channels {
     return channel;
   }
 
-  /** The content after a message was sent. */
+  /** Returns the content after appending a message. */
   with(channel: number, content: number, pending: number): number {
     return this.numberOf(channel, [...this.content(channel, content), pending]);
   }
 
-  /** The oldest message. */
+  /** Returns the oldest message. */
   head(channel: number, content: number): number {
     return this.content(channel, content)[0] as number;
   }
 
-  /** The content after the oldest message has arrived. */
+  /** Returns the content without its oldest message. */
   rest(channel: number, content: number): number {
     return this.numberOf(channel, this.content(channel, content).slice(1));
   }
 
-  /** The number of copies of the message that it holds most often. */
+  /** Returns the largest number of copies of any one message. */
   copies(channel: number, content: number): number {
     const counts = new Map<number, number>();
     for (const pending of this.content(channel, content)) counts.set(pending, (counts.get(pending) ?? 0) + 1);
     return Math.max(0, ...counts.values());
   }
 
-  /** The ways to lose one message, each different one once. */
+  /** Lists the distinct ways to lose one message. */
   losses(channel: number, content: number): readonly ChannelFault[] {
     const lost = this.lost[channel] as (readonly ChannelFault[])[];
-    lost[content] ??= this.faults(channel, content, (held, place) => held.toSpliced(place, 1));
+    lost[content] ??= this.faults(channel, content, (messages, place) => messages.toSpliced(place, 1));
     return lost[content];
   }
 
-  /**
-   * The ways to duplicate one message, each different one once. The copy comes right behind the message, as in a run,
-   * where both are sent at the same time.
-   */
+  /** Lists the distinct ways to duplicate one message. The copy directly follows the original, as in `run`. */
   doubles(channel: number, content: number): readonly ChannelFault[] {
     const doubled = this.doubled[channel] as (readonly ChannelFault[])[];
-    doubled[content] ??= this.faults(channel, content, (held, place) =>
-      held.toSpliced(place, 0, held[place] as number),
+    doubled[content] ??= this.faults(channel, content, (messages, place) =>
+      messages.toSpliced(place, 0, messages[place] as number),
     );
     return doubled[content];
   }
@@ -98,24 +95,24 @@ export class Channels {
   private faults(
     channel: number,
     content: number,
-    after: (held: readonly number[], place: number) => readonly number[],
+    after: (messages: readonly number[], place: number) => readonly number[],
   ): readonly ChannelFault[] {
-    const held = this.content(channel, content);
+    const messages = this.content(channel, content);
     const faults: ChannelFault[] = [];
-    held.forEach((pending, place) => {
-      // Of equal messages next to each other it does not matter which is lost or duplicated.
-      if (place > 0 && pending === held[place - 1]) return;
-      faults.push({ pending, place, left: this.numberOf(channel, after(held, place)) });
+    messages.forEach((pending, place) => {
+      // Adjacent equal messages give the same result.
+      if (place > 0 && pending === messages[place - 1]) return;
+      faults.push({ pending, place, left: this.numberOf(channel, after(messages, place)) });
     });
     return faults;
   }
 
-  /** How many different contents each channel has had. */
+  /** The number of distinct contents seen in each channel. */
   get sizes(): number[] {
     return this.contents.map(({ length }) => length);
   }
 
-  /** The messages in a channel, oldest first. */
+  /** Returns the messages of a content, oldest first. */
   content(channel: number, content: number): readonly number[] {
     return this.contents[channel]?.[content] as readonly number[];
   }

@@ -3,11 +3,11 @@ import type { System } from '../../model/system.js';
 import type { Activity } from './handler-activity.js';
 
 /**
- * The local state of each node before the first move. A start without effects counts as done, since no other node can
- * tell the difference.
+ * Returns each node's local state before the first move. A start without effects counts as done, since no other node
+ * can observe it.
  *
  * @param activity records the starts that count as done
- * @throws ProtocolError where a start breaks a rule
+ * @throws ProtocolError if a start handler breaks a rule
  */
 export function initialLocals(system: System, activity?: Activity): readonly Local[] {
   return system.roles.map((_, node) => {

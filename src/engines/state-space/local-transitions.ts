@@ -9,60 +9,61 @@ import type { Activity } from './handler-activity.js';
 import { initialLocals } from './initial-locals.js';
 import type { PendingEvent } from './pending-event.js';
 
-/** What a transition does, in numbers: the node's next local state, and how the pending events change. */
+/** One outcome of an event at a node: its next local state, and the changes to the pending events. */
 export interface LocalTransition {
   readonly next: number;
-  /** The messages sent; one that was sent twice is there twice. */
+  /** The messages sent, with repetitions. */
   readonly sends: readonly number[];
-  /** Timers that were set, and timers that were stopped. */
+  /** The timers set, and the timers cancelled. */
   readonly runs: readonly number[];
   readonly stops: readonly number[];
-  /** The faces that the tosses showed, in order. */
+  /** The outcomes of the tosses, in order. */
   readonly faces: readonly number[];
-  /** The handler calls that would have added to the activity when the change was computed; usually none. */
+  /** The handler calls that were new to the activity when the transition was computed; usually none. */
   readonly calls: readonly HandlerCall[];
 }
 
 const NO_CALLS: readonly HandlerCall[] = [];
 
-/** The numbers of the events that are never pending; pending events have the numbers from 0 on. */
+/** Events that are never pending have negative numbers. */
 export const START = -1;
 export const CRASH = -2;
 export const RECOVER = -3;
 
-const OTHERS: { readonly [event: number]: NodeEvent } = {
+const NODE_EVENTS: { readonly [event: number]: NodeEvent } = {
   [START]: { event: 'start' },
   [CRASH]: { event: 'crash' },
   [RECOVER]: { event: 'recover' },
 };
 
 /**
- * What the nodes of a system do, in numbers. Each node's local states are numbered from 1, pending events from 0. A
- * handler runs once for each distinct local step; after that its answer is looked up.
+ * Interns local states (from 1, per node) and pending events (from 0), and caches the transitions between them, so
+ * each distinct local step is computed once.
  */
 export class Behaviour {
   readonly system: System;
-  /** For each node its local states, by number. Number 0 is not used. */
+  /** For each node, its local states by number. Number 0 is unused. */
   readonly locals: readonly Local[][];
   readonly pendingEvents: PendingEvent[] = [];
-  /** The local states that a search begins in. */
+  /** The initial local state of each node. */
   readonly beginning: readonly number[];
-  /** The contents of the channels, where these are FIFO. */
+  /** Undefined unless the network is FIFO. */
   readonly channels: Channels | undefined;
   /**
-   * Whether interchangeable nodes have the same numbers for the same local states, and these name none of the nodes.
+   * Whether interchangeable nodes number their local states identically, and those states mention none of these
+   * nodes.
    */
   alike = true;
-  /** For each node the timers seen so far. They stop when it crashes. */
+  /** For each node, the timers seen so far. A crash cancels them. */
   readonly timers: readonly number[][];
-  /** How many local states and pending events have a number. */
+  /** The number of interned local states and pending events. */
   size = 0;
-  /** What happened in the recorded changes, if that is wanted, and the pending events that they created. */
+  /** The handler activity of the recorded transitions, if requested, and the pending events that they created. */
   readonly activity: Activity | undefined;
   readonly scheduled = new Set<number>();
   private readonly localNumbers: readonly Map<string, number>[];
   private readonly pendingNumbers = new Map<string, number>();
-  /** For each node and local state, what it does on each event seen so far. */
+  /** The cached transitions, by node, local state and event. */
   private readonly known: readonly Map<number, readonly LocalTransition[] | null>[][];
 
   constructor(system: System, activity?: Activity) {
@@ -76,16 +77,17 @@ export class Behaviour {
     this.beginning = initialLocals(system, activity).map((local, node) => this.local(node, local));
   }
 
-  /** The local states that have these numbers, one for each node. */
+  /** Looks up one local state per node. */
   localStates(locals: readonly number[]): Local[] {
     return locals.map((local, node) => this.locals[node]?.[local] as Local);
   }
 
   /**
-   * What happens in a local state on an event: the number of a pending event, {@link START}, {@link CRASH} or
-   * {@link RECOVER}. Several changes where tosses decide; null where the event cannot happen.
+   * Returns the outcomes of an event in a local state: several if the node tosses, or null if the event is not
+   * enabled.
    *
-   * @throws ProtocolError where a handler breaks a rule
+   * @param event the number of a pending event, {@link START}, {@link CRASH} or {@link RECOVER}
+   * @throws ProtocolError if a handler breaks a rule
    */
   changes(node: number, local: number, event: number): readonly LocalTransition[] | null {
     const row = this.known[node] as Map<number, readonly LocalTransition[] | null>[];
@@ -93,20 +95,23 @@ export class Behaviour {
     const known = row[local];
     let changes = known.get(event);
     if (changes === undefined) {
-      changes = this.work(node, (this.locals[node] as Local[])[local] as Local, event);
+      changes = this.computeTransitions(node, (this.locals[node] as Local[])[local] as Local, event);
       known.set(event, changes);
     }
     return changes;
   }
 
-  /** Records that a search took a change. Computing one is not enough: scouting also computes some that no search takes. */
+  /**
+   * Records that the search took a transition. Computing one is not enough, since warm-up walks compute some that it
+   * never takes.
+   */
   record(node: number, { calls, sends, runs }: LocalTransition): void {
     for (const call of calls) this.activity?.record(node, call);
     for (const pending of sends) this.scheduled.add(pending);
     for (const pending of runs) this.scheduled.add(pending);
   }
 
-  /** Whether recording a change would add anything. */
+  /** Tests whether recording a transition would add anything. */
   isNew(node: number, { calls, sends, runs }: LocalTransition): boolean {
     return (
       this.keepNew(node, calls).length > 0 ||
@@ -120,7 +125,7 @@ export class Behaviour {
     return NO_CALLS;
   }
 
-  /** All arguments that `changes` was called with so far. */
+  /** Lists all arguments that `changes` has been called with. */
   *met(): Generator<{ readonly node: number; readonly local: number; readonly event: number }> {
     for (const [node, rows] of this.known.entries()) {
       for (const [local, row] of rows.entries()) {
@@ -129,13 +134,13 @@ export class Behaviour {
     }
   }
 
-  private work(node: number, before: Local, event: number): readonly LocalTransition[] | null {
-    if (!canHappen(before, event)) return null;
-    const what = OTHERS[event] ?? (this.pendingEvents[event] as PendingEvent).event;
+  private computeTransitions(node: number, before: Local, event: number): readonly LocalTransition[] | null {
+    if (!isEnabled(before, event)) return null;
+    const what = NODE_EVENTS[event] ?? (this.pendingEvents[event] as PendingEvent).event;
     const step = localStep(this.system, node, before, what);
     const { after, effects } = step;
     const calls = this.keepNew(node, step.calls);
-    // Most events are ignored, or only noted.
+    // Fast path: most events have no effects.
     if (effects.length === 0)
       return [{ next: this.local(node, after), sends: [], runs: [], stops: [], faces: [], calls }];
     return this.applyEffects(node, after, {
@@ -147,7 +152,7 @@ export class Behaviour {
     });
   }
 
-  /** Applies the effects in order, and branches at each toss into every face that it may show. */
+  /** Applies the effects in order, and branches on every possible outcome of each toss. */
   protected applyEffects(node: number, after: Local, partial: PartialStep): readonly LocalTransition[] {
     const sends = [...partial.sends];
     const timers = new Map(partial.timers);
@@ -197,32 +202,32 @@ export class Behaviour {
       });
   }
 
-  /** The number of a node's local state. */
+  /** Interns a local state and returns its number. */
   local(node: number, local: Local): number {
     const numbers = this.localNumbers[node] as Map<string, number>;
     const { decisions, started, state, up } = local;
-    // In the order in which they are kept.
-    const same = freezeCanonical({ decisions, started, state, up }, 'local', WRAPPER_DEPTH);
-    const text = JSON.stringify(same);
+    // The keys are already in canonical order.
+    const canonical = freezeCanonical({ decisions, started, state, up }, 'local', WRAPPER_DEPTH);
+    const text = JSON.stringify(canonical);
     let number = numbers.get(text);
     if (number === undefined) {
       const locals = this.locals[node] as Local[];
       number = locals.length;
-      locals.push(same as unknown as Local);
+      locals.push(canonical as unknown as Local);
       numbers.set(text, number);
       this.size += 1;
     }
     return number;
   }
 
-  /** The number of a pending event. */
+  /** Interns a pending event and returns its number. */
   pending(pending: PendingEvent): number {
-    const same = freezeCanonical(pending, 'a pending event', WRAPPER_DEPTH);
-    const text = JSON.stringify(same);
+    const canonical = freezeCanonical(pending, 'a pending event', WRAPPER_DEPTH);
+    const text = JSON.stringify(canonical);
     let number = this.pendingNumbers.get(text);
     if (number === undefined) {
       number = this.pendingEvents.length;
-      this.pendingEvents.push(same as unknown as PendingEvent);
+      this.pendingEvents.push(canonical as unknown as PendingEvent);
       this.pendingNumbers.set(text, number);
       this.size += 1;
       if (pending.event.event === 'timer') this.timers[pending.node]?.push(number);
@@ -240,7 +245,7 @@ export interface PartialStep {
   readonly calls: readonly HandlerCall[];
 }
 
-function canHappen({ up, started }: Local, event: number): boolean {
+function isEnabled({ up, started }: Local, event: number): boolean {
   switch (event) {
     case START:
       return up && !started;

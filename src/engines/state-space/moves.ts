@@ -2,11 +2,11 @@ import type { Value } from '../../model/value.js';
 import type { Behaviour, LocalTransition } from './local-transitions.js';
 import type { PendingEvent } from './pending-event.js';
 
-/** Kinds of moves. A move as a number is its kind plus `KINDS` times the number of the node or the pending event. */
+/** Kinds of moves. A move's code is its kind plus `KINDS` times the number of its node or pending event. */
 export const MOVE = { start: 0, crash: 1, recover: 2, happen: 3, lose: 4, duplicate: 5, lie: 6 } as const;
 export const KINDS = 8;
 
-/** One transition, as plain data. */
+/** One transition of the system, as plain data. */
 export type Move =
   | {
       readonly move: 'start' | 'crash' | 'recover';
@@ -18,7 +18,7 @@ export type Move =
       readonly from: number;
       readonly to: number;
       readonly message: Value;
-      /** The faces that the tosses of this step showed. */
+      /** The outcomes of the tosses made in this step. */
       readonly faces?: readonly number[];
     }
   | {
@@ -28,8 +28,8 @@ export type Move =
       readonly faces?: readonly number[];
     }
   /**
-   * The network loses or duplicates a message, or a Byzantine node sends one. Where channels are FIFO, `place` says
-   * which message, from 0, the oldest; a copy comes right behind it.
+   * The network loses or duplicates a message, or a Byzantine node sends one. With FIFO channels, `place` is the
+   * message's position in its channel (0 is the oldest), and a duplicate directly follows the original.
    */
   | {
       readonly move: 'lose' | 'duplicate' | 'lie';
@@ -41,7 +41,7 @@ export type Move =
 
 const NAMES = ['start', 'crash', 'recover', 'happen', 'lose', 'duplicate', 'lie'] as const;
 
-/** The move that a number stands for; `change` is what the node did, if it did something. */
+/** Builds the move for a code. `change` is the node's transition, if a node takes a step. */
 export function buildMove(
   behaviour: Behaviour,
   code: number,
@@ -60,7 +60,7 @@ export function buildMove(
   return { move, from, to: node, message, ...place };
 }
 
-/** A transition in numbers: the move, and which of its choices. */
+/** A move's code, and its `choice`: the outcome of its tosses, or the position of a fault in a FIFO channel. */
 export interface EncodedMove {
   readonly code: number;
   readonly choice: number;
@@ -77,7 +77,10 @@ export function decodeMove(
   return buildMove(behaviour, code, change ?? undefined, choice);
 }
 
-/** The node that takes a step in an encoded move, and the event that it sees; null for a move of the network. */
+/**
+ * Returns the node that takes a step in a move, and the event that it handles; null for a loss, a duplication or a
+ * lie.
+ */
 export function decodeStep(behaviour: Behaviour, code: number): { node: number; event: number } | null {
   const kind = code % KINDS;
   const number = Math.floor(code / KINDS);

@@ -1,11 +1,10 @@
 import type { NodeEvent } from '../../model/event.js';
 
-/** An event that will happen to a node: a message in flight, or a timer that runs. */
+/** A message in flight or a running timer. */
 export interface PendingEvent {
-  /** The node it will happen to. */
+  /** The node that will handle it. */
   readonly node: number;
   readonly event: Extract<NodeEvent, { event: 'message' | 'timer' }>;
 }
 
-/** Whether a pending event is a message, and so can be lost. */
 export const isMessage = ({ event }: PendingEvent): boolean => event.event === 'message';

@@ -9,13 +9,13 @@ import { advanceRules } from './remaining-faults.js';
 import { StateSpace } from './successors.js';
 
 /**
- * All that can happen next, after some moves: what `explore` would try there, one move for each face that a toss may show. The order
- * is always the same: starts, then messages and timers from the oldest on, then what Byzantine nodes may send, then crashes.
+ * Lists the moves that `explore` would try after `moves`, with one move for each outcome of a toss. The order is
+ * fixed: starts, then messages and timers from oldest to newest, then Byzantine messages, then crashes.
  *
- * @param moves what has happened so far. Default: nothing
- * @param options the faults that may happen, as `explore` takes them; those of `moves` are spent
- * @throws ArgumentError for a move that is not possible; the error names it
- * @throws ProtocolError where a handler breaks a rule
+ * @param moves the moves made so far. Default: none
+ * @param options `faults`, as for `explore`; the faults in `moves` count against the budgets
+ * @throws ArgumentError if one of `moves` is impossible; the error names it
+ * @throws ProtocolError if a handler breaks a rule
  * @example
  * const two = twoGenerals({ messages: 2 });
  * const [first] = possibleMoves(two);

@@ -5,28 +5,28 @@ import { ArgumentError } from '../../util/errors.js';
 import { callPredicate } from '../end-state.js';
 
 /**
- * A claim about a system: that something holds in every state, in some state, or sooner or later in every run. `holds`
- * gets the states of the nodes (see {@link End}), and the system, for its inputs.
+ * A claim about a system: a predicate is true in every state, in some state, or eventually in every run. `holds`
+ * receives the states of the nodes (see {@link End}) and the system.
  */
 export interface Property {
   readonly name: string;
   readonly kind: 'always' | 'sometimes' | 'eventually';
-  // A method, so that a property that knows the type of its states is one of any states to an engine.
+  // Declared as a method so that it is bivariant: engines can then take properties over any state type.
   readonly holds: { bivarianceHack(at: End, system: System): boolean }['bivarianceHack'];
   /**
-   * 'decisions': the property depends only on what the nodes that follow the protocol have decided, and once it is
-   * violated, or found, further decisions do not change that. Then `partialOrder` of `reduce` can leave out more.
-   * A copy of a built-in property with another `holds` or `kind` does not inherit it.
+   * Set to 'decisions' to promise that the property depends only on the decisions of non-Byzantine nodes, and that
+   * later decisions cannot undo its verdict. `reduce.partialOrder` can then skip more states. A copy of a built-in
+   * property with a different `holds` or `kind` does not inherit this.
    */
   readonly sees?: 'decisions';
 }
 
 /**
- * Claims that something holds in every state that can be reached.
+ * Creates a safety property: `holds` is true in every reachable state.
  *
- * @param name what to call it
- * @param holds from the states of the nodes, and the system, to true or false
- * @throws ArgumentError for a name that is empty, or what is no function
+ * @param name identifies the property in results
+ * @param holds a pure predicate on the states of the nodes and the system
+ * @throws ArgumentError if `name` is empty or `holds` is not a function
  * @example
  * const one = always('at most one decides', ({ nodes }) => nodes.filter((node) => node.decided !== undefined).length <= 1);
  * one.kind   // 'always'
@@ -35,11 +35,12 @@ export const always = <State>(name: string, holds: (at: End<State>, system: Syst
   property('always', name, holds);
 
 /**
- * Claims that something holds in some state that can be reached: the way to see that a model does anything at all.
+ * Creates a reachability property: `holds` is true in some reachable state. Use it to check that a model does
+ * anything at all.
  *
- * @param name what to call it
- * @param holds from the states of the nodes, and the system, to true or false
- * @throws ArgumentError for a name that is empty, or what is no function
+ * @param name identifies the property in results
+ * @param holds a pure predicate on the states of the nodes and the system
+ * @throws ArgumentError if `name` is empty or `holds` is not a function
  * @example
  * sometimes('someone decides', ({ nodes }) => nodes.some((node) => node.decided !== undefined)).kind   // 'sometimes'
  */
@@ -49,13 +50,13 @@ export const sometimes = <State>(
 ): Property => property('sometimes', name, holds);
 
 /**
- * Claims that something becomes true in every run, sooner or later. Runs are weakly fair: no event is postponed for
- * ever that could happen all the time, so messages arrive, timers fire and nodes start. Faults may happen as often as
- * the options allow, and tosses show the worst faces. (It has to be true once; it may be false again afterwards.)
+ * Creates a liveness property: `holds` becomes true at least once in every run. Runs are weakly fair: an event that
+ * stays enabled eventually happens, so messages arrive, timers fire and nodes start. Faults may use their whole
+ * budget, and tosses have the worst possible outcomes.
  *
- * @param name what to call it
- * @param holds from the states of the nodes, and the system, to true or false
- * @throws ArgumentError for a name that is empty, or what is no function
+ * @param name identifies the property in results
+ * @param holds a pure predicate on the states of the nodes and the system
+ * @throws ArgumentError if `name` is empty or `holds` is not a function
  * @example
  * const decided = eventually('the leader decides', ({ nodes: [leader] }) => leader?.decided !== undefined);
  * const round = paxosRound({ nodes: 3, loss: 0 });
@@ -81,7 +82,7 @@ function property(
 const decisionPredicates = new WeakMap<Property['holds'], Property['kind']>();
 
 /** Marks a property that depends on decisions only. `sees` is not enumerable, so `{ ...consistency, holds }` drops it. */
-function ofDecisions(property: Property): Property {
+function markDecisionsOnly(property: Property): Property {
   decisionPredicates.set(property.holds, property.kind);
   return Object.freeze(Object.defineProperty({ ...property }, 'sees', { value: 'decisions' }));
 }
@@ -96,7 +97,7 @@ export function resolveSees(property: Property): Property {
 }
 
 /**
- * The different values that nodes have decided, each once, but for those of Byzantine nodes. For `outcomes` and properties.
+ * Returns the distinct values that non-Byzantine nodes have decided. Use it in outcomes and properties.
  *
  * @example
  * const outcomes = { 'two values': (end: End) => decisionsIn(end).length > 1 };
@@ -108,21 +109,23 @@ export function decisionsIn({ nodes }: End): Value[] {
 }
 
 /**
- * Consistency, as the slide "Fault Tolerance" has it: all that is decided, by nodes that are not Byzantine, is one
- * value. (Elsewhere: agreement.)
+ * Consistency (also called agreement), as on the slide "Fault Tolerance": non-Byzantine nodes decide at most one
+ * value.
  *
  * @example
  * explore(paxosRound({ nodes: 3, loss: 0 }), { properties: [consistency] }).properties[0].verdict   // 'holds'
  */
-export const consistency: Property = ofDecisions(always('consistency', (at) => decisionsIn(at).length <= 1));
+export const consistency: Property = markDecisionsOnly(
+  always('consistency', (at) => decisionsIn(at).length <= 1),
+);
 
 /**
- * Validity: what is decided was some node's input.
+ * Validity: every decided value is some node's input.
  *
  * @example
  * explore(paxosRound({ nodes: 3, loss: 0 }), { properties: [validity] }).properties[0].verdict   // 'holds'
  */
-export const validity: Property = ofDecisions(
+export const validity: Property = markDecisionsOnly(
   always('validity', (at, { inputs }) => {
     const allowed = inputs.map((input) => canonicalJson(input, 'an input'));
     return decisionsIn(at).every((value) => allowed.includes(canonicalJson(value, 'a decision')));
@@ -130,11 +133,10 @@ export const validity: Property = ofDecisions(
 );
 
 /**
- * One half of what the slide "Fault Tolerance" calls non-triviality: that `value` may be decided. A system in which
- * that holds of two values is not trivial.
+ * Creates the property that some run decides `value`. A system that satisfies it for two values is non-trivial, in
+ * the sense of the slide "Fault Tolerance".
  *
- * @param value plain data
- * @throws ArgumentError for anything else
+ * @throws ArgumentError if `value` is not plain data
  * @example
  * decides('v0').name              // "decides 'v0'"
  * decides({ round: 1 }).name      // 'decides {"round":1}'
@@ -143,7 +145,7 @@ export const decides = (value: Value): Property => {
   const wanted = canonicalJson(checkPlainValue('the value', value), 'the value');
   // The value is written in full: a property is identified by its name, so two values must not share one.
   const name = typeof value === 'string' ? `'${value}'` : wanted;
-  return ofDecisions(
+  return markDecisionsOnly(
     sometimes(`decides ${name}`, (at) =>
       decisionsIn(at).some((decided) => canonicalJson(decided, 'a decision') === wanted),
     ),
@@ -151,7 +153,7 @@ export const decides = (value: Value): Property => {
 };
 
 /**
- * Termination: in every run, each node that follows the protocol decides, or crashes.
+ * Termination: in every run, every non-Byzantine node eventually decides or crashes.
  *
  * @example
  * explore(twoGenerals({ messages: 1, loss: 0 }), { properties: [termination] }).properties[0]?.verdict   // 'holds'
@@ -160,7 +162,7 @@ export const termination: Property = eventually('termination', ({ nodes }) =>
   nodes.every(({ decided, crashed, byzantine }) => decided !== undefined || crashed || byzantine),
 );
 
-/** The properties given, checked. */
+/** Validates a list of properties from a user. */
 export function checkProperties(given: unknown): readonly Property[] {
   const properties = checkArray('properties', given) as readonly Property[];
   for (const [i, one] of properties.entries()) {
@@ -171,36 +173,37 @@ export function checkProperties(given: unknown): readonly Property[] {
       typeof holds !== 'function'
     ) {
       throw new ArgumentError(
-        `properties[${i}] must be made by always, sometimes or eventually, or be one such as consistency, but is ${formatValue(one)}.`,
+        `\`properties[${i}]\` must be created by always(), sometimes() or eventually(), or be a built-in property such as consistency, but is ${formatValue(one)}.`,
       );
     }
     if (sees !== undefined && sees !== 'decisions') {
       throw new ArgumentError(
-        `sees of the property '${name}' must be 'decisions', or not be there, but is ${formatValue(sees)}.`,
+        `\`sees\` of the property '${name}' must be 'decisions' or absent, but is ${formatValue(sees)}.`,
       );
     }
   }
   const names = properties.map(({ name }) => name);
-  const twice = names.find((name, i) => names.indexOf(name) !== i);
-  if (twice !== undefined) throw new ArgumentError(`Two properties are called '${twice}'.`);
+  const duplicate = names.find((name, i) => names.indexOf(name) !== i);
+  if (duplicate !== undefined)
+    throw new ArgumentError(`Two properties are named '${duplicate}'. Give each a different name.`);
   return properties;
 }
 
-/** A predicate on states: a property, or the constraint of a search, which errors call by another name. */
+/** A property or a search constraint. `called` overrides how errors name it. */
 export interface Predicate {
   readonly name: string;
   readonly holds: Property['holds'];
   readonly called?: string;
 }
 
-/** A question as an error names it. */
+/** Names a predicate at the start of an error message. */
 export const describePredicate = ({ name, called = `The property '${name}'` }: Predicate): string => called;
 
 /**
- * Whether a property holds in a state.
+ * Evaluates a predicate in a state.
  *
- * @throws ArgumentError where it throws or does not answer true or false
+ * @throws ArgumentError if it throws or does not return a boolean
  */
-export function evaluatePredicate(question: Predicate, at: End, system: System): boolean {
-  return callPredicate(describePredicate(question), question.holds, at, system);
+export function evaluatePredicate(predicate: Predicate, at: End, system: System): boolean {
+  return callPredicate(describePredicate(predicate), predicate.holds, at, system);
 }

@@ -7,10 +7,10 @@ import type { Move } from './moves.js';
 import { Replay } from './replay.js';
 
 /**
- * The rules for a search that goes on from where `moves` lead: without the faults that these have spent.
+ * Returns the rules for a search that continues after `moves`: its starting position and the remaining fault budgets.
  *
- * @param system with its Byzantine nodes silent, see `withLiars`
- * @throws ArgumentError for a move that is not possible, or that the rules do not allow
+ * @param system the result of `silenceByzantineNodes`
+ * @throws ArgumentError for a move that is impossible or that the rules do not allow
  */
 export function advanceRules(system: System, rules: FaultRules, moves: readonly Move[]): FaultRules {
   if (moves.length === 0) return rules;
@@ -19,14 +19,15 @@ export function advanceRules(system: System, rules: FaultRules, moves: readonly 
   for (const [i, move] of moves.entries()) {
     const kind = move.move;
     if (kind === 'lose' || kind === 'duplicate' || kind === 'crash' || kind === 'recover') {
-      if (left[kind] === 0) rejectMove(i, move, `the faults allow ${rules[kind]} of that kind (${kind})`);
+      if (left[kind] === 0)
+        rejectMove(i, move, `it exceeds the budget \`faults.${kind}\`, which is ${rules[kind]}`);
       if ('node' in move && !rules.crashing.includes(move.node)) {
-        rejectMove(i, move, `node ${move.node} is not one that may crash`);
+        rejectMove(i, move, `node ${move.node} is Byzantine or is not listed in \`faults.crash.nodes\``);
       }
       left[kind] -= 1;
     }
     if (kind === 'lie' && !rules.byzantine.get(move.from)?.some((one) => deepEqual(one, move.message))) {
-      rejectMove(i, move, `that is no message of Byzantine node ${move.from}`);
+      rejectMove(i, move, `this message is not listed in \`faults.byzantine[${move.from}]\``);
     }
     replayed.make(move, i);
   }

@@ -17,14 +17,14 @@ type Writable<T> = { -readonly [key in keyof T]: T[key] };
 type Message = Writable<RunMessage>;
 
 /**
- * Runs a system once along a list of moves, such as those of a counterexample. Times are 0, 1, 2, …, one for each move.
- * A node whose start has no effects has started before the first move.
+ * Runs a system along a list of moves, such as a counterexample. The moves happen at times 0, 1, 2, … A node whose
+ * start has no effects counts as started before the first move.
  *
- * @param moves what happens, in order: plain data
- * @param options the faults that `explore` was given, if some of them are Byzantine nodes: those follow no protocol
- *   here either. All other faults are moves.
- * @throws ArgumentError for a move that is not possible in its state; the error names it
- * @throws ProtocolError where a handler breaks a rule
+ * @param moves the moves, in order
+ * @param options `faults`, as given to `explore`. It is needed only to declare Byzantine nodes, since all other
+ *   faults are moves.
+ * @throws ArgumentError if a move is impossible in its state; the error names it
+ * @throws ProtocolError if a handler breaks a rule
  * @example
  * const both = always('not both attack', ({ nodes }) => nodes.filter(({ decided }) => decided === 'attack').length < 2);
  * const system = twoGenerals({ messages: 2 });
@@ -43,28 +43,28 @@ export function replay<Outcome extends string>(
   checkSystem('replay', system);
   const checked = checkMoves(moves, system, 'replay');
   checkOptionNames('replay', options, ['faults']);
-  const lying = withPrintOnce(silenceByzantineNodes(system, resolveFaults(options.faults ?? {}, system)));
-  const replayed = new Replay(lying, initialLocals(lying));
+  const silenced = withPrintOnce(silenceByzantineNodes(system, resolveFaults(options.faults ?? {}, system)));
+  const replayed = new Replay(silenced, initialLocals(silenced));
   for (const [time, move] of checked.entries()) replayed.make(move, time);
   return replayed.run() as Run<Outcome>;
 }
 
-/** A run that is made move by move. */
+/** Builds a run move by move. */
 export class Replay {
   private readonly system: System;
   private readonly locals: Local[];
   private readonly events: RunEvent[] = [];
   private readonly messages: Message[] = [];
-  /** The same messages in the order of their channels: a copy that the network made comes right behind its message. */
+  /** The same messages in channel order, where a duplicate directly follows its original. */
   private readonly inOrder: Message[] = [];
-  /** Timers that run, as `node name`. */
+  /** Running timers, as `node name`. */
   private readonly timers = new Set<string>();
   private time = 0;
   private readonly lenient: boolean;
 
   /**
-   * @param beginning the first local states, see `beginningOf`
-   * @param lenient whether a toss without a given face shows the first possible one, and superfluous faces are ignored
+   * @param beginning the result of `initialLocals`
+   * @param lenient whether to default missing toss outcomes to the first possible face, and to ignore extra ones
    */
   constructor(system: System, beginning: readonly Local[], lenient?: 'lenient') {
     this.system = system;
@@ -72,7 +72,7 @@ export class Replay {
     this.locals = [...beginning];
   }
 
-  /** Makes a move if it is possible, and returns it with the faces that were shown; else returns null. */
+  /** Makes a move and returns it with the actual toss outcomes, or returns null if it is impossible. */
   attempt(move: Move, time: number): Move | null {
     try {
       this.make(move, time);
@@ -81,10 +81,9 @@ export class Replay {
       throw error;
     }
     const { faces: _, ...plain } = move as Move & { faces?: readonly number[] };
-    return this.shown.length > 0 ? ({ ...plain, faces: [...this.shown] } as Move) : (plain as Move);
+    return this.lastFaces.length > 0 ? ({ ...plain, faces: [...this.lastFaces] } as Move) : (plain as Move);
   }
 
-  /** The states of the nodes. */
   end(): End {
     return buildEnd(this.system, this.locals);
   }
@@ -95,68 +94,66 @@ export class Replay {
       const space = timer.indexOf(' ');
       return { node: Number(timer.slice(0, space)), name: timer.slice(space + 1) };
     });
-    return { locals: [...locals], messages: inOrder.filter((one) => !isOver(one)), timers: running };
+    return { locals: [...locals], messages: inOrder.filter((one) => !isSettled(one)), timers: running };
   }
 
-  /**
-   * Makes a move.
-   *
-   * @throws ArgumentError where it is not possible
-   */
+  /** @throws ArgumentError if the move is impossible */
   make(move: Move, time: number): void {
     this.time = time;
-    this.shown.length = 0;
+    this.lastFaces.length = 0;
     const faces = 'faces' in move && move.faces !== undefined ? [...move.faces] : [];
     switch (move.move) {
       case 'start':
-        if (this.local(move).started) this.refuse(move, `node ${move.node} has started`);
+        if (this.local(move).started) this.reject(move, `node ${move.node} has already started`);
         this.step(move, move.node, { event: 'start' }, faces);
         break;
       case 'crash':
-        if (!this.local(move).up) this.refuse(move, `node ${move.node} is down`);
+        if (!this.local(move).up) this.reject(move, `node ${move.node} has already crashed`);
         for (const timer of this.timers) if (timer.startsWith(`${move.node} `)) this.timers.delete(timer);
         this.step(move, move.node, { event: 'crash' }, faces);
         break;
       case 'recover':
-        if (this.local(move).up) this.refuse(move, `node ${move.node} is up`);
+        if (this.local(move).up) this.reject(move, `node ${move.node} has not crashed`);
         this.step(move, move.node, { event: 'recover' }, faces);
         break;
       case 'timer':
-        if (!this.timers.delete(timerKey(move.node, move.name))) this.refuse(move, 'that timer does not run');
+        if (!this.timers.delete(timerKey(move.node, move.name)))
+          this.reject(move, 'that timer is not running');
         this.step(move, move.node, { event: 'timer', name: move.name }, faces);
         break;
       case 'deliver': {
-        const arriving = this.underWay(move);
+        const arriving = this.findInFlight(move);
         const { from, to, message } = arriving;
         const { up, started } = this.local({ node: to });
-        if (up && !started) this.refuse(move, `node ${to} has not started`);
+        if (up && !started) this.reject(move, `node ${to} has not started`);
         arriving.arrived = time;
         if (up) arriving.receivedBy = this.events.length;
         this.step(move, to, { event: 'message', from, message }, faces, arriving.number);
         break;
       }
       case 'lose': {
-        const lost = this.underWay(move);
+        const lost = this.findInFlight(move);
         lost.lost = true;
         lost.lostAt = time;
         break;
       }
       case 'duplicate': {
-        const doubled = this.underWay(move);
+        const doubled = this.findInFlight(move);
         const { from, to, message, sent, sentBy } = doubled;
         this.send(from, to, message, sent, sentBy, { duplicatedAt: time }, doubled);
         break;
       }
       case 'lie':
         if (!(move.from in this.system.faults.byzantine)) {
-          this.refuse(
+          this.reject(
             move,
-            `node ${move.from} follows the protocol (of Byzantine nodes of explore, replay is told by its option faults)`,
+            `node ${move.from} is not Byzantine. Pass replay the same \`faults\` option that explore was given`,
           );
         }
         this.send(move.from, move.to, move.message, time, null);
     }
-    if (!this.lenient && faces.length > 0) this.refuse(move, 'its faces are of more tosses than there are');
+    if (!this.lenient && faces.length > 0)
+      this.reject(move, '`faces` has more entries than the step has tosses');
   }
 
   run(): Run {
@@ -172,7 +169,7 @@ export class Replay {
       end,
       outcomes: evaluateOutcomes(system, end),
       finished:
-        timers.size === 0 && messages.every(isOver) && locals.every(({ started, up }) => started || !up),
+        timers.size === 0 && messages.every(isSettled) && locals.every(({ started, up }) => started || !up),
     };
   }
 
@@ -184,34 +181,34 @@ export class Replay {
       for (const [i, call] of step.calls.entries()) {
         const index = this.events.length;
         this.events.push(toRunEvent(call, index, this.time, node, i === 0 ? number : undefined));
-        for (const effect of call.effects) this.put(node, index, effect);
+        for (const effect of call.effects) this.applyEffect(node, index, effect);
       }
     }
     this.locals[node] = step.after;
     const tosses = step.effects.filter((effect) => effect.action === 'toss');
-    this.waiting.push(...tosses);
-    for (let toss = this.waiting.shift(); toss !== undefined; toss = this.waiting.shift()) {
-      const told = faces.shift();
-      const isTold = told !== undefined && isPossibleFace(toss, told);
-      if (!isTold && !this.lenient) {
-        const never = toss.chance === 0 || toss.chance === 1 ? `; its chance of 1 is ${toss.chance}` : '';
-        this.refuse(
+    this.pendingTosses.push(...tosses);
+    for (let toss = this.pendingTosses.shift(); toss !== undefined; toss = this.pendingTosses.shift()) {
+      const given = faces.shift();
+      const isGiven = given !== undefined && isPossibleFace(toss, given);
+      if (!isGiven && !this.lenient) {
+        const never =
+          toss.chance === 0 || toss.chance === 1 ? ` (this toss always shows ${toss.chance})` : '';
+        this.reject(
           move,
-          `faces must say what the toss ${toss.name} shows, from 0 to ${toss.sides - 1}${never}`,
+          `\`faces\` must give the outcome of the toss '${toss.name}', from 0 to ${toss.sides - 1}${never}`,
         );
       }
-      const face = isTold ? told : isPossibleFace(toss, 0) ? 0 : 1;
-      this.shown.push(face);
+      const face = isGiven ? given : isPossibleFace(toss, 0) ? 0 : 1;
+      this.lastFaces.push(face);
       this.step(move, node, { event: 'toss', name: toss.name, face }, faces);
     }
   }
 
-  /** The faces that the tosses of the last move have shown. */
-  private readonly shown: number[] = [];
-  /** Tosses that still have to be made. */
-  private readonly waiting: Toss[] = [];
+  /** The toss outcomes of the last move. */
+  private readonly lastFaces: number[] = [];
+  private readonly pendingTosses: Toss[] = [];
 
-  private put(node: number, index: number, effect: Effect): void {
+  private applyEffect(node: number, index: number, effect: Effect): void {
     if (effect.action === 'send' && effect.to !== node) {
       this.send(node, effect.to, effect.message, this.time, index);
     } else if (effect.action === 'setTimer') this.timers.add(timerKey(node, effect.name));
@@ -225,7 +222,7 @@ export class Replay {
     sent: number,
     sentBy: number | null,
     more: { readonly duplicatedAt?: number } = {},
-    behind: Message | undefined = this.inOrder.at(-1),
+    after: Message | undefined = this.inOrder.at(-1),
   ): void {
     const one: Message = {
       number: this.messages.length + 1,
@@ -240,45 +237,46 @@ export class Replay {
       ...more,
     };
     this.messages.push(one);
-    this.inOrder.splice(behind === undefined ? 0 : this.inOrder.lastIndexOf(behind) + 1, 0, one);
+    this.inOrder.splice(after === undefined ? 0 : this.inOrder.lastIndexOf(after) + 1, 0, one);
   }
 
   /**
-   * The oldest copy of that message in flight. With FIFO channels it is the one at the place that the move names; the
-   * first one, for an arrival.
+   * Finds the oldest copy of the move's message in flight. With FIFO channels, it must be at the move's `place`
+   * (default: the head).
    */
-  private underWay(move: Extract<Move, { from: number }>): Message {
-    if (this.system.network.fifo) return this.inChannel(move);
+  private findInFlight(move: Extract<Move, { from: number }>): Message {
+    if (this.system.network.fifo) return this.findInChannel(move);
     const text = canonicalJson(move.message, 'the message of a move');
     const found = this.messages.find(
       (one) =>
         one.from === move.from &&
         one.to === move.to &&
-        !isOver(one) &&
+        !isSettled(one) &&
         canonicalJson(one.message, 'a message') === text,
     );
-    return found ?? this.refuse(move, 'no such message is under way');
+    return found ?? this.reject(move, 'no such message is in flight');
   }
 
-  private inChannel(move: Extract<Move, { from: number }>): Message {
-    const held = this.inOrder.filter(
-      ({ from, to, ...one }) => from === move.from && to === move.to && !isOver(one),
+  private findInChannel(move: Extract<Move, { from: number }>): Message {
+    const channel = this.inOrder.filter(
+      ({ from, to, ...one }) => from === move.from && to === move.to && !isSettled(one),
     );
     const place = ('place' in move ? move.place : undefined) ?? 0;
-    const found = held[place];
+    const found = channel[place];
     const text = canonicalJson(move.message, 'the message of a move');
     if (found && canonicalJson(found.message, 'a message') === text) return found;
-    return this.refuse(move, `that is not what is at place ${place} of its channel`);
+    return this.reject(move, `this message is not at position ${place} of its FIFO channel`);
   }
 
   private local({ node }: { readonly node: number }): Local {
     return this.locals[node] as Local;
   }
 
-  private refuse(move: Move, why: string): never {
+  private reject(move: Move, why: string): never {
     return rejectMove(this.time, move, why);
   }
 }
 
-const isOver = ({ lost, arrived }: Pick<RunMessage, 'lost' | 'arrived'>): boolean => lost || arrived !== null;
+const isSettled = ({ lost, arrived }: Pick<RunMessage, 'lost' | 'arrived'>): boolean =>
+  lost || arrived !== null;
 const timerKey = (node: number, name: string): string => `${node} ${name}`;

@@ -217,9 +217,9 @@ describe('quorumlab explore', () => {
         [
           '\nEvery state was visited\\.',
           'Skipped by reductions, which cannot change a verdict:',
-          '  losses: a message that is lost is as good as one that never arrives',
-          '  what a node will ignore for ever: [\\d,]+ of [\\d,]+ pairs of .*',
-          '  symmetry: nodes 1, 2, 3 are interchangeable, whichever is which',
+          '  losses: a lost message is equivalent to one that never arrives',
+          '  events that a node will always ignore: [\\d,]+ of [\\d,]+ pairs of .*',
+          '  symmetry: nodes 1, 2, 3 are interchangeable',
           '\nconsistency holds in every state\\.\n$',
         ].join('\n'),
       ),
@@ -320,9 +320,9 @@ describe('warnings and coverage', () => {
   it('prints a warning as text and as JSON', async () => {
     const line = 'reference-paxos --leaders 1 --recover 1';
     expect((await ended(line, 0)).stdout).toMatch(
-      /holds in every state\.\n\nWarning: The fault recover has no effect/,
+      /holds in every state\.\n\nWarning: `faults.recover` has no effect/,
     );
-    expect(await printed(line)).toHaveProperty('warning', expect.stringContaining('recover has no effect'));
+    expect(await printed(line)).toHaveProperty('warning', expect.stringContaining('recover` has no effect'));
   });
 
   it('--coverage lists the handlers', async () => {

@@ -79,7 +79,7 @@ test('interchangeable nodes stay so, and a constraint that tells them apart is r
   expect(explore(counters(2), { within: upTo(2), reduce }).states).toBe((4 * 5) / 2 + 4);
   const first = ({ nodes: [one] }: End<Count>) => (one?.state?.n ?? 0) < 2;
   expect(() => explore(counters(2), { within: first, reduce })).toThrow(
-    /^The constraint within tells nodes 0 and 1 apart: .* Leave symmetry out/,
+    /^The constraint `within` distinguishes nodes 0 and 1: .* remove `reduce.symmetry`/,
   );
 });
 
@@ -89,12 +89,12 @@ test('a constraint or a property that does not answer is told with the way there
     return true;
   };
   const way =
-    /two is too many\. It came to that by these moves: 1\. node 0 starts; 2\. timer tick of node 0 rings; 3\. timer tick/;
-  expect(() => explore(counters(1), { within: upset })).toThrow(/^The constraint within threw RangeError/);
+    /two is too many\. This happened after these moves: 1\. node 0 starts; 2\. timer tick of node 0 fires; 3\. timer tick/;
+  expect(() => explore(counters(1), { within: upset })).toThrow(/^The constraint `within` threw RangeError/);
   expect(() => explore(counters(1), { within: upset })).toThrow(way);
   expect(() => explore(counters(1), { properties: [always('calm', upset)] })).toThrow(way);
   expect(() => explore(counters(1), { within: (() => 1) as never })).toThrow(
-    'The constraint within must return true or false, but returned 1.',
+    'The constraint `within` must return true or false, but returned 1.',
   );
   expect(() => explore(counters(1), { within: { n: 3 } as never })).toThrow(
     /`within` of explore must be a function/,
@@ -194,10 +194,10 @@ test.each([false, true])(
     }
     const reduce = { partialOrder: true };
     expect(() => explore(patient({ fifo }), { limits, reduce })).toThrow(
-      /leave out copies of limits, or partialOrder/,
+      /cannot combine `limits.copies` with `reduce.partialOrder`/,
     );
     expect(() => explore(patient({ fifo }), { limits: { copies: 0 } })).toThrow(
-      /`copies` of limits must be .* 1/,
+      /`limits.copies` must be .* 1/,
     );
   },
 );

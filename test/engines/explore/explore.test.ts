@@ -334,23 +334,23 @@ test('a run with a Byzantine node is made again where that node is Byzantine, an
   }
   const lie = { move: 'lie', from: 0, to: 2, message: { type: 'Order', value: 'flee' } } as const;
   expect(() => replay(army, [lie])).toThrow(
-    /^Move 1, .*, cannot be made: node 0 follows the protocol \(.* its option faults\)\.$/,
+    /^Move 1, .*, cannot be made: node 0 is not Byzantine\. Pass replay the same `faults` option/,
   );
 });
 
 test('moves that cannot be made say which, and why', () => {
   expect(() =>
     replay(pingPong(1), [{ move: 'deliver', from: 0, to: 1, message: { type: 'Ball', hits: 1 } }]),
-  ).toThrow(/^Move 1, .*"hits":1.*, cannot be made: no such message is under way\.$/);
+  ).toThrow(/^Move 1, .*"hits":1.*, cannot be made: no such message is in flight\.$/);
   expect(() =>
     replay(pingPong(1), [
       { move: 'start', node: 0 },
       { move: 'start', node: 0 },
     ]),
-  ).toThrow(/^Move 2, .* cannot be made: node 0 has started\.$/);
-  expect(() => replay(pingPong(1), [{ move: 'jump', node: 0 } as never])).toThrow(/there is no such move/);
+  ).toThrow(/^Move 2, .* cannot be made: node 0 has already started\.$/);
+  expect(() => replay(pingPong(1), [{ move: 'jump', node: 0 } as never])).toThrow(/`move` must be one of/);
   expect(() => replay(pingPong(1), [{ move: 'start', node: 0, faces: [0] }])).toThrow(
-    /more tosses than there are/,
+    /more entries than the step has tosses/,
   );
 });
 
@@ -540,6 +540,6 @@ test('where channels keep their order, a copy comes right behind its message, as
 test('threads is an alias of workers', () => {
   const model = twoGenerals({ messages: 2 });
   expect(explore(model, { workers: 1, threads: 1 }).complete).toBe(true);
-  expect(() => explore(model, { threads: 0 })).toThrow(/^workers must be/);
+  expect(() => explore(model, { threads: 0 })).toThrow(/^`workers` must be/);
   expect(() => explore(model, { workers: 1, threads: 2 })).toThrow(/both workers and threads/);
 });

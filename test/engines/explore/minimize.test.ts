@@ -103,7 +103,7 @@ test('what cannot be made short is told', () => {
       run(generals),
       sometimes('once', () => true),
     ),
-  ).toThrow('made by always');
+  ).toThrow('created by always');
 });
 
 type Order = { readonly type: 'Order'; readonly value: string };

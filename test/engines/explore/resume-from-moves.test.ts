@@ -133,17 +133,19 @@ test('what may not happen is refused with the move', () => {
   const { from, to, message } = letter;
   const lost: Move = { move: 'lose', from, to, message };
   expect(() => explore(system, { from: [start, lost] })).toThrow(
-    /^Move 2, .*"lose".*, cannot be made: the faults allow 0 of that kind \(lose\)\.$/,
+    /^Move 2, .*"lose".*, cannot be made: it exceeds the budget `faults.lose`, which is 0\.$/,
   );
   expect(explore(system, { from: [start, lost], faults: { lose: 1 } }).complete).toBe(true);
-  expect(() => explore(system, { from: [letter] })).toThrow(/^Move 1, .*: no such message is under way\.$/);
+  expect(() => explore(system, { from: [letter] })).toThrow(/^Move 1, .*: no such message is in flight\.$/);
   expect(() => explore(system, { from: [start], reduce: { symmetry: true } })).toThrow(
-    /leave out the others, or from/,
+    /cannot combine `from` with `reduce.symmetry`/,
   );
   const crash: Move = { move: 'crash', node: 1 };
   const some = { crash: { nodes: [0], atMost: 1 } };
-  expect(() => possibleMoves(system, [crash], { faults: some })).toThrow(/node 1 is not one that may crash/);
+  expect(() => possibleMoves(system, [crash], { faults: some })).toThrow(
+    /node 1 is Byzantine or is not listed in `faults.crash.nodes`/,
+  );
   const lie: Move = { move: 'lie', from: 1, to: 0, message: { type: 'Other' } };
   const faults = { byzantine: { 1: [{ type: 'Letter' }] } };
-  expect(() => possibleMoves(system, [lie], { faults })).toThrow(/no message of Byzantine node 1/);
+  expect(() => possibleMoves(system, [lie], { faults })).toThrow(/not listed in `faults.byzantine\[1\]`/);
 });

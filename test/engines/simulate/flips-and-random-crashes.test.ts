@@ -104,9 +104,9 @@ describe('a flip', () => {
     const start = (...faces: number[]) => replay(one, [{ move: 'start', node: 0, faces }]);
     expect(shown(start(1, 1))).toEqual([[1, 1]]);
     expect(() => start(1, 0)).toThrow(
-      /cannot be made: faces must say what the toss coin shows, from 0 to 1; its chance of 1 is 1\.$/,
+      /cannot be made: `faces` must give the outcome of the toss 'coin', from 0 to 1 \(this toss always shows 1\)\.$/,
     );
-    expect(() => start(1)).toThrow(/faces must say what the toss coin shows/);
+    expect(() => start(1)).toThrow(/`faces` must give the outcome of the toss 'coin'/);
     expect(() => start(2, 1)).toThrow(/from 0 to 1\.$/);
   });
 

@@ -129,7 +129,11 @@ describe('where chance has no say', () => {
       () => everyRun(two(uniform(150, 300))),
       /^everyRun supports no randomness other than tosses/,
     ],
-    ['defeat', () => defeat(two(uniform(150, 300)), 'any'), /^defeat chooses the losses/],
+    [
+      'defeat',
+      () => defeat(two(uniform(150, 300)), 'any'),
+      /^defeat needs runs that depend only on message losses/,
+    ],
   ])('%s refuses it, and says who sets it and what to write', (_, ask, begins) => {
     expect(ask).toThrow(begins);
     expect(ask).toThrow(

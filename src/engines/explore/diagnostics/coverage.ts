@@ -26,12 +26,12 @@ export function listHandlers(role: AnyRole): string[] {
 
 /** Counts the events that `dropDead` removed as handled: without it, their handlers would have run and ignored them. */
 export function recordDeadEvents(search: Search): void {
-  const { behaviour, reduction, subject } = search;
+  const { behaviour, reduction, problem } = search;
   const isDead = reduction?.isDead;
   if (isDead === undefined) return;
   const sent = new Set([
     ...behaviour.scheduled,
-    ...subject.lies,
+    ...problem.lies,
     ...search.globalState(0).pending.map(({ event }) => event),
   ]);
   const { activity, pendingEvents, locals } = behaviour;
@@ -44,7 +44,7 @@ export function recordDeadEvents(search: Search): void {
   }
 }
 
-/** @param symmetry groups of nodes in which the search let one node stand for the others */
+/** @param symmetry the groups of nodes that the search treated as interchangeable */
 export function computeCoverage(system: System, activity: Activity, symmetry: System['symmetry']): Coverage {
   const honest = [...system.roles.entries()].filter(([node]) => !(node in system.faults.byzantine));
   const ranByRole = new Map(honest.map(([, role]) => [role, new Set<string>()]));

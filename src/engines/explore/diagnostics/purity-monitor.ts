@@ -45,8 +45,8 @@ const ADVICE =
  * that has latched onto "true" repeats it for ever. But a pure function also reads the same fields of the same state each time.
  */
 export class PurityMonitor<Given extends Predicate = Predicate> {
-  readonly question: Given;
-  /** What the search asks in place of the question. */
+  readonly predicate: Given;
+  /** The wrapper that the search evaluates in place of the predicate. */
   readonly monitored: Given;
   wasTrue = false;
   private wasFalse = false;
@@ -55,10 +55,10 @@ export class PurityMonitor<Given extends Predicate = Predicate> {
   private calls = 0;
   private nextProbe = 0;
 
-  constructor(question: Given, system: System) {
-    this.question = question;
+  constructor(predicate: Given, system: System) {
+    this.predicate = predicate;
     this.system = system;
-    this.monitored = { ...question, holds: (at: End) => this.ask(at) };
+    this.monitored = { ...predicate, holds: (at: End) => this.ask(at) };
   }
 
   /** The call on the initial state. */
@@ -71,7 +71,7 @@ export class PurityMonitor<Given extends Predicate = Predicate> {
     for (const { at, answer, reads } of this.probes) {
       if (this.repeat({ nodes: at.nodes.slice() }) === answer && this.traceReads(at) === reads) continue;
       throw new ImpurePredicateError(
-        `${describePredicate(this.question)} keeps state between calls or uses random numbers: it behaved differently when ` +
+        `${describePredicate(this.predicate)} keeps state between calls or uses random numbers: it behaved differently when ` +
           `called again on the same state. ${ADVICE}`,
       );
     }
@@ -79,13 +79,13 @@ export class PurityMonitor<Given extends Predicate = Predicate> {
 
   /** A warning if the source shows state that the probes may have missed; else null. */
   findWarning(): string | null {
-    const variables = findOuterState(String(this.question.holds)).map((name) => `'${name}'`);
+    const variables = findOuterState(String(this.predicate.holds)).map((name) => `'${name}'`);
     if (variables.length === 0) return null;
-    return `${describePredicate(this.question)} keeps state between calls, in ${formatList(variables)}. ${ADVICE}`;
+    return `${describePredicate(this.predicate)} keeps state between calls, in ${formatList(variables)}. ${ADVICE}`;
   }
 
   private ask(at: End): boolean {
-    const { holds } = this.question;
+    const { holds } = this.predicate;
     const isDue = this.calls++ >= this.nextProbe;
     // The predicate may sort or shorten the array that it is given.
     const nodes = at.nodes.slice();
@@ -121,7 +121,7 @@ export class PurityMonitor<Given extends Predicate = Predicate> {
 
   /** Calls the predicate without letting it print; undefined if it throws. */
   private repeat(at: End): boolean | undefined {
-    const { holds } = this.question;
+    const { holds } = this.predicate;
     try {
       return runMuted(() => holds(at, this.system)).answer;
     } catch {

@@ -48,10 +48,10 @@ function* checkProgress({ result, isFromStart }: Findings): Generator<string> {
   const onlyStarted =
     isFromStart && listIdle(result).length > 0 && coverage.ran.every((name) => /^(start|recover)/.test(name));
   if (stopped === 'outside' && transitions === 0) {
-    yield 'The initial state is outside the constraint, so no other state was checked. Make within accept it: the state ' +
+    yield 'The initial state is outside the constraint, so no other state was checked. Make `within` accept it: the state ' +
       'of a node that has not started is null.';
   } else if (stopped === 'outside' && onlyStarted) {
-    yield 'The constraint ended the search before any message or timer was handled. Relax within or limits.copies.';
+    yield 'The constraint ended the search before any message or timer was handled. Relax `within` or `limits.copies`.';
   } else if (complete && transitions === 0 && onlyStarted) {
     yield 'Nothing can happen in the initial state, so no other state was checked. Send a message or set a timer in start.';
   }
@@ -91,10 +91,10 @@ function* checkMessages({ system, rules, result, activity, isFromStart }: Findin
 
 function* checkFaults({ rules, result, activity, isFromStart }: Findings): Generator<string> {
   if (rules.crash > 0 && rules.crashing.length === 0) {
-    yield 'The fault crash has no effect: no node may crash. List a node that is not Byzantine in crash.nodes.';
+    yield '`faults.crash` has no effect: no node may crash. List a node that is not Byzantine in `faults.crash.nodes`.';
   }
   if (rules.recover > 0 && rules.crash === 0) {
-    yield 'The fault recover has no effect without crash: only a crashed node can recover. Allow at least one crash.';
+    yield '`faults.recover` has no effect without `faults.crash`: only a crashed node can recover. Allow at least one crash.';
   }
   const usesNetwork =
     [...rules.byzantine.values()].some((lies) => lies.length > 0) ||
@@ -103,7 +103,7 @@ function* checkFaults({ rules, result, activity, isFromStart }: Findings): Gener
     );
   if (usesNetwork || !result.complete || !isFromStart) return;
   for (const fault of ['lose', 'duplicate'] as const) {
-    if (rules[fault] > 0) yield `The fault ${fault} has no effect: no node sends a message to another node.`;
+    if (rules[fault] > 0) yield `\`faults.${fault}\` has no effect: no node sends a message to another node.`;
   }
 }
 
@@ -113,7 +113,7 @@ function* checkLiveness({ result, properties, isFromStart }: Findings): Generato
     const { wasTrue, first } = properties[i] as PurityMonitor;
     if (verdict === 'holds within' && !wasTrue) {
       yield `The property '${name}' was not true in any state: it holds within the constraint only because every run ` +
-        'leaves the constraint first. Check the property, or relax within or limits.copies.';
+        'leaves the constraint first. Check the property, or relax `within` or `limits.copies`.';
     }
     if (isFromStart && first?.answer && first.at.nodes.every(({ state }) => state === null)) {
       yield `The property '${name}' is true before any node has started, so eventually checks nothing. Make it false ` +
@@ -136,7 +136,7 @@ function* checkDecisions({ system, result, activity, properties, isFromStart }: 
   const trivial = result.properties.filter(
     ({ verdict }, i) =>
       verdict.startsWith('holds') &&
-      [consistency, validity].some(({ holds }) => holds === properties[i]?.question.holds),
+      [consistency, validity].some(({ holds }) => holds === properties[i]?.predicate.holds),
   );
   if (trivial.length === 0) return;
   yield `No node decides in any visited state, so ${quote(trivial.map(({ name }) => name))} cannot fail. ` +

@@ -1,35 +1,35 @@
 import type { Slots } from '../symmetry/node-slots.js';
 
-/** The place of a number in the words of a packed state. */
+/** A bit field in the words of a packed state. */
 export interface Field {
   readonly word: number;
   readonly shift: number;
   readonly bits: number;
-  /** The field's bits in its word, as a signed 32-bit number; and its highest one alone. */
+  /** Masks for the whole field and for its highest bit, as signed 32-bit numbers. */
   readonly mask: number;
   readonly top: number;
 }
 
 /**
- * How a global state is packed into 32-bit words: first the local states of the nodes, then the budget left for each
- * kind of fault, then the number of copies of each pending event. No field crosses from one word into the next.
+ * How a global state is packed into 32-bit words: local states, then fault budgets, then the number of copies of each
+ * pending event. No field crosses a word boundary.
  */
 export interface Layout {
   readonly words: number;
-  /** How many bytes have a bit of a field: no more are stored. */
+  /** The number of bytes that contain fields. Only these are stored. */
   readonly bytes: number;
   readonly nodes: readonly Field[];
   readonly budgets: readonly Field[];
-  /** The content of each channel, where these are FIFO. */
+  /** The content of each FIFO channel. */
   readonly channels: readonly Field[];
   readonly pendingEvents: readonly Field[];
-  /** Where nodes are interchangeable: the places of the parts that belong to one of them each. */
+  /** Empty unless nodes are interchangeable. */
   readonly strips: readonly Strip[];
 }
 
 /**
- * The same number of bits for each node of a group, side by side in the order of the group, with the same meaning for
- * each. So two nodes are exchanged by exchanging their bits.
+ * Equal-sized, adjacent bit ranges with the same meaning, one for each node of a symmetry group. Swapping two nodes
+ * swaps their ranges.
  */
 export interface Strip {
   readonly group: number;
@@ -45,13 +45,12 @@ export interface Widths {
   readonly pendingEvents: readonly number[];
 }
 
-/** The bits of a word, and so of the widest field. */
 export const WORD = 32;
 
 /**
- * Gives each field its place.
+ * Assigns each field its position.
  *
- * @param slots parts that belong to one node of a group each: they go into strips
+ * @param slots the per-node fields of each symmetry group, which go into strips
  */
 export function createLayout(widths: Widths, slots: readonly Slots[] = []): Layout {
   /** The first free bit of each word. */
@@ -69,7 +68,7 @@ export function createLayout(widths: Widths, slots: readonly Slots[] = []): Layo
   const strips: Strip[] = [];
   for (const [group, slot] of slots.entries()) {
     const size = slot.nodes.length;
-    const most = Math.floor(WORD / size);
+    const max = Math.floor(WORD / size);
     const parts = [
       {
         of: nodes,
@@ -82,13 +81,13 @@ export function createLayout(widths: Widths, slots: readonly Slots[] = []): Layo
         bits: widths.pendingEvents[row[0] as number] as number,
       })),
     ];
-    // The widest come first, so that fewer strips are needed.
+    // Place the widest first, so that fewer strips are needed.
     const left = parts.sort((one, other) => other.bits - one.bits);
     while (left.length > 0) {
       const inside: typeof parts = [];
       let bits = 0;
       for (const part of [...left]) {
-        if (bits + part.bits > most) continue;
+        if (bits + part.bits > max) continue;
         bits += part.bits;
         inside.push(part);
         left.splice(left.indexOf(part), 1);
@@ -106,12 +105,12 @@ export function createLayout(widths: Widths, slots: readonly Slots[] = []): Layo
     }
   }
   for (const [node, bits] of widths.nodes.entries()) nodes[node] ??= place(bits);
-  // The others go into the gaps behind the nodes first, in their order: so the loop meets the events in the order of their numbers.
+  // The other fields fill the gaps in order, so the loop sees events in the order of their numbers.
   word = 0;
   const budgets = widths.budgets.map(place);
   const channels = widths.channels.map(place);
   for (const [pending, bits] of widths.pendingEvents.entries()) pendingEvents[pending] ??= place(bits);
-  // The loop works with pairs of words, and writes one at a time: so it stores at least half of it.
+  // The loop works on 64-bit words, and stores at least half of one.
   const bytes = Math.max(4, 4 * (free.length - 1) + Math.ceil((free.at(-1) as number) / 8));
   return { words: 2 * Math.ceil(free.length / 2), bytes, nodes, budgets, channels, pendingEvents, strips };
 }
@@ -122,19 +121,19 @@ function fieldAt(word: number, shift: number, bits: number): Field {
   return { word, shift, bits, mask, top: (1 << (shift + bits - 1)) | 0 };
 }
 
-/** How many bits hold the numbers from 0 to `most`; none for 0. */
-export function bitsFor(most: number): number {
-  return WORD - Math.clz32(most);
+/** Returns the number of bits needed for the values 0 to `max`. */
+export function bitsFor(max: number): number {
+  return WORD - Math.clz32(max);
 }
 
-/** The number in a field of the packed state that begins at `at`. */
+/** Reads a field of the packed state that begins at word `at`. */
 export function valueAt(words: Int32Array, at: number, { word, shift, mask }: Field): number {
   return ((words[at + word] as number) & mask) >>> shift;
 }
 
-/** Copies packed states from one layout to a wider one. */
+/** Returns a function that converts packed states to a wider layout. */
 export function createRepacker(from: Layout, to: Layout): (states: Int32Array) => Int32Array {
-  // Fields that go from one word to another by the same distance go together.
+  // Fields with the same source word, target word and shift move together.
   const moves = new Map<string, { from: number; to: number; left: number; mask: number }>();
   for (const kind of ['nodes', 'budgets', 'channels', 'pendingEvents'] as const) {
     for (const [i, { word, shift, mask }] of from[kind].entries()) {
@@ -158,7 +157,7 @@ export function createRepacker(from: Layout, to: Layout): (states: Int32Array) =
   };
 }
 
-/** For each word the bits of these fields, up to the last word that has some. */
+/** Returns the combined mask of the fields in each word, up to the last word that has any. */
 export function bitsByWord(fields: readonly Field[]): number[] {
   const bits: number[] = [];
   for (const { word, mask } of fields) bits[word] = (bits[word] ?? 0) | mask;

@@ -2,19 +2,19 @@ import type { Behaviour } from '../../state-space/local-transitions.js';
 import { isMessage } from '../../state-space/pending-event.js';
 import { bitsFor, type Field, type Layout, type Widths, WORD } from './bit-layout.js';
 
-/** What a layout has no room for. */
+/** What did not fit in a layout. */
 export type Overflow =
   | { readonly node: number }
   /** Pending events with more copies than their fields can count. */
   | { readonly pendingEvents: readonly number[] }
-  /** A channel with more contents than its field can tell apart. */
+  /** A channel with more contents than its field can number. */
   | { readonly channel: number }
-  /** New pending events, or channels. */
+  /** New pending events or channels. */
   | { readonly more: true }
-  /** More steps. */
+  /** More steps than the tables can hold. */
   | { readonly steps: true };
 
-/** How many local states each node has had, how many contents each channel, and how many pending events there were. */
+/** The number of pending events, of local states per node, and of contents per channel. */
 export interface Sizes {
   readonly pendingEvents: number;
   readonly nodes: readonly number[];
@@ -28,48 +28,58 @@ export const measureSizes = ({ locals, channels, pendingEvents }: Behaviour): Si
 });
 
 /**
- * The widths of a layout's fields, with more room where it was too small. What has grown since then will soon be too small as
- * well, so it gets room for twice as much: to pack all states again for each field would take longer than the search.
+ * Computes wider fields after an overflow. Everything that has grown gets twice the capacity, because repacking all
+ * states once per field would take longer than the search.
  *
- * @param before the sizes for which the layout was made
+ * @param before the sizes for which the layout was created
  */
-export function widenFields(layout: Layout, outgrown: Overflow, behaviour: Behaviour, before: Sizes): Widths {
+export function widenFields(
+  layout: Layout,
+  overflowed: Overflow,
+  behaviour: Behaviour,
+  before: Sizes,
+): Widths {
   const bits = (fields: readonly Field[]): number[] => fields.map((field) => field.bits);
   const sizes = measureSizes(behaviour);
-  const wider = (kind: 'nodes' | 'channels', had: readonly number[]): number[] =>
+  const wider = (kind: 'nodes' | 'channels', previous: readonly number[]): number[] =>
     sizes[kind].map((size, i) => {
       const isGrowing = size > (before[kind][i] ?? 0);
-      return Math.max(had[i] ?? 1, isGrowing ? Math.min(WORD, bitsFor(2 * size - 1)) : bitsFor(size - 1));
+      return Math.max(
+        previous[i] ?? 1,
+        isGrowing ? Math.min(WORD, bitsFor(2 * size - 1)) : bitsFor(size - 1),
+      );
     });
   const nodes = wider('nodes', bits(layout.nodes));
-  // A field that was kept for a message in a FIFO channel has no bits, and a timer may have taken it.
+  // A spare field for a FIFO message has no bits, but a timer may have taken it.
   const pendingEvents = bits(layout.pendingEvents).map(
-    (had, pending) => had || initialWidth(behaviour, pending),
+    (previous, pending) => previous || initialWidth(behaviour, pending),
   );
-  if ('pendingEvents' in outgrown)
-    for (const pending of outgrown.pendingEvents)
+  if ('pendingEvents' in overflowed)
+    for (const pending of overflowed.pendingEvents)
       pendingEvents[pending] = (pendingEvents[pending] as number) + 1;
-  // There is room for some unknown messages, since other new ones often follow the first. In FIFO channels they take no bits.
+  // Reserve spare fields, since one new message is usually followed by others. FIFO messages take no bits.
   const likely = behaviour.channels
     ? pendingEvents.length >> 1
     : 2 * (sizes.pendingEvents - before.pendingEvents);
-  const more = 'more' in outgrown ? Math.max(8, likely) : 0;
+  const more = 'more' in overflowed ? Math.max(8, likely) : 0;
   const channels = wider('channels', bits(layout.channels));
   while (pendingEvents.length < behaviour.pendingEvents.length + more)
     pendingEvents.push(initialWidth(behaviour, pendingEvents.length));
   if (Math.max(...nodes, ...channels, ...pendingEvents) > WORD) {
-    throw new RangeError('A node has more local states, or a message more copies, than 32 bits can count.');
+    throw new RangeError(
+      'explore cannot store this state space: the local states of a node, or the copies of a message, need more than 32 bits. Bound the protocol, or set `within` or `limits.copies`.',
+    );
   }
   return { nodes, budgets: bits(layout.budgets), channels, pendingEvents };
 }
 
-/** The first width of a pending event's field: 0 for a message in a FIFO channel. */
+/** Returns the initial width of a pending event's field: 0 for a FIFO message, and otherwise 1. */
 export function initialWidth({ channels, pendingEvents }: Behaviour, pending: number): number {
   const known = pendingEvents[pending];
   return channels && (known === undefined || isMessage(known)) ? 0 : 1;
 }
 
-/** The widths that tell apart the contents of each channel so far. */
+/** Returns the widths needed for the channel contents seen so far. */
 export function channelWidths({ channels }: Behaviour): number[] {
   return (channels?.sizes ?? []).map((size) => Math.max(1, bitsFor(size - 1)));
 }

@@ -2,141 +2,135 @@ import type { PackedCanonicaliser } from '../symmetry/packed-canonical-form.js';
 import { createRepacker, type Layout } from './bit-layout.js';
 import type { Overflow } from './field-widths.js';
 import { type SearchProblem, TransitionTables } from './transition-tables.js';
-import { PORTION, type WasmInstance } from './wasm-instance.js';
+import { CHUNK, type WasmInstance } from './wasm-instance.js';
 
-/** How many buckets the index begins with. */
-const BUCKETS = 1024;
+const INITIAL_BUCKETS = 1024;
 
-/** A memory with states, and the number of its first one. */
-interface Part {
+/** One WebAssembly memory, and the number of its first state. */
+interface Segment {
   readonly first: number;
-  readonly machine: WasmInstance;
+  readonly wasm: WasmInstance;
 }
 
 /**
- * The states that a search has found, exactly and in the order in which they were found, and the loop that finds more. A memory
- * has 4 GiB; when it is full, another is begun. The loop works in the last one, and then asks the others whether they have a
- * state.
+ * The exact set of visited states, in order of discovery. A WebAssembly memory holds at most 4 GiB, so the store
+ * opens another segment when one is full. The loop runs in the last segment, and looks up new states in the earlier
+ * ones.
  */
 export class StateStore {
-  private readonly subject: SearchProblem;
+  private readonly problem: SearchProblem;
   private readonly layout: Layout;
-  private readonly representing: PackedCanonicaliser | undefined;
+  private readonly canonicaliser: PackedCanonicaliser | undefined;
   private readonly room: number;
-  /** The new states about which there are questions. */
-  readonly toAsk: number[] = [];
-  private readonly full: Part[] = [];
+  /** New states on which the properties must be evaluated. */
+  readonly toCheck: number[] = [];
+  private readonly full: Segment[] = [];
   private tables: TransitionTables;
-  /** The number of the first state in the last memory, and the transitions that were counted before. */
+  /** The numbers of states and transitions in the full segments. */
   private first = 0;
   private counted = 0;
-  /** Where states of other memories are copied to, to be expanded. */
-  private guests = 0;
+  /** The address to which states of earlier segments are copied for expansion. */
+  private scratch = 0;
 
-  /** @param room how many bytes there are for steps */
+  /** @param room the bytes reserved for steps */
   constructor(
-    subject: SearchProblem,
+    problem: SearchProblem,
     layout: Layout,
-    representing: PackedCanonicaliser | undefined,
+    canonicaliser: PackedCanonicaliser | undefined,
     room: number,
   ) {
-    this.subject = subject;
+    this.problem = problem;
     this.layout = layout;
-    this.representing = representing;
+    this.canonicaliser = canonicaliser;
     this.room = room;
     this.tables = this.newTables();
   }
 
   get states(): number {
-    return this.first + this.machine.get('used');
+    return this.first + this.wasm.get('used');
   }
 
   get transitions(): number {
-    return this.counted + this.machine.transitions;
+    return this.counted + this.wasm.transitions;
   }
 
-  /** The memory that the states and their index take, in bytes. */
+  /** The bytes used by the states and their index. */
   get bytes(): number {
-    return this.parts.reduce(
-      (sum, { machine }) => sum + machine.stored * machine.get('used') + machine.indexBytes,
-      0,
-    );
+    return this.segments.reduce((sum, { wasm }) => sum + wasm.stored * wasm.get('used') + wasm.indexBytes, 0);
   }
 
-  /** How many bytes the steps take. */
+  /** The bytes used by the steps. */
   get steps(): number {
     return this.tables.taken;
   }
 
   /** Why the loop had to stop. */
-  get outgrown(): Overflow | undefined {
-    return this.tables.outgrown;
+  get overflowed(): Overflow | undefined {
+    return this.tables.overflowed;
   }
 
   get failed(): TransitionTables['failed'] {
     return this.tables.failed;
   }
 
-  private get machine(): WasmInstance {
-    return this.tables.machine;
+  private get wasm(): WasmInstance {
+    return this.tables.wasm;
   }
 
-  /** The memories, each with the number of its first state. */
-  get parts(): readonly Part[] {
-    return [...this.full, this.here];
+  get segments(): readonly Segment[] {
+    return [...this.full, this.current];
   }
 
-  private get here(): Part {
-    return { first: this.first, machine: this.machine };
+  private get current(): Segment {
+    return { first: this.first, wasm: this.wasm };
   }
 
-  /** The words of the states that are found, and not yet looked up. */
-  private get noted(): Int32Array {
-    return this.machine.noted(this.machine.get('pending')).slice();
+  /** A copy of the buffered successors, which are not looked up yet. */
+  private get buffered(): Int32Array {
+    return this.wasm.buffered(this.wasm.get('pending')).slice();
   }
 
-  /** The words of a state. */
   stateAt(number: number): Int32Array {
-    const { machine, first } = this.partOf(number);
-    return machine.stateAt(number - first);
+    const { wasm, first } = this.segmentOf(number);
+    return wasm.stateAt(number - first);
   }
 
-  /** Gives the memory back. The store cannot be used afterwards. */
-  leave(): void {
-    this.machine.leave();
+  /** Releases the memory. The store cannot be used afterwards. */
+  release(): void {
+    this.wasm.release();
   }
 
-  /** Adds states, unless they are known: their words, one state behind the other. */
+  /** Adds consecutive packed states, skipping known ones. */
   add(states: Int32Array): void {
-    while (!this.machine.insert(states, true)) this.open();
+    while (!this.wasm.insert(states, true)) this.openSegment();
   }
 
-  /** Expands the states from one number to before another, and returns the number of the first that it could not expand. */
+  /** Expands the states in [from, until), and returns the first one that could not be expanded. */
   expand(from: number, until: number): number {
-    const { address, count } = this.inReach(from, until);
-    return from + this.machine.loop.expand(address, count);
+    const { address, count } = this.locate(from, until);
+    return from + this.wasm.loop.expand(address, count);
   }
 
-  /** Looks up all that was found: the loop does so for many states at a time. */
+  /** Looks up and stores the buffered successors. */
   settle(): void {
-    // No new memory can be laid out where the layout is outgrown: the store that takes over adds what is noted.
-    if (this.machine.loop.finish() || this.outgrown) return;
-    const { noted } = this;
-    this.open();
-    this.add(noted);
+    // After an overflow no segment can be opened. The replacement store adds the buffered states instead.
+    if (this.wasm.loop.finish() || this.overflowed) return;
+    const { buffered } = this;
+    this.openSegment();
+    this.add(buffered);
   }
 
   /**
-   * The number of the first of some states that leads to a wanted one; `until` where none does, and null where the loop had to
+   * Returns the first state in [from, until) that leads to `wanted`, `until` if none does, or null if the loop had to
    * stop.
    */
   seek(from: number, until: number, wanted: number): number | null {
-    const { machine } = this;
-    const goal = machine.loop.goal();
-    machine.words.set(this.stateAt(wanted), goal / 4);
+    const { wasm } = this;
+    const goal = wasm.loop.goal();
+    wasm.words.set(this.stateAt(wanted), goal / 4);
     for (let at = from; at < until; ) {
-      const { address, count } = this.inReach(at, until);
-      const passed = machine.loop.seek(address, count);
+      const { address, count } = this.locate(at, until);
+      const passed = wasm.loop.seek(address, count);
       if (passed < 0) return null;
       at += passed;
       if (passed < count) return at;
@@ -144,96 +138,104 @@ export class StateStore {
     return until;
   }
 
-  /** Takes over all states of another store, in this one's layout. */
-  takeOver(from: StateStore): void {
+  /** Copies all states of another store into this one's layout. */
+  copyFrom(from: StateStore): void {
     this.counted = from.transitions;
     const repack = createRepacker(from.layout, this.layout);
-    const { states, noted } = from;
-    for (const { machine } of from.parts) {
-      for (const portion of machine.portions()) {
-        while (!this.machine.insert(repack(portion), false)) {
-          this.open();
-          // They all differ, so no other memory is asked.
-          this.machine.set('older', 0);
+    const { states, buffered } = from;
+    for (const { wasm } of from.segments) {
+      for (const chunk of wasm.chunks()) {
+        while (!this.wasm.insert(repack(chunk), false)) {
+          this.openSegment();
+          // The states are distinct, so earlier segments need no lookup.
+          this.wasm.set('hasOlder', 0);
         }
       }
     }
-    if (this.states !== states) throw new Error('States were lost, or became alike, in a wider layout.');
-    this.machine.set('older', Number(this.full.length > 0));
-    for (const number of from.toAsk) this.toAsk.push(number);
-    this.add(repack(noted));
+    if (this.states !== states)
+      throw new Error(
+        'Internal error in explore: repacking changed the number of states. Please report this bug.',
+      );
+    this.wasm.set('hasOlder', Number(this.full.length > 0));
+    for (const number of from.toCheck) this.toCheck.push(number);
+    this.add(repack(buffered));
   }
 
-  private partOf(number: number): Part {
-    return number >= this.first ? this.here : (this.full.findLast(({ first }) => first <= number) as Part);
+  private segmentOf(number: number): Segment {
+    return number >= this.first
+      ? this.current
+      : (this.full.findLast(({ first }) => first <= number) as Segment);
   }
 
-  /** An address at which the loop finds the states from a number on, and how many of them. */
-  private inReach(from: number, until: number): { readonly address: number; readonly count: number } {
-    const { machine, first } = this.partOf(from);
-    const address = machine.addressOf(from - first);
-    if (machine === this.machine) return { address, count: until - from };
-    const count = Math.min(PORTION, until - from, first + machine.get('used') - from);
-    const { stored } = machine;
-    const guests = new Uint8Array(this.machine.memory.buffer, this.guests, count * stored);
-    guests.set(new Uint8Array(machine.memory.buffer, address, guests.length));
-    // The sleep sets that they name are those of the other memory.
+  /** Makes states from `from` available to the loop, and returns their address and count. */
+  private locate(from: number, until: number): { readonly address: number; readonly count: number } {
+    const { wasm, first } = this.segmentOf(from);
+    const address = wasm.addressOf(from - first);
+    if (wasm === this.wasm) return { address, count: until - from };
+    const count = Math.min(CHUNK, until - from, first + wasm.get('used') - from);
+    const { stored } = wasm;
+    const scratch = new Uint8Array(this.wasm.memory.buffer, this.scratch, count * stored);
+    scratch.set(new Uint8Array(wasm.memory.buffer, address, scratch.length));
+    // Clear the sleep sets, which refer to the other segment's memory.
     for (let byte = this.layout.bytes; byte < stored; byte++)
-      for (let at = byte; at < guests.length; at += stored) guests[at] = 0;
-    return { address: this.guests, count };
+      for (let at = byte; at < scratch.length; at += stored) scratch[at] = 0;
+    return { address: this.scratch, count };
   }
 
-  /** Begins another memory. */
-  private open(): void {
+  /** Opens another segment. */
+  private openSegment(): void {
     const { states, transitions } = this;
-    this.full.push(this.here);
+    this.full.push(this.current);
     this.first = states;
     this.counted = transitions;
     this.tables = this.newTables();
   }
 
   private newTables(): TransitionTables {
-    const tables = new TransitionTables(this.subject, this.layout, this.room, {
-      represent: (count) => this.representAll(count),
-      choose: (state, swaps) => this.choose(state >>> 0, swaps),
-      look: (number) => this.toAsk.push(this.first + number),
-      leaveOut: (count) => this.leaveOut(count),
+    const tables = new TransitionTables(this.problem, this.layout, this.room, {
+      canonicalise: (count) => this.canonicaliseBuffer(count),
+      breakTies: (state, swaps) => this.breakTies(state >>> 0, swaps),
+      reportState: (number) => this.toCheck.push(this.first + number),
+      dropOlder: (count) => this.dropOlder(count),
     });
-    const { machine } = tables;
+    const { wasm } = tables;
     const isLater = this.full.length > 0;
-    machine.set('older', Number(isLater));
-    this.guests = isLater ? machine.region(PORTION * machine.stored) : 0;
-    machine.set('states', machine.region(0));
-    if (!machine.loop.begin(BUCKETS)) throw new RangeError('There is no memory for the states of a search.');
+    wasm.set('hasOlder', Number(isLater));
+    this.scratch = isLater ? wasm.allocate(CHUNK * wasm.stored) : 0;
+    wasm.set('states', wasm.allocate(0));
+    if (!wasm.loop.begin(INITIAL_BUCKETS))
+      throw new RangeError(
+        'explore ran out of memory for states. Lower `limits.states`, or enable `reduce`.',
+      );
     return tables;
   }
 
-  private representAll(count: number): void {
-    const { machine, representing } = this;
-    const { words } = machine;
-    const noted = machine.loop.noted() / 4;
-    const size = machine.size / 4;
-    for (let i = 0; i < count; i++) representing?.represent(words, noted + i * size);
+  private canonicaliseBuffer(count: number): void {
+    const { wasm, canonicaliser } = this;
+    const { words } = wasm;
+    const buffered = wasm.loop.buffer() / 4;
+    const size = wasm.size / 4;
+    for (let i = 0; i < count; i++) canonicaliser?.canonicalise(words, buffered + i * size);
   }
 
-  private choose(state: number, swaps: number): void {
+  private breakTies(state: number, swaps: number): void {
     const chosen = Array.from({ length: 32 }, (_, s) => s).filter((s) => (swaps >>> s) & 1);
-    this.representing?.choose(this.machine.words, state / 4, chosen);
+    this.canonicaliser?.breakTies(this.wasm.words, state / 4, chosen);
   }
 
-  private leaveOut(count: number): number {
+  private dropOlder(count: number): number {
     let left = count;
-    for (const { machine } of this.full) {
-      this.carry(this.machine, machine, left);
-      left = machine.loop.unknown(left);
-      this.carry(machine, this.machine, left);
+    for (const { wasm } of this.full) {
+      this.copyBuffer(this.wasm, wasm, left);
+      left = wasm.loop.dropAllKnown(left);
+      this.copyBuffer(wasm, this.wasm, left);
     }
     return left;
   }
 
-  /** Copies what one machine has noted to another, with the hashes. */
-  private carry(from: WasmInstance, to: WasmInstance, count: number): void {
-    to.noted(count).set(from.noted(count));
+  /** Copies buffered states and their hashes between instances. */
+  private copyBuffer(from: WasmInstance, to: WasmInstance, count: number): void {
+    to.buffered(count).set(from.buffered(count));
     const at = from.loop.hashes() / 4;
     to.words.set(from.words.subarray(at, at + 2 * count), to.loop.hashes() / 4);
   }

@@ -2,74 +2,80 @@ import { ProtocolError } from '../../../util/errors.js';
 import { type Behaviour, type LocalTransition, START } from '../../state-space/local-transitions.js';
 import { isMessage, type PendingEvent } from '../../state-space/pending-event.js';
 
-/** The number of walks, and the largest number of steps of each. */
-const WALKS = 200;
-const STEPS = 200;
-/** With so many local states and events there is often no end to them: then the walks stop. */
-const MANY = 2000;
-/** After so many walks without anything new there is hardly more to find. */
-const QUIET = 20;
+const MAX_WALKS = 200;
+const MAX_STEPS = 200;
+/** A behaviour of this size is often infinite, so the walks stop. */
+const MAX_SIZE = 2000;
+/** The walks stop after this many in a row find nothing new. */
+const MAX_IDLE_WALKS = 20;
 
 /**
- * Takes random walks through the states, which find most local states and events: then the search begins with a layout
- * that it hardly ever outgrows. Only the numbers that `behaviour` has given remain. Where a handler breaks a rule the
- * walks stop: the search gets there by a shortest path, which makes the better error.
+ * Takes random walks to intern most local states and events in advance, so that the search rarely outgrows its first
+ * layout. A handler's error only ends the walks: the search reaches it by a shortest path, which makes a better
+ * message.
  */
 export function runWarmUpWalks(behaviour: Behaviour, loses: boolean): void {
   let seed = 1;
-  const below = (n: number): number => {
+  const randomInt = (n: number): number => {
     seed = (Math.imul(seed, 1103515245) + 12345) | 0;
     return (seed >>> 8) % n;
   };
   try {
-    for (let walks = 0, quiet = 0; walks < WALKS && quiet < QUIET && behaviour.size < MANY; walks++) {
+    for (
+      let walks = 0, idle = 0;
+      walks < MAX_WALKS && idle < MAX_IDLE_WALKS && behaviour.size < MAX_SIZE;
+      walks++
+    ) {
       const before = behaviour.size;
-      walk(behaviour, loses, below);
-      quiet = behaviour.size > before ? 0 : quiet + 1;
+      walk(behaviour, loses, randomInt);
+      idle = behaviour.size > before ? 0 : idle + 1;
     }
   } catch (error) {
     if (!(error instanceof ProtocolError)) throw error;
   }
 }
 
-/** An event that may happen next. */
-interface Due {
+interface DueEvent {
   readonly node: number;
   readonly event: number;
 }
 
-function walk(behaviour: Behaviour, loses: boolean, below: (n: number) => number): void {
+function walk(behaviour: Behaviour, loses: boolean, randomInt: (n: number) => number): void {
   const locals = [...behaviour.beginning];
-  const ahead: Due[] = locals.map((_, node) => ({ node, event: START }));
-  for (let steps = 0; steps < STEPS && ahead.length > 0 && behaviour.size < MANY; steps++) {
-    const due = ahead.splice(oldest(behaviour, ahead, below(ahead.length)), 1)[0] as Due;
+  const pending: DueEvent[] = locals.map((_, node) => ({ node, event: START }));
+  for (let steps = 0; steps < MAX_STEPS && pending.length > 0 && behaviour.size < MAX_SIZE; steps++) {
+    const due = pending.splice(oldest(behaviour, pending, randomInt(pending.length)), 1)[0] as DueEvent;
     const { node, event } = due;
-    if (loses && event >= 0 && below(8) === 0) continue;
+    if (loses && event >= 0 && randomInt(8) === 0) continue;
     const changes = behaviour.changes(node, locals[node] as number, event);
     if (changes === null) {
       // A message waits until its node has started.
-      if (event >= 0) ahead.push(due);
+      if (event >= 0) pending.push(due);
       continue;
     }
-    const { next, stops, runs, sends } = changes[below(changes.length)] as LocalTransition;
+    const { next, stops, runs, sends } = changes[randomInt(changes.length)] as LocalTransition;
     locals[node] = next;
     for (const timer of stops) {
-      const at = ahead.findIndex((other) => other.event === timer);
-      if (at >= 0) ahead.splice(at, 1);
+      const at = pending.findIndex((other) => other.event === timer);
+      if (at >= 0) pending.splice(at, 1);
     }
     for (const timer of runs)
-      if (!ahead.some((other) => other.event === timer)) ahead.push({ node, event: timer });
+      if (!pending.some((other) => other.event === timer)) pending.push({ node, event: timer });
     for (const message of sends)
-      ahead.push({ node: behaviour.pendingEvents[message]?.node as number, event: message });
+      pending.push({ node: behaviour.pendingEvents[message]?.node as number, event: message });
   }
 }
 
-/** With FIFO channels, the place of the oldest message of the picked one's channel. */
-function oldest({ channels, pendingEvents }: Behaviour, ahead: readonly Due[], picked: number): number {
+/** With FIFO channels, replaces the picked message by the oldest one in its channel. */
+function oldest(
+  { channels, pendingEvents }: Behaviour,
+  pending: readonly DueEvent[],
+  picked: number,
+): number {
   if (!channels) return picked;
-  const { event } = ahead[picked] as Due;
+  const { event } = pending[picked] as DueEvent;
   const isSent = (number: number): boolean => number >= 0 && isMessage(pendingEvents[number] as PendingEvent);
   if (!isSent(event)) return picked;
   const channel = channels.of(event);
-  return ahead.findIndex(({ event: other }) => isSent(other) && channels.of(other) === channel);
+  return pending.findIndex(({ event: other }) => isSent(other) && channels.of(other) === channel);
 }

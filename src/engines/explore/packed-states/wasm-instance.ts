@@ -2,50 +2,50 @@ import type { Layout } from './bit-layout.js';
 import { loadModule } from './wasm-loader.js';
 
 /*
- * The loop of a search is a WebAssembly module, compiled ahead of time from `src/engines/explore/wasm/`: one for each of the
- * smallest sizes of a state, and one for all others. It works in a memory of its own, which holds the tables that it looks
- * everything up in, then the states that were found, and then their index.
+ * The search loop is compiled ahead of time from `../wasm/`. Its memory holds the transition tables, then the visited
+ * states, then their hash index.
  */
 
-/** What the loop calls when its tables have no answer. */
+/** The loop's imports. */
 export interface HostCalls {
-  /** Works out the entry at an address; 0 where the search has to stop. */
+  /** Computes the table entry at an address. Returns 0 if the search has to stop. */
   fill(entry: number): number;
-  /** Is told which step (its address), or which pending event (a bit of a state), has no room in its fields. */
+  /** Reports the step (by address) or pending event (by bit) whose field overflowed. */
   overflow(step: number, bit: number): void;
-  /** Works out whether the event that a bit belongs to is asleep, for the sleep set at an address; false where the search has to stop. */
-  sleeps(set: number, bit: number): boolean;
-  /** Works out what a turn makes of a channel's content; -1 where the search has to stop. */
-  turn(what: number, content: number): number;
-  /** Replaces so many noted states by their representatives. */
-  represent(count: number): void;
-  /** Replaces a state by the first one that exchanges can turn it into: a bit for each swap. */
-  choose(state: number, swaps: number): void;
-  /** Is told of a new state about which there are questions, by its number in this memory. */
-  look(number: number): void;
-  /** Leaves out those of so many noted states that other memories have, and returns how many are left. */
-  leaveOut(count: number): number;
+  /**
+   * Determines whether a bit's event belongs in the sleep set at an address. Returns false if the search has to stop.
+   */
+  resolveSleep(set: number, bit: number): boolean;
+  /** Applies a channel operation to a content. Returns -1 if the search has to stop. */
+  runChannelOp(what: number, content: number): number;
+  /** Replaces the first `count` buffered states by their representatives. */
+  canonicalise(count: number): void;
+  /** Replaces a state by the least one reachable through the swaps in a bit mask. */
+  breakTies(state: number, swaps: number): void;
+  /** Reports a new state on which to evaluate the properties, by its number in this memory. */
+  reportState(number: number): void;
+  /** Drops the buffered states that earlier segments contain, and returns how many remain. */
+  dropOlder(count: number): number;
 }
 
-/** The functions of the module. States are given by their addresses. */
-interface Functions {
-  /** Only a module for any size has it. */
+/** The loop's exports, documented in `../wasm/`. States are passed by address. */
+interface LoopExports {
+  /** Only in the module for any state size. */
   setSize?(bytes: number): void;
   begin(buckets: number): number;
   insert(count: number, hasQuestions: boolean): number;
   expand(state: number, count: number): number;
   finish(): number;
   seek(state: number, count: number): number;
-  unknown(count: number): number;
-  /** Copies stored states to where states are noted, with all their words. */
+  dropAllKnown(count: number): number;
   read(state: number, count: number): void;
-  /** Where threads share the memory: room for so many more states; the index that another made; the end of a round. */
+  /** These four are for shared memory. */
   makeRoom(more: number): number;
-  enter(from: number, until: number): void;
-  follow(index: number, buckets: number, room: number): void;
-  leave(): void;
-  /** Where states are noted, and their hashes; where the one stands that `seek` looks for; and where the loop writes the row of each node. */
-  noted(): number;
+  reindex(from: number, until: number): void;
+  adoptIndex(index: number, buckets: number, room: number): void;
+  endRound(): void;
+  /** These four return addresses. */
+  buffer(): number;
   hashes(): number;
   goal(): number;
   rowOf(): number;
@@ -60,7 +60,7 @@ export interface WasmMemory {
   grow(pages: number): number;
 }
 
-/** As much of the standard `WebAssembly` as is needed here: its types come with those of browsers only. */
+/** The parts of `WebAssembly` used here. TypeScript declares them only in its DOM library. */
 interface WebAssemblyApi {
   readonly Memory: new (size: {
     readonly initial: number;
@@ -71,41 +71,38 @@ interface WebAssemblyApi {
 }
 const { Memory, Instance } = (globalThis as unknown as { WebAssembly: WebAssemblyApi }).WebAssembly;
 
-/** How many states are copied from one memory to another at a time. */
-export const PORTION = 512;
+/** The number of states copied between memories at a time. */
+export const CHUNK = 512;
 
 const PAGE = 1 << 16;
 const ALL_PAGES = 1 << 16;
-/**
- * A small memory that a search has left, for the next one: to get a new one from the system takes longer than a small search.
- */
+/** A small memory kept for reuse, since allocating one takes longer than a small search. */
 const spare: WasmMemory[] = [];
-const LARGEST_SPARE = 1 << 20;
+const MAX_SPARE_BYTES = 1 << 20;
 
-/** What a machine needs whose memory other threads share: the memory, unless it is to make one. */
+/** Requests a shared memory: the given one, or else a new one. */
 export interface Sharing {
   readonly memory?: WasmMemory;
 }
 
-/** What a machine has to know of states. */
 interface Shape extends Pick<Layout, 'words' | 'bytes' | 'nodes'> {
-  /** How many more bytes of a stored state name its sleep set. */
+  /** The extra bytes per stored state that identify its sleep set. */
   readonly setBytes: number;
 }
 
-/** The memory of a loop, and the loop itself, for states of one layout. */
+/** An instance of the search loop, with its memory, for one state layout. */
 export class WasmInstance {
-  /** How many pages a memory may have: as many as 32-bit addresses reach. Tests set fewer. */
+  /** The page limit of a memory: 4 GiB, unless a test lowers it. */
   static mostPages: number = ALL_PAGES;
-  readonly loop: Functions;
-  /** How many bytes a state has where the loop works with it; how many of them are stored; and what a stored state takes in all. */
+  readonly loop: LoopExports;
+  /** A state's bytes in the loop, the bytes of it that are stored, and its stored size including the sleep set. */
   readonly size: number;
   private readonly bytes: number;
   readonly stored: number;
   readonly memory: WasmMemory;
   private readonly globals: { readonly [name: string]: Global };
   private end = 0;
-  private octets = new Uint8Array();
+  private view8 = new Uint8Array();
   private words32 = new Int32Array();
   private words64 = new BigInt64Array();
 
@@ -119,21 +116,21 @@ export class WasmInstance {
       new Memory({ initial: 6, maximum: WasmInstance.mostPages, shared: sharing !== undefined });
     const module = loadModule(this.size, sharing !== undefined);
     const { exports } = new Instance(module, { js: calls, env: { memory: this.memory } });
-    this.loop = exports as Functions;
+    this.loop = exports as LoopExports;
     this.globals = exports as { readonly [name: string]: Global };
     this.loop.setSize?.(this.size);
     this.set('stored', this.stored);
     this.set('setBytes', setBytes);
-    if (!sharing?.memory) this.region(this.loop.rowOf() + 4 * nodes.length);
+    if (!sharing?.memory) this.allocate(this.loop.rowOf() + 4 * nodes.length);
   }
 
-  /** The memory as 32-bit words. It has to be asked for anew where the memory may have grown. */
+  /** The memory as 32-bit words. The view becomes invalid when the memory grows. */
   get words(): Int32Array {
     if (this.words32.buffer !== this.memory.buffer) this.words32 = new Int32Array(this.memory.buffer);
     return this.words32;
   }
 
-  /** The same as 64-bit words. */
+  /** The memory as 64-bit words. */
   get longs(): BigInt64Array {
     if (this.words64.buffer !== this.memory.buffer) this.words64 = new BigInt64Array(this.memory.buffer);
     return this.words64;
@@ -143,51 +140,49 @@ export class WasmInstance {
     return (this.globals[name] as Global).value >>> 0;
   }
 
-  /** How many bytes the index of the states has: eight entries of 4 bytes in each bucket. */
+  /** The size of the hash index, at eight 4-byte entries per bucket. */
   get indexBytes(): number {
     return 32 * this.get('buckets');
   }
 
-  /** The address of the stored state with a number. */
   addressOf(number: number): number {
     return this.get('states') + this.stored * number;
   }
 
-  /** The words of a stored state. */
+  /** Returns a copy of a stored state's words. */
   stateAt(number: number): Int32Array {
     const at = this.addressOf(number);
-    if (this.octets.length < at + this.bytes) this.octets = new Uint8Array(this.memory.buffer);
-    const { octets } = this;
-    // Byte by byte: to ask a small array for its buffer takes longer.
+    if (this.view8.length < at + this.bytes) this.view8 = new Uint8Array(this.memory.buffer);
+    const { view8 } = this;
+    // Byte by byte, because accessing a small typed array's buffer is slower.
     const state = new Int32Array(this.size / 4);
     for (let i = 0; i < this.bytes; i++)
-      state[i >> 2] = (state[i >> 2] as number) | ((octets[at + i] as number) << (8 * (i & 3)));
+      state[i >> 2] = (state[i >> 2] as number) | ((view8[at + i] as number) << (8 * (i & 3)));
     return state;
   }
 
-  /** The words of so many noted states, one behind the other. They are no copy. */
-  noted(count: number): Int32Array {
-    const at = this.loop.noted() / 4;
+  /** Returns a view of the first `count` buffered states. */
+  buffered(count: number): Int32Array {
+    const at = this.loop.buffer() / 4;
     return this.words.subarray(at, at + (count * this.size) / 4);
   }
 
-  /** The same for all stored states, some at a time. They take the place of what was noted. */
-  *portions(): Generator<Int32Array> {
+  /** Yields all stored states in chunks. This overwrites the successor buffer. */
+  *chunks(): Generator<Int32Array> {
     const end = this.get('used');
-    for (let done = 0; done < end; done += PORTION) {
-      const count = Math.min(PORTION, end - done);
+    for (let done = 0; done < end; done += CHUNK) {
+      const count = Math.min(CHUNK, end - done);
       this.loop.read(this.addressOf(done), count);
-      yield this.noted(count);
+      yield this.buffered(count);
     }
   }
 
-  /** Puts such words among the states found; false where there is no room. */
+  /** Stores packed states. Returns false if the memory is full. */
   insert(states: Int32Array, hasQuestions: boolean): boolean {
-    this.words.set(states, this.loop.noted() / 4);
+    this.words.set(states, this.loop.buffer() / 4);
     return this.loop.insert(states.byteLength / this.size, hasQuestions) !== 0;
   }
 
-  /** How many transitions the loop has counted. */
   get transitions(): number {
     return (this.globals.transitions as Global).value;
   }
@@ -196,22 +191,22 @@ export class WasmInstance {
     (this.globals[name] as Global).value = value;
   }
 
-  /** All that is set, by name: for another thread. */
+  /** The values of all exported globals, for setting up a worker. */
   get settings(): { readonly [name: string]: number } {
     const all = Object.entries(this.globals).filter(([, { value }]) => typeof value === 'number');
     return Object.fromEntries(all.map(([name, { value }]) => [name, value]));
   }
 
-  /** Leaves the memory to the next machine. This one cannot be used afterwards. */
-  leave(): void {
+  /** Offers the memory for reuse. The instance cannot be used afterwards. */
+  release(): void {
     if (spare.length > 0 || WasmInstance.mostPages !== ALL_PAGES) return;
-    if (this.memory.buffer.byteLength > LARGEST_SPARE) return;
+    if (this.memory.buffer.byteLength > MAX_SPARE_BYTES) return;
     this.words.fill(0);
     spare.push(this.memory);
   }
 
-  /** Sets aside so many bytes, all 0, and returns their address. */
-  region(bytes: number): number {
+  /** Allocates zeroed bytes and returns their address. */
+  allocate(bytes: number): number {
     const at = this.end;
     this.end = Math.ceil((at + bytes) / 64) * 64;
     const more = Math.ceil(this.end / PAGE) - this.memory.buffer.byteLength / PAGE;
@@ -223,7 +218,10 @@ export class WasmInstance {
     try {
       this.memory.grow(pages);
     } catch (error) {
-      throw new RangeError('What the nodes do takes more memory than there is.', { cause: error });
+      throw new RangeError(
+        'explore ran out of memory for its transition tables, because the nodes have too many local states or messages. Use a smaller model, or set `within`.',
+        { cause: error },
+      );
     }
   }
 }

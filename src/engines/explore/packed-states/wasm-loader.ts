@@ -3,30 +3,30 @@ import { INLINE_WASM } from './modules/inline-wasm.js';
 const { Module } = (globalThis as unknown as { WebAssembly: { Module: new (bytes: Uint8Array) => object } })
   .WebAssembly;
 
-/** States of up to so many bytes have a module for their size. */
-const LARGEST = 32;
+/** States of up to this many bytes have a specialized module. */
+const MAX_FIXED_SIZE = 32;
 
 const compiled = new Map<string, object>();
 
 /**
- * The loop as a WebAssembly module, for states of so many bytes. Node has files with faster ones; a page, and a bundle that has left
- * the files behind, use the small one.
+ * Returns the compiled search loop for states of `size` bytes. Node reads fast modules from files. Pages, and bundles
+ * without those files, use the small inline one.
  *
  * @param isShared whether threads share its memory
  */
 export function loadModule(size: number, isShared: boolean): object {
-  const name = `${isShared ? 'shared' : 'alone'}-${size <= LARGEST ? size : 'any'}`;
+  const name = `${isShared ? 'shared' : 'unshared'}-${size <= MAX_FIXED_SIZE ? size : 'any'}`;
   let module = compiled.get(name);
   if (module === undefined) {
-    module = new Module(fileOf(name) ?? bytesOf(INLINE_WASM));
+    module = new Module(readModuleFile(name) ?? parseHex(INLINE_WASM));
     compiled.set(name, module);
   }
   return module;
 }
 
-function fileOf(name: string): Uint8Array | undefined {
+function readModuleFile(name: string): Uint8Array | undefined {
   const fs = globalThis.process?.getBuiltinModule?.('node:fs');
-  // Not `new URL(…, import.meta.url)`, by which bundlers would put all the files into a page.
+  // Not `new URL(…, import.meta.url)`, which would make bundlers include all the files in a page.
   const here: string | undefined = fs && import.meta.url;
   // A page may have a stand-in for `fs`.
   if (!here?.startsWith('file:')) return undefined;
@@ -34,5 +34,5 @@ function fileOf(name: string): Uint8Array | undefined {
   return fs.existsSync(file) ? fs.readFileSync(file) : undefined;
 }
 
-const bytesOf = (digits: string): Uint8Array =>
+const parseHex = (digits: string): Uint8Array =>
   Uint8Array.from(digits.match(/../g) ?? [], (pair) => Number.parseInt(pair, 16));

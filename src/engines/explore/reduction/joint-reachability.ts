@@ -1,49 +1,50 @@
 import { type Closure, transitionsOf } from './local-closure.js';
 
-/** For each node the local states that it may have had; undefined: any. */
+/** For each node, the local states that it may pass through; undefined allows all. */
 export type AllowedLocals = readonly (ReadonlySet<number> | undefined)[];
 
-/** What can occur together: for each node the local states, and the pending events; 1 where it can occur. */
+/** Flags for the local states and pending events that can occur. */
 export interface JointlyReachable {
   readonly locals: readonly Uint8Array[];
   readonly pendingEvents: Uint8Array;
 }
 
-/** What an event can do to a node in a local state: where it leads, and the messages and timers that it leaves. */
+/** A local transition, with the messages and timers that it creates. */
 interface Step {
   readonly node: number;
   readonly local: number;
   readonly event: number;
   readonly next: number;
-  readonly leaves: readonly number[];
+  readonly creates: readonly number[];
 }
 
-/** After so many steps it gives up: more would take longer than they save. */
-const MOST_STEPS = 10_000_000;
+/** Beyond this many steps, the analysis costs more than it saves. */
+const MAX_STEPS = 10_000_000;
 
 /**
- * Narrows a closure down: what can occur when some nodes have only had some of their local states. For example, a
- * leader that has not proposed yet gets no answer to its proposal.
+ * Refines a closure: computes what can occur if some nodes are restricted to some of their local states. For example,
+ * a leader that has not proposed yet gets no reply to its proposal.
  *
- * @returns a function that returns undefined once the questions have taken too long: then assume that anything can occur
+ * @returns a function that returns undefined once the step budget is spent; callers must then assume that anything
+ *   can occur
  */
 export function createJointReachability({
   behaviour,
   events,
-  answer,
+  resultOf,
   lies,
 }: Closure): (allowed: AllowedLocals) => JointlyReachable | undefined {
-  let left = MOST_STEPS;
+  let budget = MAX_STEPS;
   const { locals, pendingEvents, beginning } = behaviour;
-  // Most events change nothing in most local states: those steps are left out once, and not for each question.
+  // Most events have no effect in most local states. Filter those out once for all queries.
   const ofLocal: Step[][][] = locals.map((own) => own.map(() => []));
   const ofPending: Step[][] = pendingEvents.map(() => []);
   for (const [node, own] of ofLocal.entries()) {
     for (const [local, steps] of own.entries()) {
       for (const event of events[node] as readonly number[]) {
-        for (const { next, sends, runs } of transitionsOf(answer(node, local, event))) {
+        for (const { next, sends, runs } of transitionsOf(resultOf(node, local, event))) {
           if (next === local && sends.length + runs.length === 0) continue;
-          const step = { node, local, event, next, leaves: [...sends, ...runs] };
+          const step = { node, local, event, next, creates: [...sends, ...runs] };
           steps.push(step);
           if (event >= 0) ofPending[event]?.push(step);
         }
@@ -70,10 +71,10 @@ export function createJointReachability({
     for (const lie of lies) addPending(lie);
     for (const [node, local] of beginning.entries()) addLocal(node, local);
     for (let step = waiting.pop(); step !== undefined; step = waiting.pop()) {
-      if (left-- <= 0) return undefined;
+      if (budget-- <= 0) return undefined;
       if (allowed[step.node]?.has(step.next) === false) continue;
       addLocal(step.node, step.next);
-      for (const pending of step.leaves) addPending(pending);
+      for (const pending of step.creates) addPending(pending);
     }
     return { locals: found, pendingEvents: sent };
   };

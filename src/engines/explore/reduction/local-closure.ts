@@ -11,53 +11,50 @@ import {
 import { listByzantineMessages } from '../../state-space/successors.js';
 
 /**
- * What a node does in a local state on an event: null where it cannot happen, 'breaks' where a handler broke a rule.
- * That is no error yet, since the search may never get there.
+ * The outcomes of an event in a local state: null if it is disabled, or 'breaks' if a handler broke a rule. That is
+ * not an error yet, since the search may never get there.
  */
 export type StepResult = readonly LocalTransition[] | null | 'breaks';
 
 /**
- * An over-approximation of what each node can do: it assumes that any message may arrive at any time, in any order, any
- * number of times. So it has all local states that a search meets, and more. What holds in all of them holds in every
- * run, and is known before the search.
+ * An over-approximation of what each node can do, assuming that any message may arrive at any time, any number of
+ * times. It contains every reachable local state, so whatever holds in all of its states holds in every run.
  *
- * It has a behaviour, and so numbers, of its own: the search then needs no bits for what never happens.
+ * It has its own Behaviour, and so its own numbering, so that the search spends no bits on unreachable states.
  */
 export interface Closure {
   readonly behaviour: Behaviour;
-  /** For each node the events that may happen to it. */
+  /** For each node, the events that it may see. */
   readonly events: readonly (readonly number[])[];
-  readonly answer: (node: number, local: number, event: number) => StepResult;
-  /** Messages that may be pending without having been sent: those of Byzantine nodes. */
+  readonly resultOf: (node: number, local: number, event: number) => StepResult;
+  /** The messages that Byzantine nodes may send. */
   readonly lies: readonly number[];
 }
 
-/** The changes of an answer; none where the event cannot happen or the handler fails. */
-export const transitionsOf = (answer: StepResult): readonly LocalTransition[] =>
-  answer === null || answer === 'breaks' ? [] : answer;
+export const transitionsOf = (result: StepResult): readonly LocalTransition[] =>
+  result === null || result === 'breaks' ? [] : result;
 
-/** The change of an answer with exactly one. */
-export const onlyTransition = (answer: StepResult): LocalTransition | undefined => {
-  const changes = transitionsOf(answer);
+export const onlyTransition = (result: StepResult): LocalTransition | undefined => {
+  const changes = transitionsOf(result);
   return changes.length === 1 ? changes[0] : undefined;
 };
 
-/** After so many local steps it gives up: there may be no end, as with a counter that grows. */
-const MOST_STEPS = 50_000;
+/** The closure may be infinite, as with a growing counter. */
+const MAX_STEPS = 50_000;
 
 /**
- * Works out everything that the nodes could do.
+ * Computes the closure as a fixed point.
  *
- * @returns a text that says why not, where there is no end
+ * @returns the closure, or an explanation if it exceeds `maxSteps`
  */
 export function computeClosure(
   system: System,
   rules: FaultRules,
-  most: number = MOST_STEPS,
+  maxSteps: number = MAX_STEPS,
 ): Closure | string {
   const behaviour = new Behaviour(system);
   const lies = listByzantineMessages(behaviour, rules);
-  const answers: Map<number, StepResult>[][] = behaviour.locals.map(() => []);
+  const results: Map<number, StepResult>[][] = behaviour.locals.map(() => []);
   const events = behaviour.locals.map((_, node) => {
     const crashing = rules.crashing.includes(node);
     const faults = [
@@ -77,29 +74,29 @@ export function computeClosure(
     for (const [node, locals] of behaviour.locals.entries()) {
       const own = events[node] as number[];
       for (let local = 1; local < locals.length; local++) {
-        const row = answerRow(answers[node] as Map<number, StepResult>[], local);
+        const row = getRow(results[node] as Map<number, StepResult>[], local);
         // Rows are filled from the left, so missing entries are at the end.
         for (let i = row.size; i < own.length; i++) {
           const event = own[i] as number;
-          const answer = attempt(() => behaviour.changes(node, local, event));
-          row.set(event, answer);
-          steps += Math.max(1, transitionsOf(answer).length);
-          if (steps > most) return endless(behaviour, most);
+          const result = attempt(() => behaviour.changes(node, local, event));
+          row.set(event, result);
+          steps += Math.max(1, transitionsOf(result).length);
+          if (steps > maxSteps) return describeLimit(behaviour, maxSteps);
         }
       }
     }
   }
-  const answer = (node: number, local: number, event: number): StepResult =>
-    answers[node]?.[local]?.get(event) ?? null;
-  return { behaviour, events, answer, lies };
+  const resultOf = (node: number, local: number, event: number): StepResult =>
+    results[node]?.[local]?.get(event) ?? null;
+  return { behaviour, events, resultOf, lies };
 }
 
-function answerRow(rows: Map<number, StepResult>[], local: number): Map<number, StepResult> {
+function getRow(rows: Map<number, StepResult>[], local: number): Map<number, StepResult> {
   rows[local] ??= new Map();
   return rows[local];
 }
 
-/** A handler may fail here in a combination of state and event that never happens in a run. */
+/** A handler may fail on a combination of state and event that no run reaches. */
 function attempt(work: () => readonly LocalTransition[] | null): StepResult {
   try {
     return work();
@@ -109,48 +106,49 @@ function attempt(work: () => readonly LocalTransition[] | null): StepResult {
   }
 }
 
-function endless({ locals }: Behaviour, most: number): string {
+function describeLimit({ locals }: Behaviour, maxSteps: number): string {
   const counts = locals.map(({ length }) => length - 1);
   const largest = Math.max(...counts);
   const number = (count: number): string => count.toLocaleString('en');
   return (
-    `what the nodes could do comes to no end in ${number(most)} local steps ` +
-    `(node ${counts.indexOf(largest)} has ${number(largest)} local states and more)`
+    `the analysis of the nodes' local states was abandoned after ${number(maxSteps)} steps ` +
+    `(node ${counts.indexOf(largest)} has at least ${number(largest)} local states)`
   );
 }
 
-/** A local state that leads to another, and the event by which it does. */
 export interface IncomingStep {
   readonly from: number;
   readonly event: number;
 }
 
-/** For each local state of a node the steps that lead to it. */
-export function listIncomingSteps({ behaviour, events, answer }: Closure, node: number): IncomingStep[][] {
+/** Lists the incoming steps of each local state of a node. */
+export function listIncomingSteps({ behaviour, events, resultOf }: Closure, node: number): IncomingStep[][] {
   const locals = behaviour.locals[node] as readonly unknown[];
-  const ways: IncomingStep[][] = locals.map(() => []);
+  const incoming: IncomingStep[][] = locals.map(() => []);
   for (let from = 1; from < locals.length; from++) {
     for (const event of events[node] as readonly number[]) {
-      for (const { next } of transitionsOf(answer(node, from, event))) ways[next]?.push({ from, event });
+      for (const { next } of transitionsOf(resultOf(node, from, event)))
+        incoming[next]?.push({ from, event });
     }
   }
-  return ways;
+  return incoming;
 }
 
-/** These local states, and all from which one of them can be reached by steps that may be taken. */
+/** Returns `targets` and all local states that can reach one of them through steps that `mayTake` accepts. */
 export function findAncestors(
-  ways: readonly (readonly IncomingStep[])[],
-  these: Iterable<number>,
-  mayTake: (way: IncomingStep) => boolean = () => true,
+  incoming: readonly (readonly IncomingStep[])[],
+  targets: Iterable<number>,
+  mayTake: (step: IncomingStep) => boolean = () => true,
 ): Set<number> {
-  const found = new Set(these);
+  const found = new Set(targets);
   for (const local of found) {
-    for (const way of ways[local] ?? []) if (!found.has(way.from) && mayTake(way)) found.add(way.from);
+    for (const step of incoming[local] ?? [])
+      if (!found.has(step.from) && mayTake(step)) found.add(step.from);
   }
   return found;
 }
 
-/** Translates the numbers of a search's behaviour into those of the closure. */
+/** Translates the numbers of a search's behaviour into the closure's. */
 export function createTranslator(
   closure: Closure,
   from: Behaviour,

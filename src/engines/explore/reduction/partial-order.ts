@@ -12,56 +12,57 @@ import {
 } from './local-closure.js';
 
 /**
- * Finds the deliveries that commute with everything that can happen before them.
+ * Partial-order reduction: finds the deliveries that commute with everything that can happen before them.
  *
- * Let message x be in flight to node n, whose local state is l. While x waits, n may see other events and reach other
- * local states, all known before the search (`closure.ts`). Suppose that in each of them x commutes with each event
- * that may happen there: both orders lead to the same local state, messages and timers. Then x can be delivered at
- * once. A run that delivers it later reaches the same state, and a run that never delivers it can do so first, too.
- * Steps of other nodes affect neither n nor x. So from such a state it is enough to expand the moves of x: it arrives,
- * or is lost or duplicated where the faults allow. This is a persistent set. (A loss and a duplication commute with
- * everything else as well, since the order in which a budget is spent does not matter.) No other event is postponed for
- * ever, since such deliveries alone form no cycle: each either sends nothing, so that fewer messages are in flight, or
- * takes n to a local state from which it cannot return.
+ * Let message x be in flight to node n. While x waits, n may handle other events and reach other local states, all
+ * known from the closure. Suppose that in each of them x commutes with every possible event: both orders give the
+ * same local state, messages and timers. Then x can be delivered at once, since a run that delivers it later reaches
+ * the same state, and a run that never delivers it can do so first. Steps of other nodes affect neither n nor x, and
+ * losses and duplications commute with everything. So the moves of x (its delivery, loss and duplication) form a
+ * persistent set.
  *
- * A property must not see the difference. One on decisions (`sees` of a property) does not: no decision is ever undone, so
- * an early delivery can only add some. For any other property only deliveries count that do not change the local state.
+ * No other event is postponed for ever, because such deliveries cannot form a cycle: each either sends nothing, which
+ * leaves fewer messages in flight, or takes n to a local state from which it cannot return.
  *
- * A run that is shown may be longer than a shortest one, by early deliveries that were not needed.
+ * The reordering must be invisible to properties. It is to those with `sees: 'decisions'`, since an early delivery
+ * can only add decisions. For other properties, only deliveries that leave the local state unchanged qualify.
+ * Witnesses may contain unneeded early deliveries.
  *
  * Source: A. Valmari, "A stubborn attack on state explosion", Formal Methods in System Design 1 (1992); P. Godefroid,
  * "Partial-order methods for the verification of concurrent systems", LNCS 1032 (1996).
  *
- * @param decisionsOnly whether all properties are about decisions
- * @returns whether it is enough to deliver a message to its node in a local state, in the closure's numbers
+ * @param decisionsOnly whether all properties depend on decisions only
+ * @returns `isEnough`, which tests whether a message's moves form a persistent set, in the closure's numbering
  */
 export function findCommutingDeliveries(
   closure: Closure,
   decisionsOnly: boolean,
 ): {
   readonly isEnough: (node: number, local: number, pending: number) => boolean;
-  /** Pairs of a local state and a message that can arrive in it, and how many of them are enough. */
+  /** The number of (local state, deliverable message) pairs, and how many of them qualify. */
   readonly pairs: number;
   readonly enough: number;
 } {
   const { behaviour, events } = closure;
-  const underWay = createJointReachability(closure);
-  const ways = [...behaviour.locals.keys()].map((node) => listIncomingSteps(closure, node));
+  const reachableWith = createJointReachability(closure);
+  const incoming = [...behaviour.locals.keys()].map((node) => listIncomingSteps(closure, node));
   const found = new Map<number, ReadonlySet<number>>();
   let [pairs, enough] = [0, 0];
   for (const node of behaviour.locals.keys()) {
-    const parts = partsOf(closure, node);
+    const componentOf = mapComponents(closure, node);
     for (const message of events[node] as readonly number[]) {
       if (message < 0 || !isMessage(behaviour.pendingEvents[message] as PendingEvent)) continue;
-      const can = localsOf(closure, node).filter((local) => closure.answer(node, local, message) !== null);
-      const unsafe = unsafeFor(closure, node, message, ways, underWay, decisionsOnly);
-      const safe = can.filter((local) => {
-        const step = onlyTransition(closure.answer(node, local, message));
+      const deliverable = localsOf(closure, node).filter(
+        (local) => closure.resultOf(node, local, message) !== null,
+      );
+      const unsafe = findUnsafeLocals(closure, node, message, incoming, reachableWith, decisionsOnly);
+      const safe = deliverable.filter((local) => {
+        const step = onlyTransition(closure.resultOf(node, local, message));
         if (step === undefined || unsafe.has(local)) return false;
-        return step.sends.length === 0 || parts[step.next] !== parts[local];
+        return step.sends.length === 0 || componentOf[step.next] !== componentOf[local];
       });
       found.set(message, new Set(safe));
-      pairs += can.length;
+      pairs += deliverable.length;
       enough += safe.length;
     }
   }
@@ -73,68 +74,65 @@ export function findCommutingDeliveries(
 const localsOf = ({ behaviour }: Closure, node: number): number[] =>
   Array.from({ length: (behaviour.locals[node] as readonly unknown[]).length - 1 }, (_, i) => i + 1);
 
-/** The local states from which a node may reach one in which a waiting message does not commute with some event. */
-function unsafeFor(
+/** Finds the local states from which a node can reach one in which the waiting message conflicts with another event. */
+function findUnsafeLocals(
   closure: Closure,
   node: number,
   message: number,
-  ways: readonly (readonly (readonly IncomingStep[])[])[],
-  underWay: ReturnType<typeof createJointReachability>,
+  incoming: readonly (readonly (readonly IncomingStep[])[])[],
+  reachableWith: ReturnType<typeof createJointReachability>,
   decisionsOnly: boolean,
 ): Set<number> {
-  const { events, answer } = closure;
-  const senderMay = allowedForSender(closure, message, ways);
-  const own = ways[node] as readonly (readonly IncomingStep[])[];
-  // Not all local states and events of the closure can occur together: those that can while the message waits are
-  // worked out more exactly.
-  const met = new Map<number, JointlyReachable | undefined>();
-  const togetherIn = (local: number): JointlyReachable | undefined => {
-    if (!met.has(local)) met.set(local, underWay(senderMay.with(node, findAncestors(own, [local]))));
-    return met.get(local);
+  const { events, resultOf } = closure;
+  const senderLocals = allowedForSender(closure, message, incoming);
+  const own = incoming[node] as readonly (readonly IncomingStep[])[];
+  // The closure over-approximates, so narrow it to what can occur while the message waits.
+  const cache = new Map<number, JointlyReachable | undefined>();
+  const reachableAt = (local: number): JointlyReachable | undefined => {
+    if (!cache.has(local))
+      cache.set(local, reachableWith(senderLocals.with(node, findAncestors(own, [local]))));
+    return cache.get(local);
   };
   const isPossible = (local: number, event: number): boolean => {
-    const together = togetherIn(local);
-    if (together === undefined) return true;
-    return together.locals[node]?.[local] === 1 && (event < 0 || together.pendingEvents[event] === 1);
+    const reachable = reachableAt(local);
+    if (reachable === undefined) return true;
+    return reachable.locals[node]?.[local] === 1 && (event < 0 || reachable.pendingEvents[event] === 1);
   };
   const others = (events[node] as readonly number[]).filter((event) => event !== message);
   const inConflict = localsOf(closure, node).filter((local) => {
-    const step = onlyTransition(answer(node, local, message));
+    const step = onlyTransition(resultOf(node, local, message));
     if (step === undefined || !(decisionsOnly || step.next === local)) return isPossible(local, START);
     return others.some((event) => !commute(closure, node, local, message, event) && isPossible(local, event));
   });
   return findAncestors(own, inConflict, ({ from, event }) => event !== message && isPossible(from, event));
 }
 
-/** For each local state the number of its strongly connected component. */
-function partsOf({ behaviour, events, answer }: Closure, node: number): number[] {
+/** Maps each local state to the number of its strongly connected component. */
+function mapComponents({ behaviour, events, resultOf }: Closure, node: number): number[] {
   const edges = (behaviour.locals[node] as readonly unknown[]).map((_, local) =>
     (events[node] as readonly number[]).flatMap((event) =>
-      transitionsOf(answer(node, local, event)).map(({ next }) => next),
+      transitionsOf(resultOf(node, local, event)).map(({ next }) => next),
     ),
   );
-  const part: number[] = [];
-  for (const [number, those] of stronglyConnectedComponents(edges).entries())
-    for (const local of those) part[local] = number;
-  return part;
+  const componentOf: number[] = [];
+  for (const [number, members] of stronglyConnectedComponents(edges).entries())
+    for (const local of members) componentOf[local] = number;
+  return componentOf;
 }
 
-/**
- * The local states that the nodes may have had while a message is in flight. For the sender these are the ones that can
- * lead to the sending or follow it.
- */
+/** Restricts the sender of a message to the local states that can precede or follow sending it. */
 function allowedForSender(
   closure: Closure,
   message: number,
-  ways: readonly (readonly (readonly IncomingStep[])[])[],
+  incoming: readonly (readonly (readonly IncomingStep[])[])[],
 ): AllowedLocals {
-  const { behaviour, events, answer, lies } = closure;
+  const { behaviour, events, resultOf, lies } = closure;
   const anywhere: AllowedLocals = behaviour.locals.map(() => undefined);
   const { event: sent } = behaviour.pendingEvents[message] as PendingEvent;
   if (lies.includes(message) || sent.event !== 'message') return anywhere;
   const sender = sent.from;
   const changesFrom = (from: number): readonly LocalTransition[] =>
-    (events[sender] as readonly number[]).flatMap((event) => transitionsOf(answer(sender, from, event)));
+    (events[sender] as readonly number[]).flatMap((event) => transitionsOf(resultOf(sender, from, event)));
   const sending = new Set<number>();
   const afterwards = new Set<number>();
   for (const from of localsOf(closure, sender)) {
@@ -145,23 +143,21 @@ function allowedForSender(
     }
   }
   for (const one of afterwards) for (const { next } of changesFrom(one)) afterwards.add(next);
-  const before = findAncestors(ways[sender] as readonly (readonly IncomingStep[])[], sending);
+  const before = findAncestors(incoming[sender] as readonly (readonly IncomingStep[])[], sending);
   return anywhere.with(sender, new Set([...before, ...afterwards]));
 }
 
-/**
- * Whether a message and another event lead to the same result in either order. An event that cannot happen commutes.
- */
+/** Tests whether a message and another event give the same result in either order. A disabled event commutes. */
 function commute(closure: Closure, node: number, local: number, message: number, event: number): boolean {
-  const { answer } = closure;
-  if (answer(node, local, event) === null) return true;
-  const message1 = onlyTransition(answer(node, local, message));
-  const event1 = onlyTransition(answer(node, local, event));
+  const { resultOf } = closure;
+  if (resultOf(node, local, event) === null) return true;
+  const message1 = onlyTransition(resultOf(node, local, message));
+  const event1 = onlyTransition(resultOf(node, local, event));
   if (message1 === undefined || event1 === undefined || message1.stops.includes(event)) return false;
-  const message2 = onlyTransition(answer(node, event1.next, message));
-  const event2 = onlyTransition(answer(node, message1.next, event));
+  const message2 = onlyTransition(resultOf(node, event1.next, message));
+  const event2 = onlyTransition(resultOf(node, message1.next, event));
   if (message2 === undefined || event2 === undefined || message2.next !== event2.next) return false;
-  const taken = taking(closure, node, event);
+  const taken = timersStoppedBy(closure, node, event);
   return (
     sorted([...message1.sends, ...event2.sends]) === sorted([...event1.sends, ...message2.sends]) &&
     timersAfter([message1, taken, event2]) === timersAfter([taken, event1, message2])
@@ -170,14 +166,14 @@ function commute(closure: Closure, node: number, local: number, message: number,
 
 type Timers = Pick<LocalTransition, 'runs' | 'stops'>;
 
-/** What an event does to timers by itself: a timer that fires has stopped, and a crash stops all. */
-function taking({ behaviour }: Closure, node: number, event: number): Timers {
+/** Returns the timers that an event itself stops: the one that fires, or all of them in a crash. */
+function timersStoppedBy({ behaviour }: Closure, node: number, event: number): Timers {
   if (event === CRASH) return { runs: [], stops: behaviour.timers[node] ?? [] };
   const rings = event >= 0 && !isMessage(behaviour.pendingEvents[event] as PendingEvent);
   return { runs: [], stops: rings ? [event] : [] };
 }
 
-/** A text for the result of some steps: which of the timers that they touch run afterwards, and which do not. */
+/** Returns a key for the net effect of some steps on the timers. */
 function timersAfter(steps: readonly Timers[]): string {
   const running = new Map<number, boolean>();
   for (const { runs, stops } of steps) {

@@ -1,5 +1,5 @@
 import type { System } from '../../../model/system.js';
-import { checkOptionNames, formatValue } from '../../../util/argument-checks.js';
+import { checkBoolean, checkOptionNames } from '../../../util/argument-checks.js';
 import { ArgumentError } from '../../../util/errors.js';
 import type { FaultRules } from '../../state-space/fault-rules.js';
 import type { Behaviour } from '../../state-space/local-transitions.js';
@@ -11,51 +11,47 @@ import { findCommutingDeliveries } from './partial-order.js';
 
 export interface ReduceOptions {
   /**
-   * Leaves out what can no longer matter. A lost message has the same effect as one that never arrives, and no property
-   * sees messages: so no message is lost. A message or a timer that its node will ignore, whatever else happens, is
-   * removed: states that differ only in such events are one. Every verdict and every number of steps stays the same;
-   * there are fewer states. With FIFO channels nothing is left out: there a loss, and an ignored message, let the next
-   * message through.
+   * Discards messages and timers that their node will ignore whatever happens next, and skips losses, since no
+   * property can distinguish a lost message from one that has not arrived. Verdicts and step counts do not change. It
+   * has no effect with FIFO channels, where losing or ignoring a message lets the next one through.
    */
   readonly dropDead?: boolean;
   /**
-   * Delivers a message at once where the order does not matter: where it commutes with everything that can happen
-   * before it. Every verdict stays the same; there are fewer states. A run that is shown may be longer than a shortest
-   * one. It helps when all properties of states are about decisions, such as consistency; others see most deliveries.
-   * With FIFO channels nothing is left out.
+   * Delivers a message immediately if it commutes with everything that can happen before it. Verdicts do not change,
+   * but a witness may not be a shortest one. It is most effective if all `always` and `sometimes` properties depend
+   * on decisions only, like `consistency`. It has no effect with FIFO channels.
    */
   readonly partialOrder?: boolean;
   /**
-   * Merges states that differ only by a renaming of interchangeable nodes: those that the system's `symmetry` names.
-   * `explore` checks that they are interchangeable, and that no property tells them apart. Every verdict and every
-   * number of steps stays the same.
+   * Merges states that differ only by a renaming of the nodes listed in the system's `symmetry`. `explore` verifies
+   * that these nodes are interchangeable and that no property distinguishes them. Verdicts and step counts do not
+   * change.
    */
   readonly symmetry?: boolean;
 }
 
-/** What a search may leave out, in the numbers of its behaviour. */
+/** What a search may skip, in the numbering of its behaviour. */
 export interface Reduction {
   /** Whether a node will ignore a pending event from this local state on. */
   readonly isDead: ((node: number, local: number, pending: number) => boolean) | undefined;
-  /** Whether it is enough to deliver this message in this local state of its node, and to expand no other move. */
+  /** Whether the moves of this message form a persistent set, so that no other move needs expanding. */
   readonly isEnough: ((node: number, local: number, pending: number) => boolean) | undefined;
 }
 
 export interface ReductionPlan {
   readonly rules: FaultRules;
-  /** In words. */
+  /** Descriptions for the user. */
   readonly reductions: readonly string[];
   readonly reductionOf: ((behaviour: Behaviour) => Reduction) | undefined;
-  /** Whether only one thread may search, since the reductions depend on the order in which events are found. */
-  readonly byOne: boolean;
+  /** Whether the search must run on one thread, because it depends on the order in which events are found. */
+  readonly isSingleThreaded: boolean;
 }
 
 /**
- * Works out the reductions of a search, and the rules that are left.
+ * Chooses the reductions for a search, and the fault rules that remain.
  *
- * @param properties those that the search asks of states
- * @param constraint which states it expands
- * @throws ArgumentError for an option that is unknown, or neither true nor false, or does not go with the constraint
+ * @param properties the `always` and `sometimes` properties
+ * @throws ArgumentError for an invalid option, or one that conflicts with the constraint
  */
 export function planReductions(
   rules: FaultRules,
@@ -66,67 +62,72 @@ export function planReductions(
 ): ReductionPlan {
   checkOptionNames('reduce of explore', options, ['dropDead', 'partialOrder', 'symmetry']);
   const { dropDead = false, partialOrder = false, symmetry = false } = options;
-  for (const [name, value] of Object.entries({ dropDead, partialOrder, symmetry })) {
-    if (typeof value === 'boolean') continue;
-    throw new ArgumentError(`${name} of reduce must be true or false, but is ${formatValue(value)}.`);
-  }
+  for (const [name, value] of Object.entries({ dropDead, partialOrder, symmetry }))
+    checkBoolean(`reduce.${name}`, value);
   const isConstrained = constraint !== undefined;
-  const areCounted = isConstrained && constraint.copies < Number.POSITIVE_INFINITY;
-  if (partialOrder && areCounted) {
+  const limitsCopies = isConstrained && constraint.copies < Number.POSITIVE_INFINITY;
+  if (partialOrder && limitsCopies) {
     throw new ArgumentError(
-      'How many copies of a message pile up depends on the order of deliveries: leave out copies of limits, or partialOrder of reduce.',
+      'explore cannot combine `limits.copies` with `reduce.partialOrder`, because the number of copies in flight depends on the delivery order. Remove one of them.',
     );
   }
-  const alike = symmetry ? system.symmetry.map(wordsOnGroup) : [];
-  const byOne = partialOrder || symmetry || system.network.fifo || isConstrained;
-  const asItIs = { rules, reductionOf: undefined, byOne };
-  if (!dropDead && !partialOrder) return { ...asItIs, reductions: alike };
+  const symmetryNotes = symmetry ? system.symmetry.map(describeGroup) : [];
+  const isSingleThreaded = partialOrder || symmetry || system.network.fifo || isConstrained;
+  const unreduced = { rules, reductionOf: undefined, isSingleThreaded };
+  if (!dropDead && !partialOrder) return { ...unreduced, reductions: symmetryNotes };
   if (system.network.fifo) {
-    return { ...asItIs, reductions: ['nothing: channels keep the order of their messages'] };
+    return {
+      ...unreduced,
+      reductions: ['nothing: dropDead and partialOrder have no effect with FIFO channels'],
+    };
   }
   // With a limit on copies a loss matters: it may bring a state back within the constraint.
-  const losses = dropDead && rules.lose > 0 && !areCounted;
-  const kept = losses ? { ...rules, lose: 0 } : rules;
-  const words = losses ? ['losses: a message that is lost is as good as one that never arrives'] : [];
+  const losses = dropDead && rules.lose > 0 && !limitsCopies;
+  const remaining = losses ? { ...rules, lose: 0 } : rules;
+  const notes = losses ? ['losses: a lost message is equivalent to one that never arrives'] : [];
   const closure = computeClosure(system, rules);
   if (typeof closure === 'string') {
-    return { ...asItIs, rules: kept, reductions: [...words, `nothing else: ${closure}`, ...alike] };
+    return {
+      ...unreduced,
+      rules: remaining,
+      reductions: [...notes, `nothing else: ${closure}`, ...symmetryNotes],
+    };
   }
   const dead = dropDead ? findDeadEvents(closure) : undefined;
-  if (dead) words.push(`what a node will ignore for ever: ${part(dead.dead, dead.pairs)}`);
+  if (dead) notes.push(`events that a node will always ignore: ${formatShare(dead.dead, dead.pairs)}`);
   // A constraint sees the states of the nodes, as most properties do.
   const decisionsOnly =
     !isConstrained && properties.length > 0 && properties.every(({ sees }) => sees === 'decisions');
   const commuting = partialOrder ? findCommutingDeliveries(closure, decisionsOnly) : undefined;
-  if (commuting) words.push(wordsOn(commuting, decisionsOnly, isConstrained));
+  if (commuting) notes.push(describePartialOrder(commuting, decisionsOnly, isConstrained));
   const reductionOf = (behaviour: Behaviour): Reduction =>
-    inNumbersOf(behaviour, closure, dead?.isDead, commuting?.isEnough);
-  return { rules: kept, reductions: [...words, ...alike], reductionOf, byOne };
+    translateReduction(behaviour, closure, dead?.isDead, commuting?.isEnough);
+  return { rules: remaining, reductions: [...notes, ...symmetryNotes], reductionOf, isSingleThreaded };
 }
 
-const wordsOnGroup = (group: readonly number[]): string =>
-  `symmetry: nodes ${group.join(', ')} are interchangeable, whichever is which`;
+const describeGroup = (group: readonly number[]): string =>
+  `symmetry: nodes ${group.join(', ')} are interchangeable`;
 
-const part = (some: number, all: number): string =>
-  `${some.toLocaleString('en')} of ${all.toLocaleString('en')} pairs of a local state and what could happen in it`;
+const formatShare = (some: number, all: number): string =>
+  `${some.toLocaleString('en')} of ${all.toLocaleString('en')} pairs of local state and event`;
 
-function wordsOn(
+function describePartialOrder(
   { enough, pairs }: { enough: number; pairs: number },
   decisionsOnly: boolean,
   isConstrained: boolean,
 ): string {
-  const order = `the order of deliveries where it does not matter: ${part(enough, pairs)}`;
+  const order = `equivalent delivery orders: ${formatShare(enough, pairs)}`;
   const more = isConstrained
     ? 'without a constraint'
-    : 'where all properties are about decisions, such as consistency';
-  const why = decisionsOnly ? '' : ` (more ${more})`;
-  return `${order}; runs may be longer than the shortest${why}`;
+    : 'if all properties depend only on decisions, like consistency';
+  const why = decisionsOnly ? '' : ` (the reduction is stronger ${more})`;
+  return `${order}; counterexamples may not be shortest${why}`;
 }
 
 type Fact = (node: number, local: number, pending: number) => boolean;
 
-/** Translates the closure's reductions into the numbers of another behaviour. */
-function inNumbersOf(
+/** Translates the closure's reductions into the numbering of another behaviour. */
+function translateReduction(
   behaviour: Behaviour,
   closure: Closure,
   isDead: Fact | undefined,

@@ -4,8 +4,8 @@ import { applySwap, type Swap } from './swap.js';
 import type { SymmetricBehaviour } from './symmetric-behaviour.js';
 
 /**
- * An unpacked global state, without its budgets, which no renaming changes: the nodes' local states, the first `count`
- * pending events, and the number of copies of each.
+ * A global state without its budgets, which no renaming changes: the local states, and `count` pending events with
+ * their numbers of copies.
  */
 export interface UnpackedState {
   readonly locals: Int32Array;
@@ -14,7 +14,7 @@ export interface UnpackedState {
   count: number;
 }
 
-/** An object with room for any state of a system. */
+/** Allocates a state that is large enough for any state of the system. */
 export function emptyState({ locals, pendingEvents }: SymmetricBehaviour): UnpackedState {
   const room = 2 * pendingEvents.length + 64;
   return {
@@ -25,26 +25,25 @@ export function emptyState({ locals, pendingEvents }: SymmetricBehaviour): Unpac
   };
 }
 
-/** Both functions change a state in place, and return whether they did. */
+/** Both functions modify a state in place, and return whether it changed. */
 export interface Canonicaliser {
-  /** Replaces a state by the representative of all its renamings. */
+  /** Replaces a state by the representative of its orbit: the set of all its renamings. */
   readonly canonicalise: (state: UnpackedState) => boolean;
-  /** Replaces a state by the first one, in the order of their texts, that these exchanges can turn it into. */
-  readonly settle: (state: UnpackedState, swaps: readonly number[]) => boolean;
+  /** Replaces a state by the one with the least key that the swaps can reach. */
+  readonly breakTies: (state: UnpackedState, swaps: readonly number[]) => boolean;
 }
 
-/** How often keys are refined at most. */
-const ROUNDS = 3;
+/** The maximum number of key refinements. */
+const MAX_REFINEMENTS = 3;
 
 /**
- * Finds the representative of all renamings of a state.
+ * Computes orbit representatives by sorting the nodes of each group by their keys (`sort-keys.ts`), using adjacent
+ * swaps.
  *
- * The nodes of each group are sorted by their keys (`keys.ts`), by exchanges of neighbours. A renamed state has the
- * same keys at the renamed nodes. So it is sorted to the same state, except for nodes with equal keys. These mostly
- * have equal parts in the state, so that an exchange changes nothing; that is checked. Where it does change something,
- * as when one of them waits for another, the keys are refined a few times: each gets the keys of the nodes that it has
- * to do with mixed in. That tells most nodes apart. For the others all orders are tried, and the first state by its
- * text is taken. So the result is exact for any keys; good keys only make it fast.
+ * A renamed state has the same keys at the renamed nodes, so it sorts to the same state, except for ties. Swapping
+ * tied nodes usually changes nothing, which is checked. If it does, as when one waits for the other, each key is
+ * refined with the keys of related nodes. For any remaining ties, all orders are tried and the least is taken. The
+ * result is exact for any keys; good keys only make it fast.
  */
 export function createCanonicaliser(behaviour: SymmetricBehaviour): Canonicaliser {
   const { swaps, localImages, pendingImages, keys } = behaviour;
@@ -53,11 +52,11 @@ export function createCanonicaliser(behaviour: SymmetricBehaviour): Canonicalise
   const sums = new Int32Array(size);
   const more = new Int32Array(size);
   const places = swaps.map((swap) => Array.from({ length: nodes }, (_, node) => applySwap(swap, node)));
-  /** The swap of a member and the next one; -1 where the next one belongs to another group. */
+  /** The swap of each member with the next; -1 at the end of a group. */
   const swapAt = Array.from({ length: size }, (_, member) => firsts.indexOf(member));
   let timesOf = new Int32Array(64);
 
-  function sumUp({ locals, pendingEvents, times, count }: UnpackedState): void {
+  function computeKeys({ locals, pendingEvents, times, count }: UnpackedState): void {
     sums.fill(0);
     for (let node = 0; node < nodes; node++) {
       const table = keys.locals[node] as number[];
@@ -66,29 +65,29 @@ export function createCanonicaliser(behaviour: SymmetricBehaviour): Canonicalise
     }
     for (let i = 0; i < count; i++) {
       const at = (pendingEvents[i] as number) * size;
-      const often = times[i] as number;
+      const copies = times[i] as number;
       for (let m = 0; m < size; m++)
-        sums[m] = (sums[m] as number) + Math.imul(keys.pendingEvents[at + m] as number, often);
+        sums[m] = (sums[m] as number) + Math.imul(keys.pendingEvents[at + m] as number, copies);
     }
   }
 
   /** Mixes into each node's key the keys of the other nodes that the same local states and events name. */
   function refine({ locals, pendingEvents, times, count }: UnpackedState): void {
     more.fill(0);
-    const say = (table: readonly number[], at: number, often: number): void => {
+    const mixIn = (table: readonly number[], at: number, copies: number): void => {
       let all = 0;
       for (let m = 0; m < size; m++)
         all = (all + Math.imul(table[at + m] as number, mixBits(sums[m] as number))) | 0;
       for (let m = 0; m < size; m++) {
         const own = table[at + m] as number;
-        if (own !== 0) more[m] = (more[m] as number) + Math.imul(mixBits(own ^ all), often);
+        if (own !== 0) more[m] = (more[m] as number) + Math.imul(mixBits(own ^ all), copies);
       }
     };
     for (let node = 0; node < nodes; node++) {
-      say(keys.locals[node] as number[], (locals[node] as number) * size, 1);
+      mixIn(keys.locals[node] as number[], (locals[node] as number) * size, 1);
     }
     for (let i = 0; i < count; i++)
-      say(keys.pendingEvents, (pendingEvents[i] as number) * size, times[i] as number);
+      mixIn(keys.pendingEvents, (pendingEvents[i] as number) * size, times[i] as number);
     for (let m = 0; m < size; m++) sums[m] = mixBits((sums[m] as number) + (more[m] as number));
   }
 
@@ -104,7 +103,7 @@ export function createCanonicaliser(behaviour: SymmetricBehaviour): Canonicalise
     for (let i = 0; i < count; i++) pendingEvents[i] = ofPendingEvents[pendingEvents[i] as number] as number;
   }
 
-  /** Whether exchanging two nodes leaves a state as it is. */
+  /** Tests whether a swap leaves a state unchanged. */
   function isFixed({ locals, pendingEvents, times, count }: UnpackedState, s: number): boolean {
     const images = localImages[s] as number[][];
     const place = places[s] as number[];
@@ -121,7 +120,7 @@ export function createCanonicaliser(behaviour: SymmetricBehaviour): Canonicalise
     return fixed;
   }
 
-  /** Sorts by insertion, since few nodes are out of place. */
+  /** Insertion sort, since few nodes are out of place. */
   function sort(state: UnpackedState): boolean {
     let changed = false;
     for (let m = 1; m < size; m++) {
@@ -137,27 +136,27 @@ export function createCanonicaliser(behaviour: SymmetricBehaviour): Canonicalise
     return changed;
   }
 
-  function settle(state: UnpackedState, ties: readonly number[]): boolean {
-    const first = textOf(state);
-    const met = new Map([[first, copyOf(state)]]);
-    for (const one of met.values()) {
+  function breakTies(state: UnpackedState, ties: readonly number[]): boolean {
+    const first = toKey(state);
+    const seen = new Map([[first, copyOf(state)]]);
+    for (const one of seen.values()) {
       for (const tie of ties) {
         const next = copyOf(one);
         swap(next, tie);
-        const text = textOf(next);
-        if (!met.has(text)) met.set(text, next);
+        const text = toKey(next);
+        if (!seen.has(text)) seen.set(text, next);
       }
     }
-    const least = [...met.keys()].sort()[0] as string;
-    const { locals, pendingEvents, times } = met.get(least) as UnpackedState;
+    const least = [...seen.keys()].sort()[0] as string;
+    const { locals, pendingEvents, times } = seen.get(least) as UnpackedState;
     state.locals.set(locals);
     state.pendingEvents.set(pendingEvents);
     state.times.set(times);
     return least !== first;
   }
 
-  /** Whether some nodes have equal keys although their exchange changes the state. */
-  function isLoose(state: UnpackedState): boolean {
+  /** Tests whether swapping some pair of tied nodes changes the state. */
+  function hasAmbiguousTie(state: UnpackedState): boolean {
     for (let m = 0; m + 1 < size; m++) {
       const s = swapAt[m] as number;
       if (s >= 0 && sums[m] === sums[m + 1] && !isFixed(state, s)) return true;
@@ -166,12 +165,12 @@ export function createCanonicaliser(behaviour: SymmetricBehaviour): Canonicalise
   }
 
   function canonicalise(state: UnpackedState): boolean {
-    sumUp(state);
+    computeKeys(state);
     let changed = sort(state);
-    for (let round = 0; isLoose(state); round++) {
-      if (round === ROUNDS) {
+    for (let round = 0; hasAmbiguousTie(state); round++) {
+      if (round === MAX_REFINEMENTS) {
         const ties = swapAt.filter((s, m) => s >= 0 && sums[m] === sums[m + 1]);
-        return settle(state, ties) || changed;
+        return breakTies(state, ties) || changed;
       }
       refine(state);
       changed = sort(state) || changed;
@@ -179,7 +178,7 @@ export function createCanonicaliser(behaviour: SymmetricBehaviour): Canonicalise
     return changed;
   }
 
-  return { canonicalise, settle };
+  return { canonicalise, breakTies };
 }
 
 function copyOf({ locals, pendingEvents, times, count }: UnpackedState): UnpackedState {
@@ -191,13 +190,13 @@ function copyOf({ locals, pendingEvents, times, count }: UnpackedState): Unpacke
   };
 }
 
-/** A text for each state, which does not depend on how states are packed. */
-function textOf({ locals, pendingEvents, times, count }: UnpackedState): string {
-  const under = Array.from(
+/** Returns a key that does not depend on the packed layout. */
+function toKey({ locals, pendingEvents, times, count }: UnpackedState): string {
+  const entries = Array.from(
     { length: count },
     (_, i) => [pendingEvents[i] as number, times[i] as number] as const,
   );
-  return `${locals.join()};${under.sort(([a], [b]) => a - b).join()}`;
+  return `${locals.join()};${entries.sort(([a], [b]) => a - b).join()}`;
 }
 
 /** Returns a function that maps a plain state to the representative of its orbit. */

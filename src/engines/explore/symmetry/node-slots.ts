@@ -1,19 +1,19 @@
 import type { Images } from './swap.js';
 
 /**
- * The parts of a state that belong to one node of a group each. A slot is such a part, for example the local state or
- * one message from the leader; it lists the numbers for each node of the group, in order.
+ * The per-node parts of a state for one symmetry group. A slot, such as the local state or a given message from the
+ * leader, lists one number for each node of the group.
  */
 export interface Slots {
   readonly nodes: readonly number[];
-  /** Pending events, a row for each slot. */
+  /** One row per slot. */
   readonly pendingEvents: readonly (readonly number[])[];
 }
 
 /**
- * The slots of each group. They exist where each pending event has to do with one interchangeable node at most, and the
- * local states of these do not name each other: for example, acceptors talk only to leaders. Then a renaming only
- * exchanges these parts. Null where there are none.
+ * Finds the slots of each group, or returns null. Slots exist if each pending event involves at most one
+ * interchangeable node, and their local states do not mention each other, as when acceptors talk only to leaders. A
+ * renaming then only permutes slots.
  */
 export function findSlots(
   images: Images & { readonly alike: boolean },
@@ -27,7 +27,7 @@ export function findSlots(
     const first = swaps.findIndex(({ a }) => a === nodes[0]);
     const rows: number[][] = [];
     for (let pending = 0; pending < pendingEvents; pending++) {
-      // An event that has to do with the first node alone is changed by the first exchange, and by no other.
+      // An event that involves only the first node is changed by the first swap and no other.
       if (placed.has(pending) || !swaps.every((_, s) => isMoved(pending, s) === (s === first))) continue;
       const row = [pending];
       for (let i = 0; i + 1 < nodes.length; i++)

@@ -10,35 +10,32 @@ import { createCanonicaliser, emptyState, type UnpackedState } from './canonical
 import { findSlots } from './node-slots.js';
 import type { SymmetricBehaviour } from './symmetric-behaviour.js';
 
-/** How states are replaced by the representatives of all their renamings. */
+/** The operations of a Canonicaliser, on the packed state that begins at word `at`. */
 export interface PackedCanonicaliser {
-  /** Replaces the packed state that begins at a word. */
-  readonly represent: (words: Int32Array, at: number) => void;
-  /** Replaces it by the first one, in the order of their texts, that these exchanges can turn it into. */
-  readonly choose: (words: Int32Array, at: number, swaps: readonly number[]) => void;
+  readonly canonicalise: (words: Int32Array, at: number) => void;
+  readonly breakTies: (words: Int32Array, at: number, swaps: readonly number[]) => void;
 }
 
-/** Finds representatives of packed states by unpacking them. */
+/** Canonicalises packed states by unpacking them. */
 export function createPackedCanonicaliser(
   behaviour: SymmetricBehaviour,
   layout: Layout,
 ): PackedCanonicaliser {
-  const { canonicalise, settle } = createCanonicaliser(behaviour);
-  const { unpack, pack } = packingOf(behaviour, layout);
+  const unpacked = createCanonicaliser(behaviour);
+  const { unpack, pack } = createPacker(behaviour, layout);
   return {
-    represent: (words, at) => {
+    canonicalise: (words, at) => {
       const state = unpack(words, at);
-      if (canonicalise(state)) pack(state, words, at);
+      if (unpacked.canonicalise(state)) pack(state, words, at);
     },
-    choose: (words, at, swaps) => {
+    breakTies: (words, at, swaps) => {
       const state = unpack(words, at);
-      if (settle(state, swaps)) pack(state, words, at);
+      if (unpacked.breakTies(state, swaps)) pack(state, words, at);
     },
   };
 }
 
-/** Converts between packed and unpacked states. */
-function packingOf(behaviour: SymmetricBehaviour, { words: size, nodes, pendingEvents }: Layout) {
+function createPacker(behaviour: SymmetricBehaviour, { words: size, nodes, pendingEvents }: Layout) {
   const state = emptyState(behaviour);
   const bitsOf = (fields: readonly Field[]): number[] =>
     Array.from({ length: size }, (_, k) =>
@@ -69,7 +66,7 @@ function packingOf(behaviour: SymmetricBehaviour, { words: size, nodes, pendingE
   }
 
   function pack(
-    { locals, pendingEvents: under, times, count }: UnpackedState,
+    { locals, pendingEvents: events, times, count }: UnpackedState,
     words: Int32Array,
     at: number,
   ): void {
@@ -80,16 +77,16 @@ function packingOf(behaviour: SymmetricBehaviour, { words: size, nodes, pendingE
       words[at + word] = (words[at + word] as number) | (value << shift);
     };
     for (let node = 0; node < nodes.length; node++) put(nodes[node] as Field, locals[node] as number);
-    for (let i = 0; i < count; i++) put(pendingEvents[under[i] as number] as Field, times[i] as number);
+    for (let i = 0; i < count; i++) put(pendingEvents[events[i] as number] as Field, times[i] as number);
   }
 
   return { unpack, pack };
 }
 
-/** A layout with as much room for each pending event as for its images; in strips, where that is possible. */
+/** Creates a layout in which each pending event is as wide as its images, with strips if possible. */
 export function createSymmetricLayout(behaviour: SymmetricBehaviour, widths: Widths): Layout {
   const { pendingImages } = behaviour;
-  // There is no room for unknown events: these come with their images, and then get a strip.
+  // No spare fields: new events arrive with their images, and then need a strip.
   const pendingEvents = widths.pendingEvents.slice(0, behaviour.pendingEvents.length);
   for (let before = -1, after = 0; before !== after; ) {
     before = after;
@@ -99,7 +96,7 @@ export function createSymmetricLayout(behaviour: SymmetricBehaviour, widths: Wid
     }
     after = pendingEvents.reduce((sum, bits) => sum + bits, 0);
   }
-  // There is one 32-bit number with a bit for each swap.
+  // The loop keeps a bit per swap in one 32-bit number.
   const slots = behaviour.swaps.length < 32 ? findSlots(behaviour, pendingEvents.length) : null;
   return createLayout({ ...widths, pendingEvents }, slots ?? []);
 }

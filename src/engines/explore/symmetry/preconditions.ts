@@ -8,9 +8,9 @@ import { applySwap } from './swap.js';
 import { SymmetricBehaviour } from './symmetric-behaviour.js';
 
 /**
- * The behaviour of a system in which some nodes are interchangeable.
+ * Creates the behaviour for a search with symmetry reduction.
  *
- * @throws ArgumentError where none are, or the rules or a property do not allow it
+ * @throws ArgumentError if the system declares no symmetry, or the network, faults or properties rule it out
  */
 export function createSymmetricBehaviour(
   system: System,
@@ -21,29 +21,31 @@ export function createSymmetricBehaviour(
   const { crash, crashing, byzantine } = rules;
   if (system.symmetry.length === 0) {
     throw new ArgumentError(
-      `The system '${system.name}' says of no nodes that they are interchangeable: name them, as in ` +
-        'system({ …, symmetry: [[1, 2, 3]] }), or leave symmetry out of reduce.',
+      `The system '${system.name}' declares no interchangeable nodes. List them, as in ` +
+        'system({ …, symmetry: [[1, 2, 3]] }), or remove `reduce.symmetry`.',
     );
   }
   if (system.network.fifo) {
     throw new ArgumentError(
-      'Where channels keep the order of their messages (network fifo: true), explore does without symmetry: leave it out of reduce.',
+      'explore does not support `reduce.symmetry` with FIFO channels. Remove it, or set `network.fifo` to false.',
     );
   }
-  const onRuns = properties.find(({ kind }) => kind === 'eventually');
-  if (onRuns) {
+  const liveness = properties.find(({ kind }) => kind === 'eventually');
+  if (liveness) {
     throw new ArgumentError(
-      `The property '${onRuns.name}' is about whole runs (eventually), in which each node matters by itself: leave symmetry out of reduce.`,
+      `The property '${liveness.name}' uses eventually(), which cannot be checked with \`reduce.symmetry\`. Remove the reduction, or check this property in a separate search.`,
     );
   }
   const behaviour = new SymmetricBehaviour(system, activity);
   for (const { a, b } of behaviour.swaps) {
-    const apart = (why: string): never => {
-      throw new ArgumentError(`symmetry says that nodes ${a} and ${b} are interchangeable, but ${why}.`);
+    const reject = (why: string): never => {
+      throw new ArgumentError(
+        `The system's \`symmetry\` declares nodes ${a} and ${b} interchangeable, but ${why}. Change \`faults\` or \`symmetry\`.`,
+      );
     };
-    for (const node of [a, b]) if (byzantine.has(node)) apart(`node ${node} is Byzantine`);
+    for (const node of [a, b]) if (byzantine.has(node)) reject(`node ${node} is Byzantine`);
     if (crash > 0 && crashing.includes(a) !== crashing.includes(b)) {
-      apart(`only node ${crashing.includes(a) ? a : b} may crash`);
+      reject(`only node ${crashing.includes(a) ? a : b} may crash`);
     }
   }
   // A Byzantine node may send the same messages to all nodes.

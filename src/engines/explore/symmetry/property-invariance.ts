@@ -6,9 +6,8 @@ import { applySwap } from './swap.js';
 import type { SymmetricBehaviour } from './symmetric-behaviour.js';
 
 /**
- * Asks properties about a state and all its renamings. The state represents these too, so the answers must be equal.
- *
- * @throws ArgumentError from the returned function, where a property tells two nodes apart
+ * Returns a function that evaluates a predicate on a state and all its renamings. The state represents those too, so
+ * the function throws an ArgumentError if the results differ.
  */
 export function createInvariantEvaluator(
   system: System,
@@ -17,15 +16,15 @@ export function createInvariantEvaluator(
   const { swaps, localImages } = behaviour;
   const known = new Map<Predicate, Map<string, boolean>>();
   return (property, locals) => {
-    const answers = known.get(property) ?? new Map<string, boolean>();
-    known.set(property, answers);
-    const answerTo = (at: readonly number[]): boolean =>
+    const results = known.get(property) ?? new Map<string, boolean>();
+    known.set(property, results);
+    const evaluate = (at: readonly number[]): boolean =>
       evaluatePredicate(property, buildEnd(system, behaviour.localStates(at)), system);
-    const before = answers.get(locals.join());
+    const before = results.get(locals.join());
     if (before !== undefined) return before;
-    const answer = answerTo(locals);
+    const result = evaluate(locals);
     const open = [locals];
-    answers.set(locals.join(), answer);
+    results.set(locals.join(), result);
     for (const at of open) {
       for (const [s, swap] of swaps.entries()) {
         const images = localImages[s] as number[][];
@@ -34,17 +33,17 @@ export function createInvariantEvaluator(
           return images[from]?.[at[from] as number] as number;
         });
         const key = next.join();
-        if (answers.has(key)) continue;
-        if (answerTo(next) !== answer) {
+        if (results.has(key)) continue;
+        if (evaluate(next) !== result) {
           throw new ArgumentError(
-            `${describePredicate(property)} tells nodes ${swap.a} and ${swap.b} apart: exchange them, and it answers ` +
-              `otherwise. Leave symmetry out of reduce, or ask the same of all interchangeable nodes.`,
+            `${describePredicate(property)} distinguishes nodes ${swap.a} and ${swap.b}: swapping them changes its result. ` +
+              'Make it treat all interchangeable nodes alike, or remove `reduce.symmetry`.',
           );
         }
-        answers.set(key, answer);
+        results.set(key, result);
         open.push(next);
       }
     }
-    return answer;
+    return result;
   };
 }

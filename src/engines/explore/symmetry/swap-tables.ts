@@ -2,50 +2,49 @@ import type { Field, Layout } from '../packed-states/bit-layout.js';
 import type { WasmInstance } from '../packed-states/wasm-instance.js';
 import type { SymmetricBehaviour } from './symmetric-behaviour.js';
 
-/** How many pairs of neighbours are compared at a time. */
+/** The number of adjacent pairs that the loop compares at once. */
 const PAIRS = 4;
 
 /**
- * The fast way to find representatives, for layouts with strips: the loop does it by itself (`arrange` in `src/engines/explore/wasm/symmetry.ts`).
- * The nodes of each group are sorted by their keys in the other nodes' local states (`keys.ts`), and then by their bits in
- * the strips. An exchange of two nodes exchanges these bits, and looks up the new local states of the other nodes.
+ * Writes the tables with which the loop canonicalises states itself (`../wasm/symmetry-sort.ts`), the fast path for
+ * layouts with strips. It sorts each group's nodes by their keys in the other nodes' local states, and then by their
+ * bits in the strips. A swap exchanges those bits and looks up the other nodes' new local states.
  *
- * Writes down what the loop needs for that.
- *
- * @returns a function to be called when the behaviour may have new local states
+ * @returns a function to call whenever the behaviour may have new local states
  */
 export function writeSwapTables(
   behaviour: SymmetricBehaviour,
   layout: Layout,
-  machine: WasmInstance,
+  wasm: WasmInstance,
 ): () => void {
   const { groups, swaps, keys, localImages } = behaviour;
   const { size, firsts } = keys;
-  /** Returns where they begin and end. */
-  const written = (numbers: readonly number[]): [number, number] => {
-    const at = machine.region(4 * numbers.length);
-    machine.words.set(numbers, at >> 2);
+  /** Writes numbers to memory, and returns their address range. */
+  const writeList = (numbers: readonly number[]): [number, number] => {
+    const at = wasm.allocate(4 * numbers.length);
+    wasm.words.set(numbers, at >> 2);
     return [at, at + 4 * numbers.length];
   };
   const write = (name: string, numbers: readonly number[]): void => {
-    const [at, end] = written(numbers);
-    machine.set(name, at);
-    machine.set(`${name}End`, end);
+    const [at, end] = writeList(numbers);
+    wasm.set(name, at);
+    wasm.set(`${name}End`, end);
   };
   const others = layout.nodes.flatMap((_, node) => (keys.members.includes(node) ? [] : node));
-  // For each its field, for each local state a key for each member and the swaps that change it, and its images by each swap.
+  // Per node outside the groups: its field; per local state, a key for each member and the swaps that change it; and
+  // its images.
   const tables = others.map((node) => {
     const { word, shift, bits } = layout.nodes[node] as Field;
     const room = 2 ** bits;
-    const keyOf = machine.region(4 * room * (size + 1));
-    const imageOf = machine.region(4 * room * swaps.length);
+    const keyOf = wasm.allocate(4 * room * (size + 1));
+    const imageOf = wasm.allocate(4 * room * swaps.length);
     return { node, room, keyOf, imageOf, field: [4 * word, shift, room - 1] };
   });
   write(
     'others',
     tables.flatMap(({ field, keyOf, imageOf, room }) => [...field, keyOf, imageOf, 4 * room]),
   );
-  machine.set('members', size);
+  wasm.set('members', size);
 
   const blocks: number[] = [];
   let first = 0;
@@ -58,7 +57,7 @@ export function writeSwapTables(
         bits,
         ...Array.from({ length: PAIRS }, (_, pair) => (2 ** bits - 1) << (shift + (from + pair) * bits)),
       ]);
-      blocks.push(first + from, firsts.indexOf(first + from), 2 ** pairs - 1, ...written(places));
+      blocks.push(first + from, firsts.indexOf(first + from), 2 ** pairs - 1, ...writeList(places));
     }
     first += nodes.length;
   }
@@ -66,7 +65,7 @@ export function writeSwapTables(
 
   const known = others.map(() => 1);
   return () => {
-    const { words } = machine;
+    const { words } = wasm;
     for (const [i, { node, room, keyOf, imageOf }] of tables.entries()) {
       const count = Math.min(behaviour.locals[node]?.length as number, room);
       for (let local = known[i] as number; local < count; local++) {

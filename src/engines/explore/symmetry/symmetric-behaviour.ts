@@ -9,21 +9,19 @@ import { SortKeys } from './sort-keys.js';
 import { applySwap, type Images, type Swap } from './swap.js';
 
 /**
- * What the nodes of a system do, where some are interchangeable; and the image of each local state and each pending
- * event when two of those nodes are exchanged.
+ * A Behaviour that also infers the image of each local state and pending event under each swap of interchangeable
+ * nodes.
  *
- * Nothing says which numbers inside states and messages are numbers of nodes. But handlers are pure functions, so their
- * answers show it. Let a step of node n lead from local state l to l′. Then the step of the image of n in the image of
- * l leads to the image of l′, and sends the images of the messages: the first message to a node corresponds to the
- * first message to the node's image, and so on. So all images follow from the first local states. Where they contradict
- * each other, the nodes are not interchangeable.
+ * Nothing declares which numbers in a state or message are node ids, but the handlers reveal it because they are
+ * pure. If a step of node n leads from l to l′, then the image of that step leads from the image of l to the image of
+ * l′, and sends the images of its messages, matched by receiver and order. All images therefore follow from the
+ * initial local states. A contradiction means that the nodes are not interchangeable.
  *
- * Each step is therefore taken together with its images, and their images, until there are no new ones. Then the result
- * for one state holds for all its renamings. The images are unique, so two renamings after each other have the image of
- * the combined one: the renamings act as a group.
+ * Each step is computed together with its whole orbit, so a result for one state holds for all its renamings. Images
+ * are unique, so the renamings act as a group.
  *
- * This pays for up to about a dozen nodes. What a node remembers of n others has up to n! variants, or 2ⁿ where it
- * keeps no order, and each is a local state here.
+ * This pays off for up to about a dozen nodes. What a node remembers about n others has up to n! variants (2ⁿ if
+ * unordered), and each is a local state here.
  */
 export class SymmetricBehaviour extends Behaviour implements Images {
   readonly groups: readonly (readonly number[])[];
@@ -31,10 +29,10 @@ export class SymmetricBehaviour extends Behaviour implements Images {
   readonly localImages: readonly number[][][];
   readonly pendingImages: readonly number[][];
   readonly keys: SortKeys;
-  /** For each node and local state the events whose steps, and all their images, are known. */
+  /** By node and local state, the events whose whole orbit of steps is known. */
   private readonly closed: readonly Set<number>[][];
 
-  /** @throws ArgumentError where the nodes do not begin alike */
+  /** @throws ArgumentError if interchangeable nodes start differently */
   constructor(system: System, activity?: Activity) {
     super(system, activity);
     this.groups = system.symmetry;
@@ -48,18 +46,18 @@ export class SymmetricBehaviour extends Behaviour implements Images {
         this.pairLocals(s, node, local, this.beginning[applySwap(swap, node)] as number);
       }
     }
-    for (const [node, local] of this.beginning.entries()) this.keys.ofLocal(node, local);
+    for (const [node, local] of this.beginning.entries()) this.keys.addLocal(node, local);
   }
 
   /**
-   * As in any behaviour. Afterwards all images of the result are known, too.
+   * Also computes all images of the result.
    *
-   * @throws ArgumentError where it shows that two nodes are not interchangeable
+   * @throws ArgumentError if two nodes turn out not to be interchangeable
    */
   override changes(node: number, local: number, event: number): readonly LocalTransition[] | null {
     const row = this.closed[node] as Set<number>[];
     row[local] ??= new Set();
-    if (!row[local].has(event)) this.close({ node, local, event });
+    if (!row[local].has(event)) this.computeOrbit({ node, local, event });
     return super.changes(node, local, event);
   }
 
@@ -77,34 +75,35 @@ export class SymmetricBehaviour extends Behaviour implements Images {
         );
       }
     }
-    for (const pending of messages) this.keys.ofPending(pending);
+    for (const pending of messages) this.keys.addPending(pending);
   }
 
   /**
-   * Takes a step and all its images, and matches their results. A step that fails stays unknown: it fails again next time.
+   * Computes the orbit of a step and matches the results. A step that throws stays unknown, so it throws again next
+   * time.
    */
-  private close(first: Step): void {
+  private computeOrbit(first: Step): void {
     const steps = [first];
-    const met = new Map([[keyOf(first), 0]]);
+    const seen = new Map([[keyOf(first), 0]]);
     for (const [i, step] of steps.entries()) {
       const changes = super.changes(step.node, step.local, step.event);
       for (const [s, swap] of this.swaps.entries()) {
         const image = this.imageOf(s, swap, step);
         const key = keyOf(image);
-        const earlier = met.get(key);
+        const earlier = seen.get(key);
         // The image of an image is the step itself, which was matched already.
         if (earlier !== undefined && earlier < i) continue;
         this.match(s, step, changes, image, super.changes(image.node, image.local, image.event));
         if (earlier !== undefined) continue;
-        met.set(key, steps.length);
+        seen.set(key, steps.length);
         steps.push(image);
       }
     }
     for (const { node, local, event } of steps) {
       for (const { next, sends, runs, stops } of super.changes(node, local, event) ?? []) {
-        this.keys.ofLocal(node, next);
+        this.keys.addLocal(node, next);
         for (const pendingEvents of [sends, runs, stops])
-          for (const pending of pendingEvents) this.keys.ofPending(pending);
+          for (const pending of pendingEvents) this.keys.addPending(pending);
       }
       const row = this.closed[node] as Set<number>[];
       row[local] ??= new Set();
@@ -120,7 +119,7 @@ export class SymmetricBehaviour extends Behaviour implements Images {
     };
   }
 
-  /** Matches the result of a step with that of its image, and refuses a contradiction. */
+  /** Matches the result of a step with that of its image, and throws on a contradiction. */
   private match(
     s: number,
     step: Step,
@@ -129,9 +128,9 @@ export class SymmetricBehaviour extends Behaviour implements Images {
     others: readonly LocalTransition[] | null,
   ): void {
     const swap = this.swaps[s] as Swap;
-    const differ = (how: string): never => this.refuse(swap, step, image, how);
-    if ((changes === null) !== (others === null)) differ('one of them cannot happen');
-    if (changes?.map(facesOf).join() !== others?.map(facesOf).join()) differ('they toss differently');
+    const differ = (how: string): never => this.reject(swap, step, image, how);
+    if ((changes === null) !== (others === null)) differ('only one of these steps is possible');
+    if (changes?.map(facesOf).join() !== others?.map(facesOf).join()) differ('they make different tosses');
     for (const [i, { next, sends, runs, stops }] of (changes ?? []).entries()) {
       const other = others?.[i] as LocalTransition;
       this.matchSends(s, sends, other.sends, differ);
@@ -145,12 +144,12 @@ export class SymmetricBehaviour extends Behaviour implements Images {
         for (const [j, timer] of timers.entries()) this.pairPending(s, timer, images[j] as number);
       }
       if (this.decisionsOf(step.node, next) !== this.decisionsOf(image.node, other.next)) {
-        differ('they do not decide as many values');
+        differ('they decide different numbers of values');
       }
       if (!this.pairLocals(s, step.node, next, other.next)) {
         differ(
           `the first leads to state ${formatState(this, step.node, next)}, and the second to ${formatState(this, image.node, other.next)}, ` +
-            'which is not the same with the two exchanged',
+            'which do not match under the swap',
         );
       }
     }
@@ -173,12 +172,12 @@ export class SymmetricBehaviour extends Behaviour implements Images {
         continue;
       }
       differ(
-        `the first sends ${formatSend(this, pending)}, and the second ${at >= 0 ? formatSend(this, left[at] as number) : 'no such message'}`,
+        `the first sends ${formatSend(this, pending)}, and the second ${at >= 0 ? `sends ${formatSend(this, left[at] as number)}` : 'sends no matching message'}`,
       );
     }
     const [more] = left;
     if (more !== undefined)
-      differ(`the second sends ${formatSend(this, more)}, and the first no such message`);
+      differ(`the second sends ${formatSend(this, more)}, and the first sends no matching message`);
   }
 
   private decisionsOf(node: number, local: number): number {
@@ -190,7 +189,7 @@ export class SymmetricBehaviour extends Behaviour implements Images {
     return this.pending({ node: applySwap(swap, node), event });
   }
 
-  /** Returns false where one of them already has another image. */
+  /** Returns false if either already has a different image. */
   private pairLocals(s: number, node: number, local: number, image: number): boolean {
     const images = this.localImages[s] as number[][];
     const there = applySwap(this.swaps[s] as Swap, node);
@@ -203,10 +202,11 @@ export class SymmetricBehaviour extends Behaviour implements Images {
     return pair(images, images, pending, image);
   }
 
-  private refuse({ a, b }: Swap, step: Step, image: Step, how: string): never {
+  private reject({ a, b }: Swap, step: Step, image: Step, how: string): never {
     throw new ArgumentError(
-      `symmetry says that nodes ${a} and ${b} are interchangeable, but they are not. Exchange them, and the step ` +
-        `"${formatStep(this, step)}" becomes "${formatStep(this, image)}"; but ${how}.`,
+      `The system's \`symmetry\` declares nodes ${a} and ${b} interchangeable, but they are not. Swapping them turns the step ` +
+        `"${formatStep(this, step)}" into "${formatStep(this, image)}", but ${how}. ` +
+        'Make the handlers treat these nodes alike, or correct `symmetry`.',
     );
   }
 }
@@ -214,7 +214,7 @@ export class SymmetricBehaviour extends Behaviour implements Images {
 const keyOf = ({ node, local, event }: Step): string => `${node} ${local} ${event}`;
 const facesOf = ({ faces }: LocalTransition): string => `[${faces.join()}]`;
 
-/** Makes two numbers images of each other; returns false where one already has another image. */
+/** Makes two numbers images of each other. Returns false if either already has a different image. */
 function pair(here: number[], there: number[], one: number, image: number): boolean {
   if ((here[one] ?? image) !== image || (there[image] ?? one) !== one) return false;
   here[one] = image;

@@ -1,40 +1,38 @@
-// All that can happen in a state.
 
-import { overflow, sleeps } from './calls';
-import { arrive } from './channels';
-import { byThemselves, lie, may } from './moves';
-import { ask, count, hasRoom, made, note, noteLeft } from './noted';
-import { enough, left, next, rowOf } from './own';
-import { combine, isEnough } from './reductions';
-import { put, second } from './state';
-import { after, overflows, setOf, take } from './steps';
+import { overflow, resolveSleep } from './host-imports';
+import { pushChannelMoves, pushNodeMoves, pushLies, hasBudget } from './node-and-channel-moves';
+import { setNeedsCheck, setCount, hasRoom, transitionCount, pushState, pushFault } from './successor-buffer';
+import { enough, base, next, rowOf } from './thread-memory';
+import { combineMasks, isEnough } from './reduction-masks';
+import { put, second } from './packed-state';
+import { applyToWord, overflows, sleepSetOf, applyEntry } from './apply-step';
 import {
-  ABOUT_ALL, ABOUT_DECISIONS, asking, channels, channelsEnd, COST, crashes, crashesEnd, DECIDED, doubles, events, FLAGS, happening, lies,
-  liesEnd, losses, masking, messages, NODE, nodes, nodesEnd, reducing, single, starts, startsEnd, STARTS,
-} from './tables';
+  CHECK_ALL, CHECK_DECISIONS, checkMode, channels, channelsEnd, COST, crashes, crashesEnd, DECIDED, duplications, events, FLAGS, pendingMask, lies,
+  liesEnd, losses, masking, messages, NODE, nodes, nodesEnd, reducing, simpleMask, starts, startsEnd, STARTS,
+} from './table-layout';
 
 /**
- * Notes the successors of a state; false where the search has to stop before, and expands the state again later. Events that are
- * in the sleep set at `asleep` are only counted.
+ * Buffers the successors of a state. Events in the sleep set at `asleep` are only counted. Returns false if the
+ * search has to stop; the state is then expanded again later.
  */
 export function successors(state: u32, asleep: u32): bool {
-  let is: u32 = 0;
+  let flags: u32 = 0;
   for (let node = nodes, end = nodesEnd, to = rowOf(); node < end; node += NODE, to += 4) {
     const local = (load<u32>(state + load<u32>(node)) >> load<u32>(node, 4)) & load<u32>(node, 8);
     const row = load<u32>(node, 16) + local * load<u32>(node, 12);
     store<u32>(to, row);
-    is |= load<u32>(row);
+    flags |= load<u32>(row);
   }
   const a = load<u64>(state), b = second(state);
-  put(left(), a, b, state);
-  ask(u64(asking == ABOUT_ALL || (asking == ABOUT_DECISIONS && is & DECIDED)));
+  put(base(), a, b, state);
+  setNeedsCheck(u64(checkMode == CHECK_ALL || (checkMode == CHECK_DECISIONS && flags & DECIDED)));
   let only = false;
   if (reducing) {
-    combine();
+    combineMasks();
     only = isEnough(state);
   }
-  if (is & STARTS && !only && !byThemselves(state, starts, startsEnd)) return false;
-  const which = only ? enough() : happening, loses = may(state, losses), copies = may(state, doubles);
+  if (flags & STARTS && !only && !pushNodeMoves(state, starts, startsEnd)) return false;
+  const which = only ? enough() : pendingMask, loses = hasBudget(state, losses), copies = hasBudget(state, duplications);
   const fields = events, sent = messages, masks = masking, cost = losses;
   const cost0 = load<u64>(cost, COST), cost1 = STATE > 8 ? load<u64>(cost + 8, COST) : 0;
   let more: u32 = 0;
@@ -45,44 +43,44 @@ export function successors(state: u32, asleep: u32): bool {
     for (let rest = all & load<u64>(asleep + STATE + k); rest; ) {
       const bit = <u32>ctz(rest) + 8 * k;
       rest &= ~load<u64>(fields + (bit << 4), 8);
-      if (!sleeps(asleep, bit)) return false;
+      if (!resolveSleep(asleep, bit)) return false;
     }
-    const skipped = all & load<u64>(asleep + k) & load<u64>(single + k);
+    const skipped = all & load<u64>(asleep + k) & load<u64>(simpleMask + k);
     more += <u32>(popcnt(skipped) + popcnt(skipped & losable)) + (copies ? <u32>popcnt(skipped & load<u64>(sent + k)) : 0);
     for (let rest = all & ~skipped; rest; ) {
       const event = fields + ((<u32>ctz(rest) + 8 * k) << 4), field = load<u64>(event, 8), one = field & (0 - field);
       const lost = (<u32>ctz(one) + 8 * k) * 2 * STATE;
       const x = isFirst ? a - one : a, y = isSecond ? b - one : b;
       rest &= ~field;
-      if (STATE > 16 && k > 8) store<u64>(left() + k, word - one);
+      if (STATE > 16 && k > 8) store<u64>(base() + k, word - one);
       const place = load<u32>(rowOf() + load<u32>(event)) + load<u32>(event, 4), entry = load<u32>(place);
       if (entry == 0 || entry & FLAGS) {
-        store<u64>(left() + k, word - one);
-        if (!take(place)) return false;
+        store<u64>(base() + k, word - one);
+        if (!applyEntry(place)) return false;
       } else {
         if (overflows(entry, x, y)) { overflow(entry, 0); return false; }
-        if (STATE > 16) for (let j: u32 = 16; j < STATE; j += 8) store<u64>(next() + j, after(entry, j, load<u64>(left() + j), masks));
-        note(after(entry, 0, x, masks), STATE > 8 ? after(entry, 8, y, masks) : 0, setOf(entry));
+        if (STATE > 16) for (let j: u32 = 16; j < STATE; j += 8) store<u64>(next() + j, applyToWord(entry, j, load<u64>(base() + j), masks));
+        pushState(applyToWord(entry, 0, x, masks), STATE > 8 ? applyToWord(entry, 8, y, masks) : 0, sleepSetOf(entry));
         more++;
       }
       if (one & losable) {
-        if (STATE > 16) for (let j: u32 = 16; j < STATE; j += 8) store<u64>(next() + j, load<u64>(left() + j) - load<u64>(cost + j, COST));
-        note(x - cost0, y - cost1, lost);
+        if (STATE > 16) for (let j: u32 = 16; j < STATE; j += 8) store<u64>(next() + j, load<u64>(base() + j) - load<u64>(cost + j, COST));
+        pushState(x - cost0, y - cost1, lost);
         more++;
       }
       if (copies && one & load<u64>(sent + k)) {
-        // The highest bit of a field is set where it may be full.
+        // A field whose highest bit is set may be full.
         if (word & field & ~(field >> 1)) { overflow(0, <u32>ctz(field) + 8 * k); return false; }
-        store<u64>(left() + k, word + one);
-        noteLeft(doubles, lost);
+        store<u64>(base() + k, word + one);
+        pushFault(duplications, lost);
       }
       if (!hasRoom()) return false;
     }
-    store<u64>(left() + k, word);
+    store<u64>(base() + k, word);
   }
-  count(made + more);
+  setCount(transitionCount + more);
   if (only) return true;
-  if (channels < channelsEnd && !arrive(state)) return false;
-  if (lies < liesEnd && !lie(state)) return false;
-  return crashes == crashesEnd || byThemselves(state, crashes, crashesEnd);
+  if (channels < channelsEnd && !pushChannelMoves(state)) return false;
+  if (lies < liesEnd && !pushLies(state)) return false;
+  return crashes == crashesEnd || pushNodeMoves(state, crashes, crashesEnd);
 }

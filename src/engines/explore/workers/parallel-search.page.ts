@@ -1,4 +1,4 @@
-/** What stands for `team.ts` in a page, where one thread searches. */
+/** Replaces `parallel-search.ts` in web pages, where a search has one thread. */
 import { ArgumentError } from '../../../util/errors.js';
 import type { Search } from '../breadth-first-search.js';
 
@@ -7,10 +7,9 @@ export class SingleThreadRequired extends Error {}
 export class ParallelSearch {}
 
 export class SearchWorkers {
-  /** @throws ArgumentError for more than one thread */
   constructor(count: number) {
     if (count > 1)
-      throw new ArgumentError('explore can use several workers only in Node.js. Set workers to 1.');
+      throw new ArgumentError('explore can use several workers only in Node.js. Set `workers` to 1.');
   }
 
   join(search: Search): Search {

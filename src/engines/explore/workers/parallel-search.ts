@@ -4,84 +4,84 @@ import { startThreads, type Threads } from './threads.node.js';
 import { CONTROL, processChunks, type RoundResult, type WorkerReport } from './work-sharing.js';
 
 /** With fewer states, communication would take longer than the search. */
-const ENOUGH = 20_000;
-/** For how many new states of each thread there is room in a round. */
+const MIN_STATES = 20_000;
+/** The capacity reserved per thread and round, in states. */
 const ROOM = 1 << 17;
-/** What the loop answers where it has begun a new index. */
+/** What `makeRoom` returns when it has allocated a new index. */
 const NEW_INDEX = 2;
 
-/** Thrown where several threads cannot go on but a single one can, from the beginning. */
+/** Thrown if the parallel search cannot continue, and must be restarted on one thread. */
 export class SingleThreadRequired extends Error {}
 
 /**
- * Continues a search with several threads, which share one memory: its tables, the states and their index. A free place of the
- * index is taken by compare-and-swap, so no state is stored twice, and there are no locks.
+ * Continues a search on several threads that share one memory with the tables, the states and their index. Index
+ * entries are claimed by compare-and-swap, so no state is stored twice and there are no locks.
  *
- * The work is done in rounds. In each, every thread takes one part of the level after another. Only the first one calls
- * handlers; between two rounds it does what others had to leave, and asks the properties. Where the index is full, all threads
- * enter the states into a larger one. Levels, states, transitions and verdicts are the same for any number of threads; only the
- * order within a level differs.
+ * Work proceeds in rounds, in which every thread takes chunks of the current level. Only the main thread calls
+ * handlers. Between rounds it expands the states that workers deferred, and evaluates the properties. When the index
+ * is full, all threads help to rebuild it. Levels, states, transitions and verdicts do not depend on the number of
+ * threads; only the order within a level does.
  */
 export class ParallelSearch {
   readonly found: Search['found'];
-  isAmidLevel: boolean;
+  isMidLevel: boolean;
   /** Always 0: a search with a constraint has one thread. */
   readonly outside = 0;
   private readonly search: Search;
   private readonly threads: Threads;
   private readonly tables: TransitionTables;
-  private readonly toAsk: number[] = [];
-  /** What other threads last reported. */
+  private readonly toCheck: number[] = [];
+  /** The workers' latest reports. */
   private reports: readonly WorkerReport[] = [];
-  /** The number of the next state to be expanded, and the one after the level. */
+  /** The next state to expand, and the exclusive end of the level. */
   private number: number;
   private levelEnd: number;
-  /** How many levels are expanded, and how many states these have; how many transitions there were before. */
+  /** The numbers of expanded levels and states, and of transitions before the workers joined. */
   depth: number;
   private expanded: number;
   private readonly before: number;
-  /** How many states there were when the level was complete. */
+  /** The number of states when the current level began. */
   private known: number;
 
   constructor(search: Search, threads: Threads) {
     this.search = search;
     this.threads = threads;
     this.found = search.found;
-    this.isAmidLevel = search.isAmidLevel;
+    this.isMidLevel = search.isMidLevel;
     this.number = search.number;
     this.levelEnd = search.levelEnd;
     this.depth = search.depth;
     this.expanded = search.number;
     this.known = search.levelEnd;
     this.before = search.transitions;
-    const { subject, layout, room } = search;
+    const { problem, layout, room } = search;
     const calls = {
-      represent: () => undefined,
-      choose: () => undefined,
-      leaveOut: (count: number) => count,
-      look: (number: number) => this.toAsk.push(number),
+      canonicalise: () => undefined,
+      breakTies: () => undefined,
+      dropOlder: (count: number) => count,
+      reportState: (number: number) => this.toCheck.push(number),
     };
-    this.tables = new TransitionTables(subject, layout, room, calls, {});
-    const { machine } = this.tables;
-    machine.set('numbers', machine.region(4));
+    this.tables = new TransitionTables(problem, layout, room, calls, {});
+    const { wasm } = this.tables;
+    wasm.set('numbers', wasm.allocate(4));
     const own = Array.from({ length: threads.count - 1 }, () =>
-      machine.region(machine.loop.rowOf() + 4 * layout.nodes.length),
+      wasm.allocate(wasm.loop.rowOf() + 4 * layout.nodes.length),
     );
-    machine.set('states', machine.region(0));
-    machine.loop.begin(1024);
-    const settings = machine.settings;
-    threads.tell(
+    wasm.set('states', wasm.allocate(0));
+    wasm.loop.begin(1024);
+    const settings = wasm.settings;
+    threads.configure(
       own.map((at) => ({
-        memory: machine.memory,
+        memory: wasm.memory,
         words: layout.words,
         bytes: layout.bytes,
         settings,
         own: at + 64,
       })),
     );
-    this.takeStates();
-    // Other threads leave the states to this one for which they miss a step.
-    this.tables.fillMet();
+    this.copyStates();
+    // Fill the tables in advance, since workers defer any state with a missing entry.
+    this.tables.fillCached();
   }
 
   get decided(): boolean {
@@ -89,45 +89,45 @@ export class ParallelSearch {
   }
 
   get states(): number {
-    return this.reports.reduce((sum, { found }) => sum + found, this.tables.machine.get('found'));
+    return this.reports.reduce((sum, { found }) => sum + found, this.tables.wasm.get('found'));
   }
 
   get transitions(): number {
     return this.reports.reduce(
       (sum, one) => sum + one.transitions,
-      this.before + this.tables.machine.transitions,
+      this.before + this.tables.wasm.transitions,
     );
   }
 
   get bytes(): number {
-    const { machine } = this.tables;
-    return machine.stored * this.end + machine.indexBytes;
+    const { wasm } = this.tables;
+    return wasm.stored * this.end + wasm.indexBytes;
   }
 
-  /** How many states wait to be expanded; amid a level, about so many. */
+  /** The number of states not expanded yet; approximate in the middle of a level. */
   get waiting(): number {
     return this.states - this.expanded;
   }
 
   get complete(): boolean {
-    return !this.isAmidLevel && this.states === this.expanded;
+    return !this.isMidLevel && this.states === this.expanded;
   }
 
-  /** Whether states were found beyond the present level. */
-  get isBeyond(): boolean {
+  /** Whether states of the next level have been found. */
+  get hasNextLevel(): boolean {
     return this.states > this.known;
   }
 
-  /** The number after the last state. */
+  /** The exclusive end of the state numbers, including unused slots. */
   private get end(): number {
-    const { machine } = this.tables;
-    return machine.words[machine.get('numbers') >> 2] as number;
+    const { wasm } = this.tables;
+    return wasm.words[wasm.get('numbers') >> 2] as number;
   }
 
-  /** Expands about so many states of the present level; after the last one it begins the next level. */
-  advance(most: number): void {
-    const until = Math.min(this.number + most, this.levelEnd);
-    this.isAmidLevel = true;
+  /** Expands about `maxStates` states of the current level, and begins the next level after the last one. */
+  advance(maxStates: number): void {
+    const until = Math.min(this.number + maxStates, this.levelEnd);
+    this.isMidLevel = true;
     this.round(this.number, until);
     this.expanded = Math.min(this.known, this.expanded + until - this.number);
     this.number = until;
@@ -136,117 +136,120 @@ export class ParallelSearch {
     this.known = this.states;
     this.levelEnd = this.end;
     this.depth += 1;
-    this.isAmidLevel = false;
+    this.isMidLevel = false;
   }
 
   private round(from: number, until: number): void {
-    const { threads, tables, toAsk } = this;
+    const { threads, tables, toCheck } = this;
     this.makeRoom(ROOM * threads.count);
     const { own, reports } = this.share(from, until, false);
-    if (tables.outgrown || tables.failed) throw new SingleThreadRequired();
+    if (tables.overflowed || tables.failed) throw new SingleThreadRequired();
     this.reports = reports;
     const all = [own, ...reports];
     const left = threads.control[CONTROL.next] as number;
-    for (const number of [toAsk.splice(0), ...reports.map((one) => one.toAsk)].flat()) this.look(number);
-    this.expandAlone(all.flatMap(({ later }) => later));
-    // Where there was no room, some parts may be left, and what was noted last.
+    for (const number of [toCheck.splice(0), ...reports.map((one) => one.toCheck)].flat())
+      this.reportState(number);
+    this.expandDeferred(all.flatMap(({ deferred }) => deferred));
+    // If the memory filled up, some chunks and buffered states may remain.
     if (left < until || all.some(({ isFull }) => isFull)) this.round(Math.min(left, until), until);
   }
 
-  /** Has all threads expand the states from one number to before another, or enter them into a new index. */
+  /** Has all threads expand, or reindex, the states in [from, until). */
   private share(
     from: number,
     until: number,
-    isEntering: boolean,
+    isReindexing: boolean,
   ): { readonly own: RoundResult; readonly reports: readonly WorkerReport[] } {
     const { threads, tables } = this;
-    const { machine } = tables;
+    const { wasm } = tables;
     const { control } = threads;
     control[CONTROL.next] = from;
     control[CONTROL.end] = until;
-    control[CONTROL.index] = machine.get('table');
-    control[CONTROL.buckets] = machine.get('buckets');
-    control[CONTROL.room] = machine.get('room');
-    control[CONTROL.entering] = Number(isEntering);
+    control[CONTROL.index] = wasm.get('table');
+    control[CONTROL.buckets] = wasm.get('buckets');
+    control[CONTROL.room] = wasm.get('room');
+    control[CONTROL.reindexing] = Number(isReindexing);
     threads.begin();
-    const own = processChunks(machine, control);
+    const own = processChunks(wasm, control);
     const reports = threads.wait();
     if (reports === undefined) throw new SingleThreadRequired();
     return { own, reports };
   }
 
   private makeRoom(more: number): void {
-    const made = this.tables.machine.loop.makeRoom(more);
+    const made = this.tables.wasm.loop.makeRoom(more);
     if (made === 0) throw new SingleThreadRequired();
     if (made === NEW_INDEX) this.share(0, this.end, true);
   }
 
-  /** Expands states that other threads could not: pairs of a number and the one after the last. */
-  private expandAlone(ranges: readonly number[]): void {
-    const { tables, toAsk } = this;
-    const { machine } = tables;
-    const { loop } = machine;
+  /** Expands the states that workers deferred, given as flattened [from, until) pairs. */
+  private expandDeferred(ranges: readonly number[]): void {
+    const { tables, toCheck } = this;
+    const { wasm } = tables;
+    const { loop } = wasm;
     const settle = (): void => {
       while (!loop.finish()) {
-        loop.leave();
+        loop.endRound();
         this.makeRoom(ROOM);
       }
     };
     for (let i = 0; i < ranges.length; i += 2) {
       const until = ranges[i + 1] as number;
       for (let at = ranges[i] as number; at < until; ) {
-        at += loop.expand(machine.addressOf(at), until - at);
+        at += loop.expand(wasm.addressOf(at), until - at);
         if (at < until) settle();
-        if (tables.outgrown || tables.failed) throw new SingleThreadRequired();
+        if (tables.overflowed || tables.failed) throw new SingleThreadRequired();
       }
     }
     settle();
-    loop.leave();
-    for (const number of toAsk.splice(0)) this.look(number);
+    loop.endRound();
+    for (const number of toCheck.splice(0)) this.reportState(number);
   }
 
-  private look(number: number): void {
-    this.search.lookAt(this.tables.machine.stateAt(number), number, this.depth + 1);
+  private reportState(number: number): void {
+    this.search.checkState(this.tables.wasm.stateAt(number), number, this.depth + 1);
   }
 
-  /** Copies the states that were found so far into the shared memory, in their order. */
-  private takeStates(): void {
-    const { machine } = this.tables;
+  /** Copies the states found so far into the shared memory, in order. */
+  private copyStates(): void {
+    const { wasm } = this.tables;
     this.makeRoom(this.search.states + ROOM);
-    for (const { machine: from } of this.search.store.parts)
-      for (const states of from.portions()) machine.insert(states, false);
-    machine.loop.leave();
+    for (const { wasm: from } of this.search.store.segments)
+      for (const states of from.chunks()) wasm.insert(states, false);
+    wasm.loop.endRound();
   }
 }
 
-/** The other threads. They start up while the first one searches, and then join it. */
+/** The worker threads. They start up while the main thread searches, and then join it. */
 export class SearchWorkers {
-  private readonly enough: number;
+  private readonly minStates: number;
   private readonly threads: Threads | undefined;
 
   /**
-   * @param count the number of threads, including the first
-   * @param enough from how many states on they join
+   * @param count the number of threads, including the main one
+   * @param minStates the number of states from which they join
    */
-  constructor(count: number, enough: number = ENOUGH) {
-    this.enough = enough;
+  constructor(count: number, minStates: number = MIN_STATES) {
+    this.minStates = minStates;
     this.threads = count > 1 ? startThreads(count) : undefined;
-    if (this.threads) forgotten.register(this, this.threads, this);
+    if (this.threads) abandoned.register(this, this.threads, this);
   }
 
-  /** Continues the search with all threads if it is large enough and they are ready; else returns it as it is. */
+  /**
+   * Returns a parallel search once the search is large enough and the workers are ready, and otherwise `search`
+   * itself.
+   */
   join(search: Search): Search | ParallelSearch {
     const { threads } = this;
-    if (!threads || search.states < this.enough || search.complete || !threads.areReady()) return search;
+    if (!threads || search.states < this.minStates || search.complete || !threads.areReady()) return search;
     return new ParallelSearch(search, threads);
   }
 
-  /** Ends the threads. */
   end(): void {
-    forgotten.unregister(this);
+    abandoned.unregister(this);
     this.threads?.end();
   }
 }
 
 /** Ends the threads of a search that was abandoned, as when its cell was interrupted. */
-const forgotten = new FinalizationRegistry((threads: Threads) => threads.end());
+const abandoned = new FinalizationRegistry((threads: Threads) => threads.end());

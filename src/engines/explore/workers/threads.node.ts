@@ -3,7 +3,10 @@ import { workerExecArgv } from '../../batches/worker-exec-argv.node.js';
 import type { WasmMemory } from '../packed-states/wasm-instance.js';
 import { CONTROL, SHUTDOWN, type WorkerReport } from './work-sharing.js';
 
-/** What another thread needs to begin: the memory, the words of a state and the bytes that are stored, the loop's settings, and where its own things begin. */
+/**
+ * What a worker needs to begin: the memory, the state size, the loop's globals, and the address of its scratch
+ * memory.
+ */
 export interface WorkerSetup {
   readonly memory: WasmMemory;
   readonly words: number;
@@ -12,31 +15,31 @@ export interface WorkerSetup {
   readonly own: number;
 }
 
-/** The other threads of a search, as the first one sees them. */
+/** The main thread's handle on the workers. */
 export interface Threads {
   readonly count: number;
   readonly control: Int32Array;
   /** Whether all have started up. */
   readonly areReady: () => boolean;
-  readonly tell: (plans: readonly WorkerSetup[]) => void;
-  /** Begins a round; undefined from `wait` where a thread is gone. */
+  readonly configure: (setups: readonly WorkerSetup[]) => void;
+  /** Begins a round. `wait` returns its reports, or undefined if a worker has exited. */
   readonly begin: () => void;
   readonly wait: () => readonly WorkerReport[] | undefined;
   readonly end: () => void;
 }
 
 /**
- * Starts all threads except the first, which searches meanwhile. They do not keep the process alive.
+ * Starts `count - 1` workers. They do not keep the process alive.
  *
- * @throws ArgumentError where there are no threads, as in a browser
+ * @throws ArgumentError if worker threads are unavailable, as in a browser
  */
 export function startThreads(count: number): Threads {
   const node = globalThis.process?.getBuiltinModule?.('node:worker_threads');
   if (node === undefined)
-    throw new ArgumentError('explore can use several workers only in Node.js. Set workers to 1.');
+    throw new ArgumentError('explore can use several workers only in Node.js. Set `workers` to 1.');
   const { MessageChannel, receiveMessageOnPort, Worker } = node;
   const control = new Int32Array(new SharedArrayBuffer(64));
-  let gone = 0;
+  let exited = 0;
   const ports = Array.from({ length: count - 1 }, () => {
     const { port1, port2 } = new MessageChannel();
     const worker = new Worker(new URL('./worker-main.node.js', import.meta.url), {
@@ -47,7 +50,7 @@ export function startThreads(count: number): Threads {
       ...workerExecArgv(),
     });
     worker.once('exit', () => {
-      gone += 1;
+      exited += 1;
     });
     worker.unref();
     port1.unref();
@@ -62,17 +65,20 @@ export function startThreads(count: number): Threads {
     count,
     control,
     areReady: () => Atomics.load(control, CONTROL.ready) === ports.length,
-    tell: (plans) => {
-      for (const [i, port] of ports.entries()) port.postMessage(plans[i]);
+    configure: (setups) => {
+      for (const [i, port] of ports.entries()) port.postMessage(setups[i]);
     },
     begin,
     wait: () => {
-      if (gone > 0) return undefined;
+      if (exited > 0) return undefined;
       for (let done = 0; done < ports.length; done = Atomics.load(control, CONTROL.done))
         Atomics.wait(control, CONTROL.done, done);
       return ports.map((port) => {
         const report = receiveMessageOnPort(port)?.message as WorkerReport | string;
-        if (typeof report === 'string') throw new Error(`A thread of the search failed: ${report}`);
+        if (typeof report === 'string')
+          throw new Error(
+            `A worker of explore failed: ${report}. Set \`workers\` to 1 to search without workers.`,
+          );
         return report;
       });
     },

@@ -1,6 +1,6 @@
 import type { WasmInstance } from '../packed-states/wasm-instance.js';
 
-/** Places in the numbers that all threads of a search share. */
+/** Indexes into the control array that all threads share. */
 export const CONTROL = {
   round: 0,
   done: 1,
@@ -10,67 +10,70 @@ export const CONTROL = {
   buckets: 5,
   room: 6,
   ready: 7,
-  /** 1 where states are entered into a new index, 0 where they are expanded. */
-  entering: 8,
+  /** 1 in a round that reindexes states, and 0 in one that expands them. */
+  reindexing: 8,
 } as const;
-/** The `end` of a round that ends the threads. */
+/** The value of `end` that tells the workers to exit. */
 export const SHUTDOWN = -1;
 
-/** How many states a thread takes at a time. */
-const PART = 512;
+const CHUNK = 512;
 
-/** What a thread has done in a round. */
 export interface RoundResult {
-  /** Ranges of states that it could not expand, as a step was unknown or had no room: first number, number after the last. */
-  readonly later: readonly number[];
-  /** How many states and transitions it has found in all. */
+  /**
+   * Flattened [from, until) ranges of states that the thread could not expand, because of a missing entry or an
+   * overflow.
+   */
+  readonly deferred: readonly number[];
+  /** The thread's running totals of states and transitions. */
   readonly found: number;
   readonly transitions: number;
-  /** Whether it has noted states for which there was no room. */
+  /** Whether it has buffered states that did not fit in the memory. */
   readonly isFull: boolean;
 }
 
-/** What a thread reports to the first one. */
 export interface WorkerReport extends RoundResult {
-  /** New states about which there are questions. */
-  readonly toAsk: readonly number[];
+  /** New states on which the properties must be evaluated. */
+  readonly toCheck: readonly number[];
 }
 
-/** Takes one part of the states after another, as long as there are some that no other thread has taken. */
-export function processChunks(machine: WasmInstance, control: Int32Array): RoundResult {
-  const { later, isFull } = control[CONTROL.entering]
-    ? enterParts(machine, control)
-    : expandParts(machine, control);
-  return { later, isFull, found: machine.get('found'), transitions: machine.transitions };
+/** Claims and processes chunks of states until none is left. */
+export function processChunks(wasm: WasmInstance, control: Int32Array): RoundResult {
+  const { deferred, isFull } = control[CONTROL.reindexing]
+    ? reindexChunks(wasm, control)
+    : expandChunks(wasm, control);
+  return { deferred, isFull, found: wasm.get('found'), transitions: wasm.transitions };
 }
 
-function enterParts({ loop }: WasmInstance, control: Int32Array): Pick<RoundResult, 'later' | 'isFull'> {
+function reindexChunks(
+  { loop }: WasmInstance,
+  control: Int32Array,
+): Pick<RoundResult, 'deferred' | 'isFull'> {
   const end = control[CONTROL.end] as number;
   for (;;) {
-    const from = Atomics.add(control, CONTROL.next, PART);
-    if (from >= end) return { later: [], isFull: false };
-    loop.enter(from, Math.min(from + PART, end));
+    const from = Atomics.add(control, CONTROL.next, CHUNK);
+    if (from >= end) return { deferred: [], isFull: false };
+    loop.reindex(from, Math.min(from + CHUNK, end));
   }
 }
 
-function expandParts(machine: WasmInstance, control: Int32Array): Pick<RoundResult, 'later' | 'isFull'> {
-  const { loop } = machine;
+function expandChunks(wasm: WasmInstance, control: Int32Array): Pick<RoundResult, 'deferred' | 'isFull'> {
+  const { loop } = wasm;
   const end = control[CONTROL.end] as number;
-  const later: number[] = [];
+  const deferred: number[] = [];
   let isFull = !loop.finish();
   while (!isFull) {
-    const from = Atomics.add(control, CONTROL.next, PART);
+    const from = Atomics.add(control, CONTROL.next, CHUNK);
     if (from >= end) break;
-    const until = Math.min(from + PART, end);
+    const until = Math.min(from + CHUNK, end);
     for (let at = from; at < until; ) {
-      at += loop.expand(machine.addressOf(at), until - at);
+      at += loop.expand(wasm.addressOf(at), until - at);
       if (at === until) break;
       isFull = !loop.finish();
-      later.push(at, isFull ? until : at + 1);
+      deferred.push(at, isFull ? until : at + 1);
       at = isFull ? until : at + 1;
     }
   }
   isFull = !loop.finish();
-  loop.leave();
-  return { later, isFull };
+  loop.endRound();
+  return { deferred, isFull };
 }

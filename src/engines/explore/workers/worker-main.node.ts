@@ -1,4 +1,4 @@
-/* Runs in each thread of a search except the first: it sleeps until the first one begins a round, and takes part in that. */
+/* The entry point of a search worker. It sleeps until the main thread begins a round, and then takes part in it. */
 import { type MessagePort, receiveMessageOnPort, workerData } from 'node:worker_threads';
 import { WasmInstance } from '../packed-states/wasm-instance.js';
 import type { WorkerSetup } from './threads.node.js';
@@ -6,41 +6,41 @@ import { CONTROL, processChunks, SHUTDOWN, type WorkerReport } from './work-shar
 
 const { control, port } = workerData as { readonly control: Int32Array; readonly port: MessagePort };
 
-const toAsk: number[] = [];
-/** What it does not know, the first thread works out: it leaves these states to that. */
+const toCheck: number[] = [];
+/** A worker cannot call handlers, so it defers states with missing entries to the main thread. */
 const calls = {
   fill: () => 0,
   overflow: () => undefined,
-  sleeps: () => true,
-  turn: () => -1,
-  represent: () => undefined,
-  choose: () => undefined,
-  leaveOut: (count: number) => count,
-  look: (number: number) => toAsk.push(number),
+  resolveSleep: () => true,
+  runChannelOp: () => -1,
+  canonicalise: () => undefined,
+  breakTies: () => undefined,
+  dropOlder: (count: number) => count,
+  reportState: (number: number) => toCheck.push(number),
 };
 
-let machine: WasmInstance | undefined;
+let wasm: WasmInstance | undefined;
 Atomics.add(control, CONTROL.ready, 1);
 for (let round = 0; ; ) {
   Atomics.wait(control, CONTROL.round, round);
   round = Atomics.load(control, CONTROL.round);
   if (control[CONTROL.end] === SHUTDOWN) break;
   try {
-    if (machine === undefined) {
+    if (wasm === undefined) {
       const { memory, words, bytes, settings, own } = (receiveMessageOnPort(port) as { message: WorkerSetup })
         .message;
       const shape = { words, bytes, setBytes: settings.setBytes as number, nodes: [] };
-      machine = new WasmInstance(shape, calls, { memory });
-      for (const [name, value] of Object.entries(settings)) machine.set(name, value);
-      for (const name of ['found', 'used', 'pending', 'transitions']) machine.set(name, 0);
-      machine.set('own', own);
+      wasm = new WasmInstance(shape, calls, { memory });
+      for (const [name, value] of Object.entries(settings)) wasm.set(name, value);
+      for (const name of ['found', 'used', 'pending', 'transitions']) wasm.set(name, 0);
+      wasm.set('own', own);
     }
-    machine.loop.follow(
+    wasm.loop.adoptIndex(
       control[CONTROL.index] as number,
       control[CONTROL.buckets] as number,
       control[CONTROL.room] as number,
     );
-    port.postMessage({ ...processChunks(machine, control), toAsk: toAsk.splice(0) } satisfies WorkerReport);
+    port.postMessage({ ...processChunks(wasm, control), toCheck: toCheck.splice(0) } satisfies WorkerReport);
   } catch (error) {
     port.postMessage(String(error));
   }

@@ -86,12 +86,12 @@ describe('a vacuous search warns', () => {
   });
 
   test('of faults that cannot happen', () => {
-    expect(explore(sound, { faults: { recover: 1 } }).warning).toMatch(/recover has no effect/);
+    expect(explore(sound, { faults: { recover: 1 } }).warning).toMatch(/`faults.recover` has no effect/);
     expect(explore(sound, { faults: { crash: { nodes: [], atMost: 1 } } }).warning).toMatch(
-      /crash has no effect/,
+      /`faults.crash` has no effect/,
     );
     expect(explore(pair(idle), { faults: { lose: 1, duplicate: 1 } }).warning).toMatch(
-      /lose has no .*duplicate has no/,
+      /`faults.lose` has no .*`faults.duplicate` has no/,
     );
   });
 
@@ -180,7 +180,7 @@ describe('a predicate that keeps state', () => {
 
   test.each([1, 2])('is refused, whichever node it waits for (%i)', (node) => {
     expect(() => check(latch((first) => first !== node))).toThrow(/'order' keeps state/);
-    expect(() => explore(race, { within: latch((first) => first !== node) })).toThrow(/within keeps state/);
+    expect(() => explore(race, { within: latch((first) => first !== node) })).toThrow(/`within` keeps state/);
     for (const kind of [sometimes, eventually]) {
       expect(() =>
         explore(race, {

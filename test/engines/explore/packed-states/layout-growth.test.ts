@@ -30,9 +30,9 @@ test('nor where a memory is full at that moment, or at any other', () => {
   const { settle } = StateStore.prototype;
   let calls = 0;
   const full = vi.spyOn(StateStore.prototype, 'settle').mockImplementation(function (this: StateStore) {
-    const { machine } = this.parts.at(-1)!;
-    const isFull = this.outgrown || ++calls % 3 === 0;
-    if (isFull) Object.assign(machine, { loop: { ...machine.loop, finish: () => 0 } });
+    const { wasm } = this.segments.at(-1)!;
+    const isFull = this.overflowed || ++calls % 3 === 0;
+    if (isFull) Object.assign(wasm, { loop: { ...wasm.loop, finish: () => 0 } });
     settle.call(this);
   });
   onTestFinished(() => full.mockRestore());

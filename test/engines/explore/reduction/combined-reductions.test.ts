@@ -12,7 +12,7 @@ import {
 } from '../../../../dist/engines/explore/workers/parallel-search.js';
 import { resolveFaults } from '../../../../dist/engines/state-space/fault-rules.js';
 import { Behaviour } from '../../../../dist/engines/state-space/local-transitions.js';
-// Threads run what was built: see threads.test.ts.
+// Threads run what was built: see workers/parallel-search.test.ts.
 import * as built from '../../../../dist/index.js';
 import { decisionsIn } from '../../../../src/engines/state-space/properties.js';
 import {
@@ -238,7 +238,7 @@ describe('two threads without what is dead', () => {
           properties: [built.consistency],
           ...more,
           reduce: { ...more.reduce, dropDead: true },
-          threads,
+          workers: threads,
         }),
       );
     expect(search(2)).toEqual(search(1));

@@ -408,12 +408,12 @@ describe('worked by hand', () => {
     expect(endless).toMatchObject({ states: 3, complete: true });
     expect(endless.reductions).toEqual([
       expect.stringMatching(
-        /^nothing else: .* comes to no end in 50,000 local steps \(node 1 has [\d,]+ local states/,
+        /^nothing else: .* abandoned after 50,000 steps \(node 1 has at least [\d,]+ local states/,
       ),
     ]);
     const inOrder = { ...pair(counts, 'A'), network: { ...pair(counts, 'A').network, fifo: true } };
     expect(explore(inOrder, { reduce }).reductions).toEqual([
-      'nothing: channels keep the order of their messages',
+      'nothing: dropDead and partialOrder have no effect with FIFO channels',
     ]);
     expect(explore(inOrder).reductions).toEqual([]);
   });
@@ -438,10 +438,10 @@ describe('worked by hand', () => {
   test('an option must be true or false, and a property see decisions or all', () => {
     const one = pair(writes());
     expect(() => explore(one, { reduce: { partialOrder: 1 as never } })).toThrow(
-      'partialOrder of reduce must be true or false, but is 1.',
+      '`reduce.partialOrder` must be true or false, but is 1.',
     );
     expect(() => explore(one, { properties: [{ ...consistency, sees: 'all' as never }] })).toThrow(
-      "sees of the property 'consistency' must be 'decisions', or not be there, but is 'all'.",
+      "`sees` of the property 'consistency' must be 'decisions' or absent, but is 'all'.",
     );
   });
 });

@@ -140,7 +140,7 @@ describe('nodes that are not interchangeable are refused, with the step that sho
         ),
       ),
     ).toThrow(
-      /^symmetry says that nodes (1 and 2|2 and 3) are interchangeable, but they are not\. Exchange them, and the step "node \d in state {"sum":0} gets {"type":"Ask"} from node 0" becomes "node \d in .*"; but the (first|second) sends {"type":"Yes"} to node 0, and the (first|second) no such message\.$/,
+      /^The system's `symmetry` declares nodes (1 and 2|2 and 3) interchangeable, but they are not\. Swapping them turns the step "node \d in state {"sum":0} receives {"type":"Ask"} from node 0" into "node \d in .*", but the (first|second) sends {"type":"Yes"} to node 0, and the (first|second) sends no matching message\. Make the handlers/,
     );
   });
   test('one counts twice', () => {
@@ -152,7 +152,7 @@ describe('nodes that are not interchangeable are refused, with the step that sho
         ),
       ),
     ).toThrow(
-      /nodes [12] and [23] are interchangeable, but they are not.*gets {"type":"Yes"} from node.*leads to state {"sum":/,
+      /nodes [12] and [23] interchangeable, but they are not.*receives {"type":"Yes"} from node.*leads to state {"sum":/,
     );
   });
   test('one has started and the other not', () => {
@@ -163,6 +163,6 @@ describe('nodes that are not interchangeable are refused, with the step that sho
       }),
       symmetry: [[0, 1]],
     });
-    expect(() => walked(two)).toThrow(/nodes 0 and 1 are interchangeable, but they are not/);
+    expect(() => walked(two)).toThrow(/nodes 0 and 1 interchangeable, but they are not/);
   });
 });

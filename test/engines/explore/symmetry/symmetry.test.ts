@@ -315,7 +315,7 @@ test('what was left out is told', () => {
   const { reductions } = explore(referencePaxos({ leaders: 1, acceptors: 2 }), {
     reduce: { symmetry: true },
   });
-  expect(reductions).toEqual(['symmetry: nodes 1, 2 are interchangeable, whichever is which']);
+  expect(reductions).toEqual(['symmetry: nodes 1, 2 are interchangeable']);
 });
 
 describe('refused, with what to do', () => {
@@ -326,22 +326,22 @@ describe('refused, with what to do', () => {
     [
       'a system that names none',
       () => symmetric(twoGenerals()),
-      /^The system 'two-generals' says of no nodes.*symmetry: \[\[1, 2, 3\]\]/,
+      /^The system 'two-generals' declares no interchangeable nodes.*symmetry: \[\[1, 2, 3\]\]/,
     ],
     [
       'symmetry that is no yes or no',
       () => explore(paxos, { reduce: { symmetry: 1 as never } }),
-      /^symmetry of reduce must be true or false, but is 1\.$/,
+      /^`reduce.symmetry` must be true or false, but is 1\.$/,
     ],
     [
       'channels that keep an order',
       () => symmetric({ ...paxos, network: { ...paxos.network, fifo: true } }),
-      /fifo.*leave it out of reduce/,
+      /`reduce.symmetry` with FIFO channels\. Remove it/,
     ],
     [
       'a property of runs',
       () => symmetric(paxos, { properties: [termination] }),
-      /^The property 'termination' is about whole runs/,
+      /^The property 'termination' uses eventually/,
     ],
     [
       'a property that tells two apart',
@@ -354,17 +354,17 @@ describe('refused, with what to do', () => {
             ),
           ],
         }),
-      /^The property 'two is idle' tells nodes (1 and 2|2 and 3) apart: .*Leave symmetry out of reduce/,
+      /^The property 'two is idle' distinguishes nodes (1 and 2|2 and 3): .*remove `reduce.symmetry`/,
     ],
     [
       'a node that may crash, and another not',
       () => symmetric(paxos, { faults: { crash: { nodes: [2], atMost: 1 } } }),
-      /nodes 1 and 2 are interchangeable, but only node 2 may crash\.$/,
+      /nodes 1 and 2 interchangeable, but only node 2 may crash\. Change/,
     ],
     [
       'a Byzantine one',
       () => symmetric(paxos, { faults: { byzantine: { 3: [{ type: 'Accept', round: 1 }] } } }),
-      /nodes 2 and 3 are interchangeable, but node 3 is Byzantine\.$/,
+      /nodes 2 and 3 interchangeable, but node 3 is Byzantine\. Change/,
     ],
   ])('%s', (_, ask, message) => {
     expect(ask).toThrow(ArgumentError);
@@ -409,7 +409,7 @@ test('a rule that a handler breaks is told with moves of the system itself', () 
   const ask = () => explore(poll, { reduce: { symmetry: true } });
   expect(ask).toThrow(ProtocolError);
   expect(ask).toThrow(
-    /^Node 0, on Yes: threw Error: too many It came to that by these moves: 1\. node 0 starts; 2\. Ask/,
+    /^Node 0, on Yes: threw Error: too many\. This happened after these moves: 1\. node 0 starts; 2\. Ask/,
   );
 });
 

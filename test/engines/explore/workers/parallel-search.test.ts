@@ -40,7 +40,10 @@ function same(
 ) {
   const one = without(explore(model, options));
   for (const threads of counts)
-    expect({ threads, ...without(explore(model, { ...options, threads })) }).toEqual({ threads, ...one });
+    expect({ threads, ...without(explore(model, { ...options, workers: threads })) }).toEqual({
+      threads,
+      ...one,
+    });
   return one;
 }
 
@@ -50,7 +53,7 @@ test('the counts that other checkers found, in two and five threads', () => {
   const losable = explore(referencePaxos({ leaders: 2, acceptors: 3 }), {
     properties: [consistency, validity],
     faults: { lose: 'any' },
-    threads: 2,
+    workers: 2,
   });
   expect(losable).toMatchObject({ states: 895_971, transitions: 7_159_994, complete: true });
 });
@@ -84,7 +87,7 @@ test('a handler that throws late: the same error, with the way there', () => {
   const model = system({ nodes: 3, role: () => counter });
   const told = (threads: number) => {
     try {
-      explore(model, { threads, limits: { states: 1_000_000 } });
+      explore(model, { workers: threads, limits: { states: 1_000_000 } });
     } catch (error) {
       return String(error);
     }
@@ -102,7 +105,7 @@ test('a property that throws in many states: always the same one is told', () =>
   const told = (threads: number) => {
     try {
       explore(referencePaxos({ leaders: 2, acceptors: 3 }), {
-        threads,
+        workers: threads,
         properties: [picky],
       });
     } catch (error) {
@@ -136,12 +139,12 @@ test('threads end with the search, and where it cannot begin there are none', as
     }
   };
   try {
-    explore(referencePaxos({ leaders: 1, acceptors: 3 }), { threads: 3 });
+    explore(referencePaxos({ leaders: 1, acceptors: 3 }), { workers: 3 });
     expect(ends).toHaveLength(2);
     const broken = always('no answer', () => {
       throw new Error('none');
     });
-    const options = { threads: 3, properties: [broken] };
+    const options = { workers: 3, properties: [broken] };
     expect(() => explore(referencePaxos({ leaders: 1, acceptors: 3 }), options)).toThrow(/none/);
     expect(ends).toHaveLength(2);
   } finally {
@@ -182,7 +185,7 @@ test('random protocols, shared from their first states on', () => {
     const pool = new SearchWorkers(2, 1);
     const search = withWorkers(pool, alone);
     try {
-      while (!search.complete && !(search.decided && !search.isAmidLevel)) search.advance(50);
+      while (!search.complete && !(search.decided && !search.isMidLevel)) search.advance(50);
     } catch (error) {
       if (!(error instanceof SingleThreadRequired)) throw error;
       continue;
@@ -234,7 +237,7 @@ test('where a thread is gone, one does it all', async () => {
   process.once('worker', (started: Worker) => {
     worker = started;
   });
-  const steps = exploreSteps(model, { threads: 2 });
+  const steps = exploreSteps(model, { workers: 2 });
   // So far that it has joined.
   for (let found = 0; found < 30_000; found = steps.next().value.states)
     await new Promise((turn) => setTimeout(turn, 10));

@@ -1,7 +1,7 @@
 /*
- * A state is a few 64-bit words, which take STATE bytes. The first two are passed as values, and the others stand at an
- * address: `rest`, or `at`. Of a state that is stored only the bytes that have a meaning are kept. Where there are sleep sets, two more
- * say which is the state's. Then the next state begins.
+ * A state is a few 64-bit words, STATE bytes in all. The first two words are passed by value, and the others by
+ * address (`rest` or `at`). Stored states are contiguous and keep only their meaningful bytes, plus two that identify
+ * the sleep set, if any.
  */
 
 export const GOLDEN: u64 = 0x9E3779B97F4A7C15;
@@ -20,10 +20,10 @@ export const GOLDEN: u64 = 0x9E3779B97F4A7C15;
 }
 // @ts-ignore: decorator
 @inline export function same(at: u32, a: u64, b: u64, rest: u32): bool {
-  let apart = load<u64>(at) ^ a;
-  if (STATE > 8) apart |= load<u64>(at, 8) ^ b;
-  if (STATE > 16) for (let k: u32 = 16; k < STATE; k += 8) apart |= load<u64>(at + k) ^ load<u64>(rest + k);
-  return apart == 0;
+  let difference = load<u64>(at) ^ a;
+  if (STATE > 8) difference |= load<u64>(at, 8) ^ b;
+  if (STATE > 16) for (let k: u32 = 16; k < STATE; k += 8) difference |= load<u64>(at + k) ^ load<u64>(rest + k);
+  return difference == 0;
 }
 // @ts-ignore: decorator
 @inline export function put(at: u32, a: u64, b: u64, rest: u32): void {
@@ -33,33 +33,33 @@ export const GOLDEN: u64 = 0x9E3779B97F4A7C15;
 }
 
 /**
- * Adds to a field, which is given by the address of its 32 bits. All 64 are written: a processor that reads a word has to wait where
- * only a half was written just before.
+ * Adds to the field in the 32-bit word at `at`. It writes all 64 bits, because reading a word just after writing half
+ * of it stalls the processor.
  */
 // @ts-ignore: decorator
 @inline export function addTo(at: u32, shift: u32, by: i64): void {
   store<i64>(at & ~7, load<i64>(at & ~7) + (by << (shift + ((at & 4) << 3))));
 }
 
-/** How many bytes a stored state takes in all, how many of them name its sleep set, and the bits of its last word that are stored. */
+/** The size of a stored state, the bytes of it that identify the sleep set, and the mask of its last word. */
 export let stored: u32 = 8, setBytes: u32 = 0;
-let kept: u64 = 0;
-export function keepStored(): void { kept = <u64>-1 >> ((STATE + setBytes - stored) << 3); }
-/** Whether a stored state is this one. */
+let lastWordMask: u64 = 0;
+export function initLastWordMask(): void { lastWordMask = <u64>-1 >> ((STATE + setBytes - stored) << 3); }
+/** Compares a stored state with an unpacked one. */
 // @ts-ignore: decorator
 @inline export function isStored(at: u32, a: u64, b: u64, rest: u32): bool {
-  let apart = load<u64>(at) ^ a;
-  if (STATE == 8) return (apart & kept) == 0;
+  let difference = load<u64>(at) ^ a;
+  if (STATE == 8) return (difference & lastWordMask) == 0;
   let last = load<u64>(at, 8) ^ b;
   if (STATE > 16) for (let k: u32 = 16; k < STATE; k += 8) {
-    apart |= last;
+    difference |= last;
     last = load<u64>(at + k) ^ load<u64>(rest + k);
   }
-  return (apart | (last & kept)) == 0;
+  return (difference | (last & lastWordMask)) == 0;
 }
-/** Copies a stored state to where it has all its words. */
+/** Copies a stored state and pads it to whole words. */
 // @ts-ignore: decorator
 @inline export function unpack(from: u32, to: u32): void {
   for (let k: u32 = 0; k < STATE - 8; k += 8) store<u64>(to + k, load<u64>(from + k));
-  store<u64>(to + STATE - 8, load<u64>(from + STATE - 8) & kept);
+  store<u64>(to + STATE - 8, load<u64>(from + STATE - 8) & lastWordMask);
 }

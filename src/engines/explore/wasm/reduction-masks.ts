@@ -1,10 +1,13 @@
-// What can be left out of the events of a state.
+// Applies the dead-event and partial-order masks of the nodes' rows.
 
-import { enough, live, rowOf } from './own';
-import { events, LIVE, NODE, nodes, nodesEnd } from './tables';
+import { enough, live, rowOf } from './thread-memory';
+import { events, LIVE, NODE, nodes, nodesEnd } from './table-layout';
 
-/** What is true of all nodes' rows together: which pending events matter to all, and which are enough for one. */
-export function combine(): void {
+/**
+ * Combines the masks of all rows: events that are live in every row, and events that are a persistent set in some
+ * row.
+ */
+export function combineMasks(): void {
   const end = rowOf() + ((nodesEnd - nodes) / NODE) * 4;
   for (let k: u32 = 0; k < STATE; k += 8) {
     let all: u64 = -1, any: u64 = 0;
@@ -16,7 +19,7 @@ export function combine(): void {
     store<u64>(enough() + k, any);
   }
 }
-/** Whether it is enough to take one event of a state: then only the bits of the first such one stay in `enough`. */
+/** Tests whether some pending event is a persistent set. If so, leaves only the first such event in `enough`. */
 export function isEnough(state: u32): bool {
   let found = false;
   for (let k: u32 = 0; k < STATE; k += 8) {

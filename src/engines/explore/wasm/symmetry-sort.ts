@@ -1,25 +1,28 @@
-// Symmetry: one state stands for all its renamings. See `src/engines/explore/symmetry/swap-tables.ts`.
+// Canonicalises states by sorting interchangeable nodes. `../symmetry/swap-tables.ts` writes the tables.
 
-import { choose } from './calls';
-import { addTo } from './state';
+import { breakTies } from './host-imports';
+import { addTo } from './packed-state';
 
-/** Nodes of no group: the field of the local state, its keys and images, and the bytes of these for a swap. */
+/**
+ * Descriptors of the nodes outside all groups: the local state's field, its keys, its images, and their size per
+ * swap.
+ */
 export let others: u32 = 0, othersEnd: u32 = 0;
 const OTHER: u32 = 24;
-/** How many nodes all groups have. */
+/** The number of nodes in all groups. */
 export let members: u32 = 0;
 /**
- * A block is up to four pairs of neighbours in a group, which are compared at once: the number of the first node and that of the first
- * swap, a bit for each pair, and where its strips begin and end.
+ * A block is up to four adjacent pairs of a group, compared at once. Its descriptor holds its first node, its first
+ * swap, a bit per pair, and the address range of its strips.
  */
 export let blocks: u32 = 0, blocksEnd: u32 = 0;
 const BLOCK: u32 = 20;
-/** A strip of a block: its address, how many bits a node has, and for each pair a mask of the first node's bits. */
+/** A strip's descriptor holds its address, the bits per node, and for each pair a mask of the first node's bits. */
 const STRIP: u32 = 24;
 
-/** Replaces a state by the representative of all its renamings, in which the nodes of each group are sorted; false where it is that. */
-export function arrange(state: u32): bool {
-  // A bit for each swap: of equal nodes, and that changes a node of no group.
+/** Sorts the nodes of each group in place. Returns false if the state was already canonical. */
+export function sortNodes(state: u32): bool {
+  // Bit masks of swaps: those between tied nodes, and those that change a node outside the groups.
   let isMoved = false, ties: u32 = 0, changing: u32 = 0;
   for (let block = blocks; block < blocksEnd; ) {
     let key = i32x4.splat(0), nextKey = key;
@@ -39,7 +42,7 @@ export function arrange(state: u32): bool {
     }
     const pairs = load<u32>(block, 8), unsorted = i32x4.bitmask(greater) & pairs;
     if (unsorted) {
-      // Few are out of place, so it costs little to begin again.
+      // Few nodes are out of place, so restarting is cheap.
       exchange(state, block, ctz(unsorted));
       isMoved = true;
       ties = 0;
@@ -49,19 +52,19 @@ export function arrange(state: u32): bool {
       block += BLOCK;
     }
   }
-  // Where two nodes are equal, an exchange changes nothing, unless it changes the others.
+  // Swapping tied nodes matters only if it changes a node outside the groups.
   if (!(ties & changing)) return isMoved;
-  choose(state, ties);
+  breakTies(state, ties);
   return true;
 }
 
-/** Exchanges the nodes of a pair: their bits in the strips, and their names in the local states of the others. */
+/** Swaps a pair of nodes: their bits in the strips, and their ids in the other nodes' local states. */
 // @ts-ignore: decorator
 @inline function exchange(state: u32, block: u32, pair: u32): void {
   for (let strip = load<u32>(block, 12), end = load<u32>(block, 16); strip < end; strip += STRIP) {
     const at = state + load<u32>(strip), word = load<u32>(at), size = load<u32>(strip, 4);
-    const apart = (word ^ (word >> size)) & load<u32>(strip + 4 * pair, 8);
-    addTo(at, 0, <i64>(word ^ apart ^ (apart << size)) - word);
+    const difference = (word ^ (word >> size)) & load<u32>(strip + 4 * pair, 8);
+    addTo(at, 0, <i64>(word ^ difference ^ (difference << size)) - word);
   }
   const swap = load<u32>(block, 4) + pair;
   for (let other = others; other < othersEnd; other += OTHER) {
