@@ -1,10 +1,9 @@
 /**
- * The strongly connected components of a directed graph: the largest sets of nodes of which each can be reached from
- * each other one. In the order of their first nodes, and the nodes of each in order.
+ * Finds the strongly connected components of a directed graph. Each is sorted, and they are ordered by their smallest node.
  *
  * Source: R. Tarjan, "Depth-first search and linear graph algorithms", SIAM Journal on Computing 1 (1972).
  *
- * @param edges for each node, the nodes that its edges lead to
+ * @param edges the successors of each node
  */
 export function stronglyConnectedComponents(edges: readonly (readonly number[])[]): number[][] {
   const order = new Int32Array(edges.length).fill(-1);
@@ -15,7 +14,7 @@ export function stronglyConnectedComponents(edges: readonly (readonly number[])[
   let count = 0;
   for (const root of edges.keys()) {
     if (order[root] !== -1) continue;
-    // A list of calls in place of recursion, since deep graphs would overflow the stack.
+    // An explicit stack, since recursion would overflow on deep graphs.
     const calls: { readonly node: number; next: number }[] = [{ node: root, next: 0 }];
     order[root] = lowest[root] = count++;
     open.push(root);
@@ -27,9 +26,9 @@ export function stronglyConnectedComponents(edges: readonly (readonly number[])[
         const above = calls.at(-1)?.node;
         if (above !== undefined) lowest[above] = Math.min(lowest[above] as number, lowest[node] as number);
         if (lowest[node] === order[node]) {
-          const those = open.splice(open.lastIndexOf(node));
-          for (const one of those) done[one] = 1;
-          found.push(those.sort((a, b) => a - b));
+          const component = open.splice(open.lastIndexOf(node));
+          for (const one of component) done[one] = 1;
+          found.push(component.sort((a, b) => a - b));
         }
       } else if (order[to] === -1) {
         order[to] = lowest[to] = count++;
