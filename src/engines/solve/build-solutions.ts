@@ -33,15 +33,9 @@ const createClassifier =
   (system: System, given: Condition | undefined): Classifier =>
   (end) => {
     const holds = given === undefined || callPredicate('The given condition', given, end);
-    const outcomes = Object.entries(
-      holds
-        ? evaluateOutcomes(system, end)
-        : Object.fromEntries(Object.keys(system.outcomes).map((name) => [name, false])),
-    );
-    return {
-      [CONDITION_KEY]: holds,
-      ...Object.fromEntries(outcomes.map(([name, is]) => [outcomeKey(name), is])),
-    };
+    const outcomes = holds ? evaluateOutcomes(system, end) : {};
+    const entries = Object.keys(system.outcomes).map((name) => [outcomeKey(name), outcomes[name] === true]);
+    return { [CONDITION_KEY]: holds, ...Object.fromEntries(entries) };
   };
 
 /** What the caller wants to know about a system. */

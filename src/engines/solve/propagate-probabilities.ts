@@ -6,14 +6,8 @@ import { Frontier, type Weighted } from './frontier.js';
 import type { Symmetry } from './symmetry/reduction.js';
 import type { Transitions } from './transitions.js';
 
-export interface Limits {
-  /** The maximum number of states. */
-  readonly states: number;
-  /** The maximum number of random choices in one run. */
-  readonly draws: number;
-  /** Stop once the unfinished runs have less than this probability, at the system's own rates. */
-  readonly remainder: number;
-}
+/** The limits of `SolveOptions` that produce bounds, with their defaults applied. */
+export type Limits = Readonly<Record<'states' | 'draws' | 'remainder', number>>;
 
 /** The progress of `solveSteps`. */
 export interface SolveProgress {

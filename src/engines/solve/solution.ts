@@ -141,10 +141,7 @@ const FORMS = ['coefficients', 'terms', 'numerator', 'denominator'] as const;
  * Makes only `forms` enumerable, for printing and copying. The other getters throw or, since a polynomial is its own
  * numerator, recurse forever.
  */
-function exposeForms<Curve extends ExactCurve>(
-  curve: Curve,
-  forms: readonly (typeof FORMS)[number][],
-): Curve {
+function exposeForms(curve: ExactCurve, forms: readonly (typeof FORMS)[number][]): ExactCurve {
   for (const form of FORMS) {
     const descriptor = forms.includes(form)
       ? { value: curve[form], enumerable: true }
@@ -228,32 +225,12 @@ export function boundedSolution(
   const unsolved = (): never => {
     throw new ArgumentError(`solve ${why}, so ${known}.`);
   };
-  const solution: ExactCurve = {
-    unknowns: context.unknowns,
-    get coefficients(): readonly string[] {
-      return unsolved();
-    },
-    get terms(): readonly CurveTerm[] {
-      return unsolved();
-    },
-    get numerator(): ExactCurve {
-      return unsolved();
-    },
-    get denominator(): ExactCurve {
-      return unsolved();
-    },
-    get degree(): number {
-      return unsolved();
-    },
-    at: unsolved,
-    derivative: unsolved,
-    toLatex: unsolved,
-    crossings: unsolved,
-  };
+  const methods = { at: unsolved, derivative: unsolved, toLatex: unsolved, crossings: unsolved };
   const bound = (one: RationalFunction | null) =>
     one === null ? { get: unsolved } : { value: exactCurve(one, context), enumerable: true };
-  return Object.defineProperties(exposeForms(solution, []), {
-    degree: { enumerable: false },
+  const solution: object = { unknowns: context.unknowns, ...methods };
+  return Object.defineProperties(solution, {
+    ...Object.fromEntries([...FORMS, 'degree'].map((name) => [name, { get: unsolved }])),
     lower: bound(lower),
     upper: bound(upper),
   }) as Solution;

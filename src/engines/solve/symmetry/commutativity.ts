@@ -1,3 +1,4 @@
+import { groupBy } from '../../../util/group-by.js';
 import type { StepCache } from '../../simulate/step-cache.js';
 import { formatRational, type Rational, sum } from '../algebra/rational-number.js';
 import { type Configuration, DUPLICATE } from '../configuration.js';
@@ -34,19 +35,13 @@ export class CommutativityCheck {
 
   /** @throws AsymmetryError if the next events do not commute */
   check({ locals, items, dues }: Configuration): void {
+    const { tables } = this.steps;
+    // A crash always comes first, and the node ignores what follows it in any order.
     const now = items
       .filter((_, i) => dues[i] === dues[0])
-      .map((item) => (item >= DUPLICATE ? item - DUPLICATE : item));
-    const byNode = new Map<number, number[]>();
-    for (const event of now) {
-      // A crash always comes first; the node ignores what follows it, in any order.
-      if (this.steps.tables.events[event]?.event === 'crash') continue;
-      const node = this.steps.tables.to[event] as number;
-      const events = byNode.get(node) ?? [];
-      byNode.set(node, events);
-      events.push(event);
-    }
-    for (const [node, events] of byNode) {
+      .map((item) => (item >= DUPLICATE ? item - DUPLICATE : item))
+      .filter((event) => tables.events[event]?.event !== 'crash');
+    for (const [node, events] of groupBy(now, (event) => tables.to[event] as number)) {
       if (events.length < 2) continue;
       const local = locals[node] as number;
       const examples = this.selectExamples(events);
@@ -61,18 +56,12 @@ export class CommutativityCheck {
   /** Keeps at most two interchangeable senders of the same messages. All other pairs behave like these. */
   private selectExamples(events: readonly number[]): number[] {
     const { shapes, groups } = this;
-    const bySender = new Map<number, Set<number>>();
-    for (const event of events) {
-      const from = shapes.from(event);
-      const sent = bySender.get(from) ?? new Set();
-      bySender.set(from, sent);
-      sent.add(event);
-    }
+    const bySender = groupBy(new Set(events), (event) => shapes.from(event));
     const kinds = new Map<string, number>();
     const examples: number[] = [];
     for (const [from, sent] of bySender) {
       const group = from === NO_NODE ? NO_NODE : (groups.of[from] as number);
-      const shapesSent = Array.from(sent, (event) => shapes.ofEvent(event)).sort((a, b) => a - b);
+      const shapesSent = sent.map((event) => shapes.ofEvent(event)).sort((a, b) => a - b);
       const kind = group === NO_NODE ? `=${from}` : `*${group} ${shapesSent.join()}`;
       const count = kinds.get(kind) ?? 0;
       kinds.set(kind, count + 1);

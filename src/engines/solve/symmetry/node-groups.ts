@@ -1,4 +1,5 @@
 import type { System } from '../../../model/system.js';
+import { groupBy } from '../../../util/group-by.js';
 import type { Transitions } from '../transitions.js';
 import { NO_NODE, type Shapes } from './anonymous-shapes.js';
 
@@ -33,19 +34,16 @@ export function findCandidateGroups(system: System, steps: Transitions, shapes: 
   // Partitions distinguish nodes, and canonical forms do not track the event counts that `afterEvents` needs.
   if (network.partitions.length > 0 || faults.crash.some((crash) => 'afterEvents' in crash)) return none;
   const crashes = new Map(faults.crash.map(({ node, ...crash }) => [node, JSON.stringify(crash)]));
-  const byStart = new Map<string, number[]>();
-  for (const [node, role] of system.roles.entries()) {
+  const byStart = groupBy(system.roles.keys(), (node) => {
+    const role = system.roles.indexOf(system.roles[node] as System['roles'][number]);
     const result = steps.resultOf(tables.unstarted(node), tables.event(node, { event: 'start' }));
     const effects = Array.from(
       tables.effects.subarray(tables.effectsFrom[result], tables.effectsFrom[result + 1]),
       (effect) => (effect >= 0 ? shapes.ofEvent(effect) : -1),
     );
     const after = shapes.ofLocal(tables.next[result] as number);
-    const key = `${system.roles.indexOf(role)} ${node in faults.byzantine} ${after} ${effects.join()} ${crashes.get(node)}`;
-    const group = byStart.get(key) ?? [];
-    byStart.set(key, group);
-    group.push(node);
-  }
+    return `${role} ${node in faults.byzantine} ${after} ${effects.join()} ${crashes.get(node)}`;
+  });
   const groups = [...byStart.values()].filter(({ length }) => length > 1);
   return groups.every((members) => hasSymmetricLinks(system, members)) ? new Groups(groups, nodes) : none;
 }
