@@ -23,7 +23,8 @@ export function findOuterState(source: string): string[] {
   );
 }
 
-function parseFunction(source: string): AnyNode | undefined {
+/** Parses the source of a function or method; undefined for native code. */
+export function parseFunction(source: string): AnyNode | undefined {
   for (const expression of [`(${source})`, `({${source}})`]) {
     try {
       return parseExpressionAt(expression, 0, { ecmaVersion: 'latest' });

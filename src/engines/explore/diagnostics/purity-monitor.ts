@@ -3,7 +3,7 @@ import { ArgumentError } from '../../../util/errors.js';
 import { formatList } from '../../../util/format-list.js';
 import { runMuted } from '../../../util/mute-console.js';
 import { describePredicate, type Predicate } from '../../state-space/properties.js';
-import type * as OuterState from './mutated-variables.node.js';
+import { findOuterState } from './source-analysis.js';
 
 /** A property or a constraint behaved differently on the same state. */
 export class ImpurePredicateError extends ArgumentError {}
@@ -19,22 +19,6 @@ interface Probe {
 /** The first calls are all probed; after them, the gaps grow by a factor. */
 const FIRST_PROBES = 16;
 const GROWTH = 1.5;
-
-/** Loads the parser only for source that may write something, and only in Node: an import would add it to every web page. */
-function findOuterState(source: string): string[] {
-  const withoutDeclarations = source.replace(/\b(const|let|var)\s[^=;]*=/g, '');
-  const mayWrite = /[^=!<>]=(?![=>])|\+\+|--|\.(assign|push|pop|shift|unshift|splice|add|set|delete|clear)\(/;
-  if (!mayWrite.test(withoutDeclarations)) return [];
-  let analysis: typeof OuterState | undefined;
-  try {
-    const node = globalThis.process?.getBuiltinModule?.('node:module');
-    analysis = node?.createRequire(import.meta.url)('./mutated-variables.node.js');
-  } catch (error) {
-    // An application's bundle lacks the file, as a page does.
-    if (!/MODULE_NOT_FOUND|INVALID_ARG/.test(String((error as { code?: unknown }).code))) throw error;
-  }
-  return analysis?.findOuterState(source) ?? [];
-}
 
 const ADVICE =
   'It may not remember anything in variables outside it, because explore visits the states of many runs in turn. Keep ' +
@@ -81,7 +65,7 @@ export class PurityMonitor<Given extends Predicate = Predicate> {
   findWarning(): string | null {
     const variables = findOuterState(String(this.predicate.holds)).map((name) => `'${name}'`);
     if (variables.length === 0) return null;
-    return `${describePredicate(this.predicate)} keeps state between calls, in ${formatList(variables)}. ${ADVICE}`;
+    return `${describePredicate(this.predicate)} keeps state between calls, in ${formatList(variables)}. ${ADVICE} Declare temporary variables inside the function.`;
   }
 
   private ask(at: End): boolean {

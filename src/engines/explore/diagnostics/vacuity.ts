@@ -8,6 +8,7 @@ import { consistency, validity } from '../../state-space/properties.js';
 import type { Verdict } from '../verdicts.js';
 import { type Coverage, listHandlers } from './coverage.js';
 import type { PurityMonitor } from './purity-monitor.js';
+import { mayDecide } from './source-analysis.js';
 
 /** A finished search. */
 export interface Findings {
@@ -75,13 +76,12 @@ function* checkMessages({ system, rules, result, activity, isFromStart }: Findin
     const mayBeReplaced = receivers.some(hasStrategy);
     if (!handles(system.roles.keys(), type)) {
       if (!mayBeReplaced || idle.length > 0) unhandled.add(type);
-    } else if (
-      result.complete &&
-      isFromStart &&
-      !mayBeReplaced &&
-      !handles([...senders, ...receivers], type)
-    ) {
-      yield `Messages of type '${type}' are only sent to nodes that do not handle them. Check the receiver in send.`;
+    } else if (result.complete && isFromStart && !mayBeReplaced && !handles(receivers, type)) {
+      // A role may broadcast a type that only its own kind handles, but a receiver's idle handler suggests a typo.
+      const unused = idle.filter((name) => handles(receivers, name.slice('on '.length)));
+      if (handles(senders, type) && unused.length === 0) continue;
+      const advice = unused.length > 0 ? `, and the spelling of ${quote(unused)}, which never ran` : '';
+      yield `Messages of type '${type}' are only sent to nodes that do not handle them. Check the receiver in send${advice}.`;
     }
   }
   if (unhandled.size === 0) return;
@@ -124,21 +124,21 @@ function* checkLiveness({ result, properties, isFromStart }: Findings): Generato
 
 function* checkDecisions({ system, result, activity, properties, isFromStart }: Findings): Generator<string> {
   if (activity.hasDecision || !isFromStart) return;
-  // Many protocols make no decisions at all, so this is suspicious only if a handler calls decide.
-  const deciding = [...new Set(system.roles)].flatMap((role) =>
-    (['on', 'timer', 'toss'] as const).flatMap((kind) =>
-      Object.entries(role[kind] ?? {}).flatMap(([name, handler]) =>
-        /\bdecide\b/.test(String(handler)) ? `${kind} ${name}` : [],
-      ),
-    ),
-  );
-  if (deciding.length === 0) return;
   const trivial = result.properties.filter(
     ({ verdict }, i) =>
       verdict.startsWith('holds') &&
       [consistency, validity].some(({ holds }) => holds === properties[i]?.predicate.holds),
   );
   if (trivial.length === 0) return;
+  // Many protocols make no decisions at all, so this is suspicious only if a handler calls decide.
+  const deciding = [...new Set(system.roles)].flatMap((role) =>
+    (['on', 'timer', 'toss'] as const).flatMap((kind) =>
+      Object.entries(role[kind] ?? {}).flatMap(([name, handler]) =>
+        mayDecide(handler as object) ? `${kind} ${name}` : [],
+      ),
+    ),
+  );
+  if (deciding.length === 0) return;
   yield `No node decides in any visited state, so ${quote(trivial.map(({ name }) => name))} cannot fail. ` +
     `Check why decide is never reached in ${quote(new Set(deciding))}.`;
 }

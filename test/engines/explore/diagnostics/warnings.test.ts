@@ -85,6 +85,14 @@ describe('a vacuous search warns', () => {
     );
   });
 
+  test("of a receiver's misspelt handler, even if the sender handles the type", () => {
+    const peer = { ...sender(1), on: { Go: (me: object) => me } };
+    const misspelt: AnyRole = { ...idle, on: { Goo: (me: object) => [me, decide('go')] } };
+    expect(explore(build(peer, misspelt), { properties }).warning).toMatch(/'Go' are only sent .*'on Goo'/);
+    expect(explore(build(peer, listener), { properties })).not.toHaveProperty('warning');
+    expect(explore(build(peer, idle), { properties })).not.toHaveProperty('warning');
+  });
+
   test('of faults that cannot happen', () => {
     expect(explore(sound, { faults: { recover: 1 } }).warning).toMatch(/`faults.recover` has no effect/);
     expect(explore(sound, { faults: { crash: { nodes: [], atMost: 1 } } }).warning).toMatch(
@@ -117,6 +125,21 @@ describe('a vacuous search warns', () => {
     expect(explore(system({ nodes: 3, role: voter }), { properties }).warning).toMatch(
       /^No node decides.*'on Vote'/,
     );
+  });
+
+  test('if the unreachable decision is in a helper function', () => {
+    type Finish = (me: object) => unknown;
+    const search = (finish: Finish) => {
+      const Vote = (me: { votes: number }) => (me.votes === 2 ? finish(me) : { votes: me.votes + 1 });
+      const voter = { start: () => [{ votes: 0 }, broadcast({ type: 'Vote' })], on: { Vote } } as AnyRole;
+      return explore(system({ nodes: 3, role: voter }), { properties }).warning;
+    };
+    const commit: Finish = (me) => [me, decide(1)];
+    const helpers = { commit };
+    const wait: Finish = (me) => (Object.keys(me).length > 1 ? wait({}) : me);
+    expect(search(commit)).toMatch(/^No node decides.*'on Vote'/);
+    expect(search((me) => helpers.commit(me))).toMatch(/^No node decides.*'on Vote'/);
+    expect(search(wait)).toBeUndefined();
   });
 
   test('under the cell in a notebook, once', () => {

@@ -1,0 +1,32 @@
+import { findFreeVariables, type SyntaxNode } from '../../../syntax/free-variables.js';
+import { withScopes } from '../../batches/serializer/captured-variables.node.js';
+import { parseFunction } from './mutated-variables.node.js';
+
+/** Bounds the search through large captured tables. */
+const MAX_FUNCTIONS = 500;
+
+/** Reads a data property, so that no getter of the user's runs. */
+const readMember = (value: unknown, name: string): unknown =>
+  Object.getOwnPropertyDescriptor(Object(value), name)?.value;
+
+/** Whether a function, or a captured function that it refers to directly or indirectly, uses the identifier `name`. */
+export function mayCall(start: object, name: string): boolean {
+  return withScopes((getScopes) => {
+    const functions = new Set([start]);
+    for (const current of functions) {
+      if (functions.size > MAX_FUNCTIONS) return false;
+      const tree = parseFunction(String(current));
+      if (tree === undefined) continue;
+      const scopes = getScopes(current);
+      for (const [variable, references] of findFreeVariables(tree as unknown as SyntaxNode)) {
+        const captured = scopes.find((scope) => Object.hasOwn(scope, variable))?.[variable];
+        for (const { members } of references) {
+          if ((members.at(-1) ?? variable) === name) return true;
+          const value = members.reduce((owner, member) => member && readMember(owner, member), captured);
+          if (typeof value === 'function') functions.add(value);
+        }
+      }
+    }
+    return false;
+  });
+}
