@@ -51,3 +51,9 @@ test.each([
 ])('in %s, the check refuses %s', (file, code, layer) => {
   expect(findForbiddenImports(file, code)).toEqual([layer]);
 });
+
+test('the diagram of docs/architecture.md shows the layers, from the top down', () => {
+  const page = readFileSync(join(src, '..', 'docs', 'architecture.md'), 'utf8');
+  const shown = [...page.matchAll(/^[ │]*│ {3}([\w-]+) /gm)].map(([, layer]) => layer);
+  expect(shown).toEqual(names.toReversed());
+});
