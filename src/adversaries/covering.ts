@@ -1,5 +1,6 @@
+import { resolveLimitOptions } from '../engines/limit-options.js';
 import { withSigners } from '../model/signature-log.js';
-import { checkChoice, checkInteger, checkOptionNames } from '../util/argument-checks.js';
+import { checkChoice, checkInteger } from '../util/argument-checks.js';
 import { findViolation } from './covering/agreement-conditions.js';
 import { COIN_SEQUENCES, type Form, type Problem } from './covering/problem.js';
 import { buildRing, listScenarios, type RingPlace } from './covering/ring.js';
@@ -21,7 +22,9 @@ export interface CoveringOptions {
    * - `weak`: like consensus, but the inputs matter only if there are no traitors.
    */
   readonly form?: Form;
-  /** The maximum number of events per copy of the system in the ring. Default: 20,000. */
+  /** `events`: the maximum number of events per copy of the system in the ring. Default: 20,000. */
+  readonly limits?: { readonly events?: number | undefined } | undefined;
+  /** @deprecated Use `limits.events`. */
   readonly maxEvents?: number;
 }
 
@@ -77,7 +80,12 @@ export interface Covering extends Refutation {
  * covering(oralGeneral(1, 2), { nodes: 4, traitors: 1, form: 'commander' }).assumption   // 'n ≤ 3k'
  */
 export function covering(protocol: Roles, options: CoveringOptions): Covering {
-  checkOptionNames('covering', options, ['nodes', 'traitors', 'form', 'maxEvents']);
+  const { maxEvents = 20_000 } = resolveLimitOptions(
+    'covering',
+    options,
+    ['nodes', 'traitors', 'form'],
+    ['events'],
+  );
   const nodes = checkInteger('nodes of covering', options.nodes, 1, 1000);
   const traitors = checkInteger('traitors of covering', options.traitors, 0, nodes);
   const form = checkChoice('form of covering', options.form ?? 'consensus', [
@@ -85,7 +93,6 @@ export function covering(protocol: Roles, options: CoveringOptions): Covering {
     'commander',
     'weak',
   ]) as Form;
-  const maxEvents = checkInteger('maxEvents of covering', options.maxEvents ?? 20_000, 1);
 
   const outside = (assumption: string, why: string): Covering => ({
     ...createRefutation({ verdict: 'outside', assumption, why, steps: 0 }),

@@ -1,26 +1,30 @@
+import { resolveLimitOptions } from '../engines/limit-options.js';
 import { refuseRandomTimer } from '../engines/refuse-random-timer.js';
 import { createRunner, type Run } from '../engines/simulate/run.js';
 import { resolveRunLimits } from '../engines/simulate/run-limits.js';
 import { checkSystem, type System } from '../model/system.js';
-import { checkInteger, checkOptionNames, formatValue } from '../util/argument-checks.js';
+import { formatValue } from '../util/argument-checks.js';
 import { ArgumentError } from '../util/errors.js';
-import { resolveAliases } from '../util/option-aliases.js';
 import { lossPatterns } from './loss-patterns.js';
 
 export interface DefeatOptions {
-  /** The maximum number of runs to try. Default: 100,000. */
+  readonly limits?:
+    | {
+        /** The maximum number of runs to try. Default: 100,000. */
+        readonly runs?: number | undefined;
+        /** A run is cut off after this many events, and judged by the state that it reached. Default: 100,000. */
+        readonly events?: number | undefined;
+      }
+    | undefined;
+  /** @deprecated Use `limits.runs`. */
   readonly maxRuns?: number | undefined;
-  /** A run is cut off after this many events, and judged by the state that it reached. Default: 100,000. */
+  /** @deprecated Use `limits.events`. */
   readonly maxEvents?: number | undefined;
-  /** `states`: the same limit as `maxRuns`, since each state of this search is one set of lost messages, and takes one run. */
-  readonly limits?: { readonly states?: number | undefined } | undefined;
-  /** @deprecated Use `maxRuns`. */
+  /** @deprecated Use `limits.runs`. */
   readonly mostRuns?: number | undefined;
-  /** @deprecated Use `maxEvents`. */
+  /** @deprecated Use `limits.events`. */
   readonly mostEvents?: number | undefined;
 }
-
-const ALIASES = { mostRuns: 'maxRuns', mostEvents: 'maxEvents' } as const;
 
 /** The result of {@link defeat}. */
 export interface Defeat<Outcome extends string = string> {
@@ -60,20 +64,8 @@ export function defeat<Outcome extends string>(
   options: DefeatOptions = {},
 ): Defeat<Outcome> {
   checkSystem('defeat', system);
-  const given = resolveAliases('defeat', options, ALIASES);
-  checkOptionNames('defeat', given, ['maxRuns', 'maxEvents', 'limits']);
-  checkOptionNames('limits of defeat', given.limits ?? {}, ['states']);
-  const states = given.limits?.states;
-  const maxRuns = checkInteger(
-    'maxRuns',
-    given.maxRuns ?? checkInteger('limits.states', states ?? 100_000, 1),
-    1,
-  );
-  if (states !== undefined && states !== maxRuns) {
-    throw new ArgumentError(
-      'defeat was given different values for `maxRuns` and `limits.states`, which set the same limit. Give only one of them.',
-    );
-  }
+  const given = resolveLimitOptions('defeat', options, [], ['runs', 'events']);
+  const { maxRuns = 100_000 } = given;
   const { maxEvents } = resolveRunLimits(system, given);
   const reached = createGoalTest(system, goal);
   if (system.network.delay.law !== 'constant' || system.network.duplication > 0) {

@@ -1,9 +1,10 @@
+import { resolveLimitOptions } from '../engines/limit-options.js';
 import { createPairedDelays } from '../engines/simulate/random-delays.js';
 import { createRunner, type Run } from '../engines/simulate/run.js';
 import type { TrialObserver } from '../engines/simulate/trial-observer.js';
 import { system } from '../model/system.js';
 import { checkPlainValue, deepEqual, type Value } from '../model/value.js';
-import { checkInteger, checkNumber, checkOptionNames } from '../util/argument-checks.js';
+import { checkNumber } from '../util/argument-checks.js';
 import { viewOf } from './node-view.js';
 import type { Violation } from './refutation.js';
 import { createRefutation, type Refutation, type Roles, type Witness } from './refutation.js';
@@ -13,10 +14,12 @@ export interface LastMessageOptions {
   readonly attack?: unknown;
   /**
    * The time in ms by which a general must attack, for plans that may run for ever. Default: ten times the duration
-   * of the lossless run plus 100 ms, or less if that would exceed `maxEvents`.
+   * of the lossless run plus 100 ms, or less if that would exceed `limits.events`.
    */
   readonly deadline?: number;
-  /** The maximum number of events per run. Default: 10,000. */
+  /** `events`: the maximum number of events per run. Default: 10,000. */
+  readonly limits?: { readonly events?: number | undefined } | undefined;
+  /** @deprecated Use `limits.events`. */
   readonly maxEvents?: number;
 }
 
@@ -69,10 +72,9 @@ const RUNS_OF_FULL_LENGTH = 100;
  * chain.map(({ attacks }) => attacks)   // [[true, true], [true, false]]
  */
 export function lastMessage(plan: Roles, options: LastMessageOptions = {}): LastMessage {
-  checkOptionNames('lastMessage', options, ['attack', 'deadline', 'maxEvents']);
-  const { attack = 'attack', deadline, maxEvents = 10_000 } = options;
+  const resolved = resolveLimitOptions('lastMessage', options, ['attack', 'deadline'], ['events']);
+  const { attack = 'attack', deadline, maxEvents = 10_000 } = resolved;
   if (deadline !== undefined) checkNumber('deadline', deadline, 0);
-  checkInteger('maxEvents', maxEvents, 1);
   const given = { attack: checkPlainValue('attack', attack), deadline, maxEvents };
   const found = buildChain(plan, given, 0);
   // A randomized plan may attack only on the other outcome, so try that too.

@@ -5,7 +5,7 @@ import { resolveAliases } from '../util/option-aliases.js';
 const LIMITS = {
   events: { spellings: ['maxEvents', 'mostEvents'], min: 1, max: undefined },
   cells: { spellings: ['maxCells', 'mostCells'], min: 1024, max: 1 << 28 },
-  runs: { spellings: ['maxRuns', 'most'], min: 1, max: undefined },
+  runs: { spellings: ['maxRuns', 'mostRuns', 'most'], min: 1, max: undefined },
   steps: { spellings: ['maxSteps', 'mostSteps'], min: 1, max: undefined },
 } as const;
 

@@ -143,7 +143,7 @@ test(`of ${CASES} random tables, some with coins, at most one in a hundred is le
   const found = Array.from({ length: CASES }, (_, seed) => {
     const one = covering(randomTable(seed, { nodes: 3, values: [0, 1], coins: true }), {
       ...three,
-      maxEvents: 1000,
+      limits: { events: 1000 },
     });
     expect(one.verdict === 'open' || isBroken(one), `seed ${seed}`).toBe(true);
     return one.verdict;

@@ -112,7 +112,7 @@ describe('where there is no such run', () => {
         timer: { tick: () => [{}, setTimer('tick', 1)] },
       }),
     });
-    const found = defeat(restless, never, { maxEvents: 20 });
+    const found = defeat(restless, never, { limits: { events: 20 } });
     expect(found).toEqual({ run: null, lost: [], tried: 1, complete: false });
     expect(defeat(restless, never, { mostEvents: 20 }), 'by its old name').toEqual(found);
   });
@@ -190,28 +190,25 @@ describe('refused, with what is allowed:', () => {
   });
 
   test('an unknown or impossible option', () => {
-    expect(() => defeat(twoGenerals(), 'alone', { most: 3 } as never)).toThrow(
-      /no option 'most': it takes maxRuns, maxEvents/,
+    expect(() => defeat(twoGenerals(), 'alone', { runs: 3 } as never)).toThrow(
+      /no option 'runs': it takes limits/,
     );
     expect(() => defeat(twoGenerals(), 'alone', { mostRuns: 0 })).toThrow(
-      /`maxRuns` must be a whole number of at least 1, but is 0/,
+      /mostRuns.* must be a whole number of at least 1, but is 0/,
     );
   });
 
-  test('limits.states is the same limit as maxRuns', () => {
+  test('limits.runs has the deprecated spellings maxRuns and mostRuns', () => {
     const search = (options: object) => defeat(twoGenerals({ messages: 3 }), () => false, options);
-    expect(search({ limits: { states: 2 } })).toMatchObject({ tried: 2, complete: false });
-    expect(search({ limits: { states: 2 }, maxRuns: 2 }).tried).toBe(2);
-    expect(() => search({ limits: { states: 2 }, mostRuns: 3 })).toThrow(
-      /different values for `maxRuns` and `limits.states`/,
-    );
-    expect(() => search({ limits: { states: 0 } })).toThrow(/^`limits.states` must be/);
+    for (const options of [{ limits: { runs: 2 } }, { maxRuns: 2 }, { mostRuns: 2 }]) {
+      expect(search(options)).toMatchObject({ tried: 2, complete: false });
+    }
     expect(() => search({ limits: { depth: 1 } })).toThrow(/no option 'depth'/);
   });
 
   test('an option by its old name and its new one', () => {
     expect(() => defeat(twoGenerals(), 'alone', { mostRuns: 1, maxRuns: 2 })).toThrow(
-      'defeat was given both maxRuns and mostRuns, its old name; give maxRuns alone.',
+      'defeat was given both maxRuns and mostRuns, two old names of limits.runs; give limits.runs alone.',
     );
   });
 });

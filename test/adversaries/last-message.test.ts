@@ -128,7 +128,9 @@ test(`${CASES} random plans in which both attack are all defeated, by a run that
 test(`of ${CASES} random protocols at most one in a hundred is left open`, () => {
   const values = ['attack', 'attack', 'attack', 'retreat'];
   const found = Array.from({ length: CASES }, (_, seed) => {
-    const one = lastMessage(randomTable(seed, { nodes: 2, values, coins: true }), { maxEvents: 1000 });
+    const one = lastMessage(randomTable(seed, { nodes: 2, values, coins: true }), {
+      limits: { events: 1000 },
+    });
     expect(one.verdict === 'open' || isBroken(one), `seed ${seed}`).toBe(true);
     return one.verdict;
   });
@@ -138,9 +140,9 @@ test(`of ${CASES} random protocols at most one in a hundred is left open`, () =>
 describe('refused:', () => {
   test.each([
     [{ deadline: -1 }, '`deadline` must be a number of at least 0, but is -1.'],
-    [{ maxEvents: 0.5 }, '`maxEvents` must be a whole number of at least 1, but is 0.5.'],
+    [{ maxEvents: 0.5 }, '`maxEvents` of lastMessage must be a whole number of at least 1, but is 0.5.'],
     [{ attack: new Date(0) }, /^attack/],
-    [{ nodes: 3 }, "lastMessage has no option 'nodes': it takes attack, deadline, maxEvents."],
+    [{ nodes: 3 }, "lastMessage has no option 'nodes': it takes attack, deadline, limits."],
   ])('%j', (options, message) => {
     expect(() => lastMessage(general(1), options as object)).toThrow(message);
   });

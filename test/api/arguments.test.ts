@@ -180,7 +180,7 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     [() => call.defeat(), /defeat takes a system.*undefined/],
     [() => call.defeat(paxosRound), /a function \(call it/],
     [() => call.defeat(paxosRound(), 'win'), /goal of defeat.*'win'/],
-    [() => call.defeat(paxosRound(), 'success', { runs: 1 }), /'runs'.*maxRuns/],
+    [() => call.defeat(paxosRound(), 'success', { runs: 1 }), /'runs'.*limits/],
     [() => call.defeat(paxosRound(), 'success', { maxRuns: 0 }), /maxRuns.*is 0/],
   ],
   lastMessage: [
