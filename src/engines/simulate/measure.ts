@@ -17,7 +17,7 @@ import { resolveLimitOptions } from '../limit-options.js';
 import type { Seed } from './random-streams.js';
 import { createRunner, type Run } from './run.js';
 import { type RunLimits, resolveRunLimits } from './run-limits.js';
-import { recordOrigin } from './sample-origin.js';
+import { listSettings, recordOrigin } from './sample-origin.js';
 
 export interface MeasureOptions extends RunLimits {
   /** The number of runs. Default: 1,000. */
@@ -79,7 +79,7 @@ export function measure<Name extends string>(
   const until = given.until ?? system.until;
   recordOrigin(
     { outcomes: {}, measured, trials, ...(until !== undefined && { until }) },
-    { system: system.name, parameters: system.parameters, seed },
+    { system: system.name, parameters: listSettings(system), seed },
   );
   return measured;
 }

@@ -19,7 +19,7 @@ import { warnInCell } from '../warn-in-cell.js';
 import { isMemoryNearlyFull } from './heap-usage.node.js';
 import { type Seed, trialStreams } from './random-streams.js';
 import { type RunLimits, resolveRunLimits } from './run-limits.js';
-import { forcedChoices } from './sample-origin.js';
+import { forcedChoices, runSystems } from './sample-origin.js';
 import { Simulation } from './simulation.js';
 import type { TrialObserver } from './trial-observer.js';
 
@@ -143,6 +143,7 @@ export function createRunner<Outcome extends string>(
         ...(randomTimer && { timers: 'chosen by a search' }),
       });
     }
+    runSystems.set(trace.events, system);
     const result = {
       ...describeRunSystem(system),
       seed,

@@ -1,4 +1,4 @@
-import type { Parameters } from '../../model/system.js';
+import type { Parameters, System } from '../../model/system.js';
 import { markAsCache } from '../../util/cache-marker.js';
 import type { Seed } from './random-streams.js';
 
@@ -15,6 +15,29 @@ export const sampleOrigins = markAsCache(new WeakMap<object, SampleOrigin>());
 
 /** The choices of a run that did not come from its seed. Keyed by its events, which a copy of the run shares. */
 export const forcedChoices = markAsCache(new WeakMap<object, Parameters>());
+
+/** The system of a run, keyed like `forcedChoices`. */
+export const runSystems = markAsCache(new WeakMap<object, System>());
+
+/** The parameters of a system. For one that declares none, its size and the settings of its network and faults. */
+export function listSettings({ parameters, nodes, network, faults }: System): Parameters {
+  if (Object.keys(parameters).length > 0) return parameters;
+  const { loss, delay, duplication, lifetime, fifo, partitions } = network;
+  const { law, ...values } = delay;
+  const delayCall = `${law}(${Object.values(values).join(', ')})`;
+  const byzantine = Object.keys(faults.byzantine);
+  return {
+    nodes,
+    loss: typeof loss === 'number' ? loss : 'by link',
+    ...(delayCall !== 'constant(1)' && { delay: delayCall }),
+    ...(duplication > 0 && { duplication }),
+    ...(lifetime < Infinity && { lifetime }),
+    ...(fifo && { fifo: 'true' }),
+    ...(partitions.length > 0 && { partitions: partitions.length }),
+    ...(faults.crash.length > 0 && { crash: `[${faults.crash.map(({ node }) => node).join(', ')}]` }),
+    ...(byzantine.length > 0 && { byzantine: `[${byzantine.join(', ')}]` }),
+  };
+}
 
 export function recordOrigin(
   sample: {

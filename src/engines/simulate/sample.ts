@@ -20,7 +20,7 @@ import { formatCutOffWarning } from './cut-off-warning.js';
 import { addStage, planStage } from './precision-stages.js';
 import type { Seed } from './random-streams.js';
 import { resolveRunLimits } from './run-limits.js';
-import { recordOrigin } from './sample-origin.js';
+import { listSettings, recordOrigin } from './sample-origin.js';
 import type { Tally } from './simulation.js';
 
 export { addCounts, type Counts, countOutcomes, type SampleOptions };
@@ -187,6 +187,6 @@ export function buildSample<Outcome extends string>(
     violations,
     unfinished,
   };
-  recordOrigin({ ...sample, outcomes }, { system: system.name, parameters: system.parameters, seed });
+  recordOrigin({ ...sample, outcomes }, { system: system.name, parameters: listSettings(system), seed });
   return Object.defineProperty(sample, 'outcomes', { value: outcomes }) as unknown as Sample<Outcome>;
 }

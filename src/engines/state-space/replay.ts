@@ -7,6 +7,7 @@ import { ArgumentError } from '../../util/errors.js';
 import { buildEnd, evaluateOutcomes } from '../end-state.js';
 import { describeRunSystem, toRunEvent } from '../run-record.js';
 import type { Run, RunEvent, RunMessage } from '../simulate/run.js';
+import { runSystems } from '../simulate/sample-origin.js';
 import { checkMoves, rejectMove } from './check-moves.js';
 import type { Position } from './fault-rules.js';
 import { type ExploreFaults, resolveFaults, silenceByzantineNodes } from './fault-rules.js';
@@ -159,6 +160,7 @@ export class Replay {
   run(): Run {
     const { system, locals, events, messages, timers } = this;
     const end = buildEnd(system, locals);
+    runSystems.set(events, system);
     return {
       ...describeRunSystem(system),
       seed: 'explore',

@@ -1,5 +1,11 @@
 import type { Run } from '../../engines/simulate/run.js';
-import { forcedChoices, type SampleOrigin, sampleOrigins } from '../../engines/simulate/sample-origin.js';
+import {
+  forcedChoices,
+  listSettings,
+  runSystems,
+  type SampleOrigin,
+  sampleOrigins,
+} from '../../engines/simulate/sample-origin.js';
 import { formatParameter, type SweepData } from '../../sweep-files/tabulate-sweep.js';
 import { groupBy } from '../../util/group-by.js';
 import type { FigureProvenance, FigureSource } from './figure-types.js';
@@ -30,17 +36,22 @@ export function describeRowSources(rows: readonly object[]): FigureSource[] {
 export function describeRunSource({
   system,
   parameters,
+  nodes,
   seed,
   point,
   trial,
   events,
   stoppedAt,
 }: Run): FigureSource {
+  // A run that was read from JSON has lost its system.
+  const original = runSystems.get(events);
+  const settings =
+    Object.keys(parameters).length > 0 ? parameters : original ? listSettings(original) : { nodes };
   return {
     system,
     parameters: mergeParameters([
       {
-        ...parameters,
+        ...settings,
         ...(point > 0 && { point }),
         ...(trial > 0 && { trial }),
         ...(stoppedAt !== undefined && { until: stoppedAt }),
