@@ -2,7 +2,7 @@ import { assignFonts } from './assign-fonts.js';
 import type { Drawing, Output, Size } from './figure-types.js';
 import { type Face, fontFamily } from './fonts.js';
 import { getWindow } from './headless-plotly.js';
-import { visibleBox } from './svg-bounding-boxes.js';
+import { listHiddenShapes, visibleBox } from './svg-bounding-boxes.js';
 import { type Box, union } from './svg-geometry.js';
 import { listUnsupported } from './unsupported-features.js';
 
@@ -36,9 +36,13 @@ export async function cleanSvg(plotted: string, drawing: Drawing, size: Output):
   warnings.push(...listUnsupported(drawing, root));
   for (const element of [...root.querySelectorAll('*')]) simplify(element);
   removeUnused(root);
-  renameIds(root, name);
   for (const attribute of [...root.attributes]) root.removeAttribute(attribute.name);
   const { left, top, width, height } = growToFitText(root, size);
+  // resvg panics on a clipped or translucent shape far outside the canvas, such as an error bar beyond the axis range.
+  const hidden = listHiddenShapes(root, { left, top, right: left + width, bottom: top + height });
+  for (const shape of hidden) shape.remove();
+  if (hidden.length > 0) removeUnused(root);
+  renameIds(root, name);
   if (size.page && width > 1.05 * size.width) {
     const percent = Math.round((100 * size.width) / width);
     warnings.push(

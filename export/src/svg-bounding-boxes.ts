@@ -32,6 +32,23 @@ export function visibleBox(element: Element): Box | undefined {
   return box;
 }
 
+/** The shapes and texts that lie entirely outside `view`. */
+export function listHiddenShapes(parent: Element, view: Box, outer = identity): Element[] {
+  return [...parent.children].flatMap((element) => {
+    if (!/^(g|path|rect|circle|line|image|text)$/.test(element.tagName)) return [];
+    const matrix = compose(outer, transformOf(element));
+    if (element.tagName === 'g') return listHiddenShapes(element, view, matrix);
+    const box = shapeBox(element);
+    if (!box) return [];
+    // A mitred corner extends up to two stroke widths beyond the outline.
+    const stroke = Number(/stroke-width:\s*([\d.]+)/.exec(element.getAttribute('style') ?? '')?.[1] ?? 1);
+    const reach = 2 * Math.max(stroke, 1);
+    const { left, top, right, bottom } = box;
+    const painted = { left: left - reach, top: top - reach, right: right + reach, bottom: bottom + reach };
+    return intersection(view, transformBox(matrix, painted)) ? [] : [element];
+  });
+}
+
 /** An element's clip rectangle, in its own coordinates. */
 function clipOf(element: Element): Box | undefined {
   const id = /url\(["']?#([^"')]+)/.exec(element.getAttribute('clip-path') ?? '')?.[1];

@@ -1,14 +1,16 @@
 /** Text, native equations and images in a Word paragraph. */
-import { Resvg } from '@resvg/resvg-js';
 import { ExternalHyperlink, ImageRun, type ParagraphChild, TextRun } from 'docx';
 import { describeMissingGlyphs, findFallbackFonts } from '../font-fallback.js';
 import { faces, fontFamily } from '../fonts.js';
+import { rasterize } from '../rasterize.js';
 import { type Image, type Inline, isRightToLeft, type Text, type Warn } from './document-model.js';
 import { writeEquation } from './docx-math.js';
 import { showAsSource } from './equations.js';
 import { omitImage } from './images.js';
 
 const FALLBACK_DPI = 300;
+const CRASH_ADVICE =
+  'Run the cell again if an earlier version drew the figure. Otherwise, use a PNG image or export the report as PDF';
 
 /** @param maxWidth of an image, in points */
 export function writeRuns(content: readonly Inline[], maxWidth: number, warn: Warn): ParagraphChild[] {
@@ -61,20 +63,22 @@ function writeImage(
 
   const { paths, missing } = findFallbackFonts(text);
   if (missing.length > 0) warn(describeMissingGlyphs(missing));
-  const renderer = new Resvg(Buffer.from(bytes), {
+  const fontFiles = [...faces.map(({ path }) => path), ...paths];
+  const rendering = {
     fitTo: { mode: 'width', value: Math.ceil((width * FALLBACK_DPI) / 72) },
     font: {
       loadSystemFonts: false,
-      fontFiles: [...faces.map(({ path }) => path), ...paths],
+      fontFiles,
       defaultFontFamily: fontFamily,
       sansSerifFamily: fontFamily,
     },
-  });
+  } as const;
+  const { png, outlined } = rasterize(new TextDecoder().decode(bytes), rendering, CRASH_ADVICE);
   // Word ignores fonts embedded in an SVG, so it gets resvg's copy, whose text is outlined. Older readers show the PNG.
   return new ImageRun({
     ...options,
     type: 'svg',
-    data: Buffer.from(renderer.toString()),
-    fallback: { type: 'png', data: renderer.render().asPng() },
+    data: Buffer.from(outlined),
+    fallback: { type: 'png', data: png },
   });
 }

@@ -5,7 +5,7 @@ import { expect, it } from 'vitest';
 import { getElements, parseHtml } from '../../src/report/html-tree.js';
 import { createReport } from '../../src/report/index.js';
 import { quote, translateMath } from '../../src/report/typst-math.js';
-import { code, display, markdown, openReport, PNG, plot, stream } from './notebooks.js';
+import { code, display, markdown, openReport, PNG, plot, SVG, stream } from './notebooks.js';
 
 const typst = NodeCompiler.create();
 const createPdf = (cells: readonly unknown[]) => createReport({ cells }, { format: 'pdf' });
@@ -68,9 +68,43 @@ it('writes every cell of ragged tables with overlapping spans', async () => {
   }
 });
 
-it('writes a bracket with an exponent as text, which LibreOffice needs', async () => {
+it.each([
+  ['\\lvert Q\\rvert > n/2', ['|', '|']],
+  ['\\vert Q \\vert', ['|', '|']],
+  ['x^{+}', ['+']],
+  ['= 5 +', ['=', '+']],
+  ['(a+) [0,1)', ['+', '[', ')']],
+  ['\\left]0,1\\right[', [']', '[']],
+  ['\\mathrm{size} = 5\\%', ['size', '%']],
+  ['\\bigcup_i Q_i', ['⋃']],
+  ['\\begin{aligned} a &= \\lvert b\\rvert^+ \\end{aligned}', ['+']],
+  ['f(a+b) = +c/[d] < \\sum_i x', []],
+])('marks the symbols of %s that LibreOffice cannot parse as literal', async (latex, literals) => {
+  const { source, warnings } = await openReport([markdown(`$${latex}$`)], { format: 'docx' });
+  expect(warnings).toEqual([]);
+  expect([...source.matchAll(/<m:lit .*?<m:t\b[^>]*>([^<]*)/g)].map(([, text]) => text)).toEqual(literals);
+});
+
+it('separates variables that would spell a LibreOffice keyword', async () => {
+  const { texts } = await openReport([markdown('$n_{in}$')], { format: 'docx' });
+  expect(texts('m:t')).toEqual(['n', 'i', 'n']);
+});
+
+it('leaves out an SVG that crashes the PNG renderer, names its cell and keeps the others', async () => {
+  const far = SVG.replace('<circle', '<g opacity="0.5"><circle cx="9000" r="9"/></g><circle');
+  const { source, warnings } = await openReport(
+    [far, SVG].map((svg) => code('', display({ 'image/svg+xml': svg }))),
+    { format: 'docx' },
+  );
+  expect(warnings).toEqual([
+    expect.stringMatching(/^cell 1: the image is left out: the PNG renderer crashed/),
+  ]);
+  expect(source.match(/<w:drawing>/g)).toHaveLength(1);
+});
+
+it('writes a bracket with an exponent as a literal, which LibreOffice needs', async () => {
   const { source, texts } = await openReport([markdown('$(1-p)^n \\sqrt[3]{x}$')], { format: 'docx' });
-  expect(source.match(/<m:nor\b/g)).toHaveLength(2);
+  expect(source.match(/<m:lit\b/g)).toHaveLength(2);
   expect([texts('m:sup'), texts('m:deg')]).toEqual([['n'], ['3']]);
 });
 

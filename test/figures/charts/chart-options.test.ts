@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { png } from '../../../export/src/render-formats.js';
 import { extractSchema } from '../../../scripts/layout-schema.mjs';
 import { placeLabels } from '../../../src/figures/charts/line-chart/label-placement.js';
 import { chooseTicks } from '../../../src/figures/charts/line-chart/ticks.js';
@@ -25,7 +26,9 @@ import {
   sample,
   spaceTime,
   sweep,
+  system,
   twoGenerals,
+  uniform,
 } from '../../../src/index.js';
 import { axisOf, labelsOf, the, tracesOf } from '../inspect-figure.js';
 
@@ -180,6 +183,44 @@ test('samples and runs have provenance', () => {
   };
   expect(curve([row], { x: 'nodes', y: 'sent' }).provenance?.sources).toMatchObject([{ trials: 5 }]);
   expect(spaceTime(execution).provenance?.sources).toMatchObject([{ system: 'paxos-round', seed: 4 }]);
+});
+
+test('a system without parameters has its size and network as provenance', () => {
+  const own = ({ loss = 0.3 } = {}) =>
+    system({
+      nodes: 3,
+      role: paxosRound({ nodes: 3 }).roles[0]!,
+      network: { loss, delay: uniform(1, 2) },
+      outcomes: { success: () => true },
+    });
+  const settings = { nodes: 3, loss: 0.3, delay: 'uniform(1, 2)' };
+  const parametersOf = (figure: Figure) => figure.provenance?.sources[0]?.parameters;
+  expect(parametersOf(spaceTime(run(own())))).toEqual(settings);
+  expect(parametersOf(spaceTime(structuredClone(run(own()))))).toEqual({ nodes: 3 });
+  const row = { x: 1, ...sample(own(), { trials: 5 }) };
+  expect(parametersOf(curve([row], { x: 'x', y: 'success' }))).toEqual(settings);
+  const loss = [0, 0.5];
+  expect(parametersOf(lossCurve(sweep(own, { loss }, { trials: 5 })))).toEqual({ ...settings, loss });
+});
+
+test.each<ChartOptions>([
+  { xRange: [0, 10] },
+  { yRange: [90, 100] },
+  { xRange: [25, 25.001] },
+  { xType: 'log', xRange: [25, 26] },
+  { layout: { xaxis: { range: [0, 10] } } },
+  { layout: { shapes: [{ type: 'rect', xref: 'paper', x0: 9, x1: 10, y0: 0, y1: 50, opacity: 0.5 }] } },
+])('marks far outside the plot do not prevent a PNG with %j', async (options) => {
+  const figure = lossCurve(swept, options);
+  const file = await png(figure, { width: 640, height: 400, dpi: 100 });
+  expect(Buffer.from(file.subarray(1, 4)).toString()).toBe('PNG');
+});
+
+test('a range keeps the error bars inside it, and only those', async () => {
+  const countBars = async (xRange: number[]) =>
+    (await lossCurve(swept, { xRange }).svg()).match(/d="M[^"]*h0m[^"]*V/g)?.length;
+  // Three lines, with a point at every 25 %.
+  expect([await countBars([0, 100]), await countBars([0, 25])]).toEqual([15, 6]);
 });
 
 test('the provenance of a run includes its forced losses', () => {
