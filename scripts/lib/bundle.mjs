@@ -15,9 +15,10 @@ import { LAYERS } from './layers.mjs';
  * The bundles, in the order of the layers. A bundle also takes the modules that it imports, unless an earlier one has them.
  * The root entry ('index') loads nothing that comes after it.
  */
-const BUNDLES = Object.keys(LAYERS).flatMap((layer) =>
-  layer === 'notebook' ? [layer, 'index', 'serializer'] : layer === 'cli' ? [] : [layer],
-);
+const BUNDLES = Object.keys(LAYERS).flatMap((layer) => {
+  if (layer === 'notebook') return [layer, 'index', 'serializer', 'batch-worker'];
+  return layer === 'cli' ? [] : [layer];
+});
 
 /** A placeholder for the relative path to `dist`, which is known only once a module is assigned to a file. */
 const DIST = '@dist/';
@@ -77,6 +78,8 @@ function chooseBundle(file, module) {
   if (module === 'parallel.node.js') return 'parallel';
   // `workers` in a cell needs these, and should not wait for all that `parallel` loads.
   if (/^engines\/batches\/serializer\/.*\.node\.js$/.test(module)) return 'serializer';
+  // Every thread of `sampleInParallel` loads this, and needs neither the serializer nor the grader.
+  if (module === 'parallel/batch-worker.node.js') return 'batch-worker';
   // The grader imports the root entry, and would otherwise pull it into its own bundle.
   if (module === 'index.js') return 'index';
   if (module.endsWith('.node.js') || !/^export /m.test(readFileSync(file, 'utf8'))) return undefined;
