@@ -19,7 +19,8 @@ export type FreeVariables = Map<string, Reference[]>;
 /** Keywords that depend on where code is written. They are reported like free variables. */
 export const LEXICAL_KEYWORDS: ReadonlySet<string> = new Set(['this', 'arguments', 'import']);
 
-type Parents = Map<SyntaxNode, SyntaxNode | undefined>;
+/** Every node of a tree, with its parent. */
+export type Parents = Map<SyntaxNode, SyntaxNode | undefined>;
 
 /** Finds the variables that an expression or statement uses but does not declare. */
 export function findFreeVariables(root: SyntaxNode): FreeVariables {
@@ -41,7 +42,7 @@ export function findDeclaredVariables(statement: SyntaxNode): string[] {
   return moduleScope?.variables.map(({ name }) => name) ?? [];
 }
 
-function analyzeScopes(root: SyntaxNode): { readonly scopes: ScopeManager; readonly parents: Parents } {
+export function mapParents(root: SyntaxNode): Parents {
   const parents: Parents = new Map();
   const visit = (value: unknown, parent: SyntaxNode | undefined): void => {
     if (Array.isArray(value)) for (const item of value) visit(item, parent);
@@ -53,6 +54,11 @@ function analyzeScopes(root: SyntaxNode): { readonly scopes: ScopeManager; reado
     for (const child of Object.values(node)) visit(child, node);
   };
   visit(root, undefined);
+  return parents;
+}
+
+function analyzeScopes(root: SyntaxNode): { readonly scopes: ScopeManager; readonly parents: Parents } {
+  const parents = mapParents(root);
   const program = { type: 'Program', sourceType: 'module', body: [root] } as never;
   // A direct `eval` is reported as the free variable `eval`, so it need not disable the analysis.
   const scopes = analyze(program, { ecmaVersion: 2026, sourceType: 'module', ignoreEval: true });
@@ -89,7 +95,8 @@ function describeReference(variable: SyntaxNode, parents: Parents): Reference {
   return { members, access: isWritten(node, parents) ? 'write' : 'read' };
 }
 
-function isWritten(node: SyntaxNode, parents: Parents): boolean {
+/** Whether a node is assigned to, updated or deleted. */
+export function isWritten(node: SyntaxNode, parents: Parents): boolean {
   const parent = parents.get(node);
   switch (parent?.type) {
     case 'AssignmentExpression':

@@ -29,6 +29,9 @@ afterAll(() => kernel.close());
 test.each([
   ['Size.Quorum', /^none$/],
   ['{ const { quorum } = config; return quorum; }', /'config.quorum' .* is a getter/],
+  ['{ const sizes = [0]; sizes[0] = 3; return sizes[0]; }', /^none$/],
+  ['({ size: 3, get() { return this.size; } }).get()', /^none$/],
+  ['(function (n: number) { n = 3; return arguments[0]; })(2)', /'quorum' .* uses 'arguments'/],
   ['{ calls += 1; return 3; }', /'calls' .* is modified/],
 ])('a quorum of %s from an earlier cell gives the same count with workers', async (body, warning) => {
   const id = await kernel.begin(`

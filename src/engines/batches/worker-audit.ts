@@ -74,7 +74,7 @@ export const formatRange = ({ point, from, trials }: TrialRange): string =>
 
 export const createMismatch = (finding: string): WorkerMismatch =>
   new WorkerMismatch(
-    `Running on one thread: ${finding}, so the workers' counts were discarded. Check whether the protocol reads something that differs between threads, such as a global, the environment, the clock or Math.random.`,
+    `Running on one thread: ${finding}, so the workers' counts were discarded. Check whether the protocol reads something that differs between threads, such as a global, the environment, the clock or Math.random, or assigns to a frozen object such as a state.`,
   );
 
 /** The warning for a protocol that the closure serializer refused. */

@@ -3,6 +3,7 @@
  * a program names the library by its package.
  */
 
+import { execFileSync } from 'node:child_process';
 import { createServer } from 'node:net';
 import fc from 'fast-check';
 import { afterEach, expect, test } from 'vitest';
@@ -14,6 +15,7 @@ import { countOutcomes } from '../../../dist/engines/simulate/count-outcomes.js'
 import { experiments, recorded, sample, solve } from '../../../dist/index.js';
 import { ed25519 } from '../../../dist/protocols/byzantine/ed25519.js';
 import * as protocols from '../../../dist/protocols/index.js';
+import { root } from '../../cli/run-cli.js';
 import { buildClosure, COPYABLE, REFUSED, removeGlobals, shapeChains } from './random-closures.js';
 
 afterEach(removeGlobals);
@@ -161,6 +163,16 @@ test.each(Object.entries(REFUSED))('refuses, and names the variable: %s', (_, sh
   const closure = buildClosure([shape], 3);
   expect(closure()).toBe(3);
   expect(() => serializeClosure(closure)).toThrow(`'${shape[2]}'`);
+});
+
+test('a function of an ES module is known to be strict', () => {
+  const script = `
+    import { serializeClosure } from './dist/engines/batches/serializer/closure-serializer.node.js';
+    import { importProgram } from './dist/engines/batches/serializer/library-modules.js';
+    const held = { f(n) { n = 0; try { Object.freeze(this).q = 1; } catch { return arguments[0]; } } };
+    process.stdout.write(String((await importProgram(serializeClosure(held).program)).f(3)));`;
+  const printed = execFileSync(process.execPath, ['--input-type=module', '-e', script], { cwd: root });
+  expect(String(printed)).toBe('3');
 });
 
 test('a generated closure is either refused or copied exactly', async () => {

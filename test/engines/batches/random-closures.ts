@@ -23,6 +23,19 @@ export const COPYABLE = {
   ],
   'shadowed global': ['const process = { argv: VALUE }, late = 0;', 'process.argv + late'],
   'built-in by reference': ['const { max } = Math;', 'max(0, VALUE)'],
+  sealed: ['const held = Object.seal({ q: VALUE });', "Reflect.deleteProperty(held, 'q') ? 0 : held.q"],
+  'local assignment': ['const held = () => { const o = {}; o.q = VALUE; return o.q; };', 'held()'],
+  'local function': ['const held = () => { return f(); function f() { return VALUE; } };', 'held()'],
+  'strict arguments': ["function held(n) { 'use strict'; n = 0; return arguments[0]; }", 'held(VALUE)'],
+  'strict this': ["function held() { 'use strict'; return this ?? VALUE; }", 'held()'],
+  'strict failed assignment': [
+    "const held = (o) => { 'use strict'; try { o.q = 1; } catch { return VALUE; } };",
+    'held(Object.freeze({}))',
+  ],
+  'harmless constructor': [
+    'class Held { constructor() { this.q = VALUE; } }',
+    "new Held().constructor.name === 'Held' && [].constructor === Array ? new Held().q : 0",
+  ],
 } satisfies Record<string, [string, string]>;
 
 /** The same for shapes that must be refused, with the variable that the message names. */
@@ -94,6 +107,78 @@ export const REFUSED = {
   counter: ['let held = 0;', '(held++, VALUE)', 'held'],
   'counter in an object': ['const held = { n: 0 };', '(held.n++, VALUE)', 'held'],
   log: ['const held = { seen: [] };', '(held.seen.push(1), VALUE)', 'held'],
+  // `new Function` makes non-strict code.
+  'aliased arguments': ['function held(n) { n = VALUE; return arguments[0]; }', 'held(0)', 'held'],
+  'aliased arguments in a method': [
+    'const held = { f(n) { n = VALUE; return arguments[0]; } };',
+    'held.f(0)',
+    'held.f',
+  ],
+  'arguments of a function': ['function held(n) { return held.arguments[0]; }', 'held(VALUE)', 'held'],
+  'default this': ['function held() { return this ? VALUE : 0; }', 'held()', 'held'],
+  'optional this': ['function held() { return this?.Math ? VALUE : 0; }', 'held()', 'held'],
+  'boxed this': [
+    "const held = { f() { return typeof this === 'object' ? VALUE : 0; } };",
+    'held.f.call(1)',
+    'held.f',
+  ],
+  'function in a block': [
+    'const f = () => 0, other = () => f, held = () => { { function f() { return VALUE; } } return f(); };',
+    'held()',
+    'held',
+  ],
+  'caught assignment': [
+    'const held = (o) => { try { o.q = 1; return VALUE; } catch { return 0; } };',
+    'held(Object.freeze({}))',
+    'held',
+  ],
+  'deletion caught elsewhere': [
+    "const held = (o) => delete o?.q; function guard(f) { 'use strict'; try { return f(); } catch { return 0; } }",
+    'guard(() => (held(Object.freeze({ q: 1 })), VALUE))',
+    'held',
+  ],
+  'Function constructor': [
+    "globalThis.heldByTest = 1; const held = () => (() => {}).constructor('return globalThis.heldByTest')();",
+    'held() * VALUE',
+    'held',
+  ],
+  'destructured constructor': [
+    "globalThis.heldByTest = 1; const held = ({ constructor: F }) => F('return globalThis.heldByTest')();",
+    'held(held) * VALUE',
+    'held',
+  ],
+  'read-only': [
+    "const held = Object.defineProperty({ q: 0 }, 'q', { writable: false });",
+    "Reflect.set(held, 'q', 0) ? 0 : VALUE",
+    'held.q',
+  ],
+  'read-only length': [
+    "const held = Object.defineProperty([], 'length', { writable: false });",
+    "Reflect.set(held, 'length', 0) ? 0 : VALUE",
+    'held.length',
+  ],
+  'non-configurable': [
+    "const held = Object.defineProperty({ q: 0 }, 'q', { configurable: false });",
+    "Reflect.defineProperty(held, 'q', { configurable: true }) ? 0 : VALUE",
+    'held.q',
+  ],
+  'frozen prototype': [
+    'class Held {} Object.freeze(Held.prototype);',
+    'Object.isFrozen(Held.prototype) ? VALUE : 0',
+    'Held.prototype',
+  ],
+  'built-in setting': [
+    'Error.stackTraceLimit = 7;',
+    'Error.stackTraceLimit - 7 + VALUE',
+    'Error.stackTraceLimit',
+  ],
+  'property of a built-in method': [
+    'Math.max.heldOnMax = 1;',
+    'Math.max.heldOnMax * VALUE',
+    'Math.max.heldOnMax',
+  ],
+  'computed built-in': ['Math.heldByPatch = 1;', "Math['heldBy' + 'Patch'] * VALUE", 'Math'],
+  'latest match': ['', '(RegExp.$1, VALUE)', 'RegExp.$1'],
 } satisfies Record<string, [string, string, string]>;
 
 /** Builds a function that returns `value` by passing it through each shape in turn. */
@@ -104,7 +189,11 @@ export const buildClosure = (shapes: readonly (readonly string[])[], value: numb
     () => value,
   );
 
+const { stackTraceLimit } = Error;
+
 export function removeGlobals(): void {
+  Error.stackTraceLimit = stackTraceLimit;
+  Reflect.deleteProperty(Math.max, 'heldOnMax');
   Reflect.deleteProperty(globalThis, 'heldByTest');
   Reflect.deleteProperty(Math, 'heldByPatch');
 }

@@ -73,6 +73,17 @@ test('every entry point falls back with one warning that names the variable', as
   expect(warnings).toEqual(Array(5).fill(warning));
 });
 
+test('an assignment that fails only in strict mode discards the counts of the workers', async () => {
+  const protocol = dice(
+    buildClosure([['const held = (o) => { o.q = 0; return o.q; };', 'held(Object.freeze({ q: VALUE }))']], 3),
+  );
+  const options = { trials: 1_000_000, workers: 2 };
+  const { high } = sample(protocol, { trials: options.trials });
+  const warning = expect.stringMatching(/only a worker failed .*'q'/s);
+  expect(sample(protocol, options)).toMatchObject({ high, warning });
+  expect(await sampleInParallel(protocol, {}, { ...options, onWarning })).toMatchObject({ high, warning });
+});
+
 test('a measure that writes through an alias sees every trial once, in order', () => {
   const seen: number[] = [];
   const append = (list: number[], trial: number) => list.push(trial);

@@ -76,8 +76,11 @@ test.each([
 ])('the audit catches what the serializer cannot see: %s', (inWorker, finding) => {
   const warn = vi.spyOn(console, 'warn').mockImplementation(() => undefined);
   const source = `if (process.getBuiltinModule('worker_threads').isMainThread) return 1; ${inWorker}`;
+  // The serializer does not follow a key that is held in a variable.
+  const key = 'constructor';
   const counter: BatchTask<number> = {
-    begin: () => (range) => range.trials * Object.constructor(source)() + 0 * slowSum.begin()(range).sum,
+    begin: () => (range) =>
+      range.trials * Reflect.get(Object, key)(source)() + 0 * slowSum.begin()(range).sum,
     add: (a, b) => a + b,
     isEqual: Object.is,
   };

@@ -22,7 +22,7 @@ export const PORTABLE_GLOBALS: ReadonlySet<string> = new Set([
 export interface Builtins {
   /** The unmodified built-ins, each with an expression that yields it in a worker. */
   readonly names: ReadonlyMap<unknown, string>;
-  /** Members that this program added or replaced: `sum` maps to `Array.prototype.sum`. */
+  /** Members that this program added, changed or deleted: `sum` maps to `Array.prototype.sum`. */
   readonly patched: ReadonlyMap<string, string>;
 }
 
@@ -33,16 +33,23 @@ export function inspectBuiltins(): Builtins {
   pristineGlobal ??= runInNewContext('globalThis') as object;
   const names = new Map<unknown, string>();
   const patched = new Map<string, string>();
-  const compare = (ours: object, pristine: object, keys: readonly string[], prefix: string): void => {
+  const compare = (ours: object, pristine: object, keys: Iterable<string>, prefix: string): void => {
     for (const key of keys) {
-      const value: unknown = Object.getOwnPropertyDescriptor(ours, key)?.value;
+      const current = Object.getOwnPropertyDescriptor(ours, key);
+      const value: unknown = current?.value;
       const original = Object.getOwnPropertyDescriptor(pristine, key);
-      if (original === undefined || summarize(value) !== summarize(original.value)) {
+      if (original === undefined || summarize(current) !== summarize(original)) {
         patched.set(key, prefix + key);
       } else if (isObject(value) && value !== Math.random && !names.has(value)) {
         names.set(value, prefix + key);
-        if (prefix === '' || key === 'prototype')
-          compare(value, original.value, Object.getOwnPropertyNames(value), `${prefix}${key}.`);
+        // Of a method, only the properties that were assigned to it are compared.
+        const listKeys = prefix === '' || key === 'prototype' ? Object.getOwnPropertyNames : Object.keys;
+        compare(
+          value,
+          original.value,
+          new Set([value, original.value].flatMap((one) => listKeys(one))),
+          `${prefix}${key}.`,
+        );
       }
     }
   };
@@ -50,9 +57,12 @@ export function inspectBuiltins(): Builtins {
   return { names, patched };
 }
 
-/** Reduces a built-in to something that is equal across contexts. */
-const summarize = (value: unknown): string =>
-  typeof value === 'function' ? Function.prototype.toString.call(value) : typeof value;
+/** Reduces a property of a built-in to something that is equal across contexts. */
+function summarize({ value, get, writable }: PropertyDescriptor = {}): string {
+  const held: unknown = get ?? value;
+  if (typeof held === 'function') return `${writable} ${Function.prototype.toString.call(held)}`;
+  return `${writable} ${typeof held} ${isObject(held) ? '' : String(held)}`;
+}
 
 export const isObject = (value: unknown): value is object =>
   typeof value === 'function' || (typeof value === 'object' && value !== null);

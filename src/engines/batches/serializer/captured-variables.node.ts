@@ -4,15 +4,16 @@ import { SerializationError } from './serialization-error.js';
 /**
  * The scopes that a function closes over, innermost first. They also hold variables that only sibling functions use.
  */
-export type Scopes = readonly { readonly [name: string]: unknown }[];
+export type Scopes = readonly Scope[];
 
 /** The name of the global that passes values to and from the inspector. */
 const HELD = 'quorumlab: the function asked about';
 
 /** An entry of V8's internal `[[Scopes]]` list. */
 interface Scope {
+  /** Starts with the kind of scope: `Closure`, `Block`, `Script`, `Module` and so on. */
   readonly description: string;
-  readonly object: Scopes[number];
+  readonly object: { readonly [name: string]: unknown };
 }
 
 interface Remote {
@@ -55,7 +56,7 @@ export function withScopes<Answer>(use: (scopesOf: (one: object) => Scopes) => A
       return Array.from(held.scopes).flatMap(({ description, object }) => {
         if (description.startsWith('With'))
           throw new SerializationError("a function is defined inside a 'with' statement");
-        return description.startsWith('Global') ? [] : [object];
+        return description.startsWith('Global') ? [] : [{ description, object }];
       });
     });
   } finally {

@@ -85,6 +85,9 @@ class Serializer {
   private readonly pending: (() => void)[] = [];
   private readonly contents: Serialized['contents'][number][] = [];
   private elements = 0;
+  /** The first function that may throw only as a copy, and the first that could hide such an error. */
+  private thrower: { readonly at: Location; readonly reason: string } | undefined;
+  private catcher: Location | undefined;
 
   constructor(scopesOf: (one: object) => Scopes, known: Names) {
     this.scopesOf = scopesOf;
@@ -169,11 +172,26 @@ class Serializer {
     }
     this.pending.push(() => {
       const variables = this.serializeVariables(value, code, at.path);
+      this.checkHazards(value, code, at);
       const declare = [...variables.keys()].map((variable) => `var ${variable}; `).join('');
       const assign = [...variables].map(([variable, text]) => `${variable} = ${text}; `).join('');
       const factory = `(${code.superclass ?? ''}) => { ${declare}q$bindings.push(() => { ${assign}}); return ${code.text}; }`;
       this.declarations[place] = `const ${name} = q$label((${factory})(${parent}), ${label.join(', ')});`;
     });
+  }
+
+  private checkHazards(value: object, code: Code, at: Location): void {
+    if (code.usesConstructor) refuse(at, "uses 'constructor', which can reach globals");
+    if (code.catches) this.catcher ??= at;
+    const construct = code.differsIfStrict ?? code.throwsIfStrict;
+    // An ES module is certainly strict, like the copy.
+    if (construct && !this.scopesOf(value).some(({ description }) => description === 'Module')) {
+      const reason = `${construct} and may not be in strict mode (start its body with 'use strict')`;
+      if (code.differsIfStrict) refuse(at, reason);
+      this.thrower ??= { at, reason };
+    }
+    if (this.thrower && this.catcher)
+      refuse(this.thrower.at, `${this.thrower.reason}, while '${this.catcher.path}' catches errors`);
   }
 
   /** Returns an expression for each variable that a function captures. */
@@ -186,7 +204,7 @@ class Serializer {
     for (const [variable, references] of code.references) {
       const at = { path: variable, owner };
       if (LEXICAL_KEYWORDS.has(variable)) refuse(at, 'refers to the surrounding code');
-      const scope = scopes.find((candidate) => Object.hasOwn(candidate, variable));
+      const scope = scopes.find(({ object }) => Object.hasOwn(object, variable))?.object;
       if (variable === code.name) {
         // In the copy, a function's own name always means the function itself.
         if (scope !== undefined && scope[variable] !== value) refuse(at, 'was reassigned');
@@ -200,6 +218,10 @@ class Serializer {
   private serializeVariable(value: unknown, references: readonly Reference[], at: Location): string {
     if (isNamespace(value)) return this.serializeNamespace(value, references, at);
     if (references.some((reference) => isMutation(value, reference))) refuse(at, 'is modified');
+    const readsStack = references.some(
+      ({ members }) => members[0] === 'arguments' || members[0] === 'caller',
+    );
+    if (typeof value === 'function' && readsStack) refuse(at, "is asked for its 'arguments' or 'caller'");
     return this.record(at, this.serialize(value, at));
   }
 
@@ -226,11 +248,15 @@ class Serializer {
 const formatObject = (keys: readonly string[], serialize: (key: string) => string): string =>
   `{ ${keys.map((key) => `[${JSON.stringify(key)}]: ${serialize(key)}`).join(', ')} }`;
 
+/** `RegExp.$1` and its relatives hold the thread's latest match. */
+const STATEFUL_MEMBERS = /^(Math\.random$|RegExp\.(?!prototype$|escape$))/;
+
 function checkGlobal(name: string, references: readonly Reference[], at: Location): void {
   for (const { members, access } of references) {
     const inside = members[0] ? extendPath(at, `.${members[0]}`) : at;
-    if (!PORTABLE_GLOBALS.has(name) || inside.path === 'Math.random')
+    if (!PORTABLE_GLOBALS.has(name) || STATEFUL_MEMBERS.test(inside.path))
       refuse(inside, 'is a global that may differ between threads');
+    if (members[0] === null) refuse(at, 'is a global that is read with a computed key');
     if (access === 'write') refuse(inside, 'is modified');
   }
 }

@@ -33,6 +33,12 @@ export function classifyObject(value: object, at: Location): string {
   const length = Array.isArray(value) || types.isTypedArray(value) ? value.length : 0;
   const extra = keys.find((key) => !(/^(0|[1-9]\d*)$/.test(key) && Number(key) < length));
   if (extra !== undefined) refuse(extendPath(at, `.${extra}`), `is an extra property on a built-in ${kind}`);
+  if (
+    kind === 'Array' &&
+    !Object.isFrozen(value) &&
+    !Object.getOwnPropertyDescriptor(value, 'length')?.writable
+  )
+    refuse(extendPath(at, '.length'), 'is a read-only property');
   if (keys.length < length) refuse(at, 'is a sparse array');
   if (types.isRegExp(value) && (value.global || value.sticky || value.lastIndex !== 0))
     refuse(at, 'is a regular expression that keeps a position between calls');
@@ -60,6 +66,7 @@ export function listFunctionKeys(value: object, code: Code, at: Location): strin
     const inside = extendPath(at, '.prototype');
     const [added] = listDataKeys(prototype, inside, ['constructor', ...listMethods(prototype)]);
     if (added !== undefined) refuse(extendPath(inside, `.${added}`), 'was added to a prototype');
+    if (!Object.isExtensible(prototype)) refuse(inside, 'is not extensible');
   }
   if (code.superclass === undefined) {
     const isOrdinary = !types.isAsyncFunction(value) && !types.isGeneratorFunction(value);
@@ -78,14 +85,18 @@ export function listFunctionKeys(value: object, code: Code, at: Location): strin
   ]);
 }
 
-/** Lists an object's own keys apart from `intrinsic`, and refuses any that is not an enumerable data property. */
+/** Lists an object's own keys apart from `intrinsic`, and refuses any but ordinary data properties. Only a whole object can be locked. */
 function listDataKeys(value: object, at: Location, intrinsic: readonly string[] = []): string[] {
+  const [isFrozen, isSealed] = [Object.isFrozen(value), Object.isSealed(value)];
   return Reflect.ownKeys(value).filter((key): key is string => {
     if (typeof key === 'symbol') refuse(at, `has the symbol key ${String(key)}`);
     if (intrinsic.includes(key)) return false;
     const descriptor = Object.getOwnPropertyDescriptor(value, key) as PropertyDescriptor;
     if (!('value' in descriptor)) refuse(extendPath(at, `.${key}`), 'is a getter or setter');
     if (!descriptor.enumerable) refuse(extendPath(at, `.${key}`), 'is a non-enumerable property');
+    if (!descriptor.writable && !isFrozen) refuse(extendPath(at, `.${key}`), 'is a read-only property');
+    if (!descriptor.configurable && !isSealed)
+      refuse(extendPath(at, `.${key}`), 'is a non-configurable property');
     return true;
   });
 }

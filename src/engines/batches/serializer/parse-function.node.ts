@@ -1,9 +1,10 @@
 import { parse } from 'acorn';
 import { type FreeVariables, findFreeVariables, type SyntaxNode } from '../../../syntax/free-variables.js';
+import { findHazards, type Hazards } from './find-hazards.node.js';
 import { type Location, refuse } from './serialization-error.js';
 
 /** The source of a function or class, and what it refers to. */
-export interface Code {
+export interface Code extends Hazards {
   /** An expression that evaluates to the function. */
   readonly text: string;
   /** The name that the source declares. */
@@ -48,6 +49,7 @@ function analyse(source: string, at: Location): Code {
     if (isMethod) methods.set(method, (member.key as SyntaxNode).name as string);
   }
   return {
+    ...findHazards(tree),
     text,
     name: (tree.id as SyntaxNode | null)?.name as string | undefined,
     // The serializer checks uses of the function's own name, and binds the superclass itself.

@@ -1,0 +1,73 @@
+/**
+ * Finds syntax that can make a copied function behave differently. A copy always runs in strict mode, but notebook cells, CommonJS
+ * files and `new Function` do not, and the mode of an arrow function or method cannot be read from it.
+ */
+import { isWritten, mapParents, type Parents, type SyntaxNode } from '../../../syntax/free-variables.js';
+
+export interface Hazards {
+  /** Whether it may reach the `Function` constructor, and through that any global. */
+  readonly usesConstructor: boolean;
+  /** A construct that silently means something else in strict mode. */
+  readonly differsIfStrict: string | undefined;
+  /** A construct that either means the same in strict mode or throws. A worker's error causes a fallback, unless it is caught. */
+  readonly throwsIfStrict: string | undefined;
+  /** Whether it can swallow an error. */
+  readonly catches: boolean;
+}
+
+export function findHazards(root: SyntaxNode): Hazards {
+  const parents = mapParents(root);
+  const nodes = [...parents.keys()];
+  const nonStrict = nodes.filter((node) => !isStrict(node, parents));
+  const find = (describe: (node: SyntaxNode) => string | false): string | undefined =>
+    nonStrict.map(describe).find((text) => text !== false);
+  const functionNames = new Set<unknown>(
+    nodes.flatMap(({ type, id }) => (type === 'FunctionExpression' && id ? [(id as SyntaxNode).name] : [])),
+  );
+  return {
+    usesConstructor: nodes.some((node) => usesConstructor(node, parents)),
+    differsIfStrict: find((node) => {
+      const parent = parents.get(node) as SyntaxNode;
+      if (node.type === 'ThisExpression')
+        return (parent.object !== node || !!parent.optional) && "uses 'this' as a value";
+      if (node.type === 'FunctionDeclaration')
+        return (
+          !parents.get(parent)?.type.includes('Function') &&
+          `declares '${(node.id as SyntaxNode).name}' in a block`
+        );
+      return node.name === 'arguments' && "uses 'arguments'";
+    }),
+    throwsIfStrict: find((node) => {
+      if (node.type === 'ThisExpression') return "uses 'this'";
+      if (functionNames.has(node.name)) return isWritten(node, parents) && `assigns to '${node.name}'`;
+      return (
+        /^(Member|Chain)Expression$/.test(node.type) && isWritten(node, parents) && 'modifies a property'
+      );
+    }),
+    catches: nodes.some(({ type, async, name }) => type === 'TryStatement' || async || name === 'Promise'),
+  };
+}
+
+/** Whether the source itself puts a node in strict mode. */
+function isStrict(node: SyntaxNode | undefined, parents: Parents): boolean {
+  if (node === undefined) return false;
+  const statements = (node.body as SyntaxNode | undefined)?.body;
+  const hasDirective =
+    Array.isArray(statements) && statements.some(({ directive }) => directive === 'use strict');
+  return hasDirective || node.type === 'ClassBody' || isStrict(parents.get(node), parents);
+}
+
+/** Declaring a class's constructor, comparing `x.constructor` and reading `x.constructor.name` are harmless. */
+function usesConstructor(node: SyntaxNode, parents: Parents): boolean {
+  const text =
+    node.type === 'TemplateElement' ? (node.value as { cooked: unknown }).cooked : (node.name ?? node.value);
+  if (text !== 'constructor') return false;
+  const parent = parents.get(node) as SyntaxNode;
+  if (parent.type !== 'MemberExpression') return parent.type !== 'MethodDefinition';
+  let use = parents.get(parent) as SyntaxNode;
+  if (use.type === 'ChainExpression') use = parents.get(use) as SyntaxNode;
+  return (
+    use.type !== 'BinaryExpression' &&
+    (!!use.computed || (use.property as SyntaxNode | undefined)?.name !== 'name')
+  );
+}
