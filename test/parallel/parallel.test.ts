@@ -75,8 +75,8 @@ describe('sampleInParallel', () => {
     );
     // Before it counts: so many trials would take years.
     const unsure = { trials: 1e12, workers: 1, confidence: 2 };
-    await expect(sampleInParallel('paxos', {}, unsure)).rejects.toThrow(/confidence .* is 2/);
-    await expect(sweepInParallel('paxos', {}, unsure)).rejects.toThrow(/confidence .* is 2/);
+    await expect(sampleInParallel('paxos', {}, unsure)).rejects.toThrow(/`confidence` .* is 2/);
+    await expect(sweepInParallel('paxos', {}, unsure)).rejects.toThrow(/`confidence` .* is 2/);
     await expect(sampleInParallel('zab')).rejects.toThrow(/no experiment 'zab'/);
   });
 });
