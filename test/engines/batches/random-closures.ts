@@ -127,13 +127,18 @@ export const REFUSED = {
     'held()',
     'held',
   ],
+  'restored parameter': [
+    'const held = (o) => { o.q++; const { q } = o; o.q--; return q; };',
+    'held(Object.freeze({ q: VALUE }))',
+    'o',
+  ],
   'caught assignment': [
-    'const held = (o) => { try { o.q = 1; return VALUE; } catch { return 0; } };',
+    'const held = (o) => { const alias = o; try { alias.q = 1; return VALUE; } catch { return 0; } };',
     'held(Object.freeze({}))',
     'held',
   ],
   'deletion caught elsewhere': [
-    "const held = (o) => delete o?.q; function guard(f) { 'use strict'; try { return f(); } catch { return 0; } }",
+    "const held = (o) => delete [o][0]?.q; function guard(f) { 'use strict'; try { return f(); } catch { return 0; } }",
     'guard(() => (held(Object.freeze({ q: 1 })), VALUE))',
     'held',
   ],

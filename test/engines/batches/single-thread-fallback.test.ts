@@ -75,7 +75,15 @@ test('every entry point falls back with one warning that names the variable', as
 
 test('an assignment that fails only in strict mode discards the counts of the workers', async () => {
   const protocol = dice(
-    buildClosure([['const held = (o) => { o.q = 0; return o.q; };', 'held(Object.freeze({ q: VALUE }))']], 3),
+    buildClosure(
+      [
+        [
+          'const held = (o) => { const alias = o; alias.q = 0; return o.q; };',
+          'held(Object.freeze({ q: VALUE }))',
+        ],
+      ],
+      3,
+    ),
   );
   const options = { trials: 1_000_000, workers: 2 };
   const { high } = sample(protocol, { trials: options.trials });

@@ -24,6 +24,11 @@ export function findHazards(root: SyntaxNode): Hazards {
   const functionNames = new Set<unknown>(
     nodes.flatMap(({ type, id }) => (type === 'FunctionExpression' && id ? [(id as SyntaxNode).name] : [])),
   );
+  const parameters = new Set<unknown>(
+    ((root.params ?? []) as SyntaxNode[]).flatMap((one) =>
+      [...mapParents(one).keys()].flatMap(({ name }) => name ?? []),
+    ),
+  );
   return {
     usesConstructor: nodes.some((node) => usesConstructor(node, parents)),
     differsIfStrict: find((node) => {
@@ -35,17 +40,25 @@ export function findHazards(root: SyntaxNode): Hazards {
           !parents.get(parent)?.type.includes('Function') &&
           `declares '${(node.id as SyntaxNode).name}' in a block`
         );
+      // The engine catches a failed write to a frozen state, and calls the handler again on an unfrozen copy.
+      if (parameters.has(node.name) && isMemberWritten(node, parents))
+        return `modifies its parameter '${node.name}'`;
       return node.name === 'arguments' && "uses 'arguments'";
     }),
     throwsIfStrict: find((node) => {
       if (node.type === 'ThisExpression') return "uses 'this'";
       if (functionNames.has(node.name)) return isWritten(node, parents) && `assigns to '${node.name}'`;
-      return (
-        /^(Member|Chain)Expression$/.test(node.type) && isWritten(node, parents) && 'modifies a property'
-      );
+      return isMemberWritten(node, parents) && 'modifies a property';
     }),
     catches: nodes.some(({ type, async, name }) => type === 'TryStatement' || async || name === 'Promise'),
   };
+}
+
+/** Whether a node is the `a` of a write to `a.b`, `a.b.c` and so on. */
+function isMemberWritten(node: SyntaxNode, parents: Parents): boolean {
+  const parent = parents.get(node);
+  if (parent === undefined || (parent.object !== node && parent.type !== 'ChainExpression')) return false;
+  return isWritten(parent, parents) || isMemberWritten(parent, parents);
 }
 
 /** Whether the source itself puts a node in strict mode. */

@@ -19,7 +19,7 @@ export function mayCall(start: object, name: string): boolean {
       if (tree === undefined) continue;
       const scopes = getScopes(current);
       for (const [variable, references] of findFreeVariables(tree as unknown as SyntaxNode)) {
-        const captured = scopes.find((scope) => Object.hasOwn(scope, variable))?.[variable];
+        const captured = scopes.find(({ object }) => Object.hasOwn(object, variable))?.object[variable];
         for (const { members } of references) {
           if ((members.at(-1) ?? variable) === name) return true;
           const value = members.reduce((owner, member) => member && readMember(owner, member), captured);
