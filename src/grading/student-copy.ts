@@ -1,4 +1,4 @@
-import { NAME_PLACEHOLDER, PER_STUDENT_CHECKS } from '../assignments/shared/student-name.js';
+import { NAME_PLACEHOLDER, PER_STUDENT_CHECKS } from '../assignments/shared/per-student-cases.js';
 
 /** The parts of a notebook that a student copy changes. Other fields are preserved. */
 export interface Notebook {
@@ -10,6 +10,8 @@ export interface Cell {
   readonly source: string | readonly string[];
   readonly metadata?: object;
 }
+
+export const getSource = ({ source }: Cell): string => [source].flat().join('');
 
 const GUESS = '**Guess.**';
 
@@ -23,7 +25,7 @@ export function createStudentCopy<Given extends Notebook>(notebook: Given, { own
   /** Whether a guess has been requested, and whether a later cell has shown the result. */
   let [isAsked, isShown] = [false, false];
   const cells = notebook.cells.map((cell) => {
-    const text = [cell.source].flat().join('');
+    const text = getSource(cell);
     if (cell.cell_type === 'code') {
       // The cell that holds the guess does not show the result yet.
       if (isAsked && !text.includes('// yours')) isShown = true;

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import variant from '@jitl/quickjs-wasmfile-release-sync';
 import { newQuickJSWASMModuleFromVariant, newVariant, type QuickJSHandle } from 'quickjs-emscripten-core';
-import { todo } from '../assignments/shared/feedback.js';
+import { NOT_STARTED, NotStarted } from '../assignments/shared/feedback.js';
 import { ArgumentError } from '../util/errors.js';
 import { code as GUEST_CODE } from './guest-bundle.js';
 import { HostSerializer, writeBack } from './host-serializer.js';
@@ -44,7 +44,8 @@ export interface RecordedCall {
  */
 export interface Sandbox {
   /** Runs a script. Throws if the script throws or exceeds a limit. */
-  run(code: string): void /** Returns the calls of `check.NAME(…)` made so far. */;
+  run(code: string): void;
+  /** Returns the calls of `check.NAME(…)` made so far. */
   checkCalls(): CheckCall[];
   /** Marks global names as unavailable in the sandbox. */
   markUnavailable(names: readonly string[]): void;
@@ -55,7 +56,7 @@ export interface Sandbox {
   /** The calls made into the sandbox, in order. */
   readonly calls: RecordedCall[];
   /** Repeats a call that was recorded in another sandbox, and returns the serialized result. */
-  replay(question: RecordedCall): string;
+  replay(call: RecordedCall): string;
 }
 
 const MAX_RECORDED_CALLS = 20_000;
@@ -152,7 +153,7 @@ export async function createSandbox(names: readonly string[], limitPerCall = fal
     if (name === 'InternalError' && message.includes('out of memory')) stop('memory');
     if (/stack overflow|call stack/.test(message)) stop('stack');
     if (name === 'RangeError' && message === 'too much') stop('output');
-    if (name === 'NotStarted') return notStarted();
+    if (name === 'NotStarted') return new NotStarted(NOT_STARTED);
     if (name === 'ArgumentError') return new ArgumentError(message);
     return Object.assign(new Error(message), { name: name || 'Error' });
   }
@@ -209,11 +210,3 @@ const isCheckCall = (value: unknown): value is CheckCall => {
   const { name, given: args } = (value ?? {}) as { readonly name?: unknown; readonly given?: unknown };
   return typeof name === 'string' && Array.isArray(args);
 };
-
-function notStarted(): Error {
-  try {
-    return todo();
-  } catch (error) {
-    return error as Error;
-  }
-}

@@ -4,9 +4,10 @@ import { type AnyRole, checkRole } from '../../model/role.js';
 import { system } from '../../model/system.js';
 import { heartbeatSender } from '../../protocols/failure-detector.js';
 import { formatValue } from '../../util/argument-checks.js';
-import { type Feedback, type Finding, scoreCheck } from '../shared/feedback.js';
+import { AnswerError, type Feedback, type Finding, scoreCheck } from '../shared/feedback.js';
 
 const DETECTOR = 1;
+const NAMES = ['A', 'B'];
 /** The number of heartbeats, and their interval in ms, which is well above the initial timeout of 1 ms. */
 const BEATS = 20;
 const EVERY = 4;
@@ -26,14 +27,18 @@ export function learning(answer: AnyRole): Feedback {
   return scoreCheck('8.3', 4, () => {
     const role = checkRole('Your failure detector', answer);
     const alive = runDetector(role);
-    const shapeProblem = checkShape(alive);
-    if (shapeProblem !== null) return shapeProblem;
+    checkShape(alive);
     const crashed = runDetector(role, { crashAt: ADAPTED_AT });
-    return (
-      checkShortRuns(alive, crashed) ??
-      checkLongRun(runDetector(role, { beats: MANY_BEATS })) ??
-      right(crashed)
-    );
+    const mistake = checkShortRuns(alive, crashed) ?? checkLongRun(runDetector(role, { beats: MANY_BEATS }));
+    if (mistake !== null)
+      return { verdict: 'known mistake', ...mistake, ...(mistake.run && { names: NAMES }) };
+    return {
+      verdict: 'right',
+      message:
+        'B suspects A wrongly a few times, and then never again; and it still notices a crash. It has found out by itself how often A sends a heartbeat.',
+      run: crashed,
+      names: NAMES,
+    };
   });
 }
 
@@ -62,87 +67,77 @@ const listSuspicions = ({ events }: Run): { readonly time: number; readonly susp
     .map(({ time, after }) => ({ time, suspects: (after as { suspects?: unknown } | null)?.suspects }));
 
 /** Returns the time from the last event at which node 0 was trusted until it is suspected, or null. */
-function detectionDelay(one: Run): number | null {
+function measureDetectionDelay(one: Run): number | null {
   const suspicions = listSuspicions(one);
   const trusted = suspicions.findLastIndex(({ suspects }) => suspects === false);
   const [last, next] = [suspicions[trusted], suspicions[trusted + 1]];
   return last === undefined || next === undefined ? null : next.time - last.time;
 }
 
-function checkShape(alive: Run): Finding | null {
+function checkShape(alive: Run): void {
   const malformed = listSuspicions(alive).find(({ suspects }) => typeof suspects !== 'boolean');
   if (malformed !== undefined) {
-    return {
-      verdict: 'wrong shape',
-      message: `The field suspects of the detector's state must be true or false, but at ${malformed.time} ms it is ${formatValue(malformed.suspects)}.`,
-    };
+    throw new AnswerError(
+      `The field suspects of the detector's state must be true or false, but at ${malformed.time} ms it is ${formatValue(malformed.suspects)}.`,
+    );
   }
-  if (alive.finished) return null;
-  return {
-    verdict: 'wrong shape',
-    message: 'The detector keeps handling events, and the run never ends. Does it set a timer of 0 ms?',
-  };
+  if (alive.finished) return;
+  throw new AnswerError(
+    'The detector keeps handling events, and the run never ends. Does it set a timer of 0 ms?',
+  );
 }
 
+type Diagnosis = Pick<Finding, 'message' | 'run'>;
+
 /** Checks the detector on two short runs. */
-function checkShortRuns(alive: Run, crashed: Run): Finding | null {
-  const names = ['A', 'B'];
+function checkShortRuns(alive: Run, crashed: Run): Diagnosis | null {
   const suspicions = listSuspicions(alive).filter(({ time }) => time <= LAST);
-  const evidence = { run: alive, names };
   const neverWrong = suspicions.every(({ suspects }) => suspects === false);
   const notices = listSuspicions(crashed).at(-1)?.suspects === true;
   if (neverWrong) {
     return {
-      verdict: 'known mistake',
       message: notices
         ? 'Your detector starts with a timeout that is already long enough. But B does not know how often A sends a heartbeat. Start with 1 ms, and adapt.'
         : 'B never suspects A. When the timer expires, A has been silent for too long, and B must suspect it.',
-      ...evidence,
+      run: alive,
     };
   }
   if (!notices) {
     return {
-      verdict: 'known mistake',
       message: `A crashes at ${ADAPTED_AT} ms, and B does not notice. Does B start the timer again with each heartbeat?`,
       run: crashed,
-      names,
     };
   }
   const first = suspicions.findIndex(({ suspects }) => suspects === true);
   if (suspicions.slice(first).every(({ suspects }) => suspects === true)) {
     return {
-      verdict: 'known mistake',
       message:
         'Once B suspects A, it suspects it forever, although more heartbeats arrive. A heartbeat says that A is alive.',
-      ...evidence,
+      run: alive,
     };
   }
   const late = suspicions.find(({ time, suspects }) => time > ADAPTED_AT && suspects === true);
   if (late !== undefined) {
     return {
-      verdict: 'known mistake',
       message: `A is alive, and after ${BEATS / 2} heartbeats B still suspects it at ${late.time} ms. When a heartbeat comes from a node that B suspects, the timeout was too short: make it longer, by 1 ms at least.`,
-      ...evidence,
+      run: alive,
     };
   }
-  const after = detectionDelay(crashed);
+  const after = measureDetectionDelay(crashed);
   if (after !== null && after > MAX_DETECTION_MS) {
     return {
-      verdict: 'known mistake',
       message: `A crashes at ${ADAPTED_AT} ms, and B notices it more than ${MAX_DETECTION_MS} ms later. A sends a heartbeat every ${EVERY} ms, so a much shorter timeout is enough.`,
       run: crashed,
-      names,
     };
   }
   return null;
 }
 
 /** Checks that the detector is still correct after a long run. */
-function checkLongRun(long: Run): Finding | null {
-  const after = detectionDelay(long);
+function checkLongRun(long: Run): Diagnosis | null {
+  const after = measureDetectionDelay(long);
   if (after === null || after > MAX_DETECTION_MS) {
     return {
-      verdict: 'known mistake',
       message: `After ${MANY_BEATS.toLocaleString('en')} heartbeats A crashes, and B ${after === null ? 'never notices' : `needs more than ${MAX_DETECTION_MS} ms to notice`}. The timeout grows with each heartbeat: let it grow only when B has made a mistake.`,
     };
   }
@@ -151,15 +146,6 @@ function checkLongRun(long: Run): Finding | null {
   );
   if (late === undefined) return null;
   return {
-    verdict: 'known mistake',
     message: `A is alive, and B still suspects it at ${formatValue(late.time)} ms. Does the timeout become shorter again?`,
   };
 }
-
-const right = (crashed: Run): Finding => ({
-  verdict: 'right',
-  message:
-    'B suspects A wrongly a few times, and then never again; and it still notices a crash. It has found out by itself how often A sends a heartbeat.',
-  run: crashed,
-  names: ['A', 'B'],
-});

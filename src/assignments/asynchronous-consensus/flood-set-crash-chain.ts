@@ -5,6 +5,7 @@ import { floodSetNode } from '../../protocols/consensus/flood-set.js';
 import { formatValue } from '../../util/argument-checks.js';
 import { formatList } from '../../util/format-list.js';
 import {
+  AnswerError,
   callAnswer,
   describeResult,
   type Feedback,
@@ -57,8 +58,7 @@ export function chain(answer: () => readonly [number, number], name?: string): F
     },
     finding: (flood) => {
       requireFunction(answer, 'stops()');
-      const stops = callAnswer('stops', answer);
-      return checkShape(stops, flood) ?? checkCrashes(stops as readonly [number, number], flood);
+      return checkCrashes(requireStops(callAnswer('stops', answer), flood), flood);
     },
   });
 }
@@ -66,20 +66,18 @@ export function chain(answer: () => readonly [number, number], name?: string): F
 const LETTERS = 'ABCDEFG';
 const lettersOf = (from: number, to: number): string[] => [...LETTERS.slice(from, to)];
 
-function checkShape(answer: unknown, { nodes }: Flood): Finding | null {
+function requireStops(answer: unknown, { nodes }: Flood): readonly [number, number] {
   if (!Array.isArray(answer) || answer.length !== 2) {
-    return {
-      verdict: 'wrong shape',
-      message: `The check needs the numbers of messages after which A and B stop, such as [3, 3], but got ${describeResult(answer)}.`,
-    };
+    throw new AnswerError(
+      `The check needs the numbers of messages after which A and B stop, such as [3, 3], but got ${describeResult(answer)}.`,
+    );
   }
   const most = ROUNDS * (nodes - 1);
   const invalid = answer.find((count) => !Number.isInteger(count) || count < 0 || count > most);
-  if (invalid === undefined) return null;
-  return {
-    verdict: 'wrong shape',
-    message: `A node sends ${most} messages in total, so it can stop after 0 to ${most} of them, but not after ${formatValue(invalid)}.`,
-  };
+  if (invalid === undefined) return answer as [number, number];
+  throw new AnswerError(
+    `A node sends ${most} messages in total, so it can stop after 0 to ${most} of them, but not after ${formatValue(invalid)}.`,
+  );
 }
 
 function checkCrashes(stops: readonly [number, number], { nodes, zero, deceived }: Flood): Finding {
@@ -90,16 +88,19 @@ function checkCrashes(stops: readonly [number, number], { nodes, zero, deceived 
     role: (id: number) => (id < 2 ? stopping(flooding, { after: stops[id] as number }) : flooding),
     inputs: Array.from({ length: nodes }, (_, id) => (id === zero ? 0 : 1)),
   };
-  const crash = [0, 1].map((node) => ({ node, afterEvents: eventsUntilSilent(run(system(flood)), node) }));
+  const crash = [0, 1].map((node) => ({
+    node,
+    afterEvents: countEventsUntilSilent(run(system(flood)), node),
+  }));
   const names = lettersOf(0, nodes).map((name, id) => (id === zero ? `${name}, value 0` : name));
   const evidence = { run: run(system({ ...flood, faults: { crash } })), names };
   const decided = evidence.run.end.nodes.slice(2).map((node) => node.decided);
   const zeros = lettersOf(2, nodes).filter((_, i) => decided[i] === 0);
   const ones = lettersOf(2, nodes).filter((_, i) => decided[i] === 1);
-  const end = (who: readonly string[]) =>
+  const formatDecide = (who: readonly string[]) =>
     who.length === 1 ? `${who[0]} decides` : `${formatList(who)} decide`;
   if (zeros.length > 0 && ones.length > 0) {
-    const both = `${end(zeros)} 0, and ${ones.length === 1 ? ones[0] : end(ones)} 1.`;
+    const both = `${formatDecide(zeros)} 0, and ${ones.length === 1 ? ones[0] : formatDecide(ones)} 1.`;
     if (zeros.length !== deceived) return { verdict: 'wrong', message: `Nearly: ${both}`, ...evidence };
     return {
       verdict: 'right',
@@ -116,7 +117,7 @@ function checkCrashes(stops: readonly [number, number], { nodes, zero, deceived 
 }
 
 /** Finds the event after which a node sends no more. Declaring a crash there makes the diagram show it. */
-function eventsUntilSilent({ events }: Run, node: number): number {
+function countEventsUntilSilent({ events }: Run, node: number): number {
   const own = events.filter((event) => event.node === node);
   return own.findIndex(({ after }) => (after as unknown as Stopping).left === 0) + 1;
 }

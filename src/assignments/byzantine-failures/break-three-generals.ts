@@ -1,6 +1,6 @@
 import { run } from '../../engines/simulate/run.js';
 import { type GeneralsTraitor, generals } from '../../experiments/byzantine/oral-messages.js';
-import { describeResult, type Feedback, scoreCheck } from '../shared/feedback.js';
+import { AnswerError, describeResult, type Feedback, scoreCheck } from '../shared/feedback.js';
 
 const NAMES = ['commander', 'lieutenant 1', 'lieutenant 2'];
 
@@ -10,10 +10,9 @@ const NAMES = ['commander', 'lieutenant 1', 'lieutenant 2'];
 export function breakThree(answer: GeneralsTraitor): Feedback {
   return scoreCheck('9.3', 2, () => {
     if (typeof answer !== 'function' && (typeof answer !== 'object' || answer === null)) {
-      return {
-        verdict: 'wrong shape',
-        message: `The check needs a traitor: a role, or a function that turns a loyal general into one, such as (general) => lying(general, …). It got ${describeResult(answer)}.`,
-      };
+      throw new AnswerError(
+        `The check needs a traitor: a role, or a function that turns a loyal general into one, such as (general) => lying(general, …). It got ${describeResult(answer)}.`,
+      );
     }
     const runs = ([1, 0] as const).flatMap((order) => {
       const scenario = generals({ nodes: 3, depth: 1, order, traitors: { 2: answer } });

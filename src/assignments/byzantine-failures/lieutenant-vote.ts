@@ -11,7 +11,9 @@ import { formatValue } from '../../util/argument-checks.js';
 import {
   callAnswer,
   type Feedback,
-  type Finding,
+  formatCall,
+  type Mistake,
+  reportWrong,
   requireFunction,
   scoreCheck,
   wrongResult,
@@ -29,11 +31,10 @@ export function orderVote(answer: Vote): Feedback {
     const ask = (own: number, others: readonly number[]) => callAnswer('vote', answer, own, [...others]);
     for (const [own, others] of VOTE_CASES) {
       const bit = ask(own, others);
-      if (bit === 0 || bit === 1) continue;
-      return wrongResult(`vote(${own}, [${others.join(', ')}])`, '0 or 1', bit);
+      if (bit !== 0 && bit !== 1) throw wrongResult(formatCall('vote', own, others), '0 or 1', bit);
     }
-    const mistake = MISTAKES.find(({ vote }) =>
-      VOTE_CASES.every(([own, others]) => vote(own, others) === ask(own, others)),
+    const mistake = MISTAKES.find(({ rule }) =>
+      VOTE_CASES.every(([own, others]) => rule(own, others) === ask(own, others)),
     );
     const broken = findViolation(() => answer) ?? findViolation((id) => (id === ODD_ONE ? answer : majority));
     const other = VOTE_CASES.find(([own, others]) => majority(own, others) !== ask(own, others));
@@ -52,32 +53,25 @@ export function orderVote(answer: Vote): Feedback {
       };
     }
     const explanation = `Below, ${broken.outcomes.ic1 ? 'a loyal lieutenant does not obey its loyal commander' : 'two loyal lieutenants do different things'}.`;
-    const evidence = {
-      run: broken,
-      names: broken.end.nodes.map((_, id) => (id === 0 ? 'commander' : `lieutenant ${id}`)),
-    };
-    return mistake === undefined
-      ? { verdict: 'wrong', message: `${RULE} ${explanation}`, ...evidence }
-      : ({
-          verdict: 'known mistake',
-          message: `${mistake.message} ${explanation}`,
-          ...evidence,
-        } satisfies Finding);
+    const names = broken.end.nodes.map((_, id) => (id === 0 ? 'commander' : `lieutenant ${id}`));
+    return { ...reportWrong(mistake, mistake ? explanation : `${RULE} ${explanation}`), run: broken, names };
   });
 }
 
-const bits = (count: number): (0 | 1)[][] =>
-  count === 0 ? [[]] : bits(count - 1).flatMap((rest) => ([0, 1] as const).map((bit) => [...rest, bit]));
+const listBitRows = (count: number): (0 | 1)[][] =>
+  count === 0
+    ? [[]]
+    : listBitRows(count - 1).flatMap((rest) => ([0, 1] as const).map((bit) => [...rest, bit]));
 
 /** Every combination of votes among four, five and six generals. */
 const VOTE_CASES = [2, 3, 4].flatMap((count) =>
-  bits(count).flatMap((others) => ([0, 1] as const).map((own) => [own, others] as const)),
+  listBitRows(count).flatMap((others) => ([0, 1] as const).map((own) => [own, others] as const)),
 );
 
-const ones = (votes: readonly number[]): number => votes.filter((bit) => bit === 1).length;
+const countOnes = (votes: readonly number[]): number => votes.filter((bit) => bit === 1).length;
 
 /** The rule of OM(m): a tie is a 0. */
-const majority: Vote = (own, others) => (ones([own, ...others]) > (others.length + 1) / 2 ? 1 : 0);
+const majority: Vote = (own, others) => (countOnes([own, ...others]) > (others.length + 1) / 2 ? 1 : 0);
 
 const RULE =
   'Count the votes for 1, including the commander’s. Decide 1 only if they are more than half of all votes.';
@@ -85,31 +79,31 @@ const RULE =
 /** The lieutenant that uses the student's vote while the others use the correct one. */
 const ODD_ONE = 1;
 
-const MISTAKES: readonly { readonly vote: Vote; readonly message: string }[] = [
+const MISTAKES: readonly Mistake<Vote>[] = [
   {
-    vote: (own) => own,
+    rule: (own) => own,
     message: 'That obeys the commander, whatever the others say. But the commander may be a traitor.',
   },
   {
-    vote: (_, others) => (ones(others) > others.length / 2 ? 1 : 0),
+    rule: (_, others) => (countOnes(others) > others.length / 2 ? 1 : 0),
     message: 'That leaves out what the commander told the lieutenant itself. It is a vote like the others.',
   },
   {
-    vote: (own, others) => (ones([own, ...others]) === others.length + 1 ? 1 : 0),
+    rule: (own, others) => (countOnes([own, ...others]) === others.length + 1 ? 1 : 0),
     message: 'That requires all votes to be 1. A single traitor can always prevent that.',
   },
   {
-    vote: (own, others) => (ones([own, ...others]) > 0 ? 1 : 0),
+    rule: (own, others) => (countOnes([own, ...others]) > 0 ? 1 : 0),
     message: 'That accepts a single vote for 1, which may be the traitor’s.',
   },
   {
-    vote: (own, others) => (ones([own, ...others]) >= (others.length + 1) / 2 ? 1 : 0),
+    rule: (own, others) => (countOnes([own, ...others]) >= (others.length + 1) / 2 ? 1 : 0),
     message:
       'That decides 1 in a tie. In OM(m) a tie counts as 0, and the other lieutenants follow that rule.',
   },
   {
-    vote: (own, others) => {
-      const [votes, of] = [ones([own, ...others]), others.length + 1];
+    rule: (own, others) => {
+      const [votes, of] = [countOnes([own, ...others]), others.length + 1];
       return votes === of / 2 ? own : votes > of / 2 ? 1 : 0;
     },
     message:
@@ -157,7 +151,7 @@ const createGeneral = (vote: Vote): AnyRole =>
 function findViolation(voteOf: (id: number) => Vote): Run | null {
   const general = (id: number) => createGeneral(voteOf(id));
   for (const nodes of [4, 5]) {
-    for (const traitor of Array.from({ length: nodes }, (_, id) => id)) {
+    for (let traitor = 0; traitor < nodes; traitor++) {
       for (const order of [1, 0]) {
         const scenario = system({
           name: 'order-vote',

@@ -1,5 +1,13 @@
 import { formatValue } from '../../util/argument-checks.js';
-import { describeResult, type Feedback, type Finding, requireFunction } from '../shared/feedback.js';
+import { formatList } from '../../util/format-list.js';
+import {
+  AnswerError,
+  describeResult,
+  type Feedback,
+  type Finding,
+  type Mistake,
+  requireFunction,
+} from '../shared/feedback.js';
 import { checkStudentCase } from '../shared/per-student-cases.js';
 
 type Votes = readonly number[];
@@ -12,8 +20,8 @@ const DEFAULT_CASE: readonly Votes[] = [
   [0, 1, 1, 1],
 ];
 
-const ones = (heard: Votes): number => heard.filter((bit) => bit === 1).length;
-const majority = (heard: Votes): number => (ones(heard) > 2 ? 1 : 0);
+const countOnes = (heard: Votes): number => heard.filter((bit) => bit === 1).length;
+const majority = (heard: Votes): number => (countOnes(heard) > 2 ? 1 : 0);
 
 /**
  * 9.1: the majorities at one level of an OM(2) order tree, computed by hand for four lieutenants.
@@ -42,8 +50,7 @@ export function folded(given: () => readonly number[], name?: string): Feedback 
     }),
     finding: (all) => {
       requireFunction(given, 'folded()');
-      const answer: unknown = given();
-      return checkShape(answer) ?? checkMajorities(answer as Votes, all);
+      return checkMajorities(requireMajorities(given()), all);
     },
   });
 }
@@ -56,16 +63,15 @@ function drawVotes(bit: number, draw: (below: number) => number): Votes {
   }
 }
 
-function checkShape(answer: unknown): Finding | null {
+function requireMajorities(answer: unknown): Votes {
   const isBit = (bit: unknown) => bit === 0 || bit === 1;
-  if (Array.isArray(answer) && answer.length === DEFAULT_CASE.length && answer.every(isBit)) return null;
+  if (Array.isArray(answer) && answer.length === DEFAULT_CASE.length && answer.every(isBit)) return answer;
   const description = Array.isArray(answer)
     ? `[${answer.map((bit) => formatValue(bit)).join(', ')}]`
     : describeResult(answer);
-  return {
-    verdict: 'wrong shape',
-    message: `The check needs four majorities, each 0 or 1, such as [0, 0, 0, 0], but got ${description}.`,
-  };
+  throw new AnswerError(
+    `The check needs four majorities, each 0 or 1, such as [0, 0, 0, 0], but got ${description}.`,
+  );
 }
 
 function checkMajorities(answer: Votes, all: readonly Votes[]): Finding {
@@ -74,7 +80,7 @@ function checkMajorities(answer: Votes, all: readonly Votes[]): Finding {
     const votes = [1, ...answer];
     return {
       verdict: 'right',
-      message: `With the commander’s own 1, lieutenant 1 has the votes ${votes.slice(0, -1).join(', ')} and ${votes.at(-1)} on the next level: it ${ones(votes) > 2 ? 'attacks' : 'retreats'}.`,
+      message: `With the commander’s own 1, lieutenant 1 has the votes ${formatList(votes.map(String))} on the next level: it ${countOnes(votes) > 2 ? 'attacks' : 'retreats'}.`,
     };
   }
   const mistake = MISTAKES.find(({ rule }) => all.every((heard, i) => rule(heard) === answer[i]));
@@ -85,9 +91,9 @@ function checkMajorities(answer: Votes, all: readonly Votes[]): Finding {
   };
 }
 
-const MISTAKES: readonly { readonly rule: (heard: Votes) => number; readonly message: string }[] = [
+const MISTAKES: readonly Mistake<(heard: Votes) => number>[] = [
   {
-    rule: (heard) => (ones(heard) >= 2 ? 1 : 0),
+    rule: (heard) => (countOnes(heard) >= 2 ? 1 : 0),
     message:
       'Two of four votes are not a majority. A tie counts as 0, so that all lieutenants retreat in the same way.',
   },
@@ -97,7 +103,7 @@ const MISTAKES: readonly { readonly rule: (heard: Votes) => number; readonly mes
       'That uses only what each lieutenant said directly. It may be a traitor, so what the others heard from it counts equally.',
   },
   {
-    rule: (heard) => (ones(heard.slice(1)) > 1.5 ? 1 : 0),
+    rule: (heard) => (countOnes(heard.slice(1)) > 1.5 ? 1 : 0),
     message: 'That leaves out what each lieutenant said directly, which is one of the four votes.',
   },
 ];

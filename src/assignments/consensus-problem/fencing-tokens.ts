@@ -4,11 +4,14 @@ import { exponential } from '../../model/network.js';
 import { fenced } from '../../protocols/services/lock-client-and-store.js';
 import {
   callAnswer,
+  type Evidence,
   type Feedback,
-  type Finding,
+  formatCall,
+  isBoolean,
+  type Mistake,
   requireFunction,
   scoreCheck,
-  wrongResult,
+  tabulateAnswer,
 } from '../shared/feedback.js';
 import { addStudentQuestions } from '../shared/per-student-questions.js';
 
@@ -19,26 +22,20 @@ import { addStudentQuestions } from '../shared/per-student-questions.js';
 export function accepts(answer: (token: number, newest: number) => boolean): Feedback {
   return scoreCheck('2.3', 3, () => {
     requireFunction(answer, 'accepts(token, newest)');
-    const ask = (token: number, newest: number): unknown => callAnswer('accepts', answer, token, newest);
     const pairs = addStudentQuestions(PAIRS, (draw) => {
       const newest = 6 + draw(100);
       return [newest - 2 + draw(5), newest] as const;
     });
-    const given = pairs.map(([token, newest]) => ({ token, newest, said: ask(token, newest) }));
-    const malformed = given.find(({ said }) => typeof said !== 'boolean');
-    if (malformed !== undefined) {
-      const { token, newest, said } = malformed;
-      return wrongResult(`accepts(${token}, ${newest})`, 'true or false', said);
-    }
-    const unstable = given.find(({ token, newest, said }) => ask(token, newest) !== said);
+    const answers = tabulateAnswer('accepts', answer, pairs, 'true or false', isBoolean);
+    const unstable = answers.find(({ at, given }) => callAnswer('accepts', answer, ...at) !== given);
     if (unstable !== undefined) {
       return {
         verdict: 'known mistake',
-        message: `Two calls of accepts(${unstable.token}, ${unstable.newest}) return different results. The result must depend only on the two arguments.`,
+        message: `Two calls of ${formatCall('accepts', ...unstable.at)} return different results. The result must depend only on the two arguments.`,
       };
     }
-    const matches = (rule: Rule) => given.every(({ token, newest, said }) => said === rule(token, newest));
-    if (matches(fenced)) {
+    const mismatch = answers.find(({ at, given }) => given !== fenced(...at));
+    if (mismatch === undefined) {
       return {
         verdict: 'right',
         message:
@@ -46,18 +43,14 @@ export function accepts(answer: (token: number, newest: number) => boolean): Fee
       };
     }
     // Run on a table of the results, so that a function with hidden state cannot affect the runs.
-    const said = new Map(given.map((one) => [`${one.token} ${one.newest}`, one.said as boolean]));
-    const evidence = findLostUpdate(
-      (token, newest) => said.get(`${token} ${newest}`) ?? fenced(token, newest),
-    );
-    const mistake = MISTAKES.find(({ rule }) => matches(rule));
+    const results = new Map(answers.map(({ at, given }) => [at.join(), given]));
+    const evidence = findLostUpdate((...at) => results.get(at.join()) ?? fenced(...at));
+    const mistake = MISTAKES.find(({ rule }) => answers.every(({ at, given }) => given === rule(...at)));
     if (mistake !== undefined) return { verdict: 'known mistake', message: mistake.message, ...evidence };
-    const mismatch = given.find(
-      ({ token, newest, said }) => said !== fenced(token, newest),
-    ) as (typeof given)[number];
+    const [token, newest] = mismatch.at;
     return {
       verdict: 'wrong',
-      message: `accepts(${mismatch.token}, ${mismatch.newest}) is ${mismatch.said}: the store has seen token ${mismatch.newest}, and token ${mismatch.token} arrives. Which of the two belongs to the current holder of the lock?`,
+      message: `accepts(${token}, ${newest}) is ${mismatch.given}: the store has seen token ${newest}, and token ${token} arrives. Which of the two belongs to the current holder of the lock?`,
       ...evidence,
     };
   });
@@ -70,7 +63,7 @@ const PAIRS = [1, 2, 3, 4, 5].flatMap((token) =>
   [0, 1, 2, 3, 4, 5].map((newest) => [token, newest] as const),
 );
 
-const MISTAKES: readonly { readonly rule: Rule; readonly message: string }[] = [
+const MISTAKES: readonly Mistake<Rule>[] = [
   {
     rule: () => true,
     message:
@@ -114,7 +107,7 @@ const NAMES = ['lock', 'A', 'B', 'store'];
 const MAX_EVENTS = 60;
 
 /** Samples 200 runs and returns the shortest one that loses an update, if any does. */
-function findLostUpdate(rule: Rule): Pick<Finding, 'run' | 'names'> {
+function findLostUpdate(rule: Rule): Evidence {
   const runOnce = createRunner(lockedCounter({ accepts: rule, delay: exponential(2) }), MAX_EVENTS);
   const runs = Array.from({ length: 200 }, (_, trial) => runOnce({ trial }));
   const failing = runs.filter(({ outcomes }) => outcomes.lost);

@@ -5,10 +5,13 @@ import { ringElection } from '../../protocols/election/ring-election.js';
 import {
   callAnswer,
   type Feedback,
-  type Finding,
   formatCall,
+  isNumber,
+  type Mistake,
+  reportWrong,
   requireFunction,
   scoreCheck,
+  tabulateAnswer,
   wrongResult,
 } from '../shared/feedback.js';
 import { addStudentQuestions } from '../shared/per-student-questions.js';
@@ -21,21 +24,16 @@ import { addStudentQuestions } from '../shared/per-student-questions.js';
 export function ringMessages(answer: (names: readonly number[]) => number): Feedback {
   return scoreCheck('2.2', 3, () => {
     requireFunction(answer, 'ringMessages([3, 1, 2])');
-    // Pass a copy, since some answers sort the array.
-    const ask = (names: readonly number[]) => callAnswer('ringMessages', answer, [...names]);
     const all = addStudentQuestions(RINGS, (draw) => {
       const names = new Set<number>();
       while (names.size < 6) names.add(1 + draw(100));
       return [...names];
-    });
-    const rings = all.map((names) => ({ names, given: ask(names) as number }));
-    const noNumber = rings.find(({ given }) => typeof given !== 'number' || Number.isNaN(given));
-    if (noNumber !== undefined) return wrongShape(noNumber.names, noNumber.given);
-
+    }).map((names) => [names] as const);
+    const rings = tabulateAnswer('ringMessages', answer, all, EXPECTED, isNumber);
     const misses =
       (count: Count) =>
-      ({ names, given }: (typeof rings)[number]) =>
-        !(Math.abs(given - count(names)) < 1e-9);
+      ({ at, given }: (typeof rings)[number]) =>
+        !(Math.abs(given - count(...at)) < 1e-9);
     const mismatch = rings.find(misses(exact));
     if (mismatch === undefined) {
       return {
@@ -44,22 +42,23 @@ export function ringMessages(answer: (names: readonly number[]) => number): Feed
           'Each number travels as far as the next larger one, and the largest travels around the whole ring.',
       };
     }
-    const unstable = rings.find(({ names, given }) => ask(names) !== given);
+    const unstable = rings.find(
+      ({ at: [names], given }) => callAnswer('ringMessages', answer, [...names]) !== given,
+    );
     if (unstable !== undefined) {
       return {
         verdict: 'known mistake',
-        message: `Two calls of ${call(unstable.names)} return different results. The function must not keep state in an outside variable.`,
+        message: `Two calls of ${formatRing(...unstable.at)} return different results. The function must not keep state in an outside variable.`,
       };
     }
-    const one = runElection(mismatch.names);
-    const evidence = { run: one, names: mismatch.names.map((name) => `node ${name}`) };
-    const summary = `${call(mismatch.names)} is ${mismatch.given}, but the run below sends ${one.messages.length} messages.`;
-    const mistake = MISTAKES.find(({ count }) => !rings.some(misses(count)));
-    if (mistake !== undefined) {
-      return { verdict: 'known mistake', message: `${mistake.message} ${summary}`, ...evidence };
-    }
+    const [names] = mismatch.at;
+    const election = runElection(names);
+    const evidence = { run: election, names: names.map((name) => `node ${name}`) };
+    const summary = `${formatRing(names)} is ${mismatch.given}, but the run below sends ${election.messages.length} messages.`;
+    const mistake = MISTAKES.find(({ rule }) => !rings.some(misses(rule)));
+    if (mistake !== undefined) return { ...reportWrong(mistake, summary), ...evidence };
     const noCount = rings.find(({ given }) => !Number.isInteger(given) || given < 0);
-    if (noCount !== undefined) return wrongShape(noCount.names, noCount.given);
+    if (noCount !== undefined) throw wrongResult(formatRing(...noCount.at), EXPECTED, noCount.given);
     return {
       verdict: 'wrong',
       message: `${summary} Follow each number in turn: where does it stop?`,
@@ -68,10 +67,9 @@ export function ringMessages(answer: (names: readonly number[]) => number): Feed
   });
 }
 
-const call = (names: readonly number[]) => formatCall('ringMessages', names);
+const EXPECTED = 'a number of messages, such as 5';
 
-const wrongShape = (names: readonly number[], result: unknown): Finding =>
-  wrongResult(call(names), 'a number of messages, such as 5', result);
+const formatRing = (names: readonly number[]): string => formatCall('ringMessages', names);
 
 /** Runs an election without the final announcement, so that the diagram shows only the messages to count. */
 function runElection(names: readonly number[]): Run {
@@ -118,60 +116,60 @@ const isLarger = (other: number, name: number): boolean => other > name;
 
 const exact: Count = (names) => sum(countHops(names, isLarger));
 
-const MISTAKES: readonly { readonly count: Count; readonly message: string }[] = [
+const MISTAKES: readonly Mistake<Count>[] = [
   {
-    count: ({ length }) => length ** 2,
+    rule: ({ length }) => length ** 2,
     message:
       'That lets every number travel around the whole ring. A node with a larger number does not forward it.',
   },
   {
-    count: ({ length }) => (length * (length + 1)) / 2,
+    rule: ({ length }) => (length * (length + 1)) / 2,
     message:
       'That is the worst case, in which the numbers decrease along the ring. Other orders need fewer messages.',
   },
   {
-    count: ({ length }) => 2 * length - 1,
+    rule: ({ length }) => 2 * length - 1,
     message:
       'That is the best case, in which the numbers increase along the ring. Other orders need more messages.',
   },
   {
-    count: ({ length }) => sum(Array.from({ length }, (_, i) => length / (i + 1))),
+    rule: ({ length }) => sum(Array.from({ length }, (_, i) => length / (i + 1))),
     message: 'That is the average over all orders. Here the order is given.',
   },
   {
-    count: ({ length }) => length,
+    rule: ({ length }) => length,
     message: 'That is one message per node. Most numbers are also forwarded.',
   },
   {
-    count: (names) => exact(names) + names.length,
+    rule: (names) => exact(names) + names.length,
     message:
       'That includes the messages that announce the leader. Count only the messages with the numbers of candidates.',
   },
   {
-    count: (names) => exact(names) - names.length,
+    rule: (names) => exact(names) - names.length,
     message:
       'That is one too few per node. Either you left out the message to the node that stops a number, or you left out the largest number, which travels around the whole ring.',
   },
   {
-    count: (names) => exact(names) - (names.length - 1),
+    rule: (names) => exact(names) - (names.length - 1),
     message: 'The message to the node that stops a number also counts.',
   },
   {
-    count: (names) => exact(names) - 1,
+    rule: (names) => exact(names) - 1,
     message:
       'The largest number must return to its own node. Until then, nobody knows that it is the largest.',
   },
   {
-    count: (names) => exact([...names].reverse()),
+    rule: (names) => exact([...names].reverse()),
     message:
       'That goes around the ring in the wrong direction. The first node in the list sends to the second.',
   },
   {
-    count: (names) => sum(countHops(names, (other, name) => other < name)),
+    rule: (names) => sum(countHops(names, (other, name) => other < name)),
     message: 'That lets a smaller number stop a larger one. It is the other way round: the largest wins.',
   },
   {
-    count: (names) => sum(countHops(names, isLarger).map((hops, i) => Math.min(hops, names.length - 1 - i))),
+    rule: (names) => sum(countHops(names, isLarger).map((hops, i) => Math.min(hops, names.length - 1 - i))),
     message: 'That stops at the end of the list. The nodes form a ring: the last one sends to the first.',
   },
 ];

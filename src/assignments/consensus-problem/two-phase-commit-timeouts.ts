@@ -31,7 +31,7 @@ export function onTimeout(answer: (awaited: Awaited) => TimeoutAction): Feedback
     const given = PLACES.map((awaited) => ({ awaited, does: ignoreRejection(answer(awaited)) }));
     const malformed = given.find(({ does }) => !['abort', 'commit', 'wait'].includes(does as string));
     if (malformed !== undefined) {
-      return wrongResult(`onTimeout('${malformed.awaited}')`, "'abort', 'commit' or 'wait'", malformed.does);
+      throw wrongResult(`onTimeout('${malformed.awaited}')`, "'abort', 'commit' or 'wait'", malformed.does);
     }
     const mistake = MISTAKES.find(({ awaited, does }) =>
       given.some((one) => one.awaited === awaited && one.does === does),

@@ -8,7 +8,7 @@ import {
 import { type AnyRole, checkRole } from '../../model/role.js';
 import { system } from '../../model/system.js';
 import { formatValue } from '../../util/argument-checks.js';
-import { type Feedback, type Finding, scoreCheck } from '../shared/feedback.js';
+import { AnswerError, type Evidence, type Feedback, type Finding, scoreCheck } from '../shared/feedback.js';
 
 const YOURS = 'yours';
 
@@ -22,8 +22,7 @@ const YOURS = 'yours';
 export function candidate(answer: AnyRole, others: readonly Judgement[] = []): Feedback {
   return scoreCheck('3.3', 5, () => {
     const role = checkRole('Your candidate', answer);
-    const noBit = checkDecidesBit(role);
-    if (noBit !== null) return noBit;
+    checkDecidesBit(role);
     const judged = judge({ [YOURS]: role });
     return {
       ...toFinding(judged),
@@ -60,7 +59,7 @@ function toFinding(judged: readonly Judgement[]): Finding {
 }
 
 /** Returns a judgement's run, with each node's input bit in its name. */
-const getEvidence = ({ run, bits }: Judgement): Pick<Finding, 'run' | 'names'> =>
+const getEvidence = ({ run, bits }: Judgement): Evidence =>
   run === null || bits === null ? {} : { run, names: bits.map((bit, id) => `${'ABC'[id]}, bit ${bit}`) };
 
 /** The possible violations, simplest first. */
@@ -111,8 +110,8 @@ const ORDER: readonly {
   },
 ];
 
-/** Returns a finding if a run without faults decides something other than 0 or 1. */
-function checkDecidesBit(role: AnyRole): Finding | null {
+/** Ends the check if a run without faults decides something other than 0 or 1. */
+function checkDecidesBit(role: AnyRole): void {
   for (const bits of [
     [0, 0, 0],
     [1, 0, 1],
@@ -123,10 +122,8 @@ function checkDecidesBit(role: AnyRole): Finding | null {
       .flatMap(({ decisions }) => decisions)
       .find((value) => value !== 0 && value !== 1);
     if (other === undefined) continue;
-    return {
-      verdict: 'wrong shape',
-      message: `A node decides ${formatValue(other)}, but a decision must be a bit. Use decide(0) or decide(1).`,
-    };
+    throw new AnswerError(
+      `A node decides ${formatValue(other)}, but a decision must be a bit. Use decide(0) or decide(1).`,
+    );
   }
-  return null;
 }

@@ -2,6 +2,7 @@ import {
   type Feedback,
   type Finding,
   ignoreRejection,
+  type Mistake,
   requireFunction,
   scoreCheck,
   wrongResult,
@@ -23,7 +24,7 @@ export function nonTrivial(answer: (mayDecide: MayDecide) => boolean): Feedback 
     const malformed = given.findIndex((result) => typeof result !== 'boolean');
     if (malformed >= 0) {
       const asked = JSON.stringify(cases[malformed]?.mayDecide);
-      return wrongResult(`isNonTrivial(${asked})`, 'true or false', given[malformed]);
+      throw wrongResult(`isNonTrivial(${asked})`, 'true or false', given[malformed]);
     }
     const mismatch = cases.findIndex(({ mayDecide }, i) => given[i] !== isNonTrivial(mayDecide));
     if (mismatch < 0) {
@@ -33,8 +34,8 @@ export function nonTrivial(answer: (mayDecide: MayDecide) => boolean): Feedback 
           'Each of the two values is decided in some run, possibly from different initial bits. Non-triviality requires no more.',
       };
     }
-    const mistake = MISTAKES.find(({ holds }) =>
-      cases.every(({ mayDecide }, i) => given[i] === holds(mayDecide)),
+    const mistake = MISTAKES.find(({ rule }) =>
+      cases.every(({ mayDecide }, i) => given[i] === rule(mayDecide)),
     );
     return mistake === undefined
       ? explainMismatch(cases[mismatch] as Case, given[mismatch])
@@ -90,43 +91,43 @@ const CASES: readonly Case[] = [
 const has = (bit: number) => (values: readonly number[]) => values.includes(bit);
 const hasBoth = (values: readonly number[]): boolean => has(0)(values) && has(1)(values);
 
-const MISTAKES: readonly { readonly holds: (mayDecide: MayDecide) => boolean; readonly message: string }[] = [
+const MISTAKES: readonly Mistake<(mayDecide: MayDecide) => boolean>[] = [
   {
-    holds: (all) => all.every(hasBoth),
+    rule: (all) => all.every(hasBoth),
     message:
       'That requires both values for every row of bits. But if all nodes start with 0, no run needs to decide 1.',
   },
   {
-    holds: (all) => all.some(hasBoth),
+    rule: (all) => all.some(hasBoth),
     message:
       'That requires both values for the same row of bits. A candidate whose decision depends only on the bits has no such row, and can still be non-trivial.',
   },
   {
-    holds: (all) => has(0)(all[0] ?? []) && has(1)(all.at(-1) ?? []),
+    rule: (all) => has(0)(all[0] ?? []) && has(1)(all.at(-1) ?? []),
     message:
       'That requires a 0 if all nodes start with 0, and a 1 if all start with 1. This is a stronger property, called validity. Non-triviality does not say which bits lead to which value.',
   },
   {
-    holds: (all) => all.some(has(1)),
+    rule: (all) => all.some(has(1)),
     message: 'That only requires that 1 can be decided. "Always 1" is as trivial as "always 0".',
   },
   {
-    holds: (all) => all.some(has(0)),
+    rule: (all) => all.some(has(0)),
     message: 'That only requires that 0 can be decided. "Always 0" is exactly what non-triviality rules out.',
   },
   {
-    holds: (all) => all.some((values) => values.length > 0),
+    rule: (all) => all.some((values) => values.length > 0),
     message: 'That tests whether anything is ever decided. "Always 0" also decides.',
   },
   {
-    holds: (all) => new Set(all.map((values) => values.join())).size > 1,
+    rule: (all) => new Set(all.map((values) => values.join())).size > 1,
     message:
       'That tests whether the bits make a difference. They do for a candidate that decides either 0 or nothing, although it never decides 1.',
   },
   {
-    holds: (all) => !isNonTrivial(all),
+    rule: (all) => !isNonTrivial(all),
     message: 'That is the other way round: it is true for the trivial candidates.',
   },
-  { holds: () => true, message: 'Your function is true for every candidate, even for "always 0".' },
-  { holds: () => false, message: 'Your function is false for every candidate, even for "own bit".' },
+  { rule: () => true, message: 'Your function is true for every candidate, even for "always 0".' },
+  { rule: () => false, message: 'Your function is false for every candidate, even for "own bit".' },
 ];

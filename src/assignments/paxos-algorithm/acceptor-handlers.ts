@@ -9,6 +9,7 @@ import {
   type Finding,
   isNotStarted,
   passes,
+  reportWrong,
   requireFunction,
   scoreCheck,
 } from '../shared/feedback.js';
@@ -47,8 +48,8 @@ export function acceptorHandlers(answer: AcceptorHandlers): Feedback {
         }),
       );
       return right === undefined
-        ? { says: '', gives: {} }
-        : { says: ` Your ${right} is correct, which is half of the task.`, gives: { share: 1 / 2 } };
+        ? { credit: '', share: 0 }
+        : { credit: ` Your ${right} is correct, which is half of the task.`, share: 1 / 2 };
     };
     let difference: ReturnType<typeof findDifference>;
     try {
@@ -56,8 +57,8 @@ export function acceptorHandlers(answer: AcceptorHandlers): Feedback {
     } catch (error) {
       const started = isNotStarted(error) ? findMissingHandler(yours) : null;
       if (started === null) throw error;
-      const { says, gives } = scoreHalf();
-      return { ...started, message: `${started.message}${says}`, ...gives };
+      const { credit, share } = scoreHalf();
+      return { ...started, message: `${started.message}${credit}`, share };
     }
     if (difference === null) {
       return {
@@ -71,21 +72,21 @@ export function acceptorHandlers(answer: AcceptorHandlers): Feedback {
         message: `Your acceptor answers like the one in "Paxos made simple" on all ${COUNT} sequences of up to ${LONGEST} messages: only a Collect raises its promise, and it keeps the value of the newest round.`,
       };
     }
-    if (difference.remembers()) {
+    if (difference.keepsState()) {
       return {
         verdict: 'known mistake',
         message:
           'Your acceptor gives different answers to the same message in the same state, so it uses a variable outside its handlers. Keep everything that it must remember in its state, me.',
       };
     }
-    const { says, gives } = scoreHalf();
-    const { got, wanted: expected, sequence } = difference;
+    const { credit, share } = scoreHalf();
+    const { got, expected, sequence } = difference;
     const last = sequence.at(-1) as PaxosMessage;
     if (got.decided !== undefined) {
       return {
         verdict: 'known mistake',
-        message: `On ${formatMessage(last)}, your acceptor decides ${formatValue(got.decided)}. An acceptor accepts and does not decide: it cannot know whether a majority has accepted. The leader counts the Accepts and decides.${says}`,
-        ...gives,
+        message: `On ${formatMessage(last)}, your acceptor decides ${formatValue(got.decided)}. An acceptor accepts and does not decide: it cannot know whether a majority has accepted. The leader counts the Accepts and decides.${credit}`,
+        share,
       };
     }
     const earlier = sequence.slice(0, -1).map(formatMessage).join(', then ');
@@ -94,16 +95,11 @@ export function acceptorHandlers(answer: AcceptorHandlers): Feedback {
       ({ message: _, agrees: __, ...on }) =>
         findDifference(yours, { ...acceptor, on: { ...acceptor.on, ...on } }) === null,
     );
-    if (mistake === undefined) return { verdict: 'wrong', message: `${explanation}${says}`, ...gives };
-    const named = {
-      verdict: 'known mistake',
-      message: `${mistake.message} ${explanation}${says}`,
-      ...gives,
-    } as const;
-    const run = mistake.agrees === false ? findConflictingDecisions(yours) : null;
-    if (run === null) return named;
+    const finding = { ...reportWrong(mistake, `${explanation}${credit}`), share };
+    const run = mistake?.agrees === false ? findConflictingDecisions(yours) : null;
+    if (run === null) return finding;
     const evidence = 'Below, two leaders decide different values with three acceptors like yours.';
-    return { ...named, message: `${named.message} ${evidence}`, run, names: NODE_NAMES };
+    return { ...finding, message: `${finding.message} ${evidence}`, run, names: NODE_NAMES };
   });
 }
 
@@ -119,26 +115,23 @@ const messagesOf = (values: { readonly [round: number]: string }): PaxosMessage[
 const LONGEST = 4;
 
 /** Every sequence of `messages` up to the length `longest` is tested. */
-const TEST_GROUPS: readonly { readonly messages: readonly PaxosMessage[]; readonly longest: number }[] = [
-  { messages: messagesOf({ 1: 'tea', 2: 'coffee', 3: 'milk' }), longest: LONGEST },
-  { messages: messagesOf({ 1: 'coffee', 7: 'tea', 40: 'coffee', 1000: 'water' }), longest: 3 },
-];
+const CONSECUTIVE = { messages: messagesOf({ 1: 'tea', 2: 'coffee', 3: 'milk' }), longest: LONGEST };
+const SPACED = { messages: messagesOf({ 1: 'coffee', 7: 'tea', 40: 'coffee', 1000: 'water' }), longest: 3 };
 
-/** During grading, the second group uses rounds and values drawn for the student. */
-function getTestGroups(): typeof TEST_GROUPS {
+/** During grading, the widely spaced rounds and their values are drawn for the student. */
+function drawSpacedGroup(): typeof SPACED {
   const draw = getStudentRandom();
-  const [first, second] = TEST_GROUPS as [(typeof TEST_GROUPS)[number], (typeof TEST_GROUPS)[number]];
-  if (draw === null) return TEST_GROUPS;
+  if (draw === null) return SPACED;
   const values: { [round: number]: string } = {};
   for (let round = 1; Object.keys(values).length < 4; round += 1 + Math.floor(30 * draw())) {
     values[round] = `drink ${Math.floor(100 * draw())}`;
   }
-  return [first, { ...second, messages: messagesOf(values) }];
+  return { ...SPACED, messages: messagesOf(values) };
 }
 
-const COUNT = TEST_GROUPS.flatMap(({ messages, longest }) =>
-  Array.from({ length: longest }, (_, i) => messages.length ** (i + 1)),
-).reduce((sum, count) => sum + count);
+const COUNT = [CONSECUTIVE, SPACED]
+  .flatMap(({ messages, longest }) => Array.from({ length: longest }, (_, i) => messages.length ** (i + 1)))
+  .reduce((sum, count) => sum + count);
 
 interface Reply {
   readonly local: Local;
@@ -187,29 +180,29 @@ function findMissingHandler(yours: AnyRole): Finding | null {
 
 /**
  * Finds the shortest sequence on which two acceptors reply differently, by breadth-first search, or returns null.
- * `remembers` repeats the calls to detect hidden state in `yours`.
+ * `keepsState` repeats the calls to detect hidden state in `yours`.
  */
 function findDifference(yours: AnyRole, model: AnyRole) {
   const [one, other] = [createStepper(yours), createStepper(model)];
-  const asked: { readonly mine: Local; readonly message: PaxosMessage; readonly did: string }[] = [];
-  const remembers = () =>
-    asked.some((earlier) => JSON.stringify(one.on(earlier.mine, earlier.message)) !== earlier.did);
-  for (const { messages, longest } of getTestGroups()) {
+  const asked: { readonly mine: Local; readonly message: PaxosMessage; readonly reply: string }[] = [];
+  const keepsState = () =>
+    asked.some((earlier) => JSON.stringify(one.on(earlier.mine, earlier.message)) !== earlier.reply);
+  for (const { messages, longest } of [CONSECUTIVE, drawSpacedGroup()]) {
     // A pair of states that was already reached by a shorter sequence needs no second visit.
     const seen = new Set<string>();
-    let level = [{ sequence: [] as readonly PaxosMessage[], mine: one.start, its: other.start }];
+    let level = [{ sequence: [] as readonly PaxosMessage[], mine: one.start, reference: other.start }];
     for (let length = 1; length <= longest; length++) {
       const next: typeof level = [];
-      for (const { sequence, mine, its } of level) {
+      for (const { sequence, mine, reference } of level) {
         for (const message of messages) {
-          const [got, expected] = [one.on(mine, message), other.on(its, message)];
-          asked.push({ mine, message, did: JSON.stringify(got) });
+          const [got, expected] = [one.on(mine, message), other.on(reference, message)];
+          asked.push({ mine, message, reply: JSON.stringify(got) });
           const longer = [...sequence, message];
           if (JSON.stringify(got.sent) !== JSON.stringify(expected.sent) || got.decided !== undefined) {
-            return { sequence: longer, got, wanted: expected, remembers };
+            return { sequence: longer, got, expected, keepsState };
           }
           const both = JSON.stringify([got.local, expected.local]);
-          if (!seen.has(both)) next.push({ sequence: longer, mine: got.local, its: expected.local });
+          if (!seen.has(both)) next.push({ sequence: longer, mine: got.local, reference: expected.local });
           seen.add(both);
         }
       }

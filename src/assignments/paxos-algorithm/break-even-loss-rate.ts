@@ -1,9 +1,11 @@
 import {
-  callAnswer,
   type Feedback,
-  type Finding,
+  formatCall,
+  isNumber,
+  type Mistake,
   requireFunction,
   scoreCheck,
+  tabulateAnswer,
   wrongResult,
 } from '../shared/feedback.js';
 import { addStudentQuestions } from '../shared/per-student-questions.js';
@@ -19,17 +21,12 @@ import { addStudentQuestions } from '../shared/per-student-questions.js';
 export function harmsFrom(answer: (nodes: number) => number): Feedback {
   return scoreCheck('6.3', 3, () => {
     requireFunction(answer, 'harmsFrom(nodes)');
-    const sizes = addStudentQuestions(SIZES, (draw) => 13 + 2 * draw(1000));
-    const points = sizes.map((nodes) => ({
-      nodes,
-      given: callAnswer('harmsFrom', answer, nodes),
-    }));
-    const malformed = points.find(({ given }) => typeof given !== 'number' || Number.isNaN(given));
-    if (malformed !== undefined) return wrongShape(malformed.nodes, malformed.given);
+    const sizes = addStudentQuestions(SIZES, (draw) => 13 + 2 * draw(1000)).map((nodes): [number] => [nodes]);
+    const points = tabulateAnswer('harmsFrom', answer, sizes, EXPECTED, isNumber);
     const misses =
-      (formula: Formula) =>
-      ({ nodes, given }: (typeof points)[number]) =>
-        !(Math.abs((given as number) - formula(nodes)) < 1e-9);
+      (formula: Formula, tolerance = 1e-9) =>
+      ({ at, given }: (typeof points)[number]) =>
+        !(Math.abs(given - formula(...at)) < tolerance);
     const mismatch = points.find(misses(exact));
     if (mismatch === undefined) {
       return {
@@ -38,27 +35,26 @@ export function harmsFrom(answer: (nodes: number) => number): Feedback {
           'Two more nodes help exactly when the chance that a node answers is greater than the size of a majority divided by the number of nodes.',
       };
     }
-    const mistake = MISTAKES.find(({ formula }) => !points.some(misses(formula)));
+    const mistake = MISTAKES.find(({ rule }) => !points.some(misses(rule)));
     if (mistake !== undefined) return { verdict: 'known mistake', message: mistake.message };
-    if (points.every(({ nodes, given }) => Math.abs((given as number) - exact(nodes)) < NEAR)) {
+    const summary = `${formatCall('harmsFrom', ...mismatch.at)} is ${mismatch.given}.`;
+    if (!points.some(misses(exact, NEAR))) {
       return {
         verdict: 'known mistake',
-        message: `harmsFrom(${mismatch.nodes}) is ${mismatch.given}. That is close, but the exact value is required. Use a formula, without rounding or a numerical search.`,
+        message: `${summary} That is close, but the exact value is required. Use a formula, without rounding or a numerical search.`,
       };
     }
-    const outOfRange = points.find(({ given }) => (given as number) < 0 || (given as number) > 1);
-    if (outOfRange !== undefined) return wrongShape(outOfRange.nodes, outOfRange.given);
+    const outOfRange = points.find(({ given }) => given < 0 || given > 1);
+    if (outOfRange !== undefined)
+      throw wrongResult(`harmsFrom(${outOfRange.at})`, EXPECTED, outOfRange.given);
     return {
       verdict: 'wrong',
-      message:
-        `harmsFrom(${mismatch.nodes}) is ${mismatch.given}. Look at q² in the table of crossings: ` +
-        'what fraction of 3, of 5 and of 7 nodes is it?',
+      message: `${summary} Look at q² in the table of crossings: what fraction of 3, of 5 and of 7 nodes is it?`,
     };
   });
 }
 
-const wrongShape = (nodes: number, result: unknown): Finding =>
-  wrongResult(`harmsFrom(${nodes})`, 'a loss rate, a number from 0 to 1', result);
+const EXPECTED = 'a loss rate, a number from 0 to 1';
 
 type Formula = (nodes: number) => number;
 
@@ -69,37 +65,37 @@ const SIZES = [3, 5, 7, 9, 11, 25, 99, 101, 999];
 /** The typical error of reading the value from a figure, or of rounding it to a percentage. */
 const NEAR = 0.02;
 
-const MISTAKES: readonly { readonly formula: Formula; readonly message: string }[] = [
+const MISTAKES: readonly Mistake<Formula>[] = [
   {
-    formula: (nodes) => majority(nodes) / nodes,
+    rule: (nodes) => majority(nodes) / nodes,
     message:
       'That is q², the chance that a node answers. For which loss rate p does (1 − p)² have that value?',
   },
   {
-    formula: (nodes) => Math.sqrt(majority(nodes) / nodes),
+    rule: (nodes) => Math.sqrt(majority(nodes) / nodes),
     message: 'That is q, the chance that a message arrives. The loss rate is 1 − q.',
   },
   {
-    formula: (nodes) => 1 - majority(nodes) / nodes,
+    rule: (nodes) => 1 - majority(nodes) / nodes,
     message:
       'That would be right if one message were enough to hear from a node. It takes two: Collect and Last, or Begin and Accept.',
   },
   {
-    formula: (nodes) => exact(nodes - 2),
+    rule: (nodes) => exact(nodes - 2),
     message:
       'That is the answer for two nodes fewer. The argument is the smaller of the two sizes, starting at 3.',
   },
   {
-    formula: (nodes) => exact(nodes + 2),
+    rule: (nodes) => exact(nodes + 2),
     message: 'That is the answer for two nodes more. The argument is the smaller of the two sizes.',
   },
   {
-    formula: () => 1 - Math.sqrt(1 / 2),
+    rule: () => 1 - Math.sqrt(1 / 2),
     message:
       'That is the limit for very many nodes, at q² = 1/2. With few nodes the loss rate is lower, and depends on their number.',
   },
   {
-    formula: (nodes) => 100 * exact(nodes),
+    rule: (nodes) => 100 * exact(nodes),
     message: 'That is correct as a percentage, but a loss rate is a number from 0 to 1.',
   },
 ];

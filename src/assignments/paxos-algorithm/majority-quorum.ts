@@ -1,4 +1,12 @@
-import { callAnswer, type Feedback, requireFunction, scoreCheck, wrongResult } from '../shared/feedback.js';
+import {
+  callAnswer,
+  type Feedback,
+  type Mistake,
+  reportWrong,
+  requireFunction,
+  scoreCheck,
+  wrongResult,
+} from '../shared/feedback.js';
 import { addStudentQuestions } from '../shared/per-student-questions.js';
 
 /**
@@ -8,13 +16,12 @@ import { addStudentQuestions } from '../shared/per-student-questions.js';
 export function isQuorum(answer: (voices: number, nodes: number) => boolean): Feedback {
   return scoreCheck('6.1', 2, () => {
     requireFunction(answer, 'isQuorum(voices, nodes)');
-    const points: Parameters<typeof quorumProblem>[0][] = [];
+    const points: Point[] = [];
     for (const nodes of addStudentQuestions(SIZES, (draw) => 12 + draw(80))) {
       for (let voices = 0; voices <= nodes; voices++) {
         const given = callAnswer('isQuorum', answer, voices, nodes);
-        if (typeof given !== 'boolean') {
-          return wrongResult(`isQuorum(${voices}, ${nodes})`, 'true or false', given);
-        }
+        if (typeof given !== 'boolean')
+          throw wrongResult(`isQuorum(${voices}, ${nodes})`, 'true or false', given);
         points.push({ voices, nodes, given });
       }
     }
@@ -29,9 +36,7 @@ export function isQuorum(answer: (voices: number, nodes: number) => boolean): Fe
     const mistake = MISTAKES.find(({ rule }) =>
       points.every(({ voices, nodes, given }) => rule(voices, nodes) === given),
     );
-    return mistake === undefined
-      ? { verdict: 'wrong', message: problem }
-      : { verdict: 'known mistake', message: `${mistake.message} ${problem}` };
+    return reportWrong(mistake, problem);
   });
 }
 
@@ -46,17 +51,17 @@ interface Point {
 
 /** Picks the clearest problem: the one with the fewest nodes, avoiding single nodes and empty or full quorums. */
 function pickClearestProblem(points: readonly Point[]): string | null {
-  const penalty = ({ voices, nodes, given }: Point) =>
+  const getPenalty = ({ voices, nodes, given }: Point) =>
     (nodes === 1 ? 2 : 0) + ((given ? voices === 0 : voices === nodes) ? 1 : 0);
   const problems = points.flatMap((point) => {
-    const problem = quorumProblem(point);
-    return problem === null ? [] : [{ problem, odd: penalty(point) }];
+    const problem = explainProblem(point);
+    return problem === null ? [] : [{ problem, penalty: getPenalty(point) }];
   });
-  return problems.sort((a, b) => a.odd - b.odd)[0]?.problem ?? null;
+  return problems.sort((a, b) => a.penalty - b.penalty)[0]?.problem ?? null;
 }
 
 /** Explains why one result is wrong, or returns null if it is right. */
-function quorumProblem({ voices, nodes, given }: Point): string | null {
+function explainProblem({ voices, nodes, given }: Point): string | null {
   const of = `${nodes} ${nodes === 1 ? 'node' : 'nodes'}`;
   if (given && voices === 0)
     return `With ${of} you count 0 voices as a quorum. Then a leader would not need to ask anybody.`;
@@ -83,11 +88,7 @@ function formatNodeSet(first: number, count: number): string {
   return `{${(count > 4 ? [first, '…', nodes.at(-1)] : nodes).join(', ')}}`;
 }
 
-/** Common wrong quorum rules. */
-const MISTAKES: readonly {
-  readonly rule: (voices: number, nodes: number) => boolean;
-  readonly message: string;
-}[] = [
+const MISTAKES: readonly Mistake<(voices: number, nodes: number) => boolean>[] = [
   {
     rule: (voices, nodes) => voices >= nodes / 2,
     message: 'Half of the nodes are not enough. A quorum needs more than half.',

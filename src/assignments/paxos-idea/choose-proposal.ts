@@ -1,11 +1,11 @@
 import { explore } from '../../engines/explore/explore.js';
-import type { Run } from '../../engines/simulate/run.js';
 import { consistency } from '../../engines/state-space/properties.js';
 import { referencePaxos } from '../../experiments/paxos/reference-paxos.js';
 import {
+  type Evidence,
   type Feedback,
-  type Finding,
   ignoreRejection,
+  type Mistake,
   requireFunction,
   scoreCheck,
   wrongResult,
@@ -27,9 +27,7 @@ export function proposal(answer: Answer): Feedback {
     );
     const formatCase = (i: number) => `proposal(${JSON.stringify(cases[i])}, '${OWN}')`;
     const malformed = given.findIndex((value) => typeof value !== 'string');
-    if (malformed >= 0) {
-      return wrongResult(formatCase(malformed), 'a string', given[malformed]);
-    }
+    if (malformed >= 0) throw wrongResult(formatCase(malformed), 'a string', given[malformed]);
     const mismatch = cases.findIndex((opinions, i) => given[i] !== newest(opinions, OWN));
     if (mismatch < 0) {
       return {
@@ -96,21 +94,17 @@ const mostFrequent: Answer = (opinions, own) => {
 };
 
 /** Finds a shortest run that decides two values when leaders adopt the first opinion that they receive. */
-const findFirstOpinionRun = (): Pick<Finding, 'run' | 'names'> => {
+const findFirstOpinionRun = (): Evidence => {
   const hasty = referencePaxos({ leaders: 3, mutant: 'first-last' });
   const reduce = { dropDead: true, symmetry: true };
   const [found] = explore(hasty, { properties: [consistency], reduce }).properties;
   return {
-    run: (found?.run ?? null) as Run | null,
+    run: found?.run ?? null,
     names: ['leader 1', 'leader 2', 'leader 3', 'node A', 'node B', 'node C'],
   };
 };
 
-const MISTAKES: readonly {
-  readonly rule: Answer;
-  readonly message: string;
-  readonly findEvidence?: () => Pick<Finding, 'run' | 'names'>;
-}[] = [
+const MISTAKES: readonly Mistake<Answer>[] = [
   {
     rule: (_, own) => own,
     message:
@@ -133,11 +127,7 @@ const MISTAKES: readonly {
       'That is the most frequent opinion, but this is not a vote. A single node may be the only one here that knows the value of the newest attempt.',
   },
   {
-    rule: (opinions, own) =>
-      withoutNulls(opinions).reduce<{ attempt: number; value: string } | null>(
-        (best, one) => (best === null || one.attempt < best.attempt ? one : best),
-        null,
-      )?.value ?? own,
+    rule: (opinions, own) => withoutNulls(opinions).sort((a, b) => a.attempt - b.attempt)[0]?.value ?? own,
     message:
       'That is the oldest opinion. An old attempt may have failed, and a newer one may have succeeded with another value.',
   },

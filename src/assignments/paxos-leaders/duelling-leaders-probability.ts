@@ -1,5 +1,5 @@
-import { checkProbabilityFormula, type ProbabilityQuestion } from '../shared/check-probability-formula.js';
-import { type Feedback, scoreCheck } from '../shared/feedback.js';
+import { checkProbabilityFormula } from '../shared/check-formula.js';
+import type { Feedback } from '../shared/feedback.js';
 
 /**
  * 7b.1: the probability that two duelling leaders have not decided after `rounds` rounds in total, if an overtaken
@@ -7,41 +7,37 @@ import { type Feedback, scoreCheck } from '../shared/feedback.js';
  * after a backoff of 0. The answer is (1 / faces)^(rounds − 1).
  */
 export function stillDuelling(answer: (faces: number, rounds: number) => number): Feedback {
-  return scoreCheck('7b.1', 3, () =>
-    checkProbabilityFormula(answer, {
-      call: 'stillDuelling(faces, rounds)',
-      points: [1, 2, 3, 4, 7, 16].flatMap((faces) => [1, 2, 3, 4, 7].map((rounds) => [faces, rounds])),
-      exact: (faces, rounds) => faces ** (1 - rounds),
-      mistakes: MISTAKES,
-      right:
-        'Each round after the first fails only if a die shows 0, with probability 1 / faces. One way to write it: faces ** (1 - rounds). ' +
-        'A die with one face always shows 0, so that duel never ends.',
-      hint: 'After one round nothing is decided yet. What must the die show, so that the second round fails, too?',
-    }),
-  );
+  return checkProbabilityFormula('7b.1', 3, answer, {
+    call: 'stillDuelling(faces, rounds)',
+    points: [1, 2, 3, 4, 7, 16].flatMap((faces) => [1, 2, 3, 4, 7].map((rounds) => [faces, rounds])),
+    exact: (faces, rounds) => faces ** (1 - rounds),
+    mistakes: [
+      {
+        rule: (faces, rounds) => faces ** -rounds,
+        message:
+          'Nearly: the first round is overtaken whatever the dice show, because both leaders begin at the same time.',
+      },
+      {
+        rule: (faces, rounds) => 1 - faces ** (1 - rounds),
+        message: 'That is the chance that they have decided. Subtract it from 1.',
+      },
+      {
+        rule: (faces, rounds) => (1 - 1 / faces) ** (rounds - 1),
+        message:
+          'A round fails if the other leader does not wait, that is, if its die shows 0. That has probability 1 / faces.',
+      },
+      {
+        rule: (faces) => 1 / faces,
+        message: 'That is for a single round that may fail. There are several, one after the other.',
+      },
+      {
+        rule: (faces, rounds) => (rounds === 1 ? 1 : 1 / (faces * (rounds - 1))),
+        message: 'Chances of events that must all happen are multiplied, not divided by their number.',
+      },
+    ],
+    right:
+      'Each round after the first fails only if a die shows 0, with probability 1 / faces. One way to write it: faces ** (1 - rounds). ' +
+      'A die with one face always shows 0, so that duel never ends.',
+    hint: 'After one round nothing is decided yet. What must the die show, so that the second round fails, too?',
+  });
 }
-
-const MISTAKES: ProbabilityQuestion['mistakes'] = [
-  {
-    formula: (faces, rounds) => faces ** -rounds,
-    message:
-      'Nearly: the first round is overtaken whatever the dice show, because both leaders begin at the same time.',
-  },
-  {
-    formula: (faces, rounds) => 1 - faces ** (1 - rounds),
-    message: 'That is the chance that they have decided. Subtract it from 1.',
-  },
-  {
-    formula: (faces, rounds) => (1 - 1 / faces) ** (rounds - 1),
-    message:
-      'A round fails if the other leader does not wait, that is, if its die shows 0. That has probability 1 / faces.',
-  },
-  {
-    formula: (faces) => 1 / faces,
-    message: 'That is for a single round that may fail. There are several, one after the other.',
-  },
-  {
-    formula: (faces, rounds) => (rounds === 1 ? 1 : 1 / (faces * (rounds - 1))),
-    message: 'Chances of events that must all happen are multiplied, not divided by their number.',
-  },
-];

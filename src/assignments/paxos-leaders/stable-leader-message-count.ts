@@ -1,5 +1,5 @@
-import { checkIntegerFormula } from '../shared/check-integer-formula.js';
-import { type Feedback, scoreCheck } from '../shared/feedback.js';
+import { checkIntegerFormula } from '../shared/check-formula.js';
+import type { Feedback } from '../shared/feedback.js';
 
 /**
  * 7b.3: the number of messages that one leader needs to write `entries` log entries on `nodes` nodes without loss. The
@@ -7,47 +7,45 @@ import { type Feedback, scoreCheck } from '../shared/feedback.js';
  * The answer is (nodes − 1)(3 · entries + 2).
  */
 export function steadyMessages(answer: (nodes: number, entries: number) => number): Feedback {
-  return scoreCheck('7b.3', 2, () =>
-    checkIntegerFormula(answer, {
-      call: 'steadyMessages(nodes, entries)',
-      counts: 'a number of messages',
-      points: [1, 2, 3, 5, 9, 20].flatMap((nodes) => [1, 2, 3, 10].map((entries) => [nodes, entries])),
-      exact: (nodes = 1, entries = 1) => (nodes - 1) * (3 * entries + 2),
-      mistakes: [
-        {
-          formula: (nodes = 1, entries = 1) => 5 * (nodes - 1) * entries,
-          message:
-            'That is for a leader that sends Collect for every entry. A steady leader sends it only for the first.',
-        },
-        {
-          formula: (nodes = 1, entries = 1) => 3 * (nodes - 1) * entries,
-          message:
-            'That leaves out Collect and Last for the first entry. There is no leader before that entry.',
-        },
-        {
-          formula: (nodes = 1, entries = 1) => nodes * (3 * entries + 2),
-          message: 'That includes the messages that the leader sends to itself, which do not count.',
-        },
-        {
-          formula: (nodes = 1, entries = 1) => (nodes - 1) * (2 * entries + 2),
-          message: 'That leaves out Success, which tells the other nodes what is decided.',
-        },
-        {
-          formula: (nodes = 1, entries = 1) => (nodes - 1) * (3 * entries + 1),
-          message: 'The first entry needs two more kinds of messages: Collect, and the answer Last.',
-        },
-        {
-          formula: (_, entries = 1) => 3 * entries + 2,
-          message: 'That is for one other node. Each of the others gets and sends as many.',
-        },
-      ],
-      right:
-        'Each other node takes part in 3 messages for each entry, and in 2 more for the first one: (nodes - 1) * (3 * entries + 2). With many ' +
-        'entries a steady leader saves two messages of five.',
-      explain: ([nodes = 1, entries = 1]) =>
-        nodes === 1
-          ? 'A single node sends no messages to others.'
-          : `Other nodes: ${nodes - 1}; entries: ${entries}. Count the kinds of messages in the figure, for the first entry and for a later one.`,
-    }),
-  );
+  return checkIntegerFormula('7b.3', 2, answer, {
+    call: 'steadyMessages(nodes, entries)',
+    counts: 'a number of messages',
+    points: [1, 2, 3, 5, 9, 20].flatMap((nodes) => [1, 2, 3, 10].map((entries) => [nodes, entries])),
+    exact: (nodes, entries) => (nodes - 1) * (3 * entries + 2),
+    mistakes: [
+      {
+        rule: (nodes, entries) => 5 * (nodes - 1) * entries,
+        message:
+          'That is for a leader that sends Collect for every entry. A steady leader sends it only for the first.',
+      },
+      {
+        rule: (nodes, entries) => 3 * (nodes - 1) * entries,
+        message:
+          'That leaves out Collect and Last for the first entry. There is no leader before that entry.',
+      },
+      {
+        rule: (nodes, entries) => nodes * (3 * entries + 2),
+        message: 'That includes the messages that the leader sends to itself, which do not count.',
+      },
+      {
+        rule: (nodes, entries) => (nodes - 1) * (2 * entries + 2),
+        message: 'That leaves out Success, which tells the other nodes what is decided.',
+      },
+      {
+        rule: (nodes, entries) => (nodes - 1) * (3 * entries + 1),
+        message: 'The first entry needs two more kinds of messages: Collect, and the answer Last.',
+      },
+      {
+        rule: (_, entries) => 3 * entries + 2,
+        message: 'That is for one other node. Each of the others gets and sends as many.',
+      },
+    ],
+    right:
+      'Each other node takes part in 3 messages for each entry, and in 2 more for the first one: (nodes - 1) * (3 * entries + 2). With many ' +
+      'entries a steady leader saves two messages of five.',
+    explain: ([nodes = 1, entries = 1]) =>
+      nodes === 1
+        ? 'A single node sends no messages to others.'
+        : `Other nodes: ${nodes - 1}; entries: ${entries}. Count the kinds of messages in the figure, for the first entry and for a later one.`,
+  });
 }

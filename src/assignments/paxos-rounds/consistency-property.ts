@@ -6,12 +6,14 @@ import { referencePaxos } from '../../experiments/paxos/reference-paxos.js';
 import type { End, System } from '../../model/system.js';
 import { formatValue } from '../../util/argument-checks.js';
 import {
+  AnswerError,
   describeResult,
   type Feedback,
   type Finding,
   formatThrown,
   ignoreRejection,
   isNotStarted,
+  reportWrong,
   scoreCheck,
 } from '../shared/feedback.js';
 import { MISTAKES } from './consistency-property-mistakes.js';
@@ -23,8 +25,17 @@ import { MISTAKES } from './consistency-property-mistakes.js';
  */
 export function oneValue(answer: Property): Feedback {
   return scoreCheck('7.1', 3, () => {
-    const shapeProblem = checkShape(answer);
-    if (shapeProblem !== null) return shapeProblem;
+    const { kind, holds } = (answer ?? {}) as Partial<Property>;
+    const meaning = KIND_MEANINGS.get(kind);
+    if (typeof holds !== 'function' || meaning === undefined) {
+      throw new AnswerError(
+        `The check needs a property, such as always('one value', …), but got ${formatValue(answer)}.`,
+      );
+    }
+    if (kind !== 'always') {
+      const message = `${kind} asks ${meaning}. To require something in every state, use always.`;
+      return { verdict: 'known mistake', message };
+    }
     try {
       for (const paxos of SYSTEMS) {
         const run = findDifference(answer.holds, paxos);
@@ -62,27 +73,15 @@ const KIND_MEANINGS: ReadonlyMap<unknown, string> = new Map([
   ['eventually', 'whether every run reaches a state in which it holds'],
 ]);
 
-function checkShape(answer: unknown): Finding | null {
-  const { kind, holds } = (answer ?? {}) as Partial<Property>;
-  const asks = KIND_MEANINGS.get(kind);
-  if (typeof holds !== 'function' || asks === undefined) {
-    return {
-      verdict: 'wrong shape',
-      message: `The check needs a property, such as always('one value', …), but got ${formatValue(answer)}.`,
-    };
-  }
-  if (kind === 'always') return null;
-  return {
-    verdict: 'known mistake',
-    message: `${kind} asks ${asks}. To require something in every state, use always.`,
-  };
-}
-
 /** Evaluates a property, capturing an exception. */
-function evaluate(holds: Property['holds'], at: End, system: System): { said: unknown } | { threw: unknown } {
+function evaluate(
+  holds: Property['holds'],
+  at: End,
+  system: System,
+): { result: unknown } | { threw: unknown } {
   try {
     // Pass a copy, since some answers remove nodes from the array.
-    return { said: ignoreRejection(holds({ nodes: [...at.nodes] }, system)) };
+    return { result: ignoreRejection(holds({ nodes: [...at.nodes] }, system)) };
   } catch (threw) {
     return { threw };
   }
@@ -92,7 +91,7 @@ function evaluate(holds: Property['holds'], at: End, system: System): { said: un
 function findDifference(yours: Property['holds'], paxos: System): Run | null {
   const same = always('the same', (at) => {
     const actual = evaluate(yours, at, paxos);
-    return 'said' in actual && actual.said === consistency.holds(at, paxos);
+    return 'result' in actual && actual.result === consistency.holds(at, paxos);
   });
   // Properties cannot see messages that will always be ignored, so dropping them is safe.
   const { properties } = explore(paxos, { properties: [same], reduce: { dropDead: true } });
@@ -101,7 +100,7 @@ function findDifference(yours: Property['holds'], paxos: System): Run | null {
 
 /** Every state of the systems. They are explored lazily, for the first wrong answer. */
 let cachedStates: readonly { readonly at: End; readonly paxos: System }[] | null = null;
-function everyState(): NonNullable<typeof cachedStates> {
+function listAllStates(): NonNullable<typeof cachedStates> {
   cachedStates ??= SYSTEMS.flatMap((paxos) => {
     const found: { at: End; paxos: System }[] = [];
     const all = always('all', (at) => {
@@ -115,9 +114,9 @@ function everyState(): NonNullable<typeof cachedStates> {
 }
 
 function areEquivalent(yours: Property['holds'], model: Property['holds']): boolean {
-  return everyState().every(({ at, paxos }) => {
+  return listAllStates().every(({ at, paxos }) => {
     const actual = evaluate(yours, at, paxos);
-    return 'said' in actual && actual.said === model(at, paxos);
+    return 'result' in actual && actual.result === model(at, paxos);
   });
 }
 
@@ -126,7 +125,7 @@ function explainMismatch(answer: Property, paxos: System, run: Run): Finding {
   const { end } = run;
   const found = evaluate(answer.holds, end, paxos);
   // An empty run has no diagram.
-  const evidence = run.events.length > 0 ? { run, names: namesOf(paxos) } : {};
+  const evidence = run.events.length > 0 ? { run, names: nameNodes(paxos) } : {};
   const state = `${run.events.length > 0 ? 'At the end of the run below' : 'At the beginning'}, ${describeDecisions(end, paxos)}`;
   if ('threw' in found) {
     if (isNotStarted(found.threw)) throw found.threw;
@@ -136,24 +135,22 @@ function explainMismatch(answer: Property, paxos: System, run: Run): Finding {
       ...evidence,
     };
   }
-  const { said } = found;
-  if (typeof said !== 'boolean') {
+  const { result } = found;
+  if (typeof result !== 'boolean') {
     return {
       verdict: 'wrong shape',
-      message: `${state}. Your property must be true or false there, but is ${describeResult(said)}.`,
+      message: `${state}. Your property must be true or false there, but is ${describeResult(result)}.`,
       ...evidence,
     };
   }
   const expected = consistency.holds(end, paxos);
-  if (said === expected) return KEEPS_STATE;
-  const explanation = `${state}, so consistency ${expected ? 'holds' : 'is violated'}. Your property is ${said} there, and should be ${expected}.`;
-  const mistake = MISTAKES.find(({ holds }) => areEquivalent(answer.holds, holds));
-  return mistake === undefined
-    ? { verdict: 'wrong', message: explanation, ...evidence }
-    : { verdict: 'known mistake', message: `${mistake.message} ${explanation}`, ...evidence };
+  if (result === expected) return KEEPS_STATE;
+  const explanation = `${state}, so consistency ${expected ? 'holds' : 'is violated'}. Your property is ${result} there, and should be ${expected}.`;
+  const mistake = MISTAKES.find(({ rule }) => areEquivalent(answer.holds, rule));
+  return { ...reportWrong(mistake, explanation), ...evidence };
 }
 
-function namesOf({ nodes, parameters }: System): string[] {
+function nameNodes({ nodes, parameters }: System): string[] {
   const leaders = parameters.leaders as number;
   return Array.from({ length: nodes }, (_, id) =>
     id < leaders ? `leader ${id + 1}` : `acceptor ${'ABC'[id - leaders]}`,
@@ -161,7 +158,7 @@ function namesOf({ nodes, parameters }: System): string[] {
 }
 
 function describeDecisions({ nodes }: End, paxos: System): string {
-  const names = namesOf(paxos);
+  const names = nameNodes(paxos);
   const decisions = nodes.flatMap(({ decided }, id) =>
     decided === undefined ? [] : [`${names[id]} has decided ${formatValue(decided)}`],
   );

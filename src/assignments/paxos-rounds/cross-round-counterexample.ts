@@ -1,4 +1,3 @@
-import type { Run } from '../../engines/simulate/run.js';
 import type { Move } from '../../engines/state-space/moves.js';
 import { replay } from '../../engines/state-space/replay.js';
 import { referencePaxos } from '../../experiments/paxos/reference-paxos.js';
@@ -11,6 +10,7 @@ import {
   Last,
   type PaxosMessage,
 } from '../../protocols/paxos/paxos.js';
+import type { Evidence } from '../shared/feedback.js';
 
 /** The ids of the acceptors, which follow the four leaders. */
 const [A, B, C] = [4, 5, 6] as const;
@@ -21,7 +21,7 @@ const deliver = (from: number, to: number, message: PaxosMessage): Move => ({
 });
 
 /** Returns the moves of a round in which the acceptors in `replies` answer Collect, and those in `accepting` accept. */
-function round(
+function playRound(
   number: number,
   value: number,
   replies: { readonly [acceptor: number]: Accepted | null },
@@ -39,13 +39,13 @@ function round(
 }
 
 /** Builds a run in which two of three acceptors accept the value 1 in different rounds, and yet 2 is decided. */
-export function buildCrossRoundRun(): { readonly run: Run; readonly names: readonly string[] } {
+export function buildCrossRoundRun(): Evidence {
   const [one, two] = [1, 2].map((number) => ({ round: number, value: number })) as [Accepted, Accepted];
   const moves = [
-    ...round(1, 1, { [A]: null, [B]: null }, [A]),
-    ...round(2, 2, { [B]: null, [C]: null }, [C]),
-    ...round(3, 1, { [A]: one, [B]: null }, [B]),
-    ...round(4, 2, { [A]: one, [C]: two }, [A, C]),
+    ...playRound(1, 1, { [A]: null, [B]: null }, [A]),
+    ...playRound(2, 2, { [B]: null, [C]: null }, [C]),
+    ...playRound(3, 1, { [A]: one, [B]: null }, [B]),
+    ...playRound(4, 2, { [A]: one, [C]: two }, [A, C]),
     ...[A, C].map((acceptor) => deliver(acceptor, 3, Accept(4, 2))),
   ];
   return {

@@ -1,9 +1,10 @@
 import { formatValue } from '../../util/argument-checks.js';
 import {
+  AnswerError,
   describeResult,
   type Feedback,
-  type Finding,
   ignoreRejection,
+  type Mistake,
   requireFunction,
   scoreCheck,
 } from '../shared/feedback.js';
@@ -28,10 +29,9 @@ export function decidedValue(answer: Rule): Feedback {
     const given = CASES.map(({ accepts, nodes }) => ignoreRejection(answer(structuredClone(accepts), nodes)));
     const malformed = given.findIndex((value) => typeof value !== 'string' && value !== null);
     if (malformed >= 0) {
-      return {
-        verdict: 'wrong shape',
-        message: `${describeCase(malformed)} your function must return a string or null, but it returns ${describeResult(given[malformed])}.`,
-      };
+      throw new AnswerError(
+        `${describeCase(malformed)} your function must return a string or null, but it returns ${describeResult(given[malformed])}.`,
+      );
     }
     const matches = (rule: Rule) => CASES.every(({ accepts, nodes }, i) => given[i] === rule(accepts, nodes));
     if (matches(inOneRound)) return { verdict: 'right', message: RIGHT };
@@ -64,14 +64,11 @@ interface Case {
 /** Parses a list such as 'A1 tea, B1 tea': acceptor, round and value. */
 const parseCase = (text: string, nodes: number): Case => ({
   nodes,
-  accepts: text
-    .split(', ')
-    .filter((one) => one !== '')
-    .map((one) => ({
-      acceptor: one.slice(0, 1),
-      round: Number.parseInt(one.slice(1), 10),
-      value: one.slice(one.indexOf(' ') + 1),
-    })),
+  accepts: [...text.matchAll(/(\w)(\d+) (\w+)/g)].map(([, acceptor = '', round, value = '']) => ({
+    acceptor,
+    round: Number(round),
+    value,
+  })),
 });
 
 /** Each case can occur in Paxos, where messages may arrive twice and in any order. */
@@ -102,19 +99,21 @@ const describeCase = (at: number): string => {
 };
 
 /** Builds a rule that groups the Accepts and returns the first value whose group has enough acceptors. */
-const grouped =
+const buildRule =
   (
     groupOf: (accept: HeardAccept) => unknown,
-    enough: (acceptors: number, nodes: number) => boolean = (acceptors, nodes) => acceptors > nodes / 2,
-    voices: (accepts: readonly HeardAccept[]) => number = (accepts) =>
+    isEnough: (acceptors: number, nodes: number) => boolean = (acceptors, nodes) => acceptors > nodes / 2,
+    countVotes: (accepts: readonly HeardAccept[]) => number = (accepts) =>
       new Set(accepts.map(({ acceptor }) => acceptor)).size,
   ): Rule =>
   (accepts, nodes) =>
-    accepts.find((one) => enough(voices(accepts.filter((other) => groupOf(other) === groupOf(one))), nodes))
-      ?.value ?? null;
+    accepts.find((one) =>
+      isEnough(countVotes(accepts.filter((other) => groupOf(other) === groupOf(one))), nodes),
+    )?.value ?? null;
 
 const byRound = ({ round }: HeardAccept) => round;
-const inOneRound = grouped(byRound);
+const byValue = ({ value }: HeardAccept) => value;
+const inOneRound = buildRule(byRound);
 
 /** The newest Accept of each acceptor. */
 const newestOfEach = (accepts: readonly HeardAccept[]): readonly HeardAccept[] =>
@@ -123,46 +122,35 @@ const newestOfEach = (accepts: readonly HeardAccept[]): readonly HeardAccept[] =
   );
 
 const newest = (accepts: readonly HeardAccept[]): HeardAccept | undefined =>
-  accepts.reduce<HeardAccept | undefined>(
-    (best, one) => (best === undefined || one.round > best.round ? one : best),
-    undefined,
-  );
+  accepts.toSorted((a, b) => b.round - a.round)[0];
 
 const SAME_VALUE =
-  'Your function adds up the acceptors of a value across different rounds. That is not enough: a later round may still decide another ' +
+  'Your function adds up the acceptors of a value across different rounds. That is not isEnough: a later round may still decide another ' +
   'value. In this run A accepts 1 in round 1, and B accepts 1 in round 3. C accepts 2 in round 2. Then leader 4 hears from A and ' +
   'C, takes the newest value, and decides 2.';
 
-const MISTAKES: readonly {
-  readonly rule: Rule;
-  readonly message: string;
-  readonly findEvidence?: () => Pick<Finding, 'run' | 'names'>;
-}[] = [
-  { rule: grouped(({ value }) => value), message: SAME_VALUE, findEvidence: buildCrossRoundRun },
+const MISTAKES: readonly Mistake<Rule>[] = [
+  { rule: buildRule(byValue), message: SAME_VALUE, findEvidence: buildCrossRoundRun },
   {
-    rule: (accepts, nodes) => grouped(({ value }) => value)(newestOfEach(accepts), nodes),
+    rule: (accepts, nodes) => buildRule(byValue)(newestOfEach(accepts), nodes),
     message: SAME_VALUE,
     findEvidence: buildCrossRoundRun,
   },
   {
-    rule: grouped(byRound, undefined, (accepts) => accepts.length),
+    rule: buildRule(byRound, undefined, (accepts) => accepts.length),
     message: 'Your function counts messages. A message may arrive twice: count each acceptor once.',
   },
   {
-    rule: grouped(
-      ({ value }) => value,
-      undefined,
-      (accepts) => accepts.length,
-    ),
+    rule: buildRule(byValue, undefined, (accepts) => accepts.length),
     message:
       'Your function counts the messages with a value. They may come from different rounds, and a message may arrive twice: count the acceptors of one round.',
   },
   {
-    rule: grouped(byRound, (acceptors, nodes) => acceptors >= nodes / 2),
+    rule: buildRule(byRound, (acceptors, nodes) => acceptors >= nodes / 2),
     message: 'Half of the acceptors are not enough. The other half may accept another value.',
   },
   {
-    rule: grouped(byRound, (acceptors, nodes) => acceptors === nodes),
+    rule: buildRule(byRound, (acceptors, nodes) => acceptors === nodes),
     message:
       'Your function waits for all acceptors. One that has stopped never answers, and more than half are enough.',
   },

@@ -1,4 +1,12 @@
-import { callAnswer, type Feedback, requireFunction, scoreCheck, wrongResult } from '../shared/feedback.js';
+import {
+  type Feedback,
+  isBoolean,
+  type Mistake,
+  reportWrong,
+  requireFunction,
+  scoreCheck,
+  tabulateAnswer,
+} from '../shared/feedback.js';
 
 type Rule = (lasts: number, accepts: number, nodes: number) => boolean;
 
@@ -11,14 +19,7 @@ type Rule = (lasts: number, accepts: number, nodes: number) => boolean;
 export function safeQuorums(answer: Rule): Feedback {
   return scoreCheck('7.3', 3, () => {
     requireFunction(answer, 'safeQuorums(lasts, accepts, nodes)');
-    const answers = POINTS.map((at) => ({
-      at,
-      given: callAnswer('safeQuorums', answer, ...at),
-    }));
-    const malformed = answers.find(({ given }) => typeof given !== 'boolean');
-    if (malformed !== undefined) {
-      return wrongResult(`safeQuorums(${malformed.at.join(', ')})`, 'true or false', malformed.given);
-    }
+    const answers = tabulateAnswer('safeQuorums', answer, POINTS, 'true or false', isBoolean);
     const mismatches = answers.filter(({ at, given }) => given !== intersect(...at));
     // Prefer an unsafe answer, which is the more serious mistake, and the fewest acceptors.
     const first = mismatches.find(({ given }) => given === true) ?? mismatches[0];
@@ -31,10 +32,7 @@ export function safeQuorums(answer: Rule): Feedback {
       };
     }
     const mistake = MISTAKES.find(({ rule }) => answers.every(({ at, given }) => given === rule(...at)));
-    const explanation = explainCase(first.at);
-    return mistake === undefined
-      ? { verdict: 'wrong', message: explanation }
-      : { verdict: 'known mistake', message: `${mistake.message} ${explanation}` };
+    return reportWrong(mistake, explainCase(first.at));
   });
 }
 
@@ -64,7 +62,7 @@ function explainCase([lasts, accepts, nodes]: readonly [number, number, number])
   );
 }
 
-const MISTAKES: readonly { readonly rule: Rule; readonly message: string }[] = [
+const MISTAKES: readonly Mistake<Rule>[] = [
   {
     rule: (lasts, accepts, nodes) => lasts > nodes / 2 && accepts > nodes / 2,
     message: 'Two majorities are safe, but other numbers are safe, too.',

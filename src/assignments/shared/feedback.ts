@@ -37,14 +37,24 @@ export interface Task {
   readonly given?: readonly { readonly [column: string]: string | number }[];
 }
 
-const NOT_STARTED = 'Replace todo() with your answer.';
+/** A common wrong answer, and the feedback on it. */
+export interface Mistake<Rule> {
+  readonly rule: Rule;
+  readonly message: string;
+  /** Finds a run that shows the consequence. */
+  readonly findEvidence?: () => Evidence;
+}
 
-class NotStarted extends Error {
+export type Evidence = Pick<Finding, 'run' | 'names'>;
+
+export const NOT_STARTED = 'Replace todo() with your answer.';
+
+export class NotStarted extends Error {
   override readonly name = 'NotStarted';
 }
 
-/** An answer that cannot be called, or that threw. The message is ready to be shown. */
-class AnswerError extends Error {
+/** Ends a check with the verdict "wrong shape". The message is ready to be shown. */
+export class AnswerError extends Error {
   override readonly name = 'AnswerError';
 }
 
@@ -113,15 +123,41 @@ export function requireFunction(answer: unknown, call: string, prefix = ''): voi
 }
 
 /** Reports that `call` returned `result` instead of what is `expected`, such as 'true or false'. */
-export function wrongResult(call: string, expected: string, result: unknown): Finding {
-  return {
-    verdict: 'wrong shape',
-    message: `${call} must be ${expected}, but is ${describeResult(result)}.`,
-  };
+export function wrongResult(call: string, expected: string, result: unknown): AnswerError {
+  return new AnswerError(`${call} must be ${expected}, but is ${describeResult(result)}.`);
 }
 
+/** Reports a wrong answer, starting with the known mistake that it matches, if any. */
+export function reportWrong(mistake: { readonly message: string } | undefined, explanation: string): Finding {
+  return mistake === undefined
+    ? { verdict: 'wrong', message: explanation }
+    : { verdict: 'known mistake', message: `${mistake.message} ${explanation}` };
+}
+
+type Argument = number | readonly number[];
+
+/** Calls a student's function at every point, and ends the check if a result is not of the `expected` kind. */
+export function tabulateAnswer<At extends readonly Argument[], Result>(
+  name: string,
+  answer: unknown,
+  points: readonly At[],
+  expected: string,
+  isExpected: (result: unknown) => result is Result,
+): { readonly at: At; readonly given: Result }[] {
+  // Pass a copy, since some answers sort an array.
+  const results = points.map((at) => ({ at, given: callAnswer(name, answer, ...structuredClone(at)) }));
+  return results.map(({ at, given }) => {
+    if (isExpected(given)) return { at, given };
+    throw wrongResult(formatCall(name, ...at), expected, given);
+  });
+}
+
+export const isNumber = (value: unknown): value is number =>
+  typeof value === 'number' && !Number.isNaN(value);
+export const isBoolean = (value: unknown): value is boolean => typeof value === 'boolean';
+
 /** Calls a student's function. If it throws, the feedback names the arguments. */
-export function callAnswer(name: string, answer: unknown, ...given: (number | readonly number[])[]): unknown {
+export function callAnswer(name: string, answer: unknown, ...given: Argument[]): unknown {
   try {
     return ignoreRejection((answer as (...given: unknown[]) => unknown)(...given));
   } catch (error) {
@@ -137,7 +173,7 @@ export function ignoreRejection(result: unknown): unknown {
 }
 
 /** Formats a call as source code: `harmsFrom(3)`, `ringMessages([2, 1])`. */
-export const formatCall = (name: string, ...given: readonly (number | readonly number[])[]): string =>
+export const formatCall = (name: string, ...given: readonly Argument[]): string =>
   `${name}(${given.map((one) => (typeof one === 'number' ? one : `[${one.join(', ')}]`)).join(', ')})`;
 
 /** Describes a result of the wrong type, with the likely cause. */

@@ -8,7 +8,7 @@ import { exponential } from '../../model/network.js';
 import { checkRole } from '../../model/role.js';
 import { system } from '../../model/system.js';
 import { formatValue } from '../../util/argument-checks.js';
-import { type Feedback, type Finding, scoreCheck } from './feedback.js';
+import { AnswerError, type Feedback, type Finding, scoreCheck } from './feedback.js';
 
 /** An impossibility theorem, and the adversary that applies it to a protocol. */
 interface Challenge {
@@ -20,13 +20,15 @@ interface Challenge {
   };
 }
 
-const refutePlan: Challenge['refute'] = (plan) => {
-  const found = lastMessage(plan);
-  return { ...found, isKnown: neverAttacks(found) };
-};
-
 const challenges: { readonly [theorem in 'last-message' | 'bivalence' | 'covering']: Challenge } = {
-  'last-message': { assignment: '4.4', names: ['A', 'B'], refute: refutePlan },
+  'last-message': {
+    assignment: '4.4',
+    names: ['A', 'B'],
+    refute: (plan) => {
+      const found = lastMessage(plan);
+      return { ...found, isKnown: neverAttacks(found) };
+    },
+  },
   bivalence: {
     assignment: '8.5',
     names: ['A', 'B', 'C'],
@@ -101,10 +103,7 @@ export function survives(theorem: keyof typeof challenges, protocol: Roles): Fee
   return scoreCheck(challenge?.assignment ?? 'survives', 0, () => {
     if (challenge === undefined) {
       const names = Object.keys(challenges).join(', ');
-      return {
-        verdict: 'wrong shape',
-        message: `The theorem must be one of ${names}, but is ${formatValue(theorem)}.`,
-      };
+      throw new AnswerError(`The theorem must be one of ${names}, but is ${formatValue(theorem)}.`);
     }
     if (typeof protocol !== 'function') checkRole('Your protocol', protocol);
     return toFinding(challenge.refute(protocol), challenge.names);

@@ -1,7 +1,12 @@
 import { formatValue } from '../../util/argument-checks.js';
 import { type Feedback, type Finding, scoreCheck, type Task } from './feedback.js';
 import { createRandom, getGradedStudent } from './per-student-questions.js';
-import { NAME_PLACEHOLDER } from './student-name.js';
+
+/** The checks that take a student's name to draw a per-student case. */
+export const PER_STUDENT_CHECKS = ['chain', 'folded'] as const;
+
+/** The text that a student replaces with their name. */
+export const NAME_PLACEHOLDER = 'your name';
 
 /** An assignment whose answer is a value. Each student gets different data, so that a copied answer fails. */
 export interface Cases<Case> {

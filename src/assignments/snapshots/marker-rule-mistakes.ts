@@ -1,8 +1,9 @@
 import { send } from '../../model/actions.js';
+import type { Mistake } from '../shared/feedback.js';
 import { handleFirstMarker, type MarkerRule, recordState, stopRecording } from './bank-account-role.js';
 
 /** Common wrong marker rules. */
-export const MARKER_MUTANTS: readonly { readonly rule: MarkerRule; readonly message: string }[] = [
+export const MARKER_MUTANTS: readonly Mistake<MarkerRule>[] = [
   {
     message:
       'This is exactly what the slide says: after the first marker the node records all channels. But no second marker comes through the channel of the first one, so the snapshot never ends.',

@@ -4,9 +4,9 @@ import type { System } from '../../model/system.js';
 import type { Value } from '../../model/value.js';
 import {
   type Feedback,
-  type Finding,
   isNotStarted,
   passes,
+  reportWrong,
   requireFunction,
   scoreCheck,
 } from '../shared/feedback.js';
@@ -57,17 +57,12 @@ export function markerRule(answer: MarkerRule): Feedback {
     const explanation = `Node ${WATCHED} of three: ${difference.sequence.map(describeEvent).join(', then ')}. ${difference.what}`;
     // A wrong rule may send markers forever, so the run is limited.
     const evidence = { run: run(createBank(answer), { mostEvents: 40 }), names: ACCOUNTS };
-    const finding: Finding =
-      mistake === undefined
-        ? { verdict: 'wrong', message: explanation }
-        : { verdict: 'known mistake', message: `${mistake.message} ${explanation}` };
-    const right = findCorrectHalf();
-    const partly = right === undefined ? {} : { share: 1 / 2 };
-    const said = [finding.message, ...(right ? [right.message] : [])].join(' ');
+    const { verdict, message } = reportWrong(mistake, explanation);
+    const half = findCorrectHalf();
     return {
-      ...finding,
-      message: `${said} In the run below, A begins a snapshot with your rule.`,
-      ...partly,
+      verdict,
+      message: `${message}${half ? ` ${half.message}` : ''} In the run below, A begins a snapshot with your rule.`,
+      share: half ? 1 / 2 : 0,
       ...evidence,
     };
   });
@@ -122,7 +117,7 @@ const SEQUENCES: readonly (readonly AccountEvent[])[] = (() => {
 
 /** Applies one event, and describes the resulting snapshot state and the messages sent. */
 function applyEvent(
-  three: System,
+  bank: System,
   before: Local,
   one: AccountEvent,
 ): { after: Local; facts: readonly Fact[] } {
@@ -134,13 +129,13 @@ function applyEvent(
           from: 'marker' in one ? one.marker : one.pays,
           message: ('marker' in one ? { type: 'Marker' } : { type: 'Pay', amount: 1 }) as Value,
         } as const);
-  const { after, effects } = localStep(three, WATCHED, before, event);
+  const { after, effects } = localStep(bank, WATCHED, before, event);
   const { recorded, recording, kept } = (after.state ?? {}) as Partial<MarkedAccount>;
   const sent = effects.flatMap((effect) =>
     effect.action === 'send' ? [`${(effect.message as { type: string }).type} to node ${effect.to}`] : [],
   );
   const facts: Fact[] = [
-    ['its recorded state is', recorded === null ? 'null' : `${recorded}`],
+    ['its recorded state is', `${recorded}`],
     [
       'it still records the channels from',
       formatSorted(Array.isArray(recording) ? recording : [`${recording}`]),
@@ -151,22 +146,22 @@ function applyEvent(
   return { after, facts };
 }
 
-type Fact = readonly [what: string, said: string];
+type Fact = readonly [what: string, text: string];
 
 /** Sorts the parts, since the order of markers and channels does not matter. */
 const formatSorted = (parts: readonly unknown[]): string =>
   parts.length === 0 ? 'nothing' : parts.map(String).sort().join(' and ');
 
 /** Caches steps, so that sequences with a common prefix share them. */
-function memoizeSteps(three: System) {
+function memoizeSteps(bank: System) {
   const known = new Map<Local, Map<string, ReturnType<typeof applyEvent>>>();
   return {
-    start: localStep(three, WATCHED, UNSTARTED, { event: 'start' }).after,
-    does: (before: Local, happening: AccountEvent): ReturnType<typeof applyEvent> => {
+    start: localStep(bank, WATCHED, UNSTARTED, { event: 'start' }).after,
+    step: (before: Local, event: AccountEvent): ReturnType<typeof applyEvent> => {
       const done = known.get(before) ?? new Map<string, ReturnType<typeof applyEvent>>();
       known.set(before, done);
-      const found = done.get(describeEvent(happening)) ?? applyEvent(three, before, happening);
-      done.set(describeEvent(happening), found);
+      const found = done.get(describeEvent(event)) ?? applyEvent(bank, before, event);
+      done.set(describeEvent(event), found);
       return found;
     },
   };
@@ -178,15 +173,16 @@ function findDifference(
   model: MarkerRule,
   balance?: number,
 ): { sequence: readonly AccountEvent[]; what: string } | null {
-  const [actual, its] = [memoizeSteps(createBank(yours, balance)), memoizeSteps(createBank(model, balance))];
+  const actual = memoizeSteps(createBank(yours, balance));
+  const reference = memoizeSteps(createBank(model, balance));
   for (const sequence of SEQUENCES) {
-    let [one, other] = [actual.start, its.start];
-    for (const happening of sequence) {
-      const [got, expected] = [actual.does(one, happening), its.does(other, happening)];
-      const i = got.facts.findIndex(([, said], at) => said !== expected.facts[at]?.[1]);
+    let [one, other] = [actual.start, reference.start];
+    for (const event of sequence) {
+      const [got, expected] = [actual.step(one, event), reference.step(other, event)];
+      const i = got.facts.findIndex(([, text], at) => text !== expected.facts[at]?.[1]);
       if (i >= 0) {
-        const [what, said] = got.facts[i] as Fact;
-        return { sequence, what: `Now ${what} ${said}; it should be ${expected.facts[i]?.[1]}.` };
+        const [what, text] = got.facts[i] as Fact;
+        return { sequence, what: `Now ${what} ${text}; it should be ${expected.facts[i]?.[1]}.` };
       }
       [one, other] = [got.after, expected.after];
     }

@@ -19,7 +19,7 @@ export function cutRole(answer: (sent: CutSide, received: CutSide) => CutRole): 
     const given = CASES.map(({ sent, received }) => ignoreRejection(answer(sent, received)));
     const malformed = given.findIndex((role) => !ROLES.includes(role as CutRole));
     if (malformed >= 0) {
-      return wrongResult(formatCase(malformed), "'orphan', 'in channel' or 'neither'", given[malformed]);
+      throw wrongResult(formatCase(malformed), "'orphan', 'in channel' or 'neither'", given[malformed]);
     }
     const mismatch = CASES.findIndex(({ role }, i) => role !== given[i]);
     if (mismatch < 0) {

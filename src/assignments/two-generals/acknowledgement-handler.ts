@@ -11,7 +11,7 @@ import {
 } from '../../protocols/two-generals.js';
 import { formatValue } from '../../util/argument-checks.js';
 import { type Feedback, type Finding, requireFunction, scoreCheck } from '../shared/feedback.js';
-import { checkDecidesAttack, checkDecidesOnce, outcomes, withRun } from './decision-checks.js';
+import { checkDecidesAttack, checkDecidesOnce, outcomes, reportMistake, withRun } from './decision-checks.js';
 
 /**
  * 4.2: B's handler for a proposal that A resends until it is acknowledged. Checks the decisions, acknowledgements and
@@ -34,15 +34,13 @@ export function acknowledge(
       const copies = actual.messages.filter(({ to, lost }) => to === B && !lost).length;
       const answers = actual.messages.filter(({ from }) => from === B).length;
       if (answers < copies) {
-        return withRun(
-          'known mistake',
+        return reportMistake(
           `B got ${copies} copies of the proposal and answered ${answers}. An answer may be lost, so B must answer every copy.`,
           actual,
         );
       }
       if (answers > copies) {
-        return withRun(
-          'known mistake',
+        return reportMistake(
           `B got ${copies} ${copies === 1 ? 'copy' : 'copies'} of the proposal and sent ${answers} ${describeReplies(actual)}. B must send one acknowledgement for each copy.`,
           actual,
         );
@@ -77,8 +75,7 @@ function checkLosslessRun(lossless: Run): Finding | null {
   const letter = lossless.messages.find(({ from }) => from === B);
   if (letter === undefined) {
     const toItself = lossless.events.some(({ node, from }) => node === B && from === B);
-    return withRun(
-      'known mistake',
+    return reportMistake(
       `${toItself ? `B sends the acknowledgement to itself: B is node ${B}, and A is node ${A}.` : 'B sends no acknowledgement.'} So A proposes again until it has no tries left, and never attacks.`,
       lossless,
     );
@@ -86,12 +83,11 @@ function checkLosslessRun(lossless: Run): Finding | null {
   const other = checkDecidesAttack(lossless);
   if (other !== null) return other;
   if (lossless.end.nodes[B]?.decided === undefined) {
-    return withRun('known mistake', 'No message is lost, but B does not attack. It must decide.', lossless);
+    return reportMistake('No message is lost, but B does not attack. It must decide.', lossless);
   }
   const { type } = letter.message as { readonly type: string };
   if (type !== 'Acknowledge') {
-    return withRun(
-      'known mistake',
+    return reportMistake(
       `A waits for a message of type Acknowledge, but B sends one of type ${type}.`,
       lossless,
     );

@@ -18,12 +18,14 @@ export function withRun(verdict: 'known mistake' | 'wrong', message: string, run
   return { verdict, message, run, names: NAMES };
 }
 
+export const reportMistake = (message: string, run: Run): Finding => withRun('known mistake', message, run);
+
 /** Returns a finding if a general decides twice. */
 export function checkDecidesOnce(one: Run): Finding | null {
   const who = one.end.nodes.findIndex(({ decisions }) => decisions.length > 1);
   if (who < 0) return null;
   const decisions = one.end.nodes[who]?.decisions.map(formatValue).join(', then ');
-  return withRun('known mistake', `${NAMES[who]} decides twice: ${decisions}. A decision is final.`, one);
+  return reportMistake(`${NAMES[who]} decides twice: ${decisions}. A decision is final.`, one);
 }
 
 /** Returns a finding if a general decides something other than 'attack' in a run without loss. */
@@ -31,8 +33,7 @@ export function checkDecidesAttack(clean: Run): Finding | null {
   const who = clean.end.nodes.findIndex(({ decided }) => decided !== undefined && decided !== 'attack');
   if (who < 0) return null;
   const decided = formatValue(clean.end.nodes[who]?.decided);
-  return withRun(
-    'known mistake',
+  return reportMistake(
     `${NAMES[who]} decides ${decided}. To attack, it must return decide('attack').`,
     clean,
   );

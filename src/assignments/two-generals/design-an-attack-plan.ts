@@ -4,8 +4,15 @@ import type { AnyRole } from '../../model/role.js';
 import { system } from '../../model/system.js';
 import type { Value } from '../../model/value.js';
 import { A, B } from '../../protocols/two-generals.js';
-import { type Feedback, type Finding, scoreCheck } from '../shared/feedback.js';
-import { checkDecidesAttack, checkDecidesOnce, NAMES, outcomes, withRun } from './decision-checks.js';
+import { AnswerError, type Feedback, type Finding, scoreCheck } from '../shared/feedback.js';
+import {
+  checkDecidesAttack,
+  checkDecidesOnce,
+  NAMES,
+  outcomes,
+  reportMistake,
+  withRun,
+} from './decision-checks.js';
 
 /**
  * A plan for the two generals in assignment 4.3: one role for each. A general attacks with `decide('attack')`. A
@@ -23,6 +30,9 @@ const MAX_EVENTS = 1000;
 const LOSS = 0.2;
 const REQUIRED_RATE = 0.99;
 
+const NO_ATTACK =
+  'No message is lost, but they do not both attack. A plan that never attacks is safe, but useless.';
+
 /**
  * 4.3: a plan with at most six messages per run in which both generals attack in at least 99 % of runs at 20 % loss.
  * The check is exact, because it runs all loss patterns (at most 64). The feedback on a right answer shows the fewest
@@ -30,8 +40,7 @@ const REQUIRED_RATE = 0.99;
  */
 export function plan(answer: Plan): Feedback {
   return scoreCheck('4.3', 5, () => {
-    const shapeProblem = checkShape(answer);
-    if (shapeProblem !== null) return shapeProblem;
+    checkShape(answer);
     const generals = system({ nodes: 2, role: (id) => (id === A ? answer.A : answer.B), outcomes });
     const runs: PlanRun[] = [];
     const known = new Map<string, string>();
@@ -40,24 +49,21 @@ export function plan(answer: Plan): Feedback {
     for (const { run: one } of patterns) {
       const mistake = checkRules(one) ?? checkNoSharedState(one, known);
       if (mistake !== null) return mistake;
-      if (runs.length === 0 && !one.outcomes.both) return explainNoAttack(one);
+      if (runs.length === 0 && !one.outcomes.both)
+        return checkDecidesAttack(one) ?? reportMistake(NO_ATTACK, one);
       runs.push(one);
     }
     const rate = runs
       .filter(({ outcomes: { both } }) => both)
-      .map(({ messages }) => {
-        const gone = messages.filter(({ lost }) => lost).length;
-        return LOSS ** gone * (1 - LOSS) ** (messages.length - gone);
-      })
+      .map((one) => LOSS ** countLost(one) * (1 - LOSS) ** (one.messages.length - countLost(one)))
       .reduce((sum, chance) => sum + chance, 0);
     const share = `At 20 % loss both attack in ${(100 * rate).toFixed(2)} % of runs`;
     if (rate < REQUIRED_RATE - 1e-12) {
       const failed = runs.find(({ outcomes: { both } }) => !both) as PlanRun;
-      const losses = failed.messages.filter(({ lost }) => lost).length;
+      const losses = countLost(failed);
       const message = `${share}, but 99 % are needed.`;
       return losses === 1
-        ? withRun(
-            'known mistake',
+        ? reportMistake(
             `${message} One lost message is enough to stop the attack, because the plan sends it only once.`,
             failed,
           )
@@ -66,7 +72,7 @@ export function plan(answer: Plan): Feedback {
     const right = `${share}, with ${BUDGET} messages at most.`;
     const broken = runs.find(({ outcomes: { alone } }) => alone);
     if (broken === undefined) return { verdict: 'right', message: right };
-    const losses = broken.messages.filter(({ lost }) => lost).length;
+    const losses = countLost(broken);
     return {
       verdict: 'right',
       message: `${right} But with ${losses} lost ${losses === 1 ? 'message' : 'messages'} one general attacks alone. No plan is completely safe.`,
@@ -78,23 +84,22 @@ export function plan(answer: Plan): Feedback {
 
 type PlanRun = Run<keyof typeof outcomes>;
 
-function checkShape(answer: unknown): Finding | null {
+const countLost = ({ messages }: Run): number => messages.filter(({ lost }) => lost).length;
+
+function checkShape(answer: unknown): void {
   for (const general of ['A', 'B'] as const) {
     const given = (answer as Partial<Plan> | null | undefined)?.[general];
     if (typeof given?.start !== 'function') {
-      return {
-        verdict: 'wrong shape',
-        message: `A plan has the form { A: role(…), B: role(…) }, but general ${general} is not a role.`,
-      };
+      throw new AnswerError(
+        `A plan has the form { A: role(…), B: role(…) }, but general ${general} is not a role.`,
+      );
     }
     if (Object.keys(given.toss ?? {}).length > 0) {
-      return {
-        verdict: 'wrong shape',
-        message: `General ${general} may not toss a coin. In this assignment only the network is random.`,
-      };
+      throw new AnswerError(
+        `General ${general} may not toss a coin. In this assignment only the network is random.`,
+      );
     }
   }
-  return null;
 }
 
 /** Returns a finding if the run breaks a rule of the assignment. */
@@ -116,11 +121,10 @@ function checkRules(one: PlanRun): Finding | null {
   }
   const early = one.events.find(
     ({ index, node, decided }) =>
-      node === B && decided === 'attack' && !one.events.slice(0, index + 1).some(fromA),
+      node === B && decided === 'attack' && !one.events.slice(0, index + 1).some(isMessageFromA),
   );
   if (early !== undefined) {
-    return withRun(
-      'known mistake',
+    return reportMistake(
       'B attacks before it has a message from A. A chooses the hour, so B does not know it yet.',
       one,
     );
@@ -128,7 +132,7 @@ function checkRules(one: PlanRun): Finding | null {
   return checkDecidesOnce(one);
 }
 
-const fromA = ({ node, kind, from }: RunEvent) => node === B && kind === 'message' && from === A;
+const isMessageFromA = ({ node, kind, from }: RunEvent) => node === B && kind === 'message' && from === A;
 
 /** Detects shared variables: a general that responds differently to the same state and event in two runs. */
 function checkNoSharedState(one: PlanRun, known: Map<string, string>): Finding | null {
@@ -139,8 +143,7 @@ function checkNoSharedState(one: PlanRun, known: Map<string, string>): Finding |
     const sent = one.messages.filter(({ sentBy }) => sentBy === index);
     const did = JSON.stringify([after, decisions[node], sent.map(({ to, message }) => [to, message])]);
     if ((known.get(seen) ?? did) !== did) {
-      return withRun(
-        'known mistake',
+      return reportMistake(
         `${NAMES[node]} acts differently in two runs in which it sees the same. So it knows something that no message has told it. A general knows only its state and its messages: the two may not share a variable.`,
         one,
       );
@@ -148,15 +151,4 @@ function checkNoSharedState(one: PlanRun, known: Map<string, string>): Finding |
     known.set(seen, did);
   }
   return null;
-}
-
-/** Explains why the generals do not both attack although no message is lost. */
-function explainNoAttack(clean: PlanRun): Finding {
-  const other = checkDecidesAttack(clean);
-  if (other !== null) return other;
-  return withRun(
-    'known mistake',
-    'No message is lost, but they do not both attack. A plan that never attacks is safe, but useless.',
-    clean,
-  );
 }
