@@ -23,7 +23,7 @@ try {
     post({ progress });
     return Atomics.load(stopFlag, 0) === 1;
   });
-  post({ output: output });
+  post({ output });
 } catch (error) {
   post({ failure: serializeError(error) });
 }

@@ -21,7 +21,7 @@ export function formatExploration(
     `${formatQuantity(states, 'state')}, ${formatQuantity(transitions, 'transition')}, ` +
       `depth ${formatCount(depth)}, in ${seconds.toFixed(2)} s`,
     `${formatStopReason(exploration)}.`,
-    ...formatGrowth(exploration),
+    ...formatGrowth(exploration.growth),
     ...formatReductions(exploration),
     ...properties.flatMap((verdict) => ['', ...formatVerdict(verdict, exploration, reduce)]),
     ...(exploration.warning === undefined ? [] : ['', `Warning: ${exploration.warning}`]),
@@ -52,7 +52,7 @@ export function formatStopReason({ stopped, states, depth }: Exploration): strin
 }
 
 /** Explains why the state space may be infinite. */
-export const formatGrowth = ({ growth }: { readonly growth: string | null }): string[] =>
+export const formatGrowth = (growth: string | null): string[] =>
   growth === null ? [] : [`The state space may be infinite: ${growth}`, 'Add a bound to the protocol.'];
 
 function formatReductions({ reductions }: Exploration): string[] {
@@ -147,22 +147,22 @@ function formatMoves({ moves, run }: Verdict): string[] {
     // In a run from `explore`, an event's time is the index of its move.
     const decided = run?.events.filter(({ time, decided }) => time === at && decided !== undefined) ?? [];
     const decisions = decided.map((event) => `, and decides ${describeValue(event.decided as Value)}`);
-    return `  ${String(at + 1).padStart(width)}. ${formatMove(move)}${decisions.join('')}`;
+    return `  ${String(at + 1).padStart(width)}. ${formatMove(move)}${formatTosses(move)}${decisions.join('')}`;
   });
 }
 
 function formatMove(move: Move): string {
   switch (move.move) {
     case 'start':
-      return `node ${move.node} starts${formatTosses(move.faces)}`;
+      return `node ${move.node} starts`;
     case 'crash':
-      return `node ${move.node} crashes${formatTosses(move.faces)}`;
+      return `node ${move.node} crashes`;
     case 'recover':
-      return `node ${move.node} recovers${formatTosses(move.faces)}`;
+      return `node ${move.node} recovers`;
     case 'timer':
-      return `node ${move.node} handles its timer ${move.name}${formatTosses(move.faces)}`;
+      return `node ${move.node} handles its timer ${move.name}`;
     case 'deliver':
-      return `node ${move.to} receives ${describeMessage(move.message)} from node ${move.from}${formatTosses(move.faces)}`;
+      return `node ${move.to} receives ${describeMessage(move.message)} from node ${move.from}`;
     case 'lie':
       return `node ${move.from} forges ${describeMessage(move.message)} for node ${move.to}`;
     case 'lose':
@@ -173,5 +173,5 @@ function formatMove(move: Move): string {
   }
 }
 
-const formatTosses = (faces: readonly number[] = []): string =>
-  faces.length === 0 ? '' : `, and tosses ${faces.join(', then ')}`;
+const formatTosses = (move: Move): string =>
+  'faces' in move && move.faces?.length ? `, and tosses ${move.faces.join(', then ')}` : '';

@@ -1,12 +1,13 @@
 import { spawn } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { constants, tmpdir } from 'node:os';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { decodeTextFile } from '../jupyter/parse-ipynb.js';
 import { ArgumentError } from '../util/errors.js';
 import { CommandError } from './command-error.js';
+import { FORWARDED_SIGNALS, getExitCode } from './interrupt-signal.js';
 import { findPython } from './package-info.js';
 import { createProgressLine } from './progress-line.js';
 
@@ -67,7 +68,7 @@ export function readNotebook(path: string): Notebook {
  */
 export async function executeNotebook(path: string): Promise<ExecutedNotebook> {
   const program = findPython();
-  if (program === undefined) throw notSetUp('the folder .venv is missing');
+  if (program === undefined) throw createSetupError('the folder .venv is missing');
   const folder = mkdtempSync(join(tmpdir(), 'quorumlab-'));
   const target = join(folder, 'result.json');
   const line = createProgressLine();
@@ -81,7 +82,7 @@ export async function executeNotebook(path: string): Promise<ExecutedNotebook> {
     } catch {
       throw new CommandError(`'${path}' could not be executed: ${lastError}`);
     }
-    if ('noKernel' in result) throw notSetUp(`Jupyter cannot find the kernel '${result.noKernel}'`);
+    if ('noKernel' in result) throw createSetupError(`Jupyter cannot find the kernel '${result.noKernel}'`);
     const { notebook, failure } = result;
     if (failure === undefined) return { notebook, failed: null };
     const { cell, count, ename, evalue } = failure;
@@ -98,7 +99,8 @@ export async function executeNotebook(path: string): Promise<ExecutedNotebook> {
 
 const script = fileURLToPath(new URL('./execute-notebook.py', import.meta.url));
 
-const notSetUp = (what: string): CommandError => new CommandError(`${what}; run \`npm run setup\` first.`);
+const createSetupError = (what: string): CommandError =>
+  new CommandError(`${what}; run \`npm run setup\` first.`);
 
 /** Runs the script, and returns the last line that it wrote to stderr. */
 function runPython(
@@ -118,7 +120,7 @@ function runPython(
       stopped = signal;
       if (signal !== 'SIGINT' || !process.stdin.isTTY) child.kill(signal);
     };
-    for (const signal of SIGNALS) process.on(signal, stop);
+    for (const signal of FORWARDED_SIGNALS) process.on(signal, stop);
     let lastLine = 'Python exited without an error message.';
     // The kernel's output arrives here too, and is ignored.
     createInterface(child.stdout).on('line', (line) => {
@@ -130,12 +132,10 @@ function runPython(
     });
     child.on('error', (error) => fail(new CommandError(`${program} could not be started: ${error.message}`)));
     child.on('close', (_, signal) => {
-      for (const each of SIGNALS) process.off(each, stop);
+      for (const each of FORWARDED_SIGNALS) process.off(each, stop);
       const by = stopped ?? signal;
-      if (by !== null) fail(new CommandError(`stopped by ${by}.`, 128 + constants.signals[by]));
+      if (by !== null) fail(new CommandError(`stopped by ${by}.`, getExitCode(by)));
       else done(lastLine);
     });
   });
 }
-
-const SIGNALS: readonly NodeJS.Signals[] = ['SIGINT', 'SIGTERM', 'SIGHUP'];

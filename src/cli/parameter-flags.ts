@@ -47,7 +47,7 @@ export const toFlag = (parameter: string): string =>
  */
 export function addParameterFlags(
   command: Command,
-  { parameters }: Pick<Protocol, 'parameters'>,
+  { parameters }: Protocol,
   placeholder: string,
   excluded: readonly string[],
 ): void {
@@ -64,7 +64,7 @@ export function addParameterFlags(
 
 /** Returns the unparsed values of the parameters that were given, in declaration order. */
 export function getParameterTexts(
-  { parameters }: Pick<Protocol, 'parameters'>,
+  { parameters }: Protocol,
   flags: Flags,
   excluded: readonly string[],
 ): Map<string, string> {
@@ -78,7 +78,7 @@ export function getParameterTexts(
 
 /** Parses one value for each parameter that was given. */
 export function parseParameters(
-  protocol: Pick<Protocol, 'parameters'>,
+  protocol: Protocol,
   flags: Flags,
   excluded: readonly string[],
 ): { readonly [name: string]: number | string } {
@@ -128,7 +128,11 @@ export function addRenamedOption(command: Command, flag: string, oldName: string
 function parseSingleValue(name: string, text: string, spec: Spec): number | string {
   if (takesWords(spec)) return text;
   const flag = toFlag(name).slice(2);
-  return isWord(flag, text, spec) ? text : parseSingleNumber(flag, text);
+  if (isWord(flag, text, spec)) return text;
+  if (!/[,:]/.test(text)) return parseNumber(flag, text);
+  throw new ArgumentError(
+    `--${flag} takes one number here, but is '${text}'. For several values, use quorumlab sweep.`,
+  );
 }
 
 /** Parses a list of words, such as `none,half-quorum`, or anything that {@link parseNumberList} accepts. */
@@ -160,13 +164,6 @@ function rejectDuplicates<Item extends number | string>(flag: string, items: Ite
   if (duplicate !== undefined)
     throw new ArgumentError(`--${flag} lists ${duplicate} twice. Remove the duplicate.`);
   return items;
-}
-
-function parseSingleNumber(flag: string, text: string): number {
-  if (DECIMAL.test(text.trim()) || !/[,:]/.test(text)) return parseNumber(flag, text);
-  throw new ArgumentError(
-    `--${flag} takes one number here, but is '${text}'. For several values, use quorumlab sweep.`,
-  );
 }
 
 /**

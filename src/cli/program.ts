@@ -33,15 +33,17 @@ export async function quorumlab(args: readonly string[]): Promise<number> {
   const line = args[0] === 'help' && args.length > 1 ? [...args.slice(1), '--help'] : args;
   let target: Target | undefined;
   try {
-    if (line.length === 0 || line[0] === 'help') createProgram().outputHelp();
-    else {
-      const { command, argument, others } = splitArguments(line);
-      if (argument !== undefined && others.includes('--watch')) return await watch(command, argument, others);
-      target = argument === undefined ? undefined : await loadTarget(argument);
-      const parsed =
-        target === undefined ? line : [command, target.argument, ...normalizeFlags(others, target)];
-      await createProgram(target).parseAsync(parsed, { from: 'user' });
+    if (line.length === 0 || line[0] === 'help') {
+      createProgram().outputHelp();
+      return 0;
     }
+    const [command = '', ...others] = line;
+    const argument = takeTarget(command, others);
+    if (argument !== undefined && others.includes('--watch')) return await watch(command, argument, others);
+    target = argument === undefined ? undefined : await loadTarget(argument);
+    const parsed =
+      target === undefined ? line : [command, target.argument, ...normalizeFlags(others, target)];
+    await createProgram(target).parseAsync(parsed, { from: 'user' });
     return 0;
   } catch (error) {
     return reportError(error, target);
@@ -57,17 +59,12 @@ const protocolCommands: readonly ProtocolCommand[] = [
   exploreCommandSpec,
 ];
 
-function splitArguments(line: readonly string[]): {
-  command: string;
-  argument: string | undefined;
-  others: string[];
-} {
-  const [command = '', ...others] = line;
+/** Removes the experiment or file from `others` and returns it, if the command takes one. */
+function takeTarget(command: string, others: string[]): string | undefined {
   const subcommand = createProgram().commands.find((one) => one.name() === command);
   const takesTarget = protocolCommands.some((one) => one.command === command);
   const at = takesTarget && subcommand !== undefined ? findTargetIndex(others, subcommand) : -1;
-  const [argument] = at === -1 ? [] : others.splice(at, 1);
-  return { command, argument, others };
+  return at === -1 ? undefined : others.splice(at, 1)[0];
 }
 
 function createProgram(target?: Target): Command {
@@ -122,12 +119,9 @@ function reportError(error: unknown, target: Target | undefined): number {
     printError(userError ?? error.message);
     return 2;
   }
-  if (userError !== undefined) {
-    printError(userError);
-    return 1;
-  }
   printError(
-    `internal error. This is a bug in quorumlab; please report it with this stack trace: ${error instanceof Error ? (error.stack ?? error.message) : String(error)}`,
+    userError ??
+      `internal error. This is a bug in quorumlab; please report it with this stack trace: ${error instanceof Error ? (error.stack ?? error.message) : String(error)}`,
   );
   return 1;
 }

@@ -22,22 +22,3 @@ export function createProgressLine(): { draw(text: string): void; clear(): void;
     },
   };
 }
-
-/** Creates a status line with the share of finished trials and the estimated time left. */
-export function createTrialProgress(): { onProgress(done: number, total: number): void; clear(): void } {
-  const line = createProgressLine();
-  const startTime = performance.now();
-  // Trials restored from a checkpoint do not count towards the speed.
-  let restored: number | undefined;
-  return {
-    onProgress(done, total) {
-      restored ??= done;
-      if (done === restored) return;
-      const left = ((performance.now() - startTime) / 1000) * ((total - done) / (done - restored));
-      line.draw(
-        `${Math.floor((100 * done) / total)} % of ${total.toLocaleString('en-US')} trials, ${Math.ceil(left)} s left`,
-      );
-    },
-    clear: () => line.clear(),
-  };
-}

@@ -8,10 +8,10 @@ import { explainUsageErrors } from './usage-errors.js';
 export interface ProtocolCommand {
   readonly command: string;
   readonly about: string;
-  /** The placeholder for a parameter's value in the help: `number` or `numbers`. */
-  readonly value: string;
+  /** The placeholder for a parameter's value in the help. Default: `number`. */
+  readonly value?: string;
   /** Parameters that do not apply to this command. */
-  readonly excluded: readonly string[];
+  readonly excluded?: readonly string[];
   readonly addOptions: (command: Command) => void;
   /** Help text on the syntax of values. */
   readonly notes?: string;
@@ -30,9 +30,10 @@ export function addProtocolCommand(program: Command, spec: ProtocolCommand, targ
     .argument('<experiment or file>')
     .usage(`${target?.argument ?? '<experiment or file>'} [options]`);
   const optionNames = listOptionNames(spec);
+  const excluded = [...(spec.excluded ?? []), ...optionNames];
   if (target !== undefined) {
     command.optionsGroup(`Parameters of ${target.protocol.experiment}:`);
-    addParameterFlags(command, target.protocol, spec.value, [...spec.excluded, ...optionNames]);
+    addParameterFlags(command, target.protocol, spec.value ?? 'number', excluded);
     command.optionsGroup('Options:');
   }
   spec.addOptions(command);
@@ -49,10 +50,10 @@ ${notes}Each parameter of an experiment or file is also a flag. To list them:
 Experiments: ${formatExperimentNames()}
 
 Examples:\n${exampleLines}`
-      : `${formatShadowed(target, spec, optionNames)}\n${notes}${details}`,
+      : `${formatShadowed(target, name, optionNames)}\n${notes}${details}`,
   );
-  command.action((_, flags: Flags) => run(target as Target, flags, [...spec.excluded, ...optionNames]));
-  explainUsageErrors(command, target, [...spec.excluded, ...optionNames]);
+  command.action((_, flags: Flags) => run(target as Target, flags, excluded));
+  explainUsageErrors(command, target, excluded);
 }
 
 /** Lists the experiments, wrapped for a terminal. */
@@ -94,7 +95,7 @@ function listOptionNames({ addOptions }: ProtocolCommand): string[] {
 /** Lists the file's parameters that an option of the command shadows. */
 function formatShadowed(
   { protocol, isFile }: Target,
-  { command }: ProtocolCommand,
+  command: string,
   optionNames: readonly string[],
 ): string {
   if (!isFile) return '';

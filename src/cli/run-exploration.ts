@@ -52,10 +52,10 @@ export async function runExploration(
   const reduce = parseReductions(flags, system, properties);
   const { threads: workers = 1, ...limits } = parseNumberFlags(flags, 'threads', 'states', 'depth');
   const startTime = performance.now();
-  const exploration = await runSteps(
-    exploreSteps(system, { properties, faults, reduce, workers, limits }),
-    onProgress,
-  );
+  const steps = exploreSteps(system, { properties, faults, reduce, workers, limits });
+  let step = steps.next();
+  while (!step.done) step = steps.next((await onProgress(step.value)) ? 'stop' : undefined);
+  const exploration = step.value;
   const seconds = (performance.now() - startTime) / 1000;
   const parameters = Object.fromEntries(
     Object.entries(system.parameters).filter(([name]) => !excluded.includes(name)),
@@ -76,17 +76,6 @@ export async function runExploration(
     stopped: exploration.stopped === 'interrupted' ? formatStopReason(exploration) : '',
     open: isOpen ? `${cutOff}. Some verdicts are open${advice}.` : '',
   };
-}
-
-async function runSteps(
-  steps: Generator<ExploreProgress, Exploration, 'stop' | undefined>,
-  onProgress: (progress: ExploreProgress) => boolean | Promise<boolean>,
-): Promise<Exploration> {
-  for (let shouldStop = false; ; ) {
-    const { done, value } = steps.next(shouldStop ? 'stop' : undefined);
-    if (done) return value;
-    shouldStop = await onProgress(value);
-  }
 }
 
 function toJson(

@@ -1,6 +1,5 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { statSync } from 'node:fs';
-import { constants } from 'node:os';
 import { stderr, stdin, stdout } from 'node:process';
 import { createInterface } from 'node:readline';
 import type { Readable } from 'node:stream';
@@ -8,10 +7,9 @@ import { fileURLToPath } from 'node:url';
 import { formatFileLocation } from '../loader/format-file-location.node.js';
 import { isFileSource, resolveSource } from '../loader/load-protocol.node.js';
 import { ArgumentError } from '../util/errors.js';
+import { FORWARDED_SIGNALS, getExitCode } from './interrupt-signal.js';
 
 const PROGRAM = fileURLToPath(new URL('./main.js', import.meta.url));
-
-const SIGNALS: readonly NodeJS.Signals[] = ['SIGINT', 'SIGTERM', 'SIGHUP'];
 
 /** Polling detects every way of saving on every file system, which change events do not. */
 const POLL_INTERVAL_MS = 200;
@@ -95,7 +93,7 @@ export function watch(command: string, argument: string, others: readonly string
       clearInterval(timer);
       const child = running;
       running = undefined;
-      const code = 128 + constants.signals[signal];
+      const code = getExitCode(signal);
       if (child === undefined) {
         done(code);
         return;
@@ -103,8 +101,8 @@ export function watch(command: string, argument: string, others: readonly string
       child.on('close', () => done(code));
       // In a terminal, the child receives Ctrl-C directly and may still print results. A second signal kills it.
       if (signal !== 'SIGINT' || !stdin.isTTY) child.kill(signal);
-      for (const each of SIGNALS) process.on(each, () => child.kill('SIGKILL'));
+      for (const each of FORWARDED_SIGNALS) process.on(each, () => child.kill('SIGKILL'));
     };
-    for (const signal of SIGNALS) process.once(signal, end);
+    for (const signal of FORWARDED_SIGNALS) process.once(signal, end);
   });
 }

@@ -1,7 +1,7 @@
 import * as constructors from '../sandbox/library-subset.js';
 import { splitStatements } from '../syntax/typescript-statements.node.js';
 import { findAssignments } from './find-assignments.js';
-import type { Cell, Notebook } from './student-copy.js';
+import { type Cell, getSource, type Notebook } from './student-copy.js';
 
 /**
  * Extracts an assignment sheet from a notebook: the title, the code that the graded assignments depend on, and their
@@ -12,36 +12,37 @@ import type { Cell, Notebook } from './student-copy.js';
 export function createAssignmentSheet<Given extends Notebook>(notebook: Given): Given | null {
   const { cells } = notebook;
   const isGraded = (cell: Cell | undefined): boolean =>
-    cell?.cell_type === 'code' && findAssignments(textOf(cell)).some(({ of }) => of > 0);
+    cell?.cell_type === 'code' && findAssignments(getSource(cell)).some(({ of }) => of > 0);
   const own = cells.filter(
     (cell, i) => isGraded(cell) || (cell.cell_type === 'markdown' && isGraded(cells[i + 1])),
   );
   if (own.length === 0) return null;
   const first = cells.findIndex(isGraded);
   const above = cells.slice(0, first).filter(({ cell_type }) => cell_type === 'code');
-  const used = buildPreamble(above.map(textOf), own.filter(isGraded).map(textOf));
-  const [title = 'Assignments'] = textOf(cells[0] as Cell).split('\n');
-  const head = markdown(
+  const used = buildPreamble(above.map(getSource), own.filter(isGraded).map(getSource));
+  const [title = 'Assignments'] = getSource(cells[0] as Cell).split('\n');
+  const head = createMarkdownCell(
     'sheet-title',
     `${title.replace(/^#+ /, '# ')}: assignments\n\nThe assignments refer to sections, figures and code in the full notebook.`,
   );
   const preamble =
     used === ''
       ? []
-      : [markdown('sheet-used', 'Run this first: the cells below use it.'), code('sheet-code', used)];
+      : [
+          createMarkdownCell('sheet-used', 'Run this first: the cells below use it.'),
+          createCodeCell('sheet-code', used),
+        ];
   const texts = own.map((cell) =>
     cell.cell_type === 'markdown'
-      ? { ...cell, source: textOf(cell).replace(/^## Assignments\s+/, '') }
+      ? { ...cell, source: getSource(cell).replace(/^## Assignments\s+/, '') }
       : cell,
   );
   return { ...notebook, cells: [head, ...preamble, ...texts] };
 }
 
-const textOf = ({ source }: Cell): string => [source].flat().join('');
-
-const markdown = (id: string, source: string): Cell =>
+const createMarkdownCell = (id: string, source: string): Cell =>
   ({ cell_type: 'markdown', id, metadata: {}, source }) as Cell;
-const code = (id: string, source: string): Cell =>
+const createCodeCell = (id: string, source: string): Cell =>
   ({ cell_type: 'code', id, metadata: {}, source, outputs: [], execution_count: null }) as Cell;
 
 /**

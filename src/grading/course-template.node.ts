@@ -3,7 +3,7 @@ import { fileURLToPath } from 'node:url';
 import { ArgumentError } from '../util/errors.js';
 import { findAssignments } from './find-assignments.js';
 import { serializeNotebook } from './serialize-notebook.js';
-import type { Cell, Notebook } from './student-copy.js';
+import { type Cell, getSource, type Notebook } from './student-copy.js';
 
 /** The folder of the nbgrader plugin. */
 const PLUGIN = fileURLToPath(new URL('./nbgrader', import.meta.url));
@@ -23,9 +23,9 @@ export function createCourseFiles(
   const names = [...notebooks.keys()];
   const json = (value: unknown): string => `${JSON.stringify(value, null, 2)}\n`;
   return new Map([
-    ['README.md', readme(resolve(folder), names[0] ?? '')],
+    ['README.md', formatReadme(resolve(folder), names[0] ?? '')],
     ['course.json', json({ due: {}, late: { freeDays: 0, lostPerDay: 0.1 }, ownCases })],
-    ['nbgrader_config.py', configuration(folder)],
+    ['nbgrader_config.py', formatNbgraderConfig(folder)],
     ['submitted/README.md', 'Put submissions here, in one folder per student.\n'],
     ['.gitignore', GITIGNORE],
     ...[...notebooks].map(
@@ -39,7 +39,7 @@ export function createCourseFiles(
 function withPoints(notebook: Notebook, name: string): Notebook {
   const cells = notebook.cells.map((cell): Cell => {
     if (cell.cell_type !== 'code') return cell;
-    const [one, another] = findAssignments([cell.source].flat().join('')).filter(({ of }) => of > 0);
+    const [one, another] = findAssignments(getSource(cell)).filter(({ of }) => of > 0);
     if (one === undefined) return cell;
     if (another !== undefined) {
       throw new ArgumentError(
@@ -61,7 +61,7 @@ function withPoints(notebook: Notebook, name: string): Notebook {
 }
 
 /** A JSON string is also a valid Python string literal. */
-const configuration = (folder: string): string => `# nbgrader's settings. Add your own at the end.
+const formatNbgraderConfig = (folder: string): string => `# nbgrader's settings. Add your own at the end.
 import os
 import sys
 
@@ -73,7 +73,7 @@ c.CourseDirectory.course_id = ${JSON.stringify(basename(resolve(folder)).replace
 quorumlab_nbgrader.configure(c, node=${JSON.stringify(process.execPath)}, folder=os.path.dirname(os.path.abspath(__file__)))
 `;
 
-const readme = (course: string, notebook: string): string => `# Course
+const formatReadme = (course: string, notebook: string): string => `# Course
 
 Run all commands in Quorumlab's folder, \`${PACKAGE}\`.
 

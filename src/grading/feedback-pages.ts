@@ -2,7 +2,7 @@ import { escapeMarkup } from '../figures/core/format-text.js';
 import { groupBy } from '../util/group-by.js';
 import type { Grade } from './grade-cell.node.js';
 import type { CourseGrade } from './grade-course.node.js';
-import { sumPoints } from './gradebook-csv.js';
+import { sumPoints, sumPossible } from './gradebook-csv.js';
 import { findSimilarAnswers } from './similarity.js';
 
 const renderPage = (title: string, body: string): string =>
@@ -34,15 +34,11 @@ export function renderClassPage(grades: readonly CourseGrade[]): string {
     ({ notebook, assignment }) => `${notebook}: ${assignment || 'unreadable'}`,
   );
   const sections = [...assignments].sort(byName).map(([name, all]) => {
-    const mistakes = [
-      ...groupBy(all, ({ verdict, message }) => `${verdict}\n${verdict === 'right' ? '' : message}`),
-    ]
-      .map(([, same]) => same as [CourseGrade, ...CourseGrade[]])
-      .sort((a, b) => b.length - a.length)
-      .map(([{ verdict, message }, ...others]) => {
-        const feedback = verdict === 'right' ? '' : escapeMarkup(message);
-        return `<tr><td class="number">${others.length + 1} of ${all.length}</td><td>${verdict}</td><td>${feedback}</td></tr>`;
-      });
+    const formatFeedback = ({ verdict, message }: CourseGrade): string =>
+      `<td>${verdict}</td><td>${verdict === 'right' ? '' : escapeMarkup(message)}</td>`;
+    const mistakes = [...groupBy(all, formatFeedback)]
+      .sort(([, a], [, b]) => b.length - a.length)
+      .map(([cells, same]) => `<tr><td class="number">${same.length} of ${all.length}</td>${cells}</tr>`);
     return `<h2>${escapeMarkup(name)}</h2>\n<table>${mistakes.join('\n')}</table>`;
   });
   return renderPage(
@@ -81,7 +77,6 @@ const byName = ([a]: readonly [string, unknown], [b]: readonly [string, unknown]
 
 /** Renders a student's feedback page. */
 export function renderStudentPage(student: string, grades: readonly CourseGrade[]): string {
-  const of = grades.reduce((sum, one) => sum + one.of, 0);
   const sections = grades.map(
     (grade) =>
       `<h2>${escapeMarkup(grade.notebook)}${grade.assignment && `, assignment ${escapeMarkup(grade.assignment)}`}</h2>\n` +
@@ -89,18 +84,12 @@ export function renderStudentPage(student: string, grades: readonly CourseGrade[
   );
   return renderPage(
     escapeMarkup(student),
-    `<p>${sumPoints(grades)} of ${of} points.</p>\n${sections.join('\n')}`,
+    `<p>${sumPoints(grades)} of ${sumPossible(grades)} points.</p>\n${sections.join('\n')}`,
   );
 }
 
 /** Renders the feedback for one answer, with the figure of the failing run if there is one. */
-export const renderGrade = ({
-  verdict,
-  points,
-  of,
-  message,
-  html,
-}: Omit<Grade, 'verdict'> & { readonly verdict: string }): string =>
+export const renderGrade = ({ verdict, points, of, message, html }: Grade | CourseGrade): string =>
   html ?? `<p><strong>${verdict}</strong> (${points} of ${of} points). ${escapeMarkup(message)}</p>`;
 
 const renderLateness = ({ late = 0, points }: CourseGrade): string =>

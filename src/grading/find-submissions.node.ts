@@ -21,7 +21,7 @@ export function findSubmissions(folder: string): Submission[] {
   const submissions = listNotebooks(folder).flatMap((path): LocatedSubmission[] => {
     const parts = relative(folder, path).split(sep);
     const [origin = ''] = parts;
-    if (parts.length === 1) return fromCanvas(origin, path);
+    if (parts.length === 1) return parseCanvasName(origin, path);
     return [
       { student: MOODLE.exec(origin)?.[1] ?? origin, notebook: basename(path, '.ipynb'), path, origin },
     ];
@@ -58,7 +58,7 @@ const MOODLE = /^(.+)_\d+_assignsubmission_file_?$/;
 /** Matches `lovelaceada_LATE_5176_90210_04-two-generals.ipynb`, with the ids of the student and the file. */
 const CANVAS = /^(.+?)(?:_LATE)?_(\d+)_\d+_(.+)\.ipynb$/;
 
-function fromCanvas(file: string, path: string): LocatedSubmission[] {
+function parseCanvasName(file: string, path: string): LocatedSubmission[] {
   const [, name, canvas, notebook] = CANVAS.exec(file) ?? [];
   if (name === undefined || canvas === undefined || notebook === undefined) return [];
   return [{ student: name, notebook, path, canvas, origin: `${name}_${canvas}` }];

@@ -36,8 +36,6 @@ export interface GradingOptions {
 /** The approximate number of calls replayed to check that an answer is deterministic. */
 const REPLAYED_CALLS = 300;
 
-export const isAssignment = (cell: string): boolean => findAssignments(cell).length > 0;
-
 /**
  * Grades the answers in a cell. The checks and engines run on the host, and call the cell's functions in a sandbox.
  *

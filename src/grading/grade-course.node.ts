@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { appendFileSync, readFileSync, rmSync, statSync } from 'node:fs';
+import { appendFileSync, readFileSync, statSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { dirname, join } from 'node:path';
 import { type FileCell, parseNotebookCells } from '../jupyter/parse-ipynb.js';
@@ -9,7 +9,7 @@ import { groupBy } from '../util/group-by.js';
 import { applyLatePenalty, countDaysLate, type Deadlines, parseTime } from './course-settings.js';
 import { findSubmissions, type Submission } from './find-submissions.node.js';
 import type { Grade, GradingOptions } from './grade-cell.node.js';
-import { gradeNotebook, pickBestGrade } from './grade-notebook.node.js';
+import { gradeNotebook, pickBestGrade, pickBestGrades } from './grade-notebook.node.js';
 import { type Grader, GraderPool } from './grader-pool.node.js';
 
 /** One student's grade for one assignment. */
@@ -39,6 +39,7 @@ export interface CourseOptions extends Omit<GradingOptions, 'student'> {
   readonly onProgress?: (done: number, of: number) => void;
 }
 
+const OPTION_NAMES = ['workers', 'pictures', 'journal', 'deadlines', 'ownCases', 'onProgress', 'grader'];
 const MAX_NOTEBOOK_BYTES = 200_000_000;
 
 /**
@@ -52,9 +53,7 @@ const MAX_NOTEBOOK_BYTES = 200_000_000;
  * grades.filter(({ verdict }) => verdict === 'by hand').length   // to be graded manually
  */
 export async function gradeCourse(folder: string, options: CourseOptions = {}): Promise<CourseGrade[]> {
-  checkOptionNames('gradeCourse', options, [
-    ...['workers', 'pictures', 'journal', 'deadlines', 'ownCases', 'onProgress', 'grader'],
-  ]);
+  checkOptionNames('gradeCourse', options, OPTION_NAMES);
   if (options.workers !== undefined) checkInteger('workers', options.workers, 1);
   const {
     workers = availableParallelism(),
@@ -146,11 +145,13 @@ async function gradeSubmission(
     return unreadable(error.message);
   }
   const code = cells.filter(({ isCode }) => isCode);
-  const grades = await gradeNotebook(cells, grader, { student, ...options });
-  return [...groupBy(grades, ({ assignment }) => assignment).values()].map((same) => {
-    const { cell, ...grade } = pickBestGrade(same);
-    return { student, notebook, ...grade, answer: code[cell]?.source ?? '' };
-  });
+  const grades = await gradeNotebook(code, grader, { student, ...options });
+  return pickBestGrades(grades).map(({ cell, ...grade }) => ({
+    student,
+    notebook,
+    ...grade,
+    answer: code[cell]?.source ?? '',
+  }));
 }
 
 interface TimedGrade extends CourseGrade {
@@ -232,6 +233,3 @@ function readJournal(path: string): Map<string, CourseGrade[]> {
     }),
   );
 }
-
-/** Deletes the journal. Call it after the results have been written. */
-export const removeJournal = (path: string): void => rmSync(path, { force: true });

@@ -1,5 +1,7 @@
 import type { FileCell } from '../jupyter/parse-ipynb.js';
-import { type Grade, type GradingOptions, isAssignment } from './grade-cell.node.js';
+import { groupBy } from '../util/group-by.js';
+import { findAssignments } from './find-assignments.js';
+import type { Grade, GradingOptions } from './grade-cell.node.js';
 import type { Grader } from './grader-pool.node.js';
 
 /** A grade, and the cell that it is for. */
@@ -8,17 +10,16 @@ export interface CellGrade extends Grade {
   readonly cell: number;
 }
 
-/** Grades every assignment in a notebook, in cell order. */
+/** Grades every assignment in a notebook's code cells, in order. */
 export async function gradeNotebook(
-  cells: readonly FileCell[],
+  code: readonly Omit<FileCell, 'isCode'>[],
   grader: Grader,
   options: Required<GradingOptions>,
 ): Promise<CellGrade[]> {
-  const code = cells.filter(({ isCode }) => isCode);
   const sources = code.map(({ source }) => source);
   const grades: CellGrade[] = [];
   for (const [cell, { source, printed }] of code.entries()) {
-    if (!isAssignment(source)) continue;
+    if (findAssignments(source).length === 0) continue;
     const found = await grader.grade({ above: sources.slice(0, cell), cell: source, ...options });
     grades.push(...found.map((grade) => ({ ...flagDisagreement(grade, printed), cell })));
   }
@@ -37,6 +38,10 @@ function flagDisagreement(grade: Grade, printed: string): Grade {
 /** Picks the grade that counts when an assignment occurs more than once, for example in a copied cell. */
 export const pickBestGrade = <One extends Scored>(grades: readonly One[]): One =>
   grades.reduce((best, one) => (isBetter(one, best) ? one : best));
+
+/** Picks the best grade of each assignment. */
+export const pickBestGrades = (grades: readonly CellGrade[]): CellGrade[] =>
+  [...groupBy(grades, ({ assignment }) => assignment).values()].map(pickBestGrade);
 
 type Scored = { readonly verdict: string; readonly points: number };
 

@@ -33,7 +33,7 @@ export function formatTotalsCsv(
     const address = addressOf?.(student);
     if (address === null) return [];
     const names = address === undefined ? [student] : [student, address];
-    return [[...names.map(escapeName), ...mapNotebooks(notebooks, own, sumPoints), sumPoints(own)]];
+    return [[...names.map(escapeName), ...sumByNotebook(notebooks, own), sumPoints(own)]];
   });
   const names = addressOf === undefined ? ['student'] : ['student', 'email'];
   return formatRows([[...names, ...notebooks.map(escapeName), 'total'], ...rows]);
@@ -52,12 +52,8 @@ export function formatCanvasCsv(
   const notebooks = listNotebooks(grades);
   const students = [...groupBy(grades, ({ student }) => student)];
   /** The points possible in each notebook. Incomplete submissions show fewer. */
-  const maxPoints = notebooks.map((_, i) =>
-    Math.max(
-      ...students.map(
-        ([, own]) => mapNotebooks(notebooks, own, (all) => all.reduce((sum, { of }) => sum + of, 0))[i] ?? 0,
-      ),
-    ),
+  const maxPoints = notebooks.map((notebook) =>
+    Math.max(...students.map(([, own]) => sumPossible(selectNotebook(own, notebook)))),
   );
   return formatRows([
     ['Student', 'ID', 'SIS User ID', 'SIS Login ID', 'Section', ...notebooks.map(escapeName)],
@@ -65,7 +61,7 @@ export function formatCanvasCsv(
     ...students.map(([student, own]) => {
       const id = canvasIds.get(student);
       const known = id === undefined ? ['', '', escapeName(student)] : [id, '', ''];
-      return [escapeName(student), ...known, '', ...mapNotebooks(notebooks, own, sumPoints)];
+      return [escapeName(student), ...known, '', ...sumByNotebook(notebooks, own)];
     }),
   ]);
 }
@@ -77,12 +73,14 @@ const formatRows = (rows: readonly (readonly (string | number)[])[]): string =>
 const listNotebooks = (grades: readonly CourseGrade[]): string[] =>
   [...new Set(grades.map(({ notebook }) => notebook))].sort();
 
-/** Computes a value from a student's grades in each notebook. */
-const mapNotebooks = (
-  notebooks: readonly string[],
-  own: readonly CourseGrade[],
-  value: (grades: readonly CourseGrade[]) => number,
-): number[] => notebooks.map((notebook) => value(own.filter((one) => one.notebook === notebook)));
+const selectNotebook = (grades: readonly CourseGrade[], notebook: string): CourseGrade[] =>
+  grades.filter((grade) => grade.notebook === notebook);
+
+const sumByNotebook = (notebooks: readonly string[], own: readonly CourseGrade[]): number[] =>
+  notebooks.map((notebook) => sumPoints(selectNotebook(own, notebook)));
+
+export const sumPossible = (grades: readonly CourseGrade[]): number =>
+  grades.reduce((sum, { of }) => sum + of, 0);
 
 /** Sums the points to two decimals, the precision of late penalties. */
 export const sumPoints = (grades: readonly CourseGrade[]): number =>

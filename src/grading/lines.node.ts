@@ -3,9 +3,8 @@
  * stdin, and one result per line on stdout.
  */
 import { createInterface } from 'node:readline';
-import { groupBy } from '../util/group-by.js';
 import { renderGrade } from './feedback-pages.js';
-import { gradeNotebook, pickBestGrade } from './grade-notebook.node.js';
+import { gradeNotebook, pickBestGrades } from './grade-notebook.node.js';
 import { GraderPool } from './grader-pool.node.js';
 
 interface GradingRequest {
@@ -19,14 +18,15 @@ interface GradingRequest {
 const graders = new GraderPool();
 for await (const line of createInterface({ input: process.stdin })) {
   const { student, ownCases, cells } = JSON.parse(line) as GradingRequest;
-  const code = cells.map((source) => ({ isCode: true, source, printed: '' }));
+  const code = cells.map((source) => ({ source, printed: '' }));
   const grades = await gradeNotebook(code, graders, { student, ownCases, pictures: true });
   const answer = {
     outputs: grades.map((grade) => ({ cell: grade.cell, html: renderGrade(grade) })),
-    grades: [...groupBy(grades, ({ assignment }) => assignment).values()].map((same) => {
-      const { assignment, verdict, points } = pickBestGrade(same);
-      return { assignment, verdict, points };
-    }),
+    grades: pickBestGrades(grades).map(({ assignment, verdict, points }) => ({
+      assignment,
+      verdict,
+      points,
+    })),
   };
   process.stdout.write(`${JSON.stringify(answer)}\n`);
 }

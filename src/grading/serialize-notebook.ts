@@ -1,4 +1,4 @@
-import type { Notebook } from './student-copy.js';
+import { getSource, type Notebook } from './student-copy.js';
 
 /** The positions after which Python's `str.splitlines`, and therefore Jupyter, starts a new line. */
 // biome-ignore lint/suspicious/noControlCharactersInRegex: Python treats these as line breaks
@@ -11,7 +11,7 @@ const LINE_END = /(?<=[\n\v\f\x1c-\x1e\x85\u2028\u2029]|\r(?!\n))/;
 export function serializeNotebook(notebook: Notebook): string {
   const cells = notebook.cells.map((cell) => ({
     ...cell,
-    source: [cell.source].flat().join('').split(LINE_END).filter(Boolean),
+    source: getSource(cell).split(LINE_END).filter(Boolean),
   }));
   return `${JSON.stringify({ ...notebook, cells }, sortKeys, 1)}\n`;
 }

@@ -5,6 +5,8 @@ import { stdout } from 'node:process';
 import { fileURLToPath } from 'node:url';
 import type { Command } from 'commander';
 import { formatQuantity } from '../../figures/core/format-text.js';
+import { createAssignmentSheet } from '../../grading/assignment-sheet.js';
+import { createCourseFiles } from '../../grading/course-template.node.js';
 import { serializeNotebook } from '../../grading/serialize-notebook.js';
 import { createStudentCopy, type Notebook } from '../../grading/student-copy.js';
 import { writeFileAtomically } from '../../util/atomic-write.node.js';
@@ -24,6 +26,8 @@ interface ReleaseFlags extends CopyFlags {
   readonly to: string;
   readonly git?: boolean;
 }
+
+type NamedText = readonly [name: string, text: string];
 
 const SHEETS = 'keep only the graded assignments and the code that they need';
 const OWN_CASES = 'give each student an individual case, by name, in assignments that ask for a value';
@@ -66,18 +70,12 @@ async function newCourse(folder: string, flags: CopyFlags & { readonly from: str
   if (existsSync(folder) && (!statSync(folder).isDirectory() || readdirSync(folder).length > 0)) {
     throw new ArgumentError(`'${folder}' already exists. Create the course in a new or empty folder.`);
   }
-  // Loaded on demand, because these modules import all the checks.
-  const { createCourseFiles } = await import('../../grading/course-template.node.js');
-  const { createAssignmentSheet } = await import('../../grading/assignment-sheet.js');
   const graded = listNotebooks(flags.from).flatMap((file): [string, Notebook][] => {
     const notebook = readStudentCopy(file, flags);
     const sheet = createAssignmentSheet(notebook);
     return sheet === null ? [] : [[basename(file, '.ipynb'), flags.sheets ? sheet : notebook]];
   });
-  if (graded.length === 0)
-    throw new ArgumentError(
-      `No notebook in '${flags.from}' has a graded assignment. Choose notebooks with a cell that calls check.NAME(…).`,
-    );
+  if (graded.length === 0) throw noAssignments(flags.from);
   for (const [path, text] of createCourseFiles(folder, new Map(graded), flags))
     await writeFileAtomically(join(folder, path), text);
   stdout.write(
@@ -85,27 +83,20 @@ async function newCourse(folder: string, flags: CopyFlags & { readonly from: str
   );
 }
 
-async function release(
-  from: string,
-  { to, sheets = false, git = false, ownCases = false }: ReleaseFlags,
-): Promise<void> {
+async function release(from: string, flags: ReleaseFlags): Promise<void> {
+  const { to, sheets, git } = flags;
   const isZip = to.toLowerCase().endsWith('.zip');
   if (isZip && git)
     throw new ArgumentError(`--git needs a folder, but --to is '${to}'. Name a folder, or remove --git.`);
-  const { createAssignmentSheet } = await import('../../grading/assignment-sheet.js');
-  const copies = listNotebooks(from).flatMap((file): [string, string][] => {
+  const copies = listNotebooks(from).flatMap((file): NamedText[] => {
     if (!isZip && isSameFolder(dirname(file), to)) {
       throw new ArgumentError(`${file} would be overwritten. Choose a different folder with --to.`);
     }
-    const copy = sheets
-      ? createAssignmentSheet(readStudentCopy(file, { ownCases }))
-      : readStudentCopy(file, { ownCases });
+    const notebook = readStudentCopy(file, flags);
+    const copy = sheets ? createAssignmentSheet(notebook) : notebook;
     return copy === null ? [] : [[basename(file), serializeNotebook(copy)]];
   });
-  if (copies.length === 0)
-    throw new ArgumentError(
-      `No notebook in '${from}' has a graded assignment. Choose notebooks with a cell that calls check.NAME(…).`,
-    );
+  if (copies.length === 0) throw noAssignments(from);
   if (isZip) {
     await writeFileAtomically(to, await zip(copies));
     stdout.write(`${to}: ${formatQuantity(copies.length, 'notebook')}\n`);
@@ -115,32 +106,33 @@ async function release(
     await writeFileAtomically(join(to, name), text);
     stdout.write(`${join(to, name)}\n`);
   }
-  if (git)
-    commit(
-      to,
-      copies.map(([name]) => name),
-    );
+  if (git) commit(to, copies);
 }
+
+const noAssignments = (from: string): ArgumentError =>
+  new ArgumentError(
+    `No notebook in '${from}' has a graded assignment. Choose notebooks with a cell that calls check.NAME(…).`,
+  );
 
 const readStudentCopy = (file: string, { ownCases = false }: CopyFlags): Notebook =>
   createStudentCopy(readNotebook(file) as Notebook, { ownCases });
 
 /** Uses a fixed timestamp, so that the archive is reproducible. */
-async function zip(files: readonly (readonly [string, string])[]): Promise<Uint8Array> {
+async function zip(files: readonly NamedText[]): Promise<Uint8Array> {
   const { zipSync } = await import('fflate');
   const texts = files.map(([name, text]) => [name, new TextEncoder().encode(text)]);
   return zipSync(Object.fromEntries(texts), { mtime: new Date(1980, 0, 1) });
 }
 
 /** Commits the files, so that students can get later releases with `git pull`. */
-function commit(folder: string, files: readonly string[]): void {
+function commit(folder: string, files: readonly NamedText[]): void {
   const git = (...args: readonly string[]): string => {
     const { status, stdout, stderr, error } = spawnSync('git', ['-C', folder, ...args], { encoding: 'utf8' });
     if (status === 0) return stdout;
     throw new CommandError(`git ${args[0]} failed: ${error?.message ?? (stderr.trim() || stdout.trim())}`);
   };
   if (!existsSync(join(folder, '.git'))) git('init', '--quiet');
-  git('add', '--', ...files);
+  git('add', '--', ...files.map(([name]) => name));
   if (git('diff', '--cached', '--name-only') === '')
     stdout.write('Nothing has changed since the last commit.\n');
   else git('commit', '--quiet', '--message', 'Release notebooks');

@@ -112,7 +112,13 @@ async function defeatCommand(name: string, file: string, flags: Flags): Promise<
   }
   const protocol = await importRoles(file);
   const nodes = theorem.flags.includes('nodes') ? (parseNumberFlags(flags, 'nodes').nodes ?? 3) : 2;
-  const refutation = withErrorLocation(protocol, nodes, () => theorem.refute(protocol, flags));
+  let refutation: Refutation;
+  try {
+    refutation = theorem.refute(protocol, flags);
+  } catch (error) {
+    if (!(error instanceof ProtocolError)) throw error;
+    throw new CommandError(formatUserError(error, system({ nodes, role: protocol })) ?? error.message);
+  }
   stdout.write(flags.json ? `${JSON.stringify(toJson(refutation))}\n` : formatRefutation(refutation));
   if (refutation.verdict === 'open')
     throw new CommandError(
@@ -154,16 +160,6 @@ async function importRoles(path: string): Promise<Roles> {
   throw new ArgumentError(
     `${location}: The default export is ${formatValue(exported)}, not a role: ${advice}.`,
   );
-}
-
-/** Runs `work`, and adds the source location to an error in a handler. */
-function withErrorLocation<Answer>(protocol: Roles, nodes: number, work: () => Answer): Answer {
-  try {
-    return work();
-  } catch (error) {
-    if (!(error instanceof ProtocolError)) throw error;
-    throw new CommandError(formatUserError(error, system({ nodes, role: protocol })) ?? error.message);
-  }
 }
 
 function toJson({ verdict, condition, assumption, steps, run, witness, why }: Refutation) {

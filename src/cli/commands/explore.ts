@@ -5,7 +5,7 @@ import { deserializeError } from '../../parallel/serialize-error.js';
 import { CommandError, EXIT_INCOMPLETE } from '../command-error.js';
 import type { ExploreMessage, ExploreTask } from '../explore-thread.js';
 import { formatCount } from '../format-output.js';
-import { INTERRUPTED } from '../interrupt-signal.js';
+import { getExitCode } from '../interrupt-signal.js';
 import type { Target } from '../load-target.js';
 import { addRenamedOption, type Flags, parseParameters } from '../parameter-flags.js';
 import { createProgressLine } from '../progress-line.js';
@@ -15,15 +15,16 @@ import { type ExploreOutput, type ExploreRequest, runExploration } from '../run-
 /** How long to wait for partial results after Ctrl-C. A search normally responds many times a second. */
 const INTERRUPT_TIMEOUT_MS = 5_000;
 
+/**
+ * The search covers every fault and ordering, so probabilities, initial crashes and delays do not apply. `--depth` is
+ * the search's limit here, not the recursion depth of oral-messages.
+ */
+const IGNORED_PARAMETERS = ['loss', 'crash', 'crashed', 'delay', 'depth'];
+
 export const exploreCommandSpec: ProtocolCommand = {
   command: 'explore',
   about: 'check properties in every reachable state of a protocol',
-  value: 'number',
-  /**
-   * The search covers every fault and ordering, so probabilities, initial crashes and delays do not apply. `--depth` is
-   * the search's limit here, not the recursion depth of oral-messages.
-   */
-  excluded: ['loss', 'crash', 'crashed', 'delay', 'depth'],
+  excluded: IGNORED_PARAMETERS,
   addOptions: (command) => {
     command
       .option('--lose <none, any or number>', 'maximum number of lost messages', 'none')
@@ -94,18 +95,11 @@ async function exploreCommand(target: Target, flags: Flags, excluded: readonly s
   const given = parseParameters(target.protocol, flags, excluded);
   // Built in this thread too, to reject invalid parameters early and to locate errors in its handlers.
   target.protocol(given);
-  const request: ExploreRequest = {
-    source: target.source,
-    given,
-    flags,
-    excluded: exploreCommandSpec.excluded,
-  };
-  const { text, stopped, open } = await searchUntilInterrupted(
-    request,
-    target.isFile ? searchInWorker : searchInMainThread,
-  );
+  const request = { source: target.source, given, flags, excluded: IGNORED_PARAMETERS };
+  const search = target.isFile ? searchInWorker : searchInMainThread;
+  const { text, stopped, open } = await searchUntilInterrupted(request, search);
   stdout.write(text);
-  if (stopped !== '') throw new CommandError(stopped, INTERRUPTED);
+  if (stopped !== '') throw new CommandError(stopped, getExitCode('SIGINT'));
   if (open !== '') throw new CommandError(open, EXIT_INCOMPLETE);
 }
 
@@ -139,7 +133,7 @@ async function searchUntilInterrupted(request: ExploreRequest, search: Search): 
         fail(
           new CommandError(
             'The search was interrupted in the middle of a step. Check your handlers for an infinite loop.',
-            INTERRUPTED,
+            getExitCode('SIGINT'),
           ),
         );
     });

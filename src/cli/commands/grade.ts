@@ -1,9 +1,14 @@
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { stderr, stdout } from 'node:process';
 import type { Command } from 'commander';
-import type { CourseSettings, parseCourseSettings } from '../../grading/course-settings.js';
+import { formatQuantity } from '../../figures/core/format-text.js';
+import { type CourseSettings, parseCourseSettings } from '../../grading/course-settings.js';
+import { parseEmailAddresses } from '../../grading/email-addresses.js';
+import { renderClassPage, renderStudentPage } from '../../grading/feedback-pages.js';
+import { findNestedDownloads, findSubmissions } from '../../grading/find-submissions.node.js';
 import type { CourseGrade, CourseOptions } from '../../grading/grade-course.node.js';
+import { formatCanvasCsv, formatGradesCsv, formatTotalsCsv } from '../../grading/gradebook-csv.js';
 import type { Grader } from '../../grading/grader-pool.node.js';
 import { connectCaller } from '../../parallel/queue/caller.node.js';
 import { checkInteger } from '../../util/argument-checks.js';
@@ -96,9 +101,9 @@ function resolvePaths(folder: string, flags: GradeFlags) {
 }
 
 /** Reads the `course.json` next to a folder of submissions, if there is one. */
-function readSettings(submitted: string, read: typeof parseCourseSettings): CourseSettings {
+function readSettings(submitted: string): CourseSettings {
   const file = join(dirname(resolve(submitted)), 'course.json');
-  return read(existsSync(file) ? readFileSync(file, 'utf8') : '{}', `'${file}'`);
+  return parseCourseSettings(existsSync(file) ? readFileSync(file, 'utf8') : '{}', `'${file}'`);
 }
 
 async function gradeCommand(folder: string, flags: GradeFlags): Promise<void> {
@@ -110,8 +115,8 @@ async function gradeCommand(folder: string, flags: GradeFlags): Promise<void> {
   }
   const workers =
     flags.workers === undefined
-      ? {}
-      : { workers: checkInteger('--workers', parseNumber('workers', flags.workers), 1) };
+      ? undefined
+      : checkInteger('--workers', parseNumber('workers', flags.workers), 1);
   if (!/\.(csv|json)$/i.test(out))
     throw new ArgumentError(`--out must end in .csv or .json, but is '${out}'.`);
   if (flags.students !== undefined && totals === undefined)
@@ -120,19 +125,13 @@ async function gradeCommand(folder: string, flags: GradeFlags): Promise<void> {
   for (const file of [out, totals, canvas, report, feedback && join(feedback, 'a')])
     if (file) await ensureWritable(file);
 
-  // Loaded on demand: no other command needs their dependencies.
-  const { gradeCourse, removeJournal } = await import('../../grading/grade-course.node.js');
-  const { formatCanvasCsv, formatGradesCsv, formatTotalsCsv } = await import(
-    '../../grading/gradebook-csv.js'
-  );
-  const { renderClassPage, renderStudentPage } = await import('../../grading/feedback-pages.js');
-  const settings = readSettings(from, (await import('../../grading/course-settings.js')).parseCourseSettings);
-  const { parseEmailAddresses } = await import('../../grading/email-addresses.js');
+  // Loaded on demand: no other command needs the sandbox.
+  const { gradeCourse } = await import('../../grading/grade-course.node.js');
+  const settings = readSettings(from);
   const addressOf =
     flags.students === undefined
       ? undefined
       : parseEmailAddresses(readText(flags.students), `'${flags.students}'`);
-  const { findNestedDownloads, findSubmissions } = await import('../../grading/find-submissions.node.js');
   for (const download of findNestedDownloads(from))
     stderr.write(
       `${join(from, download)} looks like a Moodle or Canvas download, but is graded as one student. Move its contents directly into ${from}.\n`,
@@ -140,7 +139,7 @@ async function gradeCommand(folder: string, flags: GradeFlags): Promise<void> {
   const journal = `${out}.unfinished`;
   const line = createProgressLine();
   const options: CourseOptions = {
-    ...workers,
+    ...(workers && { workers }),
     journal,
     ...settings,
     pictures: feedback !== undefined,
@@ -170,10 +169,10 @@ async function gradeCommand(folder: string, flags: GradeFlags): Promise<void> {
     }
   }
   for (const [path, text] of files as [string, string][]) await writeFileAtomically(path, text);
-  removeJournal(journal);
+  rmSync(journal, { force: true });
   const byHand = grades.filter(({ verdict }) => verdict === 'by hand').length;
   stdout.write(
-    `${out}: ${formatCount(grades.length)} grades for ${formatCount(students.size)} ${students.size === 1 ? 'student' : 'students'}\n`,
+    `${out}: ${formatCount(grades.length)} grades for ${formatQuantity(students.size, 'student')}\n`,
   );
   const unknown = addressOf ? [...students.keys()].filter((student) => addressOf(student) === null) : [];
   if (unknown.length > 0)
@@ -199,7 +198,7 @@ async function withRemoteGrader(
     return await grade({ grade: (job) => remote.ask('cell', job) });
   } catch (error) {
     throw signal.aborted
-      ? new CommandError('Stopped. Run the same command to resume.', getExitCode(signal))
+      ? new CommandError('Stopped. Run the same command to resume.', getExitCode(signal.reason))
       : error;
   } finally {
     await remote.close();

@@ -11,8 +11,6 @@ import { addRunFlags, parseRunFlags } from '../sampling-flags.js';
 export const rareCommandSpec: ProtocolCommand = {
   command: 'rare',
   about: 'estimate a probability that is too small to sample, such as 1e-9, by importance splitting',
-  value: 'number',
-  excluded: [],
   addOptions: (command) => {
     command
       .option('--outcome <name>', 'the outcome to estimate (required if there are several)')

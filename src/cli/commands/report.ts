@@ -89,7 +89,11 @@ async function reportCommand(path: string, flags: ReportFlags): Promise<void> {
   }
   await ensureWritable(out);
 
-  const notebook = execute ? await runNotebook(path) : stored;
+  const { notebook, failed } = execute ? await executeNotebook(path) : { notebook: stored, failed: null };
+  if (failed)
+    throw new CommandError(
+      `${failed.message} (No report was written. Fix the cell, or leave out --execute.)`,
+    );
   await drawMissingPictures(notebook);
   const { content, warnings } = await reporter.createReport(notebook, {
     ...options,
@@ -102,15 +106,6 @@ async function reportCommand(path: string, flags: ReportFlags): Promise<void> {
   await writeFileAtomically(out, content);
   for (const warning of warnings) stderr.write(`warning: ${warning}\n`);
   stdout.write(`${out}\n`);
-}
-
-async function runNotebook(path: string): Promise<Notebook> {
-  const { notebook, failed } = await executeNotebook(path);
-  if (failed)
-    throw new CommandError(
-      `${failed.message} (No report was written. Fix the cell, or leave out --execute.)`,
-    );
-  return notebook;
 }
 
 /** A notebook downloaded from the site stores its plots as plotly JSON only. */

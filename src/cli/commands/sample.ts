@@ -1,4 +1,4 @@
-import { stderr, stdout } from 'node:process';
+import { stdout } from 'node:process';
 import { formatCutOffWarning } from '../../engines/simulate/cut-off-warning.js';
 import { MAX_EVENTS } from '../../engines/simulate/run-limits.js';
 import type { Sample } from '../../engines/simulate/sample.js';
@@ -10,20 +10,18 @@ import { formatPrecisionWarning } from '../../stats/sample-size.js';
 import { alignColumns } from '../../util/align-columns.js';
 import { CommandError } from '../command-error.js';
 import { formatCount, formatHeading } from '../format-output.js';
-import { getExitCode, listenForInterrupt } from '../interrupt-signal.js';
+import { getExitCode } from '../interrupt-signal.js';
 import type { Target } from '../load-target.js';
 import { type Flags, parseParameters } from '../parameter-flags.js';
-import { createTrialProgress } from '../progress-line.js';
 import type { ProtocolCommand } from '../protocol-command.js';
 import { addSamplingFlags, parseSamplingFlags } from '../sampling-flags.js';
+import { withTrialProgress } from '../trial-progress.js';
 
 const DEFAULT_TRIALS = 100_000;
 
 export const sampleCommandSpec: ProtocolCommand = {
   command: 'sample',
   about: 'estimate the probability of each outcome from random trials',
-  value: 'number',
-  excluded: [],
   addOptions: (command) => {
     addSamplingFlags(command, 'number of trials', DEFAULT_TRIALS);
     command.option('--json', 'print the result as JSON');
@@ -55,24 +53,11 @@ async function sampleCommand(target: Target, flags: Flags, excluded: readonly st
   const system = protocol(given);
   const options = parseSamplingFlags(flags, DEFAULT_TRIALS);
 
-  const progress = createTrialProgress();
   const startTime = performance.now();
-  const { signal, release } = listenForInterrupt();
-  const sample = await sampleInParallel(target.source, given, {
-    ...options,
-    onProgress: progress.onProgress,
-    onWarning: (text) => stderr.write(`${text}\n`),
-    signal,
-  })
-    .catch((error) => {
-      throw signal.aborted
-        ? new CommandError('Interrupted before any trial finished.', getExitCode(signal))
-        : error;
-    })
-    .finally(() => {
-      progress.clear();
-      release();
-    });
+  const { result: sample, signal } = await withTrialProgress(
+    'Interrupted before any trial finished.',
+    (hooks) => sampleInParallel(target.source, given, { ...options, ...hooks }),
+  );
   const seconds = (performance.now() - startTime) / 1000;
   const means = protocol.means(system.parameters, sample);
   stdout.write(
@@ -85,7 +70,7 @@ async function sampleCommand(target: Target, flags: Flags, excluded: readonly st
     const all = precision === undefined ? ` of ${formatCount(trials as number)}` : '';
     throw new CommandError(
       `Interrupted. The result covers the first ${formatCount(sample.trials)}${all} trials.`,
-      getExitCode(signal),
+      getExitCode(signal.reason),
     );
   }
 }

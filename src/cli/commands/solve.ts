@@ -10,14 +10,12 @@ import { CommandError, EXIT_INCOMPLETE } from '../command-error.js';
 import { formatGrowth } from '../format-exploration.js';
 import { formatCount, formatHeading } from '../format-output.js';
 import type { Target } from '../load-target.js';
-import { addRenamedOption, type Flags, parseNumber, parseParameters } from '../parameter-flags.js';
+import { addRenamedOption, type Flags, parseNumberFlags, parseParameters } from '../parameter-flags.js';
 import type { ProtocolCommand } from '../protocol-command.js';
 
 export const solveCommandSpec: ProtocolCommand = {
   command: 'solve',
   about: 'compute the exact probability of each outcome, as a function of the loss or crash probability',
-  value: 'number',
-  excluded: [],
   addOptions: (command) => {
     addRenamedOption(command, 'max-states', 'states', 'maximum number of states (default: 500,000)');
     command
@@ -61,15 +59,14 @@ function solveCommand({ protocol }: Target, flags: Flags, excluded: readonly str
   }
 }
 
-function solveWithinLimits(system: System, { states, maxWork }: Flags): Solved {
-  const limits = {
-    ...(typeof states === 'string' && { states: parseNumber('states', states) }),
-    ...(typeof maxWork === 'string' && {
-      work: checkInteger('--max-work', parseNumber('max-work', maxWork), 1),
-    }),
-  };
+function solveWithinLimits(system: System, flags: Flags): Solved {
+  const { maxWork, ...limits } = parseNumberFlags(flags, 'states', 'maxWork');
+  const work = maxWork === undefined ? {} : { work: checkInteger('--max-work', maxWork, 1) };
+  const unknown = findUnknown(system);
+  // `solve` uses the network's loss rate as the unknown by default.
+  const unknowns = unknown === 'loss' ? {} : { unknowns: unknown === undefined ? [] : [unknown] };
   try {
-    return solve(system, { limits, ...getUnknownsOption(system) });
+    return solve(system, { limits: { ...limits, ...work }, ...unknowns });
   } catch (error) {
     if (!(error instanceof WorkLimitError)) throw error;
     throw new ArgumentError(
@@ -81,12 +78,6 @@ function solveWithinLimits(system: System, { states, maxWork }: Flags): Solved {
 
 /** Returns the parameter to treat as the unknown, if the system has one. */
 const findUnknown = ({ parameters }: System) => ['loss', 'crash'].find((name) => name in parameters);
-
-/** `solve` uses the network's loss rate as the unknown by default. */
-const getUnknownsOption = (system: System) => {
-  const name = findUnknown(system);
-  return name === 'loss' ? {} : { unknowns: name === undefined ? [] : [name] };
-};
 
 /** Returns the value of the unknown at which probabilities are printed. */
 const getEvaluationPoint = (system: System): number =>
@@ -153,7 +144,7 @@ function formatTable(
     ...alignColumns([['outcome', 'probability', degree], ...rows], [1, 2]),
     '',
     `${formatCount(states)} states in ${seconds.toFixed(2)} s${complete && unknowns.length > 0 ? '; use --json for the coefficients' : ''}`,
-    ...formatGrowth({ growth }),
+    ...formatGrowth(growth),
   ];
   return `${lines.join('\n')}\n`;
 }

@@ -10,15 +10,13 @@ import { SWEEP_FORMATS, serializeSweep } from '../../sweep-files/serialize-sweep
 import { formatParameter, type Provenance } from '../../sweep-files/tabulate-sweep.js';
 import { ensureWritable, writeFileAtomically } from '../../util/atomic-write.node.js';
 import { ArgumentError } from '../../util/errors.js';
-import { CommandError } from '../command-error.js';
 import { formatCount } from '../format-output.js';
-import { getExitCode, listenForInterrupt } from '../interrupt-signal.js';
 import type { Target } from '../load-target.js';
 import { readVersion } from '../package-info.js';
 import { type Flags, getParameterTexts, parseValueList, toFlag } from '../parameter-flags.js';
-import { createTrialProgress } from '../progress-line.js';
 import type { ProtocolCommand } from '../protocol-command.js';
 import { addSamplingFlags, parseSamplingFlags } from '../sampling-flags.js';
+import { withTrialProgress } from '../trial-progress.js';
 
 const MAX_POINTS = 100_000;
 
@@ -28,7 +26,6 @@ export const sweepCommandSpec: ProtocolCommand = {
   command: 'sweep',
   about: 'sample a protocol at every point of a parameter grid',
   value: 'numbers',
-  excluded: [],
   addOptions: (command) => {
     addSamplingFlags(command, 'number of trials at each point', DEFAULT_TRIALS);
     command
@@ -83,25 +80,11 @@ async function sweepCommand(target: Target, flags: Flags, excluded: readonly str
 
   const checkpoint = out === undefined ? undefined : `${out}.part`;
   if (checkpoint !== undefined && existsSync(checkpoint)) stderr.write(`Resuming from ${checkpoint}.\n`);
-  const progress = createTrialProgress();
-  const { signal, release } = listenForInterrupt();
-  const sweep = await sweepInParallel(target.source, grid, {
-    ...options,
-    checkpoint,
-    onProgress: progress.onProgress,
-    onWarning: (text) => stderr.write(`${text}\n`),
-    signal,
-  })
-    .catch((error) => {
-      if (!signal.aborted) throw error;
-      const advice =
-        checkpoint === undefined ? 'With --out, a sweep can be resumed.' : 'Run the same command to resume.';
-      throw new CommandError(`Interrupted. ${advice}`, getExitCode(signal));
-    })
-    .finally(() => {
-      progress.clear();
-      release();
-    });
+  const advice =
+    out === undefined ? 'With --out, a sweep can be resumed.' : 'Run the same command to resume.';
+  const { result: sweep } = await withTrialProgress(`Interrupted. ${advice}`, (hooks) =>
+    sweepInParallel(target.source, grid, { ...options, ...hooks, checkpoint }),
+  );
 
   const { seed, trials = sweep.trials, workers: _, queue: __, ...limits } = options;
   const provenance: Provenance = {
