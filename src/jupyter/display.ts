@@ -1,8 +1,9 @@
 import { formatValue } from '../util/argument-checks.js';
 import { ArgumentError } from '../util/errors.js';
-import { type DisplayOptions, getKernel, type KernelBridge, type MimeBundle } from './kernel-bridge.js';
+import { getKernel } from './kernel-bridge.js';
+import type { DisplayOptions, KernelBridge, MimeBundle } from './kernel-contract.js';
 
-export type { MimeBundle } from './kernel-bridge.js';
+export type { MimeBundle } from './kernel-contract.js';
 
 /** The key of the method that returns a value's MIME bundle (Deno's convention). */
 export const displaySymbol: unique symbol = Symbol.for('Jupyter.display') as never;
@@ -21,7 +22,7 @@ export interface Display {
   update(value: unknown): void;
 }
 
-export function isDisplayable(value: unknown): value is Displayable {
+function isDisplayable(value: unknown): value is Displayable {
   return (
     ((typeof value === 'object' && value !== null) || typeof value === 'function') &&
     typeof (value as Partial<Displayable>)[displaySymbol] === 'function'
@@ -88,7 +89,7 @@ export function clearOutput(wait = false): void {
  */
 export function html(text: string): Displayable {
   checkText('html', text);
-  return displayable({ 'text/html': text, 'text/plain': text.replace(/<[^>]*>/g, '').trim() });
+  return toDisplayable({ 'text/html': text, 'text/plain': text.replace(/<[^>]*>/g, '').trim() });
 }
 
 /**
@@ -100,7 +101,7 @@ export function html(text: string): Displayable {
  */
 export function markdown(text: string): Displayable {
   checkText('markdown', text);
-  return displayable({ 'text/markdown': text, 'text/plain': text });
+  return toDisplayable({ 'text/markdown': text, 'text/plain': text });
 }
 
 let displays = 0;
@@ -110,9 +111,7 @@ function checkText(what: string, given: unknown): void {
   throw new ArgumentError(`${what} takes a string, but was given ${formatValue(given)}.`);
 }
 
-function displayable(bundle: MimeBundle): Displayable {
-  return { [displaySymbol]: () => bundle };
-}
+const toDisplayable = (bundle: MimeBundle): Displayable => ({ [displaySymbol]: () => bundle });
 
 function publish(value: unknown, options: DisplayOptions): void {
   const bridge = getKernel();

@@ -1,14 +1,5 @@
 import type { KernelBridge, MimeBundle } from './kernel-contract.js';
 
-export type {
-  Comm,
-  CommBridge,
-  CommMessage,
-  DisplayOptions,
-  KernelBridge,
-  MimeBundle,
-} from './kernel-contract.js';
-
 /** Returns the bridge to the kernel, or undefined outside a notebook. */
 export function getKernel(): KernelBridge | undefined {
   const bridge = (globalThis as Record<symbol, KernelBridge | undefined>)[Symbol.for('quorumlab.kernel')];

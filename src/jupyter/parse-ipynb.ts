@@ -9,7 +9,6 @@ export interface FileCell {
 }
 
 interface Ipynb {
-  readonly nbformat?: unknown;
   /** Format 4 only. Format 3 stores cells in worksheets. */
   readonly cells?: unknown;
   readonly worksheets?: readonly { readonly cells?: unknown }[];

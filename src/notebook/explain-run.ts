@@ -64,12 +64,12 @@ export function explain(run: Run, options: ExplainOptions = {}): Explanation {
   const most = checkInteger('most', options.most ?? 200, 1);
   const lines = narrateRun(run, names, label).map(({ text }) => text);
   const left = lines.length - most;
-  const underWay = describeInFlight(run, names, label);
+  const inFlight = describeInFlight(run, names, label);
   return new Explanation(lines.slice(0, most), [
     ...(left > 0 ? [`… and ${formatQuantity(left, 'more sentence')}.`] : []),
-    ...(underWay === null ? [] : [underWay]),
+    ...(inFlight === null ? [] : [inFlight]),
     // A run from `explore` is unfinished by design. The messages in flight already show that it could continue.
     ...(run.stoppedAt === undefined ? [] : [`The run was stopped at ${formatNumeral(run.stoppedAt)} ms.`]),
-    ...(run.finished || underWay !== null ? [] : ['The run was cut off here, before its end.']),
+    ...(run.finished || inFlight !== null ? [] : ['The run was cut off here, before its end.']),
   ]);
 }

@@ -13,7 +13,7 @@ export {
   newDisplay,
   show,
 } from '../jupyter/display.js';
-export type { Comm, CommMessage } from '../jupyter/kernel-bridge.js';
+export type { Comm, CommMessage } from '../jupyter/kernel-contract.js';
 export { openComm, registerComm } from '../widgets/comm.js';
 export { challenge } from '../widgets/game/challenges.js';
 export { type Play, type PlayOptions, play } from '../widgets/game/play.js';

@@ -2,7 +2,7 @@ import { type Displayable, displaySymbol } from '../jupyter/display.js';
 import { type FileCell, parseNotebookCells } from '../jupyter/parse-ipynb.js';
 import { ArgumentError } from '../util/errors.js';
 import { readSavedNotebooks, type SavedNotebook } from './saved-notebooks.node.js';
-import { table } from './table.js';
+import { type TableRow, table } from './table.js';
 
 /**
  * Shows your points in all notebooks of the current folder, and the assignments that remain. It reads the notebooks as
@@ -15,14 +15,8 @@ export function myPoints(): Displayable {
   return { [displaySymbol]: async () => table(tallyPoints(await readSavedNotebooks()))[displaySymbol]() };
 }
 
-type Row = {
-  readonly notebook: string;
-  readonly points: string;
-  readonly 'still to do': string;
-};
-
 /** Returns one row per notebook that has assignments, and a row with the total. */
-export function tallyPoints(notebooks: readonly SavedNotebook[]): Row[] {
+export function tallyPoints(notebooks: readonly SavedNotebook[]): TableRow[] {
   const all = notebooks.flatMap(({ file, bytes }) => {
     const assignments = findAssignments(bytes);
     return assignments.length > 0 ? [{ notebook: file.replace(/\.ipynb$/, ''), assignments }] : [];

@@ -3,7 +3,7 @@ import { parseEnding } from '../figures/saving/save-options.js';
 import { type Displayable, displaySymbol } from '../jupyter/display.js';
 import { formatCsv } from '../sweep-files/format-csv.js';
 import { alignColumns } from '../util/align-columns.js';
-import { checkInteger, checkOptionNames, formatValue } from '../util/argument-checks.js';
+import { checkInteger, checkOptionNames, formatValue, isRecord } from '../util/argument-checks.js';
 import { ArgumentError } from '../util/errors.js';
 import { formatPercent } from '../util/format-percent.js';
 import { formatLatex, formatMarkdown, type TableText } from './table-formats.js';
@@ -57,7 +57,7 @@ export function table(rows: readonly TableRow[]): Table {
     throw new ArgumentError(`table takes an array of at least one row, but was given ${formatValue(rows)}.`);
   }
   for (const [i, row] of rows.entries()) {
-    if (typeof row !== 'object' || row === null || Array.isArray(row)) {
+    if (!isRecord(row)) {
       throw new ArgumentError(
         `Row ${i + 1} of a table must be an object such as { nodes: 3 }, but is ${formatValue(row)}.`,
       );
@@ -95,7 +95,7 @@ const FORMATS = {
 
 function formatCells(rows: readonly TableRow[]): TableText {
   const columns = Object.keys(rows[0] as TableRow);
-  const cells = rows.map((row) => columns.map((column) => cellText(column, row[column])));
+  const cells = rows.map((row) => columns.map((column) => formatCell(column, row[column])));
   const numeric = columns.flatMap((column, i) => (rows.every((row) => isNumeric(row[column])) ? [i] : []));
   return { columns, cells, numeric };
 }
@@ -115,7 +115,7 @@ export function renderTable(rows: readonly TableRow[]): { readonly html: string;
 const isNumeric = (value: unknown) =>
   typeof value === 'number' || (typeof value === 'string' && /^-?\d[\d.,]* ?%?$/.test(value));
 
-function cellText(column: string, value: unknown): string {
+function formatCell(column: string, value: unknown): string {
   if (typeof value === 'number')
     return Number.isInteger(value) ? String(value) : String(Number(value.toPrecision(6)));
   if (typeof value === 'string' || typeof value === 'boolean') return String(value);

@@ -30,6 +30,8 @@ export interface GameOptions {
   readonly goal?: string;
 }
 
+export const GAME_OPTIONS = ['faults', 'properties', 'atRest', 'lasting', 'names', 'shows', 'goal'];
+
 /** A system with validated {@link GameOptions}. */
 export interface Game {
   /** The system as it was passed in. */
@@ -57,7 +59,7 @@ export interface Game {
  */
 export function gameOf(system: System, options: GameOptions): Game {
   checkSystem('play', system);
-  checkOptionNames('play', options, ['faults', 'properties', 'atRest', 'lasting', 'names', 'shows', 'goal']);
+  checkOptionNames('play', options, GAME_OPTIONS);
   const { faults = { lose: 'any' }, shows = null, goal = '' } = options;
   if (goal !== '') checkString('goal of play', goal);
   for (const [name, part] of Object.entries(shows ?? {})) checkString(`${name} of shows`, part);

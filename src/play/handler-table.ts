@@ -31,15 +31,14 @@ const MAX_ROWS = 4_000;
 
 /** A handler call, without the `self` argument. */
 type Call = readonly [handler: string, state: unknown, given: unknown, from: unknown];
-type Dispatch = (asked: Call, self: never) => Step<unknown, unknown>;
+type Dispatch = (call: Call, self: never) => Step<unknown, unknown>;
 
 /**
  * Records the handlers' results breadth first, assuming that any message can arrive at any time.
  *
  * @param system a system whose Byzantine nodes are silenced
- * @param most the number of rows at which to stop
  */
-export function recordHandlers(system: System, rules: FaultRules, most: number = MAX_ROWS): HandlerTable {
+export function recordHandlers(system: System, rules: FaultRules): HandlerTable {
   const numbers = new Map<string, number>();
   const numberOf = (value: unknown): number => {
     const text = canonicalJson(value, 'a value');
@@ -50,11 +49,11 @@ export function recordHandlers(system: System, rules: FaultRules, most: number =
   const answers = system.roles.map(() => new Map<string, readonly number[]>());
   let count = 0;
   const roles = system.roles.map((role, node) =>
-    createDelegatingRole(listHandlers(role), (asked, self) => {
-      const answer = invokeHandler(role, asked, self);
-      const numbers = [...asked, ...normalizeStep(answer)].map(numberOf);
+    createDelegatingRole(listHandlers(role), (call, self) => {
+      const answer = invokeHandler(role, call, self);
+      const numbers = [...call, ...normalizeStep(answer)].map(numberOf);
       const known = answers[node] as Map<string, readonly number[]>;
-      const key = numbers.slice(0, asked.length).join();
+      const key = numbers.slice(0, call.length).join();
       if (!known.has(key)) count++;
       known.set(key, numbers);
       return answer;
@@ -62,7 +61,7 @@ export function recordHandlers(system: System, rules: FaultRules, most: number =
   );
   const behaviour = new Behaviour({ ...system, roles });
   listByzantineMessages(behaviour, rules);
-  const isAll = enumerateCalls(behaviour, rules, () => count < most);
+  const isAll = enumerateCalls(behaviour, rules, () => count < MAX_ROWS);
   return {
     nodes: system.nodes,
     inputs: system.inputs,
@@ -77,9 +76,9 @@ export function recordHandlers(system: System, rules: FaultRules, most: number =
 
 /** Applies every event to every local state until no new ones appear. Returns false if it stopped early. */
 function enumerateCalls(behaviour: Behaviour, rules: FaultRules, hasCapacity: () => boolean): boolean {
-  const asked = new Set<string>();
-  for (let before = -1; before < asked.size; ) {
-    before = asked.size;
+  const visited = new Set<string>();
+  for (let before = -1; before < visited.size; ) {
+    before = visited.size;
     const events = behaviour.pendingEvents.map(({ node }, pending) => ({ node, pending }));
     for (const [node, { length }] of behaviour.locals.map((locals) => [...locals]).entries()) {
       const crashes = rules.crash > 0 && rules.crashing.includes(node) ? [CRASH, RECOVER] : [];
@@ -87,9 +86,9 @@ function enumerateCalls(behaviour: Behaviour, rules: FaultRules, hasCapacity: ()
       for (let local = 1; local < length; local++) {
         for (const event of [START, ...crashes, ...own]) {
           const key = `${node} ${local} ${event}`;
-          if (asked.has(key)) continue;
+          if (visited.has(key)) continue;
           if (!hasCapacity()) return false;
-          asked.add(key);
+          visited.add(key);
           try {
             behaviour.changes(node, local, event);
           } catch (error) {
@@ -109,20 +108,13 @@ const UNKNOWN = { 'not in this page': 'run its cell in a notebook to continue' }
 export const isUnknown = (state: unknown): boolean => deepEqual(state, UNKNOWN);
 
 /** Rebuilds a system whose handlers look up their results in the table. */
-export function restoreSystem({
-  nodes,
-  inputs,
-  fifo,
-  byzantine,
-  handlers,
-  values,
-  answers,
-}: HandlerTable): System {
+export function restoreSystem(table: HandlerTable): System {
+  const { nodes, inputs, fifo, byzantine, handlers, values, answers } = table;
   const numbers = new Map(values.map((value, number) => [JSON.stringify(value), number]));
   const roles = answers.map((rows, node) => {
     const known = new Map(rows.map((numbers) => [numbers.slice(0, 4).join(), numbers.slice(4)]));
-    return createDelegatingRole(handlers[node] as readonly string[], (asked) => {
-      const key = asked.map((value) => numbers.get(canonicalJson(value, 'a value'))).join();
+    return createDelegatingRole(handlers[node] as readonly string[], (call) => {
+      const key = call.map((value) => numbers.get(canonicalJson(value, 'a value'))).join();
       return (known.get(key)?.map((number) => values[number]) ?? UNKNOWN) as Step<unknown, unknown>;
     });
   });

@@ -84,7 +84,7 @@ export function listChoices(
   }
   for (const move of possibleMoves(game.given, moves, { faults: game.faults })) {
     const faces = 'faces' in move && move.faces ? move.faces : [];
-    const shows = faces.length > 0 ? ` · ${faces.join(' ')}` : '';
+    const tosses = faces.length > 0 ? ` · ${faces.join(' ')}` : '';
     switch (move.move) {
       case 'crash':
         crashes.set(move.node, move);
@@ -113,18 +113,14 @@ export function listChoices(
         const message = choices.get(key) as Draft;
         const { from, to, message: content } = move;
         const next = previewEvent(game, locals, to, { event: 'message', from, message: content });
-        const label = `${messageLabel(content)}${shows}`;
-        if (message.move === null) Object.assign(message, { ...next, move, label });
-        else
-          add(`${key}${shows}`, to, {
-            ...message,
-            key: `${key}${shows}`,
-            lose: null,
-            duplicate: null,
-            ...next,
-            move,
-            label,
-          });
+        const label = `${messageLabel(content)}${tosses}`;
+        const delivery = { ...next, move, label };
+        if (message.move === null) Object.assign(message, delivery);
+        else {
+          // Each further result of the receiver's tosses is a choice of its own.
+          const ownKey = `${key}${tosses}`;
+          add(ownKey, to, { ...message, ...delivery, key: ownKey, lose: null, duplicate: null });
+        }
         break;
       }
       default: {
@@ -132,8 +128,8 @@ export function listChoices(
         const event =
           move.move === 'timer' ? ({ event: 'timer', name: move.name } as const) : { event: move.move };
         const name = move.move === 'timer' ? move.name : move.move;
-        add(`${move.move} ${node} ${name}${shows}`, node, {
-          label: `${name}${shows}`,
+        add(`${move.move} ${node} ${name}${tosses}`, node, {
+          label: `${name}${tosses}`,
           move,
           early: move.move === 'timer' && messages.some(({ to }) => to === node),
           ...previewEvent(game, locals, node, event),

@@ -36,7 +36,7 @@ const BUILT_IN = { consistency, validity } as const;
 
 export function saveGame(game: Game, moves: readonly Move[]): SavedGame {
   const ends = sampleStates(game);
-  const saved = (property: Property): SavedProperty => {
+  const saveProperty = (property: Property): SavedProperty => {
     const { name, kind } = property;
     if (BUILT_IN[name as keyof typeof BUILT_IN] === property) return { name, kind, holds: name };
     const holds = String(property.holds);
@@ -45,16 +45,16 @@ export function saveGame(game: Game, moves: readonly Move[]): SavedGame {
   const { system, rules, faults, names, goal, lasting, shows } = game;
   return {
     ...{ system: recordHandlers(system, rules), faults, names, goal, lasting, shows, moves },
-    properties: game.properties.map(saved),
-    atRest: game.atRest.map(saved),
+    properties: game.properties.map(saveProperty),
+    atRest: game.atRest.map(saveProperty),
   };
 }
 
 /** Tests on sample states whether a predicate works when it is rebuilt from its source, without its closure. */
 function isSelfContained(source: string, property: Property, ends: readonly End[], system: System): boolean {
   try {
-    const again = compilePredicate(source);
-    return ends.every((end) => again(end, system) === property.holds(end, system));
+    const rebuilt = compilePredicate(source);
+    return ends.every((end) => rebuilt(end, system) === property.holds(end, system));
   } catch {
     return false;
   }
@@ -82,14 +82,17 @@ export function restoreGame(saved: SavedGame): { readonly game: Game; readonly l
   const lost = [...saved.properties, ...saved.atRest].flatMap(({ name, holds }) =>
     holds === null ? name : [],
   );
-  const restored = (given: readonly SavedProperty[]): readonly Property[] =>
+  const restoreProperties = (given: readonly SavedProperty[]): readonly Property[] =>
     given.flatMap(({ name, kind, holds }) => {
       if (holds === null) return [];
       return BUILT_IN[holds as keyof typeof BUILT_IN] ?? { name, kind, holds: compilePredicate(holds) };
     });
   const { system, faults, names, goal, lasting, shows } = saved;
   const game = gameOf(restoreSystem(system), {
-    ...{ faults, names, properties: restored(saved.properties), atRest: restored(saved.atRest) },
+    faults,
+    names,
+    properties: restoreProperties(saved.properties),
+    atRest: restoreProperties(saved.atRest),
     ...(goal && { goal }),
     ...(lasting && { lasting }),
     ...(shows && { shows }),

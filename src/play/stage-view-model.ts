@@ -1,4 +1,4 @@
-import type { Run } from '../engines/simulate/run.js';
+import type { Run, RunEvent } from '../engines/simulate/run.js';
 import { initialLocals } from '../engines/state-space/initial-locals.js';
 import type { Move } from '../engines/state-space/moves.js';
 import { Replay } from '../engines/state-space/replay.js';
@@ -7,6 +7,7 @@ import { describeMessage, describeValue, messageLabel } from '../figures/narrati
 import { narrateRun } from '../figures/narration/narrate-run.js';
 import type { Local } from '../model/local-step.js';
 import { deepEqual, type Value } from '../model/value.js';
+import { groupBy } from '../util/group-by.js';
 import { findEndingProperty, type Game } from './game.js';
 import { isUnknown } from './handler-table.js';
 import { type Choice, listChoices } from './next-choices.js';
@@ -77,18 +78,18 @@ export interface Ended {
 export function stageOf(game: Game, moves: readonly Move[]): Stage {
   const { system, names } = game;
   const replayed = new Replay(system, initialLocals(system));
-  const ended = (after: number): Ended | null => {
+  const findEnding = (after: number): Ended | null => {
     const { messages, timers } = replayed.position();
     const by = findEndingProperty(game, replayed.end(), messages.length + timers.length === 0);
     if (by) return { name: by.name, kind: by.kind, after };
     return after === game.lasting ? { name: `${after} moves`, kind: 'sometimes', after } : null;
   };
   let before = replayed.position();
-  let end = ended(0);
+  let end = findEnding(0);
   for (const [time, move] of moves.entries()) {
     before = replayed.position();
     replayed.make(move, time);
-    end ??= ended(time + 1);
+    end ??= findEnding(time + 1);
   }
   const now = replayed.position();
   const run = replayed.run();
@@ -181,13 +182,9 @@ function listFields(state: Value, before: Value): StageNode['state'] {
 
 /** Merges the events of each move and node, so that an immediate follow-up such as a toss is part of its cause. */
 function mergeEvents(run: Run, sentences: ReturnType<typeof narrateRun>): StageEvent[] {
-  const steps = new Map<string, Run['events'][number][]>();
-  for (const event of run.events) {
-    const key = `${event.time} ${event.node}`;
-    steps.set(key, [...(steps.get(key) ?? []), event]);
-  }
+  const steps = groupBy(run.events, ({ time, node }) => `${time} ${node}`);
   return [...steps.values()].map((group) => {
-    const [first, last] = [group[0], group.at(-1)] as [Run['events'][number], Run['events'][number]];
+    const [first, last] = [group[0], group.at(-1)] as [RunEvent, RunEvent];
     const decided = group.flatMap((event) => (event.decided === undefined ? [] : [event.decided]));
     return {
       time: first.time,

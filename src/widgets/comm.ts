@@ -1,4 +1,5 @@
-import { type Comm, type CommBridge, type CommMessage, getKernel } from '../jupyter/kernel-bridge.js';
+import { getKernel } from '../jupyter/kernel-bridge.js';
+import type { Comm, CommBridge, CommMessage } from '../jupyter/kernel-contract.js';
 import { checkFunction, checkString } from '../util/argument-checks.js';
 import { ArgumentError } from '../util/errors.js';
 

@@ -18,6 +18,12 @@ export interface Packed {
   readonly text: string;
 }
 
+export interface StateMessage {
+  readonly state: Record<string, unknown>;
+  readonly buffer_paths: Path[];
+  readonly buffers: Uint8Array[];
+}
+
 const MAX_DEPTH = 200;
 
 /**
@@ -56,11 +62,8 @@ export function pack(path: string, of: string, value: unknown): Packed {
 /** Deserializes a value and freezes everything but its binary data. */
 export function unpack({ data, paths, buffers }: Packed): unknown {
   const holder = { value: structuredClone(data) };
-  putBytes(
-    holder,
-    paths.map((path) => ['value', ...path]),
-    buffers,
-  );
+  const pathsInHolder = paths.map((path) => ['value', ...path]);
+  putBytes(holder, pathsInHolder, buffers);
   return deepFreeze(holder.value);
 }
 
@@ -73,11 +76,7 @@ export function isSamePacked(a: Packed, b: Packed): boolean {
 }
 
 /** Combines values by key into the fields of one protocol message. */
-export function toStateMessage(values: Iterable<readonly [string, Packed]>): {
-  state: Record<string, unknown>;
-  buffer_paths: Path[];
-  buffers: Uint8Array[];
-} {
+export function toStateMessage(values: Iterable<readonly [string, Packed]>): StateMessage {
   const all = [...values];
   return {
     state: Object.fromEntries(all.map(([key, { data }]) => [key, data])),

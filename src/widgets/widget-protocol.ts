@@ -1,12 +1,11 @@
-import { type Comm, type CommBridge, type CommMessage, getKernel } from '../jupyter/kernel-bridge.js';
-import { type Packed, pack, putBytes, toStateMessage } from './serialize-state.js';
+import { getKernel } from '../jupyter/kernel-bridge.js';
+import type { Comm, CommBridge, CommMessage } from '../jupyter/kernel-contract.js';
+import { type Packed, pack, putBytes, type StateMessage, toStateMessage } from './serialize-state.js';
 
 /*
  * The kernel's end of the Jupyter widget protocol: a comm with the target `jupyter.widget` that carries state updates.
  * https://github.com/jupyter-widgets/ipywidgets/blob/main/packages/schema/messages.md
  */
-
-type StateMessage = ReturnType<typeof toStateMessage>;
 
 /** Callbacks for messages from the page. */
 export interface PageListener {

@@ -1,6 +1,12 @@
 import { type Displayable, displaySymbol, type MimeBundle } from '../jupyter/display.js';
 import { getKernel } from '../jupyter/kernel-bridge.js';
-import { checkFunction, checkOptionNames, checkString, formatValue } from '../util/argument-checks.js';
+import {
+  checkFunction,
+  checkOptionNames,
+  checkString,
+  formatValue,
+  isRecord,
+} from '../util/argument-checks.js';
 import { ArgumentError } from '../util/errors.js';
 import { withErrorBoundary } from './error-boundary.js';
 import { isSamePacked, type Packed, pack, unpack } from './serialize-state.js';
@@ -81,12 +87,8 @@ export function widget<State extends object>(options: WidgetOptions<State>): Wid
   for (const [name, given] of Object.entries({ css, about })) {
     if (given !== undefined) checkString(`${name} of widget`, given);
   }
-  return new SharedState(
-    esm,
-    css ?? '',
-    about,
-    packAll('state of widget', state),
-  ) as unknown as Widget<State>;
+  const values = packAll('state of widget', state);
+  return new SharedState(esm, css ?? '', about, values) as unknown as Widget<State>;
 }
 
 /** State keys that the front end reserves. */
@@ -190,7 +192,7 @@ class SharedState implements Displayable {
 }
 
 function packAll(what: string, values: unknown): Map<string, Packed> {
-  if (typeof values !== 'object' || values === null || Array.isArray(values) || ArrayBuffer.isView(values)) {
+  if (!isRecord(values) || ArrayBuffer.isView(values)) {
     throw new ArgumentError(
       `${what} must be an object such as { loss: 0.2 }, but is ${formatValue(values)}.`,
     );

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { sweep, sweepSteps } from '../../src/engines/simulate/sweep.js';
 import { paxosRound } from '../../src/experiments/paxos/paxos.js';
-import type { KernelBridge, MimeBundle } from '../../src/jupyter/kernel-bridge.js';
+import type { KernelBridge, MimeBundle } from '../../src/jupyter/kernel-contract.js';
 import { withProgress } from '../../src/notebook/progress-bar.js';
 
 const place = Symbol.for('quorumlab.kernel');

@@ -7,7 +7,7 @@ import type {
   CommMessage,
   KernelBridge,
   MimeBundle,
-} from '../../src/jupyter/kernel-bridge.js';
+} from '../../src/jupyter/kernel-contract.js';
 import { type Widget, widget } from '../../src/widgets/widget.js';
 
 const place = Symbol.for('quorumlab.kernel');

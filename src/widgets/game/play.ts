@@ -3,10 +3,9 @@ import { checkMoves } from '../../engines/state-space/check-moves.js';
 import type { Move } from '../../engines/state-space/moves.js';
 import { replay } from '../../engines/state-space/replay.js';
 import { spaceTime } from '../../figures/diagrams/space-time/space-time.js';
-import type { Displayable } from '../../jupyter/display.js';
-import { displaySymbol } from '../../jupyter/display.js';
+import { type Displayable, displaySymbol } from '../../jupyter/display.js';
 import type { System } from '../../model/system.js';
-import { type GameOptions, gameOf } from '../../play/game.js';
+import { GAME_OPTIONS, type GameOptions, gameOf } from '../../play/game.js';
 import { wayOn } from '../../play/hint-search.js';
 import { linkOf, movesOf } from '../../play/move-link.js';
 import { type SavedGame, saveGame } from '../../play/saved-game.js';
@@ -54,9 +53,7 @@ export function play<Outcome extends string>(
   system: System<Outcome>,
   options: PlayOptions = {},
 ): Play<Outcome> {
-  checkOptionNames('play', options, [
-    ...['faults', 'properties', 'atRest', 'lasting', 'names', 'shows', 'goal', 'from'],
-  ]);
+  checkOptionNames('play', options, [...GAME_OPTIONS, 'from']);
   const { from = [], ...others } = options;
   const game = gameOf(system, others);
   const state = createGameState(
@@ -69,7 +66,7 @@ export function play<Outcome extends string>(
   let saved: SavedGame | undefined;
   const renderHtml = (moves: readonly Move[]): string => {
     saved ??= saveGame(game, []);
-    return embedState('saved', { ...saved, moves }, { about: invite(game.goal), css, script });
+    return embedState('saved', { ...saved, moves }, { about: formatInvitation(game.goal), css, script });
   };
   const page = snapshotWidget<GameState>(
     { esm, css, state },
@@ -101,10 +98,10 @@ export function play<Outcome extends string>(
   };
 }
 
-const invite = (goal: string): string => `Run this cell to play. ${goal}`.trimEnd();
+const formatInvitation = (goal: string): string => `Run this cell to play. ${goal}`.trimEnd();
 
 function describeGame({ goal, stage }: GameState): string {
-  if (stage.moves.length === 0) return invite(goal);
+  if (stage.moves.length === 0) return formatInvitation(goal);
   const result = stage.ended ? `${describeEnding(stage)}.` : '';
   return `${goal} Moves played: ${stage.moves.length}. ${result}`.trim();
 }

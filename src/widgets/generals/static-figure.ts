@@ -48,13 +48,13 @@ export function drawGenerals(state: GeneralsState): Figure {
         });
         drawNode(part);
       }
-      const { order: told, bit } = node;
+      const { order, bit } = node;
       const box = { x0: x - HALF, x1: x + HALF, y0: y - HALF, y1: y + HALF };
-      const fillcolor = told?.isLie ? LIE_FILL : PAPER;
-      shapes.push({ type: told ? 'circle' : 'rect', ...box, fillcolor, line: { color: INK } });
+      const fillcolor = order?.isLie ? LIE_FILL : PAPER;
+      shapes.push({ type: order ? 'circle' : 'rect', ...box, fillcolor, line: { color: INK } });
       labels.push({ x, y, text: String(bit) });
-      if (told) labels.push({ x, y: y + 2 * HALF, text: String(told.path.at(-1)) });
-      if (told?.isLie) labels.push({ x, y: y + 2 * HALF + FONT_SIZE, text: 'lie' });
+      if (order) labels.push({ x, y: y + 2 * HALF, text: String(order.path.at(-1)) });
+      if (order?.isLie) labels.push({ x, y: y + 2 * HALF + FONT_SIZE, text: 'lie' });
     };
     drawNode(tree.top);
   }

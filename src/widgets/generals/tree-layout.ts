@@ -18,17 +18,17 @@ export interface PlacedNode {
 export function layOutTree(tree: HeardOrder): { top: PlacedNode; width: number; height: number } {
   let leaves = 0;
   let deepest = 0;
-  const placed = (one: HeardOrder, level: number): PlacedNode => {
-    const leaf = (at: number): PlacedNode => {
+  const placeNode = (one: HeardOrder, level: number): PlacedNode => {
+    const placeLeaf = (at: number): PlacedNode => {
       deepest = Math.max(deepest, at);
       return { x: (leaves++ + 0.5) * LEAF, y: ABOVE + at * LEVEL, order: one, bit: one.said, children: [] };
     };
-    if (one.others.length === 0) return leaf(level);
-    const parts = [leaf(level + 1), ...one.others.map((other) => placed(other, level + 1))];
-    const x = ((parts[0] as PlacedNode).x + (parts.at(-1) as PlacedNode).x) / 2;
-    return { x, y: ABOVE + level * LEVEL, order: null, bit: one.bit, children: parts };
+    if (one.others.length === 0) return placeLeaf(level);
+    const children = [placeLeaf(level + 1), ...one.others.map((other) => placeNode(other, level + 1))];
+    const x = ((children[0] as PlacedNode).x + (children.at(-1) as PlacedNode).x) / 2;
+    return { x, y: ABOVE + level * LEVEL, order: null, bit: one.bit, children };
   };
-  const top = placed(tree, 0);
+  const top = placeNode(tree, 0);
   return { top, width: leaves * LEAF, height: ABOVE + deepest * LEVEL + BELOW };
 }
 

@@ -45,11 +45,11 @@ function render({ model, el }: RenderContext<GameState>): () => void {
   const controls = html('div', 'steps');
   const [undo, redo] = [html('button', 'undo', '← Back'), html('button', 'redo', 'Forward →')];
   const history = createHistoryBar();
-  const asks = html('button', 'asks', model.get('asks'));
-  asks.hidden = model.get('asks') === '';
-  controls.append(undo, redo, history.root, asks);
+  const hintButton = html('button', 'asks', model.get('asks'));
+  hintButton.hidden = model.get('asks') === '';
+  controls.append(undo, redo, history.root, hintButton);
   const keys = html('p', 'keys');
-  for (const [key, shortcuts] of KEYS) keys.append(html('kbd', '', key), ` ${shortcuts} \u2003`);
+  for (const [key, action] of KEYS) keys.append(html('kbd', '', key), ` ${action} \u2003`);
   root.append(goal, note, stage, status, previewLine, controls, keys);
   el.replaceChildren(root);
 
@@ -82,7 +82,7 @@ function render({ model, el }: RenderContext<GameState>): () => void {
     if (made >= 0 && made <= all.length && made !== moves.length) go(all.slice(0, made), all.slice(made));
   }
   function requestHint(): void {
-    if (asks.hidden || isWaiting()) return;
+    if (hintButton.hidden || isWaiting()) return;
     notice = SEARCHING;
     model.set('asked', moves);
     model.save_changes();
@@ -166,7 +166,7 @@ function render({ model, el }: RenderContext<GameState>): () => void {
   });
   undo.addEventListener('click', () => goTo(moves.length - 1));
   redo.addEventListener('click', () => goTo(moves.length + 1));
-  asks.addEventListener('click', requestHint);
+  hintButton.addEventListener('click', requestHint);
   root.addEventListener('pointerover', ({ target, pointerType }) => {
     if (pointerType !== 'touch') preview(target);
   });

@@ -79,9 +79,9 @@ function drawTree(tree: HeardOrder, traitors: readonly number[]): SVGSVGElement 
   return picture;
 }
 
-function drawNode({ x, y, order: told, bit }: PlacedNode, traitors: readonly number[]): SVGGElement {
+function drawNode({ x, y, order, bit }: PlacedNode, traitors: readonly number[]): SVGGElement {
   const mark = svg('g', bit === 1 ? 'one' : 'zero');
-  if (told === null)
+  if (order === null)
     setAttributes(mark.appendChild(svg('rect')), {
       x: x - HALF,
       y: y - HALF,
@@ -92,13 +92,13 @@ function drawNode({ x, y, order: told, bit }: PlacedNode, traitors: readonly num
   const value = mark.appendChild(svg('text'));
   setAttributes(value, { x, y: y + 5 });
   setText(value, String(bit));
-  if (told === null) return mark;
-  const by = told.path.at(-1) as number;
+  if (order === null) return mark;
+  const by = order.path.at(-1) as number;
   const name = mark.appendChild(svg('text', 'by'));
   setAttributes(name, { x, y: y + HALF + 17 });
   setText(name, String(by));
   const title = mark.appendChild(svg('title'));
-  const [first, ...relayed] = told.path;
+  const [first, ...relayed] = order.path;
   setText(
     title,
     `${relayed
@@ -108,11 +108,11 @@ function drawNode({ x, y, order: told, bit }: PlacedNode, traitors: readonly num
   );
   if (traitors.includes(by)) {
     mark.classList.add('told');
-    mark.classList.toggle('lie', told.isLie);
+    mark.classList.toggle('lie', order.isLie);
     setAttributes(mark, {
       role: 'button',
       tabindex: 0,
-      'data-key': told.key,
+      'data-key': order.key,
       'aria-label': `${title.textContent}: flip this order`,
     });
   }
