@@ -33,7 +33,7 @@ const refused: readonly [string, readonly (string | RegExp)[]][] = [
   ['sweep reference-paxos --mutant none,none', ['--mutant', 'none twice']],
   ['sweep reference-paxos --mutant none,half', ['mutant', 'half-quorum', "'half'"]],
   ['sample snapshot --topology mesh', ['topology', 'complete, ring, line, star', "'mesh'"]],
-  ['sample snapshot --initiators 4', ['initiators', 'at most 3', 'is 4']],
+  ['sample snapshot --initiators 4', ['initiators', 'at most the number of nodes (3)', 'is 4']],
   ['sample paxos-round --loss 0:1:0.1', ['--loss', 'one number', 'sweep']],
   ['sample paxos-round --nodes 2.5', ['nodes', 'whole number', '2.5']],
   ['sample paxos-round --nodes 0', ['nodes', 'from 1', 'is 0']],

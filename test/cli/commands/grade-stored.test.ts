@@ -19,7 +19,12 @@ async function resume(editJournal = (text: string): string => text): Promise<str
 }
 
 test('a course that d3982ea left half graded resumes to the same grades', async () => {
-  expect(await resume()).toBe(expected);
+  // The journal holds ilse's grades with that version's wording. The other students are graded now.
+  const reworded = expected.replace(
+    /^((?:omar|yuki),.*)This is yours to write: put your answer in the place of todo\(\)\./gm,
+    '$1Replace todo() with your answer.',
+  );
+  expect(await resume()).toBe(reworded);
 });
 
 test('the grades in its journal are reused, not computed again', async () => {
