@@ -32,10 +32,25 @@ export async function extractSchema() {
   return Object.fromEntries(SUPPORTED.map((key) => [key, summarize(attributes[key])]));
 }
 
+/**
+ * Returns the source of a module in which the font and the attributes of an axis appear only once.
+ * @param {any} schema
+ */
+function formatModule(schema) {
+  const { stringify } = JSON;
+  const { font, xaxis, yaxis } = schema;
+  const format = (/** @type {object} */ part) => stringify(part).replaceAll(stringify(font), 'FONT');
+  const yOnly = Object.entries(yaxis).filter(([key, value]) => stringify(value) !== stringify(xaxis[key]));
+  const layout = format(schema)
+    .replace(format(yaxis), format(Object.fromEntries(yOnly)).replace('{', '{...AXIS,'))
+    .replace(format(xaxis), 'AXIS');
+  return `// Generated from plotly's schema by scripts/layout-schema.mjs.
+const FONT = ${stringify(font)};\n
+const AXIS = ${format(xaxis)};\n
+export const LAYOUT_SCHEMA = ${layout};\n`;
+}
+
 if (process.argv[1] === import.meta.filename) {
-  writeFileSync(
-    new URL('../src/figures/core/layout-schema.ts', import.meta.url),
-    `// Generated from plotly's schema by scripts/layout-schema.mjs.
-export const LAYOUT_SCHEMA = ${JSON.stringify(await extractSchema())};\n`,
-  );
+  const file = new URL('../src/figures/core/layout-schema.ts', import.meta.url);
+  writeFileSync(file, formatModule(await extractSchema()));
 }
