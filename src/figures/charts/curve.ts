@@ -36,9 +36,9 @@ import {
   formatHiddenBarsNote,
   type Mark,
   PERCENT_AXIS,
+  placeTicksAt,
   type Series,
   spreadValues,
-  ticksAt,
 } from './line-chart/chart-types.js';
 import {
   complementEstimate,
@@ -47,7 +47,7 @@ import {
   nameFailure,
 } from './line-chart/failure-probability.js';
 import { createLineChart } from './line-chart/line-chart.js';
-import { evaluateFormula, nameFormula } from './row-formula.js';
+import { evaluateFormula, nameQuantity } from './row-formula.js';
 
 /** A row as a formula receives it: each estimate is replaced by its rate. */
 export type Plain<R> = { readonly [column in keyof R]: R[column] extends Estimate ? number : R[column] };
@@ -94,6 +94,11 @@ interface Value {
   readonly interval: Pick<Estimate, 'low' | 'high' | 'confidence'> | null;
 }
 
+interface Line {
+  readonly label: string;
+  readonly values: readonly Value[];
+}
+
 /** The number of points on an exact curve. */
 const CURVE_POINTS = 201;
 
@@ -138,7 +143,7 @@ export function curve<R extends object>(rows: readonly R[], options: CurveOption
   if (drawn.length === 0)
     throw new ArgumentError('The option y of curve is empty. Give one or more column names or formulas.');
   const lines = drawn
-    .map((y) => ({ label: labelOf(y), values: readValues(rows, x, y) }))
+    .map((y) => ({ label: nameQuantity(y), values: readValues(rows, x, y) }))
     .map((line) => (failure ? complementLine(line) : line));
   const shares = options.percent ?? (!failure && lines.every(({ values }) => looksLikeShares(values)));
   const estimates = lines.every(({ values }) => values.every(({ estimate }) => estimate !== null));
@@ -156,7 +161,7 @@ export function curve<R extends object>(rows: readonly R[], options: CurveOption
     : capitalize(lines.length === 1 ? (labels[0] as string) : estimates ? 'share of runs' : 'value');
   const xTitle = options.xTitle || formatAxisTitle(x);
   const yTitle = options.yTitle || (isRate ? formatRateTitle(labels) : `${quantity}${shares ? ' (%)' : ''}`);
-  const yAxis = shares ? PERCENT_AXIS : plainAxis(series);
+  const yAxis = shares ? PERCENT_AXIS : computePlainAxis(series);
   const places = series.flatMap(({ points }) => points.map((point) => point.x));
   const format = (value: number) => (shares ? formatShare(value / 100) : formatNumeral(value));
   const guessed = evaluateGuess(options.guess, series[0] as Series, lines.length > 1, { shares, format });
@@ -167,7 +172,7 @@ export function curve<R extends object>(rows: readonly R[], options: CurveOption
         title: xTitle,
         low: Math.min(...places),
         high: Math.max(...places),
-        ...ticksAt(places),
+        ...placeTicksAt(places),
         ...(isShare(x) && { unit: ' %' }),
       },
       y: { title: yTitle, ...yAxis },
@@ -199,16 +204,11 @@ export function curve<R extends object>(rows: readonly R[], options: CurveOption
       slugify(`${drawn.map((y) => (typeof y === 'string' ? y : 'formula')).join(' ')} by ${x}`),
     sources: describeRowSources(rows),
     alt:
-      `Line chart, ${lines.length === 1 ? 'one line' : `${lines.length} lines (${formatList(lines.map(({ label }) => label))})`}: ` +
+      `Line chart, ${lines.length === 1 ? 'one line' : `${lines.length} lines (${formatList(labels)})`}: ` +
       `${stripTitle(yTitle)}, ${formatRange(chart.y)}, against ${stripTitle(xTitle)}, ` +
       `${formatRange(chart.x)}. ${capitalize(found)}${marked}.`,
     caption: [
-      formatCaption(
-        rows,
-        lines.map(({ values }) => values),
-        x,
-        formatHiddenBarsNote(chart),
-      ) + formatNotes(chart),
+      formatCaption(rows, lines, x, formatHiddenBarsNote(chart)) + formatNotes(chart),
       ...(series.every(({ exact }) => exact.length > 0) ? ['Lines: exact.'] : []),
       ...(guessed.answer === undefined ? [] : [guessed.answer]),
     ].join(' '),
@@ -221,10 +221,7 @@ export function curve<R extends object>(rows: readonly R[], options: CurveOption
   });
 }
 
-function complementLine({ label, values }: { label: string; values: Value[] }): {
-  label: string;
-  values: Value[];
-} {
+function complementLine({ label, values }: Line): Line {
   const complement = (value: Value): Value => {
     const estimate = value.estimate && complementEstimate(value.estimate);
     if (estimate) return { ...value, y: estimate.rate, estimate, interval: estimate };
@@ -262,10 +259,6 @@ function validateMarks(given: readonly Mark[]): readonly Mark[] {
   return given;
 }
 
-function labelOf<R>(y: Drawn<R>): string {
-  return typeof y === 'string' ? formatAxisName(y) : nameFormula(y);
-}
-
 function readValues<R extends object>(rows: readonly R[], x: keyof R & string, y: Drawn<R>): Value[] {
   return rows
     .map((row, i) => {
@@ -279,7 +272,7 @@ function readValues<R extends object>(rows: readonly R[], x: keyof R & string, y
         return { ...place, y: value.mean, interval: value };
       }
       if (typeof value === 'number' && Number.isFinite(value)) return { ...place, y: value };
-      return rejectValue(row, i, typeof y === 'string' ? y : nameFormula(y), value);
+      return rejectValue(row, i, typeof y === 'string' ? y : nameQuantity(y), value);
     })
     .sort((a, b) => a.x - b.x);
 }
@@ -299,7 +292,7 @@ function looksLikeShares(values: readonly Value[]): boolean {
 }
 
 function buildSeries(
-  { label, values }: { label: string; values: readonly Value[] },
+  { label, values }: Line,
   x: string,
   shares: boolean,
   exact: Exactly | null,
@@ -330,7 +323,7 @@ function buildSeries(
   return { label, points, exact: spots.filter(({ y }) => Number.isFinite(y)), recorded: [] };
 }
 
-export function plainAxis(series: readonly Series[]): { low: number; high: number } {
+export function computePlainAxis(series: readonly Series[]): { low: number; high: number } {
   const values = series.flatMap(({ points, exact }) => [
     ...points.flatMap(({ y, low = y, high = y }) => [low, y, high]),
     ...exact.map(({ y }) => y),
@@ -341,13 +334,8 @@ export function plainAxis(series: readonly Series[]): { low: number; high: numbe
     : { low: least - 1, high: most + 1 };
 }
 
-function formatCaption(
-  rows: readonly object[],
-  values: readonly (readonly Value[])[],
-  x: string,
-  within: string,
-): string {
-  const all = values.flat();
+function formatCaption(rows: readonly object[], lines: readonly Line[], x: string, barsNote: string): string {
+  const all = lines.flatMap(({ values }) => values);
   const intervals = all.flatMap(({ interval }) => (interval === null ? [] : [interval]));
   const [first] = intervals;
   if (first === undefined)
@@ -360,10 +348,10 @@ function formatCaption(
   const from =
     trials.length === 1
       ? `${formatQuantity(trials[0] as number, 'trial')} per point`
-      : `${formatQuantity(rows.length, 'point')}`;
+      : formatQuantity(rows.length, 'point');
   const bars = intervals.length === all.length ? 'Bars show' : 'Bars on sampled values show';
   const method = all.some(({ estimate }) => estimate !== null) ? ' (Wilson)' : '';
-  return `${capitalize(from)}${seeds.length > 0 ? `, seed ${formatList(seeds.map(String))}` : ''}. ${bars} ${formatShare(first.confidence)} intervals${method}${within}.${formatCutoffNote(rows)}`;
+  return `${capitalize(from)}${seeds.length > 0 ? `, seed ${formatList(seeds.map(String))}` : ''}. ${bars} ${formatShare(first.confidence)} intervals${method}${barsNote}.${formatCutoffNote(rows)}`;
 }
 
 /** Flattens a row's plain values, estimates and measures into CSV columns. */
@@ -379,11 +367,11 @@ function tabulateRow(row: object, drawn: readonly (readonly [string, Value | und
   };
   for (const [name, value] of Object.entries(row)) {
     if (typeof value === 'number' || typeof value === 'string') add({ [name]: value });
-    else if (isEstimate(value)) add(estimateColumns(name, value));
-    else if (isMeasured(value)) add(measuredColumns(name, value));
+    else if (isEstimate(value)) add(tabulateEstimate(name, value));
+    else if (isMeasured(value)) add(tabulateMeasure(name, value));
   }
   for (const [name, value] of Object.entries((row as { measured?: object }).measured ?? {})) {
-    if (isMeasured(value) && !Object.values(row).includes(value)) add(measuredColumns(name, value));
+    if (isMeasured(value) && !Object.values(row).includes(value)) add(tabulateMeasure(name, value));
   }
   for (const [label, value] of drawn) {
     if (value === undefined) continue;
@@ -396,10 +384,10 @@ function tabulateRow(row: object, drawn: readonly (readonly [string, Value | und
   return Object.fromEntries(columns);
 }
 
-function measuredColumns(name: string, { mean, low, high, p95 }: Measured): Row {
+function tabulateMeasure(name: string, { mean, low, high, p95 }: Measured): Row {
   return { [name]: mean, [`${name} low`]: low, [`${name} high`]: high, [`${name} p95`]: p95 };
 }
 
-function estimateColumns(name: string, { count, rate, low, high }: Estimate): Row {
+function tabulateEstimate(name: string, { count, rate, low, high }: Estimate): Row {
   return { [name]: rate, [`${name} count`]: count, [`${name} low`]: low, [`${name} high`]: high };
 }

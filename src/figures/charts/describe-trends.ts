@@ -1,7 +1,7 @@
 import { formatList } from '../../util/format-list.js';
 import { formatNumeral, formatSetting, isShare } from '../core/format-text.js';
 import type { Point } from '../core/geometry.js';
-import { pathOf, type Series } from './line-chart/chart-types.js';
+import { getPath, type Series } from './line-chart/chart-types.js';
 
 /** How to name and format the axes in a description. */
 export interface TrendTerms {
@@ -20,10 +20,10 @@ export interface TrendTerms {
 export function describeTrends(series: readonly Series[], terms: TrendTerms): string {
   const { subject, half } = terms;
   const described = series.length > 4 ? [series[0] as Series, series.at(-1) as Series] : series;
-  const shapes = described.map((one) => describeShape(pathOf(one), terms));
+  const shapes = described.map((one) => describeShape(getPath(one), terms));
   const same = new Set(shapes).size === 1;
   if (subject !== null && same) {
-    const where = described.map((one) => (half === null ? null : findCrossing(pathOf(one), half)));
+    const where = described.map((one) => (half === null ? null : findCrossing(getPath(one), half)));
     if (half === null || where.some((x) => x === null)) return `${subject} ${shapes[0]}`;
     const at = where.map((x, i) => {
       const place = formatX(terms.x, x as number, i > 0);
@@ -71,7 +71,7 @@ export function findCrossing(path: readonly Point[], y: number): number | null {
 }
 
 /** The height of a path at `x`, or null outside it. */
-export function heightAt(path: readonly Point[], x: number): number | null {
+export function findHeightAt(path: readonly Point[], x: number): number | null {
   for (let i = 0; i < path.length; i++) {
     const b = path[i] as Point;
     if (b.x === x) return b.y;

@@ -51,7 +51,7 @@ export function evaluateGuess(
     );
   }
   const fewer = guess === 'less' ? 'less' : 'fewer';
-  const found = direction(first, last, fewer);
+  const found = classifyTrend(first, last, fewer);
   return {
     answer:
       guess === found
@@ -60,10 +60,9 @@ export function evaluateGuess(
   };
 }
 
-function direction(first: ChartPoint, last: ChartPoint, fewer: string): string {
+function classifyTrend(first: ChartPoint, last: ChartPoint, fewer: string): string {
   const overlap =
     (last.low ?? last.y) <= (first.high ?? first.y) && (first.low ?? first.y) <= (last.high ?? last.y);
-  if (overlap)
-    return last.y === first.y || first.low !== undefined ? 'same' : last.y > first.y ? 'more' : fewer;
+  if (overlap && (last.y === first.y || first.low !== undefined)) return 'same';
   return last.y > first.y ? 'more' : fewer;
 }

@@ -1,4 +1,5 @@
 import { type Estimate, isEstimate, wilson } from '../../stats/confidence-interval.js';
+import { formatAxisName } from '../core/format-text.js';
 
 /**
  * Evaluates a formula on a row, with each estimate replaced by its rate. If the formula is a ratio of trial
@@ -33,11 +34,12 @@ export function evaluateFormula(row: object, formula: (row: object) => number): 
 }
 
 /**
- * Labels a formula with its source, such as `alone / (alone + both)`, or with 'value' if that is too long or
- * complex.
+ * Labels a column with its name, and a formula with its source, such as `alone / (alone + both)`, or with
+ * 'value' if that is too long or complex.
  */
-export function nameFormula(formula: unknown): string {
-  const text = String(formula).replace(/\s+/g, ' ');
+export function nameQuantity(quantity: unknown): string {
+  if (typeof quantity === 'string') return formatAxisName(quantity);
+  const text = String(quantity).replace(/\s+/g, ' ');
   const parts = /^\(?\s*([A-Za-z_$][\w$]*)\s*\)?\s*=>\s*(.+)$/.exec(text);
   const [, row = '', body = ''] = parts ?? [];
   const bare = body.split(`${row}.`).join('').trim();

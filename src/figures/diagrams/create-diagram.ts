@@ -3,11 +3,12 @@ import { ArgumentError } from '../../util/errors.js';
 import { createFigure, type Description } from '../core/create-figure.js';
 import type { Figure } from '../core/figure.js';
 import type { PlotlyPart } from '../core/figure-types.js';
+import type { Point } from '../core/geometry.js';
 import { readList, readPart } from '../core/layout-overrides.js';
 import { type Frame, type Margin, wrapTitle } from '../core/margins.js';
 import { refuseLayout, type Style } from '../core/options.js';
 import type { Plot } from '../core/redraw.js';
-import { deepMerge, FONT_SIZE } from '../core/theme.js';
+import { deepMerge, FONT_SIZE, INK } from '../core/theme.js';
 import { annotateAbove } from '../core/wrap-text.js';
 
 interface Diagram extends Description, Plot {
@@ -32,6 +33,32 @@ export function createDiagram(
     return addTitle({ data, layout: deepMerge(layout, axis) as PlotlyPart, ...(live && { live }) }, current);
   };
   return createFigure(description, { style, draw, resizable: false });
+}
+
+/** An annotation that shows plotly markup at a point of the axes. */
+export function drawText(text: string, { x, y }: Point, colour = INK, anchors: PlotlyPart = {}): PlotlyPart {
+  const font = { size: FONT_SIZE, color: colour };
+  return { text, x, y, xref: 'x', yref: 'y', showarrow: false, ...anchors, font };
+}
+
+/** The height of a slider and the gap below it, in pixels. */
+export const SLIDER_HEIGHT = 84;
+
+/** A slider at its last step. `place` is in paper coordinates, and the `padding` above it in pixels. */
+export function drawSlider(steps: readonly PlotlyPart[], place: PlotlyPart, padding: number): PlotlyPart {
+  return {
+    active: steps.length - 1,
+    steps,
+    ...place,
+    xanchor: 'left',
+    yanchor: 'top',
+    pad: { l: 0, r: 0, t: padding, b: 0 },
+    currentvalue: { visible: false },
+    font: { size: 14, color: INK },
+    tickcolor: INK,
+    bgcolor: '#f4f4f4',
+    bordercolor: INK,
+  };
 }
 
 /** The title is an annotation, because a slider uses plotly's title to describe the current step. */

@@ -75,34 +75,32 @@ export function placeTexts(
       .map(({ box }) => box);
   const markBoxes = marks.map(
     (mark) =>
-      take(besideMark(mark, scene.size), -1, 3) ??
-      (isFrequent(mark.text) ? null : take(fewestFirst(coveringBeside(mark, scene.size)), -1, -1)),
+      take(listBoxesBesideMark(mark, scene.size), -1, 3) ??
+      (isFrequent(mark.text) ? null : take(fewestFirst(listCoveringBoxes(mark, scene.size)), -1, -1)),
   );
   const arrowBoxes: (Box | null)[] = arrows.map(() => null);
   if (arrows.length > MAX_ARROWS) return { arrows: arrowBoxes, marks: markBoxes };
   const labelled = new Set<string>();
-  // Label one arrow of each group first. The others get labels at the end, if there is plenty of space.
-  for (const room of [7, 3]) {
+  // Label one arrow of each group first. The arrow of a lost message is short, so in the last pass a label may
+  // extend beyond its arrow.
+  const passes = [{ room: 7 }, { room: 3 }, { room: 7, extend: true }];
+  for (const { room, extend } of passes) {
     for (const [i, { text, arrow, group }] of arrows.entries()) {
       if (labelled.has(group)) continue;
-      arrowBoxes[i] = take(alongArrow(text, arrow, scene.size), i, room);
+      const segment = extend ? extendArrow(arrow, textWidth(text, scene.size)) : arrow;
+      arrowBoxes[i] = take(listBoxesAlongArrow(text, segment, scene.size), i, room);
       if (arrowBoxes[i] !== null) labelled.add(group);
     }
   }
-  // The arrow of a lost message is short, so its label may extend beyond it.
-  for (const [i, { text, arrow, group }] of arrows.entries()) {
-    if (labelled.has(group)) continue;
-    arrowBoxes[i] = take(alongArrow(text, extendArrow(arrow, textWidth(text, scene.size)), scene.size), i, 7);
-    if (arrowBoxes[i] !== null) labelled.add(group);
-  }
+  // The other arrows get labels only where there is plenty of space.
   for (const [i, { text, arrow }] of arrows.entries()) {
-    arrowBoxes[i] ??= take(alongArrow(text, arrow, scene.size), i, 12);
+    arrowBoxes[i] ??= take(listBoxesAlongArrow(text, arrow, scene.size), i, 12);
   }
   return { arrows: arrowBoxes, marks: markBoxes };
 }
 
 /** Candidate positions along an arrow, preferring above to below and the middle to the ends. */
-function alongArrow(text: string, [from, to]: Segment, size: number): Box[] {
+function listBoxesAlongArrow(text: string, [from, to]: Segment, size: number): Box[] {
   const [dx, dy] = [to.x - from.x, to.y - from.y];
   const length = Math.hypot(dx, dy);
   const [width, height] = [textWidth(text, size), size];
@@ -135,20 +133,20 @@ function extendArrow([from, to]: Segment, length: number): Segment {
 const STEPS = [0, -0.2, 0.2, -0.4, 0.4, -0.55, 0.55, -0.7, 0.7, -0.85, 0.85, -1, 1];
 
 /** Candidate positions beside a marker: a coarse grid, nearest first, then the positions in between. */
-const besideMark = (mark: MarkText, size: number): Box[] =>
+const listBoxesBesideMark = (mark: MarkText, size: number): Box[] =>
   [
     [0, -0.25, 0.25, -0.5, 0.5, -0.62, 0.62],
     [-0.12, 0.12, -0.38, 0.38, -0.75, 0.75],
-  ].flatMap((across) => boxesBeside(mark, size, [23, 28, 36], across));
+  ].flatMap((across) => listBoxesOnGrid(mark, size, [23, 28, 36], across));
 
 /**
  * Candidates for a label that covers arrows. They are further away, so that its background does not hide the
  * marker.
  */
-const coveringBeside = (mark: MarkText, size: number): Box[] =>
-  boxesBeside(mark, size, [29, 36], [0, -0.12, 0.12, -0.25, 0.25, -0.38, 0.38, -0.5, 0.5, -0.62, 0.62]);
+const listCoveringBoxes = (mark: MarkText, size: number): Box[] =>
+  listBoxesOnGrid(mark, size, [29, 36], [0, -0.12, 0.12, -0.25, 0.25, -0.38, 0.38, -0.5, 0.5, -0.62, 0.62]);
 
-function boxesBeside(
+function listBoxesOnGrid(
   { text, at }: MarkText,
   size: number,
   away: readonly number[],

@@ -6,6 +6,7 @@ import {
 } from '../../experiments/byzantine/order-tree.js';
 import { checkInteger } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';
+import { groupBy } from '../../util/group-by.js';
 import { checkRun } from '../core/check-arguments.js';
 import type { Figure } from '../core/figure.js';
 import type { PlotlyPart } from '../core/figure-types.js';
@@ -24,7 +25,7 @@ import {
   WIDTH,
 } from '../core/theme.js';
 import { resolveNodeNames } from '../narration/node-names.js';
-import { createDiagram } from './create-diagram.js';
+import { createDiagram, drawSlider, drawText, SLIDER_HEIGHT } from './create-diagram.js';
 
 export interface OrderTreeOptions extends FigureOptions {
   /** The node number of the lieutenant whose tree is drawn. */
@@ -40,18 +41,20 @@ const TOP = 50;
 /** In pixels: the largest marker, the level spacing, the smallest leaf spacing, and the space for leaf labels. */
 const [MAX_MARKER, LEVEL, MIN_SPACING, FOOT] = [34, 92, 32, 62];
 
-const LIE_FILL = '#fbd9c3';
-const MAJORITY_FILL = '#e3eef6';
+const STYLES = {
+  heard: { symbol: 'circle', fill: PAPER, colour: INK },
+  lie: { symbol: 'circle', fill: '#fbd9c3', colour: TRAITOR },
+  majority: { symbol: 'square', fill: '#e3eef6', colour: INK },
+};
 
 /** A positioned node of the tree: a majority vote or a received order. */
 interface TreeNode {
   readonly x: number;
   readonly y: number;
   /** Null for a majority. */
-  readonly told: ReceivedOrder | null;
+  readonly order: ReceivedOrder | null;
   readonly bit: number;
   readonly children: readonly TreeNode[];
-  readonly path: readonly number[];
 }
 
 /**
@@ -74,8 +77,8 @@ export function orderTree(run: Run, options: OrderTreeOptions): Figure {
   const lieutenant = checkInteger('lieutenant of orderTree', options.lieutenant, 1, run.nodes - 1);
   const names = resolveNodeNames(run.nodes, options.names);
   const vote = buildOrderTree(run, lieutenant);
-  const leaves = leavesOf(vote);
-  const depth = depthOf(vote);
+  const leaves = countLeaves(vote);
+  const depth = measureDepth(vote);
   if (leaves * MIN_SPACING > MAX_WIDTH) {
     throw new ArgumentError(
       `${names[lieutenant]} received ${leaves} orders, but orderTree can draw at most ${Math.floor(MAX_WIDTH / MIN_SPACING)}. Use fewer nodes or a smaller depth.`,
@@ -91,104 +94,62 @@ export function orderTree(run: Run, options: OrderTreeOptions): Figure {
     const leaf = (at: number): TreeNode => ({
       x: left + (next++ + 0.5) * spacing,
       y: TOP + at * LEVEL,
-      ...{ told: one.told, bit: one.told.bit, children: [], path: one.told.path },
+      order: one.told,
+      bit: one.told.bit,
+      children: [],
     });
     if (one.others.length === 0) return leaf(level);
     const children = [leaf(level + 1), ...one.others.map((other) => layOut(other, level + 1))];
     const middle = ((children[0] as TreeNode).x + (children.at(-1) as TreeNode).x) / 2;
-    return { x: middle, y: TOP + level * LEVEL, told: null, bit: one.bit, children, path: one.told.path };
+    return { x: middle, y: TOP + level * LEVEL, order: null, bit: one.bit, children };
   };
   const root = layOut(vote, 0);
   const all = flattenTree(root);
-  const told = all.filter((one): one is TreeNode & { told: ReceivedOrder } => one.told !== null);
-  const majorities = all.filter((one) => one.told === null);
-  const levels = [...new Set(majorities.map(({ y }) => y))].sort((a, b) => b - a);
-  const said = (one: ReceivedOrder) => describeOrder(one, names);
+  const orders = all.filter((one): one is TreeNode & { order: ReceivedOrder } => one.order !== null);
+  const lies = orders.filter(({ order }) => order.lie);
+  const majorities = all.filter(({ order }) => order === null).sort((a, b) => b.y - a.y);
+  const levels = [...groupBy(majorities, ({ y }) => y).values()];
 
+  const decision = `${names[lieutenant]} ${root.bit === 1 ? 'attacks' : 'retreats'}`;
   const layout = applyTheme({
     ...pixelCanvas(width, height),
     annotations: [
-      ...told.map(({ x, y, told: { path, lie, silent } }) => ({
-        text: `${path.at(-1)}${lie ? `<br><span style="color:${TRAITOR}">lie</span>` : silent ? '<br>–' : ''}`,
-        ...{
-          x,
-          y: y + size / 2 + 4,
-          xref: 'x',
-          yref: 'y',
-          showarrow: false,
-          yanchor: 'top',
-          font: { size: FONT_SIZE, color: INK },
-        },
-      })),
-      {
-        text: escapeMarkup(`${names[lieutenant]} ${root.bit === 1 ? 'attacks' : 'retreats'}`),
-        ...{
-          x: root.x,
-          y: root.y - size / 2 - 4,
-          xref: 'x',
-          yref: 'y',
-          showarrow: false,
-          yanchor: 'bottom',
-          font: { size: FONT_SIZE, color: INK },
-        },
-      },
+      ...orders.map(({ x, y, order: { path, lie, silent } }) => {
+        const note = lie ? `<br><span style="color:${TRAITOR}">lie</span>` : silent ? '<br>–' : '';
+        return drawText(`${path.at(-1)}${note}`, { x, y: y + size / 2 + 4 }, INK, { yanchor: 'top' });
+      }),
+      drawText(escapeMarkup(decision), { x: root.x, y: root.y - size / 2 - 4 }, INK, { yanchor: 'bottom' }),
     ],
   });
+  const truths = orders.filter(({ order }) => !order.lie);
   const data: PlotlyPart[] = [
-    edges(all),
-    marks(
-      size,
-      'heard',
-      told.filter((one) => !one.told.lie),
-      'circle',
-      PAPER,
-      INK,
-      (one) => said(one.told as ReceivedOrder),
-    ),
-    marks(
-      size,
-      'lie',
-      told.filter((one) => one.told.lie),
-      'circle',
-      LIE_FILL,
-      TRAITOR,
-      (one) => said(one.told as ReceivedOrder),
-    ),
-    ...levels.map((y) =>
-      marks(
-        size,
-        'majority',
-        majorities.filter((one) => one.y === y),
-        'square',
-        MAJORITY_FILL,
-        INK,
-        (one) => `majority of ${one.children.map(({ bit }) => bit).join(', ')}: ${one.bit}`,
-      ),
-    ),
+    drawEdges(all),
+    drawNodes('heard', truths, size, names),
+    drawNodes('lie', lies, size, names),
+    ...levels.map((level) => drawNodes('majority', level, size, names)),
   ].filter((trace) => (trace.x as readonly unknown[]).length > 0);
-  const lies = told.filter((one) => one.told.lie).length;
   return createDiagram(style, {
     sources: [describeRunSource(run)],
     name: options.name ?? slugify(`${run.system} orders`),
     data,
     layout,
-    live: createSlider(data, layout, root),
+    live: levels.length === 0 ? {} : createSlider(data, layout),
     alt:
-      `Tree of the ${formatQuantity(told.length, 'order')} that ${names[lieutenant]} was told, with majorities folded upwards in ${formatQuantity(levels.length, 'level')}. ` +
-      `${lies === 0 ? 'None is a lie' : `${lies} ${lies === 1 ? 'is a lie' : 'are lies'}`}, and ${names[lieutenant]} ${root.bit === 1 ? 'attacks (1)' : 'retreats (0)'}.`,
+      `Tree of the ${formatQuantity(orders.length, 'order')} that ${names[lieutenant]} was told, with majorities folded upwards in ${formatQuantity(levels.length, 'level')}. ` +
+      `${lies.length === 0 ? 'None is a lie' : `${lies.length} ${lies.length === 1 ? 'is a lie' : 'are lies'}`}, and ${decision} (${root.bit === 1 ? 1 : 0}).`,
     caption: `Circles: orders as ${names[lieutenant]} heard them, over the number of who said it. Squares: majorities.`,
-    rows: told.map((one) => ({
-      said: one.bit,
-      by: one.told.path.join(' '),
-      lie: one.told.lie ? 'yes' : 'no',
+    rows: orders.map(({ bit, order }) => ({
+      said: bit,
+      by: order.path.join(' '),
+      lie: order.lie ? 'yes' : 'no',
     })),
   });
 }
 
-const leavesOf = ({ others }: OrderSubtree): number =>
-  others.reduce((sum, other) => sum + leavesOf(other), 1);
-const depthOf = ({ others }: OrderSubtree): number =>
-  others.length === 0 ? 0 : 1 + Math.max(...others.map(depthOf));
+const countLeaves = ({ others }: OrderSubtree): number =>
+  others.reduce((sum, other) => sum + countLeaves(other), 1);
+const measureDepth = ({ others }: OrderSubtree): number =>
+  others.length === 0 ? 0 : 1 + Math.max(...others.map(measureDepth));
 const flattenTree = (one: TreeNode): TreeNode[] => [one, ...one.children.flatMap(flattenTree)];
 
 /** `node 3 says that node 2 says that node 0 said 1`. */
@@ -201,7 +162,7 @@ function describeOrder({ path, bit, silent, lie }: ReceivedOrder, names: readonl
   return `${way}${commander} said ${bit}${silent ? ' (nothing was heard)' : ''}${lie ? ': a lie' : ''}`;
 }
 
-const edges = (all: readonly TreeNode[]): PlotlyPart => {
+const drawEdges = (all: readonly TreeNode[]): PlotlyPart => {
   const lines = all.flatMap((one) => one.children.map((part) => [one, part] as const));
   return {
     type: 'scatter',
@@ -215,34 +176,35 @@ const edges = (all: readonly TreeNode[]): PlotlyPart => {
   };
 };
 
-const marks = (
-  size: number,
-  meta: string,
+function drawNodes(
+  meta: keyof typeof STYLES,
   items: readonly TreeNode[],
-  symbol: string,
-  fill: string,
-  colour: string,
-  hover: (one: TreeNode) => string,
-): PlotlyPart => ({
-  type: 'scatter',
-  mode: 'markers+text',
-  meta,
-  showlegend: false,
-  cliponaxis: false,
-  x: items.map(({ x }) => x),
-  y: items.map(({ y }) => y),
-  text: items.map(({ bit }) => String(bit)),
-  textposition: 'middle center',
-  textfont: { size: FONT_SIZE, color: colour },
-  marker: { symbol, size, color: fill, opacity: 1, line: { color: colour, width: HAIRLINE } },
-  hoverinfo: 'text',
-  hovertext: items.map((one) => escapeMarkup(hover(one))),
-});
+  size: number,
+  names: readonly string[],
+): PlotlyPart {
+  const { symbol, fill, colour } = STYLES[meta];
+  const describe = ({ order, children, bit }: TreeNode): string =>
+    order ? describeOrder(order, names) : `majority of ${children.map(({ bit }) => bit).join(', ')}: ${bit}`;
+  return {
+    type: 'scatter',
+    mode: 'markers+text',
+    meta,
+    showlegend: false,
+    cliponaxis: false,
+    x: items.map(({ x }) => x),
+    y: items.map(({ y }) => y),
+    text: items.map(({ bit }) => String(bit)),
+    textposition: 'middle center',
+    textfont: { size: FONT_SIZE, color: colour },
+    marker: { symbol, size, color: fill, opacity: 1, line: { color: colour, width: HAIRLINE } },
+    hoverinfo: 'text',
+    hovertext: items.map((one) => escapeMarkup(describe(one))),
+  };
+}
 
 /** A slider that shows the received orders first, then adds one level of majorities per step. */
-function createSlider(data: readonly PlotlyPart[], layout: PlotlyPart, root: TreeNode): PlotlyPart {
+function createSlider(data: readonly PlotlyPart[], layout: PlotlyPart): PlotlyPart {
   const { height } = layout as { height: number };
-  const more = 84;
   const isMajority = data.map(({ meta }) => meta === 'majority');
   const levels = isMajority.filter(Boolean).length;
   const answer = (layout.annotations as unknown[]).length - 1;
@@ -257,21 +219,9 @@ function createSlider(data: readonly PlotlyPart[], layout: PlotlyPart, root: Tre
       ],
     };
   });
-  return root.told !== null
-    ? {}
-    : {
-        height: height + more,
-        margin: { l: 0, r: 0, t: 0, b: more, autoexpand: false },
-        sliders: [
-          {
-            ...{ active: levels, steps, x: 0.1, len: 0.8, y: 0, xanchor: 'left', yanchor: 'top' },
-            ...{
-              pad: { l: 0, r: 0, t: 10, b: 0 },
-              currentvalue: { visible: false },
-              font: { size: 14, color: INK },
-            },
-            ...{ tickcolor: INK, bgcolor: '#f4f4f4', bordercolor: INK },
-          },
-        ],
-      };
+  return {
+    height: height + SLIDER_HEIGHT,
+    margin: { l: 0, r: 0, t: 0, b: SLIDER_HEIGHT, autoexpand: false },
+    sliders: [drawSlider(steps, { x: 0.1, len: 0.8, y: 0 }, 10)],
+  };
 }

@@ -1,8 +1,9 @@
-import type { Run } from '../../engines/simulate/run.js';
+import type { Run, RunMessage } from '../../engines/simulate/run.js';
 import { canonicalJson, type Value } from '../../model/value.js';
 import { checkArray, checkInteger } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';
 import { formatList } from '../../util/format-list.js';
+import { groupBy } from '../../util/group-by.js';
 import { checkRun } from '../core/check-arguments.js';
 import type { Figure } from '../core/figure.js';
 import type { PlotlyPart } from '../core/figure-types.js';
@@ -27,7 +28,7 @@ import {
 import { messageLabel } from '../narration/describe-value.js';
 import { createLabeller, type Labelling } from '../narration/message-labels.js';
 import { resolveNodeNames } from '../narration/node-names.js';
-import { createDiagram } from './create-diagram.js';
+import { createDiagram, drawText } from './create-diagram.js';
 
 export interface SameViewOptions extends FigureOptions {
   /** The node whose views are compared. */
@@ -131,22 +132,10 @@ export function sameView(runs: readonly [Run, Run], options: SameViewOptions): F
     }),
   );
   const highlight = seriesStyle(0);
-  const text = (words: string, x: number, y: number, colour = INK): PlotlyPart => ({
-    ...{
-      text: escapeMarkup(words),
-      x,
-      y,
-      xref: 'x',
-      yref: 'y',
-      showarrow: false,
-      font: { size: FONT_SIZE, color: colour },
-    },
-  });
   const everyone = runs.flatMap((run, i) =>
     Array.from({ length: nodes }, (_, node) => ({
       ...place(node, i),
       node,
-      run: i,
       isTraitor: run.byzantine.includes(node),
     })),
   );
@@ -162,14 +151,14 @@ export function sameView(runs: readonly [Run, Run], options: SameViewOptions): F
     name: options.name ?? slugify(`${system} same view`),
     data: [
       ...[false, true].map((isHeard) =>
-        arrowTrace(
+        drawArrows(
           arrows.filter((arrow) => arrow.isHeard === isHeard),
           isHeard ? highlight.colour : FAINT,
           isHeard ? LINE + 1.5 : HAIRLINE,
         ),
       ),
       ...[false, true].map((isTraitor) =>
-        nodeTrace(
+        drawNodes(
           everyone.filter((one) => one.isTraitor === isTraitor),
           isTraitor,
         ),
@@ -188,22 +177,14 @@ export function sameView(runs: readonly [Run, Run], options: SameViewOptions): F
         },
       ],
       annotations: [
-        ...arrows.map(({ one, run, isHeard, text: at }) =>
-          text(
-            `${one.texts.join(', ')}${isHeard ? (same(one, run) ? ' =' : ' ≠') : ''}`,
-            at.x,
-            at.y,
-            isHeard ? highlight.text : INK,
-          ),
-        ),
+        ...arrows.map(({ one, run, isHeard, text: at }) => {
+          const text = `${one.texts.join(', ')}${isHeard ? (same(one, run) ? ' =' : ' ≠') : ''}`;
+          return drawText(escapeMarkup(text), at, isHeard ? highlight.text : INK);
+        }),
         ...everyone.map(({ x, y, node, isTraitor }) => {
-          const above = y < HEIGHT / 2;
-          return text(
-            `${names[node]}${isTraitor ? ' (traitor)' : ''}`,
-            x,
-            y + (above ? -1 : 1) * (NODE / 2 + 14),
-            isTraitor ? TRAITOR : INK,
-          );
+          const text = `${names[node]}${isTraitor ? ' (traitor)' : ''}`;
+          const at = { x, y: y + (y < HEIGHT / 2 ? -1 : 1) * (NODE / 2 + 14) };
+          return drawText(escapeMarkup(text), at, isTraitor ? TRAITOR : INK);
         }),
       ],
     }),
@@ -218,20 +199,17 @@ export function sameView(runs: readonly [Run, Run], options: SameViewOptions): F
 }
 
 function groupByChannel({ messages }: Run, label: (message: Value) => string): Sent[] {
-  const pairs = new Map<string, Sent>();
-  for (const { from, to, message } of messages) {
-    const known = pairs.get(`${from} ${to}`) ?? { from, to, texts: [] };
-    pairs.set(`${from} ${to}`, { ...known, texts: [...known.texts, label(message)] });
-  }
-  return [...pairs.values()];
+  return Array.from(groupBy(messages, ({ from, to }) => `${from} ${to}`).values(), (group) => {
+    const { from, to } = group[0] as RunMessage;
+    return { from, to, texts: group.map(({ message }) => label(message)) };
+  });
 }
 
-interface Line {
-  readonly from: Point;
-  readonly to: Point;
-}
-
-const arrowTrace = (arrows: readonly Line[], colour: string, width: number): PlotlyPart => ({
+const drawArrows = (
+  arrows: readonly { from: Point; to: Point }[],
+  colour: string,
+  width: number,
+): PlotlyPart => ({
   type: 'scatter',
   mode: 'lines+markers',
   meta: 'said',
@@ -249,7 +227,7 @@ const arrowTrace = (arrows: readonly Line[], colour: string, width: number): Plo
   y: arrows.flatMap(({ from, to }) => [from.y, to.y, null]),
 });
 
-const nodeTrace = (
+const drawNodes = (
   items: readonly (Point & { readonly node: number })[],
   isTraitor: boolean,
 ): PlotlyPart => ({

@@ -41,6 +41,6 @@ const STEPS: TimeAxis = {
 /** Whether `explore` found the run, which then has steps instead of milliseconds. */
 export const isExplored = ({ seed }: Run): boolean => seed === 'explore';
 
-export const timeAxisOf = (run: Run): TimeAxis => (isExplored(run) ? STEPS : MILLISECONDS);
+export const getTimeAxis = (run: Run): TimeAxis => (isExplored(run) ? STEPS : MILLISECONDS);
 
-export const timeAxisFor = (unit: string): TimeAxis => (unit === 'steps' ? STEPS : MILLISECONDS);
+export const getTimeAxisForUnit = (unit: string): TimeAxis => (unit === 'steps' ? STEPS : MILLISECONDS);

@@ -14,7 +14,7 @@ import { escapeLines, escapeMarkup } from '../core/format-text.js';
 import { FIGURE_OPTIONS, type FigureOptions, parseStyle } from '../core/options.js';
 import { textWidth } from '../core/text-width.js';
 import { applyTheme, FONT_SIZE, INK, PAPER, pixelCanvas, WIDTH } from '../core/theme.js';
-import { createDiagram } from './create-diagram.js';
+import { createDiagram, drawText } from './create-diagram.js';
 
 export interface VerdictMatrixOptions extends FigureOptions {
   /** Names the figure's files. Default 'verdict-matrix'. */
@@ -23,13 +23,11 @@ export interface VerdictMatrixOptions extends FigureOptions {
 
 type Verdict = Judgement['verdict'];
 
-/** Each verdict has its own symbol, word, colour and background. */
-const STYLES: {
-  readonly [verdict in Verdict]: { sign: string; word: string; colour: string; fill: string };
-} = {
-  holds: { sign: '✓', word: 'holds', colour: '#00629a', fill: '#e3eef6' },
-  violated: { sign: '✗', word: 'violated', colour: '#a33b00', fill: '#fbd9c3' },
-  open: { sign: '?', word: 'open', colour: INK, fill: PAPER },
+/** Each verdict has its own symbol, colour and background. */
+const STYLES: Record<Verdict, { sign: string; colour: string; fill: string }> = {
+  holds: { sign: '✓', colour: '#00629a', fill: '#e3eef6' },
+  violated: { sign: '✗', colour: '#a33b00', fill: '#fbd9c3' },
+  open: { sign: '?', colour: INK, fill: PAPER },
 };
 
 /** In pixels: column width, row height, the gap between claims, the outer margin, and the header height. */
@@ -64,18 +62,8 @@ export function verdictMatrix(judgements: readonly Judgement[], options: Verdict
     x: leftOf(claim) + (faults.indexOf(fault) + 0.5) * CELL,
     y: HEAD + (candidates.indexOf(candidate) + 0.5) * ROW,
   });
-  const text = (words: string, x: number, y: number, more: PlotlyPart = {}): PlotlyPart => ({
-    text: escapeLines(words),
-    x,
-    y,
-    xref: 'x',
-    yref: 'y',
-    showarrow: false,
-    xanchor: 'center',
-    yanchor: 'middle',
-    font: { size: FONT_SIZE, color: INK },
-    ...more,
-  });
+  const text = (words: string, x: number, y: number, xanchor = 'center'): PlotlyPart =>
+    drawText(escapeLines(words), { x, y }, INK, { xanchor, yanchor: 'middle' });
   return createDiagram(style, {
     name: options.name ?? 'verdict-matrix',
     data: [...new Set(judgements.map(({ verdict }) => verdict))].map((verdict) => {
@@ -102,8 +90,8 @@ export function verdictMatrix(judgements: readonly Judgement[], options: Verdict
           text(claim, leftOf(claim) + (faults.length * CELL) / 2, 17),
           ...faults.map((fault, i) => text(fault.replace(' ', '\n'), leftOf(claim) + (i + 0.5) * CELL, 56)),
         ]),
-        ...candidates.map((name, i) => text(name, left - 10, HEAD + (i + 0.5) * ROW, { xanchor: 'right' })),
-        text(formatKey(judgements), width - EDGE, height - 20, { xanchor: 'right' }),
+        ...candidates.map((name, i) => text(name, left - 10, HEAD + (i + 0.5) * ROW, 'right')),
+        text(formatKey(judgements), width - EDGE, height - 20, 'right'),
       ],
     }),
     alt: formatAltText(candidates, judgements),
@@ -123,12 +111,12 @@ function formatKey(judgements: readonly Judgement[]): string {
   const looks = Object.entries(STYLES).filter(([verdict]) =>
     judgements.some((one) => one.verdict === verdict),
   );
-  return looks.map(([, { sign, word }]) => `${sign} ${word}`).join('\u2003');
+  return looks.map(([verdict, { sign }]) => `${sign} ${verdict}`).join('\u2003');
 }
 
 function formatHover({ candidate, claim, fault, verdict, bits }: Judgement): string {
-  const began = bits === null ? '' : `, for one with the bits ${bits.join(' ')}`;
-  return `${candidate}, ${claim}, ${fault}: ${STYLES[verdict].word}${began}`;
+  const inputs = bits === null ? '' : `, for one with the bits ${bits.join(' ')}`;
+  return `${candidate}, ${claim}, ${fault}: ${verdict}${inputs}`;
 }
 
 function formatAltText(candidates: readonly string[], judgements: readonly Judgement[]): string {

@@ -6,13 +6,13 @@ import { groupBy } from '../../util/group-by.js';
 export function describeEvent(
   { kind, from, node, message, name, face }: RunEvent,
   names: readonly string[],
-  told: (message: Value) => string,
+  describe: (message: Value) => string,
 ): string {
   switch (kind) {
     case 'start':
       return 'starts';
     case 'message':
-      return `gets ${told(message as Value)} from ${from === node ? 'itself' : names[from as number]}`;
+      return `gets ${describe(message as Value)} from ${from === node ? 'itself' : names[from as number]}`;
     case 'timer':
       return `sees its timer ${name} run out`;
     case 'toss':

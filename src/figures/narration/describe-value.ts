@@ -43,21 +43,17 @@ export interface Difference {
   readonly before: Value;
   readonly after: Value;
   /** Whether the field was removed; `after` is then null. */
-  readonly gone: boolean;
+  readonly removed: boolean;
 }
 
 /** Lists the fields that differ between two states. */
-export function diffStates(before: Value, after: Value): Difference[] {
-  return diffAt('', before, after);
-}
-
-function diffAt(path: string, before: Value | undefined, after: Value | undefined): Difference[] {
+export function diffStates(before: Value | undefined, after: Value | undefined, path = ''): Difference[] {
   if (JSON.stringify(before) === JSON.stringify(after)) return [];
   if (!isRecord(before) || !isRecord(after)) {
-    return [{ path, before: before ?? null, after: after ?? null, gone: after === undefined }];
+    return [{ path, before: before ?? null, after: after ?? null, removed: after === undefined }];
   }
   return [...new Set([...Object.keys(before), ...Object.keys(after)])].flatMap((key) =>
-    diffAt(path === '' ? key : `${path}.${key}`, before[key], after[key]),
+    diffStates(before[key], after[key], path === '' ? key : `${path}.${key}`),
   );
 }
 

@@ -1,6 +1,7 @@
 import type { Run, RunEvent, RunMessage } from '../../engines/simulate/run.js';
 import type { Value } from '../../model/value.js';
 import { formatList } from '../../util/format-list.js';
+import { groupBy } from '../../util/group-by.js';
 import { capitalize, formatQuantity, truncate } from '../core/format-text.js';
 import { describeEvent, groupBySendingEvent, groupCopies } from './describe-event.js';
 import { describeNested, describeValue, diffStates } from './describe-value.js';
@@ -33,7 +34,7 @@ export function narrateRun(
   describe: Describe,
 ): Sentence[] {
   const sent = groupBySendingEvent(run.messages);
-  const next = nextOfNode(run.events);
+  const next = findNextEvents(run.events);
   const events = run.events.map((event, i) => ({
     time: event.time,
     order: event.index,
@@ -55,32 +56,22 @@ export function describeInFlight(run: Run, names: readonly string[], describe: D
   return `Still under way at the end: ${formatList(more > 0 ? [...named, formatQuantity(more, 'more message')] : named)}.`;
 }
 
-interface Ordered extends Sentence {
-  /** Breaks ties between equal times. */
-  readonly order: number;
-}
-
+/** Each sentence has an `order`, which breaks ties between equal times. */
 function narrateMessageFates(messages: readonly RunMessage[], names: readonly string[], describe: Describe) {
-  const moments = new Map<string, { time: number; order: number; fate: Fate; messages: RunMessage[] }>();
-  for (const message of messages) {
-    for (const { fate, time, order } of fatesOf(message)) {
-      const key = JSON.stringify([fate, time, order]);
-      const moment = moments.get(key) ?? { time, order, fate, messages: [] };
-      moment.messages.push(message);
-      moments.set(key, moment);
-    }
-  }
-  return [...moments.values()].flatMap(({ time, order, fate, messages: items }): Ordered[] =>
-    groupCopies(items).map((copies) => {
+  const fates = messages.flatMap((message) => Array.from(listFates(message), (one) => ({ ...one, message })));
+  const moments = groupBy(fates, ({ fate, time, order }) => JSON.stringify([fate, time, order]));
+  return [...moments.values()].flatMap((moment) => {
+    const { fate, time, order } = moment[0] as (typeof fates)[number];
+    return groupCopies(moment.map(({ message }) => message)).map((copies) => {
       return { time, order, event: null, messages: copies, text: FATES[fate](copies, names, describe) };
-    }),
-  );
+    });
+  });
 }
 
 type Fate = 'lost' | 'unheard' | 'forged' | 'duplicated';
 
 /** A message without `lostAt` was lost when it was sent. */
-function* fatesOf({ sent, sentBy, duplicatedAt, lost, lostAt, arrived, receivedBy }: RunMessage) {
+function* listFates({ sent, sentBy, duplicatedAt, lost, lostAt, arrived, receivedBy }: RunMessage) {
   if (duplicatedAt !== undefined) yield { fate: 'duplicated', time: duplicatedAt, order: Infinity } as const;
   else if (sentBy === null) yield { fate: 'forged', time: sent, order: Infinity } as const;
   if (lost)
@@ -93,9 +84,7 @@ function* fatesOf({ sent, sentBy, duplicatedAt, lost, lostAt, arrived, receivedB
     yield { fate: 'unheard', time: arrived, order: Infinity } as const;
 }
 
-const FATES: {
-  readonly [fate in Fate]: (copies: RunMessage[], names: readonly string[], describe: Describe) => string;
-} = {
+const FATES: Record<Fate, (copies: RunMessage[], names: readonly string[], describe: Describe) => string> = {
   lost: (copies, names, describe) =>
     `The message${copies.length > 1 ? 's' : ''} ${describeRoute(copies, names, describe)} ${copies.length > 1 ? 'are' : 'is'} lost.`,
   unheard: (copies, names, describe) =>
@@ -104,17 +93,17 @@ const FATES: {
     `There is one copy more of ${describeRoute(copies, names, describe)}.`,
   forged: (copies, names, describe) => {
     const { from, message } = copies[0] as RunMessage;
-    return `${subject(names[from] as string)}, a traitor, sends ${describe(message)} to ${receivers(copies, names)}.`;
+    return `${formatSubject(names[from] as string)}, a traitor, sends ${describe(message)} to ${describeReceivers(copies, names)}.`;
   },
 };
 
 /** `Collect(round 1) from node 0 to nodes 2 and 3`. */
 function describeRoute(copies: readonly RunMessage[], names: readonly string[], describe: Describe): string {
   const { from, message } = copies[0] as RunMessage;
-  return `${describe(message)} from ${names[from]} to ${receivers(copies, names)}`;
+  return `${describe(message)} from ${names[from]} to ${describeReceivers(copies, names)}`;
 }
 
-function receivers(copies: readonly RunMessage[], names: readonly string[]): string {
+function describeReceivers(copies: readonly RunMessage[], names: readonly string[]): string {
   if (copies.length > MAX_NAMED) {
     return copies.length === names.length - 1 ? 'all other nodes' : formatQuantity(copies.length, 'node');
   }
@@ -132,7 +121,7 @@ function receivers(copies: readonly RunMessage[], names: readonly string[]): str
 }
 
 /** Capitalizes a default node name, but not one that the user chose. */
-const subject = (name: string): string => (/^node \d+$/.test(name) ? capitalize(name) : name);
+const formatSubject = (name: string): string => (/^node \d+$/.test(name) ? capitalize(name) : name);
 
 function narrateEvent(
   event: RunEvent,
@@ -148,7 +137,7 @@ function narrateEvent(
     ...groupCopies(sent).map((copies) => {
       const what = describe((copies[0] as RunMessage).message);
       const answer = event.kind === 'message' && copies.length === 1 && copies[0]?.to === event.from;
-      return answer ? `answers ${what}` : `sends ${what} to ${receivers(copies, names)}`;
+      return answer ? `answers ${what}` : `sends ${what} to ${describeReceivers(copies, names)}`;
     }),
     ...(event.decided === undefined ? [] : [`decides ${truncate(describeValue(event.decided), MAX_LENGTH)}`]),
   ];
@@ -156,7 +145,7 @@ function narrateEvent(
   if (event.kind === 'message' && actions.length === 0 && next?.kind !== 'toss') actions.push('ignores it');
   const last = actions.pop();
   const begin = [
-    `${subject(names[event.node] as string)} ${describeEvent(event, names, describe)}`,
+    `${formatSubject(names[event.node] as string)} ${describeEvent(event, names, describe)}`,
     ...actions,
   ].join(', ');
   return `${begin}${last === undefined ? '' : `, and ${last}`}.`;
@@ -166,12 +155,12 @@ function narrateEvent(
 function describeUpdates(before: Value, after: Value): string[] {
   const places = diffStates(before, after);
   const set = places
-    .filter(({ gone }) => !gone)
+    .filter(({ removed }) => !removed)
     .map(
       ({ path, after: value }) =>
         `${path === '' ? 'its state' : path} to ${truncate(describeNested(value), MAX_LENGTH)}`,
     );
-  const forgotten = places.filter(({ gone }) => gone).map(({ path }) => path);
+  const forgotten = places.filter(({ removed }) => removed).map(({ path }) => path);
   return [
     ...(set.length > 0 ? [`sets ${formatShortList(set)}`] : []),
     ...(forgotten.length > 0 ? [`forgets ${formatShortList(forgotten)}`] : []),
@@ -192,11 +181,11 @@ function formatShortList(names: readonly string[], what = 'field'): string {
 }
 
 /** For each event, the next event at the same node. */
-function nextOfNode(events: readonly RunEvent[]): (RunEvent | undefined)[] {
+function findNextEvents(events: readonly RunEvent[]): (RunEvent | undefined)[] {
   const latest = new Map<number, RunEvent>();
   return events
-    .map((_, i) => {
-      const event = events[events.length - 1 - i] as RunEvent;
+    .toReversed()
+    .map((event) => {
       const next = latest.get(event.node);
       latest.set(event.node, event);
       return next;

@@ -33,18 +33,8 @@ export function formatHover<R>(
   return `${formatSetting(x, xs[column] as Category)}, ${formatSetting(y, ys[line] as Category)}\n${label}: ${format(value)}${interval}`;
 }
 
-export function formatAltText<R>({
-  cells,
-  headings,
-  label,
-  x,
-  y,
-  xs,
-  ys,
-  scale,
-  boundary,
-  boundaryLabel,
-}: HeatMap<R>): string {
+export function formatAltText<R>(heatMap: HeatMap<R>): string {
+  const { cells, headings, label, x, y, xs, ys, scale, boundary, boundaryLabel } = heatMap;
   const span = (column: string, values: readonly Category[]): string => {
     const labels = values.map((value) => formatCategory(column, value));
     if (values.some((value) => typeof value === 'string'))
@@ -84,11 +74,11 @@ export function formatKey<R>({ label, cells, scale, boundary, boundaryLabel }: H
       : `${capitalize(label)} (%)`
     : `Mean ${label}`;
   if (boundary === undefined || boundaryLabel === undefined) return [numbers];
-  return [numbers, `${sideOf(cells.flat(), boundary)} the line: ${boundaryLabel}`];
+  return [numbers, `${describeSide(cells.flat(), boundary)} the line: ${boundaryLabel}`];
 }
 
 /** The side of the boundary on which the condition is true. */
-function sideOf<R>(cells: readonly Cell<R>[], boundary: (row: R) => boolean): string {
+function describeSide<R>(cells: readonly Cell<R>[], boundary: (row: R) => boolean): string {
   const [inside, outside] = [
     cells.filter(({ row }) => boundary(row)),
     cells.filter(({ row }) => !boundary(row)),
@@ -110,20 +100,13 @@ export function formatCaption<R>({ cells: groups, scale, boundaryLabel }: HeatMa
   return `${scale.isPercent ? 'Values in percent' : 'Means'}; dark is ${scale.low}, white is ${scale.high}.${from}${boundaryLabel === undefined ? '' : ` On one side of the line: ${boundaryLabel}.`}${formatCutoffNote(cells.map(({ row }) => row as object))}`;
 }
 
-export function tabulateCell<R extends object>(
-  { row, value, isMean, estimate }: Cell<R>,
-  {
-    x,
-    y,
-    label,
-    beside,
-    map,
-  }: { x: keyof R & string; y: keyof R & string; label: string; beside: string | undefined; map: unknown },
+export function tabulateCell<R>(
+  { column, line, value, isMean, estimate }: Cell<R>,
+  { x, y, xs, ys, label }: HeatMap<R>,
 ): Row {
   return {
-    ...(beside === undefined ? {} : { [beside]: String(map) }),
-    [x]: row[x] as Category,
-    [y]: row[y] as Category,
+    [x]: xs[column] as Category,
+    [y]: ys[line] as Category,
     [isMean ? `${label} mean` : label]: value,
     ...(estimate === null ? {} : { [`${label} low`]: estimate.low, [`${label} high`]: estimate.high }),
   };

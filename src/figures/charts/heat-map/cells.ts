@@ -7,6 +7,7 @@ import { toAxisUnits } from '../../core/format-text.js';
 import { HAIRLINE } from '../../core/theme.js';
 import type { Drawn } from '../curve.js';
 import { evaluateFormula } from '../row-formula.js';
+import type { PointRow } from './from-sweep.js';
 
 /** A rate or a mean with its grid position: `column` counts from the left, `line` from the bottom. */
 export interface Cell<R> {
@@ -71,23 +72,10 @@ export function listCategories<R extends object>(
     .sort((a, b) => (from < to ? a - b : b - a));
 }
 
-export function buildCells<R extends object>(
+export function buildCells<R extends PointRow>(
   rows: readonly R[],
-  {
-    x,
-    y,
-    value,
-    label,
-    xs,
-    ys,
-  }: {
-    x: keyof R & string;
-    y: keyof R & string;
-    value: Drawn<R>;
-    label: string;
-    xs: Category[];
-    ys: Category[];
-  },
+  value: Drawn<R>,
+  { x, y, xs, ys, label }: Pick<HeatMap<R>, 'x' | 'y' | 'xs' | 'ys' | 'label'>,
   read: (row: R, column: keyof R & string) => unknown = (row, column) => row[column],
 ): Cell<R>[] {
   const taken = new Set<string>();
@@ -101,7 +89,7 @@ export function buildCells<R extends object>(
         `The value of a heat map must be a rate from 0 to 1 or a measure, but '${label}' is ${formatValue(share)} in one row.`,
       );
     }
-    const at = { column: xs.indexOf(row[x] as Category), line: ys.indexOf(row[y] as Category) };
+    const at = { column: xs.indexOf(row[x]), line: ys.indexOf(row[y]) };
     const key = `${at.column} ${at.line}`;
     if (taken.has(key)) {
       throw new ArgumentError(

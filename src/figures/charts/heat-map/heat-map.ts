@@ -4,13 +4,13 @@ import { ArgumentError } from '../../../util/errors.js';
 import { type AnySweep, checkSweep } from '../../core/check-arguments.js';
 import { createFigure } from '../../core/create-figure.js';
 import type { Figure } from '../../core/figure.js';
-import { formatAxisName, formatSetting, slugify } from '../../core/format-text.js';
+import { formatSetting, slugify } from '../../core/format-text.js';
 import { findTickOverride } from '../../core/layout-overrides.js';
 import { checkRange, parseStyle, refuseLayout, type Style } from '../../core/options.js';
 import { describeRowSources, describeSweepSource } from '../../core/provenance.js';
 import { isPlain } from '../../core/theme.js';
 import { describeSystem, formatWarning } from '../loss-curve/captions.js';
-import { nameFormula } from '../row-formula.js';
+import { nameQuantity } from '../row-formula.js';
 import { formatAltText, formatCaption, tabulateCell } from './captions.js';
 import { buildCells, distinct, listCategories } from './cells.js';
 import { chooseScale } from './colour-scale.js';
@@ -80,7 +80,7 @@ function plotRows(
     checkString('value of a heat map (a formula, or the name of a column)', value);
   if (boundary !== undefined)
     checkFunction('boundary of a heat map', boundary, 'from a row to true or false');
-  const label = typeof value === 'string' ? formatAxisName(value) : nameFormula(value);
+  const label = nameQuantity(value);
   const [xs, ys] = [listCategories(all, x, style.xRange), listCategories(all, y, style.yRange)];
   const rows = all.filter((row) => xs.includes(row[x]) && ys.includes(row[y]));
   if (rows.length === 0)
@@ -95,7 +95,8 @@ function plotRows(
   const cells = maps.map((map) =>
     buildCells(
       rows.filter((row) => map === null || row[beside as string] === map),
-      { x, y, value, label, xs, ys },
+      value,
+      { x, y, xs, ys, label },
       sweep && readResult,
     ),
   );
@@ -113,7 +114,10 @@ function plotRows(
         ? `${describeSystem(sweep)}, seed ${sweep.seed}. ${formatCaption(map)}${formatWarning(sweep)}`
         : formatCaption(map),
       rows: cells.flatMap((group, i) =>
-        group.map((cell) => tabulateCell(cell, { x, y, label, beside, map: maps[i] })),
+        group.map((cell) => ({
+          ...(beside !== undefined && { [beside]: String(maps[i]) }),
+          ...tabulateCell(cell, map),
+        })),
       ),
       sources: sweep ? [describeSweepSource(sweep)] : describeRowSources(rows),
     },

@@ -71,7 +71,7 @@ export function formatHiddenBarsNote({ series, y: axis }: LineChart): string {
 }
 
 /** The line that is drawn: the exact curve if there is one, otherwise the points. */
-export function pathOf({ exact, points }: Series): readonly Point[] {
+export function getPath({ exact, points }: Series): readonly Point[] {
   return exact.length > 0 ? exact : points;
 }
 
@@ -85,7 +85,7 @@ export function spreadValues(from: number, to: number, count: number, log: boole
 }
 
 /** Puts a tick at each value, if there are few and they are well separated. */
-export function ticksAt(values: readonly number[]): { ticks?: readonly number[] } {
+export function placeTicksAt(values: readonly number[]): { ticks?: readonly number[] } {
   const ticks = [...new Set(values)].sort((a, b) => a - b);
   const least = ((ticks.at(-1) ?? 0) - (ticks[0] ?? 0)) / 14;
   const roomy = ticks.every((tick, i) => i === 0 || tick - (ticks[i - 1] as number) >= least);

@@ -95,9 +95,10 @@ function listAdjacent(
   paths: readonly Segment[][],
   obstacles: Obstacles,
 ): Choice[] {
+  const gap = label.path.length > 1 ? GAP : STAR_RADIUS;
   return listAnchors(label, obstacles).flatMap((point) =>
-    listBoxesAround(label, point, obstacles, gapOf(label)).map((box) => {
-      const { toOwn, toOther, cost } = costOf(box, own, paths, obstacles);
+    listBoxesAround(label, point, obstacles, gap).map((box) => {
+      const { toOwn, toOther, cost } = computeCost(box, own, paths, obstacles);
       const ambiguous = Math.max(0, 1 - (toOther - toOwn) / CLEAR_MARGIN);
       return { box, centre: box, leader: null, cost: cost + toOwn + AMBIGUOUS * ambiguous ** 2 };
     }),
@@ -113,42 +114,31 @@ function listDistant(
 ): Choice[] {
   const others = paths.filter((_, i) => i !== own).flat();
   const farthest = listAnchors(label, obstacles)
-    .map((point) => ({ point, away: nearest({ ...point, width: 0, height: 0, angle: 0 }, others) }))
+    .map((point) => ({ point, away: measureDistance({ ...point, width: 0, height: 0, angle: 0 }, others) }))
     .sort((a, b) => b.away - a.away)
     .slice(0, 14);
   return farthest.flatMap(({ point, away }) =>
     [28, 44, 64, 90, 120].flatMap((distance) =>
       listBoxesAround(label, point, obstacles, distance).map((box) => {
-        const leader = leaderOf(box, point, label.path.length > 1 ? 0 : STAR_RADIUS);
+        const leader = computeLeader(box, point, label.path.length > 1 ? 0 : STAR_RADIUS);
         const crossed = paths.filter(
           (path, i) => i !== own && path.some((segment) => crosses(segment, leader)),
         ).length;
-        const { cost } = costOf(box, own, paths, obstacles);
+        const { cost } = computeCost(box, own, paths, obstacles);
         // A vertical leader would be read as a confidence interval.
         const isVertical = Math.abs(leader[0].x - leader[1].x) < 0.3 * Math.abs(leader[0].y - leader[1].y);
         const isMisleading = crossed > 1 || (isVertical && label.path.length > 1);
-        return {
-          box,
-          centre: box,
-          leader,
-          cost:
-            cost +
-            22 +
-            distance / 4 +
-            (isMisleading ? FORBIDDEN : CROSSED * crossed) +
-            Math.max(0, 16 - away),
-        };
+        const crossingCost = isMisleading ? FORBIDDEN : CROSSED * crossed;
+        const total = cost + 22 + distance / 4 + crossingCost + Math.max(0, 16 - away);
+        return { box, centre: box, leader, cost: total };
       }),
     ),
   );
 }
 
-const gapOf = ({ path }: LabelRequest): number => (path.length > 1 ? GAP : STAR_RADIUS);
-
 function listBoxesAround({ text }: LabelRequest, { x, y }: Point, obstacles: Obstacles, gap: number): Box[] {
   const [width, height] = [textWidth(text, obstacles.size), obstacles.size * 1.15];
   // Keep the label within the left and right edges of the plot.
-  const clamp = (value: number, low: number, high: number) => Math.min(Math.max(value, low), high);
   return DIRECTIONS.map(([across, down]) => ({
     x: clamp(
       x + across * (width / 2 + (down === 0 ? gap : gap * 0.6)),
@@ -162,15 +152,17 @@ function listBoxesAround({ text }: LabelRequest, { x, y }: Point, obstacles: Obs
   })).filter((box) => isWithin(box, obstacles));
 }
 
+const clamp = (value: number, low: number, high: number): number => Math.min(Math.max(value, low), high);
+
 const DIRECTIONS = [-1, 0, 1].flatMap((across) =>
   [-1, 0, 1].filter((down) => across !== 0 || down !== 0).map((down) => [across, down] as const),
 );
 
-function costOf(box: Box, own: number, paths: readonly Segment[][], { lines, marks }: Obstacles) {
-  const toOwn = nearest(box, paths[own] ?? []);
+function computeCost(box: Box, own: number, paths: readonly Segment[][], { lines, marks }: Obstacles) {
+  const toOwn = measureDistance(box, paths[own] ?? []);
   const toOther = Math.min(
-    nearest(box, lines),
-    ...paths.map((path, i) => (i === own ? Infinity : nearest(box, path))),
+    measureDistance(box, lines),
+    ...paths.map((path, i) => (i === own ? Infinity : measureDistance(box, path))),
   );
   const covered = marks.filter((mark) => distanceTo(box, mark, MARK_RADIUS) < MARK_RADIUS - 3).length;
   const star = paths[own]?.length === 1;
@@ -178,22 +170,18 @@ function costOf(box: Box, own: number, paths: readonly Segment[][], { lines, mar
   return { toOwn, toOther, cost: touches ? FORBIDDEN : 80 * Math.min(covered, 10) };
 }
 
-function nearest(box: Box, segments: readonly Segment[]): number {
+function measureDistance(box: Box, segments: readonly Segment[]): number {
   return segments.reduce((least, segment) => Math.min(least, distanceTo(box, segment, least)), Infinity);
 }
 
 /** A line from a label's edge to `point`, ending `short` pixels before it. */
-function leaderOf(box: Box, point: Point, short: number): Segment {
-  const edge = edgeTowards(box, point);
+function computeLeader(box: Box, point: Point, short: number): Segment {
+  const edge = {
+    x: clamp(point.x, box.x - box.width / 2, box.x + box.width / 2),
+    y: clamp(point.y, box.y - box.height / 2, box.y + box.height / 2),
+  };
   const part = short / Math.max(short, Math.hypot(edge.x - point.x, edge.y - point.y), 1);
   return [edge, { x: point.x + part * (edge.x - point.x), y: point.y + part * (edge.y - point.y) }];
-}
-
-/** The point of `box` that is nearest to the given one. */
-function edgeTowards(box: Box, { x, y }: Point): Point {
-  const clamp = (value: number, centre: number, half: number) =>
-    Math.min(centre + half, Math.max(centre - half, value));
-  return { x: clamp(x, box.x, box.width / 2), y: clamp(y, box.y, box.height / 2) };
 }
 
 function crosses([a, b]: Segment, [c, d]: Segment): boolean {

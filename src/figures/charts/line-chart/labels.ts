@@ -3,8 +3,8 @@ import { escapeMarkup } from '../../core/format-text.js';
 import type { Point, Segment } from '../../core/geometry.js';
 import { type Frame, measurePlotArea } from '../../core/margins.js';
 import { INK, type SeriesStyle } from '../../core/theme.js';
-import { heightAt } from '../describe-trends.js';
-import { type ChartPoint, type LineChart, type Mark, pathOf, type Series } from './chart-types.js';
+import { findHeightAt } from '../describe-trends.js';
+import { type ChartPoint, getPath, type LineChart, type Mark, type Series } from './chart-types.js';
 import { type LabelRequest, placeLabels, toSegments } from './label-placement.js';
 import { computeRange, toPosition } from './ticks.js';
 import { GUESS, THIN } from './traces.js';
@@ -34,16 +34,16 @@ function createProjection({ x, y }: LineChart, frame: Frame) {
 function findEnds(chart: LineChart, frame: Frame): Point[] {
   const { toPixels, width, height } = createProjection(chart, frame);
   return chart.series.map((one) => {
-    const path = pathOf(one)
+    const path = getPath(one)
       .map(toPixels)
       .sort((a, b) => a.x - b.x);
-    const y = heightAt(path, width);
+    const y = findHeightAt(path, width);
     return y === null ? (path.at(-1) ?? { x: 0, y: height }) : { x: width, y };
   });
 }
 
 /** Whether all lines reach the right edge, far enough apart to be labelled there. */
-export function endsApart(chart: LineChart, frame: Frame): boolean {
+export function areEndsApart(chart: LineChart, frame: Frame): boolean {
   const { width, height } = measurePlotArea(frame);
   const ends = findEnds(chart, frame).sort((a, b) => a.y - b.y);
   return ends.every(
@@ -88,7 +88,7 @@ export function labelAlong(
 ): PlotlyPart[] | null {
   const { series, marks = [], guess } = chart;
   const { toPixels, fromPixels, width, height } = createProjection(chart, frame);
-  const trace = (one: Series): Point[] => pathOf(one).map(toPixels);
+  const trace = (one: Series): Point[] => getPath(one).map(toPixels);
   const bar = ({ x, y, low = y, high = y }: ChartPoint): Segment => [
     toPixels({ x, y: low }),
     toPixels({ x, y: high }),
@@ -118,7 +118,7 @@ export function labelAlong(
     const colour = styles[i]?.text ?? INK;
     return [
       { ...createLabel(text, colour, frame.fontSize), ...fromPixels(centre), xanchor: 'center' },
-      ...(leader === null ? [] : [leaderLine(fromPixels(leader[0]), fromPixels(leader[1]), colour)]),
+      ...(leader === null ? [] : [drawLeader(fromPixels(leader[0]), fromPixels(leader[1]), colour)]),
     ];
   });
 }
@@ -135,7 +135,7 @@ function createLabel(text: string, colour: string, size: number): PlotlyPart {
 }
 
 /** A leader line, drawn as an annotation arrow. */
-function leaderLine(from: Point, to: Point, colour: string): PlotlyPart {
+function drawLeader(from: Point, to: Point, colour: string): PlotlyPart {
   return {
     text: '',
     showarrow: true,

@@ -19,7 +19,7 @@ import {
 } from '../../core/theme.js';
 import { annotateAbove } from '../../core/wrap-text.js';
 import type { LineChart } from './chart-types.js';
-import { endsApart, labelAlong, labelEnds } from './labels.js';
+import { areEndsApart, labelAlong, labelEnds } from './labels.js';
 import { type Naming, type Plan, placesLegend, planFrame } from './plan-margins.js';
 import { computeRange, hasBreak } from './ticks.js';
 import { drawTraces } from './traces.js';
@@ -87,7 +87,7 @@ function arrange(
   const plan = planFor('along');
   const withEnds = planFrame(chart, style, 'ends', plan.fontSize);
   const hasRoom = measurePlotArea(withEnds).width >= 0.45 * plan.width && withEnds.margin.r > plan.margin.r;
-  if (hasRoom && endsApart(chart, withEnds)) return use('ends');
+  if (hasRoom && areEndsApart(chart, withEnds)) return use('ends');
   const labels = count <= 2 * MAX_LABELS ? labelAlong(chart, plan, styles) : null;
   if (labels !== null) return { plan, labels, showlegend: false };
   if (style.showlegend === undefined) return use('legend');

@@ -22,10 +22,10 @@ export function drawTraces(
 ): PlotlyPart[] {
   const { series, guess, marks = [] } = chart;
   const traces = [
-    ...(guess === undefined ? [] : [guessMark(guess)]),
-    ...series.flatMap((one, i) => tracesOf(one, styles[i] as SeriesStyle, i)),
-    ...(marks.length === 0 ? [] : [marksTrace(marks)]),
-    ...(legend ? series.map((one, i) => legendEntry(one, styles[i] as SeriesStyle)) : []),
+    ...(guess === undefined ? [] : [drawGuess(guess)]),
+    ...series.flatMap((one, i) => drawSeries(one, styles[i] as SeriesStyle, i)),
+    ...(marks.length === 0 ? [] : [drawMarks(marks)]),
+    ...(legend ? series.map((one, i) => drawLegendEntry(one, styles[i] as SeriesStyle)) : []),
   ];
   if (scale === 1) return traces;
   return mapLeaves(traces, (value, key) =>
@@ -33,7 +33,7 @@ export function drawTraces(
   );
 }
 
-function tracesOf(series: Series, style: SeriesStyle, index: number): PlotlyPart[] {
+function drawSeries(series: Series, style: SeriesStyle, index: number): PlotlyPart[] {
   const { label, exact } = series;
   const points = series.points.filter(({ isBound }) => !isBound);
   const recorded = series.recorded.filter(({ isBound }) => !isBound);
@@ -89,7 +89,7 @@ function tracesOf(series: Series, style: SeriesStyle, index: number): PlotlyPart
       mode: joined ? 'lines+markers' : 'markers',
       ...(joined ? { line: { color: colour, dash, width: sampled ? HAIRLINE : LINE } } : {}),
       marker: { symbol, size: MARKER, color: colour, opacity: 1, line: { color: PAPER, width: 1 } },
-      ...(sampled ? { error_y: bars(points, colour) } : {}),
+      ...(sampled ? { error_y: drawErrorBars(points, colour) } : {}),
     });
   }
   if (bounds.length > 0) {
@@ -105,7 +105,7 @@ function tracesOf(series: Series, style: SeriesStyle, index: number): PlotlyPart
   return traces;
 }
 
-function bars(points: readonly ChartPoint[], colour: string): PlotlyPart {
+function drawErrorBars(points: readonly ChartPoint[], colour: string): PlotlyPart {
   return {
     type: 'data',
     symmetric: false,
@@ -119,7 +119,7 @@ function bars(points: readonly ChartPoint[], colour: string): PlotlyPart {
 }
 
 /** An empty trace whose legend entry shows both the line and the marker. */
-function legendEntry({ label }: Series, { colour, dash, symbol }: SeriesStyle): PlotlyPart {
+function drawLegendEntry({ label }: Series, { colour, dash, symbol }: SeriesStyle): PlotlyPart {
   return {
     type: 'scatter',
     mode: 'lines+markers',
@@ -133,7 +133,7 @@ function legendEntry({ label }: Series, { colour, dash, symbol }: SeriesStyle): 
 }
 
 /** Open rings, so that they do not hide the lines. */
-function marksTrace(marks: readonly Mark[]): PlotlyPart {
+function drawMarks(marks: readonly Mark[]): PlotlyPart {
   return {
     type: 'scatter',
     mode: 'markers',
@@ -149,7 +149,7 @@ function marksTrace(marks: readonly Mark[]): PlotlyPart {
 }
 
 /** Drawn first, so that a correct guess does not hide the data. */
-function guessMark({ x, y }: Point): PlotlyPart {
+function drawGuess({ x, y }: Point): PlotlyPart {
   return {
     type: 'scatter',
     mode: 'markers',

@@ -1,11 +1,11 @@
 import type { Seed } from '../../../engines/simulate/random-streams.js';
-import type { Sweep } from '../../../engines/simulate/sweep.js';
+import type { Sweep, SweepPoint } from '../../../engines/simulate/sweep.js';
 import type { Parameters } from '../../../model/system.js';
 import type { Estimate } from '../../../stats/confidence-interval.js';
 import { ArgumentError } from '../../../util/errors.js';
 import { formatList } from '../../../util/format-list.js';
+import { groupBy } from '../../../util/group-by.js';
 import {
-  formatLineLabel,
   formatNumeral,
   formatQuantity,
   formatSetting,
@@ -56,47 +56,20 @@ export interface ExactSource<Outcome extends string> {
   readonly between: boolean;
 }
 
-/**
- * Builds a line for each outcome and each combination of the parameters `others`.
- *
- * @param sourceOf gives the exact probabilities for a line's points, which are sorted by x; null if there are
- *   none
- */
-export function groupIntoLines<Outcome extends string>(
-  sweep: Sweep<Outcome>,
-  x: string,
-  others: readonly string[],
-  outcomes: readonly Outcome[],
-  sourceOf: (points: Sweep<Outcome>['points']) => ExactSource<Outcome> | null,
-  style: Style,
-): Line<Outcome>[] {
-  const groups = new Map<string, { group: Parameters; points: Sweep<Outcome>['points'][number][] }>();
-  for (const point of sweep.points) {
-    const group = Object.fromEntries(others.map((name) => [name, point.parameters[name] as number | string]));
-    const key = JSON.stringify(group);
-    const found = groups.get(key) ?? { group, points: [] };
-    found.points.push(point);
-    groups.set(key, found);
-  }
-  const sorted = Array.from(groups.values(), ({ group, points }) => {
-    const ascending = [...points].sort((a, b) => readParameter(a, x) - readParameter(b, x));
-    return { group, points: ascending, source: sourceOf(ascending) };
-  });
-  return outcomes.flatMap((outcome) =>
-    sorted.map(({ group, points, source }) => {
-      const words = [
-        ...(outcomes.length > 1 ? [outcome] : []),
-        ...(others.length > 0 ? [formatLineLabel(group)] : []),
-      ];
-      const exact = source === null ? [] : exactCurve(points, x, outcome, source, style);
-      const label = words.length > 0 ? words.join(', ') : outcome;
-      return { outcome, group, label, points, exact, source };
-    }),
-  );
+/** Groups the points of a sweep by the parameters other than `x` that vary, and sorts each group by `x`. */
+export function groupPoints(sweep: Sweep, x: string): Pick<Line<string>, 'group' | 'points'>[] {
+  const others = sweep.varied.filter((name) => name !== x);
+  const pickOthers = ({ parameters }: SweepPoint): Parameters =>
+    Object.fromEntries(others.map((name) => [name, parameters[name] as number | string]));
+  const groups = groupBy(sweep.points, (point) => JSON.stringify(pickOthers(point)));
+  return Array.from(groups.values(), (points) => ({
+    group: pickOthers(points[0] as SweepPoint),
+    points: points.sort((a, b) => readParameter(a, x) - readParameter(b, x)),
+  }));
 }
 
 /** A smooth curve if x is a probability. Other parameters have values only at the sampled points. */
-function exactCurve<Outcome extends string>(
+export function computeExactCurve<Outcome extends string>(
   points: Sweep<Outcome>['points'],
   x: string,
   outcome: Outcome,

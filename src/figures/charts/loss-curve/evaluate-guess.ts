@@ -10,7 +10,7 @@ import {
   toPercent,
 } from '../../core/format-text.js';
 import type { Point } from '../../core/geometry.js';
-import { findCrossing, heightAt } from '../describe-trends.js';
+import { findCrossing, findHeightAt } from '../describe-trends.js';
 import { ANSWER_PREFIX } from '../guess.js';
 import { type Line, readParameter } from './build-series.js';
 
@@ -37,6 +37,7 @@ export function evaluateCurveGuess<Outcome extends string>(
       `\`guess\` must give ${x} and one of ${formatList(outcomes)}, such as ${example}.`,
     );
   }
+  const guessedX = guess[x];
   const share = guess[outcome];
   if (typeof share !== 'number' || !(share >= 0 && share <= 1)) {
     throw new ArgumentError(`guess.${outcome} must be a number from 0 to 1, but is ${formatValue(share)}.`);
@@ -66,33 +67,29 @@ export function evaluateCurveGuess<Outcome extends string>(
           x: toAxisUnits(x, readParameter(p, x)),
           y: toPercent(p.sample[outcome].rate),
         }));
-  const place = toAxisUnits(x, guess[x] as number);
-  const actual = heightAt(path, place);
+  const place = toAxisUnits(x, guessedX);
+  const actual = findHeightAt(path, place);
   if (actual === null) {
     throw new ArgumentError(
-      `The guess is at ${formatSetting(x, guess[x] as number)}, outside the range of the sweep. Change guess.${x}, or extend the sweep.`,
+      `The guess is at ${formatSetting(x, guessedX)}, outside the range of the sweep. Change guess.${x}, or extend the sweep.`,
     );
   }
-  const where = [
-    ...(groups.length > 0 ? [formatLineLabel(line.group)] : []),
-    formatSetting(x, guess[x] as number),
-  ];
+  const group = groups.length > 0 ? `${formatLineLabel(line.group)}, ` : '';
   // If the reader guessed x, the feedback is the x at which the line has the given rate.
   const crossing = findCrossing(path, toPercent(share));
   const there =
     crossing === null ? null : isShare(x) ? crossing / 100 : path.find((spot) => spot.x >= crossing)?.x;
   const spot = { x: place, y: toPercent(share) };
   if (asked === x) {
-    const group = groups.length > 0 ? `${formatLineLabel(line.group)}, ` : '';
     // Omit the parameter's name, which the axis shows, so that the feedback fits above the plot.
     const format = (value: number) => (isShare(x) ? formatShare(value) : formatSetting(x, value));
     const actually = typeof there === 'number' ? `it is ${format(there)}` : 'it is nowhere';
-    const answer = `${ANSWER_PREFIX} ${format(guess[x] as number)}; ${actually} (${group}${outcome} ${formatShare(share)}).`;
+    const answer = `${ANSWER_PREFIX} ${format(guessedX)}; ${actually} (${group}${outcome} ${formatShare(share)}).`;
     return { at: spot, answer, more: '' };
   }
   return {
     at: spot,
-    answer: `${ANSWER_PREFIX} ${formatShare(share)}; it is ${formatShare(actual / 100)} (${where.join(', ')}).`,
+    answer: `${ANSWER_PREFIX} ${formatShare(share)}; it is ${formatShare(actual / 100)} (${group}${formatSetting(x, guessedX)}).`,
     more:
       typeof there === 'number'
         ? ` It passes ${formatShare(share)} at ${isShare(x) ? `${x} ${formatShare(there)}` : formatSetting(x, there)}.`

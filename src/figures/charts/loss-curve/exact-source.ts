@@ -27,26 +27,21 @@ export function validateExact<Outcome extends string>(
 export function chooseExactSource<Outcome extends string>(
   sweep: Sweep<Outcome>,
   x: string,
+  points: Sweep<Outcome>['points'],
   exact: false | ExactAt<Outcome> | undefined,
-): (points: Sweep<Outcome>['points']) => ExactSource<Outcome> | null {
-  if (exact === false) return () => null;
-  if (exact !== undefined) return () => ({ origin: 'given', exactAt: exact, between: true });
-  return (points) => {
-    const { exactAt } = sweep;
-    const sampled: ExactAt<Outcome> = (parameters) =>
-      points.find((point) => point.parameters === parameters)?.exact ?? {};
-    return (
-      solveExactCurve(sweep, x, points) ?? {
-        origin: 'closed form',
-        exactAt: exactAt ?? sampled,
-        between: exactAt !== undefined,
-      }
-    );
-  };
+): ExactSource<Outcome> | null {
+  if (exact === false) return null;
+  if (exact !== undefined) return { origin: 'given', exactAt: exact, between: true };
+  const solved = solveExactCurve(sweep, x, points);
+  if (solved !== null) return solved;
+  const { exactAt } = sweep;
+  const sampled: ExactAt<Outcome> = (parameters) =>
+    points.find((point) => point.parameters === parameters)?.exact ?? {};
+  return { origin: 'closed form', exactAt: exactAt ?? sampled, between: exactAt !== undefined };
 }
 
 /** The exact probabilities at a point: solved if possible, otherwise from the closed form. */
-export function exactOf<Outcome extends string>(
+export function findExactAt<Outcome extends string>(
   point: SweepPoint<Outcome>,
   lines: readonly Line<Outcome>[],
 ): SweepPoint<Outcome>['exact'] {

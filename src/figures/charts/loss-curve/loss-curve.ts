@@ -8,7 +8,7 @@ import type { AnySweep } from '../../core/check-arguments.js';
 import type { Figure } from '../../core/figure.js';
 import { formatAxisTitle, isShare, toAxisUnits } from '../../core/format-text.js';
 import { checkFlag, parseStyle } from '../../core/options.js';
-import { type ChartAxis, PERCENT_AXIS, ticksAt } from '../line-chart/chart-types.js';
+import { type ChartAxis, PERCENT_AXIS, placeTicksAt } from '../line-chart/chart-types.js';
 import { type Recorded, readParameter } from './build-series.js';
 import { parseDatasets } from './label-sweeps.js';
 import { type LossCurveOptions, OPTIONS } from './options.js';
@@ -47,7 +47,7 @@ export function lossCurve<Outcome extends string>(
     ['loss', 'crash'].find((name) => sweeps.every(({ varied }) => varied.includes(name))) ??
     'loss';
   for (const { sweep, label } of datasets) checkVaries(sweep, x, label);
-  const xAxis = { title: options.xTitle || formatAxisTitle(x), ...extent(sweeps, x) };
+  const xAxis = { title: options.xTitle || formatAxisTitle(x), ...computeXRange(sweeps, x) };
   const measure = chooseMeasure(sweeps[0] as Sweep, options);
   return measure === undefined
     ? plotOutcomes(datasets, x, xAxis, style, options)
@@ -99,7 +99,7 @@ function checkVaries(sweep: Sweep, x: string, label: string): void {
 }
 
 /** The range of the x axis. A probability that spans more than 60 points gets the full 0 to 100 %. */
-function extent(sweeps: readonly Sweep[], x: string): Omit<ChartAxis, 'title'> {
+function computeXRange(sweeps: readonly Sweep[], x: string): Omit<ChartAxis, 'title'> {
   const values = sweeps.flatMap(({ points }) =>
     points.map((point) => toAxisUnits(x, readParameter(point, x))),
   );
@@ -107,5 +107,5 @@ function extent(sweeps: readonly Sweep[], x: string): Omit<ChartAxis, 'title'> {
   if (isShare(x) && high - low > 60) return PERCENT_AXIS;
   if (isShare(x))
     return high > low ? { low, high, unit: ' %' } : { low: Math.max(0, low - 5), high: high + 5, unit: ' %' };
-  return { low, high, ...ticksAt(values) };
+  return { low, high, ...placeTicksAt(values) };
 }

@@ -1,3 +1,4 @@
+import type { SweepPoint } from '../../../engines/simulate/sweep.js';
 import { isMeasured } from '../../../stats/histogram.js';
 import { listMeasures, tabulatePoint } from '../../../sweep-files/tabulate-sweep.js';
 import { formatValue } from '../../../util/argument-checks.js';
@@ -7,6 +8,7 @@ import type { Figure } from '../../core/figure.js';
 import {
   capitalize,
   formatAxisName,
+  formatLineLabel,
   formatNumeral,
   formatQuantity,
   formatSetting,
@@ -16,12 +18,12 @@ import {
 } from '../../core/format-text.js';
 import type { Style } from '../../core/options.js';
 import { describeSweepSource } from '../../core/provenance.js';
-import { plainAxis } from '../curve.js';
+import { computePlainAxis } from '../curve.js';
 import { formatCutoffNote } from '../cutoff-note.js';
 import { formatNotes, resolveAxes } from '../line-chart/axes.js';
 import type { ChartAxis, ChartPoint, Series } from '../line-chart/chart-types.js';
 import { createLineChart } from '../line-chart/line-chart.js';
-import { groupIntoLines, type Line, readParameter } from './build-series.js';
+import { groupPoints, readParameter } from './build-series.js';
 import { describeSystem, formatTrials, formatWarning } from './captions.js';
 import { type Dataset, joinLabels, labelCaption, labelRows, nameSystems } from './label-sweeps.js';
 
@@ -34,10 +36,10 @@ export function plotMeasure(
   style: Style,
   name?: string,
 ): Figure {
-  const parts = datasets.map((dataset) => prepareDataset(dataset, measure, x, style));
+  const parts = datasets.map((dataset) => prepareDataset(dataset, measure, x));
   const series = parts.flatMap((part) => part.series);
   const chart = resolveAxes(
-    { series, x: xAxis, y: { title: `Mean ${formatAxisName(measure)}`, ...plainAxis(series) } },
+    { series, x: xAxis, y: { title: `Mean ${formatAxisName(measure)}`, ...computePlainAxis(series) } },
     style,
   );
   const systems = nameSystems(datasets);
@@ -59,12 +61,7 @@ export function plotMeasure(
   });
 }
 
-function prepareDataset(
-  dataset: Dataset,
-  measure: string,
-  x: string,
-  style: Style,
-): { series: Series[]; caption: string } {
+function prepareDataset(dataset: Dataset, measure: string, x: string): { series: Series[]; caption: string } {
   const { sweep } = dataset;
   const measures = listMeasures(sweep);
   if (!measures.includes(measure)) {
@@ -72,20 +69,11 @@ function prepareDataset(
       `This sweep has no values for the measure ${formatValue(measure)}. Available measures: ${formatList(measures) || 'none'}.`,
     );
   }
-  const others = sweep.varied.filter((name) => name !== x);
-  const series = groupIntoLines(sweep, x, others, [measure], () => null, style)
-    .map((line) => ({
-      ...line,
-      label: joinLabels(dataset.label, others.length > 0 ? line.label : '') || measure,
-    }))
-    .map(
-      (line): Series => ({
-        label: line.label,
-        points: plotPoints(line, measure, x),
-        exact: [],
-        recorded: [],
-      }),
-    )
+  const series = groupPoints(sweep, x)
+    .map(({ group, points }): Series => {
+      const label = joinLabels(dataset.label, formatLineLabel(group)) || measure;
+      return { label, points: plotPoints(label, points, measure, x), exact: [], recorded: [] };
+    })
     .filter(({ points }) => points.length > 0);
   const samples = sweep.points.map(({ sample }) => sample);
   const confidence = samples.map(({ measured }) => measured[measure]).find(isMeasured)?.confidence as number;
@@ -98,7 +86,7 @@ function prepareDataset(
   return { series, caption: labelCaption(dataset, caption) };
 }
 
-function plotPoints({ label, points }: Line<string>, measure: string, x: string): ChartPoint[] {
+function plotPoints(label: string, points: readonly SweepPoint[], measure: string, x: string): ChartPoint[] {
   return points.flatMap((point) => {
     const measured = point.sample.measured[measure];
     if (!measured?.trials) return [];

@@ -12,10 +12,10 @@ import { formatNotes, resolveAxes } from '../line-chart/axes.js';
 import { type ChartAxis, PERCENT_AXIS } from '../line-chart/chart-types.js';
 import { complementEstimate, FAILURE_AXIS, nameFailure } from '../line-chart/failure-probability.js';
 import { createLineChart } from '../line-chart/line-chart.js';
-import { belongsToLine, buildSeries, groupIntoLines, type Line } from './build-series.js';
+import { belongsToLine, buildSeries, computeExactCurve, groupPoints, type Line } from './build-series.js';
 import { describeOrigin, formatAltText, formatCaption } from './captions.js';
 import { evaluateCurveGuess } from './evaluate-guess.js';
-import { chooseExactSource, exactOf, validateExact } from './exact-source.js';
+import { chooseExactSource, findExactAt, validateExact } from './exact-source.js';
 import { type Dataset, joinLabels, labelCaption, labelRows, nameSystems } from './label-sweeps.js';
 import type { LossCurveOptions } from './options.js';
 
@@ -53,6 +53,7 @@ export function plotOutcomes(
   );
 
   const systems = nameSystems(datasets);
+  const plotted = failure ? outcomes.map(nameFailure) : outcomes;
   const recordedPoints = (recorded?.points ?? []).filter((point) =>
     lines.some((line) => belongsToLine(point, line, x)),
   );
@@ -65,14 +66,7 @@ export function plotOutcomes(
   };
   return createLineChart(chart, style, {
     name: options.name ?? slugify(`${systems} ${failure ? 'failure' : ''} ${x}`),
-    alt: formatAltText(
-      systems,
-      x,
-      failure ? outcomes.map(nameFailure) : outcomes,
-      series,
-      describeOrigin(lines),
-      chart,
-    ),
+    alt: formatAltText(systems, x, plotted, series, describeOrigin(lines), chart),
     caption:
       parts
         .map((part) =>
@@ -86,7 +80,7 @@ export function plotOutcomes(
       ...parts.flatMap((part) =>
         labelRows(
           part,
-          part.sweep.points.flatMap((point) => tabulate({ ...point, exact: exactOf(point, part.lines) })),
+          part.sweep.points.flatMap((point) => tabulate({ ...point, exact: findExactAt(point, part.lines) })),
         ),
       ),
       ...recordedPoints.flatMap(tabulate),
@@ -107,24 +101,23 @@ function buildLines(
   style: Style,
   options: LossCurveOptions,
 ): Line<string>[] {
-  const others = sweep.varied.filter((name) => name !== x);
-  return groupIntoLines(
-    sweep,
-    x,
-    others,
-    outcomes,
-    chooseExactSource(sweep, x, validateExact(options.exact)),
-    style,
-  )
-    .map((line) => {
-      const outcome = options.failure ? nameFailure(line.outcome) : line.outcome;
-      return {
-        ...line,
-        label: joinLabels(label, outcomes.length > 1 ? outcome : '', formatLineLabel(line.group)) || outcome,
-        points: line.points.filter(({ sample }) => Object.hasOwn(sample, line.outcome)),
-      };
-    })
-    .filter(({ points }) => points.length > 0);
+  const given = validateExact(options.exact);
+  const groups = groupPoints(sweep, x).map((one) => ({
+    ...one,
+    source: chooseExactSource(sweep, x, one.points, given),
+  }));
+  const lines = outcomes.flatMap((outcome) => {
+    const name = options.failure ? nameFailure(outcome) : outcome;
+    return groups.map(({ group, points, source }) => ({
+      outcome,
+      group,
+      source,
+      label: joinLabels(label, outcomes.length > 1 ? name : '', formatLineLabel(group)) || name,
+      points: points.filter(({ sample }) => Object.hasOwn(sample, outcome)),
+      exact: source === null ? [] : computeExactCurve(points, x, outcome, source, style),
+    }));
+  });
+  return lines.filter(({ points }) => points.length > 0);
 }
 
 function chooseOutcomes(sweeps: readonly Sweep[], options: LossCurveOptions): readonly string[] {

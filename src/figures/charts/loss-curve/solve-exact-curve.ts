@@ -32,11 +32,8 @@ export function solveExactCurve<Outcome extends string>(
   const lines = cache.get(sweep) ?? new Map<string, ExactSource<string> | null>();
   cache.set(sweep, lines);
   const key = JSON.stringify([x, points[0]?.parameters]);
-  const found = lines.get(key);
-  if (found !== undefined) return found;
-  const solved = solveLine(sweep, x, points);
-  lines.set(key, solved);
-  return solved;
+  if (!lines.has(key)) lines.set(key, solveLine(sweep, x, points));
+  return lines.get(key) ?? null;
 }
 
 function solveLine<Outcome extends string>(
@@ -67,7 +64,7 @@ function solveForRate<Outcome extends string>(
     const other = trySolve(system, [x]);
     if (other === null || fingerprint(lowest) !== fingerprint(other)) return null;
   }
-  const exactAt = (parameters: Parameters) => valuesAt(lowest, { [x]: parameters[x] as number });
+  const exactAt = (parameters: Parameters) => evaluateOutcomes(lowest, { [x]: parameters[x] as number });
   // With total loss, runs may never end, and the formula is undefined.
   const ends = [points[0], points.at(-1)] as Points<Outcome>[number][];
   if (ends.some(({ parameters }) => exactAt(parameters) === null)) return null;
@@ -81,7 +78,7 @@ function solveEachPoint<Outcome extends string>(
   const values = new Map<string, { readonly [name in Outcome]?: number }>();
   for (const [i, { parameters }] of points.entries()) {
     const solved = trySolve(systems[i], []);
-    const found = solved === null ? null : valuesAt(solved, {});
+    const found = solved === null ? null : evaluateOutcomes(solved, {});
     if (found === null) return null;
     values.set(JSON.stringify(parameters), found);
   }
@@ -118,7 +115,7 @@ const fingerprint = ({ outcomes }: Solved): string =>
   );
 
 /** Null if a formula is undefined at `point`. */
-function valuesAt<Outcome extends string>(
+function evaluateOutcomes<Outcome extends string>(
   { outcomes }: Solved<Outcome>,
   point: { readonly [unknown: string]: number },
 ): { readonly [name in Outcome]?: number } | null {

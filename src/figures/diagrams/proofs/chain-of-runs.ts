@@ -118,8 +118,7 @@ export function chainOfRuns(
     sources: chain.map(({ run }) => describeRunSource(run)),
     needsColour: true,
     name: options.name ?? slugify(`${first.run.system} chain`),
-    data: drawing.data(),
-    layout: drawing.layout(WIDTH, TOP + HEIGHT + BOTTOM),
+    ...drawing.build(WIDTH, TOP + HEIGHT + BOTTOM),
     alt:
       `A chain of ${formatQuantity(chain.length, 'run')} of two generals side by side, in each of which the last message that arrived in the one before is lost, and all after it. ` +
       `In the first ${whoAttacks(first)} attack${whoAttacks(first).includes(' ') ? '' : 's'}, in the last ${whoAttacks(last)}.`,

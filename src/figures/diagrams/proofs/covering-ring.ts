@@ -61,9 +61,12 @@ export function coveringRing(found: Covered, options: CoveringRingOptions = {}):
     const angle = (2 * Math.PI * (at - (ring.length / 2 - 1) / 2)) / ring.length;
     return { x: CENTRE.x + radius * Math.sin(angle), y: CENTRE.y - radius * Math.cos(angle) };
   };
+  // `begin` and `length` are measured in ring positions.
+  const traceArc = (begin: number, length: number, radius: number): Point[] =>
+    Array.from({ length: 65 }, (_, i) => spot(begin + (length * i) / 64, radius));
 
   // With more than three scenarios, draw only the arc of the run shown and its neighbours.
-  drawing.line({ meta: 'ring', colour: FAINT, width: HAIRLINE }, ...arcAlong(0, ring.length, spot, RADIUS));
+  drawing.line({ meta: 'ring', colour: FAINT, width: HAIRLINE }, ...traceArc(0, ring.length, RADIUS));
   const around = scenarios.length <= 3 ? [...scenarios.keys()] : [arc - 1, arc, arc + 1];
   for (const [i, which] of around.entries()) {
     const loyal = scenarios.at(which % scenarios.length)?.loyal ?? [];
@@ -72,7 +75,7 @@ export function coveringRing(found: Covered, options: CoveringRingOptions = {}):
     const look = isShown
       ? { meta: 'same', colour: SHARED_VIEW.colour, width: 2 * LINE }
       : { meta: 'scenario', colour: INK, width: HAIRLINE };
-    drawing.line(look, ...arcAlong(begin - 0.3, loyal.length - 0.4, spot, RADIUS + 32 + 14 * i));
+    drawing.line(look, ...traceArc(begin - 0.3, loyal.length - 0.4, RADIUS + 32 + 14 * i));
   }
   const size = Math.min(36, (4.4 * RADIUS) / ring.length);
   for (const [at, { id, input, decided }] of ring.entries()) {
@@ -85,7 +88,7 @@ export function coveringRing(found: Covered, options: CoveringRingOptions = {}):
     drawing.mark({ ...look, size, fill: PAPER }, spot(at, RADIUS));
     if (size < 24) continue;
     drawing.text(names[id] as string, spot(at, RADIUS), isShown ? SHARED_VIEW.text : INK);
-    drawing.text(decisionText(decided), spot(at, RADIUS - 38), isShown ? SHARED_VIEW.text : FAINT);
+    drawing.text(formatDecision(decided), spot(at, RADIUS - 38), isShown ? SHARED_VIEW.text : FAINT);
   }
 
   // The real run.
@@ -100,20 +103,19 @@ export function coveringRing(found: Covered, options: CoveringRingOptions = {}):
     drawing.text(name, { x, y: top - 20 }, isLoyal ? SHARED_VIEW.text : FAINT);
     if (width / run.nodes < 50) continue;
     drawing.text(
-      isLoyal ? decisionText(run.end.nodes[id]?.decided) : 'traitor',
+      isLoyal ? formatDecision(run.end.nodes[id]?.decided) : 'traitor',
       { x, y: top + height + 22 },
       isLoyal ? SHARED_VIEW.text : FAINT,
     );
   }
 
-  const decisions = loyal.map((id) => `${names[id]} decides ${decisionText(run.end.nodes[id]?.decided)}`);
+  const decisions = loyal.map((id) => `${names[id]} decides ${formatDecision(run.end.nodes[id]?.decided)}`);
   const traitors = run.byzantine.map((id) => names[id] as string);
   return createDiagram(style, {
-    sources: found.run ? [describeRunSource(found.run)] : [],
+    sources: [describeRunSource(run)],
     needsColour: true,
     name: options.name ?? slugify(`${run.system} ring`),
-    data: drawing.data(),
-    layout: drawing.layout(WIDTH, HEIGHT),
+    ...drawing.build(WIDTH, HEIGHT),
     alt:
       `On the left a ring of ${ring.length} nodes, copies of ${run.nodes}, with arcs around it that overlap. ` +
       `On the right the real run of one of them: ${formatList(traitors) || 'nobody'} as traitor; ${formatList(decisions)}.`,
@@ -124,18 +126,10 @@ export function coveringRing(found: Covered, options: CoveringRingOptions = {}):
       place: at,
       node: names[id] as string,
       input,
-      decided: decisionText(decided),
+      decided: formatDecision(decided),
       shown: scenarios[arc]?.loyal.includes(at) ? 'yes' : 'no',
     })),
   });
 }
 
-const decisionText = (decided: unknown): string => (decided === undefined ? '–' : String(decided));
-
-/** Points on an arc. `begin` and `length` are measured in ring positions. */
-const arcAlong = (
-  begin: number,
-  length: number,
-  spot: (at: number, radius: number) => Point,
-  radius: number,
-): Point[] => Array.from({ length: 65 }, (_, i) => spot(begin + (length * i) / 64, radius));
+const formatDecision = (decided: unknown): string => (decided === undefined ? '–' : String(decided));

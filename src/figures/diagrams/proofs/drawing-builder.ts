@@ -1,13 +1,14 @@
 import type { PlotlyPart } from '../../core/figure-types.js';
 import { escapeLines } from '../../core/format-text.js';
 import type { Point } from '../../core/geometry.js';
+import type { Plot } from '../../core/redraw.js';
 import { applyTheme, FONT_SIZE, HAIRLINE, INK, PAPER } from '../../core/theme.js';
 
 /** A line style. Lines with equal styles share one trace, which `meta` names. */
 export interface Stroke {
   readonly meta: string;
   readonly colour: string;
-  readonly width?: number;
+  readonly width: number;
   readonly dash?: string;
   /** The size of the arrowhead in pixels. Default: none. */
   readonly head?: number;
@@ -36,43 +37,33 @@ export class DrawingBuilder {
     this.strokes.set(key, known);
   }
 
-  mark(mark: Mark, ...spots: readonly Point[]): void {
+  mark(mark: Mark, spot: Point): void {
     const key = JSON.stringify(mark);
     const known = this.marks.get(key) ?? { mark, spots: [] };
-    known.spots.push(...spots);
+    known.spots.push(spot);
     this.marks.set(key, known);
   }
 
-  text(words: string, { x, y }: Point, colour = INK, xanchor: 'left' | 'center' | 'right' = 'center'): void {
+  text(words: string, { x, y }: Point, colour = INK, xanchor: 'left' | 'center' = 'center'): void {
     const at = { text: escapeLines(words), x, y, xref: 'x', yref: 'y', xanchor, showarrow: false };
     this.texts.push({ ...at, font: { size: FONT_SIZE, color: colour } });
   }
 
-  /** Returns the lines in order of first use, then the markers, which are drawn on top. */
-  data(): PlotlyPart[] {
+  /** Draws the lines in order of first use, and the markers on top of them. */
+  build(width: number, height: number): Plot {
     const common = { type: 'scatter', showlegend: false, hoverinfo: 'skip', cliponaxis: false };
     const drawn = [...this.strokes.values()].map(({ stroke, lines: all }) => {
-      const { meta, colour, width = HAIRLINE, dash = 'solid', head = 0 } = stroke;
+      const { meta, colour, width, dash = 'solid', head = 0 } = stroke;
       const along = (axis: 'x' | 'y') => all.flatMap((spots) => [...spots.map((spot) => spot[axis]), null]);
       const heads = all.flatMap((spots) => [...spots.map((_, i) => (i === spots.length - 1 ? head : 0)), 0]);
+      const marker = { symbol: 'arrow', angleref: 'previous', opacity: 1, color: colour, size: heads };
       return {
         ...common,
         meta,
         mode: head > 0 ? 'lines+markers' : 'lines',
         // Simplifying would drop points of an arc.
         line: { color: colour, width, dash, simplify: false },
-        ...(head > 0
-          ? {
-              marker: {
-                symbol: 'arrow',
-                angleref: 'previous',
-                opacity: 1,
-                color: colour,
-                size: heads,
-                line: { width: 0 },
-              },
-            }
-          : {}),
+        ...(head > 0 && { marker: { ...marker, line: { width: 0 } } }),
         x: along('x'),
         y: along('y'),
       };
@@ -91,11 +82,7 @@ export class DrawingBuilder {
       x: spots.map(({ x }) => x),
       y: spots.map(({ y }) => y),
     }));
-    return [...drawn, ...marked];
-  }
-
-  layout(width: number, height: number): PlotlyPart {
-    return applyTheme({
+    const layout = applyTheme({
       width,
       height,
       margin: { l: 0, r: 0, t: 0, b: 0 },
@@ -104,5 +91,6 @@ export class DrawingBuilder {
       yaxis: { visible: false, range: [height, 0] },
       annotations: this.texts,
     });
+    return { data: [...drawn, ...marked], layout };
   }
 }

@@ -1,4 +1,3 @@
-import type { StateGraph } from '../../../engines/explore/state-graph.js';
 import { formatValue } from '../../../util/argument-checks.js';
 import { ArgumentError } from '../../../util/errors.js';
 import type { Figure } from '../../core/figure.js';
@@ -35,14 +34,7 @@ export interface ValencesOptions extends FigureOptions {
 }
 
 /** The style of each valence. */
-const STYLES: {
-  readonly [valence in Valence]: {
-    readonly colour: string;
-    readonly text: string;
-    readonly symbol: string;
-    readonly words: string;
-  };
-} = {
+const STYLES: Record<Valence, { colour: string; text: string; symbol: string; words: string }> = {
   both: { colour: INK, text: INK, symbol: 'diamond', words: '0 or 1' },
   '0': { ...seriesStyle(1), words: 'only 0' },
   '1': { ...seriesStyle(0), words: 'only 1' },
@@ -94,8 +86,10 @@ function drawGraph(
   for (const from of depth.keys())
     for (const to of next[from] ?? []) depth[to] ??= (depth[from] as number) + 1;
   const edges = next.flatMap((items, from) => items.filter((to) => to !== from).map((to) => ({ from, to })));
-  const graph = { states: valence.map((_, i) => ({ depth: depth[i] ?? 0 })), edges } as unknown as StateGraph;
-  const { states, routes, columns, rows } = layOutGraph(graph);
+  const { states, routes, columns, rows } = layOutGraph({
+    states: valence.map((_, i) => ({ depth: depth[i] ?? 0 })),
+    edges,
+  });
   const height = Math.min(460, 90 + 34 * rows);
   const px = ({ x, y }: Point): Point => ({
     x: 26 + ((WIDTH - 52) * x) / Math.max(1, columns - 1),
@@ -122,8 +116,7 @@ function drawGraph(
   return createDiagram(style, {
     needsColour: true,
     name,
-    data: drawing.data(),
-    layout: drawing.layout(WIDTH, height),
+    ...drawing.build(WIDTH, height),
     alt: `A graph of ${formatQuantity(valence.length, 'configuration')}, the first at the left, coloured by what can still be decided: ${counts.join(', ')}. A run that never decides is a thick line.`,
     caption: `All ${formatNumeral(valence.length)} configurations, by what can still be decided. Thick: the run in which nobody decides, or somebody never does.`,
     rows: valence.map((one, i) => ({
@@ -194,8 +187,7 @@ function drawSchedule(
   return createDiagram(style, {
     needsColour: true,
     name,
-    data: drawing.data(),
-    layout: drawing.layout(WIDTH, height),
+    ...drawing.build(WIDTH, height),
     alt: `A line for a schedule of ${formatQuantity(steps, 'step')}, in which nothing is decided. Ways branch off it to the decisions 0 and 1; from its end they take ${last.toZero.length} and ${last.toOne.length} steps.`,
     caption: `The schedule keeps the protocol undecided. At its end, as before, one way on leads to 0 and another to 1, after so many more steps.`,
     rows: stages.map(({ at, toZero, toOne }) => ({ steps: at, 'to 0': toZero.length, 'to 1': toOne.length })),

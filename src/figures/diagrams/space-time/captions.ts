@@ -1,34 +1,23 @@
-import type { RunMessage } from '../../../engines/simulate/run.js';
+import type { RunEvent, RunMessage } from '../../../engines/simulate/run.js';
 import type { Value } from '../../../model/value.js';
 import { formatList } from '../../../util/format-list.js';
 import { capitalize, formatNumeral, formatQuantity, formatSettings } from '../../core/format-text.js';
 import { describeValue } from '../../narration/describe-value.js';
-import { isExplored, timeAxisOf } from '../time-axis.js';
+import { getTimeAxis, isExplored } from '../time-axis.js';
 import type { Mark } from './event-markers.js';
 import type { TimeWindow } from './time-window.js';
 
 /** Longer lists are counted instead of named. */
 const MAX_NAMED = 4;
 
-export function spaceTimeAlt(
+export function formatAltText(
   window: TimeWindow,
   names: readonly string[],
   label: (message: Value) => string,
 ): string {
   const { run, isPart, length } = window;
-  const clock = timeAxisOf(run);
-  const lost = run.messages.filter((message) => message.lost);
-  const fates = [
-    lost.length === 0
-      ? run.messages.length > 0
-        ? 'no message is lost'
-        : 'no message is sent'
-      : `${describeLosses(lost.length, run.messages.length)}${
-          lost.length <= MAX_NAMED
-            ? ` (${formatList(lost.map(({ message, from, to }) => `${label(message)} from ${names[from]} to ${names[to]}`.trim()))})`
-            : ''
-        }`,
-  ];
+  const clock = getTimeAxis(run);
+  const losses = describeLosses(run.messages, names, label);
   const happened = (kind: 'crash' | 'recover', word: string) => {
     const items = run.events.filter((event) => event.kind === kind);
     return items.length === 0
@@ -37,26 +26,17 @@ export function spaceTimeAlt(
   };
   const timers = run.events.filter(({ kind }) => kind === 'timer').length;
   const decided = run.events.filter((event) => event.decided !== undefined);
+  const describeDecision = ({ node, time, decided }: RunEvent): string =>
+    `${names[node]} decides ${describeValue(decided as Value)} at ${clock.moment(time)}`;
   const decisions =
-    decided.length === 0
-      ? ['no node decides']
-      : decided.length > MAX_NAMED
-        ? [`${decided.length} nodes decide`]
-        : [
-            formatList(
-              decided.map(
-                ({ node, time, decided: value }) =>
-                  `${names[node]} decides ${describeValue(value as Value)} at ${clock.moment(time)}`,
-              ),
-            ),
-          ];
+    decided.length > MAX_NAMED ? `${decided.length} nodes decide` : formatList(decided.map(describeDecision));
   const held = Object.entries(run.outcomes).flatMap(([name, holds]) => (holds ? [name] : []));
   const happenings = [
-    ...fates,
+    losses,
     ...happened('crash', 'crashes'),
     ...happened('recover', 'recovers'),
     ...(timers > 0 ? [`${formatQuantity(timers, 'timer')} run${timers === 1 ? 's' : ''} out`] : []),
-    ...decisions,
+    decided.length === 0 ? 'no node decides' : decisions,
     ...(held.length > 0 ? [`outcome: ${formatList(held)}`] : []),
   ].join('; ');
   const cut = countClippedArrows(window);
@@ -74,7 +54,7 @@ export function spaceTimeAlt(
 
 /** `3 to 9 ms of a run of 40 ms`. */
 function describeWindow({ from, to, length, run }: TimeWindow): string {
-  const clock = timeAxisOf(run);
+  const clock = getTimeAxis(run);
   return `${clock.span(from, to)} of a run of ${clock.length(length)}`;
 }
 
@@ -82,11 +62,7 @@ const countClippedArrows = ({ arrows }: TimeWindow): number =>
   arrows.filter(({ begins, ends }) => begins !== undefined || ends !== undefined).length;
 
 /** The run's origin, and a key to the markers. */
-export function spaceTimeCaption(
-  window: TimeWindow,
-  names: readonly string[],
-  marks: readonly Mark[],
-): string {
+export function formatCaption(window: TimeWindow, names: readonly string[], marks: readonly Mark[]): string {
   const { run, isPart } = window;
   const kinds = new Set(marks.map(({ kind }) => kind));
   const has = (kind: string) => run.events.some((event) => event.kind === kind);
@@ -114,7 +90,7 @@ export function spaceTimeCaption(
   // A run from `explore` ends at the state it was looking for, so it is not "cut off".
   const cut =
     run.stoppedAt !== undefined
-      ? ` Stopped at ${timeAxisOf(run).moment(run.stoppedAt)}.`
+      ? ` Stopped at ${getTimeAxis(run).moment(run.stoppedAt)}.`
       : run.finished || found
         ? ''
         : ' Cut off before its end.';
@@ -131,8 +107,18 @@ export function spaceTimeCaption(
   );
 }
 
-function describeLosses(lost: number, of: number): string {
-  return of === 1
-    ? 'the only message is lost'
-    : `${lost} of ${of} messages ${lost === 1 ? 'is' : 'are'} lost`;
+function describeLosses(
+  messages: readonly RunMessage[],
+  names: readonly string[],
+  label: (message: Value) => string,
+): string {
+  const lost = messages.filter((message) => message.lost);
+  if (lost.length === 0) return messages.length > 0 ? 'no message is lost' : 'no message is sent';
+  const count = messages.length === 1 ? 'the only message' : `${lost.length} of ${messages.length} messages`;
+  const summary = `${count} ${lost.length === 1 ? 'is' : 'are'} lost`;
+  if (lost.length > MAX_NAMED) return summary;
+  const routes = lost.map(({ message, from, to }) =>
+    `${label(message)} from ${names[from]} to ${names[to]}`.trim(),
+  );
+  return `${summary} (${formatList(routes)})`;
 }

@@ -3,6 +3,10 @@ import type { Value } from '../../../model/value.js';
 import type { Row } from '../../core/figure-types.js';
 import type { AnalysedCut } from './analyse-cuts.js';
 
+const COLUMNS = 'what time node kind name from to number message arrived before after decided'.split(' ');
+/** Gives every row the same columns, in the same order. */
+const EMPTY_ROW: Row = Object.fromEntries(COLUMNS.map((column) => [column, null]));
+
 /**
  * A row for each event and message, and for each cut and node the time of the node's first event after the
  * cut.
@@ -19,10 +23,8 @@ export function tabulateRun(run: Run, all: Run['events'], cuts: readonly Analyse
     kind: event.kind,
     name: event.name ?? null,
     from: event.from ?? null,
-    to: null,
     number: event.number ?? null,
     message: text(event.message),
-    arrived: null,
     before: text(event.before),
     after: text(event.after),
     decided: text(event.decided),
@@ -32,15 +34,11 @@ export function tabulateRun(run: Run, all: Run['events'], cuts: readonly Analyse
     time: message.sent,
     node: message.from,
     kind: message.lost ? 'lost' : message.arrived === null ? 'under way' : 'arrived',
-    name: null,
     from: message.from,
     to: message.to,
     number: message.number,
     message: text(message.message),
     arrived: message.arrived,
-    before: null,
-    after: null,
-    decided: null,
   }));
   const places = cuts.flatMap(({ name, cut, orphans }) =>
     cut.map((place, node) => ({
@@ -49,15 +47,7 @@ export function tabulateRun(run: Run, all: Run['events'], cuts: readonly Analyse
       node,
       kind: orphans.length === 0 ? 'consistent' : 'not consistent',
       name,
-      from: null,
-      to: null,
-      number: null,
-      message: null,
-      arrived: null,
-      before: null,
-      after: null,
-      decided: null,
     })),
   );
-  return [...events, ...messages, ...places];
+  return [...events, ...messages, ...places].map((row) => ({ ...EMPTY_ROW, ...row }));
 }

@@ -3,7 +3,7 @@ import type { PlotlyPart } from '../../core/figure-types.js';
 import type { Point } from '../../core/geometry.js';
 import { type CutStyle, cutStyle } from '../../core/theme.js';
 import type { AnalysedCut } from './analyse-cuts.js';
-import { type CutTimes, timeAt } from './cut-lines.js';
+import { type CutTimes, interpolateCutTime } from './cut-lines.js';
 import type { Arrow } from './message-arrows.js';
 
 /** The width of a band, in pixels. */
@@ -17,7 +17,7 @@ const BAND_REACH = 30;
  *
  * @param px converts (ms, node) coordinates to pixels
  */
-export function cutBands(
+export function drawCutBands(
   run: Run,
   arrows: readonly Arrow[],
   cuts: readonly AnalysedCut[],
@@ -64,7 +64,7 @@ function clipNearCut(
 ): Pick<Arrow, 'from' | 'to'>[] {
   const { from, to, begins, ends } = arrow;
   const at = (t: number): Point => ({ x: from.x + t * (to.x - from.x), y: from.y + t * (to.y - from.y) });
-  const beside = ({ x, y }: Point) => x < timeAt(cutTimes, y);
+  const beside = ({ x, y }: Point) => x < interpolateCutTime(cutTimes, y);
   const step = 1 / 256;
   const steps = Array.from({ length: 256 }, (_, i) => i * step);
   const meets = steps.find((t) => beside(at(t)) !== beside(at(t + step)));

@@ -3,12 +3,13 @@ import type { Value } from '../../../model/value.js';
 import { capitalize } from '../../core/format-text.js';
 import { cutStyle } from '../../core/theme.js';
 import type { AnalysedCut } from './analyse-cuts.js';
+import { getMessageType } from './message-arrows.js';
 
 /** Further messages are counted instead of named. */
 const MAX_NAMED = 4;
 
 /** The label states inconsistency too, so that it does not depend on colour. */
-export const cutLabel = ({ name, orphans }: AnalysedCut): string =>
+export const formatCutLabel = ({ name, orphans }: AnalysedCut): string =>
   orphans.length === 0 ? name : `${name}: not consistent`;
 
 /** Describes whether a cut is consistent, and which messages cross it. */
@@ -18,7 +19,7 @@ export function describeCut(
   label: (message: Value) => string,
 ): string {
   // Fall back to the type if the label is empty.
-  const called = (message: Value) => label(message) || (message as { readonly type: string }).type;
+  const called = (message: Value) => label(message) || getMessageType(message);
   // Join with semicolons, because labels contain commas.
   const describeAll = (messages: readonly RunMessage[], words: (message: RunMessage) => string) =>
     [
@@ -42,7 +43,7 @@ export function describeCut(
 }
 
 /** The caption's key to cut lines and bands. */
-export function cutKeys(cuts: readonly AnalysedCut[]): string[] {
+export function formatCutKey(cuts: readonly AnalysedCut[]): string[] {
   const [right, wrong] = [cutStyle(true).called, cutStyle(false).called];
   const keys = [
     [`solid ${right} line: a consistent cut`, cuts.some(({ orphans }) => orphans.length === 0)],
@@ -58,7 +59,7 @@ export function cutKeys(cuts: readonly AnalysedCut[]): string[] {
 }
 
 /** A line of hover text for each cut that a message crosses. */
-export const messageAtCuts = (cuts: readonly AnalysedCut[], message: RunMessage): string[] =>
+export const describeCrossings = (cuts: readonly AnalysedCut[], message: RunMessage): string[] =>
   cuts.flatMap(({ name, channel, orphans }) => [
     ...(channel.includes(message) ? [`in the channel at the cut “${name}”`] : []),
     ...(orphans.includes(message) ? [`received before the cut “${name}”, but sent after it`] : []),

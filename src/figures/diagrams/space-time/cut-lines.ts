@@ -28,12 +28,12 @@ export type CutTimes = readonly (readonly number[])[];
  * @param to their end, just after the last
  */
 export function computeCutTimes(run: Run, cuts: readonly AnalysedCut[], from: number, to: number): CutTimes {
-  return betweenEvents(run, cuts, from, to).map(
+  return placeBetweenEvents(run, cuts, from, to).map(
     (times, i) => cuts[i]?.at?.map((ms) => Math.min(ms ?? to, to)) ?? times,
   );
 }
 
-function betweenEvents(run: Run, cuts: readonly AnalysedCut[], from: number, to: number): CutTimes {
+function placeBetweenEvents(run: Run, cuts: readonly AnalysedCut[], from: number, to: number): CutTimes {
   const gaps = cuts.map(({ cut }) =>
     cut.map((place, node): readonly [number, number] => {
       const own = run.events.filter((event) => event.node === node);
@@ -58,7 +58,7 @@ function betweenEvents(run: Run, cuts: readonly AnalysedCut[], from: number, to:
 }
 
 /** The time of a cut's curve at height `y`, where node i is at y = i. */
-export function timeAt(cutTimes: readonly number[], y: number): number {
+export function interpolateCutTime(cutTimes: readonly number[], y: number): number {
   const height = Math.min(Math.max(y, 0), cutTimes.length - 1);
   const node = Math.floor(height);
   const above = cutTimes[node] as number;
@@ -71,17 +71,17 @@ export function timeAt(cutTimes: readonly number[], y: number): number {
 export function buildCutLine(cutTimes: readonly number[], above: number, below: number): Point[] {
   const last = cutTimes.length - 1;
   const between = Array.from({ length: last * SEGMENTS + 1 }, (_, i) => i / SEGMENTS);
-  return [-above, ...between, last + below].map((y) => ({ x: timeAt(cutTimes, y), y }));
+  return [-above, ...between, last + below].map((y) => ({ x: interpolateCutTime(cutTimes, y), y }));
 }
 
 /** The traces of the cuts, with `descriptions` as hover text. */
-export function cutTraces(
+export function drawCuts(
   cuts: readonly AnalysedCut[],
   drawn: readonly (readonly Point[])[],
   descriptions: readonly string[],
 ): PlotlyPart[] {
   return cuts.map((cut, i) => {
-    const { colour, dash } = styleOf(cut);
+    const { colour, dash } = getCutStyle(cut);
     const spots = drawn[i] as readonly Point[];
     return {
       type: 'scatter',
@@ -100,4 +100,4 @@ export function cutTraces(
   });
 }
 
-export const styleOf = ({ orphans }: AnalysedCut): CutStyle => cutStyle(orphans.length === 0);
+export const getCutStyle = ({ orphans }: AnalysedCut): CutStyle => cutStyle(orphans.length === 0);

@@ -6,7 +6,7 @@ import { escapeLines, truncate } from '../../core/format-text.js';
 import type { Point } from '../../core/geometry.js';
 import { FAINT, HAIRLINE, INK, PAPER, TRAITOR } from '../../core/theme.js';
 import { describeChanges, describeMessage, describeValue } from '../../narration/describe-value.js';
-import { timeAxisOf } from '../time-axis.js';
+import { getTimeAxis } from '../time-axis.js';
 
 const DOT = 9;
 const MARK = 20;
@@ -19,11 +19,11 @@ export interface Mark extends Point {
 }
 
 export function buildMarks(run: Run): Mark[] {
-  const { moment } = timeAxisOf(run);
+  const { moment } = getTimeAxis(run);
   const together = groupBy(run.events, ({ node, time }) => `${node} ${time}`);
   return [...together.values()].map((events) => {
     const { time: x, node: y } = events[0] as RunEvent;
-    const hover = events.map((event) => eventHover(event, moment(event.time))).join('\n');
+    const hover = events.map((event) => formatEventHover(event, moment(event.time))).join('\n');
     const of = (kind: RunEvent['kind']) => events.find((event) => event.kind === kind);
     const decided = events.find((event) => event.decided !== undefined);
     const timer = of('timer');
@@ -45,35 +45,33 @@ export function buildMarks(run: Run): Mark[] {
   });
 }
 
-function eventHover(event: RunEvent, moment: string): string {
-  const { kind, message, name, face, before, after, decided } = event;
-  const what =
-    kind === 'message'
-      ? `gets ${describeMessage(message as Value)}`
-      : kind === 'timer'
-        ? `timer ${name}`
-        : kind === 'toss'
-          ? `toss ${name}: ${face}`
-          : kind;
+function formatEventHover(event: RunEvent, moment: string): string {
+  const { kind, before, after, decided } = event;
   const states =
     before === null
-      ? [kind === 'crash' ? 'not started' : hoverText(after)]
+      ? [kind === 'crash' ? 'not started' : formatHoverValue(after)]
       : describeChanges(before, after).length > 0
-        ? statesHover(event)
+        ? formatStateChange(event)
         : ['no change'];
   return [
-    `${moment}: ${what}`,
+    `${moment}: ${nameEvent(event)}`,
     ...states.map((line) => `  ${line}`),
-    ...(decided === undefined ? [] : [`  decides ${hoverText(decided)}`]),
+    ...(decided === undefined ? [] : [`  decides ${formatHoverValue(decided)}`]),
   ].join('\n');
 }
 
-export function statesHover({ before, after }: RunEvent): string[] {
-  return [`before: ${hoverText(before)}`, `after: ${hoverText(after)}`];
+function nameEvent({ kind, message, name, face }: RunEvent): string {
+  if (kind === 'message') return `gets ${describeMessage(message as Value)}`;
+  if (kind === 'timer') return `timer ${name}`;
+  return kind === 'toss' ? `toss ${name}: ${face}` : kind;
+}
+
+export function formatStateChange({ before, after }: RunEvent): string[] {
+  return [`before: ${formatHoverValue(before)}`, `after: ${formatHoverValue(after)}`];
 }
 
 /** Truncated so that the tooltip fits the page. */
-const hoverText = (value: Value): string => truncate(describeValue(value), 110);
+const formatHoverValue = (value: Value): string => truncate(describeValue(value), 110);
 
 const SYMBOLS: { readonly [kind in Mark['kind']]: PlotlyPart } = {
   dot: { symbol: 'circle', size: DOT, color: INK },
@@ -85,30 +83,28 @@ const SYMBOLS: { readonly [kind in Mark['kind']]: PlotlyPart } = {
   decision: { symbol: 'star', size: MARK, color: '#f0c000', line: { color: INK, width: 2 } },
 };
 
-export function markTraces(marks: readonly Mark[]): PlotlyPart[] {
+export function drawMarks(marks: readonly Mark[]): PlotlyPart[] {
   return (Object.keys(SYMBOLS) as Mark['kind'][]).flatMap((kind) => {
     const items = marks.filter((mark) => mark.kind === kind);
     if (items.length === 0) return [];
-    return [
-      {
-        type: 'scatter',
-        mode: 'markers',
-        name: kind,
-        meta: kind,
-        showlegend: false,
-        cliponaxis: false,
-        x: items.map(({ x }) => x),
-        y: items.map(({ y }) => y),
-        marker: { opacity: 1, ...SYMBOLS[kind] },
-        hoverinfo: 'text',
-        hovertext: items.map(({ hover }) => escapeLines(hover)),
-      },
-    ];
+    return {
+      type: 'scatter',
+      mode: 'markers',
+      name: kind,
+      meta: kind,
+      showlegend: false,
+      cliponaxis: false,
+      x: items.map(({ x }) => x),
+      y: items.map(({ y }) => y),
+      marker: { opacity: 1, ...SYMBOLS[kind] },
+      hoverinfo: 'text',
+      hovertext: items.map(({ hover }) => escapeLines(hover)),
+    };
   });
 }
 
 /** A triangle at the start of each traitor's line. */
-export function traitorMarks(run: Run, start: number): PlotlyPart[] {
+export function drawTraitorMarks(run: Run, start: number): PlotlyPart[] {
   if (run.byzantine.length === 0) return [];
   return [
     {
@@ -127,7 +123,7 @@ export function traitorMarks(run: Run, start: number): PlotlyPart[] {
 }
 
 /** A line for each node: dotted while it is down, and dashed and coloured for a traitor. */
-export function nodeLines(run: Run, start: number, end: number): PlotlyPart[] {
+export function drawNodeLines(run: Run, start: number, end: number): PlotlyPart[] {
   return Array.from({ length: run.nodes }, (_, node) => node).flatMap((node) => {
     const traitor = run.byzantine.includes(node);
     const turns = run.events.filter(
@@ -141,7 +137,7 @@ export function nodeLines(run: Run, start: number, end: number): PlotlyPart[] {
       const line = up
         ? { color: traitor ? TRAITOR : INK, width: HAIRLINE, dash: traitor ? '18px,6px' : 'solid' }
         : { color: FAINT, width: HAIRLINE, dash: '1px,7px' };
-      const trace = {
+      return {
         type: 'scatter',
         mode: 'lines',
         meta: up ? 'node' : 'down',
@@ -152,7 +148,6 @@ export function nodeLines(run: Run, start: number, end: number): PlotlyPart[] {
         y: [node, node],
         line,
       };
-      return [trace];
     });
   });
 }

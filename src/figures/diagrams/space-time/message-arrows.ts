@@ -5,8 +5,8 @@ import { escapeLines, escapeMarkup } from '../../core/format-text.js';
 import type { Point } from '../../core/geometry.js';
 import { HAIRLINE, INK, seriesStyle } from '../../core/theme.js';
 import { describeMessage } from '../../narration/describe-value.js';
-import { type TimeAxis, timeAxisOf } from '../time-axis.js';
-import { statesHover } from './event-markers.js';
+import { getTimeAxis, type TimeAxis } from '../time-axis.js';
+import { formatStateChange } from './event-markers.js';
 
 const LINE = 3;
 const CROSS = 14;
@@ -15,7 +15,7 @@ const STANDOFF = 4.5;
 /** Fractions of its path at which a lost message may end. The first that is clear of all node lines is used. */
 const LOST_AT = [0.6, 0.55, 0.65, 0.5, 0.7, 0.45];
 
-export const typeOf = (message: Value): string => (message as { readonly type: string }).type;
+export const getMessageType = (message: Value): string => (message as { readonly type: string }).type;
 
 /** An arrow in (ms, node) coordinates. `begins` and `ends` are set if the time window clipped it. */
 export interface Arrow {
@@ -26,7 +26,7 @@ export interface Arrow {
 }
 
 export function buildArrows(run: Run): Arrow[] {
-  const delay = medianDelay(run);
+  const delay = computeMedianDelay(run);
   return run.messages.map((message) => {
     const from = { x: message.sent, y: message.from };
     if (message.arrived !== null) return { from, to: { x: message.arrived, y: message.to } };
@@ -41,7 +41,7 @@ export function buildArrows(run: Run): Arrow[] {
 }
 
 /** The median delay in this run, or 1 ms if no message arrived. */
-function medianDelay(run: Run): number {
+function computeMedianDelay(run: Run): number {
   const delays = run.messages
     .flatMap(({ sent, arrived }) => (arrived === null ? [] : [arrived - sent]))
     .sort((a, b) => a - b);
@@ -49,10 +49,10 @@ function medianDelay(run: Run): number {
 }
 
 /** The traces for one message type. Arrows end in a head, a cross (lost) or a ring (in flight). */
-export function arrowTraces(run: Run, arrows: readonly Arrow[], type: string, i: number): PlotlyPart[] {
+export function drawArrows(run: Run, arrows: readonly Arrow[], type: string, i: number): PlotlyPart[] {
   const { colour, dash } = seriesStyle(i);
   const items = run.messages.flatMap((message, j) =>
-    typeOf(message.message) === type ? [{ message, arrow: arrows[j] as Arrow }] : [],
+    getMessageType(message.message) === type ? [{ message, arrow: arrows[j] as Arrow }] : [],
   );
   const traces: PlotlyPart[] = [];
   const common = {
@@ -102,7 +102,7 @@ export function arrowTraces(run: Run, arrows: readonly Arrow[], type: string, i:
 }
 
 /** An empty trace whose legend entry shows only the line, without heads or crosses. */
-export function legendEntry(type: string, i: number): PlotlyPart {
+export function drawLegendEntry(type: string, i: number): PlotlyPart {
   const { colour, dash } = seriesStyle(i);
   return {
     type: 'scatter',
@@ -122,7 +122,7 @@ export function legendEntry(type: string, i: number): PlotlyPart {
  * @param events those of the whole run
  * @param more additional lines of hover text for a message
  */
-export function hoverTrace(
+export function drawHoverPoints(
   run: Run,
   events: readonly RunEvent[],
   arrows: readonly Arrow[],
@@ -145,13 +145,15 @@ export function hoverTrace(
     hoverinfo: 'text',
     hovertext: run.messages.flatMap((message) =>
       places.map(() =>
-        escapeLines([...messageHover(message, events, names, timeAxisOf(run)), ...more(message)].join('\n')),
+        escapeLines(
+          [...formatMessageHover(message, events, names, getTimeAxis(run)), ...more(message)].join('\n'),
+        ),
       ),
     ),
   };
 }
 
-function messageHover(
+function formatMessageHover(
   message: RunMessage,
   events: readonly RunEvent[],
   names: readonly string[],
@@ -166,6 +168,6 @@ function messageHover(
   return [
     `message ${message.number}: ${describeMessage(message.message)}`,
     `${names[message.from]} to ${names[message.to]}, sent at ${moment(message.sent)}, ${fate}`,
-    ...(caused === undefined ? [] : [...statesHover(caused)]),
+    ...(caused === undefined ? [] : formatStateChange(caused)),
   ];
 }

@@ -6,7 +6,7 @@ import type { Box, Point, Segment } from '../../core/geometry.js';
 import { textWidth } from '../../core/text-width.js';
 import { applyTheme, FAINT, FONT_SIZE, HAIRLINE, MAX_WIDTH, PAPER, WIDTH } from '../../core/theme.js';
 import type { Scene } from '../label-placement.js';
-import { timeAxisOf } from '../time-axis.js';
+import { getTimeAxis } from '../time-axis.js';
 import { type AnalysedCut, countLeadingCuts } from './analyse-cuts.js';
 import type { Mark } from './event-markers.js';
 import type { Arrow } from './message-arrows.js';
@@ -57,7 +57,7 @@ export class PixelLayout {
     const crowd = Math.max(40 * new Set(times).size, 5 * run.messages.length);
     this.width = Math.min(MAX_WIDTH, Math.max(WIDTH, this.left + crowd + this.right));
     this.plotWidth = this.width - this.left - this.right;
-    this.spacing = spacingOf(run, label);
+    this.spacing = computeSpacing(run, label);
     // The bottom row is needed for several cuts, or for one whose upper end may be outside the window.
     const least = window.isPart ? 1 : 2;
     this.rows = { top: cuts.length > 0 ? ROW : 0, bottom: cuts.length >= least ? ROW : 0 };
@@ -166,7 +166,7 @@ export class PixelLayout {
   ): PlotlyPart {
     const entries = legend.reduce((sum, type) => sum + textWidth(type, FONT_SIZE) + 62, 0);
     const above = 30 * Math.ceil(entries / this.plotWidth);
-    const clock = timeAxisOf(run);
+    const clock = getTimeAxis(run);
     const low = -this.top / this.spacing;
     const high = run.nodes - 1 + this.foot / this.spacing;
     return applyTheme({
@@ -200,7 +200,7 @@ export class PixelLayout {
 }
 
 /** The distance between node lines. With up to three nodes, it leaves space for the longest label. */
-function spacingOf({ nodes, messages }: Run, label: (message: Value) => string): number {
+function computeSpacing({ nodes, messages }: Run, label: (message: Value) => string): number {
   const longest = Math.max(0, ...messages.map(({ message }) => textWidth(label(message), FONT_SIZE)));
   if (nodes <= 3) return Math.min(210, Math.max(nodes === 3 ? 110 : 130, longest + 50));
   return nodes <= 6 ? 84 : Math.min(60, Math.max(30, 840 / nodes));

@@ -16,14 +16,21 @@ import { resolveNodeNames } from '../../narration/node-names.js';
 import { createDiagram } from '../create-diagram.js';
 import { placeTexts } from '../label-placement.js';
 import { type AnalysedCut, analyseCuts } from './analyse-cuts.js';
-import { spaceTimeAlt, spaceTimeCaption } from './captions.js';
+import { formatAltText, formatCaption } from './captions.js';
 import { tabulateRun } from './csv-rows.js';
-import { cutBands } from './cut-bands.js';
-import { cutKeys, cutLabel, describeCut, messageAtCuts } from './cut-captions.js';
+import { drawCutBands } from './cut-bands.js';
+import { describeCrossings, describeCut, formatCutKey, formatCutLabel } from './cut-captions.js';
 import { type CutEnd, placeCutLabels } from './cut-label-placement.js';
-import { buildCutLine, type CutTimes, computeCutTimes, cutTraces, styleOf } from './cut-lines.js';
-import { buildMarks, markTraces, nodeLines, traitorMarks } from './event-markers.js';
-import { type Arrow, arrowTraces, buildArrows, hoverTrace, legendEntry, typeOf } from './message-arrows.js';
+import { buildCutLine, type CutTimes, computeCutTimes, drawCuts, getCutStyle } from './cut-lines.js';
+import { buildMarks, drawMarks, drawNodeLines, drawTraitorMarks } from './event-markers.js';
+import {
+  type Arrow,
+  buildArrows,
+  drawArrows,
+  drawHoverPoints,
+  drawLegendEntry,
+  getMessageType,
+} from './message-arrows.js';
 import { PixelLayout } from './pixel-layout.js';
 import { createCurtain, createRing, createStepSlider, listSliderSteps } from './step-slider.js';
 import { selectWindow, type TimeWindow } from './time-window.js';
@@ -103,7 +110,7 @@ export function spaceTime(run: Run, options: SpaceTimeOptions = {}): Figure {
   const cuts = analyseCuts(run, options.cuts ?? {});
   const { run: part, arrows } = window;
   const pixels = new PixelLayout(window, names, label, cuts);
-  const sent = [...new Set(part.messages.map(({ message }) => typeOf(message)))];
+  const sent = [...new Set(part.messages.map(({ message }) => getMessageType(message)))];
   const types = [...new Set([...(checkArray('types', options.types ?? []) as readonly string[]), ...sent])];
   const marks = buildMarks(part);
   const { above, below } = pixels.reach;
@@ -115,7 +122,7 @@ export function spaceTime(run: Run, options: SpaceTimeOptions = {}): Figure {
     text: label(message),
     arrow: pixels.segment(arrows[i] as Arrow),
     group: JSON.stringify([message, sent]),
-    type: types.indexOf(typeOf(message)),
+    type: types.indexOf(getMessageType(message)),
   }));
   const places = placeTexts(arrowLabels, markLabels, pixels.scene(part, arrows, marks, cutLines));
   const annotations = [
@@ -126,26 +133,19 @@ export function spaceTime(run: Run, options: SpaceTimeOptions = {}): Figure {
     ...markLabels.flatMap(({ text }, i) => {
       const box = places.marks[i] ?? null;
       if (box === null) return [];
-      return [
-        pixels.text(
-          box,
-          text,
-          INK,
-          arrowLabels.some(({ arrow }) => distanceTo(box, arrow) === 0),
-        ),
-      ];
+      const coversArrow = arrowLabels.some(({ arrow }) => distanceTo(box, arrow) === 0);
+      return [pixels.text(box, text, INK, coversArrow)];
     }),
     ...drawCutLabels(cuts, cutTimes, pixels),
   ];
   // A legend is needed if some message type has no label.
   const named = new Set(arrowLabels.flatMap(({ type }, i) => (places.arrows[i] ? [type] : [])));
   const legend = named.size < sent.length;
-  const edges = window.isPart || window.endsEarly ? pixels.edges(window) : [];
   const layout = pixels.layout(
     names,
     part,
     [...annotations, createCurtain(pixels.room)],
-    [...edges, createRing()],
+    [...pixels.edges(window), createRing()],
     legend ? sent : [],
   );
   const words = options.label === undefined ? describeMessage : label;
@@ -156,19 +156,19 @@ export function spaceTime(run: Run, options: SpaceTimeOptions = {}): Figure {
     needsColour: cuts.length > 0,
     name: options.name ?? slugify(`${run.system} run`),
     data: [
-      ...cutBands(part, arrows, cuts, cutTimes, (spot) => pixels.px(spot)),
-      ...nodeLines(run, pixels.from, pixels.end),
-      ...cutTraces(cuts, cutLines, cutTexts),
-      ...types.flatMap((type, i) => arrowTraces(part, arrows, type, i)),
-      ...(legend ? types.map(legendEntry).filter((_, i) => sent.includes(types[i] as string)) : []),
-      ...markTraces(marks),
-      ...traitorMarks(run, pixels.from),
-      hoverTrace(part, run.events, arrows, names, (message) => messageAtCuts(cuts, message)),
+      ...drawCutBands(part, arrows, cuts, cutTimes, (spot) => pixels.px(spot)),
+      ...drawNodeLines(run, pixels.from, pixels.end),
+      ...drawCuts(cuts, cutLines, cutTexts),
+      ...types.flatMap((type, i) => drawArrows(part, arrows, type, i)),
+      ...(legend ? types.map(drawLegendEntry).filter((_, i) => sent.includes(types[i] as string)) : []),
+      ...drawMarks(marks),
+      ...drawTraitorMarks(run, pixels.from),
+      drawHoverPoints(part, run.events, arrows, names, (message) => describeCrossings(cuts, message)),
     ],
     layout,
     ...(live === undefined ? {} : { live }),
-    alt: [spaceTimeAlt(window, names, label), ...cutTexts].join(' '),
-    caption: [spaceTimeCaption(window, names, marks), ...cutTexts, ...cutKeys(cuts)].join(' '),
+    alt: [formatAltText(window, names, label), ...cutTexts].join(' '),
+    caption: [formatCaption(window, names, marks), ...cutTexts, ...formatCutKey(cuts)].join(' '),
     rows: tabulateRun(part, run.events, cuts),
   });
 }
@@ -177,12 +177,14 @@ function drawCutLabels(cuts: readonly AnalysedCut[], cutTimes: CutTimes, pixels:
   const inPicture = (time: number | undefined) =>
     time !== undefined && pixels.shows(time) ? pixels.px({ x: time, y: 0 }).x : null;
   const ends = cuts.map((cut, i) => ({
-    text: cutLabel(cut),
+    text: formatCutLabel(cut),
     top: inPicture(cutTimes[i]?.[0]),
     bottom: inPicture(cutTimes[i]?.at(-1)),
   }));
   return placeCutLabels(ends, pixels.nameRoom, FONT_SIZE).flatMap((box, i) =>
-    box === null ? [] : [pixels.text(box, (ends[i] as CutEnd).text, styleOf(cuts[i] as AnalysedCut).colour)],
+    box === null
+      ? []
+      : [pixels.text(box, (ends[i] as CutEnd).text, getCutStyle(cuts[i] as AnalysedCut).colour)],
   );
 }
 

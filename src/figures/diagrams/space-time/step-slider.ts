@@ -7,6 +7,7 @@ import type { Margin } from '../../core/margins.js';
 import { textWidth } from '../../core/text-width.js';
 import { INK, PAPER } from '../../core/theme.js';
 import { narrateRun, type Sentence } from '../../narration/narrate-run.js';
+import { drawSlider, SLIDER_HEIGHT } from '../create-diagram.js';
 import type { TimeWindow } from './time-window.js';
 
 /*
@@ -22,10 +23,8 @@ const SIZE = 16;
 const LINE = 1.3 * SIZE;
 /** Longer sentences are truncated. */
 const MAX_LINES = 3;
-/** The height of the slider and the gap below it, in pixels. */
-const SLIDER = 84;
 /** Space for plotly's toolbar above a legend. */
-const BUTTONS = 26;
+const TOOLBAR_HEIGHT = 26;
 
 /** The steps in the time window. `first` is the number of the first within the whole run. */
 interface SliderSteps {
@@ -108,8 +107,8 @@ export function createRing(): PlotlyPart {
 export function createStepSlider({ stops, first }: SliderSteps, layout: PlotlyPart): PlotlyPart | undefined {
   if (stops.length < 2 || stops.length > MAX_STEPS) return undefined;
   const { width, height, margin } = layout as { width: number; height: number; margin: Margin };
-  const over = `annotations[${(layout.annotations as unknown[]).length - 1}]`;
-  const around = `shapes[${(layout.shapes as unknown[]).length - 1}]`;
+  const curtain = `annotations[${(layout.annotations as unknown[]).length - 1}]`;
+  const ring = `shapes[${(layout.shapes as unknown[]).length - 1}]`;
   const room = width - margin.l - margin.r;
   const sentences = [
     ...stops.map(({ sentence }, i) => `${first + i}. ${sentence.text}`),
@@ -117,8 +116,8 @@ export function createStepSlider({ stops, first }: SliderSteps, layout: PlotlyPa
   ].map((text) => wrapLines(text, room));
   const lines = Math.max(...sentences.map(({ length }) => length));
   // Pad to the same number of lines, because plotly shifts a title by its line count.
-  const texts = sentences.map((made) =>
-    Array.from({ length: lines }, (_, i) => escapeMarkup(made[i] ?? '\u00a0')).join('<br>'),
+  const texts = sentences.map((wrapped) =>
+    Array.from({ length: lines }, (_, i) => escapeMarkup(wrapped[i] ?? '\u00a0')).join('<br>'),
   );
   const all = texts.at(-1);
   const steps = stops.map(({ sentence, x, y }, i) => ({
@@ -126,11 +125,11 @@ export function createStepSlider({ stops, first }: SliderSteps, layout: PlotlyPa
     method: 'relayout',
     args: [
       {
-        [`${over}.x`]: sentence.time,
-        [`${over}.visible`]: true,
-        [`${around}.xanchor`]: x,
-        [`${around}.yanchor`]: y,
-        [`${around}.visible`]: true,
+        [`${curtain}.x`]: sentence.time,
+        [`${curtain}.visible`]: true,
+        [`${ring}.xanchor`]: x,
+        [`${ring}.yanchor`]: y,
+        [`${ring}.visible`]: true,
         'title.text': texts[i],
       },
     ],
@@ -138,37 +137,22 @@ export function createStepSlider({ stops, first }: SliderSteps, layout: PlotlyPa
   const whole = {
     label: 'all',
     method: 'relayout',
-    args: [{ [`${over}.visible`]: false, [`${around}.visible`]: false, 'title.text': all }],
+    args: [{ [`${curtain}.visible`]: false, [`${ring}.visible`]: false, 'title.text': all }],
   };
-  const top = margin.t > 0 ? BUTTONS : 0;
-  const more = SLIDER + lines * LINE;
+  const top = margin.t > 0 ? TOOLBAR_HEIGHT : 0;
+  const more = SLIDER_HEIGHT + lines * LINE;
+  const place = { x: 0, len: 1, y: -margin.b / (height - margin.t - margin.b) };
   return {
     height: height + more + top,
     // With autoexpand, plotly would reserve this space twice and shrink the plot.
     margin: { ...margin, t: margin.t + top, b: margin.b + more, autoexpand: false },
-    sliders: [
-      {
-        active: stops.length,
-        steps: [...steps, whole],
-        x: 0,
-        len: 1,
-        y: -margin.b / (height - margin.t - margin.b),
-        xanchor: 'left',
-        yanchor: 'top',
-        pad: { l: 0, r: 0, t: 4, b: 0 },
-        currentvalue: { visible: false },
-        font: { size: 14, color: INK },
-        tickcolor: INK,
-        bgcolor: '#f4f4f4',
-        bordercolor: INK,
-      },
-    ],
+    sliders: [drawSlider([...steps, whole], place, 4)],
     title: {
       text: all,
       x: 0,
       xref: 'paper',
       xanchor: 'left',
-      y: 1 - (top + height + SLIDER) / (height + more + top),
+      y: 1 - (top + height + SLIDER_HEIGHT) / (height + more + top),
       yref: 'container',
       yanchor: 'top',
       font: { size: SIZE, color: INK },
@@ -178,11 +162,11 @@ export function createStepSlider({ stops, first }: SliderSteps, layout: PlotlyPa
 
 /** Wraps text to `width`, and truncates it to MAX_LINES. */
 function wrapLines(text: string, width: number): string[] {
-  const made = [''];
+  const lines = [''];
   for (const word of text.split(' ')) {
-    const longer = made.at(-1) === '' ? word : `${made.at(-1)} ${word}`;
-    if (textWidth(longer, SIZE) <= width || made.at(-1) === '') made[made.length - 1] = longer;
-    else made.push(word);
+    const longer = lines.at(-1) === '' ? word : `${lines.at(-1)} ${word}`;
+    if (textWidth(longer, SIZE) <= width || lines.at(-1) === '') lines[lines.length - 1] = longer;
+    else lines.push(word);
   }
-  return made.length > MAX_LINES ? [...made.slice(0, MAX_LINES - 1), `${made[MAX_LINES - 1]} …`] : made;
+  return lines.length > MAX_LINES ? [...lines.slice(0, MAX_LINES - 1), `${lines[MAX_LINES - 1]} …`] : lines;
 }

@@ -58,7 +58,7 @@ export function describeTransition(move: Move, { names, label }: Labels): string
 }
 
 /** A short label for an edge. It omits the kind of fault, which the dashes show. */
-export function edgeLabel({ moves }: StateEdge, { names, label }: Labels): string {
+export function formatEdgeLabel({ moves }: StateEdge, { names, label }: Labels): string {
   const texts = new Set(
     moves.map((move) => {
       if (move.move === 'timer') return move.name;
@@ -69,7 +69,7 @@ export function edgeLabel({ moves }: StateEdge, { names, label }: Labels): strin
   return [...texts].join(' or ');
 }
 
-export function stateHover(
+export function formatStateHover(
   i: number,
   graph: StateGraph,
   system: System,
@@ -80,18 +80,18 @@ export function stateHover(
   const { underWay } = state;
   return [
     `state ${i}, ${i === 0 ? 'the first' : `${formatQuantity(state.depth, 'step')} from the first`}: ${group.name}`,
-    ...state.locals.map((_, node) => clipped(nodeText(state, node, system, labels))),
-    clipped(
+    ...state.locals.map((_, node) => truncateLine(describeNode(state, node, system, labels))),
+    truncateLine(
       underWay.length === 0
         ? 'nothing under way'
-        : `under way: ${underWay.map((pending) => pendingText(pending, labels)).join('; ')}`,
+        : `under way: ${underWay.map((pending) => describePending(pending, labels)).join('; ')}`,
     ),
     ...(findTerminalStates(graph).includes(i) ? ['nothing can happen any more'] : []),
     ...(state.expanded ? [] : ['the search went no further']),
   ].join('\n');
 }
 
-function nodeText({ locals }: StateNode, node: number, { faults }: System, { names }: Labels): string {
+function describeNode({ locals }: StateNode, node: number, { faults }: System, { names }: Labels): string {
   const { state, decisions, up, started } = locals[node] as (typeof locals)[number];
   if (node in faults.byzantine) return `${names[node]}: a traitor`;
   return [
@@ -100,23 +100,23 @@ function nodeText({ locals }: StateNode, node: number, { faults }: System, { nam
   ].join('; ');
 }
 
-function pendingText({ node, event }: PendingEvent, { names, label }: Labels): string {
+function describePending({ node, event }: PendingEvent, { names, label }: Labels): string {
   if (event.event === 'timer') return `timer ${event.name} of ${names[node]}`;
   return `${label(event.message)} from ${names[event.from]} to ${names[node]}`;
 }
 
-export function edgeHover({ from, to, moves }: StateEdge, labels: Labels): string {
+export function formatEdgeHover({ from, to, moves }: StateEdge, labels: Labels): string {
   const more = moves.length - MAX_LINES;
   return [
     `from state ${from} to state ${to}:`,
-    ...moves.slice(0, MAX_LINES).map((move) => clipped(describeTransition(move, labels))),
+    ...moves.slice(0, MAX_LINES).map((move) => truncateLine(describeTransition(move, labels))),
     ...(more > 0 ? [`and ${formatQuantity(more, 'other move')}`] : []),
   ].join('\n');
 }
 
-const clipped = (text: string): string => truncate(text, MAX_LENGTH);
+const truncateLine = (text: string): string => truncate(text, MAX_LENGTH);
 
-export function stateGraphAlt(exploration: Exploration, graph: StateGraph, classes: Classes): string {
+export function formatAltText(exploration: Exploration, graph: StateGraph, classes: Classes): string {
   const { states, edges } = graph;
   const ends = findTerminalStates(graph).length;
   const open = states.filter(({ expanded }) => !expanded).length;
@@ -138,7 +138,7 @@ export function stateGraphAlt(exploration: Exploration, graph: StateGraph, class
 }
 
 /** The scope of the search, and a key to the markers. */
-export function stateGraphCaption(
+export function formatCaption(
   exploration: Exploration,
   graph: StateGraph,
   { rules }: { readonly rules: FaultRules },
@@ -147,11 +147,11 @@ export function stateGraphCaption(
   // Exploration ignores probabilities.
   const asked = Object.fromEntries(Object.entries(parameters).filter(([name]) => !isShare(name)));
   const given = Object.keys(asked).length > 0 ? `, ${formatSettings(asked)}` : '';
-  const faults = faultsText(rules);
+  const faults = describeFaults(rules);
   const keys = [
     'arrow from nowhere: the first state',
     ...(findTerminalStates(graph).length > 0 ? ['ring: nothing can happen any more'] : []),
-    ...(graph.edges.some(isFault) ? [`dashed arrow: ${faultKey(graph)}`] : []),
+    ...(graph.edges.some(isFault) ? [`dashed arrow: ${formatFaultKey(graph)}`] : []),
     ...(complete ? [] : ['three dots: not searched further']),
   ];
   const part =
@@ -165,7 +165,7 @@ export function stateGraphCaption(
   );
 }
 
-function faultsText({ lose, duplicate, crash, recover, byzantine }: FaultRules): string[] {
+function describeFaults({ lose, duplicate, crash, recover, byzantine }: FaultRules): string[] {
   return [
     ...(lose === Number.POSITIVE_INFINITY ? ['any message may be lost'] : []),
     ...(lose > 0 && lose < Number.POSITIVE_INFINITY
@@ -179,7 +179,7 @@ function faultsText({ lose, duplicate, crash, recover, byzantine }: FaultRules):
 }
 
 /** Names the kinds of fault that the dashed arrows stand for. */
-export function faultKey({ edges }: StateGraph): string {
+export function formatFaultKey({ edges }: StateGraph): string {
   const words = { lose: 'loss', duplicate: 'duplication', lie: 'lie', crash: 'crash', recover: 'recovery' };
   const items = new Set(edges.filter(isFault).flatMap(({ moves }) => moves.map(({ move }) => move)));
   return Object.entries(words)

@@ -1,7 +1,7 @@
 import type { StateGraph } from '../../../engines/explore/state-graph.js';
 import { canonicalJson, type Value } from '../../../model/value.js';
 import { formatList } from '../../../util/format-list.js';
-import { FAINT, PAPER, seriesStyle } from '../../core/theme.js';
+import { FAINT, PAPER, type SeriesStyle, seriesStyle } from '../../core/theme.js';
 import { describeValue } from '../../narration/describe-value.js';
 
 /** A group of states that share a style. */
@@ -29,8 +29,8 @@ const DISAGREEMENT: StateClass = { name: 'two values decided', colour: DISAGREEM
 
 /** Classifies states by what has been decided: nothing, one value, or several. */
 export function classifyByDecision(graph: StateGraph): Classes {
-  const styled = valueClasses(graph, (value) => `${value} decided`);
-  return ordered(
+  const styled = createValueClasses(graph, (value) => `${value} decided`);
+  return dropUnusedClasses(
     [UNDECIDED, ...styled.all, DISAGREEMENT],
     graph.states.map(({ decided }) =>
       decided.length > 1 ? DISAGREEMENT : decided.length === 1 ? styled.of(decided[0] as Value) : UNDECIDED,
@@ -45,15 +45,15 @@ export function classifyByDecision(graph: StateGraph): Classes {
  * process", JACM 32 (1985), section 3.
  */
 export function classifyByValency(graph: StateGraph): Classes {
-  const styled = valueClasses(graph, (value) => `only ${value} can follow`);
+  const styled = createValueClasses(graph, (value) => `only ${value} can follow`);
   const all = formatList(styled.values.map((value) => describeValue(value))).replace(
     / and (?=[^,]*$)/,
     ' or ',
   );
   const bivalent: StateClass = { name: `bivalent: ${all}`, colour: '#f0c000', symbol: 'square' };
-  return ordered(
+  return dropUnusedClasses(
     [bivalent, ...styled.all, UNDECIDABLE, DISAGREEMENT],
-    reachableDecisions(graph).map((reachable, i) => {
+    findReachableDecisions(graph).map((reachable, i) => {
       if ((graph.states[i]?.decided.length ?? 0) > 1) return DISAGREEMENT;
       const [only, another] = reachable;
       return another !== undefined ? bivalent : only === undefined ? UNDECIDABLE : styled.of(only);
@@ -62,7 +62,7 @@ export function classifyByValency(graph: StateGraph): Classes {
 }
 
 /** For each state, the distinct values decided in it or in any state reachable from it. */
-export function reachableDecisions({ states, edges }: StateGraph): Value[][] {
+function findReachableDecisions({ states, edges }: StateGraph): Value[][] {
   const reachable = states.map(
     ({ decided }) => new Map(decided.map((value) => [canonicalJson(value, 'a decision'), value])),
   );
@@ -86,17 +86,22 @@ interface ValueClasses {
   of(value: Value): StateClass;
 }
 
-function valueClasses({ states }: StateGraph, named: (value: string) => string): ValueClasses {
+function createValueClasses({ states }: StateGraph, named: (value: string) => string): ValueClasses {
   const values = new Map(
     states.flatMap(({ decided }) => decided.map((value) => [canonicalJson(value, 'a decision'), value])),
   );
   const last = VALUE_STYLES.length - 1;
-  const others = { name: named('another value'), ...styleOf(last) };
-  const classes = [...values].map(([text, value], i): [string, StateClass] => [
-    text,
-    i < last || values.size === last + 1 ? { name: named(describeValue(value)), ...styleOf(i) } : others,
-  ]);
-  const byText = new Map(classes);
+  const createClass = (value: string, i: number): StateClass => {
+    const { colour, symbol } = VALUE_STYLES[i] as SeriesStyle;
+    return { name: named(value), colour, symbol };
+  };
+  const others = createClass('another value', last);
+  const byText = new Map(
+    [...values].map(([text, value], i) => [
+      text,
+      i < last || values.size === last + 1 ? createClass(describeValue(value), i) : others,
+    ]),
+  );
   return {
     values: [...values.values()],
     all: [...new Set(byText.values())],
@@ -104,13 +109,8 @@ function valueClasses({ states }: StateGraph, named: (value: string) => string):
   };
 }
 
-const styleOf = (i: number): { readonly colour: string; readonly symbol: string } => {
-  const { colour, symbol } = VALUE_STYLES[i] as (typeof VALUE_STYLES)[number];
-  return { colour, symbol };
-};
-
 /** Drops the classes that no state has. */
-const ordered = (classes: readonly StateClass[], of: readonly StateClass[]): Classes => ({
+const dropUnusedClasses = (classes: readonly StateClass[], of: readonly StateClass[]): Classes => ({
   classes: classes.filter((one) => of.includes(one)),
   of,
 });

@@ -5,20 +5,20 @@ import type { Point, Segment } from '../../core/geometry.js';
 import { INK } from '../../core/theme.js';
 import { placeTexts } from '../label-placement.js';
 import { isFault } from './captions.js';
-import type { PixelLayout } from './pixel-layout.js';
+import { type PixelLayout, roundPixels } from './pixel-layout.js';
 
 const SIZE = 15;
 const FAULT = '#6a6a6a';
 
 /** Labels the edges of a small graph, where the labels fit. */
-export function edgeLabels(
+export function drawEdgeLabels(
   edges: readonly StateEdge[],
   pixels: PixelLayout,
   describe: (edge: StateEdge) => string,
 ): PlotlyPart[] {
   if (!pixels.labelled) return [];
   const texts = edges.flatMap((edge, i) => {
-    const place = placeOf(pixels.routes[i] as readonly Point[], pixels.isForward(i));
+    const place = chooseLabelSegment(pixels.routes[i] as readonly Point[], pixels.isForward(i));
     return edge.from === edge.to ? [] : [{ edge, text: describe(edge), group: String(i), ...place }];
   });
   const { arrows: boxes } = placeTexts(texts, [], {
@@ -34,16 +34,14 @@ export function edgeLabels(
     const box = boxes[i] ?? null;
     if (box === null) return [];
     const font = { size: SIZE, color: isFault(edge) ? FAULT : INK };
-    const [x, y, textangle] = [box.x, box.y, (box.angle * 180) / Math.PI].map(
-      (n) => Math.round(n * 100) / 100,
-    );
+    const [x, y, textangle] = [box.x, box.y, (box.angle * 180) / Math.PI].map(roundPixels);
     const anchors = { xref: 'x', yref: 'y', xanchor: 'center', yanchor: 'middle' };
     return [{ text: escapeMarkup(text), showarrow: false, ...anchors, x, y, textangle, font }];
   });
 }
 
 /** Chooses the left-to-right segment of an edge that its label follows. The other segments are obstacles. */
-function placeOf(
+function chooseLabelSegment(
   route: readonly Point[],
   isForward: boolean,
 ): { readonly arrow: Segment; readonly others: Segment[] } {
@@ -55,10 +53,8 @@ function placeOf(
   }
   // For an arc, use the tangent at its apex.
   const [begin, end] = [Math.floor(route.length / 4), Math.ceil((route.length - 1) * 0.75)];
-  const [a, b] = [route[begin] as Point, route[end] as Point].sort((one, other) => one.x - other.x) as [
-    Point,
-    Point,
-  ];
+  const [first, last] = [route[begin] as Point, route[end] as Point];
+  const [a, b] = first.x <= last.x ? [first, last] : [last, first];
   const top = route[Math.floor(route.length / 2)] as Point;
   const [dx, dy] = [top.x - (a.x + b.x) / 2, top.y - (a.y + b.y) / 2];
   const moved = ({ x, y }: Point): Point => ({ x: x + dx, y: y + dy });

@@ -12,7 +12,7 @@ const [FAULT, FAULT_OF_MANY] = ['#b0b0b0', '#c8c8c8'];
 const [SOME, MANY] = [80, 200];
 
 /** Draws faults under steps, and all arrowheads on top. Lines end at the centre of a state, and heads at its edge. */
-export function edgeTraces(graph: StateGraph, pixels: PixelLayout, faults: string): PlotlyPart[] {
+export function drawEdges(graph: StateGraph, pixels: PixelLayout, faults: string): PlotlyPart[] {
   const { edges } = graph;
   const ends = new Set(findTerminalStates(graph));
   const routes = edges.map((edge, i) => ({ edge, route: pixels.routes[i] as readonly Point[] }));
@@ -34,7 +34,7 @@ export function edgeTraces(graph: StateGraph, pixels: PixelLayout, faults: strin
   ].filter(({ items }) => items.length > 0);
   const paths = kinds.map(({ meta, items, color, dash }) => ({
     ...TRACE_DEFAULTS,
-    ...joined(items.map(({ route }) => route)),
+    ...joinRoutes(items.map(({ route }) => route)),
     meta,
     mode: 'lines',
     name: meta,
@@ -42,7 +42,7 @@ export function edgeTraces(graph: StateGraph, pixels: PixelLayout, faults: strin
   }));
   const heads = kinds.map(({ meta, items, color }) => ({
     ...TRACE_DEFAULTS,
-    ...joined(items.map(({ route }) => route.slice(-2))),
+    ...joinRoutes(items.map(({ route }) => route.slice(-2))),
     meta: `${meta} head`,
     mode: 'markers',
     name: meta,
@@ -63,19 +63,19 @@ export function edgeTraces(graph: StateGraph, pixels: PixelLayout, faults: strin
 }
 
 /** Joins polylines into one trace. */
-function joined(routes: readonly (readonly Point[])[]): { readonly x: unknown[]; readonly y: unknown[] } {
+function joinRoutes(routes: readonly (readonly Point[])[]): { readonly x: unknown[]; readonly y: unknown[] } {
   const along = (axis: 'x' | 'y') =>
     routes.flatMap((route) => [...route.map((spot) => roundPixels(spot[axis])), null]);
   return { x: along('x'), y: along('y') };
 }
 
 /** Invisible points that give the edges hover text. */
-export function edgeHovers(
+export function drawEdgeHoverPoints(
   { edges }: StateGraph,
   pixels: PixelLayout,
   describe: (edge: StateEdge) => string,
 ): PlotlyPart {
-  const middles = pixels.routes.map(middle);
+  const middles = pixels.routes.map(findMidpoint);
   return {
     ...TRACE_DEFAULTS,
     meta: 'hover',
@@ -89,14 +89,14 @@ export function edgeHovers(
   };
 }
 
-function middle(route: readonly Point[]): Point {
+function findMidpoint(route: readonly Point[]): Point {
   const at = (route.length - 1) / 2;
   const [a, b] = [route[Math.floor(at)] as Point, route[Math.ceil(at)] as Point];
   return { x: (a.x + b.x) / 2, y: (a.y + b.y) / 2 };
 }
 
 /** The arrow that marks the initial state. */
-export function initialArrow(pixels: PixelLayout): PlotlyPart {
+export function drawInitialArrow(pixels: PixelLayout): PlotlyPart {
   const { x, y } = pixels.states[0] as Point;
   return {
     ...TRACE_DEFAULTS,

@@ -77,33 +77,33 @@ export class PixelLayout {
     const route = this.layout.routes[i];
     if (route) return route.map((spot) => this.px(top, spot));
     const at = (state: number): Point => this.px(top, this.layout.states[state] as Point);
-    return from === to ? loop(at(from), this.size) : arc(at(from), at(to));
+    return from === to ? traceLoop(at(from), this.size) : traceArc(at(from), at(to));
   }
 }
 
 const POINTS = 16;
 
 /** A curve that bulges to the right of its direction of travel. */
-function arc(from: Point, to: Point): Point[] {
+function traceArc(from: Point, to: Point): Point[] {
   const [dx, dy] = [to.x - from.x, to.y - from.y];
   const length = Math.hypot(dx, dy) || 1;
   const off = Math.max(16, 0.14 * length);
-  return steps((t) => {
+  return sampleCurve((t) => {
     const out = (off * 4 * t * (1 - t)) / length;
     return { x: from.x + t * dx - out * dy, y: from.y + t * dy + out * dx };
   });
 }
 
 /** A teardrop-shaped loop above a point. */
-function loop({ x, y }: Point, size: number): Point[] {
+function traceLoop({ x, y }: Point, size: number): Point[] {
   const [across, up] = [1.7 * size, 2.6 * size];
-  return steps((t) => {
+  return sampleCurve((t) => {
     const side = 3 * t * (1 - t);
     return { x: x + across * side * (2 * t - 1), y: y - up * side };
   });
 }
 
-const steps = (at: (t: number) => Point): Point[] =>
+const sampleCurve = (at: (t: number) => Point): Point[] =>
   Array.from({ length: POINTS + 1 }, (_, i) => at(i / POINTS));
 
 export const TRACE_DEFAULTS = { type: 'scatter', cliponaxis: false, hoverinfo: 'skip', showlegend: false };

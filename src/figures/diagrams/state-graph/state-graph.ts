@@ -17,13 +17,20 @@ import { describeMessage, messageLabel } from '../../narration/describe-value.js
 import { createLabeller } from '../../narration/message-labels.js';
 import { resolveNodeNames } from '../../narration/node-names.js';
 import { createDiagram } from '../create-diagram.js';
-import { edgeHover, edgeLabel, faultKey, stateGraphAlt, stateGraphCaption, stateHover } from './captions.js';
+import {
+  formatAltText,
+  formatCaption,
+  formatEdgeHover,
+  formatEdgeLabel,
+  formatFaultKey,
+  formatStateHover,
+} from './captions.js';
 import { classifyByDecision, classifyByValency } from './classify-states.js';
 import { tabulateGraph } from './csv-rows.js';
-import { edgeLabels } from './edge-labels.js';
-import { edgeHovers, edgeTraces, initialArrow } from './edge-traces.js';
+import { drawEdgeLabels } from './edge-labels.js';
+import { drawEdgeHoverPoints, drawEdges, drawInitialArrow } from './edge-traces.js';
 import { PixelLayout } from './pixel-layout.js';
-import { stateTraces } from './state-traces.js';
+import { drawStates } from './state-traces.js';
 import { layOutGraph } from './sugiyama-layout.js';
 
 /** Larger graphs are unreadable. */
@@ -73,7 +80,7 @@ export function stateGraph(exploration: Exploration, options: StateGraphOptions 
   checkDrawable(exploration, searched, colour);
   const graph = buildStateGraph(searched, exploration);
   const classes = colour === 'valency' ? classifyByValency(graph) : classifyByDecision(graph);
-  const faults = faultKey(graph);
+  const faults = formatFaultKey(graph);
   const pixels = new PixelLayout(layOutGraph(graph), graph.edges, [
     ...classes.classes.map(({ name }) => name),
     'end',
@@ -84,10 +91,10 @@ export function stateGraph(exploration: Exploration, options: StateGraphOptions 
     needsColour: true,
     name: options.name ?? slugify(`${exploration.system} states`),
     data: [
-      ...edgeTraces(graph, pixels, faults),
-      initialArrow(pixels),
-      edgeHovers(graph, pixels, (edge) => edgeHover(edge, labels)),
-      ...stateTraces(graph, classes, pixels, (i, group) => stateHover(i, graph, system, group, labels)),
+      ...drawEdges(graph, pixels, faults),
+      drawInitialArrow(pixels),
+      drawEdgeHoverPoints(graph, pixels, (edge) => formatEdgeHover(edge, labels)),
+      ...drawStates(graph, classes, pixels, (i, group) => formatStateHover(i, graph, system, group, labels)),
     ],
     layout: applyTheme({
       width,
@@ -97,10 +104,10 @@ export function stateGraph(exploration: Exploration, options: StateGraphOptions 
       legend: { orientation: 'h', x: 0.02, xanchor: 'left', y: 1, yanchor: 'bottom', itemsizing: 'constant' },
       xaxis: { visible: false, range: [0, width] },
       yaxis: { visible: false, range: [height, above] },
-      annotations: edgeLabels(graph.edges, pixels, (edge) => edgeLabel(edge, short)),
+      annotations: drawEdgeLabels(graph.edges, pixels, (edge) => formatEdgeLabel(edge, short)),
     }),
-    alt: stateGraphAlt(exploration, graph, classes),
-    caption: stateGraphCaption(exploration, graph, searched),
+    alt: formatAltText(exploration, graph, classes),
+    caption: formatCaption(exploration, graph, searched),
     rows: tabulateGraph(graph, classes, labels),
   });
 }

@@ -6,7 +6,7 @@ import type { Classes, StateClass } from './classify-states.js';
 import { LEGEND_ONLY, type PixelLayout, roundPixels, TRACE_DEFAULTS } from './pixel-layout.js';
 
 /** A trace for each class of states, and rings around terminal states. */
-export function stateTraces(
+export function drawStates(
   graph: StateGraph,
   { classes, of }: Classes,
   pixels: PixelLayout,

@@ -1,7 +1,12 @@
 import { coordCenter, decrossTwoLayer, graph as emptyGraph, layeringSimplex, sugiyama } from 'd3-dag';
-import type { StateGraph } from '../../../engines/explore/state-graph.js';
 import { stronglyConnectedComponents } from '../../../util/strongly-connected-components.js';
 import type { Point } from '../../core/geometry.js';
+
+/** `depth` is the distance from the initial state. */
+interface Graph {
+  readonly states: readonly { readonly depth: number }[];
+  readonly edges: readonly { readonly from: number; readonly to: number }[];
+}
 
 /** Positions of states on a grid with unit spacing: columns from the left, rows from the top. */
 export interface Layout {
@@ -22,8 +27,8 @@ const PASSES = 24;
  * Source: K. Sugiyama, S. Tagawa and M. Toda, "Methods for visual understanding of hierarchical system structures",
  * IEEE Transactions on Systems, Man, and Cybernetics 11 (1981).
  */
-export function layOutGraph(graph: StateGraph): Layout {
-  const forward = forwardEdges(graph);
+export function layOutGraph(graph: Graph): Layout {
+  const forward = findForwardEdges(graph);
   const drawn = emptyGraph<number, number>();
   const nodes = graph.states.map((_, i) => drawn.node(i));
   const links = graph.edges.map(({ from, to }, i) => {
@@ -50,7 +55,7 @@ export function layOutGraph(graph: StateGraph): Layout {
  * Selects an acyclic subset of edges that still reaches every state: those that leave a strongly connected
  * component or increase the depth.
  */
-function forwardEdges({ states, edges }: StateGraph): boolean[] {
+function findForwardEdges({ states, edges }: Graph): boolean[] {
   const followers = states.map((): number[] => []);
   for (const { from, to } of edges) followers[from]?.push(to);
   const componentOf = new Map(

@@ -14,10 +14,9 @@ import { textWidth } from '../../core/text-width.js';
 import { applyTheme, FAINT, FONT_SIZE, HAIRLINE, INK, MAX_WIDTH, WIDTH } from '../../core/theme.js';
 import { describeValue } from '../../narration/describe-value.js';
 import { resolveNodeNames } from '../../narration/node-names.js';
-import { createDiagram } from '../create-diagram.js';
-import { type TimeAxis, timeAxisFor } from '../time-axis.js';
+import { createDiagram, drawText } from '../create-diagram.js';
+import { getTimeAxisForUnit } from '../time-axis.js';
 import { placeBarTexts } from './label-placement.js';
-import { assignLanes } from './lanes.js';
 
 export interface TimelineOptions extends FigureOptions, LinearizeOptions {
   /** The title of the time axis. Default: 'Time (ms)' or 'Step'. */
@@ -30,6 +29,12 @@ export interface TimelineOptions extends FigureOptions, LinearizeOptions {
   readonly unit?: 'ms' | 'steps';
   /** Names the figure's files. Default 'history'. */
   readonly name?: string;
+}
+
+/** Non-overlapping operations of one node. */
+interface Lane {
+  readonly node: number;
+  readonly calls: TimedCall[];
 }
 
 /** In pixels: lane spacing, the extra gap between nodes, the top and bottom padding, and the axis height. */
@@ -81,9 +86,9 @@ export function timeline(
     'xTitle',
     ...FIGURE_OPTIONS,
   ]);
-  const { limits, maxSteps, mostSteps, label = callText } = options;
+  const { limits, maxSteps, mostSteps, label = formatCall } = options;
   checkFunction('label of timeline', label, 'from a call to its label');
-  const clock = timeAxisFor(checkChoice('unit of timeline', options.unit ?? 'ms', ['ms', 'steps']));
+  const clock = getTimeAxisForUnit(checkChoice('unit of timeline', options.unit ?? 'ms', ['ms', 'steps']));
   const conflict = findConflict('timeline', history, object, { limits, maxSteps, mostSteps });
   if (history.length === 0)
     throw new ArgumentError('timeline needs at least one operation, but the history is empty.');
@@ -130,40 +135,42 @@ export function timeline(
     { start, end, minWidth: WIDTH - left - RIGHT, maxWidth: MAX_WIDTH - left - RIGHT },
   );
   const height = (heights.at(-1) as number) + FOOT;
-  const found = describeVerdict(conflict, object.name ?? 'object', history.length, (call) =>
-    describeCall(call, names, textOf, clock),
-  );
+  const describeCall = (call: TimedCall): string => {
+    const { node, called, answered } = call;
+    const when =
+      answered === null ? `from ${clock.moment(called)} on, no answer` : clock.span(called, answered);
+    return `${names[node]}: ${textOf(call)}, ${when}`;
+  };
+  const found = describeVerdict(conflict.map(describeCall), object.name ?? 'object', history.length);
   return createDiagram(style, {
     name: options.name ?? 'history',
     data: [
-      ...heights.map((y) => lineAt(y, start, end)),
+      ...heights.map((y) => drawLane(y, start, end)),
       ...Object.entries(STYLES).flatMap(([kind, look]) =>
         [true, false].flatMap((isAnswered) => {
           const items = bars.filter(
             (bar) => bar.look === look && (bar.call.answered !== null) === isAnswered,
           );
           if (items.length === 0) return [];
-          const hover = items.map(({ call }) => escapeMarkup(describeCall(call, names, textOf, clock)));
-          return [
-            {
-              type: 'scatter',
-              mode: 'lines+markers',
-              meta: kind,
-              name: kind,
-              cliponaxis: false,
-              x: items.flatMap((bar) => [bar.from, bar.to, null]),
-              y: items.flatMap(({ lane }) => [heights[lane], heights[lane], null]),
-              line: { color: look.colour, width: look.width, dash: isAnswered ? 'solid' : '5px,5px' },
-              marker: {
-                symbol: 'line-ns',
-                size: items.flatMap(() => [20, isAnswered ? 20 : 0, 0]),
-                opacity: 1,
-                line: { color: INK, width: items.flatMap(() => [HAIRLINE, isAnswered ? HAIRLINE : 0, 0]) },
-              },
-              hoverinfo: 'text',
-              hovertext: hover.flatMap((text) => [text, text, '']),
+          const hover = items.map(({ call }) => escapeMarkup(describeCall(call)));
+          return {
+            type: 'scatter',
+            mode: 'lines+markers',
+            meta: kind,
+            name: kind,
+            cliponaxis: false,
+            x: items.flatMap((bar) => [bar.from, bar.to, null]),
+            y: items.flatMap(({ lane }) => [heights[lane], heights[lane], null]),
+            line: { color: look.colour, width: look.width, dash: isAnswered ? 'solid' : '5px,5px' },
+            marker: {
+              symbol: 'line-ns',
+              size: items.flatMap(() => [20, isAnswered ? 20 : 0, 0]),
+              opacity: 1,
+              line: { color: INK, width: items.flatMap(() => [HAIRLINE, isAnswered ? HAIRLINE : 0, 0]) },
             },
-          ];
+            hoverinfo: 'text',
+            hovertext: hover.flatMap((text) => [text, text, '']),
+          };
         }),
       ),
     ],
@@ -178,20 +185,14 @@ export function timeline(
         showline: false,
         ticks: '',
         tickmode: 'array',
-        tickvals: nodes.map((node) => middle(heights.filter((_, lane) => lanes[lane]?.node === node))),
+        tickvals: nodes.map((node) => findMiddle(heights.filter((_, lane) => lanes[lane]?.node === node))),
         ticktext: nodes.map((node) => `${escapeMarkup(names[node] as string)} `),
       },
-      annotations: texts.map(({ text, lane, look, x }) => ({
-        text: escapeMarkup(text),
-        x,
-        y: (heights[lane] as number) - 23,
-        xref: 'x',
-        yref: 'y',
-        showarrow: false,
-        xanchor: 'center',
-        yanchor: 'middle',
-        font: { size: FONT_SIZE, color: look === STYLES.conflict ? look.colour : INK },
-      })),
+      annotations: texts.map(({ text, lane, look, x }) => {
+        const at = { x, y: (heights[lane] as number) - 23 };
+        const colour = look === STYLES.conflict ? look.colour : INK;
+        return drawText(escapeMarkup(text), at, colour, { xanchor: 'center', yanchor: 'middle' });
+      }),
     }),
     alt:
       `History of ${formatQuantity(history.length, 'operation')} on ${formatList(nodes.map((node) => names[node] as string))}: time from ` +
@@ -213,42 +214,36 @@ export function timeline(
   });
 }
 
-const middle = (heights: readonly number[]): number =>
+/** Gives each node one lane, and more if it has concurrent operations. */
+function assignLanes(history: readonly TimedCall[]): Lane[] {
+  const lanes: Lane[] = [];
+  for (const call of [...history].sort((a, b) => a.node - b.node || a.called - b.called)) {
+    const free = lanes.find(
+      ({ node, calls }) => node === call.node && (calls.at(-1)?.answered ?? Infinity) <= call.called,
+    );
+    if (free === undefined) lanes.push({ node: call.node, calls: [call] });
+    else free.calls.push(call);
+  }
+  return lanes;
+}
+
+const findMiddle = (heights: readonly number[]): number =>
   ((heights[0] as number) + (heights.at(-1) as number)) / 2;
 
-const callText = ({ operation, answer }: TimedCall): string =>
+const formatCall = ({ operation, answer }: TimedCall): string =>
   answer === null
     ? describeValue(operation)
     : `${describeValue(operation)} → ${describeValue(answer as Value)}`;
 
-/** `node 1: read → 0, 6 to 8 ms`. */
-function describeCall(
-  call: TimedCall,
-  names: readonly string[],
-  textOf: (call: TimedCall) => string,
-  clock: TimeAxis,
-): string {
-  const { node, called, answered } = call;
-  const when =
-    answered === null ? `from ${clock.moment(called)} on, no answer` : clock.span(called, answered);
-  return `${names[node]}: ${textOf(call)}, ${when}`;
-}
-
 /** States whether the history is linearizable, and lists the conflict if not. */
-function describeVerdict(
-  conflict: readonly TimedCall[],
-  object: string,
-  operations: number,
-  describe: (call: TimedCall) => string,
-): string {
+function describeVerdict(conflict: readonly string[], object: string, operations: number): string {
   if (conflict.length === 0) {
     return `Linearizable: a single machine with the ${object} could have given all answers to ${formatQuantity(operations, 'operation')}.`;
   }
-  const items = conflict.map(describe).join('; ');
-  return `Not linearizable. Whatever else was done, no single machine with the ${object} could have answered so: ${items}.`;
+  return `Not linearizable. Whatever else was done, no single machine with the ${object} could have answered so: ${conflict.join('; ')}.`;
 }
 
-const lineAt = (y: number, start: number, end: number): PlotlyPart => ({
+const drawLane = (y: number, start: number, end: number): PlotlyPart => ({
   type: 'scatter',
   mode: 'lines',
   meta: 'node',
