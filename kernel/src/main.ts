@@ -11,7 +11,7 @@ const manifest = JSON.parse(readFileSync(new URL('../package.json', import.meta.
   readonly engines: { readonly node: string };
 };
 const needed = manifest.engines.node.replace('>=', '');
-if (asNumber(process.versions.node) < asNumber(needed)) {
+if (parseVersion(process.versions.node) < parseVersion(needed)) {
   fail(
     `quorumlab-kernel needs Node ${needed} or later; this is ${process.versions.node}, in ${process.execPath}. ` +
       'Upgrade Node, or install the kernel as a Python wheel, which includes Node (see docs/kernel.md).',
@@ -21,12 +21,15 @@ const [command, ...rest] = process.argv.slice(2);
 if (command === 'install') {
   const { install } = await import('./install-kernelspec.js');
   const usage = 'quorumlab-kernel install [--prefix <Python environment>]';
-  const { prefix } = await options({ prefix: { type: 'string' } }, usage);
+  const { prefix } = await parseOptions({ prefix: { type: 'string' } }, usage);
   console.log(`Installed the TypeScript kernel in ${install(prefix)}`);
 } else if (command === 'snapshot') {
   const { buildSnapshot } = await import('./snapshot/build-snapshot.js');
   const usage = 'quorumlab-kernel snapshot [--package <folder> …]';
-  const { package: packages = [] } = await options({ package: { type: 'string', multiple: true } }, usage);
+  const { package: packages = [] } = await parseOptions(
+    { package: { type: 'string', multiple: true } },
+    usage,
+  );
   try {
     buildSnapshot(packages);
   } catch (error) {
@@ -38,7 +41,7 @@ if (command === 'install') {
   createRequire(import.meta.url)('./start.cjs');
 }
 
-async function options<const Options extends NonNullable<ParseArgsConfig['options']>>(
+async function parseOptions<const Options extends NonNullable<ParseArgsConfig['options']>>(
   options: Options,
   usage: string,
 ) {
@@ -51,7 +54,7 @@ async function options<const Options extends NonNullable<ParseArgsConfig['option
 }
 
 /** Converts a version to a number that can be compared. */
-function asNumber(version: string): number {
+function parseVersion(version: string): number {
   return version.split('.').reduce((sum, part) => sum * 1000 + Number.parseInt(part, 10), 0);
 }
 

@@ -42,7 +42,7 @@ const handler = new Handler({
   history: state ? join(state, 'history.sqlite') : undefined,
 });
 const server = new Server(connection, wire, io, handler);
-const onUncaught = (error: unknown): void => handler.stray('Uncaught', error);
+const onUncaught = (error: unknown): void => handler.reportUncaught('Uncaught', error);
 
 captureStreams();
 guardProcessExit();
@@ -52,7 +52,7 @@ guardTimers(onUncaught);
 guardModuleLoading();
 process.on('SIGINT', () => handler.interrupt());
 process.on('uncaughtException', onUncaught);
-process.on('unhandledRejection', (reason) => handler.stray('Unhandled rejection', reason));
+process.on('unhandledRejection', (reason) => handler.reportUncaught('Unhandled rejection', reason));
 // A later cell may await a rejected promise, and Node would print a warning.
 process.on('rejectionHandled', () => {});
 server.start().catch((error: Error) => {

@@ -18,7 +18,7 @@ async function run(...cells: string[]): Promise<unknown> {
     const { body, names } = compile(code, known);
     for (const name of names) known.add(name);
     // The interrupt poll that instrumented loops call.
-    Object.assign(globalThis, { __look: () => 0 });
+    Object.assign(globalThis, { __poll: () => 0 });
     value = await new AsyncFunction('require', '__load', '__share', body)(
       () => scope.exports,
       load,

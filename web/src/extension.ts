@@ -23,7 +23,7 @@ import { draw } from './site/render-figure.js';
 
 const NAME = 'quorumlab-lite';
 
-async function plugin(): Promise<object> {
+async function createKernelPlugin(): Promise<object> {
   const { IKernelSpecs, IKernelClient } =
     await getSharedModule<Record<string, unknown>>('@jupyterlite/services');
   const { IRenderMimeRegistry } = await getSharedModule<Record<string, unknown>>('@jupyterlab/rendermime');
@@ -105,7 +105,10 @@ async function plugin(): Promise<object> {
 containers[NAME] = {
   init: setSharedModules,
   get: async () => {
-    const module = { __esModule: true, default: [await plugin(), await createPrintPlugin(`${NAME}:print`)] };
+    const module = {
+      __esModule: true,
+      default: [await createKernelPlugin(), await createPrintPlugin(`${NAME}:print`)],
+    };
     return () => module;
   },
 };

@@ -2,7 +2,7 @@
 import type { ProxyMarked, Remote } from 'comlink';
 import type { SavedNotebook } from '../../dist/notebook/saved-notebooks.node.js';
 import type { Output } from '../../export/src/figure-types.js';
-import type { Line } from './stand-ins/kernel/interrupt-polling.js';
+import type { InterruptChannel } from './stand-ins/kernel/interrupt-polling.js';
 
 type Content = Record<string, unknown>;
 
@@ -56,7 +56,7 @@ export interface Page {
 }
 
 export interface KernelWorker {
-  begin(line: Line, page: Remote<Page & ProxyMarked>): void;
+  begin(channel: InterruptChannel, page: Remote<Page & ProxyMarked>): void;
   useCompiler(port: MessagePort): void;
   /** Resolves when the page has received every reply. */
   serve(request: Request): Promise<void>;

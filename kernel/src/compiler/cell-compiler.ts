@@ -159,7 +159,8 @@ export class Compiler {
     this.#runs += 1;
     const name = `quorumlab-cell-${this.#runs}`;
     const chain = this.#tslab.mapOf(result.output);
-    this.#cacheScript(name, {
+    evictOldest(this.#scripts, MAX_SCRIPTS);
+    this.#scripts.set(name, {
       ...this.#cell,
       chain,
       above: 1,
@@ -211,11 +212,6 @@ export class Compiler {
         },
       },
     );
-  }
-
-  #cacheScript(name: string, script: Script): void {
-    evictOldest(this.#scripts, MAX_SCRIPTS);
-    this.#scripts.set(name, script);
   }
 }
 

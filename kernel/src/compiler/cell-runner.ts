@@ -45,7 +45,7 @@ export class CellRunner {
     this.#tslab = tslab;
     this.#cwd = cwd;
     this.#interruption = interruption;
-    this.compiler = new Compiler(tslab, cwd, (text) => history.with(text));
+    this.compiler = new Compiler(tslab, cwd, (text) => history.search(text));
     installStackFormatter((script, place) => this.compiler.locate(script, place));
     const { converter } = this.compiler;
     const executor = tslab.createExecutor(
@@ -124,7 +124,7 @@ export class CellRunner {
       this.#scope.failed();
       return {
         ok: false,
-        error: await this.errorOf((this.#thrown as { value: unknown } | undefined)?.value),
+        error: await this.formatError((this.#thrown as { value: unknown } | undefined)?.value),
       };
     }
     try {
@@ -134,21 +134,21 @@ export class CellRunner {
     } catch (error) {
       return { ok: false, error: plainError('Error', (error as Error).message) };
     }
-    return this.#result();
+    return this.#takeResult();
   }
 
   /** Formats a thrown value in an interruptible task, because its getters are user code. */
-  async errorOf(thrown: unknown): Promise<CellError> {
+  async formatError(thrown: unknown): Promise<CellError> {
     if (isInterruption(thrown)) return interrupted;
     try {
-      return await this.#interruption.task(() => this.errorNow(thrown));
+      return await this.#interruption.task(() => this.formatErrorSync(thrown));
     } catch {
       return interrupted;
     }
   }
 
   /** Formats a thrown value synchronously. */
-  errorNow(thrown: unknown): CellError {
+  formatErrorSync(thrown: unknown): CellError {
     return isInterruption(thrown) ? interrupted : runtimeError(thrown);
   }
 
@@ -158,7 +158,7 @@ export class CellRunner {
     if (types.isPromise(value)) Promise.prototype.then.call(value, undefined, () => {});
   }
 
-  async #result(): Promise<Outcome> {
+  async #takeResult(): Promise<Outcome> {
     const value = this.#tslabGlobal.result;
     this.#tslabGlobal.result = undefined;
     if (Object(value) !== value) return { ok: true, value };
@@ -166,7 +166,7 @@ export class CellRunner {
       // Awaiting an object can run user code (a `then` getter or method).
       return { ok: true, value: await this.#interruption.task(() => value) };
     } catch (error) {
-      return { ok: false, error: await this.errorOf(error) };
+      return { ok: false, error: await this.formatError(error) };
     }
   }
 }

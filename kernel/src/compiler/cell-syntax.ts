@@ -76,6 +76,27 @@ function findEnclosingNodes(tslab: Tslab, code: string, at: number): Node[] {
   return nodes;
 }
 
+/**
+ * Checks whether a position is in a `try` block with a `catch`, within its own function. V8 cannot tell the debugger
+ * whether user code catches an exception, because the kernel catches everything.
+ */
+export function isInsideTry(tslab: Tslab, code: string, { line, column }: Position): boolean {
+  const { ts } = tslab;
+  const source = parseCell(tslab, code);
+  // Add one line for PREFIX.
+  const offset = source.getPositionOfLineAndCharacter(line + 1, column);
+  let isCaught = false;
+  const contains = ({ pos, end }: Node): boolean => pos <= offset && offset < end;
+  const visit = (node: Node): void => {
+    if (!contains(node)) return;
+    if (ts.isFunctionLike(node)) isCaught = false;
+    if (ts.isTryStatement(node) && node.catchClause && contains(node.tryBlock)) isCaught = true;
+    ts.forEachChild(node, visit);
+  };
+  visit(source);
+  return isCaught;
+}
+
 /** Answers an `is_complete_request`. */
 export function checkCompleteness(
   tslab: Tslab,

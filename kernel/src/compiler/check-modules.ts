@@ -20,7 +20,7 @@ export function checkFile(program: Ts.Program, file: Ts.SourceFile): readonly Ts
 
 /** Lists the user's modules that `cell` imports, directly or transitively. */
 export function findUserModules(program: Ts.Program, cell: Ts.SourceFile): Ts.SourceFile[] {
-  return withImports(program, cell).filter(
+  return listWithImports(program, cell).filter(
     (file) => file !== cell && !file.isDeclarationFile && !isInNodeModules(file.fileName),
   );
 }
@@ -51,7 +51,7 @@ interface WithResolvedModules {
 }
 
 /** Lists `file` and its transitive imports. */
-function withImports(program: Ts.Program, file: Ts.SourceFile): Ts.SourceFile[] {
+function listWithImports(program: Ts.Program, file: Ts.SourceFile): Ts.SourceFile[] {
   const files = new Set([file]);
   // Iterating a Set also visits the elements added meanwhile.
   for (const importer of files) {
@@ -64,7 +64,7 @@ function withImports(program: Ts.Program, file: Ts.SourceFile): Ts.SourceFile[] 
 }
 
 function joinVersions(program: Ts.Program, file: Ts.SourceFile): string {
-  return withImports(program, file)
+  return listWithImports(program, file)
     .map((imported) => `${imported.fileName} ${(imported as { version?: string }).version}`)
     .join('\n');
 }

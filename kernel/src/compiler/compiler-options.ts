@@ -26,7 +26,7 @@ export function createCompilerOptions(
     inlineSourceMap: true,
     // Without a list, every installed @types package would be loaded (0.9 s).
     types: ['ecmascript', 'node', 'cell'],
-    typeRoots: [...typeRoots(options.typeRoots ?? []), cellTypes],
+    typeRoots: [...listTypeRoots(options.typeRoots ?? []), cellTypes],
     // Supports `exports` in package.json, and relative imports without an extension.
     moduleResolution: ts.ModuleResolutionKind.Bundler,
     allowImportingTsExtensions: true,
@@ -42,7 +42,7 @@ const require = createRequire(import.meta.url);
 const tslab = require.resolve('tslab/package.json');
 
 /** Returns the type roots above the notebook, followed by a fallback for Node's types. */
-function typeRoots(given: readonly string[]): string[] {
+function listTypeRoots(given: readonly string[]): string[] {
   // Exclude tslab's own types, which describe an older Node.
   const tslabRoot = toPosixPath(join(dirname(tslab), 'node_modules/@types'));
   const above = given.filter((root) => toPosixPath(root) !== tslabRoot);

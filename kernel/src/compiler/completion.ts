@@ -22,7 +22,7 @@ export function completionAt(
   const { candidates, ...place } = complete(code, at);
   const found = { ...place, candidates: candidates.filter((name) => !mentionsSuperseded(name)) };
   if (found.start < found.end) return found;
-  const { start, end } = findStringAt(tslab, code, at) ?? wordAt(code, at);
+  const { start, end } = findStringAt(tslab, code, at) ?? findWordAt(code, at);
   const typed = code.slice(start, at);
   const begins = found.candidates.filter((name) => name.startsWith(typed));
   const [lower, others] = [typed.toLowerCase(), found.candidates.filter((name) => !begins.includes(name))];
@@ -33,10 +33,8 @@ export function completionAt(
   };
 }
 
-function wordAt(code: string, at: number): { start: number; end: number } {
-  const [before = '', after = ''] = [
-    WORD.before.exec(code.slice(0, at)),
-    WORD.after.exec(code.slice(at)),
-  ].map((match) => match?.[0]);
+function findWordAt(code: string, at: number): { start: number; end: number } {
+  const before = WORD.before.exec(code.slice(0, at))?.[0] ?? '';
+  const after = WORD.after.exec(code.slice(at))?.[0] ?? '';
   return { start: at - before.length, end: at + after.length };
 }

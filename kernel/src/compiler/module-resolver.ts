@@ -13,15 +13,12 @@ import { toPosixPath } from '../util/posix-path.js';
 
 type Found = Ts.ResolvedModuleWithFailedLookupLocations;
 
-export interface Resolver {
-  readonly resolveModuleNameLiterals: NonNullable<
-    Ts.WatchCompilerHost<Ts.BuilderProgram>['resolveModuleNameLiterals']
-  >;
-  /** Replaces the compiler's default, which creates a type checker. */
-  readonly resolveTypeReferenceDirectiveReferences: NonNullable<
-    Ts.WatchCompilerHost<Ts.BuilderProgram>['resolveTypeReferenceDirectiveReferences']
-  >;
-  readonly hasInvalidatedResolutions: (path: string) => boolean;
+type ResolutionHooks = Pick<
+  Ts.WatchCompilerHost<Ts.BuilderProgram>,
+  'resolveModuleNameLiterals' | 'resolveTypeReferenceDirectiveReferences' | 'hasInvalidatedResolutions'
+>;
+
+export interface Resolver extends Required<ResolutionHooks> {
   /** Finds the files whose imports now resolve differently. Call it before updating the program. */
   refresh(): void;
   /** Returns the paths that were tried for an unresolved import. */
@@ -69,7 +66,7 @@ export function createResolver(
     known.set(specifier, found);
     if (!isRelative(specifier)) return;
     const places = found.resolvedModule ? [found.resolvedModule.resolvedFileName] : [];
-    for (const place of [...places, ...failedLookups(found)]) {
+    for (const place of [...places, ...getFailedLookups(found)]) {
       const path = dirname(place);
       const folder = folders.get(path) ?? { last: stampFile(path), files: new Set() };
       folders.set(path, folder);
@@ -85,6 +82,7 @@ export function createResolver(
         return found;
       }),
 
+    // Replaces the compiler's default, which creates a type checker.
     resolveTypeReferenceDirectiveReferences: (references, containingFile, redirected, options) =>
       references.map((one) => {
         const name = typeof one === 'string' ? one : one.fileName.toLowerCase();
@@ -125,7 +123,7 @@ export function createResolver(
       }
     },
 
-    lookedFor: (specifier, containingFile) => failedLookups(find(specifier, containingFile)),
+    lookedFor: (specifier, containingFile) => getFailedLookups(find(specifier, containingFile)),
   };
 }
 
@@ -134,7 +132,7 @@ export function isRelative(specifier: string): boolean {
   return /^(\.\.?(\/|$)|\/|[a-zA-Z]:[\\/])/.test(specifier);
 }
 
-function failedLookups(found: Found): readonly string[] {
+function getFailedLookups(found: Found): readonly string[] {
   return (found as unknown as { failedLookupLocations?: readonly string[] }).failedLookupLocations ?? [];
 }
 

@@ -28,12 +28,16 @@ export function readStrictness(ts: typeof Ts, folder: string): Ts.CompilerOption
   if (file === undefined) return DEFAULTS;
   const { config } = ts.readConfigFile(file, ts.sys.readFile);
   // Ignore the other options, and do not search for the project's files.
-  const relevant = { extends: config?.extends, compilerOptions: strict(config?.compilerOptions), files: [] };
+  const relevant = {
+    extends: config?.extends,
+    compilerOptions: pickStrictOptions(config?.compilerOptions),
+    files: [],
+  };
   const { options } = ts.parseJsonConfigFileContent(relevant, ts.sys, dirname(file), undefined, file);
-  return { ...DEFAULTS, ...strict(options) };
+  return { ...DEFAULTS, ...pickStrictOptions(options) };
 }
 
-function strict(options: Ts.CompilerOptions = {}): Ts.CompilerOptions {
+function pickStrictOptions(options: Ts.CompilerOptions = {}): Ts.CompilerOptions {
   return Object.fromEntries(
     STRICT_OPTIONS.filter((name) => name in options).map((name) => [name, options[name]]),
   );

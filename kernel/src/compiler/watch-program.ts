@@ -161,7 +161,10 @@ function bindCell(ts: typeof Ts, builder: Builder): void {
   const cell = builder.getSourceFile(builder.getProgram().getRootFileNames().find(isCellFile) as string);
   if (!cell) return;
   bindFile(ts, cell, builder.getCompilerOptions());
-  hideNames(cell);
+  // Hide the cell's names from tslab, which would build a second program to export them. `exportAllDeclarations` has
+  // already done so.
+  const { locals } = cell as Bound;
+  if (locals) locals.forEach = () => {};
 }
 
 function patchChecker(ts: typeof Ts, program: Ts.Program): void {
@@ -171,15 +174,6 @@ function patchChecker(ts: typeof Ts, program: Ts.Program): void {
     resolveShorthandsToVariables(ts, checker);
     return checker;
   };
-}
-
-/**
- * Hides the cell's names from tslab, which would build a second program to export them. `exportAllDeclarations` has
- * already done so.
- */
-function hideNames(cell: Ts.SourceFile): void {
-  const { locals } = cell as Bound;
-  if (locals) locals.forEach = () => {};
 }
 
 /** `Program.emit`, with its internal last parameter. */

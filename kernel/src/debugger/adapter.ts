@@ -26,17 +26,12 @@ export class Adapter {
 
   /** `publish` sends an event to all clients. */
   constructor(publish: (event: Content) => void) {
-    this.#emit = (event, body) => publish({ type: 'event', seq: this.#nextSeq(), event, body });
-  }
-
-  #nextSeq(): number {
-    this.#seq += 1;
-    return this.#seq;
+    this.#emit = (event, body) => publish({ type: 'event', seq: ++this.#seq, event, body });
   }
 
   /** Never throws: errors are reported in the response. */
   async answer({ command, seq, arguments: args }: Content): Promise<Content> {
-    const reply = { type: 'response', seq: this.#nextSeq(), request_seq: seq, command };
+    const reply = { type: 'response', seq: ++this.#seq, request_seq: seq, command };
     try {
       const answer = Object.hasOwn(this.#handlers, String(command)) && this.#handlers[String(command)];
       if (!answer) throw new Error(`The debugger does not support the request ${JSON.stringify(command)}.`);
@@ -156,32 +151,30 @@ export class Adapter {
         line: place.line + 1,
         column: place.column + 1,
       }));
-      const from = count(startFrame);
-      const to = from + (count(levels) || frames.length);
+      const from = parseCount(startFrame);
+      const to = from + (parseCount(levels) || frames.length);
       return { stackFrames: frames.slice(from, to), totalFrames: frames.length };
     },
     scopes: ({ frameId }) => this.#started().values.scopes(frameId),
-    variables: async ({ variablesReference, start, count: limit }) => ({
-      variables: await (await this.#connected()).values.variables(
-        count(variablesReference),
-        count(start),
-        count(limit),
-      ),
-    }),
+    variables: async ({ variablesReference, start, count }) => {
+      const { values } = await this.#connected();
+      const reference = parseCount(variablesReference);
+      return { variables: await values.variables(reference, parseCount(start), parseCount(count)) };
+    },
     inspectVariables: async () => ({ variables: await (await this.#connected()).values.notebook() }),
     richInspectVariables: async ({ variableName, frameId }) =>
       (await this.#connected()).values.bundle(String(variableName), frameId),
     evaluate: async ({ expression, frameId }) =>
       (await this.#connected()).values.evaluate(String(expression), frameId),
     setVariable: async ({ variablesReference, name, value }) =>
-      (await this.#connected()).values.set(count(variablesReference), String(name), String(value)),
+      (await this.#connected()).values.set(parseCount(variablesReference), String(name), String(value)),
     copyToGlobals: ({ srcVariableName, dstVariableName, srcFrameId }) =>
       this.#started().values.copy(String(srcVariableName), String(dstVariableName), srcFrameId),
   };
 }
 
-function count(args: unknown): number {
-  return typeof args === 'number' && args > 0 ? Math.floor(args) : 0;
+function parseCount(value: unknown): number {
+  return typeof value === 'number' && value > 0 ? Math.floor(value) : 0;
 }
 
 function getSourcePath({ source }: Content): string {
@@ -189,6 +182,6 @@ function getSourcePath({ source }: Content): string {
   throw new Error('This request needs a source path in its arguments: { source: { path } }.');
 }
 
-function isBreakpoint(args: unknown): args is RequestedBreakpoint {
-  return isRecord(args) && typeof args.line === 'number';
+function isBreakpoint(value: unknown): value is RequestedBreakpoint {
+  return isRecord(value) && typeof value.line === 'number';
 }

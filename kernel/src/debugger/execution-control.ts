@@ -1,5 +1,5 @@
 /** Pauses, steps and resumes the main thread, stopping only in user code. */
-import type { Debugger, InspectorNotification, Runtime } from 'node:inspector';
+import type { Debugger, Runtime } from 'node:inspector';
 import { BEFORE_MODULE, type Breakpoints, SKIPPED_SCRIPTS } from './breakpoints.js';
 import type { Inspector } from './inspector-session.js';
 import { beginStep, nextStep, type Step, type Stepping } from './line-stepping.js';
@@ -37,13 +37,10 @@ export class Execution {
   async start(): Promise<void> {
     const { session } = this.#inspector;
     this.isStarted = true;
-    session.on(
-      'Debugger.scriptParsed',
-      ({ params }: InspectorNotification<Debugger.ScriptParsedEventDataType>) => {
-        this.#breakpoints.parsed(params.scriptId, params.url);
-      },
+    session.on('Debugger.scriptParsed', ({ params }) =>
+      this.#breakpoints.parsed(params.scriptId, params.url),
     );
-    session.on('Debugger.paused', ({ params }: InspectorNotification<Debugger.PausedEventDataType>) => {
+    session.on('Debugger.paused', ({ params }) => {
       this.#pause = params;
       // An interrupt or a disconnect can make any call fail.
       this.#paused(params).catch(() => this.#resume().catch(ignoreError));

@@ -34,12 +34,15 @@ export class Inspector {
     name: Name,
     ...args: RemoteArguments<Parameters<DebugAgent[Name]>>
   ): Promise<Awaited<ReturnType<DebugAgent[Name]>> | undefined> {
-    const agentId = await this.#findAgent();
-    if (agentId === undefined) return undefined;
+    this.#agentId ??= (await this.session.post('Runtime.evaluate', { expression: AGENT })).result.objectId;
+    if (this.#agentId === undefined) return undefined;
     const { result, exceptionDetails } = await this.session.post('Runtime.callFunctionOn', {
-      objectId: agentId,
+      objectId: this.#agentId,
       functionDeclaration: 'function (name, ...given) { return this[name](...given); }',
-      arguments: [{ value: name }, ...args.map(argument)],
+      arguments: [
+        { value: name },
+        ...args.map((value) => (value instanceof RemoteValue ? value.argument : { value })),
+      ],
       returnByValue: true,
       // Promises never settle at a breakpoint.
       awaitPromise: name === 'bundle',
@@ -47,11 +50,6 @@ export class Inspector {
     });
     if (exceptionDetails) throw new Error(formatException(exceptionDetails));
     return result.value;
-  }
-
-  async #findAgent(): Promise<string | undefined> {
-    this.#agentId ??= (await this.session.post('Runtime.evaluate', { expression: AGENT })).result.objectId;
-    return this.#agentId;
   }
 
   close(): void {
@@ -65,10 +63,6 @@ export class RemoteValue {
   constructor({ objectId, unserializableValue, value }: Runtime.RemoteObject) {
     this.argument = objectId ? { objectId } : unserializableValue ? { unserializableValue } : { value };
   }
-}
-
-function argument(args: unknown): Runtime.CallArgument {
-  return args instanceof RemoteValue ? args.argument : { value: args };
 }
 
 /** Formats an exception as one line. */

@@ -1,4 +1,4 @@
-/** Connects the debug adapter to Jupyter's control channel and to interrupts. */
+/** Connects the debug adapter to Jupyter's control channel. */
 import type { Content, Header, Message } from '../protocol/wire-format.js';
 import { Adapter } from './adapter.js';
 import { DebugSocket } from './vscode-socket.js';
@@ -6,12 +6,12 @@ import { DebugSocket } from './vscode-socket.js';
 export class DebugRequests {
   readonly #publish: (type: string, content: string, parent: Header | null) => void;
   readonly #reply: (type: string, content: Content, message: Message) => void;
-  readonly #adapter: Adapter = new Adapter((event) => {
+  readonly adapter: Adapter = new Adapter((event) => {
     this.#publish('debug_event', JSON.stringify(event), this.#last);
     this.socket.publish(event);
   });
   /** VS Code sends its requests here instead. */
-  readonly socket = new DebugSocket(this.#adapter);
+  readonly socket = new DebugSocket(this.adapter);
   /** The last request, which is the parent of published events. */
   #last: Header | null = null;
 
@@ -28,22 +28,7 @@ export class DebugRequests {
     const { header, content } = message;
     this.#last = header;
     this.#publish('status', JSON.stringify({ execution_state: 'busy' }), header);
-    this.#reply('debug_reply', await this.#adapter.answer(content), message);
+    this.#reply('debug_reply', await this.adapter.answer(content), message);
     this.#publish('status', JSON.stringify({ execution_state: 'idle' }), header);
-  }
-
-  /** Whether the main thread is paused at a breakpoint. */
-  get isStopped(): boolean {
-    return this.#adapter.isStopped;
-  }
-
-  /** Ends a paused cell, and disables breakpoints until `enablePauses` is called. */
-  interrupt(): void {
-    this.#adapter.interrupt();
-  }
-
-  /** Called when the main thread has acknowledged the interrupt. */
-  enablePauses(): void {
-    this.#adapter.enablePauses();
   }
 }

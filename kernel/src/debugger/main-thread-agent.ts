@@ -4,13 +4,12 @@
  */
 import { fileURLToPath } from 'node:url';
 import type { Compiler } from '../compiler/cell-compiler.js';
-import { parseCell } from '../compiler/cell-syntax.js';
-import { isInsideTry } from '../compiler/enclosing-try.js';
+import { isInsideTry } from '../compiler/cell-syntax.js';
 import type { Tslab } from '../compiler/load-tslab.js';
 import type { Scope } from '../compiler/shared-scope.js';
 import type { MimeBundle } from '../contract.js';
 import type { Position } from '../diagnostics/source-map.js';
-import { notebookVariables } from '../magics/who.js';
+import { readNotebookVariables } from '../magics/who.js';
 import { currentOutput } from '../output/capture-streams.js';
 import { inspectText, toMimeBundle } from '../output/mime-bundle.js';
 import { inferRichBundle } from '../output/rich-display.js';
@@ -77,18 +76,14 @@ export function createDebugAgent(tslab: Tslab, compiler: Compiler, scope: Scope)
     /** Checks whether any of these call sites is in a `try` block of user code. */
     isCaught(calls: readonly Call[]): boolean {
       return calls.some(({ url, place }) => {
-        const name = toScriptName(url);
-        const found = compiler.locate(name, place)?.place;
-        if (!found) return false;
-        const file = parseCell(tslab, compiler.script(name)?.code ?? '');
-        // Add one line for PREFIX.
-        return isInsideTry(ts, file, file.getPositionOfLineAndCharacter(found.line + 1, found.column));
+        const found = compiler.locate(toScriptName(url), place);
+        return found !== undefined && isInsideTry(tslab, found.source.code, found.place);
       });
     },
 
     /** Lists the notebook's variables, with functions last. */
     notebook(): Variable[] {
-      return registry.variables(registry.hold(notebookVariables(variables)), 0, Number.MAX_SAFE_INTEGER);
+      return registry.variables(registry.hold(readNotebookVariables(variables)), 0, Number.MAX_SAFE_INTEGER);
     },
 
     /**
@@ -112,7 +107,7 @@ export function createDebugAgent(tslab: Tslab, compiler: Compiler, scope: Scope)
       return registry.hold(all);
     },
 
-    holdNotebook: (): number => registry.hold(notebookVariables(variables)),
+    holdNotebook: (): number => registry.hold(readNotebookVariables(variables)),
     variables: (reference: number, start?: number, count?: number) =>
       registry.variables(reference, start, count),
     variable: (value: unknown): Variable => registry.variable('', value),
@@ -174,7 +169,7 @@ export function createDebugAgent(tslab: Tslab, compiler: Compiler, scope: Scope)
   };
 }
 
-/** Files have an address in V8, and are known by their path. */
+/** V8 names a file by its URL, and the compiler by its path. */
 function toScriptName(url: string): string {
   return url.startsWith('file:') ? fileURLToPath(url) : url;
 }

@@ -1,7 +1,6 @@
 /** Formats errors for the notebook: the message first, then the location in the user's source. */
 import { inspect, types } from 'node:util';
 import type { CellDiagnostic, CellSource } from '../compiler/cell-source.js';
-import type { Content } from '../protocol/wire-format.js';
 import type { Position } from './source-map.js';
 import { formatFrame, getUserFrames } from './stack-traces.js';
 
@@ -41,7 +40,7 @@ export function compileError(
     const head = `${red(ename)}: ${diagnostic.message}`;
     const details = diagnostic.details.map((detail) => `  ${detail}`);
     const where = dim(`${label}, line ${diagnostic.start.line + 1}, column ${diagnostic.start.column + 1}`);
-    const frame = codeFrame(diagnostic.code ?? script.code, diagnostic.start, diagnostic.end);
+    const frame = formatCodeFrame(diagnostic.code ?? script.code, diagnostic.start, diagnostic.end);
     return [head, ...details, where, frame].join('\n');
   });
   const more = diagnostics.length - shown.length;
@@ -63,19 +62,19 @@ export function runtimeError(thrown: unknown): CellError {
     if (!isError(thrown)) return plainError('Thrown', shortInspect(thrown));
     const ename = String(thrown.name || 'Error');
     const evalue = String(thrown.message ?? '');
-    return { ename, evalue, traceback: describe(thrown, new Set()) };
+    return { ename, evalue, traceback: formatTraceback(thrown, new Set()) };
   } catch {
     // Getters and proxies can throw.
     return plainError('Thrown', 'an error that cannot be shown');
   }
 }
 
-function describe(error: Error, seen: Set<unknown>): string[] {
+function formatTraceback(error: Error, seen: Set<unknown>): string[] {
   seen.add(error);
   const message = String(error.message ?? '');
   const lines = [
     message ? `${red(String(error.name || 'Error'))}: ${message}` : red(String(error.name || 'Error')),
-    ...frames(error),
+    ...formatFrames(error),
   ];
   for (const inner of (error as Partial<AggregateError>).errors ?? []) lines.push(...nested('One of', inner));
   if (error.cause !== undefined) lines.push(...nested('Caused by', error.cause));
@@ -83,39 +82,35 @@ function describe(error: Error, seen: Set<unknown>): string[] {
 
   function nested(title: string, inner: unknown): string[] {
     if (seen.has(inner)) return [];
-    const [head = '', ...rest] = isError(inner) ? describe(inner, seen) : [shortInspect(inner)];
+    const [head = '', ...rest] = isError(inner) ? formatTraceback(inner, seen) : [shortInspect(inner)];
     return [`${bold(title)} ${head}`, ...rest];
   }
 }
 
 /** Formats the user's frames, the first with its source line. */
-function frames(error: Error): string[] {
+function formatFrames(error: Error): string[] {
   return getUserFrames(error)
     .slice(0, MAX_SHOWN)
     .map((frame, at) => {
       const where = dim(formatFrame(frame));
       const { code } = frame.source;
-      return at === 0 && code ? `${where}\n${codeFrame(code, frame.place)}` : where;
+      return at === 0 && code ? `${where}\n${formatCodeFrame(code, frame.place)}` : where;
     });
 }
 
 /** Returns the source line at `start`, underlined with carets. */
-function codeFrame(code: string, start: Position, end?: Position): string {
+function formatCodeFrame(code: string, start: Position, end?: Position): string {
   const lines = code.split('\n');
   const line = lines[start.line];
   // An error at the very end of a cell is reported past its last line.
   if (line === undefined)
-    return codeFrame(code, { line: lines.length - 1, column: (lines.at(-1) ?? '').length });
+    return formatCodeFrame(code, { line: lines.length - 1, column: (lines.at(-1) ?? '').length });
   const gutter = String(start.line + 1).padStart(3);
   const until = end && end.line === start.line ? end.column : end ? line.length : start.column + 1;
   // Keep tabs, so that the carets line up at any tab width.
   const before = line.slice(0, start.column).replace(/[^\t]/g, ' ');
   const marks = '^'.repeat(Math.max(1, until - start.column));
   return `${dim(`${gutter} |`)} ${line}\n${dim('    |')} ${before}${red(marks)}`;
-}
-
-export function errorContent({ ename, evalue, traceback }: CellError): Content {
-  return { ename, evalue, traceback: [...traceback] };
 }
 
 function isError(value: unknown): value is Error {

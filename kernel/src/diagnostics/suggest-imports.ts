@@ -9,13 +9,14 @@ export function suggestImports(ts: typeof Ts, name: string): readonly string[] {
   const provider = [...providedExports].find(([, names]) => names.has(name))?.[0];
   if (provider !== undefined) return [`import { ${name} } from '${provider}';`];
   if (NODE_MODULES.includes(name)) return [`import ${name} from 'node:${name}';`];
-  nodeExports ??= indexNodeExports();
-  return (nodeExports.get(name) ?? []).slice(0, 2).map((module) => `import { ${name} } from '${module}';`);
+  return NODE_MODULES.map((module) => `node:${module}`)
+    .filter((module) => Object.keys(process.getBuiltinModule(module) ?? {}).includes(name))
+    .slice(0, 2)
+    .map((module) => `import { ${name} } from '${module}';`);
 }
 
 /** The exported names of each provided package. */
 let providedExports: ReadonlyMap<string, ReadonlySet<string>> | undefined;
-let nodeExports: ReadonlyMap<string, readonly string[]> | undefined;
 
 /** Lists the values and types that a declaration file exports, following `export *`. */
 function listExports(ts: typeof Ts, entry: string): Set<string> {
@@ -60,16 +61,3 @@ const NODE_MODULES = [
   ...['stream/promises', 'stream/web', 'string_decoder', 'timers', 'timers/promises', 'tls', 'url'],
   ...['util/types', 'worker_threads', 'zlib', 'test'],
 ];
-
-/** Maps each name to the Node modules that export it, the likeliest first. */
-function indexNodeExports(): Map<string, string[]> {
-  const found = new Map<string, string[]>();
-  for (const module of NODE_MODULES.map((name) => `node:${name}`)) {
-    for (const name of Object.keys(process.getBuiltinModule(module) ?? {})) {
-      const modules = found.get(name) ?? [];
-      found.set(name, modules);
-      modules.push(module);
-    }
-  }
-  return found;
-}

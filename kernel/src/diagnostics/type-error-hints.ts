@@ -9,7 +9,7 @@ import {
   terminalHint,
 } from './missing-import-hints.js';
 
-function typesPackage(name: string): string {
+function getTypesPackage(name: string): string {
   return `@types/${name.startsWith('@') ? name.slice(1).replace('/', '__') : name}`;
 }
 
@@ -33,7 +33,11 @@ export function adviseOnDiagnostic(code: number, message: string, context: HintC
     case 2307: // Cannot find module … or its corresponding type declarations.
       return adviseOnMissingImport(name, context.importer(name));
     case 2305: // Module … has no exported member ….
-      return withImports(message, undefined, context.importsOf(/member '(.+)'/.exec(message)?.[1] ?? ''));
+      return adviseRunOrImport(
+        message,
+        undefined,
+        context.importsOf(/member '(.+)'/.exec(message)?.[1] ?? ''),
+      );
     case 2306: // File … is not a module.
       return { message: `The file '${context.label(name)}' exports nothing.`, details: [EXPORT] };
     case 1192: // Module … has no default export.
@@ -53,7 +57,7 @@ export function adviseOnDiagnostic(code: number, message: string, context: HintC
     case 18004: // No value exists in scope for the shorthand property …
       return adviseOnUnknownName(name, context);
     case 2552: // Cannot find name … Did you mean …?
-      return withImports(message, context.declaring(name), context.importsOf(name));
+      return adviseRunOrImport(message, context.declaring(name), context.importsOf(name));
     default:
       return undefined;
   }
@@ -76,7 +80,7 @@ function adviseOnMissingTypes(specifier: string, { folder }: Importer): Advice {
   return {
     message: `There are no types for '${name}'.`,
     details: [
-      `Install them with: npm install --save-dev ${typesPackage(name)}`,
+      `Install them with: npm install --save-dev ${getTypesPackage(name)}`,
       terminalHint(folder),
       'If that package does not exist, write // @ts-expect-error on the line above the import to use it without types.',
     ],
@@ -94,7 +98,7 @@ function adviseOnUnknownName(name: string, { declaring, importsOf }: HintContext
   if (BROWSER_GLOBALS.test(name)) {
     return { message, details: ['This name exists only in a browser page, and cells do not run in one.'] };
   }
-  return withImports(message, declaring(name), importsOf(name)) ?? { message, details: [RUN_FIRST] };
+  return adviseRunOrImport(message, declaring(name), importsOf(name)) ?? { message, details: [RUN_FIRST] };
 }
 
 const RUN_FIRST = 'If a cell declares it, run that cell first.';
@@ -102,7 +106,7 @@ const RUN_OTHERS =
   'Run that cell first, or run all cells above this one (in JupyterLab: Run > Run All Above Selected Cell).';
 
 /** Suggests running the cell that declares an unknown name, or importing it. */
-function withImports(
+function adviseRunOrImport(
   message: string,
   declaration: string | undefined,
   imports: readonly string[],

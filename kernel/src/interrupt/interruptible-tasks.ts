@@ -24,7 +24,7 @@ export class Interruption {
    *
    * @throws InterruptedError if the user interrupts first
    */
-  unless<T>(promise: Promise<T>): Promise<T> {
+  waitFor<T>(promise: Promise<T>): Promise<T> {
     return new Promise((resolve, reject) => {
       const waiting = this.#waiting;
       const end = (reason: InterruptedError): void => later(() => reject(reason));
@@ -52,7 +52,7 @@ export class Interruption {
       setImmediate(resolve);
     });
     try {
-      return await this.unless(
+      return await this.waitFor(
         nextTurn.then(() => {
           if (this.#reason) throw this.#reason;
           return stoppable(work);

@@ -17,14 +17,17 @@ export function guardTimers(onThrow: (error: unknown) => void): void {
   for (const name of ['setTimeout', 'setInterval', 'setImmediate']) {
     const original = timers[name] as Timer;
     const guarded: Timer = (callback, ...rest) =>
-      original(typeof callback === 'function' && owningCell() ? asJob(callback, onThrow) : callback, ...rest);
+      original(
+        typeof callback === 'function' && owningCell() ? wrapAsJob(callback, onThrow) : callback,
+        ...rest,
+      );
     // Preserve the symbol that `util.promisify` uses.
     Object.defineProperties(guarded, Object.getOwnPropertyDescriptors(original));
     timers[name] = guarded;
   }
 }
 
-function asJob(callback: Callback, onThrow: (error: unknown) => void): Callback {
+function wrapAsJob(callback: Callback, onThrow: (error: unknown) => void): Callback {
   const cell = owningCell();
   const before = cell && countInterrupts(cell);
   let isRunning = false;

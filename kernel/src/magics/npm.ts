@@ -47,17 +47,11 @@ export function runNpm(folder: string, requested: readonly string[]): void {
   const program = findNpm(process.execPath, PATH);
   // Install scripts call `node`, and the kernel's may be the only one on the machine.
   const env = { ...process.env, PATH: [dirname(process.execPath), PATH].join(delimiter) };
-  const run = (args: readonly string[], stdio: 'inherit' | 'ignore') =>
+  const run = (args: readonly string[], stdio: 'inherit' | 'ignore'): void => {
     // The prefix keeps npm from installing into an enclosing project.
-    childProcess.execFileSync(
-      process.execPath,
-      [program, ...args, '--prefix', '.', '--no-audit', '--no-fund'],
-      {
-        cwd: folder,
-        env,
-        stdio,
-      },
-    );
+    const argv = [program, ...args, '--prefix', '.', '--no-audit', '--no-fund'];
+    childProcess.execFileSync(process.execPath, argv, { cwd: folder, env, stdio });
+  };
   try {
     run(requested, 'inherit');
   } catch {
@@ -81,8 +75,8 @@ function refuseUnpublished(spec: string): void {
 }
 
 /** Returns the `@types` package to install if the package `spec` has no types. `spec` may include a version. */
-function findMissingTypes(folder: string, given: string): string[] {
-  const [, name] = /^(@?[^@]+)/.exec(given) ?? [];
+function findMissingTypes(folder: string, spec: string): string[] {
+  const [, name] = /^(@?[^@]+)/.exec(spec) ?? [];
   const path = join(folder, 'node_modules', name ?? '', 'package.json');
   if (name === undefined || name.startsWith('-') || name.startsWith('@types/') || !existsSync(path))
     return [];

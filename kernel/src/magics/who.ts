@@ -19,7 +19,7 @@ export function extractWhoMagics(code: string): {
  * @throws Error if a requested variable does not exist
  */
 export function formatVariables(variables: Record<string, unknown>, requested: readonly string[]): string {
-  const all = notebookVariables(variables);
+  const all = readNotebookVariables(variables);
   const unknown = requested.find((name) => !(name in all));
   if (unknown !== undefined)
     throw new Error(`There is no variable ${unknown}. Run %who without a name to list all variables.`);
@@ -40,7 +40,7 @@ export function formatVariables(variables: Record<string, unknown>, requested: r
 }
 
 /** Returns the initialized variables, with functions and classes last. */
-export function notebookVariables(variables: Record<string, unknown>): Record<string, unknown> {
+export function readNotebookVariables(variables: Record<string, unknown>): Record<string, unknown> {
   const found: [name: string, value: unknown][] = [];
   for (const name in variables) {
     try {
@@ -49,10 +49,7 @@ export function notebookVariables(variables: Record<string, unknown>): Record<st
       // The variable is not initialized.
     }
   }
-  const isCode = (value: unknown): boolean => /^(function|class)$/.test(getTypeName(value));
-  const sorted = [
-    ...found.filter(([, value]) => !isCode(value)),
-    ...found.filter(([, value]) => isCode(value)),
-  ];
-  return Object.assign(Object.create(null), Object.fromEntries(sorted));
+  const rank = (value: unknown): number => (/^(function|class)$/.test(getTypeName(value)) ? 1 : 0);
+  found.sort(([, a], [, b]) => rank(a) - rank(b));
+  return Object.assign(Object.create(null), Object.fromEntries(found));
 }

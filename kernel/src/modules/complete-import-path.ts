@@ -19,22 +19,22 @@ export function completeImport(
   // Only the last segment of a path is replaced.
   const path = /^\.\.?\/(?:.*\/)?/.exec(typed)?.[0];
   const last = typed.slice(path?.length ?? 0);
-  const names = path === undefined ? packages(folder) : listImportable(resolve(folder, path));
+  const names = path === undefined ? listPackages(folder) : listImportable(resolve(folder, path));
   return {
     start: code.length - last.length,
     candidates: names.filter((name) => name.startsWith(last) || name.startsWith(`node:${last}`)),
   };
 }
 
-function packages(folder: string): string[] {
+function listPackages(folder: string): string[] {
   const node = builtinModules
     .filter((name) => !name.startsWith('_'))
     .map((name) => (name.startsWith('node:') ? name : `node:${name}`));
-  return [...new Set([...providedNames(), './', '../', ...dependencies(folder), ...node])];
+  return [...new Set([...providedNames(), './', '../', ...listDependencies(folder), ...node])];
 }
 
 /** Lists the dependencies of the project that contains `folder`. */
-function dependencies(folder: string): string[] {
+function listDependencies(folder: string): string[] {
   try {
     const manifest = JSON.parse(readFileSync(join(findProjectRoot(folder), 'package.json'), 'utf8'));
     return Object.keys({ ...manifest.dependencies, ...manifest.devDependencies });

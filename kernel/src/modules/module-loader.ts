@@ -73,7 +73,11 @@ export function createLoader(tslab: Tslab, cwd: string): Loader {
       try {
         return load(specifier);
       } catch (error) {
-        throw isAsyncModuleError(error) ? new Error(topLevelAwaitMessage(specifier)) : error;
+        if (!isAsyncModuleError(error)) throw error;
+        throw new Error(
+          `'${specifier}' uses top-level await, so an import statement cannot load it here. ` +
+            `Write: const { … } = await import('${specifier}');`,
+        );
       }
     };
     const importAsync = async (specifier: unknown): Promise<unknown> => {
@@ -200,11 +204,4 @@ function toNamespace(exported: unknown): unknown {
 
 function isAsyncModuleError(error: unknown): boolean {
   return (error as { code?: unknown } | null)?.code === 'ERR_REQUIRE_ASYNC_MODULE';
-}
-
-function topLevelAwaitMessage(specifier: string): string {
-  return (
-    `'${specifier}' uses top-level await, so an import statement cannot load it here. ` +
-    `Write: const { … } = await import('${specifier}');`
-  );
 }

@@ -8,16 +8,15 @@ import { pathToFileURL } from 'node:url';
 import { adviseOnMissingImport } from '../diagnostics/missing-import-hints.js';
 import { findProvidedName, requireProvided } from './provided-packages.js';
 
-type Code = { readonly code?: unknown } | null | undefined;
-
 /** Loads `specifier` for the module at `path`, whose native `require` is `node`. */
 export function requirePackage(specifier: string, path: string, node: NodeJS.Require): unknown {
   try {
     return node(specifier);
   } catch (error) {
-    const { code } = (error ?? {}) as NonNullable<Code>;
+    const code = (error as NodeJS.ErrnoException | null)?.code;
     // The package may export only an `import` condition, although `require` can load it.
-    if (code === 'ERR_PACKAGE_PATH_NOT_EXPORTED') return asImport(specifier, path, () => node(specifier));
+    if (code === 'ERR_PACKAGE_PATH_NOT_EXPORTED')
+      return withImportCondition(specifier, path, () => node(specifier));
     if (code === 'MODULE_NOT_FOUND' && isMissing(specifier, node)) {
       if (findProvidedName(specifier) !== undefined) return requireProvided(specifier);
       const importer = { folder: dirname(path), lookedFor: [], nearest: () => undefined };
@@ -33,7 +32,7 @@ export function resolvePackageUrl(specifier: string, path: string, node: NodeJS.
   try {
     return pathToFileURL(node.resolve(specifier)).href;
   } catch {
-    return asImport(specifier, path, () => pathToFileURL(node.resolve(specifier)).href);
+    return withImportCondition(specifier, path, () => pathToFileURL(node.resolve(specifier)).href);
   }
 }
 
@@ -44,7 +43,7 @@ function isMissing(specifier: string, node: NodeJS.Require): boolean {
     node.resolve(specifier);
     return false;
   } catch (error) {
-    return (error as Code)?.code === 'MODULE_NOT_FOUND';
+    return (error as NodeJS.ErrnoException | null)?.code === 'MODULE_NOT_FOUND';
   }
 }
 
@@ -52,7 +51,7 @@ let importing: { readonly specifier: string; readonly parent: string } | undefin
 let hooked = false;
 
 /** Runs `work`, resolving its `require` of `specifier` with the `import` condition. */
-function asImport<T>(specifier: string, path: string, work: () => T): T {
+function withImportCondition<T>(specifier: string, path: string, work: () => T): T {
   if (!hooked) {
     hooked = true;
     registerHooks({

@@ -28,10 +28,10 @@ export function resolveLocalFile(
   folder: string,
   isFile: (path: string) => boolean,
 ): string | undefined {
-  return candidates(resolve(folder, specifier), /(^|\/)\.{0,2}$/.test(specifier)).find(isFile);
+  return listCandidates(resolve(folder, specifier), /(^|\/)\.{0,2}$/.test(specifier)).find(isFile);
 }
 
-function candidates(path: string, isFolder: boolean): string[] {
+function listCandidates(path: string, isFolder: boolean): string[] {
   const inFolder = DEFAULT_EXTENSIONS.map((extension) => join(path, `index${extension}`));
   if (isFolder) return inFolder;
   const meant = EXTENSION_ALIASES.flatMap(([written, files]) =>

@@ -6,7 +6,7 @@ import { inStep } from '../interrupt/shared-state.js';
 import type { Content } from '../protocol/wire-format.js';
 import { currentOutput, log } from './capture-streams.js';
 import { installJupyter } from './jupyter-global.js';
-import { cloneAsJson, inspectText, requireObject as recordOf, serializeBundle } from './mime-bundle.js';
+import { cloneAsJson, inspectText, requireObject, serializeBundle } from './mime-bundle.js';
 
 /** Called when an asynchronous display fails to render. */
 export type OnFailure = (error: unknown) => void;
@@ -19,17 +19,17 @@ export function installBridge(getFailureHandler: () => OnFailure, comms: CommBri
       if (!output) return log('ignored a display call, because no cell has run yet');
       if (atOnce) {
         const transient = { display_id: randomUUID() };
-        output.message('display_data', content(atOnce, { transient }));
+        output.message('display_data', buildContent(atOnce, { transient }));
         return bridge.display(bundle, { transient, update: true });
       }
       const type = options.update ? 'update_display_data' : 'display_data';
       if (!(bundle instanceof Promise)) {
-        output.message(type, content(bundle, options));
+        output.message(type, buildContent(bundle, options));
         return;
       }
       const failed = getFailureHandler();
       const rendered = bundle
-        .then((value) => content(value, options))
+        .then((value) => buildContent(value, options))
         .catch((error: unknown) => {
           failed(error);
           return null;
@@ -48,9 +48,9 @@ export function installBridge(getFailureHandler: () => OnFailure, comms: CommBri
   return bridge;
 }
 
-function content(bundle: MimeBundle, { metadata, transient }: DisplayOptions): Content {
+function buildContent(bundle: MimeBundle, { metadata, transient }: DisplayOptions): Content {
   const record = (what: string, value: unknown, example: string): Content =>
-    recordOf(`The ${what} of a display`, cloneAsJson(what, value ?? {}), example);
+    requireObject(`The ${what} of a display`, cloneAsJson(what, value ?? {}), example);
   return {
     data: serializeBundle(bundle),
     metadata: record('metadata', metadata, '{ isolated: true }'),

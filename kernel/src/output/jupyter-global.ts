@@ -8,9 +8,9 @@ export function installJupyter(show: KernelBridge['display']): void {
   const jupyter = {
     $display: displaySymbol,
     display: (value: unknown): void => show(toMimeBundle(value)),
-    html: tag('text/html'),
-    md: tag('text/markdown'),
-    svg: tag('image/svg+xml'),
+    html: createTag('text/html'),
+    md: createTag('text/markdown'),
+    svg: createTag('image/svg+xml'),
     latex: (parts: TemplateStringsArray, ...values: unknown[]) =>
       // Keep LaTeX's backslashes.
       toDisplayable({ 'text/latex': String.raw(parts, ...values) }),
@@ -27,7 +27,7 @@ export function installJupyter(show: KernelBridge['display']): void {
 }
 
 /** Creates a template tag for a MIME type. */
-function tag(type: string) {
+function createTag(type: string) {
   return (parts: TemplateStringsArray, ...values: unknown[]) =>
     toDisplayable({ [type]: String.raw({ raw: parts }, ...values) });
 }

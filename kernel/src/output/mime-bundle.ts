@@ -32,17 +32,13 @@ export async function toMimeBundle(value: unknown): Promise<MimeBundle> {
 
 /** Validates `bundle` and encodes its bytes as base64. */
 export function serializeBundle(bundle: unknown): MimeBundle {
-  const entries: [string, unknown][] = [];
-  for (const [type, value] of Object.entries(
-    requireObject('A MIME bundle', bundle, "{ 'text/plain': '…' }"),
-  )) {
-    if (value !== undefined)
-      entries.push([type, IS_JSON.test(type) ? cloneAsJson(type, value) : text(type, value)]);
-  }
+  const entries = Object.entries(requireObject('A MIME bundle', bundle, "{ 'text/plain': '…' }"))
+    .filter(([, value]) => value !== undefined)
+    .map(([type, value]) => [type, IS_JSON.test(type) ? cloneAsJson(type, value) : encodeText(type, value)]);
   return Object.fromEntries(entries);
 }
 
-function text(type: string, value: unknown): string {
+function encodeText(type: string, value: unknown): string {
   if (typeof value === 'string') return value;
   if (value instanceof Uint8Array) return Buffer.from(value).toString('base64');
   // The notebook format stores text as an array of lines.

@@ -91,8 +91,8 @@ export class CellOutput {
     const last = this.#queue.at(-1);
     // A newer update replaces an unsent update of the same display.
     if (type === 'update_display_data' && last?.kind === 'message' && last.type === type) {
-      const id = displayId(last.content);
-      if (id !== undefined && id === displayId(content)) {
+      const id = getDisplayId(last.content);
+      if (id !== undefined && id === getDisplayId(content)) {
         last.content = content;
         return;
       }
@@ -166,6 +166,6 @@ export class CellOutput {
   }
 }
 
-function displayId(content: Content): unknown {
+function getDisplayId(content: Content): unknown {
   return (content.transient as { display_id?: unknown } | undefined)?.display_id;
 }

@@ -85,7 +85,7 @@ export class Overflow {
     if (this.#full) return 0;
     let room = text.length;
     if (this.#chars + room > OUTPUT_LIMITS.chars) {
-      room = wholeLines(text, OUTPUT_LIMITS.chars - this.#chars);
+      room = fitWholeLines(text, OUTPUT_LIMITS.chars - this.#chars);
       this.#full = true;
     }
     for (let at = text.indexOf('\n'); at >= 0 && at < room; at = text.indexOf('\n', at + 1)) {
@@ -110,7 +110,7 @@ export class Overflow {
   #openFile(): void {
     try {
       mkdirSync(this.#folder, { recursive: true });
-      this.#file = create(join(this.#folder, this.#name));
+      this.#file = createUniqueFile(join(this.#folder, this.#name));
       this.#notice += `The output is too long to display. It continues in ${this.#relativePath()}.\n`;
     } catch (error) {
       this.#discardRest((error as Error).message);
@@ -128,7 +128,7 @@ export class Overflow {
 }
 
 /** Returns how many characters of `text` fit in `room`. A line is split only if it exceeds the whole limit. */
-function wholeLines(text: string, room: number): number {
+function fitWholeLines(text: string, room: number): number {
   const end = text.lastIndexOf('\n', room - 1) + 1;
   if (end > 0 || text.length <= OUTPUT_LIMITS.chars) return end;
   // Do not split a surrogate pair.
@@ -136,7 +136,7 @@ function wholeLines(text: string, room: number): number {
 }
 
 /** Creates a file whose name starts with `path`, without overwriting one of an earlier session. */
-function create(path: string): string {
+function createUniqueFile(path: string): string {
   for (let count = 1; ; count += 1) {
     const file = count === 1 ? `${path}.txt` : `${path}-${count}.txt`;
     try {

@@ -19,7 +19,7 @@ export function inferRichBundle(value: unknown): MimeBundle | undefined {
   if (typeof value !== 'object' || value === null) return undefined;
   try {
     if (value instanceof Uint8Array) return detectImage(value);
-    if (Array.isArray(value)) return table(value);
+    if (Array.isArray(value)) return renderTable(value);
     const { outerHTML, toDataURL, toSpec, $schema } = value as Record<string, unknown>;
     // A DOM element, such as one from jsdom or Observable Plot.
     if (typeof outerHTML === 'string')
@@ -43,7 +43,7 @@ export function detectImage(bytes: Uint8Array): MimeBundle | undefined {
   return type === undefined ? undefined : { [type]: bytes };
 }
 
-function table(rows: readonly unknown[]): MimeBundle | undefined {
+function renderTable(rows: readonly unknown[]): MimeBundle | undefined {
   const shown = rows.slice(0, MAX_ROWS);
   const columns = new Set<string>();
   for (const row of shown) {

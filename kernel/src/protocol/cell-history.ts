@@ -63,7 +63,7 @@ export class History {
   }
 
   /** Returns the most recent cells that contain `text`, newest first. */
-  with(text: string): string[] {
+  search(text: string): string[] {
     try {
       return this.#last('instr(source, ?) > 0', MAX_MATCHES, text)
         .map(({ source }) => source)
@@ -171,19 +171,13 @@ function open(file: string): Opened {
   const database = new DatabaseSync(file, { timeout: BUSY_MS });
   try {
     database.exec(SCHEMA);
-    return startSession(database);
+    const session = Number(database.prepare('INSERT INTO sessions DEFAULT VALUES').run().lastInsertRowid);
+    const insert = database.prepare('INSERT INTO cells (session, line, source) VALUES (?, ?, ?)');
+    return { database, session, insert };
   } catch (error) {
     database.close();
     throw error;
   }
-}
-
-function startSession(database: DatabaseSync): Opened {
-  const { session } = database.prepare('INSERT INTO sessions DEFAULT VALUES RETURNING session').get() as {
-    session: number;
-  };
-  const insert = database.prepare('INSERT INTO cells (session, line, source) VALUES (?, ?, ?)');
-  return { database, session, insert };
 }
 
 /** Cells may contain secrets. SQLite gives its companion files the same permissions. */

@@ -88,9 +88,13 @@ export class IoThread {
     });
   }
 
+  #post(message: ToIo): void {
+    this.#worker.postMessage(message);
+  }
+
   /** Sends a message on the control socket. */
   send(frames: (Uint8Array | string)[]): void {
-    this.#worker.postMessage({ kind: 'send', frames } satisfies ToIo);
+    this.#post({ kind: 'send', frames });
   }
 
   /** Publishes a message on iopub. The I/O thread batches stream output. */
@@ -100,7 +104,7 @@ export class IoThread {
       type === 'stream'
         ? { kind: 'stream', name: String(name), text: String(text), parent }
         : { kind: 'publish', type, content: JSON.stringify(content), parent, ...(extra && { extra }) };
-    this.#worker.postMessage(message);
+    this.#post(message);
   }
 
   /** Sends an `input_request` and blocks until the reply arrives. Returns null if the user interrupts. */
@@ -108,12 +112,7 @@ export class IoThread {
     // Discard late replies to an earlier request that was interrupted.
     while (receiveMessageOnPort(this.#answers));
     Atomics.store(shared, INPUT, input.waiting);
-    this.#worker.postMessage({
-      kind: 'input',
-      identities,
-      content: JSON.stringify(content),
-      parent: header,
-    } satisfies ToIo);
+    this.#post({ kind: 'input', identities, content: JSON.stringify(content), parent: header });
     Atomics.wait(shared, INPUT, input.waiting);
     const answer = receiveMessageOnPort(this.#answers) as { message: string } | undefined;
     return Atomics.load(shared, INPUT) === input.answered ? (answer?.message ?? '') : null;
@@ -121,17 +120,17 @@ export class IoThread {
 
   /** Opens the VS Code debug socket for the notebook of this cell URI. */
   offerDebugger(cell: string): void {
-    this.#worker.postMessage({ kind: 'debuggable', cell } satisfies ToIo);
+    this.#post({ kind: 'debuggable', cell });
   }
 
   acknowledgeInterrupt(): void {
-    this.#worker.postMessage({ kind: 'interrupted' } satisfies ToIo);
+    this.#post({ kind: 'interrupted' });
   }
 
   /** Closes the sockets and waits for the thread to exit. */
   async close(): Promise<void> {
     const ended = once(this.#worker, 'exit');
-    this.#worker.postMessage({ kind: 'close' } satisfies ToIo);
+    this.#post({ kind: 'close' });
     await ended;
   }
 }

@@ -66,7 +66,7 @@ let debugging: DebugRequests | undefined;
 parentPort?.on('message', (message: ToIo) => {
   switch (message.kind) {
     case 'stream':
-      return stream(message);
+      return queueStream(message);
     case 'publish':
       flushStream();
       return publish(message.type, message.content, message.parent, message.extra);
@@ -83,14 +83,14 @@ parentPort?.on('message', (message: ToIo) => {
       );
       return;
     case 'debuggable':
-      return void debugRequests()
+      return void loadDebugRequests()
         .then(({ socket }) => socket.open(message.cell))
         .catch((error: Error) =>
           notifyMain({ kind: 'log', text: `cannot open the debug socket for VS Code: ${error.message}` }),
         );
     case 'interrupted':
       clearTimeout(forceTimer);
-      debugging?.enablePauses();
+      debugging?.adapter.enablePauses();
       return cancelAttempt();
     case 'close':
       flushStream();
@@ -166,7 +166,7 @@ function wake(state: number): void {
 }
 
 /** Batches stream output, so that a short cell sends the same few messages every time. */
-function stream({ name, text, parent }: { name: string; text: string; parent: Header | null }): void {
+function queueStream({ name, text, parent }: { name: string; text: string; parent: Header | null }): void {
   if (pendingStream?.name === name && pendingStream.parent?.msg_id === parent?.msg_id)
     pendingStream.text += text;
   else {
@@ -195,7 +195,7 @@ async function readControl(): Promise<void> {
     const message = tryParse(frames);
     // Handled here, because the main thread may be paused at a breakpoint.
     if (message?.header.msg_type === 'debug_request')
-      void debugRequests().then((requests) => requests.answer(message));
+      void loadDebugRequests().then((requests) => requests.answer(message));
     else {
       handleUrgent(message?.header.msg_type, cell);
       notifyMain({ kind: 'message', frames, cell });
@@ -212,7 +212,7 @@ function tryParse(frames: Buffer[]): Message | undefined {
   }
 }
 
-async function debugRequests(): Promise<DebugRequests> {
+async function loadDebugRequests(): Promise<DebugRequests> {
   const { DebugRequests } = await import('../debugger/jupyter-requests.js');
   debugging ??= new DebugRequests(publish, (type, content, { identities, header }) => {
     void control.send(wire.frames(identities, type, content, header));
@@ -237,8 +237,8 @@ function interrupt(cell: number): void {
   Atomics.store(shared, INTERRUPTED_CELL, cell);
   clearTimeout(forceTimer);
   // A paused cell is terminated by the debugger, which ends its job.
-  if (debugging?.isStopped) Atomics.store(shared, JOB, job.none);
-  debugging?.interrupt();
+  if (debugging?.adapter.isStopped) Atomics.store(shared, JOB, job.none);
+  debugging?.adapter.interrupt();
   forceTimer = setTimeout(() => force(cell), FORCE_MS);
 }
 

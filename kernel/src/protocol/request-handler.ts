@@ -6,7 +6,7 @@ import { completionAt } from '../compiler/completion.js';
 import { hoverAt } from '../compiler/hover.js';
 import { loadTslab, typescriptVersion } from '../compiler/load-tslab.js';
 import { getImmediateBundle, type KernelBridge } from '../contract.js';
-import { type CellError, errorContent, plainError } from '../diagnostics/format-errors.js';
+import { type CellError, plainError } from '../diagnostics/format-errors.js';
 import { suggestImports } from '../diagnostics/suggest-imports.js';
 import { Interruption } from '../interrupt/interruptible-tasks.js';
 import { critical, nextCell } from '../interrupt/shared-state.js';
@@ -23,15 +23,6 @@ import { History } from './cell-history.js';
 import { Comms } from './comms.js';
 import { type InputChannel, installPrompt } from './input-prompt.js';
 import { type Content, isRecord, type Message, PROTOCOL_VERSION } from './wire-format.js';
-
-/** The fields of an `execute_request`. Clients may omit any of them. */
-interface ExecuteRequest {
-  readonly code: string;
-  readonly silent: boolean;
-  readonly storeHistory: boolean;
-  readonly allowStdin: boolean;
-  readonly userExpressions: Content;
-}
 
 /** The cell that is running or still rendering its outputs. */
 interface Running {
@@ -93,7 +84,7 @@ export class Handler {
 
   /** Prints an error that is not part of a cell's reply. */
   #printError(output: CellOutput | undefined, error: unknown, title = ''): void {
-    const { traceback } = this.#load().errorNow(error);
+    const { traceback } = this.#load().formatErrorSync(error);
     output?.write('stderr', `${title}${traceback.join('\n')}\n`);
   }
 
@@ -146,16 +137,18 @@ export class Handler {
 
   /** Runs a cell, and returns the reply's content once all its outputs are published. */
   async execute(content: Content, { publish, input }: Client): Promise<Content> {
-    const { code, silent, storeHistory, allowStdin, userExpressions } = executeRequest(content);
+    // Clients may omit any field.
+    const code = typeof content.code === 'string' ? content.code : '';
+    const silent = content.silent === true;
     const blank = code.trim() === '';
-    if (storeHistory && !blank) {
+    if (!silent && content.store_history !== false && !blank) {
       this.#count += 1;
       this.#history.add(this.#count, code);
     }
     const count = this.#count;
     // Before announcing the cell, so that any later interrupt applies to it.
     this.#begin();
-    const send: Publish = silent ? onlyComms(publish) : publish;
+    const send: Publish = silent ? keepOnlyComms(publish) : publish;
     send('execute_input', { code, execution_count: count });
     const output = new CellOutput(send, new Overflow(join(this.#environment.cwd, 'out'), `cell-${count}`));
     const name = parseHelpQuery(code);
@@ -168,21 +161,16 @@ export class Handler {
       output.flush();
       return input({ prompt, password: false });
     };
-    const inputChannel = { allowed: allowStdin, ask: question };
+    const inputChannel = { allowed: content.allow_stdin === true, ask: question };
     const error = blank ? undefined : await this.#run(code, count, output, inputChannel);
     if (!error) {
-      const user_expressions = await this.#evaluate(userExpressions, publish);
+      const expressions = isRecord(content.user_expressions) ? content.user_expressions : {};
+      const user_expressions = await this.#evaluate(expressions, publish);
       return { status: 'ok', execution_count: count, payload: [], user_expressions };
     }
-    output.message('error', errorContent(error));
+    output.message('error', { ...error });
     output.flush();
-    return {
-      status: 'error',
-      execution_count: count,
-      ...errorContent(error),
-      payload: [],
-      user_expressions: {},
-    };
+    return { status: 'error', execution_count: count, ...error, payload: [], user_expressions: {} };
   }
 
   async #run(
@@ -198,16 +186,16 @@ export class Handler {
       const outcome = await withOutput(output, () => cells.run(code, `Cell [${count}]`));
       if (!outcome.ok) {
         // Still wait for pending displays, unless the user interrupts.
-        await this.#interruption.unless(output.settle());
+        await this.#interruption.waitFor(output.settle());
         return outcome.error;
       }
       const shown = withOutput(output, () => this.#show(outcome.value, count, output));
       // Node reports unhandled rejections after the microtasks, and they must appear before idle.
       const drained = shown.then(() => new Promise((resolve) => setImmediate(resolve)));
-      await this.#interruption.unless(drained.then(() => output.settle()));
-      return failures.length > 0 ? await cells.errorOf(failures[0]) : undefined;
+      await this.#interruption.waitFor(drained.then(() => output.settle()));
+      return failures.length > 0 ? await cells.formatError(failures[0]) : undefined;
     } catch (error) {
-      return await this.#load().errorOf(error);
+      return await this.#load().formatError(error);
     } finally {
       this.#running = undefined;
       output.abandon();
@@ -248,7 +236,9 @@ export class Handler {
     const evaluated: [string, Content][] = [];
     for (const [name, expression] of Object.entries(expressions)) {
       // Discard anything they print.
-      const value = withOutput(new CellOutput(onlyComms(publish)), () => this.#evaluateOne(name, expression));
+      const value = withOutput(new CellOutput(keepOnlyComms(publish)), () =>
+        this.#evaluateOne(name, expression),
+      );
       evaluated.push([name, await value]);
     }
     return Object.fromEntries(evaluated);
@@ -258,11 +248,11 @@ export class Handler {
     const cells = this.#load();
     try {
       const outcome = await cells.run(String(expression), `Expression '${name}'`);
-      if (!outcome.ok) return { status: 'error', ...errorContent(outcome.error) };
+      if (!outcome.ok) return { status: 'error', ...outcome.error };
       const data = await this.#interruption.task(() => toMimeBundle(outcome.value));
       return { status: 'ok', data, metadata: {} };
     } catch (error) {
-      return { status: 'error', ...errorContent(await cells.errorOf(error)) };
+      return { status: 'error', ...(await cells.formatError(error)) };
     }
   }
 
@@ -272,7 +262,7 @@ export class Handler {
 
   complete(content: Content): Content {
     const code = String(content.code ?? '');
-    const at = utf16Offset(code, content.cursor_pos);
+    const at = toUtf16Offset(code, content.cursor_pos);
     const nothing = { status: 'ok', matches: [], cursor_start: at, cursor_end: at, metadata: {} };
     try {
       const path = completeImport(code.slice(0, at), this.#environment.cwd);
@@ -282,8 +272,8 @@ export class Handler {
       return {
         ...nothing,
         matches: candidates,
-        cursor_start: codePointOffset(code, start),
-        cursor_end: codePointOffset(code, end),
+        cursor_start: toCodePointOffset(code, start),
+        cursor_end: toCodePointOffset(code, end),
       };
     } catch {
       // The compiler can crash on incomplete code, which only means no completions.
@@ -297,7 +287,7 @@ export class Handler {
     try {
       const { executor } = this.#load();
       const inspect = (code: string, at: number) => executor.inspect(code, at) ?? undefined;
-      const data = hoverAt(loadTslab(), inspect, code, utf16Offset(code, content.cursor_pos));
+      const data = hoverAt(loadTslab(), inspect, code, toUtf16Offset(code, content.cursor_pos));
       return data ? { ...nothing, found: true, data } : nothing;
     } catch {
       return nothing;
@@ -312,7 +302,7 @@ export class Handler {
     return {
       status: 'aborted',
       execution_count: this.#count,
-      ...errorContent(plainError('Aborted', 'This cell did not run, because an earlier cell failed.')),
+      ...plainError('Aborted', 'This cell did not run, because an earlier cell failed.'),
     };
   }
 
@@ -338,42 +328,24 @@ export class Handler {
   }
 
   /** Shows an uncaught error under the cell whose async context it came from. */
-  stray(title: string, error: unknown): void {
+  reportUncaught(title: string, error: unknown): void {
     this.#printError(currentOutput(), error, `${title}: `);
   }
 }
 
-function executeRequest(content: Content): ExecuteRequest {
-  const silent = content.silent === true;
-  return {
-    code: typeof content.code === 'string' ? content.code : '',
-    silent,
-    storeHistory: !silent && content.store_history !== false,
-    allowStdin: content.allow_stdin === true,
-    userExpressions: isRecord(content.user_expressions) ? content.user_expressions : {},
-  };
-}
-
 /** Filters the messages of a silent cell. Comm messages still go out, to keep the front end in sync. */
-function onlyComms(publish: Publish): Publish {
+function keepOnlyComms(publish: Publish): Publish {
   return (type, ...rest) => {
     if (type.startsWith('comm_')) publish(type, ...rest);
   };
 }
 
 /** Jupyter counts code points, while JavaScript counts UTF-16 units. */
-function utf16Offset(code: string, position: unknown): number {
-  const wanted = typeof position === 'number' && position >= 0 ? position : Number.POSITIVE_INFINITY;
-  let units = 0;
-  let seen = 0;
-  for (const character of code) {
-    if (seen >= wanted) break;
-    units += character.length;
-    seen += 1;
-  }
-  return units;
+function toUtf16Offset(code: string, position: unknown): number {
+  if (typeof position !== 'number' || position < 0) return code.length;
+  return [...code].slice(0, Math.ceil(position)).join('').length;
 }
 
-function codePointOffset(code: string, units: number): number {
+function toCodePointOffset(code: string, units: number): number {
   return [...code.slice(0, units)].length;
 }

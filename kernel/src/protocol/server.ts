@@ -1,10 +1,3 @@
-/**
- * Receives requests and schedules their answers.
- *
- * tslab's ZmqServer is not used, because it handles everything concurrently on the thread that cells block. Here cells
- * run in order, and `io-thread.ts` handles what must work meanwhile.
- */
-import type { Router } from 'zeromq';
 import { resetJob } from '../interrupt/shared-state.js';
 import { preloadProvided } from '../modules/provided-packages.js';
 import { log } from '../output/capture-streams.js';
@@ -40,7 +33,7 @@ export class Server {
   readonly #handler: Handler;
   readonly #connection: Connection;
   readonly #wire: Wire;
-  readonly #shell: Router;
+  readonly #shell = new zmq.Router();
   readonly #io: IoThread;
   readonly #queue: Queued[] = [];
   #warmUp: NodeJS.Timeout | undefined;
@@ -51,15 +44,13 @@ export class Server {
     this.#handler = handler;
     this.#connection = connection;
     this.#wire = wire;
-    this.#shell = new zmq.Router();
     this.#io = io;
     io.onMessage = (frames, current) => this.#onControl(frames, current);
   }
 
   /** Binds all sockets, and resolves when the kernel accepts requests. */
   async start(): Promise<void> {
-    const { shell_port } = this.#connection;
-    await Promise.all([bind(this.#shell, this.#connection, shell_port), this.#io.ready]);
+    await Promise.all([bind(this.#shell, this.#connection, this.#connection.shell_port), this.#io.ready]);
     void this.#readShell();
   }
 
@@ -130,11 +121,8 @@ export class Server {
     try {
       await this.#dispatch(message, aborted, reply);
     } catch (error) {
-      log(`a ${shortType(message)} failed: ${(error as Error)?.stack ?? error}`);
-      if (message.header.msg_type.endsWith('_request')) {
-        const evalue = String((error as Error)?.message ?? error);
-        reply(replyType(message), { status: 'error', ename: 'KernelError', evalue, traceback: [evalue] });
-      }
+      log(`a ${truncateType(message)} failed: ${(error as Error)?.stack ?? error}`);
+      replyWithError(message, reply, 'KernelError', String((error as Error)?.message ?? error));
     }
     this.#publish(message, 'status', { execution_state: 'idle' });
     if (message.header.msg_type === 'shutdown_request') void this.#exit();
@@ -176,16 +164,13 @@ export class Server {
       case 'shutdown_request':
         return reply('shutdown_reply', { status: 'ok', restart: content.restart === true });
       default:
-        log(`unsupported message type ${JSON.stringify(shortType(message))}`);
-        if (header.msg_type.endsWith('_request')) {
-          const evalue = `The kernel does not support the message type ${shortType(message)}.`;
-          reply(replyType(message), {
-            status: 'error',
-            ename: 'UnknownMessage',
-            evalue,
-            traceback: [evalue],
-          });
-        }
+        log(`unsupported message type ${JSON.stringify(truncateType(message))}`);
+        replyWithError(
+          message,
+          reply,
+          'UnknownMessage',
+          `The kernel does not support the message type ${truncateType(message)}.`,
+        );
     }
   }
 
@@ -231,10 +216,17 @@ export class Server {
   }
 }
 
-function shortType({ header }: Message): string {
+function truncateType({ header }: Message): string {
   return header.msg_type.slice(0, TYPE_CHARS);
 }
 
-function replyType(message: Message): string {
-  return message.header.msg_type.replace(/_request$/, '_reply');
+/** Does nothing for a message that is not a request, and so has no reply. */
+function replyWithError(
+  { header: { msg_type } }: Message,
+  reply: Reply,
+  ename: string,
+  evalue: string,
+): void {
+  if (!msg_type.endsWith('_request')) return;
+  reply(msg_type.replace(/_request$/, '_reply'), { status: 'error', ename, evalue, traceback: [evalue] });
 }

@@ -92,12 +92,7 @@ export class Wire {
       throw new WireError('a message with a wrong signature');
     }
     this.#refuseReplay(signature.toString('latin1'));
-    const [header, parent, metadata, content] = parts.slice(0, 4).map(parseRecord) as [
-      Content,
-      Content,
-      Content,
-      Content,
-    ];
+    const [header = {}, parent = {}, metadata = {}, content = {}] = parts.slice(0, 4).map(parseRecord);
     if (typeof header.msg_type !== 'string' || typeof header.msg_id !== 'string') {
       throw new WireError('a message whose header has no msg_type or no msg_id');
     }

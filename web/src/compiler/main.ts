@@ -5,19 +5,20 @@ import { check, complete, inspect } from './type-check-cells.js';
 type Content = Record<string, unknown>;
 
 /** Jupyter counts characters, JavaScript UTF-16 units. */
-const unitsIn = (code: string, characters: number): number => [...code].slice(0, characters).join('').length;
-const charactersIn = (code: string, units: number): number => [...code.slice(0, units)].length;
+const toUtf16Offset = (code: string, characters: number): number =>
+  [...code].slice(0, characters).join('').length;
+const toCodePointOffset = (code: string, units: number): number => [...code.slice(0, units)].length;
 
 const handlers: Readonly<Record<string, (code: string, cursor: number) => Content>> = {
   check: (code) => ({ ...check(code, false) }),
   check_late: (code) => ({ ...check(code, true) }),
   complete_request(code, cursor) {
-    const { start, end, candidates } = complete(code, unitsIn(code, cursor));
-    const [cursor_start, cursor_end] = [charactersIn(code, start), charactersIn(code, end)];
+    const { start, end, candidates } = complete(code, toUtf16Offset(code, cursor));
+    const [cursor_start, cursor_end] = [toCodePointOffset(code, start), toCodePointOffset(code, end)];
     return { status: 'ok', matches: candidates, cursor_start, cursor_end, metadata: {} };
   },
   inspect_request(code, cursor) {
-    const data = inspect(code, unitsIn(code, cursor));
+    const data = inspect(code, toUtf16Offset(code, cursor));
     return { status: 'ok', found: data !== undefined, data: data ?? {}, metadata: {} };
   },
 };

@@ -14,7 +14,7 @@ import { options, service, setFile } from './language-service.js';
 
 export interface Verdict {
   readonly ename: 'SyntaxError' | 'TypeScriptError';
-  readonly mistakes: readonly CellDiagnostic[];
+  readonly diagnostics: readonly CellDiagnostic[];
 }
 
 const tslab = { ts } as unknown as Tslab;
@@ -38,23 +38,23 @@ export function check(code: string, hasRun: boolean): Verdict {
   const words = new Set(code.match(WORDS));
   setFile(
     file,
-    asModule(code, names, (name) => words.has(name)),
+    wrapAsModule(code, names, (name) => words.has(name)),
   );
   const syntax = service.getSyntacticDiagnostics(file);
   const found = syntax.length > 0 ? syntax : service.getSemanticDiagnostics(file);
   const errors = found.filter((one) => !ALLOWED.has(one.code) && !isImplicitAny(one, options));
-  const mistakes = convertDiagnostics(errors, {
+  const diagnostics = convertDiagnostics(errors, {
     ...{ ts: tslab.ts, cwd: '/', prefixOf: () => 1, lookedFor: () => [], declaring: () => undefined },
   });
-  if (mistakes.length === 0 || hasRun) {
+  if (diagnostics.length === 0 || hasRun) {
     count += 1;
     for (const name of names) modules.set(name, file.replace(/\.ts$/, ''));
   }
-  return { ename: syntax.length > 0 ? 'SyntaxError' : 'TypeScriptError', mistakes };
+  return { ename: syntax.length > 0 ? 'SyntaxError' : 'TypeScriptError', diagnostics };
 }
 
 /** Wraps `code` as a module that imports the earlier names selected by `isWanted`. */
-function asModule(code: string, names: readonly string[], isWanted: (name: string) => boolean): string {
+function wrapAsModule(code: string, names: readonly string[], isWanted: (name: string) => boolean): string {
   const imports = [...modules]
     .filter(([name]) => !names.includes(name) && isWanted(name))
     .map(([name, module]) => `import { ${name} } from '${module}';`);
@@ -76,16 +76,16 @@ const isExported = (node: ts.HasModifiers): boolean =>
 const DRAFT = fileOf('draft');
 
 /** Registers the cell that is being edited, and returns the offset of its code in the module. */
-function draft(code: string): number {
+function setDraft(code: string): number {
   // Import every name, since any of them may be a completion.
-  const text = asModule(code, listDeclaredNames(code), () => true);
+  const text = wrapAsModule(code, listDeclaredNames(code), () => true);
   setFile(DRAFT, text);
   return text.indexOf('\n') + 1;
 }
 
 export function complete(code: string, at: number): ReturnType<typeof completionAt> {
   const ask = (code: string, at: number): ReturnType<typeof completionAt> => {
-    const found = service.getCompletionsAtPosition(DRAFT, draft(code) + at, {});
+    const found = service.getCompletionsAtPosition(DRAFT, setDraft(code) + at, {});
     const entries = [...(found?.entries ?? [])].sort((a, b) => a.sortText.localeCompare(b.sortText));
     return { start: at, end: at, candidates: entries.map(({ name }) => name) };
   };
@@ -93,5 +93,5 @@ export function complete(code: string, at: number): ReturnType<typeof completion
 }
 
 export function inspect(code: string, at: number): Record<string, string> | undefined {
-  return hoverAt(tslab, (code, at) => service.getQuickInfoAtPosition(DRAFT, draft(code) + at), code, at);
+  return hoverAt(tslab, (code, at) => service.getQuickInfoAtPosition(DRAFT, setDraft(code) + at), code, at);
 }

@@ -1,5 +1,5 @@
 /** Signals interrupts to a busy worker, which polls for them in `interrupt-polling.ts`. */
-import type { Line } from '../stand-ins/kernel/interrupt-polling.js';
+import type { InterruptChannel } from '../stand-ins/kernel/interrupt-polling.js';
 
 /** The channel on which JupyterLite's service worker forwards requests to pages. */
 const CHANNEL = '/sw-api.v1';
@@ -26,17 +26,17 @@ export class InterruptSender {
     };
   }
 
-  line(site: URL): Line {
+  describeChannel(site: URL): InterruptChannel {
     const address = new URL('api/stdin/quorumlab', site).href;
     return { shared: this.#shared, request: { address, body: { browsingContextId: this.#id } } };
   }
 
-  ask(): void {
+  send(): void {
     this.#set(true);
   }
 
   /** Clears an interrupt that was meant for the previous cell. */
-  begin(): void {
+  clear(): void {
     this.#set(false);
   }
 

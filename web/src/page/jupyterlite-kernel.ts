@@ -76,7 +76,7 @@ export class Kernel {
   async #begin(): Promise<void> {
     const { draw, save, notebooks } = this.#helpers;
     const page = { answer: (answer: OutgoingMessage) => this.#answer(answer), draw, save, notebooks };
-    await this.#remote.begin(this.#interrupts.line(site), proxy(page));
+    await this.#remote.begin(this.#interrupts.describeChannel(site), proxy(page));
     this.#compiler = new Compiler((port) => {
       void this.#remote.useCompiler(transfer(port, [port]));
       this.#helpers.loadRest();
@@ -84,30 +84,20 @@ export class Kernel {
   }
 
   async handleMessage({ header, content, metadata, buffers = [] }: Message): Promise<void> {
-    const publish = (type: string, content: object): void =>
-      this.#answer({
-        parent: header,
-        channel: 'iopub',
-        type,
-        content: content as OutgoingMessage['content'],
-      });
+    const send = (channel: OutgoingMessage['channel'], type: string, content: object): void =>
+      this.#answer({ parent: header, channel, type, content: content as OutgoingMessage['content'] });
     const type = header.msg_type;
-    publish('status', { execution_state: 'busy' });
+    send('iopub', 'status', { execution_state: 'busy' });
     const reply = REPLIES[type] ?? (await this.#compiler?.reply(type, content));
     if (reply) {
-      this.#answer({
-        parent: header,
-        channel: 'shell',
-        type: type.replace('request', 'reply'),
-        content: reply as OutgoingMessage['content'],
-      });
+      send('shell', type.replace('request', 'reply'), reply);
     } else {
-      this.#interrupts.begin();
+      this.#interrupts.clear();
       const request = { header, content, metadata, buffers: buffers.map(toBytes) };
       // Stop waiting for the cell if the kernel is disposed.
       await Promise.race([this.#remote.serve(request), this.#ended]);
     }
-    publish('status', { execution_state: 'idle' });
+    send('iopub', 'status', { execution_state: 'idle' });
   }
 
   #answer({ parent, channel, type, content, metadata = {}, buffers = [] }: OutgoingMessage): void {
@@ -130,7 +120,7 @@ export class Kernel {
   }
 
   interrupt(): void {
-    this.#interrupts.ask();
+    this.#interrupts.send();
     void this.#remote.interrupt();
   }
 

@@ -1,11 +1,5 @@
-const modules: Readonly<Record<string, () => Promise<unknown>>> = {
-  quorumlab: () => import('../../../dist/index.js'),
-};
-
+/** Loads a module that a cell imports. */
 export async function load(name: string): Promise<unknown> {
-  const module = Object.hasOwn(modules, name) ? modules[name] : undefined;
-  if (module) return module();
-  throw new Error(
-    `Cannot import '${name}'. On this site, cells can import only ${Object.keys(modules).join(', ')}.`,
-  );
+  if (name === 'quorumlab') return import('../../../dist/index.js');
+  throw new Error(`Cannot import '${name}'. On this site, cells can import only quorumlab.`);
 }

@@ -6,14 +6,14 @@ import type { Node } from 'acorn';
 import type MagicString from 'magic-string';
 
 /** The declaration that instrumented code must start with. */
-export const COUNTER = 'let __round=0;';
+export const COUNTER = 'let __iterations=0;';
 /**
  * An inline counter, because a call in every iteration would cost three times as much. If the poll throws, the counter
  * is not reset, so an enclosing loop polls at once and ends even if it catches the error.
  */
-const POLL = 'if(++__round>1023)__round=__look();';
+const POLL = 'if(++__iterations>1023)__iterations=__poll();';
 /** A loop that awaits is slow, so it polls in every iteration. */
-const POLL_ALWAYS = '__look();';
+const POLL_ALWAYS = '__poll();';
 
 /** Inserts a poll into each loop of `tree`, which was parsed from `text`. */
 export function instrumentLoops(tree: Node, text: MagicString): void {

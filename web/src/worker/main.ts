@@ -3,7 +3,11 @@ import { expose } from 'comlink';
 import { log } from '../../../kernel/src/output/capture-streams.js';
 import type { Publish } from '../../../kernel/src/output/output-queue.js';
 import { Handler } from '../../../kernel/src/protocol/request-handler.js';
-import { ask, listenThrough, look } from '../stand-ins/kernel/interrupt-polling.js';
+import {
+  pollInterrupt,
+  recordInterrupt,
+  setInterruptChannel,
+} from '../stand-ins/kernel/interrupt-polling.js';
 import type { KernelWorker, OutgoingMessage, Request } from '../worker-messages.js';
 import { captureConsole } from './capture-console.js';
 import { cancelTimers, forgetTimers, trackTimers } from './cell-timers.js';
@@ -20,29 +24,29 @@ const answer = (answer: OutgoingMessage): void => {
 
 captureConsole();
 trackTimers();
-Object.assign(globalThis, { __look: look });
+Object.assign(globalThis, { __poll: pollInterrupt });
 // The explorer allocates shared memory, but with one thread an ordinary buffer works.
 globalThis.SharedArrayBuffer ??= ArrayBuffer as never;
 
 const handler = new Handler({ cwd: '', version: '', history: undefined });
 addEventListener('unhandledrejection', (event) => {
   event.preventDefault();
-  handler.stray('Unhandled rejection', event.reason);
+  handler.reportUncaught('Unhandled rejection', event.reason);
 });
 addEventListener('error', (event) => {
   event.preventDefault();
-  handler.stray('Uncaught', event.error);
+  handler.reportUncaught('Uncaught', event.error);
 });
 
 const worker: KernelWorker = {
-  begin(line, page) {
-    listenThrough(line);
+  begin(channel, page) {
+    setInterruptChannel(channel);
     setPage(page);
   },
   useCompiler,
   serve,
   interrupt() {
-    ask();
+    recordInterrupt();
     cancelTimers();
     handler.interrupt();
   },

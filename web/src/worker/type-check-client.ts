@@ -23,7 +23,7 @@ export async function typeCheck(source: CellSource): Promise<Verdict | undefined
   deferred.push(async () => {
     const found = await requestCheck('check_late', source);
     if (!found) return;
-    const { traceback } = compileError(found.ename, found.mistakes, source);
+    const { traceback } = compileError(found.ename, found.diagnostics, source);
     output?.write('stderr', `${traceback.join('\n')}\n`);
   });
   return undefined;
@@ -31,7 +31,7 @@ export async function typeCheck(source: CellSource): Promise<Verdict | undefined
 
 async function requestCheck(type: string, { code }: CellSource): Promise<Verdict | undefined> {
   const verdict = (await compiler?.ask(type, { code })) as Verdict | undefined;
-  return verdict && verdict.mistakes.length > 0 ? verdict : undefined;
+  return verdict && verdict.diagnostics.length > 0 ? verdict : undefined;
 }
 
 /** Returns the help for a name, importing it from the library if necessary. */

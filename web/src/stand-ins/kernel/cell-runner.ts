@@ -44,16 +44,16 @@ export class CellRunner {
   async run(code: string, label: string): Promise<Outcome> {
     const source = { label, code };
     try {
-      const typeErrors = await this.#interruption.unless(typeCheck(source));
+      const typeErrors = await this.#interruption.waitFor(typeCheck(source));
       if (typeErrors)
-        return { ok: false, error: compileError(typeErrors.ename, typeErrors.mistakes, source) };
+        return { ok: false, error: compileError(typeErrors.ename, typeErrors.diagnostics, source) };
       return { ok: true, value: await this.#interruption.task(() => this.#run(source)) };
     } catch (error) {
       this.#scope.failed();
       if (error instanceof CellSyntaxError) {
-        return { ok: false, error: compileError('SyntaxError', [error.mistake], source) };
+        return { ok: false, error: compileError('SyntaxError', [error.diagnostic], source) };
       }
-      return { ok: false, error: this.errorNow(error) };
+      return { ok: false, error: this.formatErrorSync(error) };
     }
   }
 
@@ -66,24 +66,24 @@ export class CellRunner {
     return run(() => this.#scope.exports, load, this.#scope.share);
   }
 
-  async errorOf(thrown: unknown): Promise<CellError> {
-    return this.errorNow(thrown);
+  async formatError(thrown: unknown): Promise<CellError> {
+    return this.formatErrorSync(thrown);
   }
 
-  errorNow(thrown: unknown): CellError {
+  formatErrorSync(thrown: unknown): CellError {
     return thrown instanceof InterruptedError ? interrupted : runtimeError(thrown);
   }
 }
 
 class CellSyntaxError extends Error {
-  readonly mistake: CellDiagnostic;
+  readonly diagnostic: CellDiagnostic;
 
   constructor({ message, loc }: Error & { loc?: { readonly line: number; readonly column: number } }) {
     super(message);
     const place = { line: (loc?.line ?? 1) - 1, column: loc?.column ?? 0 };
     // The location is displayed separately.
     const text = message.replace(/^.*Error transforming \S+: |\s*\(\d+:\d+\)$/g, '');
-    this.mistake = { message: text, details: [], start: place, end: place };
+    this.diagnostic = { message: text, details: [], start: place, end: place };
   }
 }
 

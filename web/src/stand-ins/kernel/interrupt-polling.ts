@@ -6,7 +6,7 @@
 import { InterruptedError } from '../../../../kernel/src/diagnostics/format-errors.js';
 
 /** The two ways in which a worker can poll the page. */
-export interface Line {
+export interface InterruptChannel {
   readonly shared?: SharedArrayBuffer | undefined;
   readonly request: { readonly address: string; readonly body: unknown };
 }
@@ -18,20 +18,20 @@ const TRY_AGAIN_MS = 3000;
 /** Resumable work is interrupted between steps, unless a step takes longer than this. */
 const LONGEST_STEP_MS = 3000;
 
-let channel: Line | undefined;
+let channel: InterruptChannel | undefined;
 let flag: Int32Array | undefined;
 let nextRequestTime = 0;
 /** Stays set until the next cell, so that catching the error cannot keep a loop running. */
 let isRequested = false;
 let stepStartTime: number | undefined;
 
-export function listenThrough(given: Line): void {
+export function setInterruptChannel(given: InterruptChannel): void {
   channel = given;
   flag = given.shared && new Int32Array(given.shared);
 }
 
 /** Throws if the cell was interrupted. Otherwise returns 0, which resets the calling loop's counter. */
-export function look(): number {
+export function pollInterrupt(): number {
   if (
     isInterrupted() &&
     (stepStartTime === undefined || performance.now() - stepStartTime > LONGEST_STEP_MS)
@@ -63,7 +63,7 @@ function request(): boolean {
 }
 
 /** Records an interrupt that arrived while the cell was awaiting. */
-export function ask(): void {
+export function recordInterrupt(): void {
   isRequested = true;
 }
 
@@ -80,7 +80,7 @@ export function inStep<Result>(step: () => Result): Result {
   } finally {
     stepStartTime = undefined;
   }
-  if ((done as { readonly done?: boolean } | undefined)?.done !== true) look();
+  if ((done as { readonly done?: boolean } | undefined)?.done !== true) pollInterrupt();
   return done;
 }
 
