@@ -86,7 +86,7 @@ const usageError = (message) => new UserError(message, 2);
  * @param {string[]} args what follows `node scripts/workbook.mjs`
  * @param {Record<string, string | undefined>} [env]
  * @returns {Request}
- * @throws {import('./errors.mjs').UserError} with exit code 2
+ * @throws {UserError} with exit code 2
  */
 export function parse(args, env = process.env) {
   const [command, ...rest] = args;
@@ -100,7 +100,11 @@ export function parse(args, env = process.env) {
   if (rest.includes('--help') || rest.includes('-h')) return { command: 'help', text: help[known] };
   switch (known) {
     case 'start':
-      if (env.npm_config_port !== undefined || env.npm_config_browser === '') throw missingDashesError();
+      // In `npm start --no-browser`, npm silently consumes the option as its own.
+      if (env.npm_config_port !== undefined || env.npm_config_browser === '')
+        throw usageError(
+          'npm did not pass the option on. Put two dashes before it, as in: npm start -- --no-browser --port 8899',
+        );
       return parseStart(rest);
     case 'setup':
       if (rest.length > 0) throw usageError(`setup takes no arguments, but was given "${rest[0]}".`);
@@ -141,12 +145,6 @@ function parseStart(rest) {
   }
   return { command: 'start', browser, port };
 }
-
-/** In `npm start --no-browser`, npm silently consumes the option as its own. */
-const missingDashesError = () =>
-  usageError(
-    'npm did not pass the option on. Put two dashes before it, as in: npm start -- --no-browser --port 8899',
-  );
 
 /** @param {string | undefined} text */
 function parsePort(text) {

@@ -1,8 +1,8 @@
 /** Runs the command line on the Node that the set-up installed. */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import { isSystemNodeSupported, wheelNode } from './node-runtime.mjs';
 import { places } from './paths.mjs';
-import { chosenNode } from './setup.mjs';
 import { foreground } from './subprocess.mjs';
 
 /**
@@ -10,7 +10,8 @@ import { foreground } from './subprocess.mjs';
  * @returns {Promise<boolean>} false if the current Node is suitable, or no other is installed
  */
 export async function delegateCli(args) {
-  const node = chosenNode();
+  if (isSystemNodeSupported(places.root)) return false;
+  const node = wheelNode(places.venv)?.node;
   const program = join(places.dist, 'cli', 'main.js');
   if (!node || node === process.execPath || !existsSync(program)) return false;
   process.exitCode = await foreground(node, [program, ...args], { env: process.env });

@@ -21,12 +21,3 @@ export class CommandError extends Error {
     this.output = output;
   }
 }
-
-/** @param {string[]} found the unsuitable interpreters, such as "python3 is Python 3.8.10" */
-export const missingPythonError = (found) =>
-  new UserError(
-    `The workbook needs Python 3.10 or later, with the venv module. ${found.length > 0 ? `On this machine, ${found.join(', ')}.` : 'No Python was found.'} To install it:
-  Debian, Ubuntu: sudo apt install python3 python3-venv
-  macOS:          brew install python   (or https://www.python.org/downloads)
-  Windows:        winget install Python.Python.3.13`,
-  );

@@ -1,6 +1,6 @@
 /** Finds a Python that can create a virtual environment. */
 
-import { missingPythonError } from './errors.mjs';
+import { UserError } from './errors.mjs';
 import { capture } from './subprocess.mjs';
 
 /** Programs to try, in order. `py` is the Windows launcher; `python` may be Python 2 on old systems. */
@@ -21,7 +21,7 @@ except ImportError:
 /**
  * @param {typeof capture} [execute] for tests
  * @returns {Promise<string>} its path
- * @throws {import('./errors.mjs').UserError} listing the unsuitable interpreters
+ * @throws {UserError} listing the unsuitable interpreters
  */
 export async function findPython(execute = capture) {
   const found = [];
@@ -33,5 +33,10 @@ export async function findPython(execute = capture) {
     if (state === 'able') return path;
     found.push(`${name} is Python ${version}${state === 'old' ? '' : ` ${state}`}`);
   }
-  throw missingPythonError(found);
+  throw new UserError(
+    `The workbook needs Python 3.10 or later, with the venv module. ${found.length > 0 ? `On this machine, ${found.join(', ')}.` : 'No Python was found.'} To install it:
+  Debian, Ubuntu: sudo apt install python3 python3-venv
+  macOS:          brew install python   (or https://www.python.org/downloads)
+  Windows:        winget install Python.Python.3.13`,
+  );
 }

@@ -1,7 +1,7 @@
 /** The kernelspec and settings for Jupyter in .venv. Nothing is written outside the project. */
+import { createHash } from 'node:crypto';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { listFiguresExtensionFiles } from './figures-extension.mjs';
 import { kernelCommand } from './kernel-command.mjs';
 
 /**
@@ -10,8 +10,8 @@ import { kernelCommand } from './kernel-command.mjs';
  * @param {string} node
  */
 export function writeJupyterFiles(places, node) {
-  for (const [file, text] of Object.entries(filesFor(places, node))) {
-    if (contentOf(file) === text) continue;
+  for (const [file, text] of Object.entries(listJupyterFiles(places, node))) {
+    if (tryReadFile(file) === text) continue;
     mkdirSync(dirname(file), { recursive: true });
     writeFileSync(file, text);
   }
@@ -22,7 +22,7 @@ export function writeJupyterFiles(places, node) {
  * @param {string} node
  * @returns {Record<string, string>} path → content
  */
-function filesFor({ root, venv, state, jupyterState }, node) {
+function listJupyterFiles({ root, venv, state, jupyterState }, node) {
   const share = join(venv, 'share', 'jupyter');
   const slides = {
     template_name: 'slides',
@@ -30,7 +30,7 @@ function filesFor({ root, venv, state, jupyterState }, node) {
     extra_template_paths: [join(root, 'node_modules'), join(root, 'scripts', 'nbconvert')],
   };
   return {
-    [join(share, 'kernels', 'quorumlab', 'kernel.json')]: json({
+    [join(share, 'kernels', 'quorumlab', 'kernel.json')]: formatJson({
       // Absolute paths: neither PATH nor the folder Jupyter was started in matters.
       argv: kernelCommand(node, root, '{connection_file}'),
       display_name: 'TypeScript (Quorumlab)',
@@ -47,16 +47,16 @@ function filesFor({ root, venv, state, jupyterState }, node) {
     }),
     ...listFiguresExtensionFiles(share),
     // Disables the news prompt and its network request.
-    [join(share, 'lab', 'settings', 'overrides.json')]: json({
+    [join(share, 'lab', 'settings', 'overrides.json')]: formatJson({
       '@jupyterlab/apputils-extension:notification': { fetchNews: 'false', checkForUpdates: false },
     }),
     // The server would drop output beyond 1 MB per second. Our kernel truncates long output itself and saves the rest
     // in a file.
-    [join(venv, 'etc', 'jupyter', 'jupyter_server_config.d', 'quorumlab.json')]: json({
+    [join(venv, 'etc', 'jupyter', 'jupyter_server_config.d', 'quorumlab.json')]: formatJson({
       ZMQChannelsWebsocketConnection: { iopub_data_rate_limit: 0, iopub_msg_rate_limit: 0 },
     }),
     // Self-contained slides, and static output instead of widget state for pages without a kernel.
-    [join(venv, 'etc', 'jupyter', 'jupyter_nbconvert_config.json')]: json({
+    [join(venv, 'etc', 'jupyter', 'jupyter_nbconvert_config.json')]: formatJson({
       SlidesExporter: slides,
       ExecutePreprocessor: { store_widget_state: false },
     }),
@@ -67,15 +67,33 @@ function filesFor({ root, venv, state, jupyterState }, node) {
     ),
     // JupyterLab runs a CommonJS script at startup. Without this file, Node would find our package.json and treat the
     // script as an ES module.
-    [join(venv, 'package.json')]: json({ type: 'commonjs' }),
+    [join(venv, 'package.json')]: formatJson({ type: 'commonjs' }),
+  };
+}
+
+/**
+ * The files that install ../fit-figures.js as a prebuilt JupyterLab extension.
+ * @param {string} share Jupyter's data folder
+ * @returns {Record<string, string>} path → content
+ */
+function listFiguresExtensionFiles(share) {
+  const name = 'quorumlab-figures';
+  const folder = join(share, 'labextensions', name);
+  const script = readFileSync(new URL('../fit-figures.js', import.meta.url), 'utf8');
+  // Browsers cache an extension's files indefinitely, so the name includes a hash.
+  const load = `static/remoteEntry.${createHash('sha256').update(script).digest('hex').slice(0, 16)}.js`;
+  const jupyterlab = { extension: true, _build: { load, extension: './extension' } };
+  return {
+    [join(folder, load)]: script,
+    [join(folder, 'package.json')]: JSON.stringify({ name, version: '0.1.0', dependencies: {}, jupyterlab }),
   };
 }
 
 /** @param {unknown} value */
-const json = (value) => `${JSON.stringify(value, null, 2)}\n`;
+const formatJson = (value) => `${JSON.stringify(value, null, 2)}\n`;
 
 /** @param {string} file */
-function contentOf(file) {
+function tryReadFile(file) {
   try {
     return readFileSync(file, 'utf8');
   } catch {

@@ -31,7 +31,7 @@ async function run(request) {
     return 0;
   }
   if (request.command === 'start') return start(await setUp(), request);
-  if (request.command === 'nbgrader') return nbgrader(request);
+  if (request.command === 'nbgrader') return runNbgrader(request);
   // The quick tests start none of Jupyter's clients.
   const tests = request.command === 'test' && request.rest[0] !== 'quick';
   const tools = await setUp({ tests, site: tests || request.command === 'site' });
@@ -60,7 +60,7 @@ async function run(request) {
  * @param {{ course: string, rest: string[] }} request
  * @returns {Promise<number>} the exit code
  */
-async function nbgrader({ course, rest }) {
+async function runNbgrader({ course, rest }) {
   if (!existsSync(join(course, 'nbgrader_config.py')))
     throw new UserError(
       `${course} is not a course folder: it has no nbgrader_config.py. Create one with: npx --no-install quorumlab course new`,

@@ -52,7 +52,7 @@ export function buildInstallEnvironment(list, user) {
       const value = unquote(quoted);
       if (forUv === undefined || value === '') continue;
       env[`PIP_${name.replaceAll('-', '_').toUpperCase()}`] = value;
-      env[forUv] = name === 'find-links' ? existingLinks(value) : value;
+      env[forUv] = name === 'find-links' ? keepExistingLinks(value) : value;
     }
   }
   return {
@@ -72,7 +72,7 @@ export function buildInstallEnvironment(list, user) {
  * Drops missing folders, which pip ignores but uv rejects.
  * @param {string} value
  */
-const existingLinks = (value) =>
+const keepExistingLinks = (value) =>
   value
     .split(/\s+/)
     .filter((place) => place.includes('://') || existsSync(place))

@@ -36,7 +36,7 @@ export async function test(tools, rest) {
       await report('Python format, lint, types', checkPython(pythonOf(places.testVenv), places.root)),
     );
   }
-  const tests = await vitest(tools, bin('vitest', 'vitest.mjs'), vitestArguments(rest));
+  const tests = await runVitest(tools, bin('vitest', 'vitest.mjs'), vitestArguments(rest));
   const failed = checks.filter((passed) => !passed).length;
   const counts = {
     ...tests,
@@ -76,13 +76,13 @@ async function report(name, check) {
  * @param {string[]} rest
  * @returns {Promise<Counts>}
  */
-async function vitest({ node, places, env }, program, rest) {
+async function runVitest({ node, places, env }, program, rest) {
   const folder = mkdtempSync(join(tmpdir(), 'quorumlab-'));
   const file = join(folder, 'counts.json');
   try {
     const args = [program, 'run', ...REPORTER_OPTIONS, ...rest];
     const code = await foreground(node, args, { cwd: places.root, env: { ...env, QUORUMLAB_COUNTS: file } });
-    return reconcileCounts(code, read(file));
+    return reconcileCounts(code, readCounts(file));
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }
@@ -102,7 +102,7 @@ export function reconcileCounts(code, counts = { passed: 0, failed: 0, skipped: 
  * @param {string} file
  * @returns {Counts | undefined}
  */
-function read(file) {
+function readCounts(file) {
   try {
     return JSON.parse(readFileSync(file, 'utf8'));
   } catch {

@@ -29,7 +29,7 @@ export async function withLock(lock, work, onWait = () => {}) {
     if (holder) await new Promise((resolve) => setTimeout(resolve, 200));
   }
   const beat = setInterval(() => {
-    for (const pid of namesIn(lock)) addHolder(lock, pid);
+    for (const pid of listHolders(lock)) addHolder(lock, pid);
   }, HEARTBEAT_MS);
   try {
     return await work();
@@ -61,7 +61,7 @@ function tryAcquire(mine, lock) {
  * @param {string} lock
  */
 function pruneHolders(lock) {
-  const live = namesIn(lock).filter((pid) => {
+  const live = listHolders(lock).filter((pid) => {
     const touched = statSync(join(lock, pid), { throwIfNoEntry: false })?.mtimeMs ?? 0;
     if (isAlive(Number(pid)) && Date.now() - touched < STALE_AFTER_MS) return true;
     removeHolder(lock, pid);
@@ -76,7 +76,7 @@ function pruneHolders(lock) {
 }
 
 /** @param {string} lock */
-function namesIn(lock) {
+function listHolders(lock) {
   try {
     return readdirSync(lock);
   } catch {

@@ -1,5 +1,5 @@
 /** Defines the steps of the set-up and runs them in dependency order. */
-import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { environment } from './child-environment.mjs';
 import { diagnose } from './diagnose-failure.mjs';
@@ -59,7 +59,7 @@ export async function setUp({
     ],
   ];
   if (!stages.flat().every((step) => step.isDone()))
-    await underLock(places, () => runStages(stages, places, execute));
+    await runUnderLock(places, () => runStages(stages, places, execute));
   writeJupyterFiles(places, node());
   // Make `node` on the PATH resolve to the chosen one. For the wheel, use the wrappers in .venv: the `npm` next to its
   // binary is a copy of what should be a symlink, and does not run.
@@ -71,7 +71,7 @@ export async function setUp({
  * @param {import('./paths.mjs').Places} places
  * @param {() => Promise<void>} work
  */
-async function underLock({ setup, logs, lock }, work) {
+async function runUnderLock({ setup, logs, lock }, work) {
   try {
     mkdirSync(logs, { recursive: true });
     writeFileSync(join(setup, '.gitignore'), '*\n');
@@ -137,15 +137,4 @@ The step "${name}" failed (${error.message}).
 ${diagnose(error.output) ?? 'Fix the error shown above, then run the same command again.'}
 The full output is in ${relative(process.cwd(), log) || log}`);
   }
-}
-
-/**
- * Returns the Node that a finished set-up uses, without installing anything.
- * @param {import('./paths.mjs').Places} [places]
- * @returns {string | undefined}
- */
-export function chosenNode(places = here) {
-  if (isSystemNodeSupported(places.root)) return process.execPath;
-  const node = wheelNode(places.venv)?.node;
-  return node && existsSync(node) ? node : undefined;
 }

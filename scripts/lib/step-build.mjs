@@ -29,9 +29,9 @@ export function buildStep({ root }, node) {
     name: 'Build',
     isDone: () => outputs.every((path) => readStamp(join(root, path)) === current()),
     async run(exec) {
-      const made = current();
+      const hash = current();
       await exec(node(), [join(root, program)]);
-      for (const path of outputs) writeStamp(join(root, path), made);
+      for (const path of outputs) writeStamp(join(root, path), hash);
     },
   };
 }

@@ -28,12 +28,12 @@ export function pythonStep(places, ownNode) {
   const current = () => hashFiles(root, [installer, constraints, ...requirements, papermill, exporters]);
   return {
     name: 'Python packages',
-    isDone: () => readStamp(venv) === stampFor(venv, root, current()),
+    isDone: () => readStamp(venv) === computeStamp(venv, root, current()),
     async run(exec) {
-      const made = current();
+      const hash = current();
       // Update a complete environment in place, because JupyterLab may be running in it and the user may have added
       // packages. Recreate an incomplete or moved one.
-      const inPlace = readStamp(venv)?.startsWith(stampFor(venv, root));
+      const inPlace = readStamp(venv)?.startsWith(computeStamp(venv, root));
       removeStamp(venv);
       if (!inPlace) {
         const base = await findPython();
@@ -51,7 +51,7 @@ export function pythonStep(places, ownNode) {
         // Fall back to the slower pip if uv does not support this platform or cannot reach the packages.
         await exec(python, [...pip, ...wanted], { env });
       }
-      writeStamp(venv, stampFor(venv, root, made));
+      writeStamp(venv, computeStamp(venv, root, hash));
     },
   };
 }
@@ -83,17 +83,17 @@ export const siteStep = (places) =>
  */
 function venvStep(places, name, venv, requirements, folders = []) {
   const { root, python } = places;
-  const current = () => stampFor(venv, root, hashFiles(root, [constraints, ...requirements, ...folders]));
+  const current = () => computeStamp(venv, root, hashFiles(root, [constraints, ...requirements, ...folders]));
   return {
     name,
     isDone: () => readStamp(venv) === current(),
     async run(exec) {
       rmSync(venv, { recursive: true, force: true, maxRetries: 3 });
       await exec(python, ['-m', 'venv', '--without-pip', venv]);
-      const made = current();
+      const stamp = current();
       const wanted = [...requirementArguments(requirements), ...folders.map((folder) => `./${folder}`)];
       await uvInstall(exec, places, venv, wanted, await readInstallEnvironment(python));
-      writeStamp(venv, made);
+      writeStamp(venv, stamp);
     },
   };
 }
@@ -126,7 +126,7 @@ async function uvInstall(exec, { python, uvCache }, venv, wanted, env) {
  * @param {string} root
  * @param {string} [sources] a hash
  */
-function stampFor(venv, root, sources = '') {
+function computeStamp(venv, root, sources = '') {
   const python = pythonOf(venv);
   return existsSync(python) ? `${root}\n${realpathSync(python)}\n${sources}` : 'no Python';
 }
