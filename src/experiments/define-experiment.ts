@@ -10,9 +10,9 @@ import {
   checkNumber,
   checkOptionNames,
   checkProbability,
+  checkRecord,
   checkString,
   formatValue,
-  invalidArgument,
   isRecord,
 } from '../util/argument-checks.js';
 import { ArgumentError } from '../util/errors.js';
@@ -153,13 +153,13 @@ export function experiment<Specs extends ParameterSpecs, Outcome extends string,
     about,
     slide,
     parameters,
-    exact: (values: ValuesOf<Specs>, delay: Delay = delayIn(values)) => exact(values, delay),
+    exact: (values: ValuesOf<Specs>, delay: Delay = readDelay(values)) => exact(values, delay),
     means,
   });
 }
 
 /** Returns the delay in a set of parameter values, or `constant(1)` if there is none. */
-const delayIn = ({ delay }: Parameters): Delay =>
+const readDelay = ({ delay }: Parameters): Delay =>
   typeof delay === 'string' ? parseDelay(delay) : constant(1);
 
 /** Returns the mean of each of the system's measures. */
@@ -176,8 +176,7 @@ function checkReturned(what: string, returned: unknown, wanted: string): void {
 const PARTS = ['name', 'about', 'slide', 'parameters', 'system', 'exact', 'means'];
 
 function checkParts(parts: unknown): void {
-  checkOptionNames('experiment', parts, PARTS);
-  const given = parts as { readonly [part: string]: unknown };
+  const given = checkOptionNames('experiment', parts, PARTS);
   for (const key of ['name', 'about', 'slide']) checkString(`${key} of an experiment`, given[key]);
   const what = `of experiment ${formatValue(given.name)}`;
   checkFunction(`system ${what}`, given.system, 'from parameters to the options of a system');
@@ -186,13 +185,11 @@ function checkParts(parts: unknown): void {
   if (given.means !== undefined) {
     checkFunction(`means ${what}`, given.means, 'from parameters and a sample to means by name');
   }
-  const { parameters } = given;
-  if (!isRecord(parameters))
-    throw invalidArgument(
-      `parameters ${what}`,
-      'an object that describes each parameter by name',
-      parameters,
-    );
+  const parameters = checkRecord(
+    `parameters ${what}`,
+    given.parameters,
+    'an object that describes each parameter by name',
+  );
   for (const [name, spec] of Object.entries(parameters)) checkSpec(name, spec, what);
 }
 
@@ -218,44 +215,27 @@ export function checkSpec(name: string, given: unknown, of: string): void {
       `${what} cannot have kind 'delay', which is reserved for the parameter named 'delay'. Change its kind or its name.`,
     );
   }
-  const own = Object.hasOwn(PARTS_BY_KIND, String(kind))
-    ? PARTS_BY_KIND[kind as ParameterSpec['kind']]
-    : null;
-  if (own === null) {
+  if (!Object.hasOwn(PARTS_BY_KIND, String(kind))) {
     throw new ArgumentError(
       `${what} must be { kind: 'whole', … }, { kind: 'probability', … }, { kind: 'number', … } or { kind: 'word', … }, but is ${formatValue(given)}` +
         `${kind === undefined ? '' : ` of kind ${formatValue(kind)}`}.`,
     );
   }
-  checkOptionNames(what, given, ['kind', ...own, 'default', 'about']);
-  const spec = given as { readonly [part: string]: unknown };
-  checkString(`${what}: \`about\``, spec.about);
-  if (kind === 'probability') {
-    checkProbability(`${what}: \`default\``, spec.default);
-    return;
+  const spec = given as ParameterSpec;
+  const label = (part: string): string => `${what}: \`${part}\``;
+  checkOptionNames(what, spec, ['kind', ...PARTS_BY_KIND[spec.kind], 'default', 'about']);
+  checkString(label('about'), spec.about);
+  if (spec.kind === 'whole') {
+    checkInteger(label('least'), spec.least, Number.MIN_SAFE_INTEGER);
+    checkInteger(label('most'), spec.most, spec.least);
+  } else if (spec.kind === 'number') {
+    checkNumber(label('least'), spec.least, -Infinity);
+  } else if (spec.kind === 'word') {
+    for (const word of checkArray(label('choices'), spec.choices)) checkString(`${what}: each choice`, word);
+  } else if (spec.kind === 'delay') {
+    parseDelay(checkString(label('default'), spec.default));
   }
-  if (kind === 'delay') {
-    parseDelay(checkString(`${what}: \`default\``, spec.default));
-    return;
-  }
-  if (kind === 'number') {
-    checkNumber(
-      `${what}: \`default\``,
-      spec.default,
-      checkNumber(`${what}: \`least\``, spec.least, -Infinity),
-    );
-    return;
-  }
-  if (kind === 'word') {
-    const choices = checkArray(`${what}: \`choices\``, spec.choices).map((word) =>
-      checkString(`${what}: each choice`, word),
-    );
-    checkChoice(`${what}: \`default\``, spec.default, choices);
-    return;
-  }
-  const least = checkInteger(`${what}: \`least\``, spec.least, Number.MIN_SAFE_INTEGER);
-  const most = checkInteger(`${what}: \`most\``, spec.most, least);
-  checkInteger(`${what}: \`default\``, spec.default, least, most);
+  checkParameterValue(label('default'), spec, spec.default);
 }
 
 /** Validates parameter values and applies the defaults. */
@@ -292,4 +272,13 @@ export const LOSS = {
   kind: 'probability',
   default: 0.2,
   about: 'probability that a message is lost',
+} as const;
+
+/** The parameter for the number of crashed nodes. */
+export const CRASHED = {
+  kind: 'whole',
+  least: 0,
+  most: 100,
+  default: 0,
+  about: 'nodes that are down from the start, beginning with node 0',
 } as const;

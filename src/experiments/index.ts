@@ -4,8 +4,8 @@
  * @packageDocumentation
  */
 
-export { type RecordedPoint, type RecordedSweep, recorded } from '../sweep-files/recorded.node.js';
-export type { RecordedDetails } from '../sweep-files/recorded-types.js';
+export { recorded } from '../sweep-files/recorded.node.js';
+export type { RecordedDetails, RecordedPoint, RecordedSweep } from '../sweep-files/recorded-types.js';
 export { bracha } from './byzantine/bracha-broadcast.js';
 export { IC1, IC2 } from './byzantine/interactive-consistency.js';
 export { majorityVote } from './byzantine/majority-vote.js';

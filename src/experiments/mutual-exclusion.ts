@@ -2,7 +2,7 @@ import type { End } from '../model/system.js';
 import { type MutualExclusionNode, mutualExclusionNode } from '../protocols/mutual-exclusion.js';
 import { experiment } from './define-experiment.js';
 
-const turnsIn = ({ nodes }: End): readonly number[] =>
+const listTurns = ({ nodes }: End): readonly number[] =>
   nodes.flatMap(({ state }) => (state as MutualExclusionNode | null)?.turns ?? []);
 
 /**
@@ -36,7 +36,7 @@ export const mutualExclusion = experiment({
     nodes,
     role: mutualExclusionNode({ use }),
     network: { delay, fifo: channels === 'fifo' },
-    outcomes: { collided: (end: End) => new Set(turnsIn(end)).size < turnsIn(end).length },
+    outcomes: { collided: (end: End) => new Set(listTurns(end)).size < listTurns(end).length },
   }),
   exact: ({ channels }, delay) => (channels === 'fifo' || delay.law === 'constant' ? { collided: 0 } : {}),
 });

@@ -15,7 +15,7 @@ import { requireDelayBound } from './parameter-checks.js';
 const WINDOW = 10;
 
 /** Creates a client role. Updates are assigned to nodes round-robin, and no two happen at the same instant. */
-function writer(nodes: number, updates: number): AnyRole {
+function createWriter(nodes: number, updates: number): AnyRole {
   const numbers = Array.from({ length: updates }, (_, number) => number);
   const named = <Handler>(name: string, handler: (number: number) => Handler) =>
     Object.fromEntries(numbers.map((number) => [`${name} ${number}`, handler(number)]));
@@ -34,7 +34,7 @@ function writer(nodes: number, updates: number): AnyRole {
 }
 
 /** Tests whether two lists conflict at some index. A prefix is only behind, and has not diverged. */
-const differ = (a: readonly Value[], b: readonly Value[]): boolean =>
+const haveDiverged = (a: readonly Value[], b: readonly Value[]): boolean =>
   a.some((item, i) => i < b.length && !deepEqual(item, b[i]));
 
 /**
@@ -71,7 +71,7 @@ export const replicas = experiment({
     },
   },
   system: ({ nodes, updates, ordered }, delay) => {
-    const user = writer(nodes, updates);
+    const user = createWriter(nodes, updates);
     const copies = ({ nodes: ends }: End) =>
       ends.map(({ state }) => (state as { service: Service<readonly Value[]> } | null)?.service.copy ?? []);
     return {
@@ -86,7 +86,8 @@ export const replicas = experiment({
           : together({ user, service: localCopies(list) }),
       network: { delay },
       outcomes: {
-        diverged: (end: End) => copies(end).some((one, _, all) => all.some((other) => differ(one, other))),
+        diverged: (end: End) =>
+          copies(end).some((one, _, all) => all.some((other) => haveDiverged(one, other))),
       },
     };
   },

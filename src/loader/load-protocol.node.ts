@@ -23,7 +23,7 @@ export type Source = string | { readonly program: string };
 export interface LoadedProtocol {
   readonly protocol: Protocol;
   /** The properties for `explore` to check. */
-  readonly properties: unknown;
+  readonly properties?: unknown;
 }
 
 /** Whether a string is a file path, such as `./raft.ts`, `C:\raft.ts` or `raft.mjs`, and not an experiment's name. */
@@ -80,9 +80,8 @@ const imported = new Map<string, Promise<LoadedProtocol>>();
  */
 export async function loadProtocol(source: Source): Promise<LoadedProtocol> {
   const isProgram = typeof source !== 'string';
-  if (!isProgram && !isFileSource(source)) {
-    return { protocol: experimentNamed(source) as unknown as Protocol, properties: undefined };
-  }
+  if (!isProgram && !isFileSource(source))
+    return { protocol: experimentNamed(source) as unknown as Protocol };
   const text = isProgram ? source.program : source;
   const known = imported.get(text) ?? (isProgram ? loadProgram(text) : loadFile(text));
   imported.set(text, known);
@@ -93,16 +92,13 @@ async function loadProgram(text: string): Promise<LoadedProtocol> {
   const module = await importQuietly(() =>
     importFile(`data:text/javascript,${encodeURIComponent(linkProgram(text))}`),
   );
-  return {
-    protocol: protocolFromExport(await module.default, ANONYMOUS, module.parameters),
-    properties: undefined,
-  };
+  return { protocol: protocolFromExport(await module.default, ANONYMOUS, module.parameters) };
 }
 
 async function loadFile(url: string): Promise<LoadedProtocol> {
   const module = await importQuietly(() => importFile(url));
-  const named = Object.keys(module).filter((name) => !['default', 'module.exports'].includes(name));
   if (!('default' in module)) {
+    const named = Object.keys(module).filter((name) => name !== 'module.exports');
     const others = named.length > 0 ? `, only ${named.join(', ')}` : '';
     throw new ArgumentError(
       `${formatFileLocation(url)} has no default export${others}. Write \`export default system({ nodes: 3, role })\`, or export a function from parameters to a system.`,

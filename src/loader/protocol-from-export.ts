@@ -9,7 +9,7 @@ import {
 import type { Delay } from '../model/network.js';
 import { parseDelay } from '../model/parse-delay.js';
 import { isSystem, type System } from '../model/system.js';
-import { checkProbability, formatValue } from '../util/argument-checks.js';
+import { checkProbability, formatValue, isRecord } from '../util/argument-checks.js';
 import { ArgumentError } from '../util/errors.js';
 import { inferParameters, type ParameterDefaults, takesPositionalParameters } from './infer-parameters.js';
 
@@ -49,7 +49,7 @@ export function protocolFromExport(exported: unknown, from: Origin, declared?: u
   const { name, place } = from;
   if (isSystem(exported)) {
     const called = exported.name === UNNAMED ? name : exported.name;
-    return createProtocol(called, lossParameter(exported), ({ loss }) => withLoss(exported, loss));
+    return createProtocol(called, describeLoss(exported), ({ loss }) => withLoss(exported, loss));
   }
   if (typeof exported !== 'function') {
     throw new ArgumentError(`${place}: The default export ${describeNonSystem('is', exported)}`);
@@ -69,28 +69,29 @@ function wrapFunction(
   { name, place, reads }: Origin,
   declared: unknown,
 ): Protocol {
+  const specs = declared === undefined ? undefined : checkSpecs(declared, name, place);
   const build = (given: Values): System => {
-    const answer = make(parseValues(given));
+    const answer = make(parseValues(specs === undefined ? given : checkParameterValues(name, specs, given)));
     if (isSystem(answer)) return answer;
     throw new ArgumentError(
       `${place}: The default export is a function that ${describeNonSystem('returns', answer)}`,
     );
   };
-  const specs = declared === undefined ? undefined : checkSpecs(declared, name, place);
-  const first = attempt(() => build(specs === undefined ? {} : checkParameterValues(name, specs, {})));
+  let first: System | undefined;
+  try {
+    first = build({});
+  } catch {
+    // The function may need parameters that have no default.
+  }
   const own = specs ?? inferDefaults(reads ?? inferParameters(make), first);
-  // If the function has no `loss` parameter, the loss rate is applied to its network.
-  const ofNetwork = 'loss' in own || first === undefined ? {} : lossParameter(first);
-  return createProtocol(name, { ...own, ...ofNetwork }, (given) => {
-    const { loss, ...others } = given;
-    const taken = 'loss' in own ? given : others;
-    const system = build(specs === undefined ? taken : checkParameterValues(name, specs, taken));
-    return 'loss' in own ? system : withLoss(system, loss);
-  });
+  if ('loss' in own) return createProtocol(name, own, build);
+  // The function has no `loss` parameter, so the loss rate is applied to its network.
+  const parameters = { ...own, ...(first && describeLoss(first)) };
+  return createProtocol(name, parameters, ({ loss, ...others }) => withLoss(build(others), loss));
 }
 
 function checkSpecs(declared: unknown, name: string, place: string): ParameterSpecs {
-  if (typeof declared !== 'object' || declared === null || Array.isArray(declared)) {
+  if (!isRecord(declared)) {
     throw new ArgumentError(
       `${place}: The export 'parameters' must be an object that describes each parameter, such as { nodes: { kind: 'whole', … } }, but is ${formatValue(declared)}.`,
     );
@@ -116,14 +117,6 @@ function inferDefaults(
       { kind: 'undeclared', default: literal ?? known[name], about: '' },
     ]),
   );
-}
-
-function attempt<Answer>(compute: () => Answer): Answer | undefined {
-  try {
-    return compute();
-  } catch {
-    return undefined;
-  }
 }
 
 function createProtocol(
@@ -178,7 +171,7 @@ function parseValues(given: Values): Values {
 }
 
 /** Offers `loss` as a parameter if all links have the same loss rate. */
-function lossParameter({ network: { loss } }: System): ParameterSpecs {
+function describeLoss({ network: { loss } }: System): ParameterSpecs {
   if (typeof loss !== 'number') return {};
   return { loss: { kind: 'probability', default: loss, about: 'probability that a message is lost' } };
 }

@@ -138,3 +138,7 @@ export const flip = (name: string, chance: number): Action<never> => ({ action: 
  * run(system({ nodes: 1, role: hasty })).end.nodes[0].decided   // 'attack'
  */
 export const decide = (value: Value): Action<never> => ({ action: 'decide', value });
+
+/** Lists the ids of all nodes except this one, in ascending order. */
+export const listOtherNodes = ({ id, nodes }: { readonly id: number; readonly nodes: number }): number[] =>
+  Array.from({ length: nodes }, (_, node) => node).filter((node) => node !== id);

@@ -9,6 +9,7 @@ import {
   mapHandlers,
   normalizeStep,
   type Role,
+  restartRole,
   type Self,
   type StateOf,
   type Step,
@@ -80,10 +81,7 @@ export function together<const Parts extends { readonly [name: string]: AnyRole 
     stable: (me: State) =>
       Object.fromEntries(names.map((name) => [name, part(name).stable?.(me[name]) ?? null])),
     recover: (kept: State, self: Self) =>
-      runParts(names, {}, (name) => {
-        const { recover, start } = part(name);
-        return recover === undefined ? start(self) : recover(kept[name] as never, self);
-      }),
+      runParts(names, {}, (name) => restartRole(part(name), kept[name], self)),
     // biome-ignore lint/suspicious/noExplicitAny: as above
   } as unknown as Role<{ readonly [Name in keyof Parts]: StateOf<Parts[Name]> }, any, any>;
 }

@@ -123,7 +123,7 @@ export class DirectStepper {
       }
       case 'setTimer':
         if (!table.timers.has(action.name)) return false;
-        sink.setTimer(id, action.name, this.delayOf(action.delay));
+        sink.setTimer(id, action.name, this.checkTimerDelay(action.delay));
         return true;
       case 'cancelTimer':
         if (!table.timers.has(action.name)) return false;
@@ -145,7 +145,7 @@ export class DirectStepper {
   private copyMessage(message: unknown): Value {
     // With duplication, two handlers can receive the same object.
     if (this.system.network.duplication > 0) return freezeMessage(message);
-    const type = typeOf(message);
+    const type = checkMessageType(message);
     if (type !== this.type) {
       this.type = type;
       this.copier = this.messages.get(type) ?? new Copier();
@@ -154,7 +154,7 @@ export class DirectStepper {
     return this.copier.copy(message);
   }
 
-  private delayOf(delay: number | Delay): number | RandomDelay {
+  private checkTimerDelay(delay: number | Delay): number | RandomDelay {
     if (typeof delay === 'number' && delay >= 0 && delay < Infinity) return delay;
     if (this.delay !== null && isSameDelay(this.delay, delay as Delay)) return this.delay;
     const law = checkDelay(freezeCanonical(delay, 'a delay') as unknown as Delay);
@@ -166,11 +166,11 @@ export class DirectStepper {
 
 /** Freezes a message that several handlers will receive. */
 function freezeMessage(message: unknown): Value {
-  typeOf(message);
+  checkMessageType(message);
   return freezeCanonical(message, 'a message');
 }
 
-function typeOf(message: unknown): string {
+function checkMessageType(message: unknown): string {
   const { type } = message as { readonly type: unknown };
   if (typeof type !== 'string') throw new TypeError('A message must have a string `type`.');
   return type;

@@ -4,8 +4,7 @@ import {
   checkNumber,
   checkOptionNames,
   checkProbability,
-  invalidArgument,
-  isRecord,
+  checkRecord,
 } from '../util/argument-checks.js';
 import { ArgumentError } from '../util/errors.js';
 import { type AnyRole, checkRole } from './role.js';
@@ -29,16 +28,9 @@ export interface FaultOptions {
   readonly byzantine?: { readonly [node: number]: AnyRole };
 }
 
-export interface Faults {
-  readonly crash: readonly Crash[];
-  readonly byzantine: { readonly [node: number]: AnyRole };
-}
+export type Faults = Required<FaultOptions>;
 
-/**
- * Validates fault options and applies the defaults.
- *
- * @throws ArgumentError naming the invalid fault
- */
+/** Validates fault options and applies the defaults. */
 export function createFaults(options: FaultOptions, nodes: number): Faults {
   checkOptionNames('faults', options, ['crash', 'byzantine']);
   const { crash = [], byzantine = {} } = options;
@@ -49,13 +41,7 @@ export function createFaults(options: FaultOptions, nodes: number): Faults {
       throw new ArgumentError(`Node ${node} has two entries in \`faults.crash\`. Give at most one per node.`);
     crashing.add(node);
   }
-  if (!isRecord(byzantine)) {
-    throw invalidArgument(
-      'byzantine',
-      'an object that maps node ids to roles, such as { 2: liar }',
-      byzantine,
-    );
-  }
+  checkRecord('byzantine', byzantine, 'an object that maps node ids to roles, such as { 2: liar }');
   for (const [key, strategy] of Object.entries(byzantine)) {
     // A key such as '01' would never match a node id.
     if (String(Number(key)) !== key) {
@@ -69,25 +55,22 @@ export function createFaults(options: FaultOptions, nodes: number): Faults {
 
 /** Validates a crash. The result omits undefined keys, because engines test which keys are present. */
 function checkCrash(given: unknown, nodes: number): Crash {
-  checkOptionNames('A crash', given, ['node', 'at', 'afterEvents', 'recoverAfter', 'chance']);
-  const one = given as {
-    readonly [key in 'node' | 'at' | 'afterEvents' | 'recoverAfter' | 'chance']?: unknown;
-  };
-  const node = checkInteger('node of a crash', one.node, 0, nodes - 1);
-  if ((one.at === undefined) === (one.afterEvents === undefined)) {
+  const crash = checkOptionNames('A crash', given, ['node', 'at', 'afterEvents', 'recoverAfter', 'chance']);
+  const { at, afterEvents, recoverAfter, chance } = crash;
+  const node = checkInteger('node of a crash', crash.node, 0, nodes - 1);
+  if ((at === undefined) === (afterEvents === undefined)) {
     throw new ArgumentError(
       `The crash of node ${node} needs exactly one of \`at\` (a time in ms) and \`afterEvents\`.`,
     );
   }
-  const when =
-    one.at !== undefined
-      ? { at: checkNumber('at of a crash', one.at, 0) }
-      : { afterEvents: checkInteger('afterEvents of a crash', one.afterEvents, 0) };
-  const recovery =
-    one.recoverAfter === undefined
-      ? {}
-      : { recoverAfter: checkNumber('recoverAfter of a crash', one.recoverAfter, 0) };
-  const random =
-    one.chance === undefined ? {} : { chance: checkProbability('chance of a crash', one.chance) };
-  return Object.freeze({ node, ...when, ...recovery, ...random });
+  return Object.freeze({
+    node,
+    ...(at !== undefined
+      ? { at: checkNumber('at of a crash', at, 0) }
+      : { afterEvents: checkInteger('afterEvents of a crash', afterEvents, 0) }),
+    ...(recoverAfter !== undefined && {
+      recoverAfter: checkNumber('recoverAfter of a crash', recoverAfter, 0),
+    }),
+    ...(chance !== undefined && { chance: checkProbability('chance of a crash', chance) }),
+  });
 }

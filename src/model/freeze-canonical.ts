@@ -52,10 +52,7 @@ function freezePart(value: unknown, depth: number, trail: Path): Value {
     case 'object':
       break;
     default:
-      throw new NotAValue(
-        formatPath(trail),
-        typeof value === 'function' ? 'a function' : `a ${typeof value}`,
-      );
+      throw new NotAValue(formatPath(trail), `a ${typeof value}`);
   }
   if (value === null) return null;
   if (depth + HeightStamp.height(value) <= MAX_DEPTH) return value as Value;
@@ -80,7 +77,7 @@ function freezePart(value: unknown, depth: number, trail: Path): Value {
       const part = freezePart(given, depth + 1, trail);
       trail.pop();
       if (part !== given || part === 0) copy[i] = part;
-      height = Math.max(height, heightOf(part));
+      height = Math.max(height, getHeight(part));
     }
     return stampAndFreeze(copy, height + 1);
   }
@@ -96,14 +93,17 @@ function freezePart(value: unknown, depth: number, trail: Path): Value {
     trail.pop();
     // Always write a zero, because −0 === 0.
     if (part !== given || part === 0) copy[key] = part;
-    height = Math.max(height, heightOf(part));
+    height = Math.max(height, getHeight(part));
   }
   return stampAndFreeze(copy, height + 1);
 }
 
-/** Fast path for strings and numbers. Zero is excluded because it may be −0. */
-const isCanonicalPrimitive = (part: unknown): boolean =>
-  typeof part === 'string' || (typeof part === 'number' && part !== 0 && Number.isFinite(part));
+/** Tests for a primitive that needs no normalization. Zero is excluded because it may be −0. */
+export const isCanonicalPrimitive = (value: unknown): value is Value =>
+  typeof value === 'string' ||
+  (typeof value === 'number' && value !== 0 && Number.isFinite(value)) ||
+  typeof value === 'boolean' ||
+  value === null;
 
 /** Uses insertion sort for short key lists, where it takes a third of the time. */
 function sortKeys(keys: string[]): string[] {
@@ -139,7 +139,7 @@ function stampAndFreeze(object: object, height: number): Value {
   return Object.freeze(object) as Value;
 }
 
-const heightOf = (part: Value): number =>
+const getHeight = (part: Value): number =>
   typeof part === 'object' && part !== null ? HeightStamp.height(part) : 0;
 
 /** A base class whose constructor returns its argument, so that a subclass can add a private field to any object. */

@@ -1,4 +1,4 @@
-import { freezeCanonical } from './freeze-canonical.js';
+import { freezeCanonical, isCanonicalPrimitive } from './freeze-canonical.js';
 import type { Value } from './value.js';
 
 /**
@@ -73,13 +73,6 @@ const copyPart = (value: unknown): Value =>
     : Array.isArray(value)
       ? copyArray(value)
       : freezeCanonical(value, 'a value', 1);
-
-/** Tests for a primitive that needs no normalization. Zero is excluded because it may be −0. */
-const isCanonicalPrimitive = (value: unknown): value is Value =>
-  typeof value === 'string' ||
-  (typeof value === 'number' && value !== 0 && Number.isFinite(value)) ||
-  typeof value === 'boolean' ||
-  value === null;
 
 const EMPTY: Value = freezeCanonical([], 'a value');
 

@@ -5,7 +5,7 @@ import type { Effect } from './event.js';
 import { freezeCanonical, NotAValue, rejectHiddenProperties } from './freeze-canonical.js';
 import { checkDelay, type Delay, type RandomDelay } from './network.js';
 import type { System } from './system.js';
-import { deepEqual, firstDifference, type Value } from './value.js';
+import { deepEqual, type Value } from './value.js';
 
 const ACTIONS: readonly unknown[] = [
   'send',
@@ -96,7 +96,7 @@ function readAction(context: HandlerContext, given: unknown, number: number, res
       if (!Number.isInteger(action.to) || action.to < 0 || action.to >= context.system.nodes) {
         fail(
           context,
-          `${describeAction(number)} sends to node ${formatValue(action.to)}, but the node ids are 0 to ${context.system.nodes - 1}.`,
+          `action ${number} sends to node ${formatValue(action.to)}, but the node ids are 0 to ${context.system.nodes - 1}.`,
         );
       }
       effects.push({
@@ -128,7 +128,7 @@ function readAction(context: HandlerContext, given: unknown, number: number, res
       if (!isSides(action.sides)) {
         fail(
           context,
-          `${describeAction(number)} tosses ${action.name} with ${formatValue(action.sides)} sides. The number of sides must be a whole number of at least 1.`,
+          `action ${number} tosses ${action.name} with ${formatValue(action.sides)} sides. The number of sides must be a whole number of at least 1.`,
         );
       }
       effects.push({ action: 'toss', name: action.name, sides: action.sides });
@@ -138,27 +138,25 @@ function readAction(context: HandlerContext, given: unknown, number: number, res
       if (!isChance(action.chance)) {
         fail(
           context,
-          `${describeAction(number)} flips ${action.name} with probability ${formatValue(action.chance)}. The probability must be from 0 to 1.`,
+          `action ${number} flips ${action.name} with probability ${formatValue(action.chance)}. The probability must be from 0 to 1.`,
         );
       }
       effects.push({ action: 'toss', name: action.name, sides: 2, chance: action.chance });
       return;
     case 'decide': {
-      const value = checkPlain(context, action.value, `in ${describeAction(number)}, the decided value`);
-      if (!result.decisions.some((other) => firstDifference(other, value, '') === null))
+      const value = checkPlain(context, action.value, `in action ${number}, the decided value`);
+      if (!result.decisions.some((other) => deepEqual(other, value)))
         result.decisions = [...result.decisions, value];
       return;
     }
     default:
       fail(
         context,
-        `${describeAction(number)} is ${formatValue(given)}, which is not an action. Create actions with send, broadcast, setTimer, cancelTimer, toss, flip or decide.` +
+        `action ${number} is ${formatValue(given)}, which is not an action. Create actions with send, broadcast, setTimer, cancelTimer, toss, flip or decide.` +
           (Array.isArray(given) ? ' To return an array of actions, spread it: ...list.' : ''),
       );
   }
 }
-
-const describeAction = (number: number): string => `action ${number}`;
 
 /** Validates a timer delay. Returns a frozen copy of a distribution, or the number for a constant one. */
 function checkTimerDelay(
@@ -170,7 +168,7 @@ function checkTimerDelay(
   if (typeof delay !== 'object' || delay === null || !('law' in delay)) {
     return fail(
       context,
-      `${describeAction(number)} sets timer ${name} to ${formatValue(delay)}. A delay must be a number of at least 0 (in ms), or a distribution such as uniform(150, 300).`,
+      `action ${number} sets timer ${name} to ${formatValue(delay)}. A delay must be a number of at least 0 (in ms), or a distribution such as uniform(150, 300).`,
     );
   }
   try {
@@ -178,10 +176,7 @@ function checkTimerDelay(
     return law.law === 'constant' ? law.delay : law;
   } catch (error) {
     if (!(error instanceof ArgumentError)) throw error;
-    return fail(
-      context,
-      `${describeAction(number)} sets timer ${name} to an invalid delay. ${error.message}`,
-    );
+    return fail(context, `action ${number} sets timer ${name} to an invalid delay. ${error.message}`);
   }
 }
 
@@ -198,11 +193,11 @@ function checkSentMessage(
 }
 
 function checkMessage(context: HandlerContext, message: unknown, number: number): Value {
-  const value = checkPlain(context, message, `in ${describeAction(number)}, the message`);
+  const value = checkPlain(context, message, `in action ${number}, the message`);
   if (typeof (value as { type?: unknown } | null)?.type !== 'string') {
     fail(
       context,
-      `the message of ${describeAction(number)} has no type. A message must be an object with a string \`type\`, such as { type: 'Collect', round: 1 }.`,
+      `the message of action ${number} has no type. A message must be an object with a string \`type\`, such as { type: 'Collect', round: 1 }.`,
     );
   }
   return value;
@@ -221,7 +216,7 @@ function checkHandlerExists(
   const hint = handlers.length > 0 ? `Use one of: ${handlers.join(', ')}` : `Add one with ${kind}: { … }`;
   fail(
     context,
-    `${describeAction(number)} uses the ${kind} ${formatValue(name)}, but the role has no handler for it. ${hint}.`,
+    `action ${number} uses the ${kind} ${formatValue(name)}, but the role has no handler for it. ${hint}.`,
   );
 }
 

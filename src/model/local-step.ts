@@ -69,9 +69,7 @@ export function localStep(system: System, id: number, before: Local, event: Node
 
 /** Lists the handlers in a step that depend on key order. */
 export function findKeyOrderHandlers({ calls }: LocalStep): string[] {
-  const handlers: string[] = [];
-  for (const { handler, dependsOnKeyOrder } of calls) if (dependsOnKeyOrder) handlers.push(handler as string);
-  return handlers;
+  return calls.filter((call) => call.dependsOnKeyOrder).map((call) => call.handler as string);
 }
 
 /** Completes a step by delivering the messages that the node sends itself, in FIFO order. */

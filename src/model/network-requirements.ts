@@ -15,11 +15,6 @@ export interface Needs {
 
 const NEEDS = ['noDuplicates', 'inOrder'] as const;
 
-/**
- * Validates the `needs` of a role.
- *
- * @throws ArgumentError that names the part of the needs that is wrong
- */
 export function checkNeeds(what: string, needs: unknown): void {
   checkOptionNames(`${what}: \`needs\``, needs, NEEDS);
   for (const [need, reason] of Object.entries(needs as Needs))
@@ -42,11 +37,7 @@ interface Networked {
   readonly faults: { readonly byzantine: object };
 }
 
-/**
- * Rejects a network that violates the needs of a role.
- *
- * @throws ArgumentError naming the node, its need and the fix
- */
+/** Rejects a network that violates the needs of a role. */
 export function checkNetwork(system: Networked): void {
   const { duplication, fifo, delay } = system.network;
   if (duplication > 0) {

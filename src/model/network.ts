@@ -108,22 +108,10 @@ export interface NetworkOptions {
   readonly partitions?: readonly Partition[];
 }
 
-/** A network with all defaults filled in. */
-export interface Network {
-  readonly loss: number | readonly (readonly number[])[];
-  readonly delay: Delay;
-  /** Infinity if there is no limit. */
-  readonly lifetime: number;
-  readonly fifo: boolean;
-  readonly duplication: number;
-  readonly partitions: readonly Partition[];
-}
+/** A network with all defaults filled in. `lifetime` is Infinity if there is no limit. */
+export type Network = Required<NetworkOptions>;
 
-/**
- * Validates network options and applies the defaults.
- *
- * @throws ArgumentError naming the invalid option
- */
+/** Validates network options and applies the defaults. */
 export function createNetwork(options: NetworkOptions, nodes: number): Network {
   checkOptionNames('network', options, ['loss', 'delay', 'lifetime', 'fifo', 'duplication', 'partitions']);
   const { loss = 0, delay = constant(1), fifo = false, duplication = 0, partitions = [] } = options;
@@ -155,8 +143,7 @@ function checkLoss(loss: unknown, nodes: number): Network['loss'] {
 }
 
 function checkPartition(given: unknown, nodes: number): Partition {
-  checkOptionNames('A partition', given, ['from', 'until', 'groups']);
-  const partition = given as { readonly [key in keyof Partition]?: unknown };
+  const partition = checkOptionNames('A partition', given, ['from', 'until', 'groups']);
   const from = checkNumber('from of a partition', partition.from, 0);
   const until = checkNumber('until of a partition', partition.until, from);
   const seen = new Set<unknown>();

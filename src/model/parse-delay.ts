@@ -17,7 +17,7 @@ const DECIMAL = /^[+-]?(\d+\.?\d*|\.\d+)(e[+-]?\d+)?$/i;
  *
  * @throws ArgumentError for any other string, or for parameters out of range
  * @example
- * delayOf('uniform:1:4')   // { law: 'uniform', low: 1, high: 4 }
+ * parseDelay('uniform:1:4')   // { law: 'uniform', low: 1, high: 4 }
  */
 export function parseDelay(text: string): Delay {
   const [law = '', ...given] = text.split(':').map((part) => part.trim());

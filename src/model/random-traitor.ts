@@ -1,12 +1,13 @@
 import { checkProbability } from '../util/argument-checks.js';
 import { flip } from './actions.js';
 import { mergeNeeds } from './network-requirements.js';
-import type { AnyHandler } from './role.js';
 import {
+  type AnyHandler,
   type AnyRole,
   checkRole,
   normalizeStep,
   type Role,
+  restartRole,
   type Self,
   type StateOf,
   type Step,
@@ -72,8 +73,9 @@ export function perhaps<Strategy extends AnyRole, Loyal extends AnyRole>(
 
   /** Creates a forwarding handler for each event that either role handles. */
   const handlers = (kind: 'on' | 'timer' | 'toss') => {
-    const of = (part: AnyRole) => new Map(Object.entries(part[kind] ?? {}) as [string, AnyHandler][]);
-    const [traitors, loyal] = [of(strategy), of(role)];
+    const indexHandlers = (part: AnyRole) =>
+      new Map(Object.entries(part[kind] ?? {}) as [string, AnyHandler][]);
+    const [traitors, loyal] = [indexHandlers(strategy), indexHandlers(role)];
     const forward =
       (event: string) =>
       (me: State, ...rest: unknown[]) => {
@@ -103,11 +105,7 @@ export function perhaps<Strategy extends AnyRole, Loyal extends AnyRole>(
     recover: (kept: { readonly traitor: boolean; readonly kept: unknown } | null, self: Self) => {
       // The node crashed before the flip resolved.
       if (kept === null) return flipLoyalty();
-      const { recover, start } = innerRole(kept.traitor);
-      return wrapResult(
-        kept.traitor,
-        recover === undefined ? start(self) : recover(kept.kept as never, self),
-      );
+      return wrapResult(kept.traitor, restartRole(innerRole(kept.traitor), kept.kept, self));
     },
     // biome-ignore lint/suspicious/noExplicitAny: as above
   } as unknown as Role<Perhaps<StateOf<Strategy> | StateOf<Loyal>>, any, any>;

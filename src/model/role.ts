@@ -1,4 +1,4 @@
-import { checkOptionNames, invalidArgument, isRecord } from '../util/argument-checks.js';
+import { checkOptionNames, checkRecord, invalidArgument } from '../util/argument-checks.js';
 import { ArgumentError } from '../util/errors.js';
 import type { Action } from './actions.js';
 import { checkNeeds, type Needs } from './network-requirements.js';
@@ -75,6 +75,17 @@ export const mapHandlers = <Wrapped>(
 ): { [name: string]: Wrapped } =>
   Object.fromEntries(Object.entries(handlers ?? {}).map(([name, handler]) => [name, wrap(handler, name)]));
 
+/** Wraps a role's message, timer and toss handlers alike. Spread the result into the wrapping role. */
+export const wrapHandlers = <Wrapped>(role: AnyRole, wrap: (handler: AnyHandler) => Wrapped) => ({
+  on: mapHandlers(role.on, wrap),
+  timer: mapHandlers(role.timer, wrap),
+  toss: mapHandlers(role.toss, wrap),
+});
+
+/** Restarts a role after a crash: through its `recover` handler, or from its start if it has none. */
+export const restartRole = (role: AnyRole, kept: unknown, self: Self): Step<unknown, unknown> =>
+  role.recover === undefined ? role.start(self) : role.recover(kept as never, self);
+
 /** A role of any protocol. */
 // biome-ignore lint/suspicious/noExplicitAny: handlers take their state as an argument, so only `any` accepts every role
 export type AnyRole = Role<any, any, any>;
@@ -86,28 +97,22 @@ export type StateOf<Part> = Part extends { start: (self: never) => infer Answer 
 
 const ROLE_KEYS = ['start', 'on', 'timer', 'toss', 'stable', 'recover', 'needs'];
 
-/**
- * Validates a role and returns it.
- *
- * @param what the role's name in errors
- * @throws ArgumentError if it is not a role or a handler is not a function
- */
+/** Validates a role and returns it. `what` names the role in errors. */
 export function checkRole(what: string, given: unknown): AnyRole {
-  if (!isRecord(given)) throw invalidArgument(what, 'a role, such as role({ start, on })', given);
-  checkOptionNames(what, given, ROLE_KEYS);
-  if ((given as Partial<AnyRole>).start === undefined) {
+  const parts = checkRecord(what, given, 'a role, such as role({ start, on })');
+  checkOptionNames(what, parts, ROLE_KEYS);
+  if (parts.start === undefined) {
     throw new ArgumentError(
       `${what} must be a role, but has no \`start\` handler. Add start: () => initialState.`,
     );
   }
   for (const part of ROLE_KEYS) {
-    const value = (given as { readonly [part: string]: unknown })[part];
+    const value = parts[part];
     if (value === undefined) continue;
     if (part === 'needs') checkNeeds(what, value);
     else if (part === 'on' || part === 'timer' || part === 'toss') {
-      if (!isRecord(value))
-        throw invalidArgument(`${what}: \`${part}\``, 'an object of handlers by name', value);
-      for (const [name, handler] of Object.entries(value)) checkHandler(`${part} ${name}`, handler);
+      const handlers = checkRecord(`${what}: \`${part}\``, value, 'an object of handlers by name');
+      for (const [name, handler] of Object.entries(handlers)) checkHandler(`${part} ${name}`, handler);
     } else {
       checkHandler(part, value);
     }

@@ -20,12 +20,7 @@ export interface Call<Operation = Value> {
   readonly answer: Value | null;
 }
 
-/**
- * Validates a sequential object and returns it.
- *
- * @param what the calling function, for errors
- * @throws ArgumentError if `apply` is not a function
- */
+/** Validates a sequential object that was passed to the function `what`, and returns it. */
 export function checkSequentialObject<State, Operation>(
   what: string,
   given: SequentialObject<State, Operation>,

@@ -1,16 +1,17 @@
 import { checkInteger, checkOptionNames } from '../util/argument-checks.js';
 import { ArgumentError } from '../util/errors.js';
-import { type Action, send, toss } from './actions.js';
+import { type Action, listOtherNodes, send, toss } from './actions.js';
 import { mergeNeeds } from './network-requirements.js';
 import {
   type AnyRole,
   checkRole,
-  mapHandlers,
   normalizeStep,
   type Role,
+  restartRole,
   type Self,
   type StateOf,
   type Step,
+  wrapHandlers,
 } from './role.js';
 
 /** The state of a `stopping` node. */
@@ -55,8 +56,7 @@ export function stopping<Part extends AnyRole>(
   // biome-ignore lint/suspicious/noExplicitAny: the messages are those of the role, which only its handlers know
 ): Role<Stopping<StateOf<Part> | null> | null, any, any> {
   checkRole('The role passed to stopping', role);
-  checkOptionNames('stopping', options, ['after', 'within']);
-  const { after, within } = options as { readonly after?: unknown; readonly within?: unknown };
+  const { after, within } = checkOptionNames('stopping', options, ['after', 'within']);
   if ((after === undefined) === (within === undefined)) {
     throw new ArgumentError(
       'stopping needs exactly one of `after` and `within`: the number of messages before the node stops.',
@@ -71,22 +71,16 @@ export function stopping<Part extends AnyRole>(
   const start = (self: Self): Step<State, unknown> =>
     after === undefined ? [null, toss('stops after', sides)] : begin(after as number, self);
 
-  const handlers = (kind: 'on' | 'timer' | 'toss') =>
-    mapHandlers(
-      role[kind],
-      (handler) =>
-        (me: State, ...rest: unknown[]) =>
-          me === null || me.left === 0
-            ? me
-            : truncateActions(me.left, handler(me.state, ...rest), rest.at(-1) as Self),
-    );
+  const handlers = wrapHandlers(role, (handler) => (me: State, ...rest: unknown[]) => {
+    if (me === null || me.left === 0) return me;
+    return truncateActions(me.left, handler(me.state, ...rest), rest.at(-1) as Self);
+  });
   return {
     ...mergeNeeds(role),
     start,
-    on: handlers('on'),
-    timer: handlers('timer'),
+    ...handlers,
     toss: {
-      ...handlers('toss'),
+      ...handlers.toss,
       ...(after === undefined && {
         'stops after': (_: State, face: number, self: Self) => begin(face, self),
       }),
@@ -97,8 +91,7 @@ export function stopping<Part extends AnyRole>(
       // The node crashed before the toss resolved.
       if (kept === null) return start(self);
       if (kept.left === 0) return kept;
-      const result = role.recover === undefined ? role.start(self) : role.recover(kept.state as never, self);
-      return truncateActions(kept.left, result, self);
+      return truncateActions(kept.left, restartRole(role, kept.state, self), self);
     },
     // biome-ignore lint/suspicious/noExplicitAny: as above
   } as unknown as Role<Stopping<StateOf<Part> | null> | null, any, any>;
@@ -109,17 +102,12 @@ function truncateActions(left: number, result: unknown, self: Self): Step<Stoppi
   const [state, ...actions] = normalizeStep<unknown, unknown>(result);
   const done: Action[] = [];
   let remaining = left;
-  for (const action of actions.flatMap((one) => expandBroadcast(one, self))) {
+  const expandBroadcast = (action: Action) =>
+    action.action === 'broadcast' ? listOtherNodes(self).map((to) => send(to, action.message)) : action;
+  for (const action of actions.flatMap(expandBroadcast)) {
     if (remaining === 0) break;
     done.push(action);
     if (action.action === 'send' && action.to !== self.id) remaining--;
   }
   return [{ left: remaining, state }, ...done];
-}
-
-/** Expands a broadcast into individual sends. */
-function expandBroadcast(action: Action, { id, nodes }: Self): readonly Action[] {
-  if (action.action !== 'broadcast') return [action];
-  const others = Array.from({ length: nodes }, (_, to) => to).filter((to) => to !== id);
-  return others.map((to) => send(to, action.message));
 }

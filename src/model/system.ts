@@ -4,10 +4,10 @@ import {
   checkInteger,
   checkNumber,
   checkOptionNames,
+  checkRecord,
   checkString,
   formatValue,
   invalidArgument,
-  isRecord,
 } from '../util/argument-checks.js';
 import { ArgumentError } from '../util/errors.js';
 import { createFaults, type FaultOptions, type Faults } from './faults.js';
@@ -159,7 +159,7 @@ export function system<Outcome extends string = never, State = any>(
     name: checkString('name of a system', name),
     nodes,
     roles: Object.freeze(
-      Array.from({ length: nodes }, (_, id) => faultModel.byzantine[id] ?? roleOf(role, id)),
+      Array.from({ length: nodes }, (_, id) => faultModel.byzantine[id] ?? resolveRole(role, id)),
     ),
     inputs: Object.freeze(checkInputs(options.inputs, nodes)),
     network: createNetwork(options.network ?? {}, nodes),
@@ -204,7 +204,7 @@ export function isSystem(given: unknown): given is System {
   );
 }
 
-function roleOf(role: AnyRole | ((node: number) => AnyRole), id: number): AnyRole {
+function resolveRole(role: AnyRole | ((node: number) => AnyRole), id: number): AnyRole {
   return checkRole(`The role of node ${id}`, typeof role === 'function' ? role(id) : role);
 }
 
@@ -217,7 +217,7 @@ function checkInputs(inputs: readonly unknown[] | undefined, nodes: number): rea
 }
 
 function checkOutcomes(outcomes: object): object {
-  if (!isRecord(outcomes)) throw invalidArgument('outcomes', 'an object of functions by name', outcomes);
+  checkRecord('outcomes', outcomes, 'an object of functions by name');
   for (const [name, holds] of Object.entries(outcomes)) {
     if (RESERVED.includes(name)) {
       throw new ArgumentError(
@@ -241,7 +241,7 @@ function checkMeasures<State>(measures: Measures<State>): Measures<State> {
 const ROUNDING = 1e-9;
 
 function checkExact(exact: object, outcomes: readonly string[]): object {
-  if (!isRecord(exact)) throw invalidArgument('exact', 'an object of probabilities by outcome', exact);
+  checkRecord('exact', exact, 'an object of probabilities by outcome');
   const given = Object.entries(exact).filter(([, value]) => value !== undefined);
   for (const [name, value] of given) {
     if (!outcomes.includes(name)) {
@@ -259,8 +259,7 @@ function checkExact(exact: object, outcomes: readonly string[]): object {
 }
 
 function checkParameters(parameters: Parameters): Parameters {
-  if (!isRecord(parameters))
-    throw invalidArgument('parameters', 'an object of numbers and strings by name', parameters);
+  checkRecord('parameters', parameters, 'an object of numbers and strings by name');
   for (const [name, value] of Object.entries(parameters)) {
     if (typeof value === 'string' || Number.isFinite(value)) continue;
     throw invalidArgument(`The parameter '${name}'`, 'a finite number or a string', value);

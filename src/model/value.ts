@@ -12,7 +12,7 @@ export const WRAPPER_DEPTH = -3;
  * @param path the value's name in errors, such as `state`
  * @throws NotAValue if any part is not a {@link Value}
  * @example
- * canonicalText({ b: 1, a: [null] }, 'state')   // '{"a":[null],"b":1}'
+ * canonicalJson({ b: 1, a: [null] }, 'state')   // '{"a":[null],"b":1}'
  */
 export function canonicalJson(value: unknown, path: string, depth = 0): string {
   rejectHiddenProperties(value, path);
@@ -55,7 +55,15 @@ export function deepCopy(value: Value): Value {
 
 /** Returns the path to the first difference between two values, or null if they are equal. */
 export function firstDifference(a: unknown, b: unknown, path: string): string | null {
-  return deepEqual(a, b) ? null : difference(a, b, path);
+  if (deepEqual(a, b)) return null;
+  if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return path;
+  if (Array.isArray(a) !== Array.isArray(b)) return path;
+  for (const key of new Set([...Object.keys(a), ...Object.keys(b)])) {
+    const place = Array.isArray(a) ? `${path}[${key}]` : `${path}.${key}`;
+    const found = firstDifference(Reflect.get(a, key), Reflect.get(b, key), place);
+    if (found !== null) return found;
+  }
+  return null;
 }
 
 /** Tests structural equality. This is a hot path, so it does not track where the values differ. */
@@ -77,16 +85,4 @@ export function deepEqual(a: unknown, b: unknown): boolean {
   }
   for (const _ in b) keyBalance--;
   return keyBalance === 0;
-}
-
-function difference(a: unknown, b: unknown, path: string): string | null {
-  if (Object.is(a, b) || (a === 0 && b === 0)) return null;
-  if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return path;
-  if (Array.isArray(a) !== Array.isArray(b)) return path;
-  for (const key of new Set([...Object.keys(a), ...Object.keys(b)])) {
-    const place = Array.isArray(a) ? `${path}[${key}]` : `${path}.${key}`;
-    const found = difference((a as Record<string, unknown>)[key], (b as Record<string, unknown>)[key], place);
-    if (found !== null) return found;
-  }
-  return null;
 }

@@ -81,8 +81,7 @@ export {
   type WatcherOptions,
   watcher,
 } from './failure-detector.js';
-export { promising } from './flawed/catalog.js';
-export type { Promising } from './flawed/promising-type.js';
+export { type Promising, promising } from './flawed/catalog.js';
 export {
   type Exchange,
   exchanges,

@@ -8,16 +8,10 @@ export interface Initiator {
   readonly at: number;
 }
 
-/**
- * Validates a list of initiators.
- *
- * @param what the calling function, for errors
- * @param nodes the number of nodes, if known
- */
+/** Validates the initiators passed to the function `what`. Their ids are checked against `nodes` if it is known. */
 export function checkInitiators(what: string, initiators: unknown, nodes?: number): readonly Initiator[] {
   return checkArray(`initiators of ${what}`, initiators).map((given) => {
-    checkOptionNames(`An initiator of ${what}`, given, ['node', 'at']);
-    const { node, at } = given as { readonly node?: unknown; readonly at?: unknown };
+    const { node, at } = checkOptionNames(`An initiator of ${what}`, given, ['node', 'at']);
     return {
       node: checkInteger('node of an initiator', node, 0, nodes === undefined ? undefined : nodes - 1),
       at: checkNumber('at of an initiator', at, 0),

@@ -1,4 +1,4 @@
-import { broadcast, send, setTimer } from '../model/actions.js';
+import { type Action, broadcast, send, setTimer } from '../model/actions.js';
 import { normalizeStep, type Role, role, type Self, type Step } from '../model/role.js';
 import { checkNumber, checkOptionNames } from '../util/argument-checks.js';
 import { checkInitiators, createInitiatorTimers, type Initiator } from './initiators.js';
@@ -85,7 +85,7 @@ export function mutualExclusionNode(
   const enterIfGranted = (
     me: MutualExclusionNode,
     { id }: Self,
-    actions: readonly ReturnType<typeof broadcast<MutualExclusionMessage>>[] = [],
+    actions: readonly Action<MutualExclusionMessage>[] = [],
   ): Step<MutualExclusionNode, MutualExclusionMessage> => {
     const [first] = me.queue;
     const isNext = first?.node === id && me.heard.every((time, node) => node === id || time > first.time);

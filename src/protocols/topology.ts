@@ -23,13 +23,13 @@ export interface Topology {
 export type Shape = 'complete' | 'ring' | 'line' | 'star';
 
 const shapes: { readonly [shape in Shape]: (node: number, nodes: number) => readonly number[] } = {
-  complete: (node, nodes) => numbers(nodes).filter((other) => other !== node),
+  complete: (node, nodes) => listNodes(nodes).filter((other) => other !== node),
   ring: (node, nodes) => (nodes === 1 ? [] : [(node + 1) % nodes]),
   line: (node, nodes) => [node - 1, node + 1].filter((other) => other >= 0 && other < nodes),
-  star: (node, nodes) => (node === 0 ? numbers(nodes).slice(1) : [0]),
+  star: (node, nodes) => (node === 0 ? listNodes(nodes).slice(1) : [0]),
 };
 
-const numbers = (count: number) => Array.from({ length: count }, (_, i) => i);
+const listNodes = (count: number) => Array.from({ length: count }, (_, i) => i);
 
 /**
  * The names of the shapes that `topology` makes.
@@ -52,7 +52,7 @@ export const topologyShapes = Object.freeze(Object.keys(shapes)) as readonly Sha
 export function topology(shape: Shape, nodes: number): Topology {
   checkChoice('shape of topology', shape, topologyShapes);
   checkInteger('nodes of topology', nodes, 1, 1000);
-  return { out: numbers(nodes).map((node) => shapes[shape](node, nodes)) };
+  return { out: listNodes(nodes).map((node) => shapes[shape](node, nodes)) };
 }
 
 /**
@@ -75,7 +75,9 @@ export function randomTopology(nodes: number, chance: number, seed: number | str
     throw invalidArgument('seed of randomTopology', 'a number or a string', seed);
   }
   const random = alea(`topology ${seed}`);
-  return { out: numbers(nodes).map((node) => shapes.complete(node, nodes).filter(() => random() < chance)) };
+  return {
+    out: listNodes(nodes).map((node) => shapes.complete(node, nodes).filter(() => random() < chance)),
+  };
 }
 
 /**
@@ -130,14 +132,9 @@ export function isStronglyConnected(given: Topology): boolean {
 
 /** Lists the nodes that have a channel to `node`. */
 export const sendersTo = ({ out }: Topology, node: number): number[] =>
-  numbers(out.length).filter((from) => out[from]?.includes(node));
+  listNodes(out.length).filter((from) => out[from]?.includes(node));
 
-/**
- * Validates a topology and returns it.
- *
- * @param what the calling function, for errors
- * @throws ArgumentError naming the invalid channel
- */
+/** Validates a topology that was passed to the function `what`, and returns it. */
 export function checkTopology(what: string, given: unknown): Topology {
   if (!Array.isArray((given as Topology | null | undefined)?.out)) {
     throw new ArgumentError(

@@ -1,5 +1,5 @@
 import { cancelTimer, decide, send, setTimer } from '../model/actions.js';
-import { type Role, role } from '../model/role.js';
+import { type Role, role, type Self } from '../model/role.js';
 import { checkInteger, checkNumber } from '../util/argument-checks.js';
 
 /** A message between the generals. The first proposes a time, and each later one acknowledges the previous one. */
@@ -38,7 +38,7 @@ export function general(messages: number): Role<General, Letter> {
   const isNew = (me: General, letter: Letter, id: number) =>
     letter.number === 2 * me.arrived + (id === A ? 2 : 1);
 
-  const receive = (me: General, letter: Letter, from: number, id: number) => {
+  const receive = (me: General, letter: Letter, from: number, { id }: Self) => {
     if (!isNew(me, letter, id)) return me;
     const arrived = me.arrived + 1;
     const next = letter.number + 1;
@@ -50,10 +50,7 @@ export function general(messages: number): Role<General, Letter> {
       id === A
         ? [{ arrived: 0 }, send(B, { type: 'Propose', number: 1 }), ...attackIfAllCame(A, 0)]
         : { arrived: 0 },
-    on: {
-      Propose: (me, letter, from, { id }) => receive(me, letter, from, id),
-      Acknowledge: (me, letter, from, { id }) => receive(me, letter, from, id),
-    },
+    on: { Propose: receive, Acknowledge: receive },
   });
 }
 

@@ -1,4 +1,4 @@
-import { checkInteger, invalidArgument } from '../util/argument-checks.js';
+import { checkInteger, invalidArgument, isRecord } from '../util/argument-checks.js';
 import { erfinv } from './stdlib/special-functions.js';
 
 /** The observed rate of an outcome, with a confidence interval from `low` to `high` for its true probability. */
@@ -23,10 +23,10 @@ export function checkConfidence(confidence: unknown): void {
 export function normalQuantile(confidence: number): number {
   const tail = (1 - confidence) / 2;
   // Very close to 1, the upper quantile is lost to rounding, so use the symmetric lower one.
-  return 1 - tail < 1 ? quantileAt(1 - tail) : -quantileAt(tail);
+  return 1 - tail < 1 ? invertNormalCdf(1 - tail) : -invertNormalCdf(tail);
 }
 
-const quantileAt = (probability: number): number => Math.SQRT2 * erfinv(2 * probability - 1);
+const invertNormalCdf = (probability: number): number => Math.SQRT2 * erfinv(2 * probability - 1);
 
 /**
  * Approximates the two-sided critical value of Student's t distribution by the Cornish–Fisher expansion. At 95% and
@@ -39,9 +39,8 @@ export function studentQuantile(confidence: number, degrees: number): number {
 
 export function isEstimate(value: unknown): value is Estimate {
   return (
-    typeof value === 'object' &&
-    value !== null &&
-    typeof (value as Estimate).rate === 'number' &&
+    isRecord(value) &&
+    typeof value.rate === 'number' &&
     ['count', 'low', 'high', 'confidence'].every((part) => part in value)
   );
 }

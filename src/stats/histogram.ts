@@ -1,4 +1,4 @@
-import { formatValue } from '../util/argument-checks.js';
+import { formatValue, isRecord } from '../util/argument-checks.js';
 import { ArgumentError } from '../util/errors.js';
 import { checkConfidence, normalQuantile } from './confidence-interval.js';
 
@@ -21,11 +21,7 @@ export interface Measured {
 }
 
 export function isMeasured(value: unknown): value is Measured {
-  return (
-    typeof value === 'object' &&
-    value !== null &&
-    ['mean', 'low', 'high', 'confidence', 'p95'].every((part) => part in value)
-  );
+  return isRecord(value) && ['mean', 'low', 'high', 'confidence', 'p95'].every((part) => part in value);
 }
 
 /** Computes the mean, its confidence interval and the 95th percentile. */
@@ -60,11 +56,7 @@ export function mergeHistograms(a: Histogram, b: Histogram): Histogram {
 export const areHistogramsEqual = (a: Histogram, b: Histogram): boolean =>
   Object.keys({ ...a, ...b }).every((value) => a[value] === b[value]);
 
-/**
- * Calls a user-supplied measure and validates its result.
- *
- * @throws ArgumentError if it throws, or returns neither a finite number nor null
- */
+/** Calls a user-supplied measure and validates its result. */
 export function evaluateMeasure<Input>(
   what: string,
   measure: (input: Input) => unknown,

@@ -12,11 +12,11 @@ export interface Precision {
 }
 
 /** A finer precision would need more trials than can be numbered exactly. */
-const FINEST = 1e-7;
+const MIN_PRECISION = 1e-7;
 
 export function checkPrecision(precision: unknown): void {
-  if (typeof precision === 'number' && precision >= FINEST && precision < 0.5) return;
-  throw invalidArgument('precision', `a number from ${FINEST} to below 0.5, such as 0.01`, precision);
+  if (typeof precision === 'number' && precision >= MIN_PRECISION && precision < 0.5) return;
+  throw invalidArgument('precision', `a number from ${MIN_PRECISION} to below 0.5, such as 0.01`, precision);
 }
 
 /**
@@ -35,7 +35,7 @@ export function countRemainingTrials(
   { precision, confidence, trials = Number.MAX_SAFE_INTEGER }: Precision,
 ): number {
   const rates = counted === 0 ? [0] : Object.values(counts).map((count) => count / counted);
-  const needed = Math.max(1, ...rates.map((rate) => trialsFor(rate, precision, confidence)));
+  const needed = Math.max(1, ...rates.map((rate) => countTrialsNeeded(rate, precision, confidence)));
   return Math.max(0, Math.min(needed, trials) - counted);
 }
 
@@ -43,7 +43,7 @@ export function countRemainingTrials(
  * Returns the smallest number of trials for which the Wilson interval around `rate` extends at most `precision` to each
  * side. Each end of that interval is the probability from which the rate is z standard errors away.
  */
-function trialsFor(rate: number, precision: number, confidence: number): number {
+function countTrialsNeeded(rate: number, precision: number, confidence: number): number {
   const ends = [rate - precision, rate + precision].filter((end) => end > 0 && end < 1);
   const variance = Math.max(...ends.map((end) => end * (1 - end)));
   return Math.ceil((normalQuantile(confidence) / precision) ** 2 * variance);
@@ -52,7 +52,7 @@ function trialsFor(rate: number, precision: number, confidence: number): number 
 /** Formats a warning if the trial limit prevented reaching `precision`. Returns null otherwise. */
 export function formatPrecisionWarning(estimates: readonly Estimate[], precision: number): string | null {
   const wide = estimates.filter(
-    ({ rate, trials, confidence }) => trialsFor(rate, precision, confidence) > trials,
+    ({ rate, trials, confidence }) => countTrialsNeeded(rate, precision, confidence) > trials,
   );
   const [first] = wide;
   if (first === undefined) return null;

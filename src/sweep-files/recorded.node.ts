@@ -4,15 +4,13 @@ import { assembleSweep } from './reader/assemble-sweep.js';
 import { parseCsvTable } from './reader/parse-csv.js';
 import { parseJsonTable } from './reader/parse-json.js';
 import { parseParquetTable } from './reader/parse-parquet.node.js';
-import type { RecordedPoint, RecordedSweep } from './recorded-types.js';
-
-export type { RecordedPoint, RecordedSweep };
+import type { RecordedSweep } from './recorded-types.js';
 
 /** A function, because `import.meta.url` is not a usable base in a browser script. */
-const folder = (): URL => new URL('../../data/', import.meta.url);
+const getDataFolder = (): URL => new URL('../../data/', import.meta.url);
 
 /** Loads `node:fs` on demand, because the library's entry point must also load in a browser. */
-function files(): typeof import('node:fs') {
+function loadFs(): typeof import('node:fs') {
   const fs = globalThis.process?.getBuiltinModule?.('node:fs');
   if (fs !== undefined) return fs;
   throw new ArgumentError('recorded reads files from disk, so it works only in Node.js.');
@@ -20,8 +18,8 @@ function files(): typeof import('node:fs') {
 
 /** The names of the sweeps in `data/`. */
 export function recordedNames(): string[] {
-  return files()
-    .readdirSync(folder())
+  return loadFs()
+    .readdirSync(getDataFolder())
     .filter((file) => file.endsWith('.csv'))
     .map((file) => file.slice(0, -'.csv'.length))
     .sort();
@@ -42,10 +40,10 @@ export function recordedNames(): string[] {
 export function recorded(name: string): RecordedSweep {
   const names = recordedNames();
   if (names.includes(name)) {
-    const read = (file: string): string => files().readFileSync(new URL(file, folder()), 'utf8');
+    const read = (file: string): string => loadFs().readFileSync(new URL(file, getDataFolder()), 'utf8');
     return parseRecorded(`data/${name}.csv`, read(`${name}.csv`), read(`${name}.csv-metadata.json`));
   }
-  if (typeof name === 'string' && (/\.\w+$/.test(name) || files().existsSync(name)))
+  if (typeof name === 'string' && (/\.\w+$/.test(name) || loadFs().existsSync(name)))
     return loadSweepFile(name);
   throw new ArgumentError(
     `There is no recorded sweep ${formatValue(name)}. The built-in ones are ${names.join(', ')}. To load your own, give its path, such as 'out/sweep.csv'.`,
@@ -73,7 +71,7 @@ export function loadSweepFile(path: string): RecordedSweep {
   return parseRecorded(
     path,
     text,
-    files().existsSync(metadata) ? decodeText(readBytes(metadata)) : undefined,
+    loadFs().existsSync(metadata) ? decodeText(readBytes(metadata)) : undefined,
   );
 }
 
@@ -83,11 +81,11 @@ const MAX_MEGABYTES = 200;
 
 function readBytes(path: string): Uint8Array {
   try {
-    const stats = files().statSync(path);
+    const stats = loadFs().statSync(path);
     if (!stats.isFile()) throw new Error('it is not a file');
     if (stats.size > MAX_MEGABYTES * 1e6)
       throw new Error(`it is larger than the limit of ${MAX_MEGABYTES} MB`);
-    return files().readFileSync(path);
+    return loadFs().readFileSync(path);
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException;
     const reason =

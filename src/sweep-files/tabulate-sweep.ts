@@ -20,8 +20,6 @@ import {
 } from './columns.js';
 import { formatCsv, listHeadings } from './format-csv.js';
 
-export { RESULTS };
-
 /** The inputs needed to reproduce a sweep file byte for byte. */
 export interface Provenance {
   readonly experiment: string;

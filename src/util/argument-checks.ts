@@ -72,8 +72,12 @@ export function checkBoolean(what: string, value: unknown): boolean {
   throw invalidArgument(what, 'true or false', value);
 }
 
-export function checkChoice(what: string, value: unknown, choices: readonly string[]): string {
-  if (typeof value === 'string' && choices.includes(value)) return value;
+export function checkChoice<Choice extends string>(
+  what: string,
+  value: unknown,
+  choices: readonly Choice[],
+): Choice {
+  if (choices.includes(value as Choice)) return value as Choice;
   throw invalidArgument(what, `one of ${choices.join(', ')}`, value);
 }
 
@@ -87,12 +91,21 @@ export function checkArray(what: string, value: unknown): readonly unknown[] {
   throw invalidArgument(what, 'an array', value);
 }
 
+/** An object whose fields have not been checked yet. */
+export type Fields = { readonly [name: string]: unknown };
+
 /** Tests for an object that is neither null nor an array. */
-export const isRecord = (value: unknown): value is object =>
+export const isRecord = (value: unknown): value is Fields =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
+/** @param expected completes "must be", such as 'an object of functions by name' */
+export function checkRecord(what: string, value: unknown, expected: string): Fields {
+  if (isRecord(value)) return value;
+  throw invalidArgument(what, expected, value);
+}
+
 /** Checks for an object whose keys are all in `allowed`. */
-export function checkOptionNames(what: string, options: unknown, allowed: readonly string[]): void {
+export function checkOptionNames(what: string, options: unknown, allowed: readonly string[]): Fields {
   const owner = (): string => (what.includes(' of ') ? quoteName(what) : what);
   if (!isRecord(options)) {
     throw new ArgumentError(
@@ -103,4 +116,5 @@ export function checkOptionNames(what: string, options: unknown, allowed: readon
     if (allowed.includes(key)) continue;
     throw new ArgumentError(`${owner()} has no option '${key}': it takes ${allowed.join(', ') || 'none'}.`);
   }
+  return options;
 }

@@ -131,14 +131,14 @@ async function explainFailure(path: string, write: () => Promise<void>): Promise
     await write();
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException;
-    throw new ArgumentError(`'${path}' cannot be written: ${reasons[code ?? ''] ?? message}`, {
+    throw new ArgumentError(`'${path}' cannot be written: ${REASONS[code ?? ''] ?? message}`, {
       cause: error,
     });
   }
 }
 
 /** The problem and its fix, by error code. */
-const reasons: Readonly<Record<string, string>> = {
+const REASONS: Readonly<Record<string, string>> = {
   EACCES: 'you have no write permission for its folder. Choose another folder.',
   EPERM:
     'you have no write permission for the file or its folder. Check whether another program has it open.',

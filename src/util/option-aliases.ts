@@ -1,18 +1,14 @@
 import { isRecord } from './argument-checks.js';
 import { ArgumentError } from './errors.js';
 
-type Entries = { readonly [key: string]: unknown };
-
-const isEntries = (value: unknown): value is Entries => isRecord(value);
-
 const getPath = (object: unknown, path: readonly string[]): unknown =>
-  path.reduce((value, key) => (isEntries(value) ? value[key] : undefined), object);
+  path.reduce((value, key) => (isRecord(value) ? value[key] : undefined), object);
 
 /** Returns a copy with `value` at `path`; undefined deletes the key. A non-object on the path is left for the caller to reject. */
 function withPath(object: unknown, [key, ...rest]: readonly string[], value: unknown): unknown {
   if (key === undefined) return value;
   if (object === undefined && value !== undefined) return { [key]: withPath(undefined, rest, value) };
-  if (!isEntries(object)) return object;
+  if (!isRecord(object)) return object;
   const { [key]: previous, ...others } = object;
   const next = withPath(previous, rest, value);
   return next === undefined ? others : { ...object, [key]: next };
@@ -36,7 +32,7 @@ export function resolveAliases<Options>(
   for (const [old, name] of Object.entries(aliases)) {
     const [oldPath, path] = [old.split('.'), name.split('.')];
     const parent = getPath(resolved, oldPath.slice(0, -1));
-    if (!isEntries(parent) || !Object.hasOwn(parent, oldPath.at(-1) as string)) continue;
+    if (!isRecord(parent) || !Object.hasOwn(parent, oldPath.at(-1) as string)) continue;
     const value = getPath(resolved, oldPath);
     resolved = withPath(resolved, oldPath, undefined);
     if (value === undefined) continue;

@@ -2,12 +2,6 @@ import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 
-/** Resolution bases: this library and, in case the library is a symlink, the working directory. */
-const resolutionBases = (): readonly string[] => [
-  import.meta.url,
-  pathToFileURL(join(process.cwd(), 'here.js')).href,
-];
-
 /**
  * Loads an optional dependency. Returns undefined if it is not installed.
  *
@@ -15,7 +9,8 @@ const resolutionBases = (): readonly string[] => [
  * neither does any later import of the same package.
  */
 export async function loadOptional<Module>(name: string): Promise<Module | undefined> {
-  for (const base of resolutionBases()) {
+  // The working directory is searched too, in case the library is a symlink.
+  for (const base of [import.meta.url, pathToFileURL(join(process.cwd(), 'here.js'))]) {
     const require = createRequire(base);
     let path: string;
     try {
@@ -26,7 +21,7 @@ export async function loadOptional<Module>(name: string): Promise<Module | undef
     try {
       return require(path) as Module;
     } catch (error) {
-      // Node before 20.19 cannot `require` ES modules.
+      // Node 21 and early releases of 22 cannot `require` ES modules.
       if ((error as NodeJS.ErrnoException).code !== 'ERR_REQUIRE_ESM') throw error;
       return (await import(pathToFileURL(path).href)) as Module;
     }

@@ -1,43 +1,59 @@
 import { toss } from '../../model/actions.js';
+import type { NetworkOptions } from '../../model/network.js';
 import type { AnyRole, Self } from '../../model/role.js';
-import type { System } from '../../model/system.js';
+import { type Outcomes, type SystemOptions, system } from '../../model/system.js';
 import { invalidArgument } from '../../util/argument-checks.js';
 import type { Counted } from '../define-experiment.js';
 import { checkNodeCount } from '../parameter-checks.js';
 import { createTraitor, type Strategy, strategies } from './traitor-strategies.js';
 import { findWorstTraitors, type Traitors } from './worst-case-search.js';
 
-/** Describes a Byzantine experiment, so that traitors can be derived from its loyal roles. */
-export interface TraitorSetup<Outcome extends string> {
+/** Describes a Byzantine experiment: a loyal role whose input is a bit, and the traitors that replace it. */
+interface ByzantineSetup<Outcome extends string> {
+  readonly name: string;
   readonly nodes: number;
+  readonly role: AnyRole;
+  /** The nodes that toss a coin for their input. The others have the input 0. */
+  readonly randomInput: 'all' | 'first';
+  readonly network: NetworkOptions;
+  readonly outcomes: Outcomes<Outcome, unknown>;
   /** The ids of the traitors. */
   readonly traitors: readonly number[];
   readonly strategy: Strategy;
-  /** The loyal role, with a random input bit if the protocol needs one. */
-  readonly loyal: (id: number) => AnyRole;
-  /** The loyal role with a fixed input. */
-  readonly given: (id: number) => AnyRole;
   /** Whether nodes send on timers only. A random traitor can then ignore incoming messages. */
   readonly byClock: boolean;
-  readonly build: (traitors: Traitors) => System<Outcome>;
   /** The outcome that the `worst` strategy tries to violate. */
-  readonly outcome: NoInfer<Outcome>;
+  readonly target: NoInfer<Outcome>;
+  /** Adapts the system for the search for the `worst` strategy, for example by removing message loss. */
+  readonly forSearch?: (options: ByzantineOptions<Outcome>) => ByzantineOptions<Outcome>;
 }
 
-/** Creates the role of each traitor. */
-export function createTraitors<Outcome extends string>(cast: TraitorSetup<Outcome>): Traitors {
-  const { nodes, traitors, strategy, loyal, given, byClock, build, outcome } = cast;
-  const each = (role: (id: number) => AnyRole): Traitors =>
-    Object.fromEntries(traitors.map((id) => [id, role(id)]));
-  if (traitors.length === 0) return {};
-  if (strategy === 'worst') return findWorstTraitors(build, each(given), outcome);
-  if (strategy === 'random') {
-    // A traitor that ignores messages has fewer states, and is faster to simulate.
-    return each((id) =>
-      createTraitor(strategy, byClock ? { ...given(id), on: {} } : given(id), nodes, traitors),
-    );
+/** The options of a system with traitors. */
+export interface ByzantineOptions<Outcome extends string> extends SystemOptions<Outcome, unknown> {
+  readonly role: (id: number) => AnyRole;
+  readonly faults: { readonly byzantine: Traitors };
+  readonly outcomes: Outcomes<Outcome, unknown>;
+}
+
+/** Creates the system options of a Byzantine experiment, with traitors derived from the loyal role. */
+export function createByzantineOptions<Outcome extends string>(
+  setup: ByzantineSetup<Outcome>,
+): ByzantineOptions<Outcome> {
+  const { role, randomInput, traitors, strategy, byClock, target, forSearch, ...common } = setup;
+  const tossing = withRandomBit(role);
+  const loyal = (id: number) => (id === 0 || randomInput === 'all' ? tossing : role);
+  const inputs = Array.from({ length: common.nodes }, () => 0);
+  const withTraitors = (byzantine: Traitors) => ({ ...common, role: loyal, inputs, faults: { byzantine } });
+
+  if (traitors.length === 0) return withTraitors({});
+  if (strategy === 'worst') {
+    const build = (roles: Traitors) => system(forSearch?.(withTraitors(roles)) ?? withTraitors(roles));
+    return withTraitors(findWorstTraitors(build, traitors, role, target));
   }
-  return each((id) => createTraitor(strategy, loyal(id), nodes, traitors));
+  // A random traitor needs no input. If it also ignores messages, it has fewer states and is faster to simulate.
+  const base = strategy === 'random' ? () => (byClock ? { ...role, on: {} } : role) : loyal;
+  const roles = traitors.map((id) => [id, createTraitor(strategy, base(id), common.nodes, traitors)]);
+  return withTraitors(Object.fromEntries(roles));
 }
 
 /**

@@ -1,31 +1,29 @@
-import { type End, system } from '../../model/system.js';
+import type { End } from '../../model/system.js';
 import { brachaNode, SENDER } from '../../protocols/byzantine/bracha-broadcast.js';
 import { experiment } from '../define-experiment.js';
 import {
   chooseTraitorIds,
-  createTraitors,
+  createByzantineOptions,
   loyaltyParameter,
   meanMessages,
   STRATEGY,
   TRAITORS,
-  withRandomBit,
 } from './assign-traitors.js';
-import type { Traitors } from './worst-case-search.js';
 
 const NAME = 'bracha';
 
-const delivered = ({ nodes }: End) =>
+const listDelivered = ({ nodes }: End) =>
   nodes.filter(({ byzantine }) => !byzantine).map(({ decided }) => decided);
 
 const outcomes = {
-  agreement: (end: End) => new Set(delivered(end).filter((bit) => bit !== undefined)).size <= 1,
+  agreement: (end: End) => new Set(listDelivered(end).filter((bit) => bit !== undefined)).size <= 1,
   validity: (end: End) => {
     const { byzantine, state } = end.nodes[SENDER] as End['nodes'][number];
     if (byzantine) return true;
     // The state is null until the sender has tossed for its bit.
-    return state !== null && delivered(end).every((bit) => bit === (state as { input: unknown }).input);
+    return state !== null && listDelivered(end).every((bit) => bit === (state as { input: unknown }).input);
   },
-  totality: (end: End) => new Set(delivered(end).map((bit) => bit === undefined)).size <= 1,
+  totality: (end: End) => new Set(listDelivered(end).map((bit) => bit === undefined)).size <= 1,
 };
 
 /**
@@ -58,31 +56,21 @@ export const bracha = experiment({
     sender: loyaltyParameter('whether the sender, node 0, is loyal'),
     strategy: STRATEGY,
   },
-  system: ({ nodes, traitors, sender, strategy }, delay) => {
-    const given = brachaNode(traitors);
-    const loyal = (id: number) => (id === SENDER ? withRandomBit(given) : given);
-    const parts = (byzantine: Traitors) => ({
+  system: ({ nodes, traitors, sender, strategy }, delay) =>
+    createByzantineOptions({
+      name: NAME,
       nodes,
-      role: loyal,
-      inputs: Array.from({ length: nodes }, () => 0),
+      role: brachaNode(traitors),
+      randomInput: 'first',
       network: { delay },
-      faults: { byzantine },
       outcomes,
-    });
-    return parts(
-      createTraitors({
-        nodes,
-        traitors: chooseTraitorIds(NAME, nodes, traitors, sender, 'sender'),
-        strategy,
-        byClock: false,
-        // With too few nodes, the properties that fail are those that require delivery.
-        outcome: sender === 'loyal' ? 'validity' : 'totality',
-        loyal,
-        given: () => given,
-        build: (byzantine) => system({ name: NAME, ...parts(byzantine), network: {} }),
-      }),
-    );
-  },
+      traitors: chooseTraitorIds(NAME, nodes, traitors, sender, 'sender'),
+      strategy,
+      byClock: false,
+      // With too few nodes, the properties that fail are those that require delivery.
+      target: sender === 'loyal' ? 'validity' : 'totality',
+      forSearch: (options) => ({ ...options, network: {} }),
+    }),
   exact: ({ nodes, traitors }) => (nodes > 3 * traitors ? { agreement: 1, validity: 1, totality: 1 } : {}),
   means: meanMessages,
 });

@@ -2,10 +2,17 @@ import { always, type Property } from '../../engines/state-space/properties.js';
 import type { End, NodeEnd } from '../../model/system.js';
 import { canonicalJson } from '../../model/value.js';
 
-const decisions = (nodes: readonly NodeEnd[]): string[] =>
+const listDecisions = (nodes: readonly NodeEnd[]): string[] =>
   nodes.flatMap(({ byzantine, decided }) =>
     byzantine || decided === undefined ? [] : canonicalJson(decided, 'a decision'),
   );
+
+const lieutenantsAgree = ({ nodes }: End): boolean => new Set(listDecisions(nodes.slice(1))).size <= 1;
+
+function lieutenantsObey({ nodes }: End): boolean {
+  const [order] = listDecisions(nodes.slice(0, 1));
+  return order === undefined || listDecisions(nodes.slice(1)).every((decided) => decided === order);
+}
 
 /**
  * Interactive consistency condition 1: all loyal lieutenants obey the same order. Node 0 is the commander, and a
@@ -19,7 +26,7 @@ const decisions = (nodes: readonly NodeEnd[]): string[] =>
  * end.nodes.slice(1).map(({ decided }) => decided)   // [1, 0]
  * IC1.holds(end, generals({ nodes: 3, depth: 0 }))   // false
  */
-export const IC1: Property = always('IC1', ({ nodes }) => new Set(decisions(nodes.slice(1))).size <= 1);
+export const IC1: Property = always('IC1', lieutenantsAgree);
 
 /**
  * Interactive consistency condition 2: if the commander is loyal, every loyal lieutenant obeys the order it sends.
@@ -29,31 +36,25 @@ export const IC1: Property = always('IC1', ({ nodes }) => new Set(decisions(node
  * @example
  * const traitors = { 2: (general: AnyRole) => lying(general, (bit) => 1 - bit) };
  * const three = generals({ nodes: 3, depth: 1, order: 1, traitors });
- * IC2.holds(run(three).end, three)   // false: node 1 is told 1, and that it was 0
+ * IC2.holds(run(three).end, three)   // false: the commander sends node 1 a 1, but the traitor relays a 0
  */
-export const IC2: Property = always('IC2', ({ nodes }) => {
-  const [commander, ...others] = nodes;
-  if (commander === undefined || commander.byzantine || commander.decided === undefined) return true;
-  const order = canonicalJson(commander.decided, 'a decision');
-  return decisions(others).every((decided) => decided === order);
-});
+export const IC2: Property = always('IC2', lieutenantsObey);
 
 const haveDecided = ({ nodes }: End): boolean =>
   nodes.every(({ byzantine, decided, crashed }) => byzantine || crashed || decided !== undefined);
 
 /** The outcomes of the generals' algorithms. Each also requires every loyal, live node to have decided. */
 export const consistencyOutcomes = {
-  ic1: (end: End) => haveDecided(end) && IC1.holds(end, undefined as never),
-  ic2: (end: End) => haveDecided(end) && IC2.holds(end, undefined as never),
-  both: (end: End) =>
-    haveDecided(end) && IC1.holds(end, undefined as never) && IC2.holds(end, undefined as never),
+  ic1: (end: End) => haveDecided(end) && lieutenantsAgree(end),
+  ic2: (end: End) => haveDecided(end) && lieutenantsObey(end),
+  both: (end: End) => haveDecided(end) && lieutenantsAgree(end) && lieutenantsObey(end),
 };
 
 /**
  * The outcomes of binary consensus: all loyal nodes decide the same bit, and it is their input if they all have the
  * same one.
  */
-const agreement = (end: End): boolean => haveDecided(end) && new Set(decisions(end.nodes)).size <= 1;
+const agreement = (end: End): boolean => haveDecided(end) && new Set(listDecisions(end.nodes)).size <= 1;
 const validity = (end: End): boolean => {
   if (!haveDecided(end)) return false;
   const loyal = end.nodes.filter(({ byzantine, crashed }) => !byzantine && !crashed);

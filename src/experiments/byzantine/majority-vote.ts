@@ -1,8 +1,14 @@
 import { majorityVoter } from '../../protocols/byzantine/majority-vote.js';
 import { experiment } from '../define-experiment.js';
 import { requireDelayBound } from '../parameter-checks.js';
-import { chooseTraitorIds, meanMessages, STRATEGY, TRAITORS } from './assign-traitors.js';
-import { createVotingOptions } from './voting-system.js';
+import {
+  chooseTraitorIds,
+  createByzantineOptions,
+  meanMessages,
+  STRATEGY,
+  TRAITORS,
+} from './assign-traitors.js';
+import { agreementOutcomes } from './interactive-consistency.js';
 
 const NAME = 'majority-vote';
 
@@ -31,11 +37,17 @@ export const majorityVote = experiment({
     strategy: STRATEGY,
   },
   system: ({ nodes, traitors, strategy }, delay) =>
-    createVotingOptions(NAME, majorityVoter(requireDelayBound(delay, NAME) + 1), {
+    createByzantineOptions({
+      name: NAME,
       nodes,
+      role: majorityVoter(requireDelayBound(delay, NAME) + 1),
+      randomInput: 'all',
+      network: { delay },
+      outcomes: agreementOutcomes,
       traitors: chooseTraitorIds(NAME, nodes, traitors),
       strategy,
-      delay,
+      byClock: true,
+      target: 'both',
     }),
   exact: ({ nodes, traitors, strategy }) => {
     if (traitors > 0 && strategy !== 'silent') return {};

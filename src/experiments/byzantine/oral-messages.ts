@@ -1,4 +1,3 @@
-import { constant, type Delay } from '../../model/network.js';
 import type { AnyRole } from '../../model/role.js';
 import { type System, system } from '../../model/system.js';
 import { oralGeneral } from '../../protocols/byzantine/oral-messages.js';
@@ -10,62 +9,32 @@ import { experiment } from '../define-experiment.js';
 import { requireDelayBound } from '../parameter-checks.js';
 import {
   chooseTraitorIds,
-  createTraitors,
+  createByzantineOptions,
   GENERALS,
   MAX_GENERALS,
   STRATEGY,
   withRandomBit,
 } from './assign-traitors.js';
 import { consistencyOutcomes } from './interactive-consistency.js';
-import type { Traitors } from './worst-case-search.js';
 
 const NAME = 'oral-messages';
 /** The number of orders grows exponentially with the depth. */
 const MAX_ORDERS = 300_000;
 
-interface Plan {
-  readonly nodes: number;
-  readonly depth: number;
-  readonly loss?: number;
-  readonly delay?: Delay;
-  readonly order?: Bit | null;
-}
+/** The length of a round in ms, for the default delay of 1 ms. */
+const DEFAULT_ROUND = 2;
 
-/** Creates the loyal roles. The commander's order is random unless one is given. */
-const createLoyalRoles = ({ depth, delay = constant(1), order = null }: Plan) => {
-  const given = oralGeneral(depth, requireDelayBound(delay, NAME) + 1);
-  const drawing = withRandomBit(given);
-  return { given, loyal: (id: number): AnyRole => (id === COMMANDER && order === null ? drawing : given) };
-};
-
-/** Rejects sizes for which OM(m) sends too many orders to simulate. */
-export function checkOrders(nodes: number, depth: number): void {
+/** Rejects a depth that needs more lieutenants than there are, or for which OM(m) sends too many orders to simulate. */
+export function checkDepth(nodes: number, depth: number): void {
+  if (depth > nodes - 2) {
+    const reason = 'Each relay round needs another lieutenant.';
+    throw invalidArgument(`depth of ${NAME}`, `at most ${nodes - 2} with ${nodes} nodes`, depth, reason);
+  }
   const orders = ordersSent(nodes, depth);
   if (orders <= MAX_ORDERS) return;
   throw new ArgumentError(
     `OM(${depth}) on ${nodes} nodes would send ${orders.toLocaleString('en')} orders, but the limit is ${MAX_ORDERS.toLocaleString('en')}. Use fewer nodes or a smaller depth.`,
   );
-}
-
-function createOptions(plan: Plan, traitors: Traitors) {
-  const { nodes, depth, loss = 0, delay = constant(1), order } = plan;
-  if (depth > nodes - 2) {
-    throw invalidArgument(
-      `depth of ${NAME}`,
-      `at most ${nodes - 2} with ${nodes} nodes`,
-      depth,
-      'Each relay round needs another lieutenant.',
-    );
-  }
-  checkOrders(nodes, depth);
-  return {
-    nodes,
-    role: createLoyalRoles(plan).loyal,
-    inputs: Array.from({ length: nodes }, () => order ?? 0),
-    network: { loss, delay },
-    faults: { byzantine: traitors },
-    outcomes: consistencyOutcomes,
-  };
 }
 
 /** A traitor's role, or a function that derives it from the loyal general's role. */
@@ -98,15 +67,22 @@ export function generals(options: GeneralsOptions): System<'ic1' | 'ic2' | 'both
   const depth = checkInteger('depth of generals', options.depth, 0);
   const { order, traitors = {}, loss = 0 } = options;
   if (order !== undefined) checkInteger('order of generals', order, 0, 1);
-  const plan: Plan = { nodes, depth, loss, order: order ?? null };
-  const { loyal } = createLoyalRoles(plan);
+  checkDepth(nodes, depth);
+  const general = oralGeneral(depth, DEFAULT_ROUND);
+  const commander = order === undefined ? withRandomBit(general) : general;
+  const loyal = (id: number): AnyRole => (id === COMMANDER ? commander : general);
   const roles = Object.entries(traitors).map(([id, one]) => [
     id,
     typeof one === 'function' ? one(loyal(Number(id))) : one,
   ]);
   return system({
     name: 'generals',
-    ...createOptions(plan, Object.fromEntries(roles) as Traitors),
+    nodes,
+    role: loyal,
+    inputs: Array.from({ length: nodes }, () => order ?? 0),
+    network: { loss },
+    faults: { byzantine: Object.fromEntries(roles) },
+    outcomes: consistencyOutcomes,
     parameters: { nodes, depth, loss },
   });
 }
@@ -147,24 +123,22 @@ export const oralMessages = experiment({
     loss: { kind: 'probability', default: 0, about: 'probability that a message is lost' },
   },
   system: ({ nodes, traitors, depth, commander, strategy, loss }, delay) => {
-    const numbers = chooseTraitorIds(NAME, nodes, traitors, commander, 'commander');
-    const plan: Plan = { nodes, depth, loss, delay };
-    const { given, loyal } = createLoyalRoles(plan);
-    const searched = { ...plan, loss: 0 };
-    createOptions(plan, {});
-    return createOptions(
-      plan,
-      createTraitors({
-        nodes,
-        traitors: numbers,
-        strategy,
-        loyal,
-        given: () => given,
-        byClock: true,
-        outcome: 'both',
-        build: (roles) => system({ name: NAME, ...createOptions(searched, roles) }),
-      }),
-    );
+    const ids = chooseTraitorIds(NAME, nodes, traitors, commander, 'commander');
+    const round = requireDelayBound(delay, NAME) + 1;
+    checkDepth(nodes, depth);
+    return createByzantineOptions({
+      name: NAME,
+      nodes,
+      role: oralGeneral(depth, round),
+      randomInput: 'first',
+      network: { loss, delay },
+      outcomes: consistencyOutcomes,
+      traitors: ids,
+      strategy,
+      byClock: true,
+      target: 'both',
+      forSearch: (options) => ({ ...options, network: { delay } }),
+    });
   },
   exact: ({ nodes, traitors, depth, loss }) =>
     loss === 0 && (traitors === 0 || (traitors <= depth && nodes > 3 * depth))

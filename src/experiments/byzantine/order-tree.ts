@@ -32,7 +32,7 @@ export interface OrderSubtree {
 
 /** Builds a lieutenant's tree of relayed orders, with majorities folded from the leaves to the root. */
 export function buildOrderTree(run: Run, lieutenant: number): OrderSubtree {
-  const rounds = roundsOf(run);
+  const rounds = listRoundTimes(run);
   const vote = (path: Path): OrderSubtree => {
     const told = findOrder(run, rounds, path, lieutenant);
     const others =
@@ -46,7 +46,7 @@ export function buildOrderTree(run: Run, lieutenant: number): OrderSubtree {
 }
 
 /** Returns the send time of each round. */
-function roundsOf({ messages, system }: Run): readonly number[] {
+function listRoundTimes({ messages, system }: Run): readonly number[] {
   const times = messages.flatMap(({ message, sent }) => {
     if ((message as unknown as OrdersMessage).type === 'Orders') return [sent];
     throw new ArgumentError(

@@ -2,8 +2,15 @@ import { phaseKingNode } from '../../protocols/byzantine/phase-king.js';
 import { invalidArgument } from '../../util/argument-checks.js';
 import { experiment } from '../define-experiment.js';
 import { requireDelayBound } from '../parameter-checks.js';
-import { chooseTraitorIds, loyaltyParameter, meanMessages, STRATEGY, TRAITORS } from './assign-traitors.js';
-import { createVotingOptions } from './voting-system.js';
+import {
+  chooseTraitorIds,
+  createByzantineOptions,
+  loyaltyParameter,
+  meanMessages,
+  STRATEGY,
+  TRAITORS,
+} from './assign-traitors.js';
+import { agreementOutcomes } from './interactive-consistency.js';
 
 const NAME = 'phase-king';
 
@@ -41,18 +48,20 @@ export const phaseKing = experiment({
   },
   system: ({ nodes, traitors, depth, king, strategy }, delay) => {
     if (depth >= nodes) {
-      throw invalidArgument(
-        `depth of ${NAME}`,
-        `at most ${nodes - 1} with ${nodes} nodes`,
-        depth,
-        `Each of the ${depth + 1} phases needs its own king.`,
-      );
+      const reason = `Each of the ${depth + 1} phases needs its own king.`;
+      throw invalidArgument(`depth of ${NAME}`, `at most ${nodes - 1} with ${nodes} nodes`, depth, reason);
     }
-    return createVotingOptions(NAME, phaseKingNode(depth, requireDelayBound(delay, NAME) + 1), {
+    return createByzantineOptions({
+      name: NAME,
       nodes,
+      role: phaseKingNode(depth, requireDelayBound(delay, NAME) + 1),
+      randomInput: 'all',
+      network: { delay },
+      outcomes: agreementOutcomes,
       traitors: chooseTraitorIds(NAME, nodes, traitors, king, 'first king'),
       strategy,
-      delay,
+      byClock: true,
+      target: 'both',
     });
   },
   exact: ({ nodes, traitors, depth }) =>

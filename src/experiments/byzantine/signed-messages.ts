@@ -1,21 +1,34 @@
-import { system } from '../../model/system.js';
-import { COMMANDER } from '../../protocols/byzantine/relay-paths.js';
-import { signatureKinds, signingWith } from '../../protocols/byzantine/signatures.js';
+import { type Signing, signatureKinds, signingWith } from '../../protocols/byzantine/signatures.js';
 import { unsignedGeneral, withSignatures } from '../../protocols/byzantine/signed-messages.js';
 import { experiment } from '../define-experiment.js';
 import { requireDelayBound } from '../parameter-checks.js';
 import {
+  type ByzantineOptions,
   chooseTraitorIds,
-  createTraitors,
+  createByzantineOptions,
   GENERALS,
   meanMessages,
   STRATEGY,
-  withRandomBit,
 } from './assign-traitors.js';
 import { consistencyOutcomes } from './interactive-consistency.js';
-import type { Traitors } from './worst-case-search.js';
 
 const NAME = 'signed-messages';
+
+/** Makes every node sign its orders. A traitor therefore alters an order first, and then signs it. */
+function addSignatures<Outcome extends string>(
+  options: ByzantineOptions<Outcome>,
+  signing: Signing,
+): ByzantineOptions<Outcome> {
+  const traitors = Object.entries(options.faults.byzantine).map(([id, role]) => [
+    id,
+    withSignatures(role, signing),
+  ]);
+  return {
+    ...options,
+    role: (id) => withSignatures(options.role(id), signing),
+    faults: { byzantine: Object.fromEntries(traitors) },
+  };
+}
 
 /**
  * The Byzantine generals with signed messages, SM(m) (slide "Byzantine Failures"), set up like `oralMessages`. With at
@@ -52,34 +65,20 @@ export const signedMessages = experiment({
     },
   },
   system: ({ nodes, traitors, depth, commander, strategy, signatures }, delay) => {
-    const plain = unsignedGeneral(depth, requireDelayBound(delay, NAME) + 1);
-    const loyal = (id: number) => (id === COMMANDER ? withRandomBit(plain) : plain);
-    const signing = signingWith(signatures);
-    const parts = (byzantine: Traitors, by = signing) => ({
+    const unsigned = createByzantineOptions({
+      name: NAME,
       nodes,
-      role: (id: number) => withSignatures(loyal(id), by),
-      inputs: Array.from({ length: nodes }, () => 0),
+      role: unsignedGeneral(depth, requireDelayBound(delay, NAME) + 1),
+      randomInput: 'first',
       network: { delay },
-      // Traitors alter a message first, and then sign it.
-      faults: {
-        byzantine: Object.fromEntries(
-          Object.entries(byzantine).map(([id, role]) => [id, withSignatures(role, by)]),
-        ),
-      },
       outcomes: consistencyOutcomes,
+      traitors: chooseTraitorIds(NAME, nodes, traitors, commander, 'commander'),
+      strategy,
+      byClock: false,
+      target: 'both',
+      forSearch: (options) => addSignatures(options, signingWith('symbolic')),
     });
-    return parts(
-      createTraitors({
-        nodes,
-        traitors: chooseTraitorIds(NAME, nodes, traitors, commander, 'commander'),
-        strategy,
-        byClock: false,
-        outcome: 'both',
-        loyal,
-        given: () => plain,
-        build: (byzantine) => system({ name: NAME, ...parts(byzantine, signingWith('symbolic')) }),
-      }),
-    );
+    return addSignatures(unsigned, signingWith(signatures));
   },
   exact: ({ traitors, depth }) => (traitors <= depth ? { ic1: 1, ic2: 1, both: 1 } : {}),
   means: meanMessages,

@@ -16,7 +16,7 @@ import type { majorityVote } from './majority-vote.js';
 import type { oralMessages } from './oral-messages.js';
 import type { phaseKing } from './phase-king.js';
 import type { signedMessages } from './signed-messages.js';
-import { plainStrategies, type Strategy, strategies } from './traitor-strategies.js';
+import { type Strategy, strategies } from './traitor-strategies.js';
 
 /** An experiment with traitors. */
 export type WithTraitors =
@@ -77,11 +77,11 @@ export function underAttack(
   }
   checkOptionNames('sizes of underAttack', sizes, ['nodes', 'traitors']);
   checkOptionNames('underAttack', options, ['strategy', 'trials', 'seed']);
-  const wanted = checkChoice('strategy of underAttack', options.strategy ?? 'worst', strategies) as Strategy;
+  const wanted = checkChoice('strategy of underAttack', options.strategy ?? 'worst', strategies);
   const trials = checkInteger('trials of underAttack', options.trials ?? 1_000, 1);
   const { seed = 1 } = options;
   const successRate = (variant: System): number => {
-    if (wanted !== 'random') return lowestRate(variant);
+    if (wanted !== 'random') return findLowestRate(variant);
     const counted = sample(variant, { trials, seed });
     return Math.min(...Object.keys(variant.outcomes).map((outcome) => counted[outcome]?.rate ?? 0));
   };
@@ -125,24 +125,20 @@ function listVariants(
   return ['loyal', 'traitor'].map((node) => (strategy) => build({ ...given, strategy, [first]: node }));
 }
 
-const DETERMINISTIC: readonly Strategy[] = plainStrategies.filter((strategy) => strategy !== 'random');
+/** `worst` comes last, because its search is slow and may be too large. */
+const DETERMINISTIC = strategies.filter((strategy) => strategy !== 'random');
 
 function findWorst(variants: readonly Builder[]): Pick<UnderAttack, 'success' | 'strategy' | 'searched'> {
-  let worst: { readonly strategy: Strategy; readonly success: number } = { strategy: 'silent', success: 2 };
+  let worst = { strategy: 'silent' as Strategy, success: Infinity };
+  let searched = true;
   for (const strategy of DETERMINISTIC) {
     for (const variant of variants) {
-      const success = lowestRate(variant(strategy));
-      if (success < worst.success) worst = { strategy, success };
+      const success = strategy === 'worst' ? searchWorstRate(variant) : findLowestRate(variant(strategy));
+      if (success === null) searched = false;
+      else if (success < worst.success) worst = { strategy, success };
       // No strategy can do worse than 0.
       if (success === 0) return { ...worst, searched: true };
     }
-  }
-  let searched = true;
-  for (const variant of variants) {
-    const success = searchWorstRate(variant);
-    if (success === null) searched = false;
-    else if (success < worst.success) worst = { strategy: 'worst', success };
-    if (success === 0) return { ...worst, searched: true };
   }
   return { ...worst, searched };
 }
@@ -150,7 +146,7 @@ function findWorst(variants: readonly Builder[]): Pick<UnderAttack, 'success' | 
 /** Returns null if the search is too large. Every other argument error was raised earlier. */
 function searchWorstRate(variant: Builder): number | null {
   try {
-    return lowestRate(variant('worst'));
+    return findLowestRate(variant('worst'));
   } catch (error) {
     if (error instanceof ArgumentError) return null;
     throw error;
@@ -158,7 +154,7 @@ function searchWorstRate(variant: Builder): number | null {
 }
 
 /** Returns the lowest rate of any outcome over all runs. */
-function lowestRate(variant: System): number {
+function findLowestRate(variant: System): number {
   const { runs, outcomes } = everyRun(variant);
   return Math.min(...Object.values(outcomes).map(({ count }) => count)) / runs;
 }

@@ -9,35 +9,28 @@ import { experiment } from '../define-experiment.js';
 import { requireDelayBound } from '../parameter-checks.js';
 import { withRandomBit } from './assign-traitors.js';
 import { agreementOutcomes, consistencyOutcomes } from './interactive-consistency.js';
-import { checkOrders } from './oral-messages.js';
+import { checkDepth } from './oral-messages.js';
 import { createTraitor } from './traitor-strategies.js';
 
 const NAME = 'traitor-probability';
 
-const protocols = ['oral-messages', 'phase-king', 'majority-vote'] as const;
-type Protocol = (typeof protocols)[number];
-
-/** Returns the number of traitors that a protocol is guaranteed to tolerate. */
-function threshold(protocol: Protocol, nodes: number): number {
-  switch (protocol) {
-    case 'oral-messages':
-      return Math.floor((nodes - 1) / 3);
-    case 'phase-king':
-      return Math.floor((nodes - 1) / 4);
-    case 'majority-vote':
-      return 0;
-  }
-}
+/** For each protocol: the number of traitors that it is guaranteed to tolerate, and its role. */
+const PROTOCOLS = {
+  'oral-messages': { threshold: (nodes: number) => Math.floor((nodes - 1) / 3), createRole: oralGeneral },
+  'phase-king': { threshold: (nodes: number) => Math.floor((nodes - 1) / 4), createRole: phaseKingNode },
+  'majority-vote': { threshold: () => 0, createRole: (_: number, round: number) => majorityVoter(round) },
+};
+const protocols = Object.keys(PROTOCOLS) as readonly (keyof typeof PROTOCOLS)[];
 
 /** Marks the nodes that flipped to traitor as Byzantine. That choice is in their state, not in the system's faults. */
-const asFlipped = ({ nodes }: End): End => ({
+const markTraitors = ({ nodes }: End): End => ({
   nodes: nodes.map((node) => {
     // The state is null before the flip.
     const flipped = node.state as { traitor: boolean; state: unknown } | null;
     return flipped === null ? node : { ...node, state: flipped.state, byzantine: flipped.traitor };
   }),
 });
-const traitorsIn = (end: End) => asFlipped(end).nodes.filter(({ byzantine }) => byzantine).length;
+const countTraitors = (end: End) => markTraitors(end).nodes.filter(({ byzantine }) => byzantine).length;
 
 /**
  * Byzantine agreement in which each node is independently a traitor with some probability (slide "Byzantine Failures").
@@ -64,13 +57,9 @@ export const traitorProbability = experiment({
   },
   system: ({ nodes, probability, protocol }, delay) => {
     const round = requireDelayBound(delay, NAME) + 1;
-    const tolerated = threshold(protocol, nodes);
-    if (protocol === 'oral-messages') checkOrders(nodes, tolerated);
-    const given = {
-      'oral-messages': () => oralGeneral(tolerated, round),
-      'phase-king': () => phaseKingNode(tolerated, round),
-      'majority-vote': () => majorityVoter(round),
-    }[protocol]();
+    const tolerated = PROTOCOLS[protocol].threshold(nodes);
+    if (protocol === 'oral-messages') checkDepth(nodes, tolerated);
+    const given = PROTOCOLS[protocol].createRole(tolerated, round);
     const isGeneral = protocol === 'oral-messages';
     const { both } = isGeneral ? consistencyOutcomes : agreementOutcomes;
     return {
@@ -83,12 +72,12 @@ export const traitorProbability = experiment({
       network: { delay },
       outcomes: {
         'within-threshold': (end: End) =>
-          end.nodes.every(({ state }) => state !== null) && traitorsIn(end) <= tolerated,
-        both: (end: End) => both(asFlipped(end)),
+          end.nodes.every(({ state }) => state !== null) && countTraitors(end) <= tolerated,
+        both: (end: End) => both(markTraitors(end)),
       },
     };
   },
   exact: ({ nodes, probability, protocol }) => ({
-    'within-threshold': binomialCdf(threshold(protocol, nodes), nodes, probability),
+    'within-threshold': binomialCdf(PROTOCOLS[protocol].threshold(nodes), nodes, probability),
   }),
 });

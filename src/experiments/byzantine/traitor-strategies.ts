@@ -1,11 +1,8 @@
 import type { AnyRole } from '../../model/role.js';
 import { anything, lying, silent } from '../../protocols/byzantine/traitors.js';
 
-/** All strategies except `worst`, which needs a search. */
-export const plainStrategies = ['silent', 'liar', 'random', 'equivocate', 'split', 'collude'] as const;
-export type PlainStrategy = (typeof plainStrategies)[number];
-
-export const strategies = [...plainStrategies, 'worst'] as const;
+/** `worst` needs a search; the others are derived from a loyal role. */
+export const strategies = ['silent', 'liar', 'random', 'equivocate', 'split', 'collude', 'worst'] as const;
 export type Strategy = (typeof strategies)[number];
 
 /**
@@ -21,7 +18,7 @@ export type Strategy = (typeof strategies)[number];
  * @param traitors the ids of all traitors
  */
 export function createTraitor(
-  strategy: PlainStrategy,
+  strategy: Exclude<Strategy, 'worst'>,
   loyal: AnyRole,
   nodes: number,
   traitors: readonly number[],

@@ -16,23 +16,23 @@ export type Traitors = { readonly [node: number]: AnyRole };
  * result violates `outcome` for the most inputs, with ties broken by the fewest lies.
  *
  * @param build builds the system for given traitors. Its only randomness may be the loyal nodes' input tosses.
- * @param loyal the loyal role that each traitor replaces
+ * @param ids the ids of the traitors, in ascending order
+ * @param loyal the role that each traitor replaces
  * @throws ArgumentError if there are too many strategies
  */
 export function findWorstTraitors<Outcome extends string>(
   build: (traitors: Traitors) => System<Outcome>,
-  loyal: Traitors,
+  ids: readonly number[],
+  loyal: AnyRole,
   outcome: NoInfer<Outcome>,
 ): Traitors {
-  const ids = Object.keys(loyal).map(Number);
-  const { name, nodes, roles } = build(loyal);
+  const each = (create: (node: number) => AnyRole): Traitors =>
+    Object.fromEntries(ids.map((node) => [node, create(node)]));
+  const honest = build(each(() => loyal));
+  const { name, nodes, roles } = honest;
   const listeners = roles.flatMap((_, id) => (ids.includes(id) ? [] : id));
-  const each = (make: (role: AnyRole, node: number) => AnyRole): Traitors =>
-    Object.fromEntries(ids.map((node) => [node, make(loyal[node] as AnyRole, node)]));
 
-  const sent = run(build(loyal)).messages.filter(
-    ({ from, to }) => ids.includes(from) && listeners.includes(to),
-  );
+  const sent = run(honest).messages.filter(({ from, to }) => ids.includes(from) && listeners.includes(to));
   const bits = sent.reduce((sum, { message }) => sum + bitsOf(message as object).length, 0);
   if (2 ** (bits + nodes) > MAX_RUNS * 2 ** ids.length) {
     throw new ArgumentError(
@@ -41,23 +41,18 @@ export function findWorstTraitors<Outcome extends string>(
     );
   }
 
-  const fails = new Map<
-    string,
-    { readonly faces: Map<number, number[]>; readonly lies: number; times: number }
-  >();
-  for (const { faces, tossers, outcomes } of enumerateTosses(
-    build(each((role) => anything(role, listeners))),
-  )) {
+  const strategies = new Map<string, { script: Map<number, number[]>; lies: number; violations: number }>();
+  for (const { faces, tossers, outcomes } of enumerateTosses(build(each(() => anything(loyal, listeners))))) {
     const script = new Map(ids.map((node) => [node, [] as number[]]));
     for (const [i, face] of faces.entries()) script.get(tossers[i] as number)?.push(face);
     const key = [...script.values()].join(';');
     const lies = [...script.values()]
       .flat()
       .reduce((sum, face) => sum + face.toString(2).replaceAll('0', '').length, 0);
-    const known = fails.get(key) ?? { faces: script, lies, times: 0 };
-    if (!outcomes[outcome]) known.times++;
-    fails.set(key, known);
+    const strategy = strategies.get(key) ?? { script, lies, violations: 0 };
+    if (!outcomes[outcome]) strategy.violations++;
+    strategies.set(key, strategy);
   }
-  const [worst] = [...fails.values()].sort((a, b) => b.times - a.times || a.lies - b.lies);
-  return each((role, node) => scriptedTraitor(role, worst?.faces.get(node) ?? [], listeners));
+  const [worst] = [...strategies.values()].sort((a, b) => b.violations - a.violations || a.lies - b.lies);
+  return each((node) => scriptedTraitor(loyal, worst?.script.get(node) ?? [], listeners));
 }

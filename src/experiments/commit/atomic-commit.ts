@@ -4,8 +4,12 @@ import { type Delay, longestDelay } from '../../model/network.js';
 import type { AnyRole } from '../../model/role.js';
 import type { End } from '../../model/system.js';
 import { commitByPaxos } from '../../protocols/commit/commit-by-paxos.js';
-import type { CommitMessage } from '../../protocols/commit/two-phase-commit.js';
-import { COORDINATOR, coordinator, participant } from '../../protocols/commit/two-phase-commit.js';
+import {
+  COORDINATOR,
+  type CommitMessage,
+  coordinator,
+  participant,
+} from '../../protocols/commit/two-phase-commit.js';
 import { experiment } from '../define-experiment.js';
 
 const protocols = ['two-phase', 'paxos'] as const;
@@ -18,20 +22,20 @@ const outcomes = {
 };
 
 /** Exceeds the six message delays from a yes vote to the decision in commit by Paxos. */
-const timeoutFor = (longest: number) => 6 * longest + 1;
+const chooseTimeout = (longest: number) => 6 * longest + 1;
 
-function rolesOf(protocol: (typeof protocols)[number], delay: Delay): (id: number) => AnyRole {
+function createRoles(protocol: (typeof protocols)[number], delay: Delay): (id: number) => AnyRole {
   const longest = longestDelay(delay);
   const bounded = longest < Infinity;
   if (protocol === 'paxos') {
     // With unbounded delays the timeout is a guess. It affects when nodes decide, but not whether they do.
-    const node = commitByPaxos({ timeout: timeoutFor(bounded ? longest : 10) });
+    const node = commitByPaxos({ timeout: chooseTimeout(bounded ? longest : 10) });
     return () => node;
   }
   // With unbounded delays no timeout is long enough, so nodes wait forever.
-  const options = bounded ? { timeout: timeoutFor(longest) } : {};
-  const [asks, votes] = [coordinator(options), participant(options)];
-  return (id) => (id === COORDINATOR ? asks : votes);
+  const options = bounded ? { timeout: chooseTimeout(longest) } : {};
+  const [coordinatorRole, participantRole] = [coordinator(options), participant(options)];
+  return (id) => (id === COORDINATOR ? coordinatorRole : participantRole);
 }
 
 /**
@@ -66,7 +70,7 @@ export const commit = experiment({
   },
   system: ({ participants, crash, protocol }, delay) => ({
     nodes: participants + 1,
-    role: rolesOf(protocol, delay),
+    role: createRoles(protocol, delay),
     network: { delay },
     // The start is the coordinator's first event, and the votes follow.
     faults: { crash: [{ node: COORDINATOR, afterEvents: participants, chance: crash }] },

@@ -1,11 +1,11 @@
 import { decisionsIn } from '../../engines/state-space/properties.js';
-import { role } from '../../model/role.js';
 import type { End } from '../../model/system.js';
+import { silent } from '../../protocols/byzantine/traitors.js';
 import { benOrNode } from '../../protocols/consensus/ben-or.js';
 import { binomialCdf } from '../../stats/stdlib/binomial-cdf.js';
 import { checkInteger, checkOptionNames } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';
-import { experiment } from '../define-experiment.js';
+import { CRASHED, experiment } from '../define-experiment.js';
 import { checkNodeCount } from '../parameter-checks.js';
 
 /** The most crashes that Ben-Or's protocol tolerates: fewer than half of the nodes. */
@@ -33,13 +33,8 @@ export function benOrRounds(options: { readonly nodes: number; readonly crashed:
   return 1 / (2 * binomialCdf(nodes - crashed - (Math.floor(nodes / 2) + 1), nodes - crashed, 0.5));
 }
 
-const down = role<Record<string, never>, never>({ start: () => ({}) });
-
 /** Runs are cut off at 100,000 messages. With at most this many on average, that practically never happens. */
 const MAX_MEAN_MESSAGES = 6000;
-
-/** The number of messages between live nodes in one round. */
-const messagesOfRound = (up: number): number => 2 * up * (up - 1);
 
 /**
  * Ben-Or's randomised consensus with random input bits (slide "Consensus in Asynchronous Systems"). The first `crashed`
@@ -58,13 +53,7 @@ export const benOr = experiment({
   slide: 'Consensus in Asynchronous Systems',
   parameters: {
     nodes: { kind: 'whole', least: 2, most: 50, default: 5, about: 'nodes, each with a random bit' },
-    crashed: {
-      kind: 'whole',
-      least: 0,
-      most: 50,
-      default: 1,
-      about: 'nodes that are down from the start, beginning with node 0',
-    },
+    crashed: { ...CRASHED, most: 50, default: 1 },
   },
   system: ({ nodes, crashed }, delay) => {
     checkNodeCount('crashed of ben-or', crashed, nodes);
@@ -74,7 +63,7 @@ export const benOr = experiment({
     return {
       nodes,
       // `explore` ignores a system's crashes, so crashed nodes also get a silent role.
-      role: (id) => (id < crashed ? down : member),
+      role: (id) => (id < crashed ? silent : member),
       network: { delay },
       faults: { crash: Array.from({ length: crashed }, (_, node) => ({ node, at: 0 })) },
       outcomes: {
@@ -99,7 +88,9 @@ export const benOr = experiment({
 function checkLength(nodes: number, crashed: number): void {
   if (crashed > maxTolerated(nodes)) return;
   const rounds = benOrRounds({ nodes, crashed });
-  if (rounds * messagesOfRound(nodes - crashed) <= MAX_MEAN_MESSAGES) return;
+  const live = nodes - crashed;
+  const messagesPerRound = 2 * live * (live - 1);
+  if (rounds * messagesPerRound <= MAX_MEAN_MESSAGES) return;
   throw new ArgumentError(
     `ben-or with ${nodes} nodes, ${crashed} of them crashed, takes ${Math.round(rounds).toLocaleString('en')} rounds on ` +
       'average, which is too many to simulate. Reduce `nodes` or `crashed`.',

@@ -1,6 +1,5 @@
 import { decisionsIn } from '../../engines/state-space/properties.js';
 import type { Delay } from '../../model/network.js';
-import type { AnyRole } from '../../model/role.js';
 import type { End } from '../../model/system.js';
 import {
   alwaysZero,
@@ -10,31 +9,23 @@ import {
   ownBit,
   waitForAll,
 } from '../../protocols/consensus/candidates.js';
-import { experiment, LOSS } from '../define-experiment.js';
+import { CRASHED, experiment, LOSS } from '../define-experiment.js';
 import { checkNodeCount, requireDelayBound } from '../parameter-checks.js';
 
 const NAME = 'candidates';
 
-const words = ['always-zero', 'own-bit', 'wait-for-all', 'majority-by-deadline', 'leader-decides'] as const;
-type Candidate = (typeof words)[number];
+const ROLES = {
+  'always-zero': () => alwaysZero,
+  'own-bit': () => ownBit,
+  'wait-for-all': () => waitForAll,
+  // By this deadline, every vote that was not lost has arrived.
+  'majority-by-deadline': (delay: Delay) =>
+    majorityByDeadline(requireDelayBound(delay, `${NAME} (majority-by-deadline)`) + 1),
+  'leader-decides': () => leaderDecides,
+};
+const choices = Object.keys(ROLES) as readonly (keyof typeof ROLES)[];
 
-function roleOf(candidate: Candidate, delay: Delay): AnyRole {
-  switch (candidate) {
-    case 'always-zero':
-      return alwaysZero;
-    case 'own-bit':
-      return ownBit;
-    case 'wait-for-all':
-      return waitForAll;
-    case 'majority-by-deadline':
-      // By this deadline, every vote that was not lost has arrived.
-      return majorityByDeadline(requireDelayBound(delay, `${NAME} (${candidate})`) + 1);
-    case 'leader-decides':
-      return leaderDecides;
-  }
-}
-
-const bitsOf = (nodes: number): Bit[] => Array.from({ length: nodes }, (_, id) => (id % 2) as Bit);
+const listInputs = (nodes: number): Bit[] => Array.from({ length: nodes }, (_, id) => (id % 2) as Bit);
 
 /** No two values are decided; and every node that is up has decided. */
 const outcomes = {
@@ -69,7 +60,7 @@ export const candidates = experiment({
   about: 'small candidates for consensus on a bit: do they agree, and does everyone decide?',
   slide: 'Fault Tolerance',
   parameters: {
-    candidate: { kind: 'word', choices: words, default: 'wait-for-all', about: 'how the nodes decide' },
+    candidate: { kind: 'word', choices, default: 'wait-for-all', about: 'how the nodes decide' },
     nodes: {
       kind: 'whole',
       least: 1,
@@ -78,27 +69,21 @@ export const candidates = experiment({
       about: 'nodes; those with odd ids have the bit 1',
     },
     loss: LOSS,
-    crashed: {
-      kind: 'whole',
-      least: 0,
-      most: 100,
-      default: 0,
-      about: 'nodes that are down from the start, beginning with node 0',
-    },
+    crashed: CRASHED,
   },
   system: ({ candidate, nodes, loss, crashed }, delay) => {
     checkNodeCount(`crashed of ${NAME}`, crashed, nodes);
     return {
       nodes,
-      role: roleOf(candidate, delay),
-      inputs: bitsOf(nodes),
+      role: ROLES[candidate](delay),
+      inputs: listInputs(nodes),
       network: { loss, delay },
       faults: { crash: Array.from({ length: crashed }, (_, node) => ({ node, at: 0 })) },
       outcomes,
     };
   },
   exact: ({ candidate, nodes, loss, crashed }) => {
-    const up = bitsOf(nodes).slice(crashed);
+    const up = listInputs(nodes).slice(crashed);
     const ifAllArrive = (messages: number): number =>
       crashed > 0 ? Number(up.length === 0) : (1 - loss) ** messages;
     switch (candidate) {
@@ -124,7 +109,7 @@ function agreementProbability(bits: readonly Bit[], delivery: number): number {
   if (bits.length === 0) return 1;
   const chanceOfOne = ([0, 1] as const).map((own) => {
     const others = bits.toSpliced(bits.indexOf(own), 1);
-    return bits.includes(own) ? decidesOne(own, others, delivery) : 0;
+    return bits.includes(own) ? probabilityOfOne(own, others, delivery) : 0;
   });
   const product = (chance: (one: number) => number): number =>
     bits.reduce<number>((all, bit) => all * chance(chanceOfOne[bit] as number), 1);
@@ -132,7 +117,7 @@ function agreementProbability(bits: readonly Bit[], delivery: number): number {
 }
 
 /** Returns the probability that a node counts more ones than zeros, including its own bit. */
-function decidesOne(own: Bit, others: readonly Bit[], delivery: number): number {
+function probabilityOfOne(own: Bit, others: readonly Bit[], delivery: number): number {
   // The distribution of ones minus zeros.
   let leads = new Map([[own === 1 ? 1 : -1, 1]]);
   for (const bit of others) {

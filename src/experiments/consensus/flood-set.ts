@@ -3,7 +3,7 @@ import { longestDelay } from '../../model/network.js';
 import { stopping } from '../../model/stop-after-sends.js';
 import type { End } from '../../model/system.js';
 import { floodSetNode } from '../../protocols/consensus/flood-set.js';
-import { experiment } from '../define-experiment.js';
+import { CRASHED, experiment } from '../define-experiment.js';
 import { slowerThan } from '../failure-detector.js';
 import { checkNodeCount } from '../parameter-checks.js';
 
@@ -36,9 +36,7 @@ export const floodSet = experiment({
     },
     rounds: { kind: 'whole', least: 1, most: 100, default: 2, about: 'rounds, after which everyone decides' },
     crashed: {
-      kind: 'whole',
-      least: 0,
-      most: 100,
+      ...CRASHED,
       default: 1,
       about: 'nodes that crash at a random point, possibly during a broadcast, beginning with node 0',
     },

@@ -5,7 +5,7 @@ import { consistency, decides, termination } from '../../engines/state-space/pro
 import { type AnyRole, checkRole } from '../../model/role.js';
 import { system } from '../../model/system.js';
 import type { Bit } from '../../protocols/consensus/candidates.js';
-import { checkInteger, checkOptionNames } from '../../util/argument-checks.js';
+import { checkInteger, checkOptionNames, type Fields } from '../../util/argument-checks.js';
 import { drain } from '../../util/drain.js';
 import { ArgumentError } from '../../util/errors.js';
 import { resolveAliases } from '../../util/option-aliases.js';
@@ -98,7 +98,7 @@ export function* judgeSteps(
   for (const candidate of names) {
     let left = states;
     for (const fault of faults) {
-      const found: Found[] = [];
+      const found: Exploration[] = [];
       for (const bits of rows) {
         const one = exploreCandidate(candidates[candidate] as AnyRole, bits, fault, Math.max(1, left));
         found.push(one);
@@ -106,13 +106,13 @@ export function* judgeSteps(
         done++;
         yield { done, of };
       }
-      judgements.push(...claims.map((claim) => ({ candidate, claim, fault, ...verdictOn(claim, found) })));
+      judgements.push(...claims.map((claim) => ({ candidate, claim, fault, ...judgeClaim(claim, found) })));
     }
   }
   return judgements;
 }
 
-function checkCandidates(candidates: unknown): string[] {
+function checkCandidates(candidates: Fields): string[] {
   const names = Object.keys(candidates ?? {});
   checkOptionNames('judge', candidates, names);
   if (names.length === 0) {
@@ -120,8 +120,7 @@ function checkCandidates(candidates: unknown): string[] {
       "judge was given no candidates. Pass roles by name, such as { 'always 0': alwaysZero }.",
     );
   }
-  for (const name of names)
-    checkRole(`The candidate '${name}'`, (candidates as { [name: string]: unknown })[name]);
+  for (const name of names) checkRole(`The candidate '${name}'`, candidates[name]);
   return names;
 }
 
@@ -134,15 +133,15 @@ const listInputs = (nodes: number): Bit[][] =>
 const PROPERTIES = [consistency, decides(0), decides(1), termination];
 
 /** The result of exploring a candidate with one input combination. */
-interface Found {
+interface Exploration {
   readonly bits: readonly Bit[];
   readonly states: number;
   readonly verdicts: ReturnType<typeof explore>['properties'];
 }
 
-function exploreCandidate(role: AnyRole, bits: readonly Bit[], fault: Fault, maxStates: number): Found {
-  const some = system({ name: 'candidate', nodes: bits.length, role, inputs: bits });
-  const { states, properties } = explore(some, {
+function exploreCandidate(role: AnyRole, bits: readonly Bit[], fault: Fault, maxStates: number): Exploration {
+  const candidate = system({ name: 'candidate', nodes: bits.length, role, inputs: bits });
+  const { states, properties } = explore(candidate, {
     properties: PROPERTIES,
     faults: ALLOWED[fault],
     limits: { states: maxStates },
@@ -150,11 +149,16 @@ function exploreCandidate(role: AnyRole, bits: readonly Bit[], fault: Fault, max
   return { bits, states, verdicts: properties };
 }
 
-function verdictOn(claim: Claim, found: readonly Found[]): Pick<Judgement, 'verdict' | 'run' | 'bits'> {
+function judgeClaim(
+  claim: Claim,
+  found: readonly Exploration[],
+): Pick<Judgement, 'verdict' | 'run' | 'bits'> {
   const noCounterexample = { run: null, bits: null };
   const allOf = (name: string) =>
     found.map(({ bits, verdicts }) => {
-      const { verdict, steps, run } = verdicts.find((one) => one.name === name) as Found['verdicts'][number];
+      const { verdict, steps, run } = verdicts.find(
+        (one) => one.name === name,
+      ) as Exploration['verdicts'][number];
       return { bits, verdict, steps: steps ?? 0, run };
     });
   if (claim === 'non-triviality') {

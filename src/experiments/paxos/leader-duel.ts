@@ -1,12 +1,12 @@
 import { together } from '../../model/compose-roles.js';
 import type { End } from '../../model/system.js';
-import { type Backoff, backoffs, type PaxosNode, paxosNode } from '../../protocols/paxos/paxos-node.js';
+import { backoffs, type PaxosNode, paxosNode } from '../../protocols/paxos/paxos-node.js';
 import { proposing } from '../../protocols/paxos/proposing-client.js';
 import { experiment } from '../define-experiment.js';
 import { checkNodeCount, requireDelayBound } from '../parameter-checks.js';
 
 /** Returns the leader state of every started node. */
-const leadersIn = ({ nodes }: End) =>
+const listLeaders = ({ nodes }: End) =>
   nodes.flatMap(({ state }) => (state as { paxos: PaxosNode } | null)?.paxos.leader ?? []);
 
 /**
@@ -48,7 +48,7 @@ export const duel = experiment({
     checkNodeCount('leaders of duel', leaders, nodes);
     const paxos = paxosNode({
       timeout: 5 * requireDelayBound(delay, 'duel') + 1,
-      backoff: backoff as Backoff,
+      backoff,
       // One extra, uncounted round, so that the last counted round can still be pre-empted.
       rounds: rounds + 1,
     });
@@ -60,13 +60,13 @@ export const duel = experiment({
       network: { delay },
       outcomes: {
         decided: (end: End) =>
-          leadersIn(end).some(
+          listLeaders(end).some(
             ({ leading }) => leading.accepts > 0 && leading.phase === 'done' && counts(leading.round),
           ),
       },
       measures: {
         rounds: (end: End) =>
-          leadersIn(end).reduce((sum, { led, leading }) => sum + led - (counts(leading.round) ? 0 : 1), 0),
+          listLeaders(end).reduce((sum, { led, leading }) => sum + led - (counts(leading.round) ? 0 : 1), 0),
       },
     };
   },

@@ -2,8 +2,7 @@ import type { Run } from '../../engines/simulate/run.js';
 import { together } from '../../model/compose-roles.js';
 import type { Delay } from '../../model/network.js';
 import type { End } from '../../model/system.js';
-import type { PaxosMessage } from '../../protocols/paxos/paxos.js';
-import { acceptor, leader } from '../../protocols/paxos/paxos.js';
+import { acceptor, leader, type PaxosMessage } from '../../protocols/paxos/paxos.js';
 import { binomialCdf } from '../../stats/stdlib/binomial-cdf.js';
 import { invalidArgument } from '../../util/argument-checks.js';
 import { experiment, LOSS } from '../define-experiment.js';
@@ -30,7 +29,7 @@ const ROUNDS = {
   about: 'rounds the leader tries, at most',
 } as const;
 
-const paxosSystem = (nodes: number, rounds: number, loss: number, delay: Delay) => {
+const createOptions = (nodes: number, rounds: number, loss: number, delay: Delay) => {
   const leading = together({
     leader: leader(rounds, 4 * (rounds > 1 ? requireDelayBound(delay, 'paxos') : 0) + 1),
     acceptor,
@@ -71,7 +70,7 @@ export const paxosRound = experiment({
   about: 'one round of Paxos, led by one of the nodes: does it succeed?',
   slide: 'Paxos Algorithm',
   parameters: { nodes: NODES, loss: LOSS },
-  system: ({ nodes, loss }, delay) => paxosSystem(nodes, 1, loss, delay),
+  system: ({ nodes, loss }, delay) => createOptions(nodes, 1, loss, delay),
   exact: ({ nodes, loss }) => ({ success: quorumProbability(nodes, loss) ** 2 }),
 });
 
@@ -90,7 +89,7 @@ export const paxos = experiment({
   about: 'Paxos in several rounds: the leader starts a new one when one fails',
   slide: 'Paxos Algorithm',
   parameters: { nodes: NODES, rounds: ROUNDS, loss: LOSS },
-  system: ({ nodes, rounds, loss }, delay) => paxosSystem(nodes, rounds, loss, delay),
+  system: ({ nodes, rounds, loss }, delay) => createOptions(nodes, rounds, loss, delay),
   exact: ({ nodes, rounds, loss }) => ({ success: 1 - (1 - quorumProbability(nodes, loss) ** 2) ** rounds }),
 });
 
@@ -130,7 +129,7 @@ export const paxosCrash = experiment({
       );
     }
     const crash = Array.from({ length: crashed }, (_, i) => ({ node: nodes - 1 - i, at: 0 }));
-    return { ...paxosSystem(nodes, rounds, loss, delay), faults: { crash } };
+    return { ...createOptions(nodes, rounds, loss, delay), faults: { crash } };
   },
   exact: ({ nodes, crashed, rounds, loss }) => ({
     success: crashed >= nodes ? 0 : 1 - (1 - quorumProbability(nodes, loss, crashed) ** 2) ** rounds,

@@ -2,10 +2,10 @@ import { always, type Property } from '../../engines/state-space/properties.js';
 import {
   type AnyRole,
   checkRole,
-  mapHandlers,
   normalizeStep,
   type Self,
   type Step,
+  wrapHandlers,
 } from '../../model/role.js';
 import type { End } from '../../model/system.js';
 import { deepEqual } from '../../model/value.js';
@@ -40,32 +40,29 @@ export interface RaftHistory {
 export function withHistory(node: AnyRole): AnyRole {
   checkRole('The role passed to withHistory', node);
   type Me = RaftNode & RaftHistory;
-  const remember = (before: Me, step: Step<RaftNode, unknown>) => {
-    const [after, ...actions] = normalizeStep(step);
-    return [{ ...after, ...historyOf(before, after) }, ...actions];
+  const remember = (before: Me, step: unknown) => {
+    const [after, ...actions] = normalizeStep(step as Step<RaftNode, unknown>);
+    return [{ ...after, ...updateHistory(before, after) }, ...actions];
   };
-  const each = (handlers: object | undefined) =>
-    mapHandlers(
-      handlers,
-      (handler) =>
-        (me: Me, ...rest: unknown[]) =>
-          remember(me, handler(me, ...rest) as Step<RaftNode, unknown>),
-    );
   const first = { led: [], applied: [], overwrote: false, role: 'follower', log: [] } as unknown as Me;
   return {
     start: (self: Self) => remember(first, node.start(self)),
-    on: each(node.on),
-    timer: each(node.timer),
+    ...wrapHandlers(
+      node,
+      (handler) =>
+        (me: Me, ...rest: unknown[]) =>
+          remember(me, handler(me, ...rest)),
+    ),
     stable: (me: Me) => {
       const { led, applied, overwrote } = me;
       return { ...first, led, applied, overwrote, kept: node.stable?.(me) };
     },
     recover: (before: Me & { readonly kept: never }, self: Self) =>
-      remember(before, node.recover?.(before.kept, self) as Step<RaftNode, unknown>),
+      remember(before, node.recover?.(before.kept, self)),
   } as AnyRole;
 }
 
-function historyOf(before: RaftNode & RaftHistory, after: RaftNode): RaftHistory {
+function updateHistory(before: RaftNode & RaftHistory, after: RaftNode): RaftHistory {
   const { role, currentTerm, log, commitIndex } = after;
   const isElected = role === 'leader' && before.role !== 'leader';
   // Record the log as it was before the new leader appended its own command.
@@ -88,57 +85,51 @@ const startsWith = (log: RaftLog, other: RaftLog): boolean =>
   other.every((entry, i) => isSameEntry(entry, log[i]));
 
 type Node = (RaftNode & RaftHistory) | null;
-const statesIn = ({ nodes }: End<Node>) => nodes.flatMap(({ state }) => state ?? []);
-const pairs = <One>(all: readonly One[]) =>
+const listStates = ({ nodes }: End<Node>) => nodes.flatMap(({ state }) => state ?? []);
+const listPairs = <One>(all: readonly One[]) =>
   all.flatMap((a, i) => all.slice(i + 1).map((b) => [a, b] as const));
 
-/** At most one leader can be elected in a given term. */
-const electionSafety = (at: End<Node>): boolean => {
-  const terms = statesIn(at).flatMap(({ led }) => led.map(({ term }) => term));
-  return new Set(terms).size === terms.length;
-};
-
-/** A leader never overwrites or deletes entries in its log; it only appends new entries. */
-const leaderAppendOnly = (at: End<Node>): boolean => !statesIn(at).some(({ overwrote }) => overwrote);
-
-/**
- * If two logs contain an entry with the same index and term, then the logs are identical in all entries up through the given
- * index.
- */
-const logMatching = (at: End<Node>): boolean =>
-  pairs(statesIn(at)).every(([{ log: a }, { log: b }]) => {
-    const last = a.findLastIndex(({ term }, i) => term === b[i]?.term);
-    return startsWith(b, a.slice(0, last + 1));
-  });
-
-/**
- * If a log entry is committed in a given term, then that entry will be present in the logs of the leaders for all
- * higher-numbered terms.
- */
-const leaderCompleteness = (at: End<Node>): boolean => {
-  const leaders = statesIn(at).flatMap(({ led }) => led);
-  return statesIn(at).every(({ applied }) =>
-    applied.every((entry, i) =>
-      leaders.every(({ term, log }) => term <= entry.in || isSameEntry(log[i], entry)),
-    ),
-  );
-};
-
-/**
- * If a server has applied a log entry at a given index to its state machine, no other server will ever apply a different log
- * entry for the same index.
- */
-const stateMachineSafety = (at: End<Node>): boolean =>
-  pairs(statesIn(at)).every(([{ applied: a }, { applied: b }]) =>
-    a.slice(0, b.length).every((entry, i) => isSameEntry(entry, b[i])),
-  );
-
 const properties = {
-  'Election Safety': electionSafety,
-  'Leader Append-Only': leaderAppendOnly,
-  'Log Matching': logMatching,
-  'Leader Completeness': leaderCompleteness,
-  'State Machine Safety': stateMachineSafety,
+  /** At most one leader can be elected in a given term. */
+  'Election Safety': (at: End<Node>): boolean => {
+    const terms = listStates(at).flatMap(({ led }) => led.map(({ term }) => term));
+    return new Set(terms).size === terms.length;
+  },
+
+  /** A leader never overwrites or deletes entries in its log; it only appends new entries. */
+  'Leader Append-Only': (at: End<Node>): boolean => !listStates(at).some(({ overwrote }) => overwrote),
+
+  /**
+   * If two logs contain an entry with the same index and term, then the logs are identical in all entries up through the given
+   * index.
+   */
+  'Log Matching': (at: End<Node>): boolean =>
+    listPairs(listStates(at)).every(([{ log: a }, { log: b }]) => {
+      const last = a.findLastIndex(({ term }, i) => term === b[i]?.term);
+      return startsWith(b, a.slice(0, last + 1));
+    }),
+
+  /**
+   * If a log entry is committed in a given term, then that entry will be present in the logs of the leaders for all
+   * higher-numbered terms.
+   */
+  'Leader Completeness': (at: End<Node>): boolean => {
+    const leaders = listStates(at).flatMap(({ led }) => led);
+    return listStates(at).every(({ applied }) =>
+      applied.every((entry, i) =>
+        leaders.every(({ term, log }) => term <= entry.in || isSameEntry(log[i], entry)),
+      ),
+    );
+  },
+
+  /**
+   * If a server has applied a log entry at a given index to its state machine, no other server will ever apply a different log
+   * entry for the same index.
+   */
+  'State Machine Safety': (at: End<Node>): boolean =>
+    listPairs(listStates(at)).every(([{ applied: a }, { applied: b }]) =>
+      a.slice(0, b.length).every((entry, i) => isSameEntry(entry, b[i])),
+    ),
 };
 
 /** Whether all five hold. */

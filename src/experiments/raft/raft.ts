@@ -4,7 +4,7 @@ import { type RaftNode, raftMutants, raftNode } from '../../protocols/raft/raft.
 import { experiment, LOSS } from '../define-experiment.js';
 import { isSafe, withHistory } from './raft-safety.js';
 
-const some = (holds: (node: RaftNode) => boolean) => (end: End) =>
+const someLiveNode = (holds: (node: RaftNode) => boolean) => (end: End) =>
   end.nodes.some(({ state, crashed }) => !crashed && state !== null && holds(state as RaftNode));
 
 /**
@@ -57,8 +57,8 @@ export const raft = experiment({
     inputs: Array.from({ length: nodes }, (_, node) => `v${node}`),
     network: { loss, delay },
     outcomes: {
-      leader: some(({ role }) => role === 'leader'),
-      committed: some(({ commitIndex }) => commitIndex > 0),
+      leader: someLiveNode(({ role }) => role === 'leader'),
+      committed: someLiveNode(({ commitIndex }) => commitIndex > 0),
       unsafe: (end: End) => !isSafe(end),
     },
     until: within,

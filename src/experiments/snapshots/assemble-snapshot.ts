@@ -53,7 +53,7 @@ export function snapshotIn<State = unknown>(end: End, number: number): Snapshot<
       `snapshotIn takes the states of the nodes, such as the end of a run, but was given ${formatValue(end)}.`,
     );
   }
-  const recordings = end.nodes.map(({ state }, node) => recordingsIn<State>(state, node)[number]);
+  const recordings = end.nodes.map(({ state }, node) => getRecordings<State>(state, node)[number]);
   const channels = recordings.flatMap((mine, to) =>
     Object.entries(mine?.channels ?? {}).map(([key, messages]) => {
       const from = Number(key);
@@ -86,7 +86,7 @@ export function snapshotIn<State = unknown>(end: End, number: number): Snapshot<
 export function snapshotOf<State = unknown>(run: Run, number: number): PlacedSnapshot<State> {
   const snapshot = snapshotIn<State>(requireRun('snapshotOf', run).end, number);
   const when = (holds: (mine: Recording | undefined) => boolean) =>
-    cutWhen(run, (state, node) => holds(recordingsIn(state, node)[number]));
+    cutWhen(run, (state, node) => holds(getRecordings(state, node)[number]));
   // The event in which a node records its state does not change the computation.
   const { cut, at } = when((mine) => mine !== undefined);
   const finishedAt = when((mine) => mine?.finished === true).at;
@@ -131,7 +131,7 @@ export function totalIn<State>(snapshot: Snapshot<State>, held: Holdings<State>)
 }
 
 /** Returns a node's recordings by snapshot number. They are empty before its start. */
-function recordingsIn<State>(state: unknown, node: number): { readonly [number: number]: Recording<State> } {
+function getRecordings<State>(state: unknown, node: number): { readonly [number: number]: Recording<State> } {
   if (state === null) return {};
   const { snapshots } = state as Partial<Snapshotting<State>>;
   if (typeof snapshots === 'object' && snapshots !== null) return snapshots;

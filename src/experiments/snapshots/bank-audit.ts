@@ -16,7 +16,7 @@ import { type Snapshot, totalIn } from './assemble-snapshot.js';
  * booksAgree({ ...parts, states: [account([], []), account([], [1])] })    // false
  */
 export function booksAgree(snapshot: Snapshot<Account>): boolean {
-  const accounts = accountsIn('booksAgree', snapshot);
+  const accounts = getAccounts('booksAgree', snapshot);
   const paid = new Set(accounts.flatMap((account) => account.paid));
   return accounts.flatMap(({ received }) => received).every((number) => paid.has(number));
 }
@@ -33,7 +33,7 @@ export function booksAgree(snapshot: Snapshot<Account>): boolean {
  * moneyIn({ number: 1, states, channels, finished: true })   // 10
  */
 export function moneyIn(snapshot: Snapshot<Account>): number {
-  accountsIn('moneyIn', snapshot);
+  getAccounts('moneyIn', snapshot);
   return totalIn(snapshot, {
     state: ({ balance }: Account) => balance,
     message: ({ amount }: Transfer) => amount,
@@ -41,7 +41,7 @@ export function moneyIn(snapshot: Snapshot<Account>): number {
 }
 
 /** Returns the recorded accounts. */
-function accountsIn(what: string, snapshot: unknown): Account[] {
+function getAccounts(what: string, snapshot: unknown): Account[] {
   const { states, channels } = (snapshot ?? {}) as Partial<Snapshot<Account>>;
   const accounts = Array.isArray(states)
     ? (states as Snapshot<Account>['states']).filter((account) => account !== undefined)

@@ -87,7 +87,7 @@ export function cutWhen<State>(run: Run, holds: (state: State, node: number) => 
  * orphans(one, [1, 2]).length   // 0
  */
 export function orphans(run: Run, cut: Cut): RunMessage[] {
-  return orphansOf('orphans', run, cut);
+  return findOrphans('orphans', run, cut);
 }
 
 /**
@@ -102,11 +102,11 @@ export function orphans(run: Run, cut: Cut): RunMessage[] {
  * consistentCut(one, [1, 3])   // true
  */
 export function consistentCut(run: Run, cut: Cut): boolean {
-  return orphansOf('consistentCut', run, cut).length === 0;
+  return findOrphans('consistentCut', run, cut).length === 0;
 }
 
-function orphansOf(what: string, run: Run, cut: Cut): RunMessage[] {
-  const { isBefore } = checkCut(what, run, cut);
+function findOrphans(what: string, run: Run, cut: Cut): RunMessage[] {
+  const isBefore = checkCut(what, run, cut);
   return run.messages.filter(
     ({ from, to, sentBy, receivedBy }) =>
       sentBy !== null && receivedBy !== null && !isBefore(from, sentBy) && isBefore(to, receivedBy),
@@ -123,7 +123,7 @@ function orphansOf(what: string, run: Run, cut: Cut): RunMessage[] {
  * crossing(one, [1, 2]).map(({ number }) => number)   // [1]
  */
 export function crossing(run: Run, cut: Cut): RunMessage[] {
-  const { isBefore } = checkCut('crossing', run, cut);
+  const isBefore = checkCut('crossing', run, cut);
   return run.messages.filter(
     ({ from, to, sentBy, receivedBy, lost }) =>
       !lost &&
@@ -133,14 +133,14 @@ export function crossing(run: Run, cut: Cut): RunMessage[] {
 }
 
 /** Validates a cut and returns a test for whether an event is before it. */
-function checkCut(what: string, run: Run, cut: Cut): { isBefore: (node: number, event: number) => boolean } {
+function checkCut(what: string, run: Run, cut: Cut): (node: number, event: number) => boolean {
   const { nodes, events } = requireRun(what, run);
   const checked = checkPerNodeArray(`The cut passed to ${what}`, nodes, cut).map((index, node) =>
     index === null
       ? Infinity
       : checkInteger(`The cut passed to ${what} at node ${node}`, index, 0, events.length),
   );
-  return { isBefore: (node, event) => event < (checked[node] as number) };
+  return (node, event) => event < (checked[node] as number);
 }
 
 /** Checks for an array with one entry per node. */

@@ -45,7 +45,10 @@ export interface Reordered {
  */
 export function reordered(run: Run, number: number, computation: System): Reordered {
   const snapshot = snapshotOf(requireRun('reordered', run), number);
-  const cut = snapshot.cut.map((place, node) => place ?? throwIncomplete(number, node));
+  const { cut } = snapshot;
+  const missing = cut.indexOf(null);
+  if (missing >= 0)
+    throw new ArgumentError(`Snapshot ${number} is incomplete: node ${missing} has not recorded its state.`);
   checkSystem('reordered', computation);
   if (computation.nodes !== run.nodes) {
     throw new ArgumentError(
@@ -54,29 +57,26 @@ export function reordered(run: Run, number: number, computation: System): Reorde
   }
 
   const own = run.events.filter(isComputationEvent);
-  const [before, after] = [true, false].map((wanted) =>
-    extractMoves({
-      ...run,
-      events: own.filter(({ node, index }) => index < (cut[node] as number) === wanted),
-    }),
-  ) as [ReturnType<typeof extractMoves>, ReturnType<typeof extractMoves>];
+  const isBeforeCut = ({ node, index }: RunEvent): boolean => index < (cut[node] as number);
+  const before = extractMoves({ ...run, events: own.filter(isBeforeCut) });
+  const after = extractMoves({ ...run, events: own.filter((event) => !isBeforeCut(event)) });
   const begun = new Set(own.flatMap(({ kind, node }) => (kind === 'start' ? [node] : [])));
   const replayed = new Replay(
     computation,
     initialLocals(computation).map((local, node) => (begun.has(node) ? UNSTARTED : local)),
   );
 
-  const why = attempt(() => {
+  const why = catchReplayError(() => {
     const [orphan] = orphans(run, cut);
     for (const [time, move] of before.entries()) replayed.make(move, time);
     if (orphan !== undefined) {
       return `node ${orphan.to} received message ${orphan.number} before the cut, but node ${orphan.from} sent it after`;
     }
-    const different = differenceFrom(snapshot, replayed.run());
+    const different = compareWithSnapshot(snapshot, replayed.run());
     if (different !== null) return different;
     for (const [i, move] of after.entries()) replayed.make(move, before.length + i);
     const ownEnd = run.end.nodes.map(({ state }) => (state as Snapshotting | null)?.own ?? null);
-    return statesDiffer('at the end', ownEnd, replayed.run());
+    return compareStates('at the end', ownEnd, replayed.run());
   });
   const replay = replayed.run();
   const vertical = Array.from({ length: replay.nodes }, (_, id) => {
@@ -92,7 +92,7 @@ const isComputationEvent = ({ kind, name, message }: RunEvent): boolean =>
     ? !/^snapshot \d+$/.test(name as string)
     : kind !== 'message' || (message as { readonly type: string }).type !== 'Marker';
 
-function attempt(replaying: () => string | null): string | null {
+function catchReplayError(replaying: () => string | null): string | null {
   try {
     return replaying();
   } catch (error) {
@@ -101,8 +101,8 @@ function attempt(replaying: () => string | null): string | null {
   }
 }
 
-function differenceFrom({ states, channels }: PlacedSnapshot, replay: Run): string | null {
-  const different = statesDiffer('at the cut', states, replay);
+function compareWithSnapshot({ states, channels }: PlacedSnapshot, replay: Run): string | null {
+  const different = compareStates('at the cut', states, replay);
   if (different !== null) return different;
   const inTransit = replay.messages.filter(({ arrived, lost }) => arrived === null && !lost);
   const channelText = (messages: readonly Value[]) => canonicalJson(messages, 'messages');
@@ -119,14 +119,10 @@ function differenceFrom({ states, channels }: PlacedSnapshot, replay: Run): stri
   return null;
 }
 
-function statesDiffer(when: string, wanted: readonly unknown[], replay: Run): string | null {
+function compareStates(when: string, wanted: readonly unknown[], replay: Run): string | null {
   for (const [node, { state }] of replay.end.nodes.entries()) {
     const [is, was] = [canonicalJson(state, 'a state'), canonicalJson(wanted[node], 'a state')];
     if (is !== was) return `node ${node} has the state ${is} ${when}, instead of ${was}`;
   }
   return null;
-}
-
-function throwIncomplete(number: number, node: number): never {
-  throw new ArgumentError(`Snapshot ${number} is incomplete: node ${node} has not recorded its state.`);
 }

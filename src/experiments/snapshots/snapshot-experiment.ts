@@ -14,7 +14,7 @@ const PAYMENTS = 2;
 const TAKEN = 1.5;
 
 /** Each node pays on its channels in rotation. The schedule is deterministic, so its steps are cached across trials. */
-const payments = ({ out }: Topology) =>
+const schedulePayments = ({ out }: Topology) =>
   out.flatMap((targets, from) =>
     Array.from({ length: PAYMENTS }, (_, i) => {
       const to = targets[i % targets.length] as number;
@@ -23,7 +23,7 @@ const payments = ({ out }: Topology) =>
   );
 
 /** Creates an outcome that requires `holds` of every snapshot. */
-const ofAll = (initiators: number, holds: (snapshot: Snapshot<Account>) => boolean) => (end: End) =>
+const everySnapshot = (initiators: number, holds: (snapshot: Snapshot<Account>) => boolean) => (end: End) =>
   Array.from({ length: initiators }, (_, i) => snapshotIn<Account>(end, i + 1)).every(holds);
 
 /**
@@ -58,7 +58,7 @@ export const snapshot = experiment({
     checkNodeCount('initiators of snapshot', initiators, nodes);
     const channels = topology(shape, nodes);
     const balances = Array.from({ length: nodes }, () => PAYMENTS);
-    const branch = bank({ topology: channels, balances, transfers: payments(channels) });
+    const branch = bank({ topology: channels, balances, transfers: schedulePayments(channels) });
     const takers = Array.from({ length: initiators }, (_, node) => ({ node, at: TAKEN }));
     return {
       nodes,
@@ -66,9 +66,9 @@ export const snapshot = experiment({
       // The network is lossless. A matrix is used because `solve` would treat a single rate as an unknown.
       network: { fifo: true, delay, loss: channels.out.map(() => channels.out.map(() => 0)) },
       outcomes: {
-        finished: ofAll(initiators, ({ finished }) => finished),
-        consistent: ofAll(initiators, (one) => !one.finished || booksAgree(one)),
-        conserved: ofAll(initiators, (one) => !one.finished || moneyIn(one) === nodes * PAYMENTS),
+        finished: everySnapshot(initiators, ({ finished }) => finished),
+        consistent: everySnapshot(initiators, (one) => !one.finished || booksAgree(one)),
+        conserved: everySnapshot(initiators, (one) => !one.finished || moneyIn(one) === nodes * PAYMENTS),
       },
     };
   },

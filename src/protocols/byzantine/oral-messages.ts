@@ -40,7 +40,7 @@ export interface OralGeneral {
   readonly heard: readonly string[];
   /**
    * Empty until the last round, in which nothing is relayed and only majorities matter. It then holds one tally per
-   * order of the previous round: the number of votes for 1, including its own (see `digit`), or + or − once the
+   * order of the previous round: the number of votes for 1, including its own (see `encodeCount`), or + or − once the
    * majority is certain.
    */
   readonly votes: string;
@@ -103,7 +103,7 @@ export function oralGeneral(depth: number, round: number): Role<OralGeneral, Ord
     timer: {
       round: (me, self) => {
         const now = me.heard.length - 1;
-        if (now === depth || me.votes !== '') return [me, decide(majorities(me, self))];
+        if (now === depth || me.votes !== '') return [me, decide(foldMajorities(me, self))];
         const last = me.heard[now] as string;
         const next = { ...me, spoken: [] };
         return [
@@ -128,7 +128,7 @@ export function oralGeneral(depth: number, round: number): Role<OralGeneral, Ord
 }
 
 /** Folds the order tree from the last round to the first, taking the majority of each order and its relayed copies. */
-function majorities({ heard, votes }: OralGeneral, { id, nodes }: Self): Bit {
+function foldMajorities({ heard, votes }: OralGeneral, { id, nodes }: Self): Bit {
   // Silence counts as 0, so a tally that is not certainly 1 is 0.
   let values = [...(votes === '' ? (heard[0] as string) : votes)].map(
     (vote): Bit => (vote === (votes === '' ? '1' : '+') ? 1 : 0),
@@ -156,7 +156,7 @@ function replaceAt(
 }
 
 /** Encodes a count as one character, starting at '0', so that a received order is also its own initial tally. */
-const digit = (number: number): string => String.fromCharCode(ZERO + number);
+const encodeCount = (number: number): string => String.fromCharCode(ZERO + number);
 const ZERO = '0'.charCodeAt(0);
 
 /** Adds one vote to a tally. `left` of the `total` voters have not voted yet. */
@@ -164,5 +164,5 @@ function addVote(vote: string, bit: string, left: number, total: number): string
   if (vote === '+' || vote === '−') return vote;
   const ones = vote.charCodeAt(0) - ZERO + Number(bit);
   if (ones > total / 2) return '+';
-  return ones + left > total / 2 ? digit(ones) : '−';
+  return ones + left > total / 2 ? encodeCount(ones) : '−';
 }

@@ -1,5 +1,6 @@
 import { checkInteger } from '../../util/argument-checks.js';
-import { markAsCache } from '../../util/cache-marker.js';
+import { memoize } from '../../util/memoize.js';
+
 /*
  * The tree of relayed orders in the Byzantine generals algorithms. An order is identified by its relay path: [0, 1, 3]
  * means "3 says that 1 says that the commander said …". The paths of a round have a fixed order, so a string with one
@@ -18,15 +19,15 @@ export const lieutenants = (nodes: number, ...excluded: readonly number[]): numb
 
 /** Lists the paths of the orders that a lieutenant receives in a round. Round 0 has only the commander's order. */
 export const pathsTo = memoize((lieutenant: number, nodes: number, round: number): readonly Path[] =>
-  pathsAmong(lieutenants(nodes, lieutenant), round),
+  listPaths(lieutenants(nodes, lieutenant), round),
 );
 
 /** Lists paths ordered by their last node, then by the one before, and so on. */
-function pathsAmong(relays: readonly number[], round: number): Path[] {
+function listPaths(relays: readonly number[], round: number): Path[] {
   if (round === 0) return [[COMMANDER]];
   return relays.flatMap((last) => {
     const earlier = relays.filter((one) => one !== last);
-    return pathsAmong(earlier, round - 1).map((path) => [...path, last]);
+    return listPaths(earlier, round - 1).map((path) => [...path, last]);
   });
 }
 
@@ -68,14 +69,4 @@ export function ordersSent(nodes: number, depth: number): number {
     sum += orders;
   }
   return sum;
-}
-
-function memoize<Result>(compute: (...args: number[]) => Result) {
-  const cache = markAsCache(new Map<string, Result>());
-  return (...args: number[]): Result => {
-    const key = args.join();
-    const found = cache.get(key) ?? compute(...args);
-    cache.set(key, found);
-    return found;
-  };
 }

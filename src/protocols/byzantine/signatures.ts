@@ -1,6 +1,6 @@
 import { recordSignature } from '../../model/signature-log.js';
 import { checkChoice } from '../../util/argument-checks.js';
-import { markAsCache } from '../../util/cache-marker.js';
+import { memoize } from '../../util/memoize.js';
 import { ed25519 } from './ed25519.js';
 
 /*
@@ -47,38 +47,21 @@ const SYMBOLIC: Signing = {
   isSignedBy: (node, text, signature) => signature === `${node} signs ${text}`,
 };
 
-const secretKey = (node: number): Uint8Array => new Uint8Array(32).fill(node + 1);
-const bytes = (text: string): Uint8Array => new TextEncoder().encode(text);
+const getSecretKey = (node: number): Uint8Array => new Uint8Array(32).fill(node + 1);
+const encodeText = (text: string): Uint8Array => new TextEncoder().encode(text);
 
-/** Signing takes about a millisecond and the same signatures recur, so results are cached. */
-const signatures = markAsCache(new Map<string, string>());
-const verdicts = markAsCache(new Map<string, boolean>());
-const publicKeys = markAsCache(new Map<number, Uint8Array>());
-const MAX_CACHE_SIZE = 100_000;
+const toHex = (data: Uint8Array): string =>
+  Array.from(data, (byte) => byte.toString(16).padStart(2, '0')).join('');
+const fromHex = (hex: string): Uint8Array =>
+  Uint8Array.from(hex.match(/../g) ?? [], (digits) => Number.parseInt(digits, 16));
+
+// Signing takes about a millisecond and the same signatures recur, so results are cached.
+const getPublicKey = memoize((node: number) => ed25519.getPublicKey(getSecretKey(node)));
+const verify = memoize((node: number, signature: string, text: string) =>
+  ed25519.verify(fromHex(signature), encodeText(text), getPublicKey(node)),
+);
 
 const REAL: Signing = {
-  sign: (node, text) =>
-    cached(signatures, `${node} ${text}`, () =>
-      Array.from(ed25519.sign(bytes(text), secretKey(node)), (byte) =>
-        byte.toString(16).padStart(2, '0'),
-      ).join(''),
-    ),
-  isSignedBy: (node, text, signature) => {
-    if (!/^[0-9a-f]{128}$/.test(signature)) return false;
-    const publicKey = cached(publicKeys, node, () => ed25519.getPublicKey(secretKey(node)));
-    return cached(verdicts, `${node} ${signature} ${text}`, () =>
-      ed25519.verify(
-        Uint8Array.from(signature.match(/../g) ?? [], (digits) => Number.parseInt(digits, 16)),
-        bytes(text),
-        publicKey,
-      ),
-    );
-  },
+  sign: memoize((node: number, text: string) => toHex(ed25519.sign(encodeText(text), getSecretKey(node)))),
+  isSignedBy: (node, text, signature) => /^[0-9a-f]{128}$/.test(signature) && verify(node, signature, text),
 };
-
-function cached<Key, Value>(cache: Map<Key, Value>, key: Key, compute: () => Value): Value {
-  const found = cache.get(key) ?? compute();
-  if (cache.size >= MAX_CACHE_SIZE) cache.clear();
-  cache.set(key, found);
-  return found;
-}

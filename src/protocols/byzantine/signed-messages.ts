@@ -2,12 +2,12 @@ import { type Action, decide, send, setTimer } from '../../model/actions.js';
 import { mergeNeeds } from '../../model/network-requirements.js';
 import {
   type AnyRole,
-  mapHandlers,
   normalizeStep,
   type Role,
   role,
   type Self,
   type Step,
+  wrapHandlers,
 } from '../../model/role.js';
 import { checkChoice, checkInteger, checkNumber } from '../../util/argument-checks.js';
 import type { Bit } from '../consensus/candidates.js';
@@ -68,11 +68,7 @@ export function signedGeneral(
   signatures: SignatureKind = 'ed25519',
 ): Role<SignedGeneral, SignedOrder, Bit> {
   checkChoice('signatures of signedGeneral', signatures, signatureKinds);
-  return withSignatures(unsignedGeneral(depth, round), signingWith(signatures)) as Role<
-    SignedGeneral,
-    SignedOrder,
-    Bit
-  >;
+  return withSignatures(unsignedGeneral(depth, round), signingWith(signatures));
 }
 
 /**
@@ -125,7 +121,7 @@ export function withSignatures(role: AnyRole, { sign, isSignedBy }: Signing): An
     new Set(order.signers).size === order.signers.length &&
     order.signatures.length === order.signers.length &&
     order.signers.every((signer, i) => isSignedBy(signer, text(order, i), order.signatures[i] as string));
-  const signing = (result: Step<unknown, unknown>, { id }: Self) => {
+  const signOrders = (result: Step<unknown, unknown>, { id }: Self) => {
     const [state, ...actions] = normalizeStep(result);
     return [
       state,
@@ -137,25 +133,19 @@ export function withSignatures(role: AnyRole, { sign, isSignedBy }: Signing): An
       }),
     ] as const;
   };
-  const each = (handlers: object | undefined) =>
-    mapHandlers(
-      handlers,
-      (handler) =>
-        (...args: unknown[]) =>
-          signing(handler(...args), args.at(-1) as Self),
-    );
-  const Order = role.on?.Order;
+  const { on, timer, toss } = wrapHandlers(
+    role,
+    (handler) =>
+      (...args: unknown[]) =>
+        signOrders(handler(...args), args.at(-1) as Self),
+  );
+  const onOrder = (me: unknown, order: SignedOrder, from: number, self: Self) =>
+    isProper(order, from) ? on.Order?.(me, order, from, self) : me;
   return {
     ...mergeNeeds(role),
-    start: (self: Self) => signing(role.start(self), self),
-    on:
-      Order === undefined
-        ? {}
-        : {
-            Order: (me: unknown, order: SignedOrder, from: number, self: Self) =>
-              isProper(order, from) ? signing(Order(me, order, from, self), self) : me,
-          },
-    timer: each(role.timer),
-    toss: each(role.toss),
+    start: (self: Self) => signOrders(role.start(self), self),
+    on: on.Order === undefined ? {} : { Order: onOrder },
+    timer,
+    toss,
   } as AnyRole;
 }

@@ -1,12 +1,12 @@
-import { type Action, toss } from '../../model/actions.js';
+import { type Action, listOtherNodes, toss } from '../../model/actions.js';
 import {
   type AnyRole,
   checkRole,
-  mapHandlers,
   normalizeStep,
   role,
   type Self,
   type Step,
+  wrapHandlers,
 } from '../../model/role.js';
 import { checkArray, checkFunction, formatValue } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';
@@ -94,11 +94,11 @@ export function anything(role: AnyRole, to: Listeners | null = null): AnyRole {
   checkRole('The role passed to anything', role);
   if (to !== null) checkArray('to of anything', to);
   const groups = to?.map((one) => [one].flat()) ?? null;
-  const next = (me: TraitorState & PendingLies): readonly [TraitorState & PendingLies, ...Action[]] => {
+  const next = (me: RandomTraitor): readonly [RandomTraitor, ...Action[]] => {
     const [first] = me.toSay;
-    return first === undefined ? [me] : [me, toss(COINS, 2 ** Math.min(MAX_COINS, coinsFor(first)))];
+    return first === undefined ? [me] : [me, toss(COINS, 2 ** Math.min(MAX_COINS, countCoinsLeft(first)))];
   };
-  return interceptSends<PendingLies>(role, {
+  return interceptSends<RandomTraitor>(role, {
     first: { toSay: [] },
     say: (me, said) => {
       const lies = (groups ?? said.map((one) => [one.to])).flatMap((group): PendingLie[] => {
@@ -113,7 +113,7 @@ export function anything(role: AnyRole, to: Listeners | null = null): AnyRole {
       [COINS]: (me, face) => {
         const [first, ...others] = me.toSay as [PendingLie, ...PendingLie[]];
         const { said, isGroup, told } = first;
-        const until = told + Math.min(MAX_COINS, coinsFor(first));
+        const until = told + Math.min(MAX_COINS, countCoinsLeft(first));
         const now = said.map(({ to, message }) => ({
           to,
           message: isGroup
@@ -121,7 +121,7 @@ export function anything(role: AnyRole, to: Listeners | null = null): AnyRole {
             : invertBits(message, face, told, until),
         }));
         const rest = { said: now, isGroup, told: until };
-        if (coinsFor(rest) > 0) return next({ ...me, toSay: [rest, ...others] });
+        if (countCoinsLeft(rest) > 0) return next({ ...me, toSay: [rest, ...others] });
         const [after, ...tosses] = next({ ...me, toSay: others });
         return [after, ...now.map(toSendAction), ...tosses];
       },
@@ -137,7 +137,7 @@ const COINS = 'coins';
 const MAX_COINS = 30;
 
 /** Returns the number of coins still to be tossed for a pending message. */
-const coinsFor = ({ said, isGroup, told }: PendingLie): number =>
+const countCoinsLeft = ({ said, isGroup, told }: PendingLie): number =>
   (isGroup ? 1 : bitsOf((said[0] as Outgoing).message).length) - told;
 
 /**
@@ -145,7 +145,7 @@ const coinsFor = ({ said, isGroup, told }: PendingLie): number =>
  * `to`. After the list ends, the traitor tells the truth.
  */
 export function scriptedTraitor(role: AnyRole, faces: readonly number[], to: readonly number[]): AnyRole {
-  return interceptSends<{ readonly lies: number }>(role, {
+  return interceptSends<TraitorState & { readonly lies: number }>(role, {
     first: { lies: 0 },
     say: (me, said) => {
       let { lies } = me;
@@ -178,7 +178,7 @@ interface PendingLie {
   readonly told: number;
 }
 
-interface PendingLies {
+interface RandomTraitor extends TraitorState {
   readonly toSay: readonly PendingLie[];
 }
 
@@ -198,52 +198,41 @@ export function bitsOf(message: object): Bit[] {
 const withBits = (message: object, bits: readonly Bit[]): object =>
   'bit' in message ? { ...message, bit: bits[0] } : { ...message, orders: bits.join('') };
 
-/** Wraps a role so that `say` intercepts its messages to other nodes. */
-function interceptSends<More extends object>(
-  role: AnyRole,
-  interceptor: {
-    readonly first: More;
-    readonly say: (
-      me: TraitorState & More,
-      said: readonly Outgoing[],
-      self: Self,
-    ) => readonly [TraitorState & More, ...Action[]];
-    readonly toss?: {
-      readonly [name: string]: (
-        me: TraitorState & More,
-        face: number,
-      ) => readonly [TraitorState & More, ...Action[]];
-    };
-  },
-): AnyRole {
-  type Me = TraitorState & More;
+/** Rewrites a role's messages to other nodes. `Me` is the traitor's state. */
+interface Interceptor<Me> {
+  /** The traitor's initial state, without that of the role. */
+  readonly first: Omit<Me, 'plays'>;
+  readonly say: (me: Me, said: readonly Outgoing[], self: Self) => readonly [Me, ...Action[]];
+  readonly toss?: { readonly [name: string]: (me: Me, face: number) => readonly [Me, ...Action[]] };
+}
+
+/** Wraps a role so that `interceptor.say` replaces its messages to other nodes. */
+function interceptSends<Me extends TraitorState>(role: AnyRole, interceptor: Interceptor<Me>): AnyRole {
   const wrapResult = (me: Omit<Me, 'plays'>, result: Step<unknown, unknown>, self: Self) => {
     const [plays, ...actions] = normalizeStep(result);
-    // It does not lie to itself.
-    const isToOthers = (one: Action) =>
-      one.action === 'broadcast' || (one.action === 'send' && one.to !== self.id);
-    const said = actions.flatMap((action): Outgoing[] => {
-      if (isToOthers(action) && action.action === 'send')
-        return [{ to: action.to, message: action.message as object }];
-      if (action.action !== 'broadcast') return [];
-      const others = Array.from({ length: self.nodes }, (_, to) => to).filter((to) => to !== self.id);
-      return others.map((to) => ({ to, message: action.message as object }));
-    });
+    const said: Outgoing[] = [];
+    const untouched: Action[] = [];
+    for (const action of actions as Action<object>[]) {
+      if (action.action === 'broadcast') {
+        said.push(...listOtherNodes(self).map((to) => ({ to, message: action.message })));
+      } else if (action.action === 'send' && action.to !== self.id) {
+        said.push({ to: action.to, message: action.message });
+      } else {
+        untouched.push(action);
+      }
+    }
     const [after, ...sends] = interceptor.say({ ...me, plays } as Me, said, self);
-    return [after, ...actions.filter((action) => !isToOthers(action)), ...sends] as const;
+    return [after, ...untouched, ...sends] as const;
   };
-  const each = (handlers: object | undefined) =>
-    mapHandlers(
-      handlers,
-      (handler) =>
-        (me: Me, ...args: unknown[]) =>
-          wrapResult(me, handler(me.plays, ...args), args.at(-1) as Self),
-    );
+  const handlers = wrapHandlers(
+    role,
+    (handler) =>
+      (me: Me, ...args: unknown[]) =>
+        wrapResult(me, handler(me.plays, ...args), args.at(-1) as Self),
+  );
   return {
-    start: (self: Self) =>
-      wrapResult(interceptor.first as unknown as Omit<Me, 'plays'>, role.start(self), self),
-    on: each(role.on),
-    timer: each(role.timer),
-    toss: { ...each(role.toss), ...interceptor.toss },
+    start: (self: Self) => wrapResult(interceptor.first, role.start(self), self),
+    ...handlers,
+    toss: { ...handlers.toss, ...interceptor.toss },
   } as AnyRole;
 }

@@ -163,13 +163,9 @@ export function participant(
   });
 }
 
-/**
- * Returns a participant's vote: its input, or 'yes' if it has none.
- *
- * @throws ArgumentError for any other input
- */
+/** Returns a participant's vote: its input, or 'yes' if it has none. */
 export const voteOf = ({ id, input }: { readonly id: number; readonly input: unknown }): CommitVote =>
-  checkChoice(`The input (vote) of participant ${id}`, input ?? 'yes', ['yes', 'no']) as CommitVote;
+  checkChoice(`The input (vote) of participant ${id}`, input ?? 'yes', ['yes', 'no']);
 
 const decisionMessage = (decided: Decision): CommitMessage => ({
   type: decided === 'commit' ? 'Commit' : 'Abort',
@@ -185,8 +181,6 @@ function checkTimeoutOptions(what: string, options: CommitOptions) {
   return {
     startTimer: ms === null ? [] : [setTimer('timeout', ms)],
     onExpiry: (awaited: Awaited) =>
-      checkChoice(`The result of onTimeout('${awaited}')`, onTimeout(awaited), ['abort', 'commit', 'wait']) as
-        | Decision
-        | 'wait',
+      checkChoice(`The result of onTimeout('${awaited}')`, onTimeout(awaited), ['abort', 'commit', 'wait']),
   };
 }

@@ -64,6 +64,10 @@ export interface BenOrOptions {
 const report = (round: number, bit: Bit): BenOrMessage => ({ type: 'Report', round, bit });
 const proposal = (round: number, bit: Bit | null): BenOrMessage => ({ type: 'Proposal', round, bit });
 
+const RECURRING_NEEDS = {
+  noDuplicates: 'it reuses round numbers, so a late duplicate would count as a vote in a later round',
+};
+
 const NOTHING: HalfRound = { from: [], count: [0, 0, 0] };
 
 /**
@@ -154,14 +158,7 @@ export function benOrNode(options: BenOrOptions): Role<BenOrNode, BenOrMessage> 
   };
 
   return role<BenOrNode, BenOrMessage>({
-    ...(recurring
-      ? {
-          needs: {
-            noDuplicates:
-              'it reuses round numbers, so a late duplicate would count as a vote in a later round',
-          },
-        }
-      : {}),
+    ...(recurring && { needs: RECURRING_NEEDS }),
     start: (self) => {
       checkTolerance(tolerates, self);
       const me: BenOrNode = { round: 0, awaits: null, bit: null, heard: {} };

@@ -49,7 +49,7 @@ export function floodSetNode(options: FloodSetOptions): Role<FloodSetNode, Known
     setTimer('end of round', step),
   ];
   return role<FloodSetNode, KnownMessage>({
-    start: (self) => beginRound({ round: 1, known: [inputOf(self)] }),
+    start: (self) => beginRound({ round: 1, known: [readInput(self)] }),
     on: { Known: (me, { values }) => ({ ...me, known: union(me.known, values) }) },
     timer: {
       'end of round': (me) =>
@@ -61,7 +61,7 @@ export function floodSetNode(options: FloodSetOptions): Role<FloodSetNode, Known
 const union = (some: readonly number[], more: readonly number[]): number[] =>
   [...new Set([...some, ...more])].sort((a, b) => a - b);
 
-function inputOf({ input }: Self): number {
+function readInput({ input }: Self): number {
   if (typeof input === 'number') return input;
   throw invalidArgument(
     "The node's input",

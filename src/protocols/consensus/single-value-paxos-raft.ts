@@ -1,6 +1,6 @@
 import { decide, send } from '../../model/actions.js';
 import { together } from '../../model/compose-roles.js';
-import { type AnyRole, mapHandlers, normalizeStep, role, type Self, type Step } from '../../model/role.js';
+import { type AnyRole, normalizeStep, role, type Self, type Step, wrapHandlers } from '../../model/role.js';
 import { checkInteger, checkNumber } from '../../util/argument-checks.js';
 import { Propose, type ProposeMessage, paxosNode } from '../paxos/paxos-node.js';
 import { type RaftNode, type RaftOptions, raftNode } from '../raft/raft.js';
@@ -39,23 +39,20 @@ export function paxosLedBy(leaders: number, timeout = 6): AnyRole {
  * new Set(run(three).end.nodes.map(({ decided }) => decided)).size   // 1
  */
 export function raftDeciding(options: RaftOptions = {}): AnyRole {
-  const { start, on, timer, ...rest } = raftNode(options);
-  const deciding = (result: Step<RaftNode, unknown>) => {
-    const [me, ...actions] = normalizeStep(result);
+  const node = raftNode(options);
+  const decideIfCommitted = (result: unknown) => {
+    const [me, ...actions] = normalizeStep(result as Step<RaftNode, unknown>);
     const [first] = me.log;
     return [me, ...actions, ...(first && me.commitIndex > 0 ? [decide(first.command)] : [])] as const;
   };
-  const each = (handlers: object | undefined) =>
-    mapHandlers(
-      handlers,
+  return {
+    ...node,
+    start: (self: Self<never>) => decideIfCommitted(node.start(self)),
+    ...wrapHandlers(
+      node,
       (handler) =>
         (...args: unknown[]) =>
-          deciding(handler(...args) as Step<RaftNode, unknown>),
-    );
-  return {
-    ...rest,
-    start: (self: Self<never>) => deciding(start(self)),
-    on: each(on),
-    timer: each(timer),
+          decideIfCommitted(handler(...args)),
+    ),
   } as AnyRole;
 }

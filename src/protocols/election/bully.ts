@@ -1,4 +1,4 @@
-import { cancelTimer, send, setTimer } from '../../model/actions.js';
+import { cancelTimer, listOtherNodes, send, setTimer } from '../../model/actions.js';
 import { type Role, role, type Self } from '../../model/role.js';
 import { checkInteger, checkNumber, checkOptionNames } from '../../util/argument-checks.js';
 import { resolveAliases } from '../../util/option-aliases.js';
@@ -57,16 +57,15 @@ export function bully(options: BullyOptions): Role<BullyNode, BullyMessage> {
   const timeout = checkNumber('timeout of bully', given.timeout, 0);
   const initiators = given.initiators === undefined ? null : checkInitiators('bully', given.initiators);
 
-  const numbers = ({ nodes }: Self) => Array.from({ length: nodes }, (_, node) => node);
   // The highest node has nobody to ask, but still waits, so that it announces itself only once to all who ask
   // meanwhile.
   const holdElection = (self: Self) => {
-    const higher = numbers(self).filter((node) => node > self.id);
+    const higher = listOtherNodes(self).filter((node) => node > self.id);
     const questions = higher.map((node) => send<BullyMessage>(node, { type: 'AreYouThere' }));
     return [{ asking: true, leader: null }, ...questions, setTimer('patience', timeout)] as const;
   };
   const takeOver = (self: Self) => {
-    const lower = numbers(self).filter((node) => node < self.id);
+    const lower = listOtherNodes(self).filter((node) => node < self.id);
     const orders = lower.map((node) => send<BullyMessage>(node, { type: 'NewCoordinator' }));
     return [{ asking: false, leader: self.id }, ...orders] as const;
   };

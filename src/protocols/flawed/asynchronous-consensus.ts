@@ -7,7 +7,6 @@ import {
   type Vote,
   waitForAll,
 } from '../consensus/candidates.js';
-import type { Promising } from './promising-type.js';
 
 /** The bits received in the first and second round, by sender. */
 interface Ballots {
@@ -21,8 +20,8 @@ const NOTHING: Ballots = { first: {}, second: {}, done: false };
 type Ballot = Vote | { readonly type: 'Second'; readonly bit: Bit };
 
 /** Returns the vote of the lowest node id. Integer keys iterate in ascending order. */
-const first = (bits: { readonly [node: string]: Bit }): Bit => Object.values(bits)[0] as Bit;
-const votes = (bits: object): number => Object.keys(bits).length;
+const pickLowest = (bits: { readonly [node: string]: Bit }): Bit => Object.values(bits)[0] as Bit;
+const countVotes = (bits: object): number => Object.keys(bits).length;
 
 /** One may be down, so the votes of two have to be enough. */
 const twoVotes = role<Ballots, Vote, Bit>({
@@ -31,7 +30,7 @@ const twoVotes = role<Ballots, Vote, Bit>({
     Vote: (me, { bit }, from) => {
       if (me.done) return me;
       const heard = { ...me.first, [from]: bit };
-      return [{ ...me, first: heard, done: true }, decide(first(heard))];
+      return [{ ...me, first: heard, done: true }, decide(pickLowest(heard))];
     },
   },
 });
@@ -41,18 +40,18 @@ const voteTwice = role<Ballots, Ballot, Bit>({
   start: ({ id, input }) => [{ ...NOTHING, first: { [id]: input } }, broadcast({ type: 'Vote', bit: input })],
   on: {
     Vote: (me, { bit }, from, { id }) => {
-      if (votes(me.first) === 2) return me;
+      if (countVotes(me.first) === 2) return me;
       const heard = { ...me.first, [from]: bit };
-      const now = { ...me, first: heard, second: { ...me.second, [id]: first(heard) } };
-      const second = broadcast<Ballot>({ type: 'Second', bit: first(heard) });
-      return votes(now.second) < 2
+      const now = { ...me, first: heard, second: { ...me.second, [id]: pickLowest(heard) } };
+      const second = broadcast<Ballot>({ type: 'Second', bit: pickLowest(heard) });
+      return countVotes(now.second) < 2
         ? [now, second]
-        : [{ ...now, done: true }, second, decide(first(now.second))];
+        : [{ ...now, done: true }, second, decide(pickLowest(now.second))];
     },
     Second: (me, { bit }, from, { id }) => {
       if (me.done) return me;
       const now = { ...me, second: { ...me.second, [from]: bit } };
-      return id in now.second ? [{ ...now, done: true }, decide(first(now.second))] : now;
+      return id in now.second ? [{ ...now, done: true }, decide(pickLowest(now.second))] : now;
     },
   },
 });
@@ -90,7 +89,7 @@ const arbiter = role<{ readonly done: boolean }, Ballot, Bit>({
 });
 
 /** Flawed consensus protocols for three asynchronous nodes, one of which may crash. */
-export const asynchronousAttempts: readonly Promising[] = [
+export const asynchronousAttempts = [
   {
     name: 'wait for the slowest',
     idea: 'Hear all votes, and decide what most of them say.',

@@ -1,7 +1,16 @@
+import type { AnyRole } from '../../model/role.js';
 import { asynchronousAttempts } from './asynchronous-consensus.js';
 import { byzantineAttempts } from './byzantine-agreement.js';
-import type { Promising } from './promising-type.js';
 import { twoGeneralsAttempts } from './two-generals-plans.js';
+
+/** A plausible protocol for a problem that is provably unsolvable. */
+export interface Promising {
+  readonly name: string;
+  /** The idea in a sentence. */
+  readonly idea: string;
+  /** The role of all nodes, or a function from a node id to its role. */
+  readonly role: AnyRole | ((node: number) => AnyRole);
+}
 
 /**
  * Plausible but flawed protocols, grouped by the impossibility argument that defeats them:

@@ -1,7 +1,6 @@
 import { decide, send, setTimer, toss } from '../../model/actions.js';
 import { role } from '../../model/role.js';
 import { acknowledgingGeneral, general, resendingGeneral } from '../two-generals.js';
-import type { Promising } from './promising-type.js';
 
 interface Letter {
   readonly type: 'Letter' | 'Objection';
@@ -67,7 +66,7 @@ const coin = role<Waiting, Letter>({
 });
 
 /** Flawed plans for the two generals. Each works as long as no message is lost. */
-export const twoGeneralsAttempts: readonly Promising[] = [
+export const twoGeneralsAttempts = [
   { name: 'five copies', idea: 'Send five messengers at once: one will get through.', role: fiveCopies },
   {
     name: 'confirm nine times',
@@ -77,7 +76,7 @@ export const twoGeneralsAttempts: readonly Promising[] = [
   {
     name: 'insist',
     idea: 'Send the message again until the answer comes, up to nine times.',
-    role: (id) => (id === 0 ? resendingGeneral(9, 3) : acknowledgingGeneral),
+    role: (id: number) => (id === 0 ? resendingGeneral(9, 3) : acknowledgingGeneral),
   },
   {
     name: 'wait for the slowest',

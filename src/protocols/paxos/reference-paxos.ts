@@ -89,7 +89,7 @@ const broken: { readonly [mutant in Mutant]: Partial<Rules> } = {
  */
 export const mutants = Object.freeze(Object.keys(broken)) as readonly Mutant[];
 
-function rulesOf(mutant: Mutant): Rules {
+function getRules(mutant: Mutant): Rules {
   checkChoice('mutant', mutant, mutants);
   return { ...paxos, ...broken[mutant] };
 }
@@ -112,7 +112,7 @@ export function referenceLeader(
   mutant: Mutant = 'none',
 ): Role<ReferenceLeader, PaxosMessage> {
   checkInteger('leaders of referenceLeader', leaders, 1);
-  const { enough, keep, newest } = rulesOf(mutant);
+  const { enough, keep, newest } = getRules(mutant);
   const roundOf = ({ id }: Self) => id + 1;
   const ownValue = ({ id }: Self) => id + 1;
   const acceptors = ({ nodes }: Self) => nodes - leaders;
@@ -162,7 +162,7 @@ export function referenceLeader(
  * heard('literal-accept')   // { promised: 2, accepted: { round: 1, value: 1 } }
  */
 export function referenceAcceptor(mutant: Mutant = 'none'): Role<Acceptor, PaxosMessage> {
-  const { accept, recover } = rulesOf(mutant);
+  const { accept, recover } = getRules(mutant);
   return role<Acceptor, PaxosMessage>({
     start: () => ({ promised: 0, accepted: null }),
     on: {

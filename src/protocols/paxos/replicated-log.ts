@@ -1,5 +1,13 @@
 import { type Action, send } from '../../model/actions.js';
-import { normalizeStep, type Role, role, type Self, type Step } from '../../model/role.js';
+import {
+  type AnyHandler,
+  mapHandlers,
+  normalizeStep,
+  type Role,
+  role,
+  type Self,
+  type Step,
+} from '../../model/role.js';
 import type { Value } from '../../model/value.js';
 import { checkBoolean, checkOptionNames } from '../../util/argument-checks.js';
 import { resolveAliases } from '../../util/option-aliases.js';
@@ -104,13 +112,8 @@ export function replicatedLog(options: ReplicatedLogOptions): Role<ReplicatedLog
   const initialSlot = normalizeStep(paxos.start({ id: 0, nodes: 1, input: null }))[0];
 
   /** Applies a step of an open slot's Paxos instance, and tags its messages with the slot number. */
-  const stepSlot = (
-    me: ReplicatedLog,
-    offset: number,
-    step: Step<PaxosNode, PaxosNodeMessage>,
-    self: Self,
-  ) => {
-    const [state, ...actions] = normalizeStep(step);
+  const stepSlot = (me: ReplicatedLog, offset: number, step: unknown, self: Self) => {
+    const [state, ...actions] = normalizeStep(step as Step<PaxosNode, PaxosNodeMessage>);
     const slot = me.entries.length + offset;
     const open = Array.from({ length: Math.max(me.open.length, offset + 1) }, (_, i) =>
       i === offset ? state : (me.open[i] ?? initialSlot),
@@ -153,7 +156,7 @@ export function replicatedLog(options: ReplicatedLogOptions): Role<ReplicatedLog
   };
 
   const inSlot =
-    (type: string, handler: Handler) =>
+    (handler: AnyHandler, type: string) =>
     (me: ReplicatedLog, message: SlotMessage, from: number, self: Self) => {
       const offset = message.slot - me.entries.length;
       if (offset >= 0)
@@ -164,14 +167,16 @@ export function replicatedLog(options: ReplicatedLogOptions): Role<ReplicatedLog
         ? ([me, send(from, { type: 'Success', value, slot: message.slot })] as const)
         : me;
     };
-  const paxosHandlers = Object.entries(paxos.on as { readonly [type: string]: Handler });
+  /** Timers and tosses belong to the first open slot, the only one in which a node leads. */
+  const inFirstSlot =
+    (handler: AnyHandler) =>
+    (me: ReplicatedLog, ...rest: unknown[]) =>
+      stepSlot(me, 0, handler(me.open[0] ?? initialSlot, ...rest), rest.at(-1) as Self);
 
   return role<ReplicatedLog, LogMessage>({
     start: () => ({ entries: [], open: [], waiting: [], asked: 0 }),
     on: {
-      ...(Object.fromEntries(
-        paxosHandlers.map(([type, handler]) => [type, inSlot(type, handler)]),
-      ) as object),
+      ...(mapHandlers(paxos.on, inSlot) as object),
       // Reading the log is optional for the node's other roles.
       Entry: (me) => me,
       Append: (me, { command }, _, self) => {
@@ -179,18 +184,8 @@ export function replicatedLog(options: ReplicatedLogOptions): Role<ReplicatedLog
         return advance({ ...me, asked: me.asked + 1, waiting: [...me.waiting, mine] }, self);
       },
     },
-    timer: {
-      'next round': (me, self) => {
-        const first = me.open[0] ?? initialSlot;
-        return stepSlot(me, 0, paxos.timer?.['next round']?.(first, self) ?? first, self);
-      },
-    },
-    toss: {
-      'back-off': (me, face, self) => {
-        const first = me.open[0] ?? initialSlot;
-        return stepSlot(me, 0, paxos.toss?.['back-off']?.(first, face, self) ?? first, self);
-      },
-    },
+    timer: mapHandlers(paxos.timer, inFirstSlot),
+    toss: mapHandlers(paxos.toss, inFirstSlot),
     stable: (me) => ({ ...me, open: me.open.map((slot) => paxos.stable?.(slot)) }),
     // Replay the log from the beginning for the node's other roles.
     recover: (kept: ReplicatedLog, self) => {
@@ -199,13 +194,6 @@ export function replicatedLog(options: ReplicatedLogOptions): Role<ReplicatedLog
     },
   });
 }
-
-type Handler = (
-  me: PaxosNode,
-  message: SlotMessage,
-  from: number,
-  self: Self,
-) => Step<PaxosNode, PaxosNodeMessage>;
 
 const isSame = (a: Entry, b: Entry) => a.by === b.by && a.number === b.number;
 

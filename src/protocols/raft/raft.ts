@@ -1,4 +1,4 @@
-import { type Action, cancelTimer, send, setTimer } from '../../model/actions.js';
+import { type Action, cancelTimer, listOtherNodes, send, setTimer } from '../../model/actions.js';
 import { checkDelay, type Delay, uniform } from '../../model/network.js';
 import { type Role, role, type Self, type Step } from '../../model/role.js';
 import { deepEqual, type Value } from '../../model/value.js';
@@ -142,12 +142,10 @@ export function raftNode(options: RaftOptions = {}): Role<RaftNode, RaftMessage,
   const election = checkDelay(options.election ?? uniform(150, 300));
   const heartbeat = checkNumber('heartbeat of raftNode', options.heartbeat ?? 50, 0);
   const terms = options.terms === undefined ? Infinity : checkInteger('terms of raftNode', options.terms, 0);
-  const mutant = checkChoice('mutant of raftNode', options.mutant ?? 'none', raftMutants) as RaftMutant;
+  const mutant = checkChoice('mutant of raftNode', options.mutant ?? 'none', raftMutants);
   const rules: Rules = { ...rulesOfRaft, ...broken[mutant] };
 
   type Actions = readonly Action<RaftMessage>[];
-  const others = ({ id, nodes }: Self) =>
-    Array.from({ length: nodes }, (_, node) => node).filter((node) => node !== id);
   /** Restarts the election timer. */
   const wait = (term: number): Actions => (term < terms ? [setTimer('election', election)] : []);
   const beat: Actions = terms === Infinity ? [setTimer('heartbeat', heartbeat)] : [];
@@ -177,7 +175,7 @@ export function raftNode(options: RaftOptions = {}): Role<RaftNode, RaftMessage,
     const lastLogTerm = termAt(me.log, lastLogIndex);
     return [
       candidate,
-      ...others(self).map((node) =>
+      ...listOtherNodes(self).map((node) =>
         send<RaftMessage>(node, { type: 'RequestVote', term, lastLogIndex, lastLogTerm }),
       ),
       ...wait(term),
@@ -195,7 +193,12 @@ export function raftNode(options: RaftOptions = {}): Role<RaftNode, RaftMessage,
       nextIndex: Array.from({ length: self.nodes }, () => log.length + 1),
       matchIndex: Array.from({ length: self.nodes }, () => 0),
     };
-    return [commit(leader, self), cancelTimer('election'), ...appendEntries(leader, others(self)), ...beat];
+    return [
+      commit(leader, self),
+      cancelTimer('election'),
+      ...appendEntries(leader, listOtherNodes(self)),
+      ...beat,
+    ];
   };
 
   // 5.3 Log replication.
@@ -224,7 +227,7 @@ export function raftNode(options: RaftOptions = {}): Role<RaftNode, RaftMessage,
     timer: {
       election: (me, self) =>
         me.role === 'leader' || me.currentTerm >= terms ? me : startElection(me, self),
-      heartbeat: (me, self) => [me, ...appendEntries(me, others(self)), ...beat],
+      heartbeat: (me, self) => [me, ...appendEntries(me, listOtherNodes(self)), ...beat],
     },
     on: {
       RequestVote: (before, { term, lastLogIndex, lastLogTerm }, from) => {

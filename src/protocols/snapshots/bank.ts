@@ -42,14 +42,14 @@ export interface BankOptions {
 
 const openAccount = (balance: number): Account => ({ balance, paid: [], received: [] });
 
-const inOrder = (numbers: readonly number[]) => [...numbers].sort((a, b) => a - b);
+const sortNumbers = (numbers: readonly number[]) => [...numbers].sort((a, b) => a - b);
 
 /** Pays, unless that would overdraw the account. */
 const pay = <Payer extends Account>(me: Payer, to: number, amount: number, number: number) => {
   if (amount > me.balance) return [me] as [Payer];
   const payment: Transfer = { type: 'Transfer', number, amount };
   return [
-    { ...me, balance: me.balance - amount, paid: inOrder([...me.paid, number]) },
+    { ...me, balance: me.balance - amount, paid: sortNumbers([...me.paid, number]) },
     send(to, payment),
   ] as [Payer, Action<Transfer>];
 };
@@ -58,7 +58,7 @@ const pay = <Payer extends Account>(me: Payer, to: number, amount: number, numbe
 const receive = <Payee extends Account>(me: Payee, { number, amount }: Transfer): Payee =>
   me.received.includes(number)
     ? me
-    : { ...me, balance: me.balance + amount, received: inOrder([...me.received, number]) };
+    : { ...me, balance: me.balance + amount, received: sortNumbers([...me.received, number]) };
 
 /**
  * Creates the role of a bank branch that makes a fixed list of transfers.
@@ -179,8 +179,7 @@ function checkAccounts(
 }
 
 function checkTransfer(given: unknown, { out }: Topology): ScheduledTransfer {
-  checkOptionNames('A transfer of bank', given, ['at', 'from', 'to', 'amount']);
-  const one = given as { readonly [part in keyof ScheduledTransfer]?: unknown };
+  const one = checkOptionNames('A transfer of bank', given, ['at', 'from', 'to', 'amount']);
   const at = checkNumber('at of a transfer', one.at, 0);
   const from = checkInteger('from of a transfer', one.from, 0, out.length - 1);
   const to = checkInteger('to of a transfer', one.to, 0, out.length - 1);

@@ -1,6 +1,5 @@
 import type { Action } from '../../model/actions.js';
-import type { AnyRole, Role } from '../../model/role.js';
-import { mapHandlers } from '../../model/role.js';
+import { type AnyHandler, type AnyRole, mapHandlers, normalizeStep, type Role } from '../../model/role.js';
 import { checkChoice } from '../../util/argument-checks.js';
 import { initiatorTimerName } from '../initiators.js';
 import {
@@ -99,42 +98,37 @@ export function mutantSnapshotting<State, Message extends { readonly type: strin
   // Drop the network requirements, so that failures on non-FIFO channels can be shown too.
   const { needs: _, ...correct } = snapshotting(computation, options);
   if (mutant === 'none') return correct;
-  const change = broken[mutant];
   const initiations = new Map(
     options.initiators.map((_, i) => [initiatorTimerName('snapshot', i + 1), i + 1]),
   );
 
-  type Handler = (...given: unknown[]) => WrapperStep<Owing> | Owing;
+  /** Passes a handler's result through the broken rule. `describe` adds what is special about the call. */
   const mutate =
-    (handler: Handler, about: (given: unknown[]) => Partial<HandlerCall>): Handler =>
-    (...given) => {
-      const result = handler(...given);
-      const call = { me: given[0] as Owing, initiates: null, marker: null, ...about(given) };
-      return change({
-        ...call,
-        result: Array.isArray(result) ? (result as unknown as WrapperStep<Owing>) : [result as Owing],
+    (handler: unknown, describe = (_: unknown[]): Partial<HandlerCall> => ({})) =>
+    (...args: unknown[]) => {
+      const result = normalizeStep((handler as AnyHandler)(...args)) as WrapperStep<Owing>;
+      return broken[mutant]({
+        me: args[0] as Owing,
+        initiates: null,
+        marker: null,
+        ...describe(args),
+        result,
       });
     };
-  const each = (
-    handlers: object | undefined,
-    about: (name: string) => (given: unknown[]) => Partial<HandlerCall>,
-  ) => mapHandlers(handlers, (handler, name) => mutate(handler as Handler, about(name)));
+  const describeMarker = ([, message, from]: unknown[]) => ({
+    marker: { snapshot: (message as MarkerMessage).snapshot, from: from as number },
+  });
 
   const { start, on, timer, toss, stable, recover } = correct as AnyRole;
   const wrapped = {
     stable,
-    recover: mutate(recover as Handler, () => ({})),
-    start: mutate(start as Handler, () => ({ me: undefined })),
-    on: each(
-      on,
-      (type) =>
-        ([, message, from]) =>
-          type === 'Marker'
-            ? { marker: { snapshot: (message as MarkerMessage).snapshot, from: from as number } }
-            : {},
+    recover: mutate(recover),
+    start: mutate(start, () => ({ me: undefined })),
+    on: mapHandlers(on, (handler, type) => mutate(handler, type === 'Marker' ? describeMarker : undefined)),
+    timer: mapHandlers(timer, (handler, name) =>
+      mutate(handler, () => ({ initiates: initiations.get(name) ?? null })),
     ),
-    timer: each(timer, (name) => () => ({ initiates: initiations.get(name) ?? null })),
-    toss: each(toss, () => () => ({})),
+    toss: mapHandlers(toss, (handler) => mutate(handler)),
   };
   return wrapped as unknown as Role<Snapshotting<State>, Message | MarkerMessage, Input>;
 }

@@ -99,7 +99,9 @@ export function snapshotting<State, Message extends { readonly type: string }, I
   options: SnapshotOptions,
 ): Role<Snapshotting<State>, Message | MarkerMessage, Input> {
   const own = checkComputation(computation);
-  const { topology, initiators } = checkOptions(options);
+  checkOptionNames('snapshotting', options, ['topology', 'initiators']);
+  const topology = checkTopology('snapshotting', options.topology);
+  const initiators = checkInitiators('snapshotting', options.initiators, topology.out.length);
   type Me = Snapshotting<State>;
 
   // Records its own state, and sends a marker into each outgoing channel. From now on it records what comes in on all
@@ -148,18 +150,13 @@ export function snapshotting<State, Message extends { readonly type: string }, I
     return { ...me, snapshots: Object.fromEntries(snapshots) };
   };
 
-  const { start, on, timer, ...others } = wrapComputation<Me>(
-    own,
-    topology,
-    { snapshots: {} },
-    recordMessage,
-  );
+  const inner = wrapComputation<Me>(own, topology, { snapshots: {} }, recordMessage);
   const wrapped = {
-    ...others,
+    ...inner,
     ...mergeNeeds(own, { needs: CHANNELS }),
-    start: (self: Self) => [...start(self), ...timers.set(self)],
-    on: { ...on, Marker: onMarker },
-    timer: { ...timer, ...timers.timer },
+    start: (self: Self) => [...inner.start(self), ...timers.set(self)],
+    on: { ...inner.on, Marker: onMarker },
+    timer: { ...inner.timer, ...timers.timer },
   };
   return wrapped as unknown as Role<Snapshotting<State>, Message | MarkerMessage, Input>;
 }
@@ -176,11 +173,4 @@ function checkComputation(given: unknown): AnyRole {
   throw new ArgumentError(
     `The role passed to snapshotting has a timer '${timer}', a name that snapshotting reserves. Rename it.`,
   );
-}
-
-function checkOptions(options: SnapshotOptions): SnapshotOptions {
-  checkOptionNames('snapshotting', options, ['topology', 'initiators']);
-  const topology = checkTopology('snapshotting', options.topology);
-  const initiators = checkInitiators('snapshotting', options.initiators, topology.out.length);
-  return { topology, initiators };
 }

@@ -1,24 +1,26 @@
 import type { Action } from '../../model/actions.js';
-import { type AnyRole, mapHandlers, normalizeStep, type Self, type Step } from '../../model/role.js';
+import {
+  type AnyRole,
+  mapHandlers,
+  normalizeStep,
+  restartRole,
+  type Self,
+  type Step,
+} from '../../model/role.js';
 import type { Value } from '../../model/value.js';
 import { ArgumentError } from '../../util/errors.js';
 import type { Topology } from '../topology.js';
 
-/** The state of a wrapper role. `own` is the wrapped computation's state. */
-export interface WrapperState {
-  readonly own: unknown;
-}
-
 export type WrapperStep<Me> = readonly [Me, ...Action[]];
 
 /**
- * Creates handlers that run `computation` unchanged inside a larger state, forwarding its messages, timers, tosses,
- * decisions and recovery.
+ * Creates handlers that run `computation` unchanged on the field `own` of a larger state, forwarding its messages, timers,
+ * tosses, decisions and recovery.
  *
  * @param first the wrapper's initial state, without `own`
  * @param onReceive updates the wrapper's state when a message of the computation arrives on a channel
  */
-export function wrapComputation<Me extends WrapperState>(
+export function wrapComputation<Me extends { readonly own: unknown }>(
   computation: AnyRole,
   topology: Topology,
   first: Omit<Me, 'own'>,
@@ -50,10 +52,7 @@ export function wrapComputation<Me extends WrapperState>(
     ),
     // The wrapper's own state survives a crash.
     stable: (me: Me): Me => ({ ...me, own: computation.stable?.(me.own) ?? null }),
-    recover: (kept: Me, self: Self) => {
-      const { recover, start } = computation;
-      return wrapResult(kept, recover === undefined ? start(self) : recover(kept.own as never, self), self);
-    },
+    recover: (kept: Me, self: Self) => wrapResult(kept, restartRole(computation, kept.own, self), self),
   };
 }
 

@@ -20,11 +20,8 @@ interface Group {
 
 /** Builds a sweep from its rows, which may be in any order. @throws ArgumentError if they are damaged or ambiguous */
 export function assembleSweep(source: Table): RecordedSweep {
-  const measures = [
-    ...new Set(
-      source.headings.map(parseHeading).flatMap(({ kind, name }) => (kind === 'measure' ? [name] : [])),
-    ),
-  ];
+  const measureColumns = source.headings.map(parseHeading).filter(({ kind }) => kind === 'measure');
+  const measures = [...new Set(measureColumns.map(({ name }) => name))];
   checkShape(source, measures);
   const warnings = new Set<string>();
   const parameters = readParameters(source, warnings);
@@ -95,13 +92,8 @@ function groupRows(table: Table, parameters: readonly Parameter[]): Group[] {
     groups.set(position.join(), group);
     const outcome = reader.has('outcome') || reader.has('count') ? String(getCell(row, 'outcome')) : null;
     if (outcome !== null && known?.includes(outcome) === false) {
-      rejectCell(
-        table,
-        row,
-        'outcome',
-        `one of ${known.map(formatValue).join(', ')}`,
-        suggestMetadataFix(table),
-      );
+      const expected = `one of ${known.map(formatValue).join(', ')}`;
+      rejectCell(table, row, 'outcome', expected, suggestMetadataFix(table));
     }
     const earlier = group.rows.get(outcome);
     if (earlier !== undefined) {

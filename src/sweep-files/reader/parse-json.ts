@@ -1,20 +1,16 @@
-import { formatValue } from '../../util/argument-checks.js';
+import { type Fields, formatValue, isRecord } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';
 import { listHeadings } from '../format-csv.js';
 import type { Provenance } from '../tabulate-sweep.js';
 import { type Cell, RESTORE, type Table } from './raw-table.js';
 
-type Fields = { readonly [name: string]: unknown };
-
-const isObject = (value: unknown): value is Fields =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
 const isText = (value: unknown): value is string => typeof value === 'string';
 const isScalar = (value: unknown): value is Cell => isText(value) || Number.isFinite(value);
 
 export function parseJsonTable(file: string, text: string): Table {
   const parsed = parseJson(file, text, RESTORE);
-  const { rows, ...provenance } = isObject(parsed) ? parsed : ({} as Fields);
-  if (!Array.isArray(rows) || !rows.every(isObject)) {
+  const { rows, ...provenance } = isRecord(parsed) ? parsed : ({} as Fields);
+  if (!Array.isArray(rows) || !rows.every(isRecord)) {
     throw new ArgumentError(
       `${file} is not a sweep: it has no array of objects called "rows". Give a file written by quorumlab sweep or ` +
         'saveSweep, not a figure or the metadata file of a CSV.',
@@ -42,7 +38,7 @@ export function createTable(
 export function parseMetadata(file: string, text: string): Provenance {
   const fix = 'Restore this file, or remove it to load the table alone.';
   const parsed = parseJson(file, text, fix);
-  return checkProvenance(file, isObject(parsed) && Array.isArray(parsed.notes) ? parsed.notes[0] : {}, fix);
+  return checkProvenance(file, isRecord(parsed) && Array.isArray(parsed.notes) ? parsed.notes[0] : {}, fix);
 }
 
 export function parseJson(file: string, text: string, fix: string): unknown {
@@ -56,12 +52,12 @@ export function parseJson(file: string, text: string, fix: string): unknown {
 }
 
 export function checkProvenance(file: string, provenance: unknown, fix: string): Provenance {
-  const fields: Fields = isObject(provenance) ? provenance : {};
+  const fields: Fields = isRecord(provenance) ? provenance : {};
   const { experiment, parameters, seed, trials, until = 0, rowCount = 0, outcomes = [] } = fields;
   const validity = {
     experiment: isText(experiment),
     parameters:
-      isObject(parameters) &&
+      isRecord(parameters) &&
       Object.values(parameters).every((values) => values === null || [values].flat().every(isScalar)),
     seed: isScalar(seed),
     trials: Number.isInteger(trials),

@@ -99,22 +99,10 @@ function inferParameter(table: Table, heading: string): Parameter {
     if (number !== undefined) return number;
     const text = String(getCell(row, heading));
     const hasOtherMark = parseNumber(text, decimalMark === '.' ? ',' : '.') !== undefined;
-    if (hasOtherMark)
-      rejectCell(
-        table,
-        row,
-        heading,
-        `written with the decimal mark '${decimalMark}', like the other numbers`,
-      );
-    if (isNumeric && text !== 'Infinity') {
-      rejectCell(
-        table,
-        row,
-        heading,
-        'a number, as in other rows',
-        'Correct the row, or restore the metadata file.',
-      );
-    }
+    const reject = (expected: string, fix?: string) => rejectCell(table, row, heading, expected, fix);
+    if (hasOtherMark) reject(`written with the decimal mark '${decimalMark}', like the other numbers`);
+    if (isNumeric && text !== 'Infinity')
+      reject('a number, as in other rows', 'Correct the row, or restore the metadata file.');
     return text === 'TRUE' || text === 'FALSE' ? text.toLowerCase() : text;
   });
   const values = [...new Set(cells)];
