@@ -120,7 +120,7 @@ test('a batch reports the same whether or not its steps are cached', () => {
   const batches = Array.from({ length: 100 }, (_, i) => ({ from: 5 * i, trials: 5 }));
   const fresh = batches.map((batch) => countOutcomes(model, batch));
   expect(batches.map((batch) => countOutcomes(model, batch, learned))).toEqual(fresh);
-  expect(learned).toHaveProperty('simulation.remembers', false);
+  expect(learned).toHaveProperty('simulation.isCaching', false);
   expect(new Set(fresh.slice(50).map(({ keyOrder }) => keyOrder?.join()))).toEqual(
     new Set([undefined, 'on Look']),
   );
