@@ -2,20 +2,23 @@ import { system } from '../model/system.js';
 import { checkInteger, checkOptionNames } from '../util/argument-checks.js';
 import { resolveAliases } from '../util/option-aliases.js';
 import { findBivalentSchedule } from './bivalence/bivalent-schedule.js';
-import { buildConfigurationGraph, type ConfigurationGraph } from './bivalence/configuration-graph.js';
+import {
+  buildConfigurationGraph,
+  type ConfigurationGraph,
+  computeValences,
+} from './bivalence/configuration-graph.js';
 import { CoinTossed, Configurations } from './bivalence/configurations.js';
 import { DecisionSearch } from './bivalence/decision-search.js';
 import { findNonTerminatingRun } from './bivalence/non-terminating-run.js';
 import {
   type Bivalence,
+  buildNonTerminationResult,
+  buildOutsideResult,
+  buildUndecidedResult,
+  buildViolationResult,
   type FoundSchedule,
-  nonTerminationResult,
-  outsideResult,
-  undecidedResult,
-  violationResult,
 } from './bivalence/results.js';
 import { findSilentSchedule } from './bivalence/silent-node-schedule.js';
-import { computeValences } from './bivalence/valence.js';
 import type { Roles } from './refutation.js';
 
 export interface BivalenceOptions {
@@ -61,13 +64,13 @@ export function bivalence(protocol: Roles, options: BivalenceOptions): Bivalence
   const nodes = checkInteger('nodes of bivalence', options.nodes, 1, 12);
   const steps = checkInteger('steps of bivalence', options.steps ?? 1_000, 1);
   const maxStates = checkInteger('limits.states', given.limits?.states ?? 5_000, 1);
-  if (nodes === 1) return outsideResult('n ≥ 2', 'A single node can always decide alone.');
+  if (nodes === 1) return buildOutsideResult('n ≥ 2', 'A single node can always decide alone.');
   const systems = listInputs(nodes).map((inputs) =>
     system({ name: 'protocol', nodes, role: protocol, inputs }),
   );
   const ordered = systems[0]?.roles.find(({ needs }) => needs?.inOrder !== undefined)?.needs?.inOrder;
   if (ordered !== undefined) {
-    return outsideResult(
+    return buildOutsideResult(
       'messages may overtake each other',
       `The protocol requires FIFO channels: ${ordered}.`,
     );
@@ -80,7 +83,7 @@ export function bivalence(protocol: Roles, options: BivalenceOptions): Bivalence
     );
   } catch (error) {
     if (!(error instanceof CoinTossed)) throw error;
-    return outsideResult(
+    return buildOutsideResult(
       'deterministic',
       `Node ${error.node} tosses a coin, and the adversary cannot choose the outcome.`,
     );
@@ -97,7 +100,7 @@ function refute(all: readonly Configurations[], maxStates: number, steps: number
   const graphs: ConfigurationGraph[] = [];
   for (const one of all) {
     const graph = buildConfigurationGraph(one, maxStates);
-    if (graph.violation !== null) return violationResult(one, graph.violation.events, graph.violation);
+    if (graph.violation !== null) return buildViolationResult(one, graph.violation.events, graph.violation);
     if (!graph.isComplete) return refuteUnbounded(all, maxStates, steps);
     graphs.push(graph);
   }
@@ -110,7 +113,7 @@ function refute(all: readonly Configurations[], maxStates: number, steps: number
     for (const crashed of [null, ...nodes].filter((one) => one === null || one !== waiting)) {
       for (const graph of ordered) {
         const nonTerminating = findNonTerminatingRun(graph, crashed, waiting);
-        if (nonTerminating !== null) return nonTerminationResult(graph, nonTerminating);
+        if (nonTerminating !== null) return buildNonTerminationResult(graph, nonTerminating);
       }
     }
   }
@@ -125,9 +128,10 @@ function refuteUnbounded(all: readonly Configurations[], maxStates: number, step
   for (const one of mixedFirst) {
     for (const crashed of one.system.inputs.keys()) {
       const graph = buildConfigurationGraph(one, maxStates / 20, crashed);
-      if (graph.violation !== null) return violationResult(one, graph.violation.events, graph.violation);
+      if (graph.violation !== null) return buildViolationResult(one, graph.violation.events, graph.violation);
       const nonTerminating = graph.isComplete ? findNonTerminatingRun(graph, crashed, null) : null;
-      if (nonTerminating !== null) return { ...nonTerminationResult(graph, nonTerminating), valences: null };
+      if (nonTerminating !== null)
+        return { ...buildNonTerminationResult(graph, nonTerminating), valences: null };
     }
   }
   let longest: FoundSchedule | null = null;
@@ -137,13 +141,13 @@ function refuteUnbounded(all: readonly Configurations[], maxStates: number, step
     finders.push(finder);
     const { violation, events, stages } = findBivalentSchedule(finder, steps);
     if (violation !== null)
-      return violationResult(one, [...events, ...violation.events], violation, violation.crashed);
+      return buildViolationResult(one, [...events, ...violation.events], violation, violation.crashed);
     if (longest === null || events.length > longest.events.length) {
       longest = { pair: [one, one], silent: null, events, stages };
     }
-    if (events.length >= steps) return undecidedResult(longest, steps);
+    if (events.length >= steps) return buildUndecidedResult(longest, steps);
   }
   const silentSchedule = findSilentSchedule(finders, steps);
   const isLonger = silentSchedule !== null && silentSchedule.events.length > (longest?.events.length ?? 0);
-  return undecidedResult(isLonger ? silentSchedule : (longest as FoundSchedule), steps);
+  return buildUndecidedResult(isLonger ? silentSchedule : (longest as FoundSchedule), steps);
 }

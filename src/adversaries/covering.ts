@@ -6,8 +6,7 @@ import { COIN_SEQUENCES, type Form, type Problem } from './covering/problem.js';
 import { buildRing, listScenarios, type RingPlace } from './covering/ring.js';
 import { isOver, runSynchronously, type SynchronousRun } from './covering/synchronous-network.js';
 import { verifyScenario } from './covering/verify-scenario.js';
-import type { Violation } from './refutation.js';
-import { createRefutation, type Refutation, type Roles } from './refutation.js';
+import { createRefutation, type Refutation, type Roles, type Violation } from './refutation.js';
 
 export interface CoveringOptions {
   /** The number of nodes, n. */
@@ -151,10 +150,10 @@ function findDefeat(
 ): Covering {
   const { nodes, form, maxEvents } = problem;
   const scenarios = parts.map((loyal): Scenario => {
-    const ends = loyal.map((at) => ({ ...(places[at] as RingPlace), decisions: decisionsOf(ring, at) }));
+    const ends = loyal.map((at) => ({ ...(places[at] as RingPlace), decisions: getDecisions(ring, at) }));
     return { loyal, broken: findViolation(form, ends, isOver(ring), nodes - loyal.length) };
   });
-  const about = inRingOrder(places, ring, scenarios);
+  const about = sortInRingOrder(places, ring, scenarios);
   const steps = scenarios.length;
   let forges = false;
   for (const [shown, { loyal, broken: isBroken }] of scenarios.entries()) {
@@ -183,19 +182,18 @@ function findDefeat(
 }
 
 /** Reorders the nodes as they appear around the ring. */
-function inRingOrder(
+function sortInRingOrder(
   places: readonly RingPlace[],
   run: SynchronousRun,
   scenarios: readonly Scenario[],
 ): Pick<Covering, 'ring' | 'scenarios'> {
-  const rank = (at: number) => `${places[at]?.group}`.charCodeAt(0);
-  const order = [...places.keys()].sort(
-    (a, b) => (places[a] as RingPlace).copy - (places[b] as RingPlace).copy || rank(a) - rank(b) || a - b,
-  );
+  const order = [...places.entries()]
+    .sort(([, a], [, b]) => a.copy - b.copy || a.group.localeCompare(b.group))
+    .map(([at]) => at);
   return {
     ring: order.map((at) => {
       const { id, copy, input } = places[at] as RingPlace;
-      return { id, copy, input, decided: decisionsOf(run, at)[0] };
+      return { id, copy, input, decided: getDecisions(run, at)[0] };
     }),
     scenarios: scenarios.map((scenario) => ({
       ...scenario,
@@ -204,4 +202,4 @@ function inRingOrder(
   };
 }
 
-const decisionsOf = ({ locals }: SynchronousRun, at: number) => locals[at]?.decisions ?? [];
+const getDecisions = ({ locals }: SynchronousRun, at: number) => locals[at]?.decisions ?? [];

@@ -6,8 +6,7 @@ import { system } from '../model/system.js';
 import { checkPlainValue, deepEqual, type Value } from '../model/value.js';
 import { checkNumber } from '../util/argument-checks.js';
 import { viewOf } from './node-view.js';
-import type { Violation } from './refutation.js';
-import { createRefutation, type Refutation, type Roles, type Witness } from './refutation.js';
+import { createRefutation, type Refutation, type Roles, type Violation, type Witness } from './refutation.js';
 
 export interface LastMessageOptions {
   /** The decision that means attacking. Default: `'attack'`. */
@@ -129,10 +128,6 @@ function buildChain(plan: Roles, { attack, deadline, maxEvents }: ChainOptions, 
 
   const attackOf = (run: Run, node: number) =>
     run.events.find((event) => event.node === node && deepEqual(event.decided, attack));
-  const attacksIn = (run: Run): Link['attacks'] => [
-    attackOf(run, 0) !== undefined,
-    attackOf(run, 1) !== undefined,
-  ];
 
   // Time the lossless run.
   const lossless = runWith(pairWith([1, 1], deadline ?? Infinity), []);
@@ -175,7 +170,8 @@ function buildChain(plan: Roles, { attack, deadline, maxEvents }: ChainOptions, 
     const { run, witness } = runWithFirst(arrive, inputs);
     const before = chain.at(-1);
     if (before && same !== null) checkSameView(before.run, run, same);
-    chain.push({ inputs, arrive, same, attacks: attacksIn(run), run });
+    const attacks = [attackOf(run, 0) !== undefined, attackOf(run, 1) !== undefined] as const;
+    chain.push({ inputs, arrive, same, attacks, run });
     events += run.events.length;
     if (!run.finished || events > RUNS_OF_FULL_LENGTH * maxEvents) {
       const limit = run.finished ? `${RUNS_OF_FULL_LENGTH} runs of ${maxEvents}` : `${maxEvents}`;

@@ -5,11 +5,11 @@ import {
   type PartialStep,
 } from '../../engines/state-space/local-transitions.js';
 import { buildMove, decodeStep, KINDS, MOVE, type Move } from '../../engines/state-space/moves.js';
-import type { PendingEvent } from '../../engines/state-space/pending-event.js';
 import { type GlobalState, StateSpace } from '../../engines/state-space/successors.js';
 import type { Local } from '../../model/local-step.js';
 import type { System } from '../../model/system.js';
-import type { Value } from '../../model/value.js';
+import { deepEqual, type Value } from '../../model/value.js';
+import type { Violation } from '../refutation.js';
 
 /** The proof's name for a global state. */
 export type Configuration = GlobalState;
@@ -54,6 +54,9 @@ class DeterministicBehaviour extends Behaviour {
 export class Configurations {
   readonly system: System;
   readonly space: StateSpace;
+  /** The node and the cause of each pending event, in flat arrays because `pickEvent` scans long backlogs at every step. */
+  private readonly nodes: number[] = [];
+  private readonly causes: Cause[] = [];
 
   constructor(system: System) {
     this.system = system;
@@ -90,10 +93,14 @@ export class Configurations {
       picked = MOVE.start + KINDS * node;
       best = rank(node, 'start');
     }
+    for (const { node, event } of this.space.behaviour.pendingEvents.slice(this.nodes.length)) {
+      this.nodes.push(node);
+      this.causes.push(event.event === 'message' ? event.from : 'timer');
+    }
     for (const entry of configuration.pending) {
       if (best === 0) break;
-      const { node, event } = this.space.behaviour.pendingEvents[entry.event] as PendingEvent;
-      const value = rank(node, event.event === 'message' ? event.from : 'timer');
+      const node = this.nodes[entry.event] as number;
+      const value = rank(node, this.causes[entry.event] as Cause);
       if (value >= best || !this.local(configuration, node).started) continue;
       picked = MOVE.happen + KINDS * entry.event;
       best = value;
@@ -113,4 +120,27 @@ export class Configurations {
   private local({ locals }: Configuration, node: number): Local {
     return this.space.behaviour.locals[node]?.[locals[node] as number] as Local;
   }
+}
+
+/** Checks a configuration for a violation of agreement or validity. */
+export function findViolation(all: Configurations, configuration: Configuration): Violation | null {
+  const { inputs } = all.system;
+  const decided = inputs.flatMap((_, node) =>
+    all.decisions(configuration, node).map((value) => ({ node, value })),
+  );
+  const [first] = decided;
+  if (first === undefined) return null;
+  const text = JSON.stringify;
+  const other = decided.find(({ value }) => !deepEqual(value, first.value));
+  if (other) {
+    const [one, two] = [text(first.value), text(other.value)];
+    const why =
+      first.node === other.node
+        ? `Node ${first.node} decides ${one}, and then ${two}.`
+        : `Nodes ${first.node} and ${other.node} decide ${one} and ${two}.`;
+    return { condition: 'agreement', why };
+  }
+  if (inputs.some((input) => deepEqual(input, first.value))) return null;
+  const why = `The inputs are ${inputs.join(', ')}, and node ${first.node} decides ${text(first.value)}.`;
+  return { condition: 'validity', why };
 }

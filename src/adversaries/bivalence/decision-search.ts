@@ -1,6 +1,5 @@
 import type { Violation } from '../refutation.js';
-import type { Cause, Configuration, Configurations } from './configurations.js';
-import { findViolation } from './safety-conditions.js';
+import { type Cause, type Configuration, type Configurations, findViolation } from './configurations.js';
 
 /**
  * A simple scheduling policy: the node `silent` takes no steps, and events that involve the node `first` have
@@ -20,9 +19,6 @@ export interface DecisionPaths {
     | (Violation & { readonly events: readonly number[]; readonly crashed: number | null })
     | null;
 }
-
-/** Longer paths are abandoned. A node that was silent for long has a backlog to handle first. */
-const maxPathLength = (nodes: number, due: number): number => 50 * nodes + 3 * due;
 
 /**
  * Searches heuristically for paths to both decisions. Policies that worked are tried first next time, since
@@ -46,7 +42,8 @@ export class DecisionSearch {
   /** @param wanted the decision to look for. Default: both */
   from(start: Configuration, wanted?: 0 | 1): DecisionPaths {
     const to: [readonly number[] | null, readonly number[] | null] = [null, null];
-    const maxLength = maxPathLength(start.locals.length, this.all.due(start).length);
+    // Longer paths are abandoned. A node that was silent for long has a backlog to handle first.
+    const maxLength = 50 * start.locals.length + 3 * this.all.due(start).length;
     for (const policy of this.policies) {
       const { events, end, decided } = this.follow(policy, start, maxLength);
       const violation = findViolation(this.all, end);

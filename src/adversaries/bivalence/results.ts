@@ -1,11 +1,9 @@
 import type { Move } from '../../engines/state-space/moves.js';
-import type { Violation } from '../refutation.js';
-import { createRefutation, type Refutation, rerun } from '../refutation.js';
+import { createRefutation, type Refutation, rerun, type Violation } from '../refutation.js';
 import type { Stage } from './bivalent-schedule.js';
-import type { ConfigurationGraph } from './configuration-graph.js';
+import { type ConfigurationGraph, computeValences, type Valence } from './configuration-graph.js';
 import type { Configurations } from './configurations.js';
 import type { NonTerminatingRun } from './non-terminating-run.js';
-import { computeValences, type Valence } from './valence.js';
 
 /** The graph of all reachable configurations, with the valence of each: the values that can still be decided. */
 export interface Valences {
@@ -66,24 +64,24 @@ const EMPTY_RESULT = {
 } as const;
 
 /** Builds the result for a protocol to which the theorem does not apply. */
-export const outsideResult = (assumption: string, why: string): Bivalence => ({
+export const buildOutsideResult = (assumption: string, why: string): Bivalence => ({
   ...createRefutation({ verdict: 'outside', assumption, why, steps: 0 }),
   ...EMPTY_RESULT,
 });
 
 /** An undecided schedule, for one system or for two that differ in the input of a silent node. */
 export interface FoundSchedule {
+  /** The system that can decide 0, and the one that can decide 1. */
   readonly pair: readonly [Configurations, Configurations];
   readonly silent: number | null;
   readonly events: readonly number[];
   readonly stages: readonly Stage[];
 }
 
-export function undecidedResult(
+export function buildUndecidedResult(
   { pair: [zero, one], silent, events, stages }: FoundSchedule,
   steps: number,
 ): Bivalence {
-  const moves = zero.toMoves(events);
   const isReached = events.length >= steps;
   const undecided =
     silent === null
@@ -92,16 +90,9 @@ export function undecidedResult(
   const why = isReached
     ? `Undecided for ${events.length} steps. ${undecided}.`
     : `After ${events.length} steps, the search found no way to keep the protocol undecided.`;
-  return {
-    ...createRefutation({
-      verdict: isReached ? 'undecided' : 'open',
-      why,
-      steps: events.length,
-      ...withWitness(zero, moves),
-    }),
-    ...EMPTY_RESULT,
-    inputs: inputsIn(zero),
-    moves,
+  return buildResult(zero, zero.toMoves(events), {
+    verdict: isReached ? 'undecided' : 'open',
+    why,
     undecided: {
       stages: stages.map(({ at, toZero, toOne }) => ({
         at,
@@ -109,49 +100,43 @@ export function undecidedResult(
         toOne: one.toMoves(toOne),
       })),
       silent,
-      inputs: [inputsIn(zero), inputsIn(one)],
+      inputs: [getInputs(zero), getInputs(one)],
     },
-  };
+  });
 }
 
-const inputsIn = ({ system }: Configurations) => system.inputs as readonly number[];
+const getInputs = ({ system }: Configurations) => system.inputs as readonly number[];
 
-const crashMoves = (node: number | null): Move[] => (node === null ? [] : [{ move: 'crash', node }]);
+const listCrashMoves = (node: number | null): Move[] => (node === null ? [] : [{ move: 'crash', node }]);
 
-const withWitness = ({ system }: Configurations, moves: readonly Move[]) => {
-  const witness = { system, moves };
-  return { witness, run: rerun(witness) };
-};
+/** Builds a result whose run consists of `moves`. */
+function buildResult(
+  all: Configurations,
+  moves: readonly Move[],
+  { verdict, why, ...details }: Pick<Bivalence, 'verdict' | 'why'> & Partial<Bivalence>,
+): Bivalence {
+  const witness = { system: all.system, moves };
+  const refutation = createRefutation({ verdict, why, steps: moves.length, witness, run: rerun(witness) });
+  return { ...refutation, ...EMPTY_RESULT, inputs: getInputs(all), moves, ...details };
+}
 
 /** Builds the result for a violation after `events`, followed by the crash of `crashed`, if any. */
-export function violationResult(
+export function buildViolationResult(
   all: Configurations,
   events: readonly number[],
   { condition, why }: Violation,
   crashed: number | null = null,
 ): Bivalence {
-  const moves = [...all.toMoves(events), ...crashMoves(crashed)];
-  return {
-    ...createRefutation({
-      verdict: 'defeated',
-      condition,
-      why,
-      steps: moves.length,
-      ...withWitness(all, moves),
-    }),
-    ...EMPTY_RESULT,
-    inputs: inputsIn(all),
-    moves,
-    crashed,
-  };
+  const moves = [...all.toMoves(events), ...listCrashMoves(crashed)];
+  return buildResult(all, moves, { verdict: 'defeated', why, condition, crashed });
 }
 
-export function nonTerminationResult(
+export function buildNonTerminationResult(
   graph: ConfigurationGraph,
   { stem, cycle, crashed, waiting }: NonTerminatingRun,
 ): Bivalence {
   const { all } = graph;
-  const moves = [...all.toMoves(stem), ...crashMoves(crashed), ...all.toMoves(cycle)];
+  const moves = [...all.toMoves(stem), ...listCrashMoves(crashed), ...all.toMoves(cycle)];
   const who = waiting === null ? 'no node ever decides' : `node ${waiting} never decides`;
   const down = crashed === null ? 'No node crashes' : `Node ${crashed} crashes`;
   const end =
@@ -163,16 +148,10 @@ export function nonTerminationResult(
     const edge = graph.edges[path.at(-1) as number]?.find((one) => one.event === event);
     path.push(edge?.to as number);
   }
-  return {
-    ...createRefutation({
-      verdict: 'defeated',
-      condition: 'termination',
-      why: `${down}, and ${who}: ${end}.`,
-      steps: moves.length,
-      ...withWitness(all, moves),
-    }),
-    inputs: inputsIn(all),
-    moves,
+  return buildResult(all, moves, {
+    verdict: 'defeated',
+    why: `${down}, and ${who}: ${end}.`,
+    condition: 'termination',
     circle: cycle.length,
     crashed,
     valences: {
@@ -180,6 +159,5 @@ export function nonTerminationResult(
       next: graph.edges.map((out) => [...new Set(out.map(({ to }) => to))]),
       path,
     },
-    undecided: null,
-  };
+  });
 }

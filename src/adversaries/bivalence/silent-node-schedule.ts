@@ -1,15 +1,5 @@
-import type { Stage } from './bivalent-schedule.js';
-import type { Configurations } from './configurations.js';
 import type { DecisionSearch } from './decision-search.js';
-
-/** A schedule for two systems that differ only in the input of a node that takes no steps. */
-export interface SilentSchedule {
-  readonly silent: number;
-  /** The system that can decide 0, and the one that can decide 1. */
-  readonly pair: readonly [Configurations, Configurations];
-  readonly events: readonly number[];
-  readonly stages: readonly Stage[];
-}
+import type { FoundSchedule } from './results.js';
 
 /**
  * Keeps a protocol undecided whose inputs determine its decision (lemma 2 of the paper). Some inputs that lead to 0
@@ -20,8 +10,8 @@ export interface SilentSchedule {
  * @param steps the number of events wanted
  * @returns null if no such pair of inputs was found
  */
-export function findSilentSchedule(finders: readonly DecisionSearch[], steps: number): SilentSchedule | null {
-  let longest: SilentSchedule | null = null;
+export function findSilentSchedule(finders: readonly DecisionSearch[], steps: number): FoundSchedule | null {
+  let longest: FoundSchedule | null = null;
   for (const zero of finders.filter(({ first }) => first.to[0] !== null)) {
     for (const one of finders.filter(({ first }) => first.to[1] !== null)) {
       const [a, b] = [zero.all.system.inputs, one.all.system.inputs];
@@ -41,7 +31,7 @@ function keepSilent(
   toOnes: DecisionSearch,
   silent: number,
   steps: number,
-): SilentSchedule {
+): FoundSchedule {
   const [zero, one] = [toZeroes.all, toOnes.all];
   const events: number[] = [];
   let [inZero, inOne] = [zero.space.initial(), one.space.initial()];

@@ -25,14 +25,14 @@ export function findViolation(
   const agreement = isCommander ? 'IC1' : 'agreement';
   const decidedTwice = judged.find(({ decisions }) => decisions.length > 1);
   if (decidedTwice) {
-    const all = decidedTwice.decisions.map(text).join(' and then ');
+    const all = decidedTwice.decisions.map(formatDecision).join(' and then ');
     return { condition: agreement, why: `Node ${decidedTwice.id} decides ${all}.` };
   }
   const decided = judged.filter(({ decisions }) => decisions.length > 0);
   const [first] = decided;
   const other = decided.find(({ decisions }) => !deepEqual(decisions[0], first?.decisions[0]));
   if (first && other) {
-    const [one, two] = [first, other].map(({ decisions }) => text(decisions[0]));
+    const [one, two] = [first, other].map(({ decisions }) => formatDecision(decisions[0]));
     const why = `Nodes ${first.id} and ${other.id} are loyal, and decide ${one} and ${two}.`;
     return { condition: agreement, why };
   }
@@ -44,7 +44,7 @@ export function findViolation(
     const given = isCommander
       ? `The loyal commander orders ${input}`
       : `All loyal nodes have the input ${input}`;
-    const why = `${given}, and node ${wrong.id} decides ${text(wrong.decisions[0])}.`;
+    const why = `${given}, and node ${wrong.id} decides ${formatDecision(wrong.decisions[0])}.`;
     return { condition: isCommander ? 'IC2' : 'validity', why };
   }
   const silent = judged.find(({ decisions }) => decisions.length === 0);
@@ -53,4 +53,4 @@ export function findViolation(
     : null;
 }
 
-const text = (value: Value | undefined): string => JSON.stringify(value);
+const formatDecision = (value: Value | undefined): string => JSON.stringify(value);

@@ -1,5 +1,4 @@
-import { system } from '../../model/system.js';
-import type { Roles } from '../refutation.js';
+import { type System, system } from '../../model/system.js';
 import type { Form, Problem } from './problem.js';
 import type { Place } from './synchronous-network.js';
 
@@ -29,17 +28,18 @@ export interface RingPlace extends Place {
  * @param inputOf the input of all nodes of a copy. Default: 0 in the first half of the copies, and 1 in the rest
  */
 export function buildRing(
-  { protocol: role, nodes, form, face }: Problem,
+  problem: Problem,
   copies: number,
   inputOf: (copy: number) => 0 | 1 = (copy) => (copy < copies / 2 ? 0 : 1),
 ): RingPlace[] {
-  const systems = ([0, 1] as const).map((input) => buildRealSystem(role, nodes, form, () => input));
+  const { nodes, face } = problem;
+  const systems = ([0, 1] as const).map((input) => buildRealSystem(problem, () => input));
   return Array.from({ length: copies * nodes }, (_, at) => {
     const [copy, id] = [Math.floor(at / nodes), at % nodes];
     const group = groupOf(id, nodes);
     const input = inputOf(copy);
     return {
-      system: systems[input] as Place['system'],
+      system: systems[input] as System,
       id,
       copy,
       group,
@@ -56,12 +56,10 @@ export function buildRing(
 
 /** Builds the real system. In the commander form, only node 0 has an input. */
 export const buildRealSystem = (
-  role: Roles,
-  nodes: number,
-  form: Form,
+  { protocol: role, nodes, form }: Problem,
   inputOf: (id: number) => 0 | 1,
   byzantine = {},
-): Place['system'] =>
+): System =>
   system({
     name: 'protocol',
     nodes,

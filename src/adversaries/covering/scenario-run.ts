@@ -2,29 +2,25 @@ import type { Run } from '../../engines/simulate/run.js';
 import type { Move } from '../../engines/state-space/moves.js';
 import { send, setTimer } from '../../model/actions.js';
 import { type AnyRole, role } from '../../model/role.js';
-import type { Signers } from '../../model/signature-log.js';
 import type { System } from '../../model/system.js';
 import type { Value } from '../../model/value.js';
 import { rerun, type Witness } from '../refutation.js';
 import { findForgeries } from './forged-signatures.js';
+import type { Problem } from './problem.js';
 import { type Place, runSynchronously, type SentMessage } from './synchronous-network.js';
 
 /** A scenario in the real system. */
-export interface RealScenario {
+export interface RealScenario extends Problem {
   /** Builds the real system with these strategies for the traitors. */
   readonly system: (byzantine: { readonly [node: number]: AnyRole }) => System;
-  readonly nodes: number;
   /** The ids of the loyal nodes. */
   readonly loyal: readonly number[];
   /** The messages that the traitors must send. Here `to` is a node id, not a ring position. */
   readonly sentMessages: readonly SentMessage[];
   /** The time at which the ring was stopped, in ms; Infinity if it ran to its end. */
   readonly until: number;
-  readonly maxEvents: number;
   /** Whether any node tosses a coin in the ring. */
   readonly tosses: boolean;
-  readonly face: (id: number, toss: number) => number;
-  readonly signers: Signers;
 }
 
 /** The run of a scenario. `forges` says whether messages were omitted because they needed forged signatures. */
@@ -36,8 +32,8 @@ export interface RealRun {
 
 /** Runs a scenario with `run`, using scripted traitors. All tosses show 0. */
 export const runScenario = (scenario: RealScenario): RealRun =>
-  withoutForging(scenario, (sentMessages) => {
-    const traitors = traitorsIn(scenario).map((id) => [
+  runWithoutForgeries(scenario, (sentMessages) => {
+    const traitors = listTraitors(scenario).map((id) => [
       id,
       createScriptedRole(sentMessages.filter(({ from }) => from === id)),
     ]);
@@ -57,10 +53,10 @@ export const runScenario = (scenario: RealScenario): RealRun =>
  * match the ring.
  */
 export const replayScenario = (scenario: RealScenario): RealRun =>
-  withoutForging(scenario, (sentMessages) => {
+  runWithoutForgeries(scenario, (sentMessages) => {
     const { loyal, nodes, until, maxEvents, face } = scenario;
-    const traitors = traitorsIn(scenario);
-    const system = withoutNeeds(scenario.system({}));
+    const traitors = listTraitors(scenario);
+    const system = dropNetworkNeeds(scenario.system({}));
     const places = loyal.map(
       (id): Place => ({
         system,
@@ -103,15 +99,15 @@ export const replayScenario = (scenario: RealScenario): RealRun =>
  * Drops the roles' network requirements. These moves keep messages in order, but `replay` would insist on a FIFO
  * network.
  */
-const withoutNeeds = (system: System): System => ({
+const dropNetworkNeeds = (system: System): System => ({
   ...system,
   roles: system.roles.map(({ needs: _, ...role }) => role),
 });
 
-const traitorsIn = ({ nodes, loyal }: RealScenario): number[] =>
+const listTraitors = ({ nodes, loyal }: RealScenario): number[] =>
   [...Array(nodes).keys()].filter((id) => !loyal.includes(id));
 
-function withoutForging(
+function runWithoutForgeries(
   scenario: RealScenario,
   witnessOf: (sentMessages: readonly SentMessage[]) => Witness,
 ): RealRun {

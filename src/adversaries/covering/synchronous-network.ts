@@ -21,8 +21,7 @@ export interface SentMessage {
   readonly time: number;
   /** The sender's id, as the receiver sees it. */
   readonly from: number;
-  /** The positions of the sender and the receiver. */
-  readonly sender: number | null;
+  /** The receiver's position. */
   readonly to: number;
   readonly message: Value;
 }
@@ -117,7 +116,7 @@ export function runSynchronously(
         } else {
           const to = neighbour(effect.to);
           if (to !== null) {
-            const sent = { time, from: id, sender: at, to, message: effect.message };
+            const sent = { time, from: id, to, message: effect.message };
             sentMessages.push(sent);
             arriving.push(sent);
           }

@@ -24,7 +24,7 @@ export function verifyScenario(
   problem: Problem,
   arc: Arc,
 ): { readonly real: RealRun; readonly broken: Violation | null } {
-  const scenario = realScenario(problem, arc);
+  const scenario = buildRealScenario(problem, arc);
   // `run` assigns tosses and random delays in global order, which is harmless only if all tosses are equal and no
   // timer is random.
   if (problem.face === COIN_SEQUENCES[0] && !arc.ring.hasRandomTimers) {
@@ -45,25 +45,19 @@ export function verifyScenario(
 }
 
 /** Each traitor sends each loyal node what that node receives in the ring from the traitor's id. */
-function realScenario(
-  { protocol, nodes, form, maxEvents, face, signers }: Problem,
-  { places, ring, loyal }: Arc,
-): RealScenario {
+function buildRealScenario(problem: Problem, { places, ring, loyal }: Arc): RealScenario {
   const idOf = (at: number) => (places[at] as RingPlace).id;
   const ids = loyal.map(idOf);
   const inputOf = (id: number) => places[loyal[ids.indexOf(id)] ?? 0]?.input ?? 0;
   return {
-    system: (byzantine) => buildRealSystem(protocol, nodes, form, inputOf, byzantine),
-    nodes,
+    ...problem,
+    system: (byzantine) => buildRealSystem(problem, inputOf, byzantine),
     loyal: ids,
     sentMessages: ring.sentMessages
       .filter(({ from, to }) => loyal.includes(to) && !ids.includes(from))
       .map((sent) => ({ ...sent, to: idOf(sent.to) })),
     until: ring.end === 'over' ? Infinity : ring.time,
-    maxEvents,
     tosses: ring.tosses,
-    face,
-    signers,
   };
 }
 

@@ -1,23 +1,21 @@
-import type { System } from '../../model/system.js';
-import { buildEnd } from '../end-state.js';
 import type { FaultRules } from '../state-space/fault-rules.js';
 import type { Behaviour } from '../state-space/local-transitions.js';
 import { isMessage, type PendingEvent } from '../state-space/pending-event.js';
-import { evaluatePredicate, type Predicate, type Property } from '../state-space/properties.js';
+import { evaluateOnLocals, type Predicate, type Property } from '../state-space/properties.js';
 import { type GlobalState, listByzantineMessages, StateSpace } from '../state-space/successors.js';
 import type { Constraint } from './constraint.js';
 import {
-  bitsByWord,
   bitsFor,
+  combineMasks,
   createLayout,
   type Field,
   type Layout,
-  valueAt,
+  readField,
   type Widths,
 } from './packed-states/bit-layout.js';
 import {
-  channelWidths,
-  initialWidth,
+  getChannelWidths,
+  getInitialWidth,
   measureSizes,
   type Sizes,
   widenFields,
@@ -53,8 +51,6 @@ export class Search {
   /** The next state to expand. */
   number = 0;
 
-  readonly rules: FaultRules;
-  readonly reduction: Reduction | undefined;
   private readonly properties: readonly Property[];
   readonly problem: SearchProblem;
   /** The combinations of local states on which the properties have been evaluated. */
@@ -81,23 +77,19 @@ export class Search {
    * @param reduction in the behaviour's numbering
    */
   constructor(
-    system: System,
     rules: FaultRules,
     properties: readonly Property[],
     behaviour: Behaviour,
-    reduction: Reduction | undefined = undefined,
-    constraint: Constraint | undefined = undefined,
+    reduction?: Reduction,
+    constraint?: Constraint,
   ) {
-    this.rules = rules;
     this.properties = properties;
     this.behaviour = behaviour;
-    this.reduction = reduction;
     this.constraint = constraint;
     this.symmetric = behaviour instanceof SymmetricBehaviour ? behaviour : undefined;
     this.evaluate = this.symmetric
-      ? createInvariantEvaluator(system, this.symmetric)
-      : (predicate, locals) =>
-          evaluatePredicate(predicate, buildEnd(system, behaviour.localStates(locals)), system);
+      ? createInvariantEvaluator(this.symmetric)
+      : (predicate, locals) => evaluateOnLocals(predicate, behaviour, locals);
     const start = new StateSpace(behaviour, rules).initial();
     const { counts, contents } = splitPending(behaviour, start);
     this.problem = {
@@ -121,12 +113,12 @@ export class Search {
     this.layout = this.layoutFor({
       nodes: behaviour.locals.map((locals) => bitsFor(locals.length - 1)),
       budgets: budgets.map(bitsFor),
-      channels: channelWidths(behaviour),
+      channels: getChannelWidths(behaviour),
       pendingEvents: behaviour.pendingEvents.map((_, pending) =>
-        Math.max(initialWidth(behaviour, pending), bitsFor(counts.get(pending) ?? 0)),
+        Math.max(getInitialWidth(behaviour, pending), bitsFor(counts.get(pending) ?? 0)),
       ),
     });
-    this.nodeBits = bitsByWord(this.layout.nodes);
+    this.nodeBits = combineMasks(this.layout.nodes);
     this.store = this.storeFor();
     this.store.add(this.pack(start.locals, budgets, counts, contents));
     this.checkNewStates(0);
@@ -198,7 +190,7 @@ export class Search {
     if (this.number === until) return;
     // Earlier successors must be stored and checked before an error is reported.
     this.store.settle();
-    const { failed, overflowed } = this.store;
+    const { failed, overflowed } = this.store.tables;
     if (failed) {
       this.checkNewStates(this.levels.length);
       throw failed.error;
@@ -231,15 +223,17 @@ export class Search {
   globalState(number: number): GlobalState {
     const { nodes, budgets, channels, pendingEvents } = this.layout;
     const state = this.store.stateAt(number);
-    const valuesOf = (fields: readonly Field[]): number[] => fields.map((field) => valueAt(state, 0, field));
+    const valuesOf = (fields: readonly Field[]): number[] =>
+      fields.map((field) => readField(state, 0, field));
     const counted = valuesOf(pendingEvents).flatMap((copies, event) => (copies > 0 ? { event, copies } : []));
     const queued = valuesOf(channels).flatMap(
       (content, channel) => this.behaviour.channels?.content(channel, content) ?? [],
     );
     const remaining = valuesOf(budgets);
+    const { lose } = this.problem.rules;
     return {
       locals: valuesOf(nodes),
-      budgets: this.rules.lose === Number.POSITIVE_INFINITY ? remaining.with(0, this.rules.lose) : remaining,
+      budgets: lose === Number.POSITIVE_INFINITY ? remaining.with(0, lose) : remaining,
       pending: [...counted, ...queued.map((event) => ({ event, copies: 1 }))],
     };
   }
@@ -330,9 +324,9 @@ export class Search {
     let max = 0;
     // A narrower field cannot hold more than `atLeast`.
     for (const field of pendingEvents)
-      if (2 ** field.bits > atLeast + 1) max = Math.max(max, valueAt(words, 0, field));
+      if (2 ** field.bits > atLeast + 1) max = Math.max(max, readField(words, 0, field));
     for (const [channel, field] of channels.entries()) {
-      max = Math.max(max, this.behaviour.channels?.copies(channel, valueAt(words, 0, field)) ?? 0);
+      max = Math.max(max, this.behaviour.channels?.copies(channel, readField(words, 0, field)) ?? 0);
     }
     return max;
   }
@@ -345,7 +339,7 @@ export class Search {
   }
 
   private localsIn(words: Int32Array): number[] {
-    return this.layout.nodes.map((field) => valueAt(words, 0, field));
+    return this.layout.nodes.map((field) => readField(words, 0, field));
   }
 
   /** Returns a key for the local states of a packed state. */
@@ -362,20 +356,21 @@ export class Search {
   /** Widens the layout after an overflow, and repacks all states. */
   private relayout(): void {
     const { behaviour, store, layout } = this;
-    if (!store.overflowed)
+    const { overflowed, taken } = store.tables;
+    if (!overflowed)
       throw new Error(
         'Internal error in explore: the search stopped without an overflow or an error. Please report this bug.',
       );
     // Repacking many states costs far more than unused capacity.
-    this.room = Math.max(this.room, 4 * store.steps, Math.floor(store.states / 4));
-    this.layout = this.layoutFor(widenFields(layout, store.overflowed, behaviour, this.sizes));
+    this.room = Math.max(this.room, 4 * taken, Math.floor(store.states / 4));
+    this.layout = this.layoutFor(widenFields(layout, overflowed, behaviour, this.sizes));
     this.sizes = measureSizes(behaviour);
     this.store = this.storeFor();
     this.store.copyFrom(store);
     // These caches are keyed by bits of the old layout.
     this.checkedLocals.clear();
     this.withinCache.clear();
-    this.nodeBits = bitsByWord(this.layout.nodes);
+    this.nodeBits = combineMasks(this.layout.nodes);
   }
 }
 

@@ -1,7 +1,6 @@
 import { checkFunction, checkInteger } from '../../util/argument-checks.js';
-import { buildEnd } from '../end-state.js';
 import type { Behaviour } from '../state-space/local-transitions.js';
-import { evaluatePredicate, type Predicate, type Property } from '../state-space/properties.js';
+import { evaluateOnLocals, type Predicate, type Property } from '../state-space/properties.js';
 import { countCopies, type GlobalState } from '../state-space/successors.js';
 
 /** Restricts which states a search expands. States outside it are still counted and checked. */
@@ -37,12 +36,10 @@ export function createConstraintCheck(
 
 /** Returns a function that evaluates a predicate once per combination of local states. */
 export function cachePredicate(predicate: Predicate, behaviour: Behaviour): (state: GlobalState) => boolean {
-  const { system } = behaviour;
   const cache = new Map<string, boolean>();
   return ({ locals }) => {
     const key = locals.join();
-    const result =
-      cache.get(key) ?? evaluatePredicate(predicate, buildEnd(system, behaviour.localStates(locals)), system);
+    const result = cache.get(key) ?? evaluateOnLocals(predicate, behaviour, locals);
     cache.set(key, result);
     return result;
   };

@@ -16,15 +16,9 @@ export function advanceWithTrace(search: Search, maxStates: number): void {
       throw new ArgumentError(`${error.message}${formatTrace(moves)}`, { cause: error });
     }
     if (!(error instanceof ProtocolError)) throw error;
-    const moves = reconstructPath(search, search.number);
-    throw new ProtocolError(
-      error.node,
-      error.handler,
-      `${error.problem.replace(/[^.!?]$/, '$&.')}${formatTrace(moves)}`,
-      {
-        cause: error,
-      },
-    );
+    const trace = formatTrace(reconstructPath(search, search.number));
+    const problem = error.problem.replace(/[^.!?]$/, '$&.');
+    throw new ProtocolError(error.node, error.handler, problem + trace, { cause: error });
   }
 }
 

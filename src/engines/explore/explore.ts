@@ -20,10 +20,11 @@ import { type Coverage, computeCoverage, recordDeadEvents } from './diagnostics/
 import { PurityMonitor } from './diagnostics/purity-monitor.js';
 import { findVacuity } from './diagnostics/vacuity.js';
 import { advanceWithTrace } from './error-trace.js';
+import { findLasso } from './liveness.js';
 import { planReductions, type ReduceOptions } from './reduction/plan-reductions.js';
 import { rememberSetup } from './state-graph.js';
 import { createSymmetricBehaviour } from './symmetry/preconditions.js';
-import { buildLivenessVerdict, buildStateVerdicts, type Verdict } from './verdicts.js';
+import { buildLivenessVerdict, buildStateVerdict, type Verdict } from './verdicts.js';
 import { ParallelSearch, SearchWorkers, SingleThreadRequired } from './workers/parallel-search.js';
 
 export type { Verdict };
@@ -233,14 +234,7 @@ function* runSearch<Outcome extends string>(
   const behaviour = isSymmetric
     ? createSymmetricBehaviour(system, rules, properties, activity)
     : new Behaviour(system, activity);
-  const sequential = new Search(
-    system,
-    rules,
-    stateProperties,
-    behaviour,
-    reductionOf?.(behaviour),
-    constraint,
-  );
+  const sequential = new Search(rules, stateProperties, behaviour, reductionOf?.(behaviour), constraint);
   let search: Search | ParallelSearch = sequential;
   let stopped = findStopReason(search, limits);
   // Start the workers last, so that they cannot leak if the setup throws.
@@ -268,23 +262,16 @@ function* runSearch<Outcome extends string>(
   if (search instanceof ParallelSearch && (mustRepeat || stopped === 'states' || search.found.size > 0)) {
     return yield* runSearch(given, { ...options, workers: 1 }, chunk);
   }
-  const verdicts = buildStateVerdicts(system, stateProperties, search, before);
-  const known = new Map(verdicts.map((verdict) => [verdict.name, verdict]));
-  const verdictOn = (property: Property): Verdict<Outcome> =>
-    known.get(property.name) ??
-    buildLivenessVerdict(
-      system,
-      remainingRules,
-      property,
-      stopped === 'interrupted' ? 0 : limits.states,
-      constraint,
-      before,
-      activity,
-    );
-  const allVerdicts = properties.map(verdictOn);
+  const maxStates = stopped === 'interrupted' ? 0 : limits.states;
+  const verdicts = properties.map((property) => {
+    if (property.kind !== 'eventually') return buildStateVerdict(system, property, search, before);
+    const lasso = findLasso(new Behaviour(system, activity), remainingRules, property, maxStates, constraint);
+    return buildLivenessVerdict(system, property, lasso, before);
+  });
   const checkedLiveness = stateProperties.length < properties.length && stopped !== 'interrupted';
   if (checkedLiveness) for (const monitor of monitors) monitor.verify();
   recordDeadEvents(sequential);
+  const isCutOff = stopped !== null && stopped !== 'decided' && !search.complete;
   const result: Exploration<Outcome> = {
     system: system.name,
     parameters: system.parameters,
@@ -292,9 +279,9 @@ function* runSearch<Outcome extends string>(
     complete: search.complete && search.outside === 0,
     stopped: search.complete ? (search.outside > 0 ? 'outside' : null) : stopped,
     outside: search.outside,
-    growth: isCutOff(stopped, search) ? describeGrowth(behaviour.locals) : null,
+    growth: isCutOff ? describeGrowth(behaviour.locals) : null,
     reductions,
-    properties: allVerdicts,
+    properties: verdicts,
     coverage: computeCoverage(system, activity, isSymmetric ? system.symmetry : []),
   };
   sequential.store.release();
@@ -322,10 +309,6 @@ function* runSearch<Outcome extends string>(
 const needsSingleThread = (error: unknown): boolean =>
   error instanceof ProtocolError || error instanceof ArgumentError || error instanceof SingleThreadRequired;
 
-/** Tests whether a limit or the caller ended the search. */
-const isCutOff = (stopped: Exploration['stopped'], search: Search | ParallelSearch): boolean =>
-  stopped !== null && stopped !== 'decided' && !search.complete;
-
 function findStopReason(
   search: Search | ParallelSearch,
   limits: { readonly states: number; readonly depth: number },
@@ -337,14 +320,8 @@ function findStopReason(
   return search.depth >= limits.depth ? 'depth' : null;
 }
 
-function getProgress({
-  states,
-  transitions,
-  depth,
-  waiting,
-  hasNextLevel,
-  bytes,
-}: Search | ParallelSearch): ExploreProgress {
+function getProgress(search: Search | ParallelSearch): ExploreProgress {
+  const { states, transitions, depth, waiting, hasNextLevel, bytes } = search;
   // States of the next level may have been found already.
   const farthest = waiting === 0 ? depth - 1 : depth + (hasNextLevel ? 1 : 0);
   return { states, transitions, depth: farthest, waiting, bytes };

@@ -32,7 +32,7 @@ export function findLasso(
   const space = new StateSpace(behaviour, rules);
   const holds = cachePredicate(property, behaviour);
   const result = search(space, holds, createConstraintCheck(constraint, behaviour), maxStates);
-  for (const { node, local, event } of behaviour.met()) {
+  for (const { node, local, event } of behaviour.listCached()) {
     for (const change of behaviour.changes(node, local, event) ?? []) behaviour.record(node, change);
   }
   return result;

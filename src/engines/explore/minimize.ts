@@ -53,9 +53,10 @@ export function minimize<Outcome extends string>(
       'minimize does not support a network that duplicates messages. Set `network.duplication` to 0.',
     );
   }
-  const silenced = silenceByzantineNodes(system, {
-    byzantine: findByzantineNodes(run, system),
-  }) as System<Outcome>;
+  // Nodes that are Byzantine only in the run need no list of messages, since the run says what they send.
+  const liars = run.byzantine.filter((node) => !(node in system.faults.byzantine));
+  const byzantine = new Map(liars.map((node) => [node, []]));
+  const silenced = silenceByzantineNodes(system, { byzantine }) as System<Outcome>;
   const beginning = initialLocals(silenced);
   const fails = (moves: readonly Move[]): Move[] | null =>
     replayUntilFailure(new Replay(silenced, beginning, 'lenient'), moves, (end) =>
@@ -78,14 +79,6 @@ function checkRun(run: unknown, property: unknown): void {
   throw new ArgumentError(
     `minimize needs a run as its second argument, such as the result of run(system), but was given ${formatValue(run)}.`,
   );
-}
-
-/**
- * Finds the nodes that are Byzantine only in the run. They need no list of messages, since the run says what they
- * send.
- */
-function findByzantineNodes({ byzantine }: Run, { faults }: System): ReadonlyMap<number, readonly []> {
-  return new Map(byzantine.filter((node) => !(node in faults.byzantine)).map((node) => [node, []]));
 }
 
 /**

@@ -11,7 +11,7 @@ import { SymmetricBehaviour } from './symmetry/symmetric-behaviour.js';
  * path is rebuilt through states that equal them up to a renaming.
  */
 export function reconstructPath(search: Search, number: number): Move[] {
-  const { behaviour, rules, reduction } = search;
+  const { behaviour, rules, reduction } = search.problem;
   const numbers: number[] = [];
   for (let at = number; at > 0; at = search.findParent(at)) numbers.push(at);
   const targets = numbers.reverse().map((at) => search.globalState(at));

@@ -8,7 +8,7 @@ import { decodeMove, type Move } from '../state-space/moves.js';
 import type { PendingEvent } from '../state-space/pending-event.js';
 import { decisionsIn } from '../state-space/properties.js';
 import { SearchTree } from '../state-space/search-tree.js';
-import { type GlobalState, StateSpace } from '../state-space/successors.js';
+import { StateSpace } from '../state-space/successors.js';
 import { type Constraint, createConstraintCheck } from './constraint.js';
 import type { Reduction } from './reduction/plan-reductions.js';
 
@@ -65,12 +65,9 @@ export const getSearchSetup = (exploration: object): SearchSetup | undefined => 
  */
 export function buildStateGraph(
   setup: SearchSetup,
-  {
-    complete,
-    depth,
-    stopped,
-  }: { readonly complete: boolean; readonly depth: number; readonly stopped: string | null },
+  exploration: { readonly complete: boolean; readonly depth: number; readonly stopped: string | null },
 ): StateGraph {
+  const { complete, depth, stopped } = exploration;
   const maxDepth = complete || stopped === 'outside' ? Number.POSITIVE_INFINITY : depth;
   const { behaviour, found, edges } = walk(setup, maxDepth, Number.POSITIVE_INFINITY);
   const inside = createConstraintCheck(setup.constraint, behaviour);
@@ -104,18 +101,8 @@ export function findDepthWithin(
   return { depth: Math.max(...within), states: within.length };
 }
 
-interface Walk {
-  readonly behaviour: Behaviour;
-  readonly found: readonly { readonly state: GlobalState; readonly depth: number }[];
-  readonly edges: readonly StateEdge[];
-}
-
 /** Searches breadth first up to `maxDepth`, or until there are more than `maxStates` states. */
-function walk(
-  { system, rules, reductionOf, constraint }: SearchSetup,
-  maxDepth: number,
-  maxStates: number,
-): Walk {
+function walk({ system, rules, reductionOf, constraint }: SearchSetup, maxDepth: number, maxStates: number) {
   const behaviour = new Behaviour(system);
   const space = new StateSpace(behaviour, rules, { isDead: reductionOf?.(behaviour).isDead });
   const inside = createConstraintCheck(constraint, behaviour);

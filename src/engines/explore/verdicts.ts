@@ -1,14 +1,10 @@
 import type { System } from '../../model/system.js';
 import type { Run } from '../run-record.js';
-import type { FaultRules } from '../state-space/fault-rules.js';
-import type { Activity } from '../state-space/handler-activity.js';
-import { Behaviour } from '../state-space/local-transitions.js';
 import type { Move } from '../state-space/moves.js';
 import type { Property } from '../state-space/properties.js';
 import { replay } from '../state-space/replay.js';
 import { Search } from './breadth-first-search.js';
-import type { Constraint } from './constraint.js';
-import { findLasso } from './liveness.js';
+import type { findLasso } from './liveness.js';
 import { reconstructPath } from './path-reconstruction.js';
 import type { ParallelSearch } from './workers/parallel-search.js';
 
@@ -41,49 +37,35 @@ export interface Verdict<Outcome extends string = string> {
 const NO_WITNESS = { steps: null, cycle: null, run: null, moves: null } as const;
 
 /**
- * Builds the verdicts for `always` and `sometimes` properties.
+ * Builds the verdict for an `always` or `sometimes` property.
  *
  * @param before the moves that precede the search's initial state
  */
-export function buildStateVerdicts<Outcome extends string>(
+export function buildStateVerdict<Outcome extends string>(
   system: System<Outcome>,
-  properties: readonly Property[],
+  { name, kind }: Property,
   search: Search | ParallelSearch,
   before: readonly Move[],
-): Verdict<Outcome>[] {
-  return properties.map(({ name, kind }) => {
-    const found = search.found.get(name);
-    if (found === undefined || !(search instanceof Search)) {
-      const all = kind === 'always' ? 'holds' : 'never';
-      const visited = search.outside > 0 ? (`${all} within` as const) : all;
-      return { name, kind, verdict: search.complete ? visited : 'open', ...NO_WITNESS };
-    }
-    const moves = reconstructPath(search, found.number);
-    const verdict = kind === 'always' ? 'violated' : 'found';
-    return {
-      name,
-      kind,
-      verdict,
-      steps: found.depth,
-      cycle: null,
-      run: replay(system, [...before, ...moves]),
-      moves,
-    };
-  });
+): Verdict<Outcome> {
+  const found = search.found.get(name);
+  if (found === undefined || !(search instanceof Search)) {
+    const all = kind === 'always' ? 'holds' : 'never';
+    const visited = search.outside > 0 ? (`${all} within` as const) : all;
+    return { name, kind, verdict: search.complete ? visited : 'open', ...NO_WITNESS };
+  }
+  const moves = reconstructPath(search, found.number);
+  const verdict = kind === 'always' ? 'violated' : 'found';
+  const run = replay(system, [...before, ...moves]);
+  return { name, kind, verdict, steps: found.depth, cycle: null, run, moves };
 }
 
-/** Checks an `eventually` property and builds its verdict. */
+/** Builds the verdict for an `eventually` property. */
 export function buildLivenessVerdict<Outcome extends string>(
   system: System<Outcome>,
-  rules: FaultRules,
-  property: Property,
-  maxStates: number,
-  constraint: Constraint | undefined,
+  { name, kind }: Property,
+  found: ReturnType<typeof findLasso>,
   before: readonly Move[],
-  activity: Activity,
 ): Verdict<Outcome> {
-  const { name, kind } = property;
-  const found = findLasso(new Behaviour(system, activity), rules, property, maxStates, constraint);
   if (typeof found === 'string') return { name, kind, verdict: found, ...NO_WITNESS };
   const { moves, cycle } = found;
   const steps = moves.length - cycle;

@@ -22,10 +22,10 @@ export interface ClientRouting {
 export const listHandlers = (role: AnyRole, kind: 'on' | 'timer' | 'toss'): [string, Handler][] =>
   Object.entries(role[kind] ?? {}) as [string, Handler][];
 
-export const from = (type: string, client: number): string => `${type} from node ${client}`;
-export const to = (type: string, client: number): string => `${type} to node ${client}`;
+export const tagWithSender = (type: string, client: number): string => `${type} from node ${client}`;
+export const tagWithReceiver = (type: string, client: number): string => `${type} to node ${client}`;
 
-/** Undoes {@link from} and {@link to}. */
+/** Undoes {@link tagWithSender} and {@link tagWithReceiver}. */
 export const stripClient = (type: string): string => type.replace(/ (from|to) node \d+$/, '');
 
 /** Changes the type of a message. An invalid message is left for the engine to reject. */
@@ -68,7 +68,7 @@ export function wrapServer(id: number, routing: ClientRouting): AnyRole {
     expandSends(id, action, routing)?.map(({ to: node, message }) => ({
       action: 'send',
       to: places[node] as number,
-      message: clients.includes(node) ? changeType(message, (type) => to(type, node)) : message,
+      message: clients.includes(node) ? changeType(message, (type) => tagWithReceiver(type, node)) : message,
     })) ?? [action];
 
   const handlers = (kind: 'timer' | 'toss') =>
@@ -80,7 +80,7 @@ export function wrapServer(id: number, routing: ClientRouting): AnyRole {
   const messages = listHandlers(role, 'on').flatMap(([type, handler]): [string, Handler][] => [
     [type, (me, message, sender) => routeStep(handler(me, message, serverIn.get(sender as number), self))],
     ...clients.map((client): [string, Handler] => [
-      from(type, client),
+      tagWithSender(type, client),
       (me, message) => routeStep(handler(me, { ...(message as object), type }, client, self)),
     ]),
   ]);

@@ -9,7 +9,7 @@ import {
   formatValue,
 } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';
-import { type Run, requireRun } from '../run-record.js';
+import { type Run, requireRun, type Writable } from '../run-record.js';
 import { listStartedClients } from './client-state.js';
 
 /** An operation in a history: the calling node, the request, the answer, and their times. */
@@ -20,8 +20,6 @@ export interface TimedCall<Operation = Value> extends Call<Operation> {
   /** The time of the answer, in ms. Null if the operation is pending, so it may or may not have taken effect. */
   readonly answered: number | null;
 }
-
-type Writable<T> = { -readonly [key in keyof T]: T[key] };
 
 /**
  * Extracts the history of a run: all operations that its nodes called, in call order.

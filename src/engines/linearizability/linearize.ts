@@ -87,7 +87,11 @@ export function findLinearization<Timed extends TimedCall<unknown>>(
     // Reversed, so that the earliest call is popped first.
     for (const operation of listCandidates(calls, answered, prefix, machine).reverse()) {
       steps += 1;
-      if (steps > maxSteps) throw createLimitError(what, calls.length, maxSteps);
+      if (steps > maxSteps) {
+        throw new ArgumentError(
+          `${what} gave up after ${maxSteps} steps, because too many of the ${calls.length} operations overlap. Use a shorter history, or raise limits.steps.`,
+        );
+      }
       const next = machine.after(state, operation);
       if (next === null) continue;
       if (operation < answered) open.push(extendPrefix(prefix, operation, next, answered));
@@ -103,11 +107,6 @@ export function findLinearization<Timed extends TimedCall<unknown>>(
     }
   }
 }
-
-const createLimitError = (what: string, calls: number, maxSteps: number) =>
-  new ArgumentError(
-    `${what} gave up after ${maxSteps} steps, because too many of the ${calls} operations overlap. Use a shorter history, or raise limits.steps.`,
-  );
 
 /** A prefix of a linearization. Operations are indices into the result of `sortHistory`. */
 interface Prefix {

@@ -50,19 +50,15 @@ export class MemoizedObject {
     const given = [this.states[state] as string, operation].map((text) => JSON.parse(text) as Value);
     const answered: unknown = this.object.apply(...(given as [Value, Value]));
     const [next, answer] = Array.isArray(answered) ? answered : [];
+    const what = `apply of ${formatValue(this.object.name)}`;
     if (!Array.isArray(answered) || answered.length !== 2 || answer === null) {
       throw new ArgumentError(
-        `apply of ${formatValue(this.object.name)} must return [state, answer] with a non-null answer, but returned ${formatValue(answered)} for ${operation}.`,
+        `${what} must return [state, answer] with a non-null answer, but returned ${formatValue(answered)} for ${operation}.`,
       );
     }
     return {
-      state: this.intern(
-        checkPlainValue(`the state that apply of ${formatValue(this.object.name)} returned`, next),
-      ),
-      answer: canonicalJson(
-        checkPlainValue(`the answer that apply of ${formatValue(this.object.name)} returned`, answer),
-        '',
-      ),
+      state: this.intern(checkPlainValue(`the state that ${what} returned`, next)),
+      answer: canonicalJson(checkPlainValue(`the answer that ${what} returned`, answer), ''),
     };
   }
 

@@ -4,17 +4,16 @@ import { mergeNeeds } from '../../model/network-requirements.js';
 import { type AnyRole, normalizeStep, type Step } from '../../model/role.js';
 import { ArgumentError } from '../../util/errors.js';
 import { formatList } from '../../util/format-list.js';
-import { updateCallOrder } from './call-order.js';
 import {
   type ClientRouting,
   changeType,
   expandSends,
-  from,
   type Handler,
   listHandlers,
-  to,
+  tagWithReceiver,
+  tagWithSender,
 } from './client-routing.js';
-import type { CallsOf, Clients } from './client-state.js';
+import { type CallsOf, type Clients, updateCallOrder } from './client-state.js';
 
 /**
  * Builds the role of one node that runs all clients, and so sees the order of all their calls and answers. The names of
@@ -49,14 +48,10 @@ export function mergeClients(routing: ClientRouting, callsOf: CallsOf): AnyRole 
     return sent.flatMap(({ to: node, message }): readonly Action[] => {
       const isClient = clients.includes(node);
       if (isClient && node !== client) return dropClientMessage(client, node, message);
-      const type = isClient ? to : from;
-      return [
-        {
-          action: 'send',
-          to: places[node] as number,
-          message: changeType(message, (name) => type(name, client)),
-        },
-      ];
+      const labelled = changeType(message, (type) =>
+        (isClient ? tagWithReceiver : tagWithSender)(type, client),
+      );
+      return [{ action: 'send', to: places[node] as number, message: labelled }];
     });
   };
 
@@ -80,7 +75,7 @@ export function mergeClients(routing: ClientRouting, callsOf: CallsOf): AnyRole 
 
   const messages = (client: number) =>
     listHandlers(roleOf(client), 'on').map(([type, handler]) => [
-      to(type, client),
+      tagWithReceiver(type, client),
       (me: Clients, message: object, sender: number) => {
         const [now, ...first] = ensureStarted(me, client);
         const author = sender === places[client] ? client : senderIn(sender);

@@ -6,9 +6,8 @@ import { checkArray, checkFunction, checkInteger, checkOptionNames } from '../..
 import { markAsCache } from '../../util/cache-marker.js';
 import { ArgumentError } from '../../util/errors.js';
 import { always, type Property } from '../state-space/properties.js';
-import type { Order } from './call-order.js';
 import { type ClientRouting, wrapServer } from './client-routing.js';
-import { type CallsOf, type Clients, listStartedClients } from './client-state.js';
+import { type CallsOf, type Clients, listStartedClients, type Order } from './client-state.js';
 import type { TimedCall } from './history.js';
 import { linearize } from './linearize.js';
 import { mergeClients } from './merged-clients.js';
@@ -92,7 +91,7 @@ export function observed(
     ...(until === undefined ? {} : { until }),
     nodes: nodes.length,
     role: (place) => roles[place] as AnyRole,
-    network: mapNetwork(routing),
+    network: mapNetwork(routing, nodes),
     faults: {
       crash: faults.crash.map((crash) => ({ ...crash, node: places[crash.node] as number })),
       byzantine: Object.fromEntries(
@@ -134,23 +133,20 @@ function checkClients(given: unknown, { nodes, faults }: System): readonly numbe
   );
   if (clients.length === 0) throw new ArgumentError('clients of observed is empty. List at least one node.');
   for (const client of clients) {
-    const problem =
-      client in faults.byzantine
-        ? 'is Byzantine'
-        : faults.crash.some(({ node }) => node === client)
-          ? 'crashes'
-          : null;
-    if (problem !== null) {
-      throw new ArgumentError(
-        `Node ${client} ${problem}, so it cannot be a client of observed, which merges all clients into one correct node. Restrict faults to servers.`,
-      );
-    }
+    const isByzantine = client in faults.byzantine;
+    if (!isByzantine && !faults.crash.some(({ node }) => node === client)) continue;
+    throw new ArgumentError(
+      `Node ${client} ${isByzantine ? 'is Byzantine' : 'crashes'}, so it cannot be a client of observed, which merges all clients into one correct node. Restrict faults to servers.`,
+    );
   }
   return [...new Set(clients)].sort((a, b) => a - b);
 }
 
-/** Maps the network to the merged nodes. It must treat all clients identically. */
-function mapNetwork({ system: { network, nodes }, clients, places }: ClientRouting): NetworkOptions {
+/** Maps the network to the merged nodes. It must treat all clients identically. `kept` lists the original nodes that remain. */
+function mapNetwork(
+  { system: { network }, clients, places }: ClientRouting,
+  kept: readonly number[],
+): NetworkOptions {
   const { loss, lifetime, partitions } = network;
   const refuse = (problem: string, fix: string): never => {
     throw new ArgumentError(
@@ -159,9 +155,6 @@ function mapNetwork({ system: { network, nodes }, clients, places }: ClientRouti
   };
   if (network.fifo && clients.length > 1) refuse('has FIFO links', 'Set fifo to false');
   const first = clients[0] as number;
-  const kept = Array.from({ length: nodes }, (_, node) => node).filter(
-    (node) => node === first || !clients.includes(node),
-  );
   const hasDifferentLoss = (client: number) =>
     typeof loss !== 'number' &&
     kept.some(

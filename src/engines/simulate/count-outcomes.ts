@@ -75,9 +75,8 @@ export function countOutcomes(
   const trials = checkInteger('trials', given.trials ?? 10_000, 1);
   const from = checkInteger('from', given.from ?? 0, 0);
   const limits = resolveRunLimits(system, given);
-  const maxCells = given.maxCells ?? 1 << 24;
   const stream = trialStreams(given.seed ?? 1, given.point);
-  cache.simulation ??= new Simulation(system, { ...limits, maxCells });
+  cache.simulation ??= new Simulation(system, { ...limits, maxCells: given.maxCells });
   const { simulation } = cache;
   Object.assign(simulation.tally, { sent: 0, lost: 0, delivered: 0 });
   simulation.trialNumber = from;
@@ -85,7 +84,7 @@ export function countOutcomes(
 
   // Trials are grouped by end state, so that outcomes are evaluated once per distinct state.
   const ends = new RowInterner(system.nodes);
-  let times = new Float64Array(64);
+  const times: number[] = [];
   const outcomes = Object.fromEntries(Object.keys(system.outcomes).map((name) => [name, 0]));
   const measures = Object.entries(system.measures).map(([name, formula]) => ({
     name,
@@ -110,7 +109,7 @@ export function countOutcomes(
       evaluate(locals, times[i] as number);
     }
     ends.clear();
-    times.fill(0);
+    times.length = 0;
   };
   simulation.beforeCacheReset = flush;
 
@@ -126,11 +125,7 @@ export function countOutcomes(
       return;
     }
     const end = ends.number(simulation.now);
-    if (end >= times.length) {
-      const larger = new Float64Array(times.length * 2);
-      larger.set(times);
-      times = larger;
-    }
+    if (end === times.length) times.push(0);
     times[end] = (times[end] as number) + 1;
     if (ends.size * system.nodes >= MAX_END_CELLS) flush();
   };

@@ -55,7 +55,10 @@ export class EventQueue {
     times[i] = time;
     items[i] = item;
     numbers[i] = ticket;
-    if (this.end - i > MAX_SHIFT) this.becomeHeap();
+    if (this.end - i > MAX_SHIFT) {
+      this.moveToFront();
+      this.heap = true;
+    }
     return ticket;
   }
 
@@ -86,11 +89,6 @@ export class EventQueue {
     this.ticket.copyWithin(0, this.head, this.end);
     this.end -= this.head;
     this.head = 0;
-  }
-
-  private becomeHeap(): void {
-    this.moveToFront();
-    this.heap = true;
   }
 
   private siftUp(time: number, item: number, ticket: number): void {

@@ -6,7 +6,7 @@ import { resolveLimitOptions } from '../limit-options.js';
 import { refuseRandomTimer } from '../refuse-random-timer.js';
 import { RowInterner } from './row-interner.js';
 import { type Run, run } from './run.js';
-import { resolveRunLimits } from './run-limits.js';
+import { MAX_EVENTS, resolveRunLimits } from './run-limits.js';
 import { Simulation } from './simulation.js';
 
 export interface EveryRunOptions {
@@ -78,9 +78,6 @@ export function everyRun<Outcome extends string>(
   return { runs, outcomes: Object.fromEntries(found) };
 }
 
-/** A run with more events than this is treated as nonterminating. */
-const MAX_EVENTS = 100_000;
-
 /** One combination of toss results. */
 export interface TossSequence<Outcome extends string = string> {
   /** The result of each toss. The array is reused for the next combination. */
@@ -97,10 +94,7 @@ export function* enumerateTosses<Outcome extends string>(
 ): Generator<TossSequence<Outcome>, void, void> {
   const { maxRuns = 1_000_000 } = resolveLimitOptions('everyRun', options, [], ['runs']);
   checkOnlyTossesAreRandom(system);
-  const simulation = new Simulation(system, {
-    ...resolveRunLimits(system, { maxEvents: MAX_EVENTS }),
-    maxCells: 1 << 24,
-  });
+  const simulation = new Simulation(system, resolveRunLimits(system, {}));
   const faces: number[] = [];
   const sides: number[] = [];
   const tossers: number[] = [];
@@ -125,11 +119,10 @@ export function* enumerateTosses<Outcome extends string>(
   // Outcomes are evaluated once per distinct end state.
   const ends = new RowInterner(system.nodes);
   let evaluated: { readonly [name in Outcome]: boolean }[] = [];
-  const clear = () => {
+  simulation.beforeCacheReset = () => {
     ends.clear();
     evaluated = [];
   };
-  simulation.beforeCacheReset = clear;
 
   for (let runs = 1; ; runs++) {
     tosses = 0;

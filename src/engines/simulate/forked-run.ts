@@ -63,7 +63,7 @@ export class ForkedRun implements TrialObserver {
     this.outcome = outcome;
     this.level = level;
     this.streams = streams;
-    this.simulation = new Simulation(system, { ...limits, maxCells: 1 << 24 });
+    this.simulation = new Simulation(system, limits);
     this.losesAtDelivery = !(system.network.fifo && system.network.delay.law !== 'constant');
     this.states = new RowInterner(system.nodes);
     this.simulation.beforeCacheReset = () => this.clearCache();

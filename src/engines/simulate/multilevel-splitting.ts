@@ -12,7 +12,7 @@ export interface Trajectory {
   readonly rises: readonly { readonly level: number; readonly at: number }[];
 }
 
-const highest = ({ rises }: Trajectory): number => rises.at(-1)?.level ?? -Infinity;
+const getHighestLevel = ({ rises }: Trajectory): number => rises.at(-1)?.level ?? -Infinity;
 
 /**
  * Estimates the probability of reaching the goal by adaptive multilevel splitting. In each round, the runs with the
@@ -35,13 +35,16 @@ export function estimateBySplitting(
 ): number {
   const trajectories = Array.from({ length: runs }, () => play([{ at: 0, stream: stream() }]));
   for (let share = 1; ; ) {
-    const lowest = trajectories.reduce((least, trajectory) => Math.min(least, highest(trajectory)), Infinity);
+    const lowest = trajectories.reduce(
+      (least, trajectory) => Math.min(least, getHighestLevel(trajectory)),
+      Infinity,
+    );
     if (lowest === Infinity) return share;
-    const ahead = trajectories.filter((trajectory) => highest(trajectory) > lowest);
+    const ahead = trajectories.filter((trajectory) => getHighestLevel(trajectory) > lowest);
     if (ahead.length === 0) return 0;
     share *= ahead.length / runs;
     for (const [i, trajectory] of trajectories.entries()) {
-      if (highest(trajectory) > lowest) continue;
+      if (getHighestLevel(trajectory) > lowest) continue;
       const other = ahead[Math.floor(draw() * ahead.length)] as Trajectory;
       const { at } = other.rises.find(({ level }) => level > lowest) as Trajectory['rises'][number];
       // A run that exceeded the level only at its end has nothing left to fork.

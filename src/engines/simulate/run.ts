@@ -16,7 +16,6 @@ import {
   type Writable,
 } from '../run-record.js';
 import { warnInCell } from '../warn-in-cell.js';
-import { isMemoryNearlyFull } from './heap-usage.node.js';
 import { type Seed, trialStreams } from './random-streams.js';
 import { type RunLimits, resolveRunLimits } from './run-limits.js';
 import { forcedChoices, runSystems } from './sample-origin.js';
@@ -61,31 +60,19 @@ export function run<Outcome extends string>(system: System<Outcome>, options: Ru
     ['seed', 'point', 'trial', 'lose', 'faces', 'timers', 'until'],
     ['events'],
   );
-  const { lose } = given;
   const { maxEvents, until } = resolveRunLimits(system, given);
   checkInteger('trial', given.trial ?? 0, 0);
-  if (
-    lose !== undefined &&
-    !(Array.isArray(lose) && lose.every((number) => Number.isInteger(number) && number >= 1))
-  ) {
+  if (!isListOrAbsent(given.lose, Number.isInteger, 1))
     throw new ArgumentError('lose must be an array of message numbers, counted from 1, such as [2, 5].');
-  }
-  const { faces } = given;
-  if (
-    faces !== undefined &&
-    !(Array.isArray(faces) && faces.every((face) => Number.isInteger(face) && face >= 0))
-  ) {
+  if (!isListOrAbsent(given.faces, Number.isInteger, 0))
     throw new ArgumentError('faces must be an array of toss results, counted from 0, such as [1, 0].');
-  }
-  const { timers } = given;
-  if (
-    timers !== undefined &&
-    !(Array.isArray(timers) && timers.every((delay) => Number.isFinite(delay) && delay >= 0))
-  ) {
+  if (!isListOrAbsent(given.timers, Number.isFinite, 0))
     throw new ArgumentError('timers must be an array of timer delays in ms, such as [150, 220.5].');
-  }
   return createRunner(system, maxEvents, { until, repeatsOutput: true })(given);
 }
+
+const isListOrAbsent = (list: unknown, isValid: (item: unknown) => boolean, min: number): boolean =>
+  list === undefined || (Array.isArray(list) && list.every((item) => isValid(item) && item >= min));
 
 interface RunnerOptions extends Pick<TrialObserver, 'randomTimer'> {
   readonly until?: number;
@@ -116,11 +103,8 @@ export function createRunner<Outcome extends string>(
     if (mustCall && simulation.isCaching) known.set(before, answers.set(event, step));
     return step;
   };
-  const simulation = new Simulation(
-    system,
-    { maxEvents, until, maxCells: 1 << 24 },
-    (_, node, before, event) =>
-      last?.before === before && last.event === event ? last.step : localStep(system, node, before, event),
+  const simulation = new Simulation(system, { maxEvents, until }, (_, node, before, event) =>
+    last?.before === before && last.event === event ? last.step : localStep(system, node, before, event),
   );
   return ({ seed = 1, point = 0, trial = 0, lose, faces = [], timers = [] }) => {
     let timersSet = 0;
@@ -162,6 +146,18 @@ export function createRunner<Outcome extends string>(
 
 /** The number of steps between checks of the heap. */
 const HEAP_CHECK_INTERVAL = 1024;
+
+/** V8's heap limit includes the young generation, but the process dies when the old generation is full. */
+const YOUNG_GENERATION = 192 * 2 ** 20;
+
+/** Whether V8 is close to an out-of-memory abort, which cannot be caught. Always false in a web page. */
+function isMemoryNearlyFull(): boolean {
+  const statistics = globalThis.process?.getBuiltinModule?.('node:v8')?.getHeapStatistics();
+  if (statistics === undefined) return false;
+  const { used_heap_size: used, heap_size_limit: limit } = statistics;
+  // In a small heap, the young generation is either small too or most of the limit, depending on the V8 version.
+  return used > Math.max(0.8 * (limit - YOUNG_GENERATION), 0.3 * limit);
+}
 
 /** Records the events and messages of a run. */
 class Trace implements TrialObserver {

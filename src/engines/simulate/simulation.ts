@@ -9,7 +9,7 @@ import { EventQueue } from './event-queue.js';
 import { drawDelay } from './random-delays.js';
 import { drawFrom, type StreamState, UNIT } from './random-streams.js';
 import { Timers } from './running-timers.js';
-import { StepCache } from './step-cache.js';
+import { type LocalEffect, StepCache } from './step-cache.js';
 import { StepCachePolicy } from './step-cache-policy.js';
 import type { TrialObserver } from './trial-observer.js';
 import { UncachedSteps } from './uncached-steps.js';
@@ -32,10 +32,10 @@ export interface Tally {
 export interface SimulationOptions {
   /** A trial with more events than this is cut off. */
   readonly maxEvents: number;
-  /** Events later than this time, in ms, are not executed. Default: no limit. */
-  readonly until?: number;
+  /** Events later than this time, in ms, are not executed. */
+  readonly until: number;
   /** The size at which the step cache is cleared. */
-  readonly maxCells: number;
+  readonly maxCells?: number | undefined;
 }
 
 /**
@@ -168,7 +168,7 @@ export class Simulation {
     let lost = 0;
     let delivered = 0;
     let eventBudget = this.options.maxEvents;
-    const { until = Infinity } = this.options;
+    const { until } = this.options;
 
     for (let node = 0; node < nodes; node++) now[node] = fresh[node] as number;
     if (lastDue !== null) lastDue.fill(0);
@@ -239,8 +239,7 @@ export class Simulation {
       for (let j = begin; j < end; j++) {
         const effect = effects[j] as number;
         if (effect < 0) {
-          const special = cache.specials[~effect];
-          if (special === undefined) throw new Error('unreachable: an effect without an entry');
+          const special = cache.specials[~effect] as LocalEffect;
           if (special.action === 'toss') {
             const { chance } = special;
             let face = chance === 1 ? 1 : 0;
@@ -417,9 +416,7 @@ export class Simulation {
   /** Applies the side effects of an event other than a message. Returns false for a stale timer. */
   private prepareEvent(event: number, ticket: number, clock: number): boolean {
     const what = (this.cache.events[event] as NodeEvent).event;
-    if (what === 'timer') {
-      return this.timers.fire(event, ticket);
-    }
+    if (what === 'timer') return this.timers.fire(event, ticket);
     if (what === 'crash') {
       const node = this.cache.to[event] as number;
       this.timers.stop((timer) => this.cache.to[timer] === node);
@@ -439,7 +436,7 @@ export class Simulation {
   private replaceCache(event: number): number {
     this.beforeCacheReset();
     const old = this.cache;
-    const cache = old.successor();
+    const cache = new StepCache(this.system, this.options.maxCells, this.step);
     const renumbered = (number: number): number =>
       cache.event(old.to[number] as number, old.events[number] as NodeEvent);
     this.cache = cache;

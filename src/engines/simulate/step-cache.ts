@@ -70,7 +70,7 @@ export class StepCache {
    * @param maxCells the size of `memo` at which {@link full} becomes true
    * @param step executes a step; callers that have their own cache replace it
    */
-  constructor(system: System, maxCells: number, step = localStep) {
+  constructor(system: System, maxCells: number = 1 << 24, step = localStep) {
     this.step = step;
     this.system = system;
     this.maxCells = maxCells;
@@ -83,11 +83,6 @@ export class StepCache {
   /** Whether the cache has reached its size limit and should be replaced. */
   get full(): boolean {
     return this.cells > this.maxCells || this.results > this.maxCells || this.events.length > this.maxCells;
-  }
-
-  /** Returns an empty cache with the same settings. */
-  successor(): StepCache {
-    return new StepCache(this.system, this.maxCells, this.step);
   }
 
   /** Interns a node's local state. */
@@ -208,10 +203,8 @@ export class StepCache {
     const key = `${node}:${effect.action}:${formatDetails(effect)}:${effect.name}`;
     let number = this.specialNumbers.get(key);
     if (number === undefined) {
-      const special = this.newSpecial(node, effect);
-      number = this.specials.length;
+      number = this.specials.push(this.newSpecial(node, effect)) - 1;
       this.specialNumbers.set(key, number);
-      this.specials.push(special);
     }
     return number;
   }

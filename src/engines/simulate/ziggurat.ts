@@ -16,14 +16,14 @@ const AREA = 0.003949659822581557;
 const POINTS = 2 ** 24;
 
 /** The right end of each layer's rectangle, from the bottom (0, which stands for the tail too) to the top. */
-const ends = layerEnds();
+const ends = computeLayerEnds();
 const heights = ends.map((x) => exp(-x));
 
 /** In layer i, point k lies at `pointDistance[i] * k`, and under the curve for certain if k < `certain[i]`. */
 export const pointDistance = ends.map((x) => x / POINTS);
 export const certain = Uint32Array.from(ends, (x, i) => ((ends[i + 1] as number) / x) * POINTS);
 
-function layerEnds(): Float64Array {
+function computeLayerEnds(): Float64Array {
   const x = new Float64Array(LAYERS + 1);
   x[0] = AREA * exp(TAIL);
   x[1] = TAIL;

@@ -13,9 +13,9 @@ import {
 } from './algebra/rational-function.js';
 import type { Rational } from './algebra/rational-number.js';
 import { NoSolutionError } from './errors.js';
-import { type Counts, createStepCounter, type StepCounter } from './event-counts.js';
+import { type Counts, createStepCounter } from './event-counts.js';
 import type { Distribution, Limits } from './propagate-probabilities.js';
-import { boundedSolution, exactSolution, type Solution } from './solution.js';
+import { buildBoundedSolution, buildExactSolution, type Solution } from './solution.js';
 import type { Classifier } from './symmetry/outcome-shares.js';
 import type { Symmetry } from './symmetry/reduction.js';
 import type { Transitions } from './transitions.js';
@@ -47,9 +47,11 @@ export interface Questions {
   readonly unknowns: readonly string[];
 }
 
+type Solutions = { readonly [name: string]: Solution };
+
 export interface Answers {
-  readonly outcomes: { readonly [name: string]: Solution };
-  readonly expected: { readonly [name: string]: Solution };
+  readonly outcomes: Solutions;
+  readonly expected: Solutions;
 }
 
 export function buildSolutions(
@@ -61,8 +63,8 @@ export function buildSolutions(
 ): Answers {
   const why = describeStop(distribution, limits);
   return {
-    outcomes: outcomesOf(questions, steps, distribution, why, symmetry),
-    expected: expectedOf(questions, steps, distribution, why),
+    outcomes: solveOutcomes(questions, steps, distribution, why, symmetry),
+    expected: solveCounts(questions, steps, distribution, why),
   };
 }
 
@@ -81,13 +83,13 @@ function describeStop({ stopped }: Distribution, limits: Limits): string | null 
   }
 }
 
-function outcomesOf(
+function solveOutcomes(
   { system, given, unknowns }: Questions,
   { tables }: Transitions,
   { ends, undecided, mayNotTerminate }: Distribution,
   why: string | null,
   symmetry: Symmetry,
-): Answers['outcomes'] {
+): Solutions {
   const sums = new Map<string, RationalFunction>();
   const sharesOf = symmetry.shares(createClassifier(system, given));
   for (const { locals, weight } of ends) {
@@ -109,8 +111,8 @@ function outcomesOf(
   if (given === undefined) {
     return mapNames(Object.keys(system.outcomes), (name) => {
       const known = lowestTerms(sumOf(outcomeKey(name)));
-      if (why === null) return exactSolution(known, { unknowns, whyUndefined: whyNonTerminating });
-      return boundedSolution(known, lowestTerms(plus(known, unfinished)), why, { unknowns });
+      if (why === null) return buildExactSolution(known, { unknowns, whyUndefined: whyNonTerminating });
+      return buildBoundedSolution(known, lowestTerms(plus(known, unfinished)), why, { unknowns });
     });
   }
   const holds = lowestTerms(sumOf(CONDITION_KEY));
@@ -125,10 +127,10 @@ function outcomesOf(
   const maxHolds = plus(holds, unfinished);
   return mapNames(Object.keys(system.outcomes), (name) => {
     const both = sumOf(outcomeKey(name));
-    if (why === null) return exactSolution(quotient(both, holds), { unknowns, whyUndefined });
+    if (why === null) return buildExactSolution(quotient(both, holds), { unknowns, whyUndefined });
     // The extremes: all unfinished runs meet the condition, and none (lower bound) or all (upper bound) have the
     // outcome.
-    return boundedSolution(quotient(both, maxHolds), quotient(plus(both, unfinished), maxHolds), why, {
+    return buildBoundedSolution(quotient(both, maxHolds), quotient(plus(both, unfinished), maxHolds), why, {
       unknowns,
     });
   });
@@ -136,20 +138,18 @@ function outcomesOf(
 
 const NEVER_ENDS = 'runs may never terminate';
 
-function expectedOf(
+function solveCounts(
   { system, counts, unknowns }: Questions,
   steps: Transitions,
   distribution: Distribution,
   why: string | null,
-): Answers['expected'] {
+): Solutions {
   const context = {
     unknowns,
     whyUndefined: (point: readonly Rational[]) => (distribution.mayNotTerminate(point) ? NEVER_ENDS : null),
   };
-  const tally: StepCounter = createStepCounter(system, steps, counts);
-  const names = Object.keys(counts);
-  return mapNames(names, (name) => {
-    const at = names.indexOf(name);
+  const tally = createStepCounter(system, steps, counts);
+  return mapNames(Object.keys(counts), (_, at) => {
     let sum = ZERO_FUNCTION;
     let decreases = false;
     for (const [step, frequency] of distribution.steps) {
@@ -159,10 +159,10 @@ function expectedOf(
       sum = plus(sum, times(frequency, ratioOf(constantPolynomial(count))));
     }
     const known = lowestTerms(sum);
-    if (why === null) return exactSolution(known, context);
-    return boundedSolution(decreases ? null : known, null, why, context);
+    if (why === null) return buildExactSolution(known, context);
+    return buildBoundedSolution(decreases ? null : known, null, why, context);
   });
 }
 
-const mapNames = (names: readonly string[], solution: (name: string) => Solution): Answers['outcomes'] =>
-  Object.fromEntries(names.map((name) => [name, solution(name)]));
+const mapNames = (names: readonly string[], solution: (name: string, index: number) => Solution): Solutions =>
+  Object.fromEntries(names.map((name, i) => [name, solution(name, i)]));

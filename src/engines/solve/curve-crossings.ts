@@ -1,14 +1,7 @@
 import { checkNumber, formatValue } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';
-import {
-  add,
-  constantPolynomial,
-  multiply,
-  negative,
-  ONE,
-  type Polynomial,
-  ZERO,
-} from './algebra/polynomial.js';
+import { add, constantPolynomial, multiply, negative, type Polynomial, ZERO } from './algebra/polynomial.js';
+import { type RationalFunction, ratioOf } from './algebra/rational-function.js';
 import { rational, toRational } from './algebra/rational-number.js';
 import { findRoots, type Root } from './algebra/root-isolation.js';
 
@@ -48,17 +41,10 @@ export function findCrossings(one: Curve, other: Curve | number): Crossing[] {
   throw new ArgumentError('crossings() needs two different curves, but these are equal everywhere.');
 }
 
-function toRationalFunction(given: unknown): {
-  readonly numerator: Polynomial;
-  readonly denominator: Polynomial;
-} {
+function toRationalFunction(given: unknown): RationalFunction {
   if (typeof given === 'number') {
-    return {
-      numerator: constantPolynomial(
-        toRational(checkNumber('The argument of crossings()', given, -1e300, 1e300)),
-      ),
-      denominator: ONE,
-    };
+    const value = checkNumber('The argument of crossings()', given, -1e300, 1e300);
+    return ratioOf(constantPolynomial(toRational(value)));
   }
   const { numerator, denominator, unknowns } = (given ?? {}) as Partial<Curve>;
   if (numerator === undefined || denominator === undefined || !Array.isArray(unknowns)) {
@@ -67,11 +53,11 @@ function toRationalFunction(given: unknown): {
         `but was given ${formatValue(given)}.`,
     );
   }
-  return { numerator: polynomialOf(numerator.terms), denominator: polynomialOf(denominator.terms) };
+  return ratioOf(parsePolynomial(numerator.terms), parsePolynomial(denominator.terms));
 }
 
 /** Converts a polynomial from its public form to the internal one. */
-const polynomialOf = (terms: Terms): Polynomial =>
+const parsePolynomial = (terms: Terms): Polynomial =>
   terms.reduce<Polynomial>((sum, { coefficient, powers }) => {
     const [above = '0', below = '1'] = coefficient.split('/');
     const [power = 0] = Object.values(powers);

@@ -67,7 +67,7 @@ export function createStepCounter(
     const node = tables.to[event] as number;
     const state = tables.locals[local] as Local;
     const { calls } = localStep(system, node, state, tables.events[event] as NodeEvent);
-    const happenings = calls.filter(isHandled).map((call) => happeningOf(node, call));
+    const happenings = calls.filter(isHandled).map((call) => toHappening(node, call));
     const increments = named.map(([name, count]) =>
       happenings.map((happening) => evaluateCount(name, count, happening)).reduce(sum, rational(0n)),
     );
@@ -79,7 +79,7 @@ export function createStepCounter(
 /** Whether the node handled the event. A crashed node handles only its recovery. */
 const isHandled = ({ event, before }: HandlerCall): boolean => before.up !== (event.event === 'recover');
 
-const happeningOf = (node: number, { event, before, after, effects }: HandlerCall): Happening => ({
+const toHappening = (node: number, { event, before, after, effects }: HandlerCall): Happening => ({
   node,
   event,
   before: before.state,

@@ -22,15 +22,10 @@ export interface SolveProgress {
 /** A computation that yields its progress and can be stopped at each yield. */
 export type Resumable<Result> = Generator<SolveProgress, Result, 'stop' | undefined>;
 
-/** A final state, as each node's local state, with its probability. */
-export interface WeightedEnd {
-  readonly locals: readonly number[];
-  readonly weight: RationalFunction;
-}
-
 /** The probability distribution over final states. */
 export interface Distribution {
-  readonly ends: readonly WeightedEnd[];
+  /** Each final state, as the nodes' local states, with its probability. */
+  readonly ends: readonly { readonly locals: readonly number[]; readonly weight: RationalFunction }[];
   /** The expected number of times that each step is taken, by step index. */
   readonly steps: ReadonlyMap<number, RationalFunction>;
   /** The probability of the runs that a limit cut off. */

@@ -1,7 +1,6 @@
-import type { Crash } from '../../model/faults.js';
 import type { Network } from '../../model/network.js';
 import type { LocalEffect } from '../simulate/step-cache.js';
-import { add, complement, constantPolynomial, multiply, ONE, type Polynomial } from './algebra/polynomial.js';
+import { add, complement, constantPolynomial, multiply, type Polynomial } from './algebra/polynomial.js';
 import { rational } from './algebra/rational-number.js';
 import type { Unknowns } from './unknowns.js';
 
@@ -11,11 +10,11 @@ export interface Chance<What> {
   readonly what: What;
 }
 
-const possible = <What>(chances: Chance<What>[]): Chance<What>[] =>
+const dropImpossible = <What>(chances: Chance<What>[]): Chance<What>[] =>
   chances.filter(({ chance }) => chance.terms.size > 0);
 
 /** The distribution of a toss over its faces. */
-export function tossChances(
+export function listTossChances(
   { name, sides, chance }: Extract<LocalEffect, { action: 'toss' }>,
   unknowns: Unknowns,
 ): Chance<number>[] {
@@ -25,18 +24,15 @@ export function tossChances(
   return Array.from({ length: sides }, (_, what) => ({ what, chance: each }));
 }
 
-/** The distribution of a crash: 1 if it happens, 0 if not. */
-export const chancesOfCrash = (crash: Crash, unknowns: Unknowns): Chance<number>[] =>
-  bernoulli(unknowns.crash(crash));
-
-const bernoulli = (yes: Polynomial): Chance<number>[] =>
-  possible([
+/** The distribution that is 1 with probability `yes`, and otherwise 0. */
+export const bernoulli = (yes: Polynomial): Chance<number>[] =>
+  dropImpossible([
     { what: 0, chance: complement(yes) },
     { what: 1, chance: yes },
   ]);
 
 /** The distribution of the number of copies of a message that arrive over a link. */
-export function arrivalChances(
+export function createArrivalChances(
   { loss }: Network,
   unknowns: Unknowns,
 ): (from: number, to: number) => Chance<number>[] {
@@ -44,24 +40,21 @@ export function arrivalChances(
   const byRate = new Map<number, Chance<number>[]>();
   return (from, to) => {
     const rate = typeof loss === 'number' ? loss : (loss[from]?.[to] as number);
-    const known = byRate.get(rate) ?? copies(unknowns.loss(rate), twice);
+    const known = byRate.get(rate) ?? listCopyChances(unknowns.loss(rate), twice);
     byRate.set(rate, known);
     return known;
   };
 }
 
 /** Each copy is lost independently. */
-function copies(lost: Polynomial, twice: Polynomial): Chance<number>[] {
+function listCopyChances(lost: Polynomial, twice: Polynomial): Chance<number>[] {
   const arrives = complement(lost);
   const once = complement(twice);
   const two = (a: Polynomial, b: Polynomial) => multiply(twice, multiply(a, b));
   const one = two(lost, arrives);
-  return possible([
+  return dropImpossible([
     { what: 0, chance: add(multiply(once, lost), two(lost, lost)) },
     { what: 1, chance: add(multiply(once, arrives), add(one, one)) },
     { what: 2, chance: two(arrives, arrives) },
   ]);
 }
-
-/** A single result with probability 1. */
-export const certainly = <What>(what: What): Chance<What>[] => [{ what, chance: ONE }];

@@ -101,12 +101,12 @@ export function exactCurve(ratio: RationalFunction, context: CurveContext): Exac
       throw new ArgumentError(
         isPoly
           ? `This polynomial has several unknowns (${unknowns.join(', ')}), so it has no list of coefficients. Use .terms instead.`
-          : notPolynomialMessage('coefficients'),
+          : formatNotPolynomial('coefficients'),
       );
     },
     get terms() {
-      if (isPoly) return termsOf(numerator, unknowns);
-      throw new ArgumentError(notPolynomialMessage('terms'));
+      if (isPoly) return listTerms(numerator, unknowns);
+      throw new ArgumentError(formatNotPolynomial('terms'));
     },
     get numerator() {
       return isPoly ? curve : exactCurve(ratioOf(numerator), { unknowns });
@@ -151,10 +151,10 @@ function exposeForms(curve: ExactCurve, forms: readonly (typeof FORMS)[number][]
   return curve;
 }
 
-const notPolynomialMessage = (property: string): string =>
+const formatNotPolynomial = (property: string): string =>
   `This curve is a rational function, not a polynomial. Use .numerator.${property} and .denominator.${property} instead.`;
 
-const termsOf = (polynomial: Polynomial, unknowns: readonly string[]): CurveTerm[] =>
+const listTerms = (polynomial: Polynomial, unknowns: readonly string[]): CurveTerm[] =>
   sortedTerms(polynomial).map(([term, coefficient]) => ({
     coefficient: formatRational(rational(coefficient, polynomial.denominator)),
     powers: Object.fromEntries(
@@ -197,7 +197,7 @@ function indexOfUnknown(unknown: string | undefined, unknowns: readonly string[]
 }
 
 /** @param ratio in lowest terms */
-export function exactSolution(ratio: RationalFunction, context: CurveContext): Solution {
+export function buildExactSolution(ratio: RationalFunction, context: CurveContext): Solution {
   const curve = exactCurve(ratio, context);
   // Spreading the curve would call the getters of forms that it does not have.
   const bound = { value: curve, enumerable: true };
@@ -210,7 +210,7 @@ export function exactSolution(ratio: RationalFunction, context: CurveContext): S
  * @param upper likewise
  * @param why the reason why the solver stopped, as a phrase
  */
-export function boundedSolution(
+export function buildBoundedSolution(
   lower: RationalFunction | null,
   upper: RationalFunction | null,
   why: string,

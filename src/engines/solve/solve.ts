@@ -6,7 +6,7 @@ import { ArgumentError } from '../../util/errors.js';
 import { describeGrowth } from '../unbounded-growth.js';
 import type { Condition, Questions } from './build-solutions.js';
 import { type Counts, validateCounts } from './event-counts.js';
-import type { Resumable, SolveProgress } from './propagate-probabilities.js';
+import type { SolveProgress } from './propagate-probabilities.js';
 import type { Solution } from './solution.js';
 import { type SolverLimits, solveWithSymmetryFallback } from './strategy.js';
 import { Transitions } from './transitions.js';
@@ -113,7 +113,7 @@ export function solve<Outcome extends string, Asked extends string = Outcome, Co
   // biome-ignore lint/suspicious/noExplicitAny: an outcome may name the type of the states it looks at
   options: SolveOptions<Asked, any, Counted> = {},
 ): Solved<Asked, Counted> {
-  return drain(runSolver(system, options)) as Solved<Asked, Counted>;
+  return drain(solveSteps(system, options));
 }
 
 /**
@@ -137,11 +137,6 @@ export function* solveSteps<
   // biome-ignore lint/suspicious/noExplicitAny: an outcome may name the type of the states it looks at
   options: SolveOptions<Asked, any, Counted> = {},
 ): Generator<SolveProgress, Solved<Asked, Counted>, 'stop' | undefined> {
-  return (yield* runSolver(system, options)) as Solved<Asked, Counted>;
-}
-
-// biome-ignore lint/suspicious/noExplicitAny: as above
-function* runSolver(system: System, options: SolveOptions<string, any, string>): Resumable<Solved> {
   checkSystem('solve', system);
   checkOptionNames('solve', options, ['outcomes', 'unknowns', 'counts', 'given', 'limits']);
   if (system.until !== undefined) {
@@ -159,16 +154,17 @@ function* runSolver(system: System, options: SolveOptions<string, any, string>):
     counts,
     unknowns: unknowns.names,
   };
-  const steps = new Transitions(questions.system, constantDelay(system), unknowns);
+  const steps = new Transitions(questions.system, requireConstantDelay(system), unknowns);
   const { work, ...limits } = resolveLimits(options.limits ?? {});
   const found = yield* limitWork(
     solveWithSymmetryFallback(questions, steps, unknowns, limits),
     work,
     system.name,
   );
-  if (found.complete) unknowns.checkAllMet();
+  if (found.complete) unknowns.checkAllFlipsOccurred();
   const growth = found.complete ? null : describeGrowth(steps.tables.statesByNode());
-  return { system: system.name, parameters: system.parameters, unknowns: unknowns.names, growth, ...found };
+  const about = { system: system.name, parameters: system.parameters, unknowns: unknowns.names };
+  return { ...about, growth, ...found } as Solved<Asked, Counted>;
 }
 
 function resolveLimits(given: NonNullable<SolveOptions['limits']>): SolverLimits & { readonly work: number } {
@@ -194,7 +190,7 @@ function resolveWorkLimit(work: number | undefined, states: number): number {
 }
 
 /** @throws ArgumentError if delays are random */
-function constantDelay({ network: { delay } }: System): number {
+function requireConstantDelay({ network: { delay } }: System): number {
   if (delay.law === 'constant') return delay.delay;
   const distribution = delay.law === 'pareto' ? 'Pareto' : delay.law;
   throw new ArgumentError(

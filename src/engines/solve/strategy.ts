@@ -4,7 +4,7 @@ import { type Answers, buildSolutions, type Questions } from './build-solutions.
 import { type Configuration, hashConfiguration, shiftTime } from './configuration.js';
 import { AsymmetryError, NoSolutionError } from './errors.js';
 import { createStepCounter } from './event-counts.js';
-import { lastPartitionEnd, solveChain } from './markov-chain/solve-chain.js';
+import { findLastPartitionEnd, solveChain } from './markov-chain/solve-chain.js';
 import { type Distribution, type Limits, propagate, type Resumable } from './propagate-probabilities.js';
 import { detectSymmetry, noSymmetry, type Symmetry } from './symmetry/reduction.js';
 import type { Transitions } from './transitions.js';
@@ -62,7 +62,7 @@ export function* solveWith(
   };
   const distribution = yield* propagate(
     context,
-    limits.chains ? createCycleDetector(lastPartitionEnd(system)) : () => false,
+    limits.chains ? createCycleDetector(findLastPartitionEnd(system)) : () => false,
     () => solveChain(context, system),
   );
   const { states, stopped, cycles } = distribution;

@@ -1,10 +1,9 @@
 import type { NodeEvent } from '../../model/event.js';
-import type { Crash } from '../../model/faults.js';
 import { localStep } from '../../model/local-step.js';
 import type { System } from '../../model/system.js';
 import { createPartitionTest } from '../partitions.js';
 import { refuseRandomTimer } from '../refuse-random-timer.js';
-import { StepCache } from '../simulate/step-cache.js';
+import { type LocalEffect, StepCache } from '../simulate/step-cache.js';
 import { checkTossSides } from '../toss-limit.js';
 import { ONE } from './algebra/polynomial.js';
 import {
@@ -18,7 +17,7 @@ import {
   scheduleDuplicate,
   scheduleImmediate,
 } from './configuration.js';
-import { arrivalChances, type Chance, certainly, chancesOfCrash, tossChances } from './random-choices.js';
+import { bernoulli, type Chance, createArrivalChances, listTossChances } from './random-choices.js';
 import type { Unknowns } from './unknowns.js';
 import { chargeWork } from './work-limit.js';
 
@@ -44,11 +43,10 @@ export class Transitions {
   onSameTime: () => void = () => {};
   private readonly system: System;
   private readonly delay: number;
-  private readonly arrivals: ReturnType<typeof arrivalChances>;
+  private readonly arrivals: ReturnType<typeof createArrivalChances>;
   private readonly isPartitioned: ReturnType<typeof createPartitionTest>;
   private readonly unknowns: Unknowns;
-  /** The crash of each node, and the probability that it happens. */
-  private readonly crashes: ReadonlyMap<number, Crash>;
+  /** For each node that can crash, the probability that it does. */
   private readonly crashChances: ReadonlyMap<number, readonly Chance<number>[]>;
   /** Steps by local state and face. A cache column per face would take memory quadratic in the sides of a toss. */
   private readonly tossResults = new Map<string, number>();
@@ -58,11 +56,10 @@ export class Transitions {
     this.delay = delay;
     this.tables = new StepCache(system, Number.MAX_SAFE_INTEGER, chargeLocalStep);
     this.unknowns = unknowns;
-    this.arrivals = arrivalChances(system.network, unknowns);
+    this.arrivals = createArrivalChances(system.network, unknowns);
     this.isPartitioned = createPartitionTest(system);
     const { crash } = system.faults;
-    this.crashes = new Map(crash.map((one) => [one.node, one]));
-    this.crashChances = new Map(crash.map((one) => [one.node, chancesOfCrash(one, unknowns)]));
+    this.crashChances = new Map(crash.map((one) => [one.node, bernoulli(unknowns.crash(one))]));
   }
 
   /** Whether any loss, duplication or crash may be random. */
@@ -123,7 +120,7 @@ export class Transitions {
     if (event.event === 'crash') {
       return this.crashChances.get(this.tables.to[item] as number) as readonly Chance<number>[];
     }
-    if (event.event !== 'message') return certainly(1);
+    if (event.event !== 'message') return [{ what: 1, chance: ONE }];
     return this.arrivals(event.from, this.tables.to[item] as number);
   }
 
@@ -132,7 +129,7 @@ export class Transitions {
     if (toss?.action !== 'toss') throw new Error('unreachable: the pending event is not a toss');
     checkTossSides('solve branches on every face of a toss', toss.node, toss);
     chargeSuccessors(configuration, toss.sides);
-    return tossChances(toss, this.unknowns).map(({ what: face, chance }) => {
+    return listTossChances(toss, this.unknowns).map(({ what: face, chance }) => {
       const what = copyConfiguration(configuration);
       const event =
         toss.faces.get(face) ?? this.tables.newEvent(toss.node, { event: 'toss', name: toss.name, face });
@@ -143,12 +140,12 @@ export class Transitions {
 
   /** Applies an event to `configuration` in place and returns the index of the step. */
   private applyEvent(configuration: Configuration, event: number, now: number): number {
-    const { tables, crashes } = this;
+    const { tables, system } = this;
     const node = tables.to[event] as number;
     if (tables.events[event]?.event === 'crash') {
       removeNodeTimers(configuration, node, tables);
       if (configuration.left.length > 0) configuration.left[node] = 0;
-      const after = crashes.get(node)?.recoverAfter;
+      const after = system.faults.crash.find((crash) => crash.node === node)?.recoverAfter;
       if (after !== undefined) this.put(configuration, tables.event(node, { event: 'recover' }), now, after);
     }
     const result = this.resultOf(configuration.locals[node] as number, event);
@@ -192,8 +189,7 @@ export class Transitions {
         this.put(configuration, effect, now, this.delay);
       return;
     }
-    const special = this.tables.specials[~effect];
-    if (special === undefined) throw new Error('unreachable: an effect without an entry');
+    const special = this.tables.specials[~effect] as LocalEffect;
     if (special.action === 'toss') scheduleImmediate(configuration, effect, now);
     else if (special.action === 'setRandomTimer') {
       const { name } = this.tables.events[special.timer] as { readonly name: string };

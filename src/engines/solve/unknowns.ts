@@ -33,7 +33,7 @@ export interface Unknowns {
    *
    * @throws ArgumentError if an unknown names a flip that never occurred
    */
-  readonly checkAllMet: () => void;
+  readonly checkAllFlipsOccurred: () => void;
 }
 
 const EXAMPLES = "'loss', 'loss 0.02', 'duplication', 'crash', 'crash 0.1', 'toss coin'";
@@ -74,14 +74,14 @@ export function resolveUnknowns(system: System, names: readonly string[] | undef
       if (at < 0) return chance === undefined ? undefined : constantPolynomial(toRational(chance));
       const { name } = unknowns[at] as Unknown;
       if (chance === undefined) {
-        throw unknownError(
+        throw createUnknownError(
           name,
           `toss('${toss}', …) has equally likely faces. Use flip('${toss}', chance) to give it a probability`,
         );
       }
       const before = values[at] ?? chance;
       if (before !== chance) {
-        throw unknownError(
+        throw createUnknownError(
           name,
           `it is flipped with two probabilities, ${before} and ${chance}. Give each flip its own name`,
         );
@@ -89,11 +89,11 @@ export function resolveUnknowns(system: System, names: readonly string[] | undef
       values[at] = chance;
       return unknownPolynomial(at);
     },
-    checkAllMet: () => {
+    checkAllFlipsOccurred: () => {
       for (const { name, toss } of unknowns.filter((_, i) => values[i] === undefined)) {
         const available =
           flipped.size === 0 ? 'This protocol has no flips' : `The flips are: ${[...flipped].join(', ')}`;
-        throw unknownError(name, `no node calls flip('${toss}', …). ${available}`);
+        throw createUnknownError(name, `no node calls flip('${toss}', …). ${available}`);
       }
     },
   };
@@ -116,13 +116,13 @@ function parseUnknown(name: string, system: System): Unknown {
     const { loss } = network;
     const rates =
       typeof loss === 'number' ? [loss] : loss.flatMap((row, from) => row.filter((_, to) => to !== from));
-    if (rates.length === 0) throw unknownError(name, 'this system has no links');
+    if (rates.length === 0) throw createUnknownError(name, 'this system has no links');
     return { name, kind, value: selectValue(name, which, rates, 'link has that loss rate. The rates are') };
   }
   if (kind === 'crash') {
     const chances = faults.crash.flatMap(({ chance }) => chance ?? []);
     if (chances.length === 0) {
-      throw unknownError(
+      throw createUnknownError(
         name,
         'this system has no random crash. Add one, such as { node: 0, at: 0, chance: 0.1 }',
       );
@@ -164,8 +164,8 @@ function selectValue(
     which === null ? available.length === 1 : which.trim() !== '' && one === Number(which),
   );
   if (found !== undefined) return found;
-  if (which !== null) throw unknownError(name, `no ${notFound}: ${available.join(', ')}`);
-  throw unknownError(
+  if (which !== null) throw createUnknownError(name, `no ${notFound}: ${available.join(', ')}`);
+  throw createUnknownError(
     name,
     `it has several values in this system. Choose ${available.map((one) => `'${name} ${one}'`).join(' or ')}`,
   );
@@ -183,5 +183,5 @@ function rejectDuplicates(unknowns: readonly Unknown[]): void {
   }
 }
 
-const unknownError = (name: string, why: string): ArgumentError =>
+const createUnknownError = (name: string, why: string): ArgumentError =>
   new ArgumentError(`Cannot solve for '${name}': ${why}.`);

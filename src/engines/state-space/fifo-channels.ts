@@ -1,16 +1,6 @@
 import type { PendingEvent } from './pending-event.js';
 
 /**
- * The loss or duplication of one message: its number, its position from the head, and the channel's content
- * afterwards.
- */
-export interface ChannelFault {
-  readonly pending: number;
-  readonly place: number;
-  readonly left: number;
-}
-
-/**
  * Interns the contents of FIFO channels. Each sequence of messages gets a number within its channel; 0 is the empty
  * sequence.
  */
@@ -23,8 +13,6 @@ export class Channels {
   /** For each channel, its contents by number and their numbers by key. */
   private readonly contents: (readonly number[])[][] = [];
   private readonly known: Map<string, number>[] = [];
-  private readonly lost: (readonly ChannelFault[])[][] = [];
-  private readonly doubled: (readonly ChannelFault[])[][] = [];
 
   constructor(pendingEvents: readonly PendingEvent[]) {
     this.pendingEvents = pendingEvents;
@@ -48,8 +36,6 @@ export class Channels {
       this.receivers.push(node);
       this.contents.push([[]]);
       this.known.push(new Map([['', 0]]));
-      this.lost.push([]);
-      this.doubled.push([]);
     }
     return channel;
   }
@@ -76,35 +62,15 @@ export class Channels {
     return Math.max(0, ...counts.values());
   }
 
-  /** Lists the distinct ways to lose one message. */
-  losses(channel: number, content: number): readonly ChannelFault[] {
-    const lost = this.lost[channel] as (readonly ChannelFault[])[];
-    lost[content] ??= this.faults(channel, content, (messages, place) => messages.toSpliced(place, 1));
-    return lost[content];
-  }
-
-  /** Lists the distinct ways to duplicate one message. The copy directly follows the original, as in `run`. */
-  doubles(channel: number, content: number): readonly ChannelFault[] {
-    const doubled = this.doubled[channel] as (readonly ChannelFault[])[];
-    doubled[content] ??= this.faults(channel, content, (messages, place) =>
-      messages.toSpliced(place, 0, messages[place] as number),
-    );
-    return doubled[content];
-  }
-
-  private faults(
-    channel: number,
-    content: number,
-    after: (messages: readonly number[], place: number) => readonly number[],
-  ): readonly ChannelFault[] {
+  /** Lists the distinct contents that losing one message, or duplicating it in place as `run` does, can produce. */
+  afterFault(fault: 'lose' | 'duplicate', channel: number, content: number): number[] {
     const messages = this.content(channel, content);
-    const faults: ChannelFault[] = [];
-    messages.forEach((pending, place) => {
+    return messages.flatMap((pending, place) => {
       // Adjacent equal messages give the same result.
-      if (place > 0 && pending === messages[place - 1]) return;
-      faults.push({ pending, place, left: this.numberOf(channel, after(messages, place)) });
+      if (pending === messages[place - 1]) return [];
+      const after = fault === 'lose' ? messages.toSpliced(place, 1) : messages.toSpliced(place, 0, pending);
+      return this.numberOf(channel, after);
     });
-    return faults;
   }
 
   /** The number of distinct contents seen in each channel. */

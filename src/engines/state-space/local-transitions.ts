@@ -53,7 +53,7 @@ export class Behaviour {
    * Whether interchangeable nodes number their local states identically, and those states mention none of these
    * nodes.
    */
-  alike = true;
+  hasAnonymousLocals = true;
   /** For each node, the timers seen so far. A crash cancels them. */
   readonly timers: readonly number[][];
   /** The number of interned local states and pending events. */
@@ -126,7 +126,7 @@ export class Behaviour {
   }
 
   /** Lists all arguments that `changes` has been called with. */
-  *met(): Generator<{ readonly node: number; readonly local: number; readonly event: number }> {
+  *listCached(): Generator<{ readonly node: number; readonly local: number; readonly event: number }> {
     for (const [node, rows] of this.known.entries()) {
       for (const [local, row] of rows.entries()) {
         for (const event of row?.keys() ?? []) yield { node, local, event };

@@ -2,7 +2,8 @@ import type { End, System } from '../../model/system.js';
 import { canonicalJson, checkPlainValue, type Value } from '../../model/value.js';
 import { checkArray, checkFunction, checkString, formatValue } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';
-import { callPredicate } from '../end-state.js';
+import { buildEnd, callPredicate } from '../end-state.js';
+import type { Behaviour } from './local-transitions.js';
 
 /**
  * A claim about a system: a predicate is true in every state, in some state, or eventually in every run. `holds`
@@ -32,7 +33,7 @@ export interface Property {
  * one.kind   // 'always'
  */
 export const always = <State>(name: string, holds: (at: End<State>, system: System) => boolean): Property =>
-  property('always', name, holds);
+  createProperty('always', name, holds);
 
 /**
  * Creates a reachability property: `holds` is true in some reachable state. Use it to check that a model does
@@ -47,7 +48,7 @@ export const always = <State>(name: string, holds: (at: End<State>, system: Syst
 export const sometimes = <State>(
   name: string,
   holds: (at: End<State>, system: System) => boolean,
-): Property => property('sometimes', name, holds);
+): Property => createProperty('sometimes', name, holds);
 
 /**
  * Creates a liveness property: `holds` becomes true at least once in every run. Runs are weakly fair: an event that
@@ -66,9 +67,9 @@ export const sometimes = <State>(
 export const eventually = <State>(
   name: string,
   holds: (at: End<State>, system: System) => boolean,
-): Property => property('eventually', name, holds);
+): Property => createProperty('eventually', name, holds);
 
-function property(
+function createProperty(
   kind: Property['kind'],
   name: string,
   holds: (at: never, system: System) => boolean,
@@ -206,4 +207,14 @@ export const describePredicate = ({ name, called = `The property '${name}'` }: P
  */
 export function evaluatePredicate(predicate: Predicate, at: End, system: System): boolean {
   return callPredicate(describePredicate(predicate), predicate.holds, at, system);
+}
+
+/** Evaluates a predicate on local states that are given by their numbers in `behaviour`. */
+export function evaluateOnLocals(
+  predicate: Predicate,
+  behaviour: Behaviour,
+  locals: readonly number[],
+): boolean {
+  const { system } = behaviour;
+  return evaluatePredicate(predicate, buildEnd(system, behaviour.localStates(locals)), system);
 }

@@ -5,16 +5,14 @@ import { canonicalJson, type Value } from '../../model/value.js';
 import { checkOptionNames } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';
 import { buildEnd, evaluateOutcomes } from '../end-state.js';
-import { describeRunSystem, toRunEvent } from '../run-record.js';
+import { describeRunSystem, toRunEvent, type Writable } from '../run-record.js';
 import type { Run, RunEvent, RunMessage } from '../simulate/run.js';
 import { runSystems } from '../simulate/sample-origin.js';
 import { checkMoves, rejectMove } from './check-moves.js';
-import type { Position } from './fault-rules.js';
-import { type ExploreFaults, resolveFaults, silenceByzantineNodes } from './fault-rules.js';
+import { type ExploreFaults, type Position, resolveFaults, silenceByzantineNodes } from './fault-rules.js';
 import { initialLocals } from './initial-locals.js';
 import type { Move } from './moves.js';
 
-type Writable<T> = { -readonly [key in keyof T]: T[key] };
 type Message = Writable<RunMessage>;
 
 /**
@@ -58,8 +56,11 @@ export class Replay {
   private readonly messages: Message[] = [];
   /** The same messages in channel order, where a duplicate directly follows its original. */
   private readonly inOrder: Message[] = [];
-  /** Running timers, as `node name`. */
-  private readonly timers = new Set<string>();
+  /** Running timers, by `timerKey`. */
+  private readonly timers = new Map<string, Position['timers'][number]>();
+  /** The toss outcomes of the last move. */
+  private readonly lastFaces: number[] = [];
+  private readonly pendingTosses: Toss[] = [];
   private time = 0;
   private readonly lenient: boolean;
 
@@ -91,11 +92,11 @@ export class Replay {
 
   position(): Position {
     const { locals, inOrder, timers } = this;
-    const running = [...timers].map((timer) => {
-      const space = timer.indexOf(' ');
-      return { node: Number(timer.slice(0, space)), name: timer.slice(space + 1) };
-    });
-    return { locals: [...locals], messages: inOrder.filter((one) => !isSettled(one)), timers: running };
+    return {
+      locals: [...locals],
+      messages: inOrder.filter((one) => !isSettled(one)),
+      timers: [...timers.values()],
+    };
   }
 
   /** @throws ArgumentError if the move is impossible */
@@ -110,7 +111,7 @@ export class Replay {
         break;
       case 'crash':
         if (!this.local(move).up) this.reject(move, `node ${move.node} has already crashed`);
-        for (const timer of this.timers) if (timer.startsWith(`${move.node} `)) this.timers.delete(timer);
+        for (const [key, { node }] of this.timers) if (node === move.node) this.timers.delete(key);
         this.step(move, move.node, { event: 'crash' }, faces);
         break;
       case 'recover':
@@ -206,14 +207,11 @@ export class Replay {
     }
   }
 
-  /** The toss outcomes of the last move. */
-  private readonly lastFaces: number[] = [];
-  private readonly pendingTosses: Toss[] = [];
-
   private applyEffect(node: number, index: number, effect: Effect): void {
     if (effect.action === 'send' && effect.to !== node) {
       this.send(node, effect.to, effect.message, this.time, index);
-    } else if (effect.action === 'setTimer') this.timers.add(timerKey(node, effect.name));
+    } else if (effect.action === 'setTimer')
+      this.timers.set(timerKey(node, effect.name), { node, name: effect.name });
     else if (effect.action === 'cancelTimer') this.timers.delete(timerKey(node, effect.name));
   }
 
@@ -247,26 +245,16 @@ export class Replay {
    * (default: the head).
    */
   private findInFlight(move: Extract<Move, { from: number }>): Message {
-    if (this.system.network.fifo) return this.findInChannel(move);
     const text = canonicalJson(move.message, 'the message of a move');
-    const found = this.messages.find(
-      (one) =>
-        one.from === move.from &&
-        one.to === move.to &&
-        !isSettled(one) &&
-        canonicalJson(one.message, 'a message') === text,
-    );
-    return found ?? this.reject(move, 'no such message is in flight');
-  }
-
-  private findInChannel(move: Extract<Move, { from: number }>): Message {
-    const channel = this.inOrder.filter(
-      ({ from, to, ...one }) => from === move.from && to === move.to && !isSettled(one),
-    );
+    const matches = ({ message }: Message) => canonicalJson(message, 'a message') === text;
+    const isOnLink = (one: Message) => one.from === move.from && one.to === move.to && !isSettled(one);
+    if (!this.system.network.fifo) {
+      const oldest = this.messages.find((one) => isOnLink(one) && matches(one));
+      return oldest ?? this.reject(move, 'no such message is in flight');
+    }
     const place = ('place' in move ? move.place : undefined) ?? 0;
-    const found = channel[place];
-    const text = canonicalJson(move.message, 'the message of a move');
-    if (found && canonicalJson(found.message, 'a message') === text) return found;
+    const found = this.inOrder.filter(isOnLink)[place];
+    if (found && matches(found)) return found;
     return this.reject(move, `this message is not at position ${place} of its FIFO channel`);
   }
 
@@ -279,6 +267,5 @@ export class Replay {
   }
 }
 
-const isSettled = ({ lost, arrived }: Pick<RunMessage, 'lost' | 'arrived'>): boolean =>
-  lost || arrived !== null;
+const isSettled = ({ lost, arrived }: RunMessage): boolean => lost || arrived !== null;
 const timerKey = (node: number, name: string): string => `${node} ${name}`;

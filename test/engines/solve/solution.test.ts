@@ -11,7 +11,7 @@ import {
 } from '../../../src/engines/solve/algebra/polynomial.js';
 import { lowestTerms, ratioOf } from '../../../src/engines/solve/algebra/rational-function.js';
 import { rational } from '../../../src/engines/solve/algebra/rational-number.js';
-import { exactCurve, exactSolution } from '../../../src/engines/solve/solution.js';
+import { buildExactSolution, exactCurve } from '../../../src/engines/solve/solution.js';
 
 const [p, d] = [unknownPolynomial(0), unknownPolynomial(1)];
 const half = constantPolynomial(rational(1n, 2n));
@@ -51,7 +51,7 @@ describe('a curve in one unknown', () => {
   });
 
   test('that needed no limit is its own bounds', () => {
-    const { lower, upper, at } = exactSolution(lowestTerms(ratioOf(p, multiply(q, q))), about);
+    const { lower, upper, at } = buildExactSolution(lowestTerms(ratioOf(p, multiply(q, q))), about);
     expect([lower.at(0.2), upper.at(0.2)]).toEqual([at(0.2), at(0.2)]);
   });
 });

@@ -39,7 +39,7 @@ export function polynomialsOf(one: System, names: readonly string[]): ReadonlyMa
     }
   };
   follow(steps.initial(), ONE);
-  unknowns.checkAllMet();
+  unknowns.checkAllFlipsOccurred();
   return sums;
 }
 

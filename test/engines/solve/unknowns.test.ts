@@ -198,7 +198,7 @@ describe('unknowns', () => {
     expect(unknowns.values).toEqual([0.4, undefined, 0.1]);
     unknowns.flip('traitor', 0.2);
     expect(unknowns.values).toEqual([0.4, 0.2, 0.1]);
-    expect(() => unknowns.checkAllMet()).not.toThrow();
+    expect(() => unknowns.checkAllFlipsOccurred()).not.toThrow();
   });
 
   test('may have a name of several words', () => {

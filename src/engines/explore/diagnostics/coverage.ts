@@ -26,12 +26,12 @@ export function listHandlers(role: AnyRole): string[] {
 
 /** Counts the events that `dropDead` removed as handled: without it, their handlers would have run and ignored them. */
 export function recordDeadEvents(search: Search): void {
-  const { behaviour, reduction, problem } = search;
+  const { behaviour, reduction, lies } = search.problem;
   const isDead = reduction?.isDead;
   if (isDead === undefined) return;
   const sent = new Set([
     ...behaviour.scheduled,
-    ...problem.lies,
+    ...lies,
     ...search.globalState(0).pending.map(({ event }) => event),
   ]);
   const { activity, pendingEvents, locals } = behaviour;

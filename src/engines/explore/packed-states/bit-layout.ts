@@ -57,11 +57,11 @@ export function createLayout(widths: Widths, slots: readonly Slots[] = []): Layo
   const free: number[] = [];
   let word = 0;
   const place = (bits: number): Field => {
-    if (bits === 0) return fieldAt(0, 0, 0);
+    if (bits === 0) return createField(0, 0, 0);
     while ((free[word] ?? 0) + bits > WORD) word += 1;
     const shift = free[word] ?? 0;
     free[word] = shift + bits;
-    return fieldAt(word, shift, bits);
+    return createField(word, shift, bits);
   };
   const nodes: Field[] = [];
   const pendingEvents: Field[] = [];
@@ -98,7 +98,7 @@ export function createLayout(widths: Widths, slots: readonly Slots[] = []): Layo
       let from = strip.shift;
       for (const part of inside) {
         for (const [i, number] of part.row.entries()) {
-          part.of[number] = fieldAt(strip.word, from + i * bits, part.bits);
+          part.of[number] = createField(strip.word, from + i * bits, part.bits);
         }
         from += part.bits;
       }
@@ -115,7 +115,7 @@ export function createLayout(widths: Widths, slots: readonly Slots[] = []): Layo
   return { words: 2 * Math.ceil(free.length / 2), bytes, nodes, budgets, channels, pendingEvents, strips };
 }
 
-function fieldAt(word: number, shift: number, bits: number): Field {
+function createField(word: number, shift: number, bits: number): Field {
   if (bits === 0) return { word, shift: 0, bits, mask: 0, top: 0 };
   const mask = bits === WORD ? -1 : (((1 << bits) - 1) << shift) | 0;
   return { word, shift, bits, mask, top: (1 << (shift + bits - 1)) | 0 };
@@ -127,7 +127,7 @@ export function bitsFor(max: number): number {
 }
 
 /** Reads a field of the packed state that begins at word `at`. */
-export function valueAt(words: Int32Array, at: number, { word, shift, mask }: Field): number {
+export function readField(words: Int32Array, at: number, { word, shift, mask }: Field): number {
   return ((words[at + word] as number) & mask) >>> shift;
 }
 
@@ -158,7 +158,7 @@ export function createRepacker(from: Layout, to: Layout): (states: Int32Array) =
 }
 
 /** Returns the combined mask of the fields in each word, up to the last word that has any. */
-export function bitsByWord(fields: readonly Field[]): number[] {
+export function combineMasks(fields: readonly Field[]): number[] {
   const bits: number[] = [];
   for (const { word, mask } of fields) bits[word] = (bits[word] ?? 0) | mask;
   return Array.from(bits, (some) => some ?? 0);

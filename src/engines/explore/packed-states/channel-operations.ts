@@ -1,7 +1,17 @@
-import type { ChannelFault, Channels } from '../../state-space/fifo-channels.js';
+import { groupBy } from '../../../util/group-by.js';
+import type { Channels } from '../../state-space/fifo-channels.js';
 import type { Field, Layout } from './bit-layout.js';
 import type { Overflow } from './field-widths.js';
 import type { WasmInstance } from './wasm-instance.js';
+
+/** What the operations need from `TransitionTables`, which documents these members. */
+interface Tables {
+  readonly wasm: WasmInstance;
+  readonly layout: Layout;
+  readonly places: readonly number[];
+  allocateStep(bytes: number): number;
+  reportOverflow(why: Overflow): 0;
+}
 
 /** Signals an overflow where 0 is a valid result. */
 const NONE = -1;
@@ -17,48 +27,25 @@ export class ChannelOperations {
   private readonly operations: ((content: number) => number)[] = [];
   private readonly known = new Map<string, number>();
   private readonly channels: Channels;
-  private readonly layout: Layout;
-  private readonly placeOf: (pending: number) => number;
-  private readonly space: (bytes: number) => number;
-  private readonly wasm: WasmInstance;
-  private readonly reportOverflow: (why: Overflow) => 0;
+  private readonly tables: Tables;
 
-  /**
-   * @param placeOf returns the offset of a message's entry in its receiver's rows
-   * @param space allocates bytes; returns 0 if there is no room
-   */
-  constructor(
-    channels: Channels,
-    layout: Layout,
-    placeOf: (pending: number) => number,
-    space: (bytes: number) => number,
-    wasm: WasmInstance,
-    reportOverflow: (why: Overflow) => 0,
-  ) {
+  constructor(channels: Channels, tables: Tables) {
     this.channels = channels;
-    this.layout = layout;
-    this.placeOf = placeOf;
-    this.space = space;
-    this.wasm = wasm;
-    this.reportOverflow = reportOverflow;
+    this.tables = tables;
   }
 
   run(id: number, content: number): number {
     return (this.operations[id] as (content: number) => number)(content >>> 0);
   }
 
-  receiver(channel: number): number {
-    return this.channels.receivers[channel] as number;
-  }
-
   /** Registers the four operations of every channel: head, rest, losses and duplications. */
   registerChannel(channel: number): number[] {
     const { channels } = this;
     return [
-      this.add((content) => this.placeOf(channels.head(channel, content))),
+      this.add((content) => this.tables.places[channels.head(channel, content)] as number),
       this.add((content) => this.checkFits(channel, channels.rest(channel, content))),
-      this.add((content) => this.writeFaults(channel, channels.losses(channel, content))),
-      this.add((content) => this.writeFaults(channel, channels.doubles(channel, content))),
+      this.add((content) => this.writeFaults('lose', channel, content)),
+      this.add((content) => this.writeFaults('duplicate', channel, content)),
     ];
   }
 
@@ -67,14 +54,9 @@ export class ChannelOperations {
    * on overflow.
    */
   writeSends(sends: readonly number[]): number | undefined {
-    const { channels } = this;
-    const messagesByChannel = new Map<number, number[]>();
-    for (const pending of sends) {
-      const channel = channels.of(pending);
-      messagesByChannel.set(channel, [...(messagesByChannel.get(channel) ?? []), pending]);
-    }
+    const messagesByChannel = groupBy(sends, (pending) => this.channels.of(pending));
     if ([...messagesByChannel.keys()].some((channel) => this.at[channel] === undefined)) {
-      this.reportOverflow({ more: true });
+      this.tables.reportOverflow({ more: true });
       return undefined;
     }
     const list = [...messagesByChannel].flatMap(([channel, messages]) => [
@@ -110,20 +92,21 @@ export class ChannelOperations {
 
   /** Returns the content, or signals an overflow if it does not fit the channel's field. */
   private checkFits(channel: number, content: number): number {
-    if (content < 2 ** (this.layout.channels[channel] as Field).bits) return content;
-    this.reportOverflow({ channel });
+    if (content < 2 ** (this.tables.layout.channels[channel] as Field).bits) return content;
+    this.tables.reportOverflow({ channel });
     return NONE;
   }
 
   /** Writes the contents that the faults produce, terminated by -1, and returns the address. */
-  private writeFaults(channel: number, faults: readonly ChannelFault[]): number {
-    const contents = faults.map(({ left }) => this.checkFits(channel, left));
+  private writeFaults(fault: 'lose' | 'duplicate', channel: number, content: number): number {
+    const results = this.channels.afterFault(fault, channel, content);
+    const contents = results.map((result) => this.checkFits(channel, result));
     return contents.includes(NONE) ? NONE : this.writeList([...contents, NONE]) || NONE;
   }
 
   private writeList(numbers: readonly number[]): number {
-    const at = this.space(4 * numbers.length);
-    if (at > 0) this.wasm.words.set(numbers, at >> 2);
+    const at = this.tables.allocateStep(4 * numbers.length);
+    if (at > 0) this.tables.wasm.words.set(numbers, at >> 2);
     return at;
   }
 }

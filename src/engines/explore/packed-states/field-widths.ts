@@ -52,7 +52,7 @@ export function widenFields(
   const nodes = wider('nodes', bits(layout.nodes));
   // A spare field for a FIFO message has no bits, but a timer may have taken it.
   const pendingEvents = bits(layout.pendingEvents).map(
-    (previous, pending) => previous || initialWidth(behaviour, pending),
+    (previous, pending) => previous || getInitialWidth(behaviour, pending),
   );
   if ('pendingEvents' in overflowed)
     for (const pending of overflowed.pendingEvents)
@@ -64,7 +64,7 @@ export function widenFields(
   const more = 'more' in overflowed ? Math.max(8, likely) : 0;
   const channels = wider('channels', bits(layout.channels));
   while (pendingEvents.length < behaviour.pendingEvents.length + more)
-    pendingEvents.push(initialWidth(behaviour, pendingEvents.length));
+    pendingEvents.push(getInitialWidth(behaviour, pendingEvents.length));
   if (Math.max(...nodes, ...channels, ...pendingEvents) > WORD) {
     throw new RangeError(
       'explore cannot store this state space: the local states of a node, or the copies of a message, need more than 32 bits. Bound the protocol, or set `within` or `limits.copies`.',
@@ -74,12 +74,12 @@ export function widenFields(
 }
 
 /** Returns the initial width of a pending event's field: 0 for a FIFO message, and otherwise 1. */
-export function initialWidth({ channels, pendingEvents }: Behaviour, pending: number): number {
+export function getInitialWidth({ channels, pendingEvents }: Behaviour, pending: number): number {
   const known = pendingEvents[pending];
   return channels && (known === undefined || isMessage(known)) ? 0 : 1;
 }
 
 /** Returns the widths needed for the channel contents seen so far. */
-export function channelWidths({ channels }: Behaviour): number[] {
+export function getChannelWidths({ channels }: Behaviour): number[] {
   return (channels?.sizes ?? []).map((size) => Math.max(1, bitsFor(size - 1)));
 }

@@ -1,6 +1,5 @@
 import type { PackedCanonicaliser } from '../symmetry/packed-canonical-form.js';
 import { createRepacker, type Layout } from './bit-layout.js';
-import type { Overflow } from './field-widths.js';
 import { type SearchProblem, TransitionTables } from './transition-tables.js';
 import { CHUNK, type WasmInstance } from './wasm-instance.js';
 
@@ -25,7 +24,8 @@ export class StateStore {
   /** New states on which the properties must be evaluated. */
   readonly toCheck: number[] = [];
   private readonly full: Segment[] = [];
-  private tables: TransitionTables;
+  /** The tables of the last segment. They also record why the loop had to stop. */
+  tables: TransitionTables;
   /** The numbers of states and transitions in the full segments. */
   private first = 0;
   private counted = 0;
@@ -57,20 +57,6 @@ export class StateStore {
   /** The bytes used by the states and their index. */
   get bytes(): number {
     return this.segments.reduce((sum, { wasm }) => sum + wasm.stored * wasm.get('used') + wasm.indexBytes, 0);
-  }
-
-  /** The bytes used by the steps. */
-  get steps(): number {
-    return this.tables.taken;
-  }
-
-  /** Why the loop had to stop. */
-  get overflowed(): Overflow | undefined {
-    return this.tables.overflowed;
-  }
-
-  get failed(): TransitionTables['failed'] {
-    return this.tables.failed;
   }
 
   private get wasm(): WasmInstance {
@@ -114,7 +100,7 @@ export class StateStore {
   /** Looks up and stores the buffered successors. */
   settle(): void {
     // After an overflow no segment can be opened. The replacement store adds the buffered states instead.
-    if (this.wasm.loop.finish() || this.overflowed) return;
+    if (this.wasm.loop.finish() || this.tables.overflowed) return;
     const { buffered } = this;
     this.openSegment();
     this.add(buffered);

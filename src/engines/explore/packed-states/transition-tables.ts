@@ -56,19 +56,18 @@ export class TransitionTables {
   failed: { readonly error: unknown } | undefined;
 
   private readonly problem: SearchProblem;
-  private readonly layout: Layout;
+  readonly layout: Layout;
   /** For each node: the address of row 0, the bytes per row, and its pending events in entry order. */
   private readonly rows: number[] = [];
   private readonly strides: number[] = [];
   private readonly own: readonly number[][];
   /** The offset of each pending event's entry in a row. */
-  private readonly places: number[] = [];
+  readonly places: number[] = [];
   private readonly head: number;
   private readonly events: number;
   private readonly isMasking: boolean;
-  private readonly steps: { readonly at: number; readonly node: number; readonly change: LocalTransition }[] =
-    [];
-  private readonly stepAt = new Map<number, LocalTransition>();
+  /** The steps written so far, by address. */
+  private readonly steps = new Map<number, Step>();
   private readonly sleepSets: SleepSets | undefined;
   /** The address, capacity and usage of the memory for steps. */
   private readonly free: number;
@@ -118,16 +117,8 @@ export class TransitionTables {
     this.layOutEvents();
     this.layOutFaults();
     if (behaviour.channels) {
-      const column = (pending: number): number => this.places[pending] as number;
-      this.channelOps = new ChannelOperations(
-        behaviour.channels,
-        layout,
-        column,
-        (bytes) => this.allocateStep(bytes),
-        wasm,
-        (why) => this.reportOverflow(why),
-      );
-      this.layOutChannels(this.channelOps);
+      this.channelOps = new ChannelOperations(behaviour.channels, this);
+      this.layOutChannels(this.channelOps, behaviour.channels.receivers);
     }
     if (behaviour instanceof SymmetricBehaviour) {
       const hasStrips = layout.strips.length > 0;
@@ -246,13 +237,13 @@ export class TransitionTables {
     this.setRange(name, all, bytes * moves.length);
   }
 
-  private layOutChannels(channelOps: ChannelOperations): void {
+  private layOutChannels(channelOps: ChannelOperations, receivers: readonly number[]): void {
     const { wasm, layout } = this;
     const all = wasm.allocate(CHANNEL * layout.channels.length);
     for (const [channel, { word, shift, bits }] of layout.channels.entries()) {
       const mask = (2 ** bits - 1) | 0;
       wasm.words.set(
-        [4 * word, shift, mask, 4 * channelOps.receiver(channel), ...channelOps.registerChannel(channel)],
+        [4 * word, shift, mask, 4 * (receivers[channel] as number), ...channelOps.registerChannel(channel)],
         (all + CHANNEL * channel) >> 2,
       );
       channelOps.at[channel] = all + CHANNEL * channel;
@@ -282,7 +273,7 @@ export class TransitionTables {
   /** Fills the entries of all transitions that the behaviour has cached. */
   fillCached(): void {
     const { behaviour } = this.problem;
-    for (const { node, local, event } of [...behaviour.met()]) {
+    for (const { node, local, event } of [...behaviour.listCached()]) {
       // A step counts for coverage only once the loop asks for it.
       if (behaviour.changes(node, local, event)?.some((change) => behaviour.isNew(node, change))) continue;
       const place = event < 0 ? this.placeOf(event) : (this.places[event] as number);
@@ -337,8 +328,7 @@ export class TransitionTables {
     const sends = channelOps && change.sends.length > 0 ? channelOps.writeSends(change.sends) : 0;
     if (at === 0 || sends === undefined) return 0;
 
-    this.steps.push({ at, node, change });
-    this.stepAt.set(at, change);
+    this.steps.set(at, step);
     const { words, longs } = wasm;
     const put = ({ word, shift }: Field, by: number): void => {
       const long = (at >> 3) + (word >> 1);
@@ -371,7 +361,7 @@ export class TransitionTables {
     const { behaviour } = this.problem;
     const { strips, nodes } = this.layout;
     // Strips require local states that mention no other node of the group.
-    const stripsFit = strips.length === 0 || behaviour.alike;
+    const stripsFit = strips.length === 0 || behaviour.hasAnonymousLocals;
     if (stripsFit && behaviour.size === this.size) return true;
     // Check every node: with symmetry, a new local state brings its images at other nodes.
     const narrow = nodes.findIndex(
@@ -409,7 +399,7 @@ export class TransitionTables {
   }
 
   /** Allocates bytes for a step or its sends. Returns 0 if there is no room. */
-  private allocateStep(bytes: number): number {
+  allocateStep(bytes: number): number {
     const at = this.free + this.taken;
     this.taken += Math.ceil(bytes / 8) * 8;
     return this.taken > this.room ? this.reportOverflow({ steps: true }) : at;
@@ -448,9 +438,10 @@ export class TransitionTables {
     const { words, size } = this.wasm;
     const { word, mask } = this.layout.pendingEvents[pending] as Field;
     const live = this.rowOf(node, local) + HEAD / 4 + word;
-    const enough = live + size / 4;
+    const persistent = live + size / 4;
     if (reduction?.isDead?.(node, local, pending)) words[live] = (words[live] as number) & ~mask;
-    else if (reduction?.isEnough?.(node, local, pending)) words[enough] = (words[enough] as number) | mask;
+    else if (reduction?.isPersistent?.(node, local, pending))
+      words[persistent] = (words[persistent] as number) | mask;
   }
 
   /** Registers new messages while spare fields remain. Returns false for a new timer, which needs new tables. */
@@ -484,16 +475,16 @@ export class TransitionTables {
   private maskNewEvent(node: number, pending: number): void {
     for (let local = 1; local < (this.registeredLocals[node] as number); local++)
       this.maskPending(node, local, pending);
-    for (const { at, node: owner, change } of this.steps) this.dropIfDead(at, owner, change, pending);
+    for (const [at, { node: owner, change }] of this.steps) this.dropIfDead(at, owner, change, pending);
   }
 
-  private reportOverflow(why: Overflow): 0 {
+  reportOverflow(why: Overflow): 0 {
     this.overflowed = why;
     return 0;
   }
 
   private overflow(step: number, bit: number): void {
-    const change = this.stepAt.get(step);
+    const change = this.steps.get(step)?.change;
     const owner = this.layout.pendingEvents.findIndex(
       ({ word, shift, bits }) => bit >= 32 * word + shift && bit < 32 * word + shift + bits,
     );

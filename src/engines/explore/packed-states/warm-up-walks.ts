@@ -44,7 +44,10 @@ function walk(behaviour: Behaviour, loses: boolean, randomInt: (n: number) => nu
   const locals = [...behaviour.beginning];
   const pending: DueEvent[] = locals.map((_, node) => ({ node, event: START }));
   for (let steps = 0; steps < MAX_STEPS && pending.length > 0 && behaviour.size < MAX_SIZE; steps++) {
-    const due = pending.splice(oldest(behaviour, pending, randomInt(pending.length)), 1)[0] as DueEvent;
+    const due = pending.splice(
+      findOldestInChannel(behaviour, pending, randomInt(pending.length)),
+      1,
+    )[0] as DueEvent;
     const { node, event } = due;
     if (loses && event >= 0 && randomInt(8) === 0) continue;
     const changes = behaviour.changes(node, locals[node] as number, event);
@@ -67,7 +70,7 @@ function walk(behaviour: Behaviour, loses: boolean, randomInt: (n: number) => nu
 }
 
 /** With FIFO channels, replaces the picked message by the oldest one in its channel. */
-function oldest(
+function findOldestInChannel(
   { channels, pendingEvents }: Behaviour,
   pending: readonly DueEvent[],
   picked: number,

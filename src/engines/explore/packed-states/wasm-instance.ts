@@ -33,7 +33,7 @@ interface LoopExports {
   /** Only in the module for any state size. */
   setSize?(bytes: number): void;
   begin(buckets: number): number;
-  insert(count: number, hasQuestions: boolean): number;
+  insert(count: number, reportsStates: boolean): number;
   expand(state: number, count: number): number;
   finish(): number;
   seek(state: number, count: number): number;
@@ -93,7 +93,7 @@ interface Shape extends Pick<Layout, 'words' | 'bytes' | 'nodes'> {
 /** An instance of the search loop, with its memory, for one state layout. */
 export class WasmInstance {
   /** The page limit of a memory: 4 GiB, unless a test lowers it. */
-  static mostPages: number = ALL_PAGES;
+  static maxPages: number = ALL_PAGES;
   readonly loop: LoopExports;
   /** A state's bytes in the loop, the bytes of it that are stored, and its stored size including the sleep set. */
   readonly size: number;
@@ -112,8 +112,8 @@ export class WasmInstance {
     this.stored = bytes + setBytes;
     this.memory =
       sharing?.memory ??
-      (sharing === undefined && WasmInstance.mostPages === ALL_PAGES ? spare.pop() : undefined) ??
-      new Memory({ initial: 6, maximum: WasmInstance.mostPages, shared: sharing !== undefined });
+      (sharing === undefined && WasmInstance.maxPages === ALL_PAGES ? spare.pop() : undefined) ??
+      new Memory({ initial: 6, maximum: WasmInstance.maxPages, shared: sharing !== undefined });
     const module = loadModule(this.size, sharing !== undefined);
     const { exports } = new Instance(module, { js: calls, env: { memory: this.memory } });
     this.loop = exports as LoopExports;
@@ -178,9 +178,9 @@ export class WasmInstance {
   }
 
   /** Stores packed states. Returns false if the memory is full. */
-  insert(states: Int32Array, hasQuestions: boolean): boolean {
+  insert(states: Int32Array, reportsStates: boolean): boolean {
     this.words.set(states, this.loop.buffer() / 4);
-    return this.loop.insert(states.byteLength / this.size, hasQuestions) !== 0;
+    return this.loop.insert(states.byteLength / this.size, reportsStates) !== 0;
   }
 
   get transitions(): number {
@@ -199,7 +199,7 @@ export class WasmInstance {
 
   /** Offers the memory for reuse. The instance cannot be used afterwards. */
   release(): void {
-    if (spare.length > 0 || WasmInstance.mostPages !== ALL_PAGES) return;
+    if (spare.length > 0 || WasmInstance.maxPages !== ALL_PAGES) return;
     if (this.memory.buffer.byteLength > MAX_SPARE_BYTES) return;
     this.words.fill(0);
     spare.push(this.memory);

@@ -1,4 +1,4 @@
-import { type Closure, findAncestors, listIncomingSteps, onlyTransition } from './local-closure.js';
+import { type Closure, findAncestors, getOnlyTransition, listIncomingSteps } from './local-closure.js';
 
 /**
  * Finds dead events: messages and timers that their node ignores in every local state that it can still reach.
@@ -43,7 +43,7 @@ export function findDeadEvents(closure: Closure): {
 function isIgnored({ resultOf }: Closure, node: number, local: number, event: number): boolean {
   const found = resultOf(node, local, event);
   if (found === null) return true;
-  const only = onlyTransition(found);
+  const only = getOnlyTransition(found);
   return (
     only !== undefined &&
     only.next === local &&

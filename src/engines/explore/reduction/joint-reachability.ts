@@ -1,4 +1,4 @@
-import { type Closure, transitionsOf } from './local-closure.js';
+import { type Closure, listTransitions } from './local-closure.js';
 
 /** For each node, the local states that it may pass through; undefined allows all. */
 export type AllowedLocals = readonly (ReadonlySet<number> | undefined)[];
@@ -42,7 +42,7 @@ export function createJointReachability({
   for (const [node, own] of ofLocal.entries()) {
     for (const [local, steps] of own.entries()) {
       for (const event of events[node] as readonly number[]) {
-        for (const { next, sends, runs } of transitionsOf(resultOf(node, local, event))) {
+        for (const { next, sends, runs } of listTransitions(resultOf(node, local, event))) {
           if (next === local && sends.length + runs.length === 0) continue;
           const step = { node, local, event, next, creates: [...sends, ...runs] };
           steps.push(step);

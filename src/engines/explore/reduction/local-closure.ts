@@ -31,11 +31,11 @@ export interface Closure {
   readonly lies: readonly number[];
 }
 
-export const transitionsOf = (result: StepResult): readonly LocalTransition[] =>
+export const listTransitions = (result: StepResult): readonly LocalTransition[] =>
   result === null || result === 'breaks' ? [] : result;
 
-export const onlyTransition = (result: StepResult): LocalTransition | undefined => {
-  const changes = transitionsOf(result);
+export const getOnlyTransition = (result: StepResult): LocalTransition | undefined => {
+  const changes = listTransitions(result);
   return changes.length === 1 ? changes[0] : undefined;
 };
 
@@ -45,13 +45,9 @@ const MAX_STEPS = 50_000;
 /**
  * Computes the closure as a fixed point.
  *
- * @returns the closure, or an explanation if it exceeds `maxSteps`
+ * @returns the closure, or an explanation if it exceeds the step limit
  */
-export function computeClosure(
-  system: System,
-  rules: FaultRules,
-  maxSteps: number = MAX_STEPS,
-): Closure | string {
+export function computeClosure(system: System, rules: FaultRules): Closure | string {
   const behaviour = new Behaviour(system);
   const lies = listByzantineMessages(behaviour, rules);
   const results: Map<number, StepResult>[][] = behaviour.locals.map(() => []);
@@ -73,15 +69,17 @@ export function computeClosure(
     }
     for (const [node, locals] of behaviour.locals.entries()) {
       const own = events[node] as number[];
+      const rows = results[node] as Map<number, StepResult>[];
       for (let local = 1; local < locals.length; local++) {
-        const row = getRow(results[node] as Map<number, StepResult>[], local);
+        rows[local] ??= new Map();
+        const row = rows[local] as Map<number, StepResult>;
         // Rows are filled from the left, so missing entries are at the end.
         for (let i = row.size; i < own.length; i++) {
           const event = own[i] as number;
           const result = attempt(() => behaviour.changes(node, local, event));
           row.set(event, result);
-          steps += Math.max(1, transitionsOf(result).length);
-          if (steps > maxSteps) return describeLimit(behaviour, maxSteps);
+          steps += Math.max(1, listTransitions(result).length);
+          if (steps > MAX_STEPS) return describeLimit(behaviour);
         }
       }
     }
@@ -89,11 +87,6 @@ export function computeClosure(
   const resultOf = (node: number, local: number, event: number): StepResult =>
     results[node]?.[local]?.get(event) ?? null;
   return { behaviour, events, resultOf, lies };
-}
-
-function getRow(rows: Map<number, StepResult>[], local: number): Map<number, StepResult> {
-  rows[local] ??= new Map();
-  return rows[local];
 }
 
 /** A handler may fail on a combination of state and event that no run reaches. */
@@ -106,28 +99,30 @@ function attempt(work: () => readonly LocalTransition[] | null): StepResult {
   }
 }
 
-function describeLimit({ locals }: Behaviour, maxSteps: number): string {
+function describeLimit({ locals }: Behaviour): string {
   const counts = locals.map(({ length }) => length - 1);
   const largest = Math.max(...counts);
   const number = (count: number): string => count.toLocaleString('en');
   return (
-    `the analysis of the nodes' local states was abandoned after ${number(maxSteps)} steps ` +
+    `the analysis of the nodes' local states was abandoned after ${number(MAX_STEPS)} steps ` +
     `(node ${counts.indexOf(largest)} has at least ${number(largest)} local states)`
   );
 }
 
-export interface IncomingStep {
+interface IncomingStep {
   readonly from: number;
   readonly event: number;
 }
 
-/** Lists the incoming steps of each local state of a node. */
-export function listIncomingSteps({ behaviour, events, resultOf }: Closure, node: number): IncomingStep[][] {
+/** The incoming steps of each local state of a node. */
+export type Incoming = readonly (readonly IncomingStep[])[];
+
+export function listIncomingSteps({ behaviour, events, resultOf }: Closure, node: number): Incoming {
   const locals = behaviour.locals[node] as readonly unknown[];
   const incoming: IncomingStep[][] = locals.map(() => []);
   for (let from = 1; from < locals.length; from++) {
     for (const event of events[node] as readonly number[]) {
-      for (const { next } of transitionsOf(resultOf(node, from, event)))
+      for (const { next } of listTransitions(resultOf(node, from, event)))
         incoming[next]?.push({ from, event });
     }
   }
@@ -136,7 +131,7 @@ export function listIncomingSteps({ behaviour, events, resultOf }: Closure, node
 
 /** Returns `targets` and all local states that can reach one of them through steps that `mayTake` accepts. */
 export function findAncestors(
-  incoming: readonly (readonly IncomingStep[])[],
+  incoming: Incoming,
   targets: Iterable<number>,
   mayTake: (step: IncomingStep) => boolean = () => true,
 ): Set<number> {
@@ -146,33 +141,4 @@ export function findAncestors(
       if (!found.has(step.from) && mayTake(step)) found.add(step.from);
   }
   return found;
-}
-
-/** Translates the numbers of a search's behaviour into the closure's. */
-export function createTranslator(
-  closure: Closure,
-  from: Behaviour,
-): {
-  readonly local: (node: number, local: number) => number;
-  readonly pending: (pending: number) => number;
-} {
-  const locals: number[][] = from.locals.map(() => []);
-  const pendingEvents: number[] = [];
-  const { behaviour } = closure;
-  return {
-    local: (node, local) => {
-      const row = locals[node] as number[];
-      row[local] ??= behaviour.local(
-        node,
-        from.locals[node]?.[local] as (typeof from.locals)[number][number],
-      );
-      return row[local];
-    },
-    pending: (pending) => {
-      pendingEvents[pending] ??= behaviour.pending(
-        from.pendingEvents[pending] as (typeof from.pendingEvents)[number],
-      );
-      return pendingEvents[pending];
-    },
-  };
 }

@@ -5,10 +5,10 @@ import { type AllowedLocals, createJointReachability, type JointlyReachable } fr
 import {
   type Closure,
   findAncestors,
-  type IncomingStep,
+  getOnlyTransition,
+  type Incoming,
   listIncomingSteps,
-  onlyTransition,
-  transitionsOf,
+  listTransitions,
 } from './local-closure.js';
 
 /**
@@ -32,46 +32,46 @@ import {
  * "Partial-order methods for the verification of concurrent systems", LNCS 1032 (1996).
  *
  * @param decisionsOnly whether all properties depend on decisions only
- * @returns `isEnough`, which tests whether a message's moves form a persistent set, in the closure's numbering
+ * @returns `isPersistent`, which tests whether a message's moves form a persistent set, in the closure's numbering
  */
 export function findCommutingDeliveries(
   closure: Closure,
   decisionsOnly: boolean,
 ): {
-  readonly isEnough: (node: number, local: number, pending: number) => boolean;
+  readonly isPersistent: (node: number, local: number, pending: number) => boolean;
   /** The number of (local state, deliverable message) pairs, and how many of them qualify. */
   readonly pairs: number;
-  readonly enough: number;
+  readonly persistent: number;
 } {
   const { behaviour, events } = closure;
   const reachableWith = createJointReachability(closure);
   const incoming = [...behaviour.locals.keys()].map((node) => listIncomingSteps(closure, node));
   const found = new Map<number, ReadonlySet<number>>();
-  let [pairs, enough] = [0, 0];
+  let [pairs, persistent] = [0, 0];
   for (const node of behaviour.locals.keys()) {
     const componentOf = mapComponents(closure, node);
     for (const message of events[node] as readonly number[]) {
       if (message < 0 || !isMessage(behaviour.pendingEvents[message] as PendingEvent)) continue;
-      const deliverable = localsOf(closure, node).filter(
+      const deliverable = listLocals(closure, node).filter(
         (local) => closure.resultOf(node, local, message) !== null,
       );
       const unsafe = findUnsafeLocals(closure, node, message, incoming, reachableWith, decisionsOnly);
       const safe = deliverable.filter((local) => {
-        const step = onlyTransition(closure.resultOf(node, local, message));
+        const step = getOnlyTransition(closure.resultOf(node, local, message));
         if (step === undefined || unsafe.has(local)) return false;
         return step.sends.length === 0 || componentOf[step.next] !== componentOf[local];
       });
       found.set(message, new Set(safe));
       pairs += deliverable.length;
-      enough += safe.length;
+      persistent += safe.length;
     }
   }
-  const isEnough = (_: number, local: number, pending: number): boolean =>
+  const isPersistent = (_: number, local: number, pending: number): boolean =>
     found.get(pending)?.has(local) === true;
-  return { isEnough, pairs, enough };
+  return { isPersistent, pairs, persistent };
 }
 
-const localsOf = ({ behaviour }: Closure, node: number): number[] =>
+const listLocals = ({ behaviour }: Closure, node: number): number[] =>
   Array.from({ length: (behaviour.locals[node] as readonly unknown[]).length - 1 }, (_, i) => i + 1);
 
 /** Finds the local states from which a node can reach one in which the waiting message conflicts with another event. */
@@ -79,13 +79,13 @@ function findUnsafeLocals(
   closure: Closure,
   node: number,
   message: number,
-  incoming: readonly (readonly (readonly IncomingStep[])[])[],
+  incoming: readonly Incoming[],
   reachableWith: ReturnType<typeof createJointReachability>,
   decisionsOnly: boolean,
 ): Set<number> {
   const { events, resultOf } = closure;
-  const senderLocals = allowedForSender(closure, message, incoming);
-  const own = incoming[node] as readonly (readonly IncomingStep[])[];
+  const senderLocals = restrictSender(closure, message, incoming);
+  const own = incoming[node] as Incoming;
   // The closure over-approximates, so narrow it to what can occur while the message waits.
   const cache = new Map<number, JointlyReachable | undefined>();
   const reachableAt = (local: number): JointlyReachable | undefined => {
@@ -99,8 +99,8 @@ function findUnsafeLocals(
     return reachable.locals[node]?.[local] === 1 && (event < 0 || reachable.pendingEvents[event] === 1);
   };
   const others = (events[node] as readonly number[]).filter((event) => event !== message);
-  const inConflict = localsOf(closure, node).filter((local) => {
-    const step = onlyTransition(resultOf(node, local, message));
+  const inConflict = listLocals(closure, node).filter((local) => {
+    const step = getOnlyTransition(resultOf(node, local, message));
     if (step === undefined || !(decisionsOnly || step.next === local)) return isPossible(local, START);
     return others.some((event) => !commute(closure, node, local, message, event) && isPossible(local, event));
   });
@@ -111,7 +111,7 @@ function findUnsafeLocals(
 function mapComponents({ behaviour, events, resultOf }: Closure, node: number): number[] {
   const edges = (behaviour.locals[node] as readonly unknown[]).map((_, local) =>
     (events[node] as readonly number[]).flatMap((event) =>
-      transitionsOf(resultOf(node, local, event)).map(({ next }) => next),
+      listTransitions(resultOf(node, local, event)).map(({ next }) => next),
     ),
   );
   const componentOf: number[] = [];
@@ -121,21 +121,17 @@ function mapComponents({ behaviour, events, resultOf }: Closure, node: number): 
 }
 
 /** Restricts the sender of a message to the local states that can precede or follow sending it. */
-function allowedForSender(
-  closure: Closure,
-  message: number,
-  incoming: readonly (readonly (readonly IncomingStep[])[])[],
-): AllowedLocals {
+function restrictSender(closure: Closure, message: number, incoming: readonly Incoming[]): AllowedLocals {
   const { behaviour, events, resultOf, lies } = closure;
   const anywhere: AllowedLocals = behaviour.locals.map(() => undefined);
   const { event: sent } = behaviour.pendingEvents[message] as PendingEvent;
   if (lies.includes(message) || sent.event !== 'message') return anywhere;
   const sender = sent.from;
   const changesFrom = (from: number): readonly LocalTransition[] =>
-    (events[sender] as readonly number[]).flatMap((event) => transitionsOf(resultOf(sender, from, event)));
+    (events[sender] as readonly number[]).flatMap((event) => listTransitions(resultOf(sender, from, event)));
   const sending = new Set<number>();
   const afterwards = new Set<number>();
-  for (const from of localsOf(closure, sender)) {
+  for (const from of listLocals(closure, sender)) {
     for (const { sends, next } of changesFrom(from)) {
       if (!sends.includes(message)) continue;
       sending.add(from);
@@ -143,7 +139,7 @@ function allowedForSender(
     }
   }
   for (const one of afterwards) for (const { next } of changesFrom(one)) afterwards.add(next);
-  const before = findAncestors(incoming[sender] as readonly (readonly IncomingStep[])[], sending);
+  const before = findAncestors(incoming[sender] as Incoming, sending);
   return anywhere.with(sender, new Set([...before, ...afterwards]));
 }
 
@@ -151,30 +147,31 @@ function allowedForSender(
 function commute(closure: Closure, node: number, local: number, message: number, event: number): boolean {
   const { resultOf } = closure;
   if (resultOf(node, local, event) === null) return true;
-  const message1 = onlyTransition(resultOf(node, local, message));
-  const event1 = onlyTransition(resultOf(node, local, event));
+  const message1 = getOnlyTransition(resultOf(node, local, message));
+  const event1 = getOnlyTransition(resultOf(node, local, event));
   if (message1 === undefined || event1 === undefined || message1.stops.includes(event)) return false;
-  const message2 = onlyTransition(resultOf(node, event1.next, message));
-  const event2 = onlyTransition(resultOf(node, message1.next, event));
+  const message2 = getOnlyTransition(resultOf(node, event1.next, message));
+  const event2 = getOnlyTransition(resultOf(node, message1.next, event));
   if (message2 === undefined || event2 === undefined || message2.next !== event2.next) return false;
-  const taken = timersStoppedBy(closure, node, event);
+  const taken = findStoppedTimers(closure, node, event);
   return (
-    sorted([...message1.sends, ...event2.sends]) === sorted([...event1.sends, ...message2.sends]) &&
-    timersAfter([message1, taken, event2]) === timersAfter([taken, event1, message2])
+    serializeSorted([...message1.sends, ...event2.sends]) ===
+      serializeSorted([...event1.sends, ...message2.sends]) &&
+    serializeTimers([message1, taken, event2]) === serializeTimers([taken, event1, message2])
   );
 }
 
 type Timers = Pick<LocalTransition, 'runs' | 'stops'>;
 
 /** Returns the timers that an event itself stops: the one that fires, or all of them in a crash. */
-function timersStoppedBy({ behaviour }: Closure, node: number, event: number): Timers {
+function findStoppedTimers({ behaviour }: Closure, node: number, event: number): Timers {
   if (event === CRASH) return { runs: [], stops: behaviour.timers[node] ?? [] };
   const rings = event >= 0 && !isMessage(behaviour.pendingEvents[event] as PendingEvent);
   return { runs: [], stops: rings ? [event] : [] };
 }
 
 /** Returns a key for the net effect of some steps on the timers. */
-function timersAfter(steps: readonly Timers[]): string {
+function serializeTimers(steps: readonly Timers[]): string {
   const running = new Map<number, boolean>();
   for (const { runs, stops } of steps) {
     for (const timer of stops) running.set(timer, false);
@@ -183,4 +180,4 @@ function timersAfter(steps: readonly Timers[]): string {
   return [...running].sort(([a], [b]) => a - b).join();
 }
 
-const sorted = (numbers: number[]): string => numbers.sort((a, b) => a - b).join();
+const serializeSorted = (numbers: number[]): string => numbers.sort((a, b) => a - b).join();

@@ -1,12 +1,14 @@
+import type { Local } from '../../../model/local-step.js';
 import type { System } from '../../../model/system.js';
 import { checkBoolean, checkOptionNames } from '../../../util/argument-checks.js';
 import { ArgumentError } from '../../../util/errors.js';
 import type { FaultRules } from '../../state-space/fault-rules.js';
 import type { Behaviour } from '../../state-space/local-transitions.js';
+import type { PendingEvent } from '../../state-space/pending-event.js';
 import type { Property } from '../../state-space/properties.js';
 import type { Constraint } from '../constraint.js';
 import { findDeadEvents } from './dead-events.js';
-import { type Closure, computeClosure, createTranslator } from './local-closure.js';
+import { type Closure, computeClosure } from './local-closure.js';
 import { findCommutingDeliveries } from './partial-order.js';
 
 export interface ReduceOptions {
@@ -30,12 +32,14 @@ export interface ReduceOptions {
   readonly symmetry?: boolean;
 }
 
+type EventTest = (node: number, local: number, pending: number) => boolean;
+
 /** What a search may skip, in the numbering of its behaviour. */
 export interface Reduction {
   /** Whether a node will ignore a pending event from this local state on. */
-  readonly isDead: ((node: number, local: number, pending: number) => boolean) | undefined;
+  readonly isDead: EventTest | undefined;
   /** Whether the moves of this message form a persistent set, so that no other move needs expanding. */
-  readonly isEnough: ((node: number, local: number, pending: number) => boolean) | undefined;
+  readonly isPersistent: EventTest | undefined;
 }
 
 export interface ReductionPlan {
@@ -58,7 +62,7 @@ export function planReductions(
   options: ReduceOptions,
   system: System,
   properties: readonly Property[],
-  constraint: Constraint | undefined = undefined,
+  constraint?: Constraint,
 ): ReductionPlan {
   checkOptionNames('reduce of explore', options, ['dropDead', 'partialOrder', 'symmetry']);
   const { dropDead = false, partialOrder = false, symmetry = false } = options;
@@ -100,8 +104,10 @@ export function planReductions(
     !isConstrained && properties.length > 0 && properties.every(({ sees }) => sees === 'decisions');
   const commuting = partialOrder ? findCommutingDeliveries(closure, decisionsOnly) : undefined;
   if (commuting) notes.push(describePartialOrder(commuting, decisionsOnly, isConstrained));
-  const reductionOf = (behaviour: Behaviour): Reduction =>
-    translateReduction(behaviour, closure, dead?.isDead, commuting?.isEnough);
+  const reductionOf = (behaviour: Behaviour): Reduction => ({
+    isDead: dead && translateTest(dead.isDead, closure, behaviour),
+    isPersistent: commuting && translateTest(commuting.isPersistent, closure, behaviour),
+  });
   return { rules: remaining, reductions: [...notes, ...symmetryNotes], reductionOf, isSingleThreaded };
 }
 
@@ -112,11 +118,11 @@ const formatShare = (some: number, all: number): string =>
   `${some.toLocaleString('en')} of ${all.toLocaleString('en')} pairs of local state and event`;
 
 function describePartialOrder(
-  { enough, pairs }: { enough: number; pairs: number },
+  { persistent, pairs }: { persistent: number; pairs: number },
   decisionsOnly: boolean,
   isConstrained: boolean,
 ): string {
-  const order = `equivalent delivery orders: ${formatShare(enough, pairs)}`;
+  const order = `equivalent delivery orders: ${formatShare(persistent, pairs)}`;
   const more = isConstrained
     ? 'without a constraint'
     : 'if all properties depend only on decisions, like consistency';
@@ -124,17 +130,14 @@ function describePartialOrder(
   return `${order}; counterexamples may not be shortest${why}`;
 }
 
-type Fact = (node: number, local: number, pending: number) => boolean;
-
-/** Translates the closure's reductions into the numbering of another behaviour. */
-function translateReduction(
-  behaviour: Behaviour,
-  closure: Closure,
-  isDead: Fact | undefined,
-  isEnough: Fact | undefined,
-): Reduction {
-  const { local, pending } = createTranslator(closure, behaviour);
-  const translated = (fact: Fact | undefined): Fact | undefined =>
-    fact && ((node, at, what) => fact(node, local(node, at), pending(what)));
-  return { isDead: translated(isDead), isEnough: translated(isEnough) };
+/** Translates a test in the closure's numbering into the numbering of a search's behaviour. */
+function translateTest(test: EventTest, { behaviour }: Closure, from: Behaviour): EventTest {
+  const locals: number[][] = from.locals.map(() => []);
+  const pendingEvents: number[] = [];
+  return (node, local, pending) => {
+    const row = locals[node] as number[];
+    row[local] ??= behaviour.local(node, from.locals[node]?.[local] as Local);
+    pendingEvents[pending] ??= behaviour.pending(from.pendingEvents[pending] as PendingEvent);
+    return test(node, row[local], pendingEvents[pending]);
+  };
 }

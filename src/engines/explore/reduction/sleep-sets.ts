@@ -102,7 +102,7 @@ export class SleepSets {
       if (!after || !first || !second) return false;
       // The transition is counted even if it sleeps.
       this.behaviour.record(node, after);
-      return second.next === after.next && sentBy(first, second) === sentBy(change, after);
+      return second.next === after.next && serializeSends(first, second) === serializeSends(change, after);
     } catch (error) {
       // The loop reaches the same error, and reports it then.
       if (error instanceof ProtocolError || error instanceof ArgumentError) return false;
@@ -136,7 +136,7 @@ function exclude(words: Int32Array, at: number, { word, mask }: Field): void {
   words[at + word] = (words[at + word] as number) & ~mask;
 }
 
-const sentBy = (one: LocalTransition, other: LocalTransition): string =>
+const serializeSends = (one: LocalTransition, other: LocalTransition): string =>
   one.sends.concat(other.sends).sort().join();
 
 const keepsTimers = ({ runs, stops }: LocalTransition): boolean => runs.length + stops.length === 0;

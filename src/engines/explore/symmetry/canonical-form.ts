@@ -14,17 +14,6 @@ export interface UnpackedState {
   count: number;
 }
 
-/** Allocates a state that is large enough for any state of the system. */
-export function emptyState({ locals, pendingEvents }: SymmetricBehaviour): UnpackedState {
-  const room = 2 * pendingEvents.length + 64;
-  return {
-    locals: new Int32Array(locals.length),
-    pendingEvents: new Int32Array(room),
-    times: new Int32Array(room),
-    count: 0,
-  };
-}
-
 /** Both functions modify a state in place, and return whether it changed. */
 export interface Canonicaliser {
   /** Replaces a state by the representative of its orbit: the set of all its renamings. */
@@ -138,10 +127,10 @@ export function createCanonicaliser(behaviour: SymmetricBehaviour): Canonicalise
 
   function breakTies(state: UnpackedState, ties: readonly number[]): boolean {
     const first = toKey(state);
-    const seen = new Map([[first, copyOf(state)]]);
+    const seen = new Map([[first, copyState(state)]]);
     for (const one of seen.values()) {
       for (const tie of ties) {
-        const next = copyOf(one);
+        const next = copyState(one);
         swap(next, tie);
         const text = toKey(next);
         if (!seen.has(text)) seen.set(text, next);
@@ -181,7 +170,7 @@ export function createCanonicaliser(behaviour: SymmetricBehaviour): Canonicalise
   return { canonicalise, breakTies };
 }
 
-function copyOf({ locals, pendingEvents, times, count }: UnpackedState): UnpackedState {
+function copyState({ locals, pendingEvents, times, count }: UnpackedState): UnpackedState {
   return {
     locals: locals.slice(),
     pendingEvents: pendingEvents.slice(0, count),

@@ -16,9 +16,9 @@ const NODE_EVENT_VERBS: { readonly [event: number]: string } = {
 };
 
 /** Describes a step for an error message. */
-export function formatStep({ locals, pendingEvents }: Behaviour, { node, local, event }: Step): string {
-  const state = abbreviate(locals[node]?.[local]?.state);
-  const what = pendingEvents[event]?.event;
+export function formatStep(behaviour: Behaviour, { node, local, event }: Step): string {
+  const state = formatState(behaviour, node, local);
+  const what = behaviour.pendingEvents[event]?.event;
   if (what === undefined) return `node ${node} in state ${state} ${NODE_EVENT_VERBS[event]}`;
   return what.event === 'timer'
     ? `timer ${what.name} of node ${node} in state ${state} fires`

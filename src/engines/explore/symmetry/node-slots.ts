@@ -16,10 +16,10 @@ export interface Slots {
  * renaming then only permutes slots.
  */
 export function findSlots(
-  images: Images & { readonly alike: boolean },
+  images: Images & { readonly hasAnonymousLocals: boolean },
   pendingEvents: number,
 ): readonly Slots[] | null {
-  if (!images.alike) return null;
+  if (!images.hasAnonymousLocals) return null;
   const { groups, swaps, pendingImages } = images;
   const isMoved = (pending: number, swap: number): boolean => pendingImages[swap]?.[pending] !== pending;
   const placed = new Set<number>();

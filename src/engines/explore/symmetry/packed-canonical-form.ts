@@ -2,11 +2,11 @@ import {
   createLayout,
   type Field,
   type Layout,
-  valueAt,
+  readField,
   type Widths,
   WORD,
 } from '../packed-states/bit-layout.js';
-import { createCanonicaliser, emptyState, type UnpackedState } from './canonical-form.js';
+import { createCanonicaliser, type UnpackedState } from './canonical-form.js';
 import { findSlots } from './node-slots.js';
 import type { SymmetricBehaviour } from './symmetric-behaviour.js';
 
@@ -36,7 +36,14 @@ export function createPackedCanonicaliser(
 }
 
 function createPacker(behaviour: SymmetricBehaviour, { words: size, nodes, pendingEvents }: Layout) {
-  const state = emptyState(behaviour);
+  // Reused for every state, so it has room for all pending events.
+  const room = 2 * behaviour.pendingEvents.length + 64;
+  const state = {
+    locals: new Int32Array(nodes.length),
+    pendingEvents: new Int32Array(room),
+    times: new Int32Array(room),
+    count: 0,
+  };
   const bitsOf = (fields: readonly Field[]): number[] =>
     Array.from({ length: size }, (_, k) =>
       fields.reduce((bits, { word, mask }) => (word === k ? bits | mask : bits), 0),
@@ -48,7 +55,7 @@ function createPacker(behaviour: SymmetricBehaviour, { words: size, nodes, pendi
 
   function unpack(words: Int32Array, from: number): UnpackedState {
     for (let node = 0; node < nodes.length; node++) {
-      state.locals[node] = valueAt(words, from, nodes[node] as Field);
+      state.locals[node] = readField(words, from, nodes[node] as Field);
     }
     let count = 0;
     for (let k = 0; k < size; k++) {
@@ -57,7 +64,7 @@ function createPacker(behaviour: SymmetricBehaviour, { words: size, nodes, pendi
         const pending = at[31 - Math.clz32(rest & -rest)] as number;
         const field = pendingEvents[pending] as Field;
         state.pendingEvents[count] = pending;
-        state.times[count] = valueAt(words, from, field);
+        state.times[count] = readField(words, from, field);
         rest &= ~field.mask;
       }
     }

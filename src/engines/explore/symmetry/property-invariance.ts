@@ -1,7 +1,5 @@
-import type { System } from '../../../model/system.js';
 import { ArgumentError } from '../../../util/errors.js';
-import { buildEnd } from '../../end-state.js';
-import { describePredicate, evaluatePredicate, type Predicate } from '../../state-space/properties.js';
+import { describePredicate, evaluateOnLocals, type Predicate } from '../../state-space/properties.js';
 import { applySwap } from './swap.js';
 import type { SymmetricBehaviour } from './symmetric-behaviour.js';
 
@@ -10,7 +8,6 @@ import type { SymmetricBehaviour } from './symmetric-behaviour.js';
  * the function throws an ArgumentError if the results differ.
  */
 export function createInvariantEvaluator(
-  system: System,
   behaviour: SymmetricBehaviour,
 ): (property: Predicate, locals: readonly number[]) => boolean {
   const { swaps, localImages } = behaviour;
@@ -18,11 +15,9 @@ export function createInvariantEvaluator(
   return (property, locals) => {
     const results = known.get(property) ?? new Map<string, boolean>();
     known.set(property, results);
-    const evaluate = (at: readonly number[]): boolean =>
-      evaluatePredicate(property, buildEnd(system, behaviour.localStates(at)), system);
     const before = results.get(locals.join());
     if (before !== undefined) return before;
-    const result = evaluate(locals);
+    const result = evaluateOnLocals(property, behaviour, locals);
     const open = [locals];
     results.set(locals.join(), result);
     for (const at of open) {
@@ -34,7 +29,7 @@ export function createInvariantEvaluator(
         });
         const key = next.join();
         if (results.has(key)) continue;
-        if (evaluate(next) !== result) {
+        if (evaluateOnLocals(property, behaviour, next) !== result) {
           throw new ArgumentError(
             `${describePredicate(property)} distinguishes nodes ${swap.a} and ${swap.b}: swapping them changes its result. ` +
               'Make it treat all interchangeable nodes alike, or remove `reduce.symmetry`.',

@@ -84,12 +84,12 @@ export class SymmetricBehaviour extends Behaviour implements Images {
    */
   private computeOrbit(first: Step): void {
     const steps = [first];
-    const seen = new Map([[keyOf(first), 0]]);
+    const seen = new Map([[serializeStep(first), 0]]);
     for (const [i, step] of steps.entries()) {
       const changes = super.changes(step.node, step.local, step.event);
       for (const [s, swap] of this.swaps.entries()) {
         const image = this.imageOf(s, swap, step);
-        const key = keyOf(image);
+        const key = serializeStep(image);
         const earlier = seen.get(key);
         // The image of an image is the step itself, which was matched already.
         if (earlier !== undefined && earlier < i) continue;
@@ -130,7 +130,8 @@ export class SymmetricBehaviour extends Behaviour implements Images {
     const swap = this.swaps[s] as Swap;
     const differ = (how: string): never => this.reject(swap, step, image, how);
     if ((changes === null) !== (others === null)) differ('only one of these steps is possible');
-    if (changes?.map(facesOf).join() !== others?.map(facesOf).join()) differ('they make different tosses');
+    if (changes?.map(serializeFaces).join() !== others?.map(serializeFaces).join())
+      differ('they make different tosses');
     for (const [i, { next, sends, runs, stops }] of (changes ?? []).entries()) {
       const other = others?.[i] as LocalTransition;
       this.matchSends(s, sends, other.sends, differ);
@@ -193,7 +194,7 @@ export class SymmetricBehaviour extends Behaviour implements Images {
   private pairLocals(s: number, node: number, local: number, image: number): boolean {
     const images = this.localImages[s] as number[][];
     const there = applySwap(this.swaps[s] as Swap, node);
-    if (local !== image && this.keys.members.includes(node)) this.alike = false;
+    if (local !== image && this.keys.members.includes(node)) this.hasAnonymousLocals = false;
     return pair(images[node] as number[], images[there] as number[], local, image);
   }
 
@@ -211,8 +212,8 @@ export class SymmetricBehaviour extends Behaviour implements Images {
   }
 }
 
-const keyOf = ({ node, local, event }: Step): string => `${node} ${local} ${event}`;
-const facesOf = ({ faces }: LocalTransition): string => `[${faces.join()}]`;
+const serializeStep = ({ node, local, event }: Step): string => `${node} ${local} ${event}`;
+const serializeFaces = ({ faces }: LocalTransition): string => `[${faces.join()}]`;
 
 /** Makes two numbers images of each other. Returns false if either already has a different image. */
 function pair(here: number[], there: number[], one: number, image: number): boolean {

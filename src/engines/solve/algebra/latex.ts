@@ -25,7 +25,9 @@ const LETTERS: { readonly [kind: string]: string } = { loss: 'p', duplication: '
 export function formatLatex(ratio: RationalFunction, unknowns: readonly string[], letter: 'p' | 'q'): string {
   const isComplemented = (name: string) =>
     letter === 'q' && (unknowns.length === 1 || name.startsWith('loss'));
-  const symbols = unknowns.map((name) => symbolOf(name, unknowns, isComplemented(name) ? 'q' : undefined));
+  const symbols = unknowns.map((name) =>
+    chooseSymbol(name, unknowns, isComplemented(name) ? 'q' : undefined),
+  );
   const complemented = (polynomial: Polynomial) =>
     unknowns.reduce(
       (all, name, i) => (isComplemented(name) ? substituteComplement(all, i) : all),
@@ -37,7 +39,7 @@ export function formatLatex(ratio: RationalFunction, unknowns: readonly string[]
   return isPolynomial(ratio) ? (above as string) : `\\frac{${above}}{${below}}`;
 }
 
-function symbolOf(name: string, all: readonly string[], complemented: string | undefined): string {
+function chooseSymbol(name: string, all: readonly string[], complemented: string | undefined): string {
   const [kind = '', ...rest] = name.split(' ');
   // A single unknown needs no letter of its own.
   const letter = complemented ?? (all.length === 1 ? LETTERS.loss : LETTERS[kind]) ?? kind;
@@ -61,10 +63,10 @@ function formatFactored(polynomial: Polynomial, symbols: readonly string[]): str
   let rest = polynomial;
   const factors: string[] = [];
   for (const [unknown, symbol] of symbols.entries()) {
-    const [lowered, count] = withoutPowers(rest, unknown);
-    const [complemented, complementCount] = withoutPowers(substituteComplement(lowered, unknown), unknown);
+    const [lowered, count] = factorOutPowers(rest, unknown);
+    const [complemented, complementCount] = factorOutPowers(substituteComplement(lowered, unknown), unknown);
     rest = complementCount > 0 ? substituteComplement(complemented, unknown) : lowered;
-    factors.push(power(symbol, count), power(`(1 - ${symbol})`, complementCount));
+    factors.push(formatPower(symbol, count), formatPower(`(1 - ${symbol})`, complementCount));
   }
   // Variables come before brackets.
   const prefix = factors
@@ -81,20 +83,20 @@ function formatFactored(polynomial: Polynomial, symbols: readonly string[]): str
 }
 
 /** Divides a nonzero polynomial by the highest possible power of an unknown. Returns the quotient and the exponent. */
-function withoutPowers({ terms, denominator }: Polynomial, unknown: number): [Polynomial, number] {
+function factorOutPowers({ terms, denominator }: Polynomial, unknown: number): [Polynomial, number] {
   const count = Math.min(...Array.from(terms.keys(), (term) => exponent(term, unknown)));
   const lowered = Array.from(terms, ([term, number]) => [term - count * unitTerm(unknown), number] as const);
   return [{ terms: new Map(lowered), denominator }, count];
 }
 
-const power = (base: string, count: number): string =>
+const formatPower = (base: string, count: number): string =>
   count === 0 ? '' : count === 1 ? base : `${base}^{${count}}`;
 
 /** Formats the terms, lowest degree first. */
 function formatTerms(polynomial: Polynomial, symbols: readonly string[]): string[] {
   return sortedTerms(polynomial).map(([term, coefficient]) => {
     const number = formatFraction(rational(coefficient, polynomial.denominator));
-    const variables = symbols.map((symbol, unknown) => power(symbol, exponent(term, unknown)));
+    const variables = symbols.map((symbol, unknown) => formatPower(symbol, exponent(term, unknown)));
     const variable = variables.filter((one) => one !== '').join(' ');
     if (variable === '') return number;
     return number === '1' ? variable : number === '-1' ? `-${variable}` : `${number} ${variable}`;

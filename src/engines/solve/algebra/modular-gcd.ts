@@ -23,10 +23,10 @@ export type Image = ReadonlyMap<number, number>;
  */
 export function modularGcd(a: Image, b: Image, unknown: number, prime: number): Image {
   chargeWork(2 * (a.size + b.size));
-  if (unknown === 0) return imageOf(new Map([[0, univariateGcd(toDense(a), toDense(b), prime)]]), 0);
+  if (unknown === 0) return joinParts(new Map([[0, univariateGcd(toDense(a), toDense(b), prime)]]), 0);
   const [left, right] = [
-    primitive(splitByUnknown(a, unknown), prime),
-    primitive(splitByUnknown(b, unknown), prime),
+    splitContent(splitByUnknown(a, unknown), prime),
+    splitContent(splitByUnknown(b, unknown), prime),
   ];
   const shared = univariateGcd(left.content, right.content, prime);
   const scale = univariateGcd(left.highest, right.highest, prime);
@@ -42,7 +42,7 @@ export function modularGcd(a: Image, b: Image, unknown: number, prime: number): 
     if (x.size === 0 || y.size === 0) continue;
     const image = modularGcd(x, y, unknown - 1, prime);
     const top = highestTerm(image);
-    if (top === 0) return imageOf(new Map([[0, shared]]), unknown);
+    if (top === 0) return joinParts(new Map([[0, shared]]), unknown);
     // An unlucky point gives too high a degree. The lowest degree is correct.
     if (top > highest) continue;
     if (top < highest) [highest, points, found] = [top, [], []];
@@ -54,8 +54,8 @@ export function modularGcd(a: Image, b: Image, unknown: number, prime: number): 
   const interpolated = new Map(
     Array.from(terms, (term) => [term, interpolate(found.map((image) => image.get(term) ?? 0))]),
   );
-  const { parts } = primitive(interpolated, prime);
-  const all = imageOf(
+  const { parts } = splitContent(interpolated, prime);
+  const all = joinParts(
     new Map(Array.from(parts, ([term, coefficient]) => [term, product(coefficient, shared, prime)])),
     unknown,
   );
@@ -84,7 +84,7 @@ function splitByUnknown(image: Image, unknown: number): Parts {
 
 const toDense = (image: Image): readonly number[] => splitByUnknown(image, 0).get(0) ?? [];
 
-function imageOf(parts: Parts, unknown: number): Image {
+function joinParts(parts: Parts, unknown: number): Image {
   const image = new Map<number, number>();
   for (const [rest, part] of parts) {
     for (const [power, coefficient] of part.entries())
@@ -94,7 +94,7 @@ function imageOf(parts: Parts, unknown: number): Image {
 }
 
 /** Splits a polynomial into its content and its primitive part. */
-function primitive(parts: Parts, prime: number) {
+function splitContent(parts: Parts, prime: number) {
   let content: readonly number[] = [];
   for (const part of parts.values()) {
     content = univariateGcd(content, part, prime);

@@ -32,14 +32,12 @@ export function polynomialGcd(a: Polynomial, b: Polynomial, unknown: number): Po
     if (top > highest) continue;
     if (top < highest) [highest, residues] = [top, { terms: new Map(), modulus: 1n }];
     const next = combineImage(residues, image, factor, prime);
-    if (next.terms !== residues.terms) {
-      residues = next;
-      continue;
-    }
+    const isStable = next.terms === residues.terms;
+    residues = next;
+    if (!isStable) continue;
     const combined: Polynomial = { terms: residues.terms, denominator: 1n };
     const candidate = dividedBy(combined, contentOf(combined));
     if (divide(x, candidate) !== null && divide(y, candidate) !== null) return multiply(candidate, content);
-    residues = next;
   }
   throw new Error('unreachable: the supply of primes is exhausted');
 }

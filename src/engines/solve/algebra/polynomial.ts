@@ -48,13 +48,13 @@ export function add(a: Polynomial, b: Polynomial): Polynomial {
       ? a.denominator
       : (a.denominator / greatestCommonDivisor(a.denominator, b.denominator)) * b.denominator;
   chargeWork((termsCost(a) + termsCost(b)) * arithmeticCost(common));
-  const terms = new Map(scaled(a, common));
-  for (const [term, coefficient] of scaled(b, common)) addTerm(terms, term, coefficient);
+  const terms = new Map(rescale(a, common));
+  for (const [term, coefficient] of rescale(b, common)) addTerm(terms, term, coefficient);
   return { terms, denominator: common };
 }
 
 /** Rescales the terms to the denominator `to`, a multiple of the polynomial's own. */
-function scaled({ terms, denominator }: Polynomial, to: bigint): ReadonlyMap<number, bigint> {
+function rescale({ terms, denominator }: Polynomial, to: bigint): ReadonlyMap<number, bigint> {
   if (denominator === to) return terms;
   const by = to / denominator;
   return new Map(Array.from(terms, ([term, coefficient]) => [term, coefficient * by]));
@@ -163,8 +163,8 @@ export function evaluate({ terms, denominator }: Polynomial, values: readonly Ra
   // Bring every term to a common denominator, so that the sum needs only integers.
   const highest = values.map((_, unknown) => degree({ terms, denominator }, unknown));
   const powers = values.map((value, unknown) => ({
-    up: powersOf(value.numerator, highest[unknown] as number),
-    down: powersOf(value.denominator, highest[unknown] as number),
+    up: listPowers(value.numerator, highest[unknown] as number),
+    down: listPowers(value.denominator, highest[unknown] as number),
   }));
   let sum = 0n;
   for (const [term, coefficient] of terms) {
@@ -179,7 +179,7 @@ export function evaluate({ terms, denominator }: Polynomial, values: readonly Ra
   return rational(sum, below);
 }
 
-function powersOf(base: bigint, highest: number): bigint[] {
+function listPowers(base: bigint, highest: number): bigint[] {
   const powers = [1n];
   for (let power = 1; power <= highest; power++) powers.push((powers.at(-1) as bigint) * base);
   return powers;

@@ -39,9 +39,9 @@ export function lowestTerms(ratio: RationalFunction): RationalFunction {
   const { numerator, denominator } = ratio;
   if (numerator.terms.size === 0) return ZERO_FUNCTION;
   if (denominator === ONE) return ratio;
-  const above = scaled(numerator.terms, denominator.denominator);
-  const below = scaled(denominator.terms, numerator.denominator);
-  const common = polynomialGcd(above, below, lastUnknown(above, below));
+  const above = scaleTerms(numerator.terms, denominator.denominator);
+  const below = scaleTerms(denominator.terms, numerator.denominator);
+  const common = polynomialGcd(above, below, findLastUnknown(above, below));
   const [top, bottom] = [divide(above, common) as Polynomial, divide(below, common) as Polynomial];
   const lowest = bottom.terms.get(Math.min(...bottom.terms.keys())) as bigint;
   const [a, b] = lowest > 0n ? [top, bottom] : [negative(top), negative(bottom)];
@@ -51,13 +51,13 @@ export function lowestTerms(ratio: RationalFunction): RationalFunction {
     : ratioOf(a, b);
 }
 
-const scaled = (terms: Polynomial['terms'], by: bigint): Polynomial => ({
+const scaleTerms = (terms: Polynomial['terms'], by: bigint): Polynomial => ({
   terms: by === 1n ? terms : new Map(Array.from(terms, ([term, coefficient]) => [term, coefficient * by])),
   denominator: 1n,
 });
 
 /** The highest index of an unknown that occurs. */
-function lastUnknown(...polynomials: readonly Polynomial[]): number {
+function findLastUnknown(...polynomials: readonly Polynomial[]): number {
   for (let unknown = MAX_UNKNOWNS - 1; unknown > 0; unknown--) {
     if (polynomials.some((polynomial) => degree(polynomial, unknown) > 0)) return unknown;
   }
@@ -70,7 +70,7 @@ export function plus(a: RationalFunction, b: RationalFunction): RationalFunction
   if (b.numerator.terms.size === 0) return a;
   if (isSame(a.denominator, b.denominator)) return ratioOf(add(a.numerator, b.numerator), a.denominator);
   const [below, other] = [a.denominator, b.denominator];
-  const common = polynomialGcd(below, other, lastUnknown(below, other));
+  const common = polynomialGcd(below, other, findLastUnknown(below, other));
   const [left, right] = [divide(other, common) as Polynomial, divide(below, common) as Polynomial];
   return ratioOf(add(multiply(a.numerator, left), multiply(b.numerator, right)), multiply(below, left));
 }

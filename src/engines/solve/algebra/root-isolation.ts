@@ -45,11 +45,11 @@ export function findRoots(input: Polynomial): Root[] {
 function toIntegerPolynomial(polynomial: Polynomial): IntegerPolynomial {
   const input = coefficients(polynomial);
   const common = input.reduce((all, { denominator }) => all * denominator, 1n);
-  return primitive(input.map(({ numerator, denominator }) => numerator * (common / denominator)));
+  return primitivePart(input.map(({ numerator, denominator }) => numerator * (common / denominator)));
 }
 
 /** Returns the primitive part: the coefficients divided by their greatest common divisor. */
-function primitive(input: IntegerPolynomial): IntegerPolynomial {
+function primitivePart(input: IntegerPolynomial): IntegerPolynomial {
   const highest = input.findLastIndex((coefficient) => coefficient !== 0n);
   const common = input.reduce(greatestCommonDivisor, 0n);
   return input.slice(0, highest + 1).map((coefficient) => coefficient / common);
@@ -60,11 +60,11 @@ function primitive(input: IntegerPolynomial): IntegerPolynomial {
  * 1 − q², the probability that a message or its answer is lost, is p (2 − p).
  */
 function removeTrivialRoots(input: IntegerPolynomial): IntegerPolynomial {
-  const rest = [0n, 1n, 2n].reduce(withoutRoot, input);
+  const rest = [0n, 1n, 2n].reduce(removeRoot, input);
   return (rest[0] ?? 0n) < 0n ? rest.map((coefficient) => -coefficient) : rest;
 }
 
-function withoutRoot(input: IntegerPolynomial, root: bigint): IntegerPolynomial {
+function removeRoot(input: IntegerPolynomial, root: bigint): IntegerPolynomial {
   let rest = input;
   while (rest.length > 1 && signAt(rest, rational(root)) === 0) rest = quotient(rest, [-root, 1n]);
   return rest;
@@ -81,11 +81,11 @@ function squareFreePart(input: IntegerPolynomial): IntegerPolynomial {
  */
 function sturmChain(input: IntegerPolynomial): IntegerPolynomial[] {
   const chain = [input];
-  let next = primitive(input.slice(1).map((coefficient, power) => coefficient * BigInt(power + 1)));
+  let next = primitivePart(input.slice(1).map((coefficient, power) => coefficient * BigInt(power + 1)));
   while (next.length > 0) {
     chain.push(next);
     const rest = remainder(chain.at(-2) as IntegerPolynomial, next);
-    next = primitive(rest.map((coefficient) => -coefficient));
+    next = primitivePart(rest.map((coefficient) => -coefficient));
   }
   return chain;
 }
@@ -99,7 +99,7 @@ function remainder(of: IntegerPolynomial, by: IntegerPolynomial): IntegerPolynom
   const first = sign * leading(by);
   while (rest.length >= by.length) {
     const [times, shift] = [leading(rest) * sign, rest.length - by.length];
-    rest = primitive(
+    rest = primitivePart(
       rest.map((coefficient, power) => coefficient * first - times * (by[power - shift] ?? 0n)),
     );
   }

@@ -11,7 +11,7 @@ export interface Component {
 }
 
 /** Returns the strongly connected components of a chain in topological order. */
-export function sortedComponents({ edges }: Chain): Component[] {
+export function sortComponents({ edges }: Chain): Component[] {
   const successors = edges.map((those) => those.flatMap(({ to }) => (to >= 0 ? to : [])));
   const found = stronglyConnectedComponents(successors);
   const partOf: number[] = [];

@@ -39,7 +39,7 @@ export function* computeVisits(
         component.states.map((state) => [state, lowestTerms(visits[state] ?? ZERO_FUNCTION)]),
       );
       const transitions = new Map(
-        component.states.map((state) => [state, transitionsWithin(inside, edges[state] ?? [])]),
+        component.states.map((state) => [state, sumTransitionsWithin(inside, edges[state] ?? [])]),
       );
       for (const [state, expected] of yield* solveComponent(entered, transitions)) visits[state] = expected;
     }
@@ -59,7 +59,7 @@ export function* computeVisits(
 }
 
 /** Returns the probabilities of the `edges` that stay inside a component, by target. */
-function transitionsWithin(
+function sumTransitionsWithin(
   inside: ReadonlySet<number>,
   edges: Chain['edges'][number],
 ): Map<number, RationalFunction> {

@@ -6,7 +6,7 @@ import { NoSolutionError } from '../errors.js';
 import type { Distribution, Resumable, SolverContext } from '../propagate-probabilities.js';
 import type { Transitions } from '../transitions.js';
 import { buildChain, type Chain } from './build-chain.js';
-import { type Component, sortedComponents } from './components.js';
+import { type Component, sortComponents } from './components.js';
 import { computeVisits } from './expected-visits.js';
 import { mayNotTerminate } from './termination.js';
 
@@ -23,9 +23,9 @@ const MAX_DRAWS = 10_000;
  * @throws ArgumentError if a reachable state cannot reach a final state
  */
 export function* solveChain(context: SolverContext, system: System): Resumable<Distribution | 'stop' | null> {
-  const chain = yield* buildChain(context, lastPartitionEnd(system));
+  const chain = yield* buildChain(context, findLastPartitionEnd(system));
   if (chain === null || chain === 'stop') return chain;
-  const components = sortedComponents(chain);
+  const components = sortComponents(chain);
   rejectClosedComponent(chain, components, context.steps);
   if (components.some(({ states, isCycle }) => isCycle && states.length > MAX_COMPONENT_SIZE)) return null;
   if (countDraws(chain, components) > MAX_DRAWS) return null;
@@ -50,7 +50,7 @@ export function* solveChain(context: SolverContext, system: System): Resumable<D
 }
 
 /** The time at which the last partition ends. After it, only relative times matter. */
-export const lastPartitionEnd = ({ network: { partitions } }: System): number =>
+export const findLastPartitionEnd = ({ network: { partitions } }: System): number =>
   Math.max(0, ...partitions.map(({ until }) => until));
 
 /** The number of random choices on the longest path, counting each state of a cycle once. */

@@ -7,7 +7,7 @@ import type { StepCounter } from '../event-counts.js';
 import type { Transitions } from '../transitions.js';
 import { NO_NODE, type Shapes } from './anonymous-shapes.js';
 import type { Groups } from './node-groups.js';
-import { effectsOf } from './step-equivalence.js';
+import { listEffects } from './step-equivalence.js';
 
 /** Symmetry reduction is abandoned if a node can reach more local states than this at one instant. */
 const MAX_LOCALS = 1000;
@@ -19,23 +19,17 @@ const MAX_LOCALS = 1000;
  * Each pair of events must commute in every local state that some of the events lead to. That suffices, since adjacent
  * swaps generate all permutations.
  */
-export class CommutativityCheck {
-  private readonly steps: Transitions;
-  private readonly shapes: Shapes;
-  private readonly groups: Groups;
-  private readonly tally: StepCounter;
-  private readonly seen = new Set<string>();
-
-  constructor(steps: Transitions, shapes: Shapes, groups: Groups, tally: StepCounter) {
-    this.steps = steps;
-    this.shapes = shapes;
-    this.groups = groups;
-    this.tally = tally;
-  }
+export function createCommutativityCheck(
+  steps: Transitions,
+  shapes: Shapes,
+  groups: Groups,
+  tally: StepCounter,
+) {
+  const { tables } = steps;
+  const seen = new Set<string>();
 
   /** @throws AsymmetryError if the next events do not commute */
-  check({ locals, items, dues }: Configuration): void {
-    const { tables } = this.steps;
+  function check({ locals, items, dues }: Configuration): void {
     // A crash always comes first, and the node ignores what follows it in any order.
     const now = items
       .filter((_, i) => dues[i] === dues[0])
@@ -44,18 +38,17 @@ export class CommutativityCheck {
     for (const [node, events] of groupBy(now, (event) => tables.to[event] as number)) {
       if (events.length < 2) continue;
       const local = locals[node] as number;
-      const examples = this.selectExamples(events);
+      const examples = selectExamples(events);
       const key = `${local} ${events.length} ${examples.join()}`;
-      if (this.seen.has(key)) continue;
-      this.seen.add(key);
+      if (seen.has(key)) continue;
+      seen.add(key);
       // Each message may be duplicated.
-      this.checkNode(local, examples, 2 * events.length);
+      checkNode(local, examples, 2 * events.length);
     }
   }
 
   /** Keeps at most two interchangeable senders of the same messages. All other pairs behave like these. */
-  private selectExamples(events: readonly number[]): number[] {
-    const { shapes, groups } = this;
+  function selectExamples(events: readonly number[]): number[] {
     const bySender = groupBy(new Set(events), (event) => shapes.from(event));
     const kinds = new Map<string, number>();
     const examples: number[] = [];
@@ -70,18 +63,17 @@ export class CommutativityCheck {
     return examples;
   }
 
-  private checkNode(first: number, events: readonly number[], depth: number): void {
-    const { tables } = this.steps;
-    const result = (local: number, event: number) => this.steps.resultOf(local, event);
+  function checkNode(first: number, events: readonly number[], depth: number): void {
+    const result = (local: number, event: number) => steps.resultOf(local, event);
     const after = (local: number, event: number) => {
       // The step comes first, since it may replace the tables' arrays.
       const step = result(local, event);
       return tables.next[step] as number;
     };
     const reached = new Map([[first, 0]]);
-    for (const [local, steps] of reached) {
+    for (const [local, distance] of reached) {
       for (const [i, one] of events.entries()) {
-        this.rejectTimerRace(result(local, one), events);
+        rejectTimerRace(result(local, one), events);
         for (const other of events.slice(i + 1)) {
           const [a, b] = [after(local, one), after(local, other)];
           const [forward, reverse] = [
@@ -90,35 +82,36 @@ export class CommutativityCheck {
           ] as const;
           if (
             tables.next[forward[1]] !== tables.next[reverse[1]] ||
-            serializeEffects(tables, forward, this.tally) !== serializeEffects(tables, reverse, this.tally)
+            serializeEffects(tables, forward, tally) !== serializeEffects(tables, reverse, tally)
           ) {
             throw new AsymmetryError('simultaneous events do not commute');
           }
         }
         const next = after(local, one);
-        if (steps < depth && !reached.has(next)) reached.set(next, steps + 1);
+        if (distance < depth && !reached.has(next)) reached.set(next, distance + 1);
       }
       if (reached.size > MAX_LOCALS) throw new AsymmetryError('too many simultaneous events to check');
     }
   }
 
   /** Rejects a step that resets or cancels a timer due at the same instant. */
-  private rejectTimerRace(result: number, events: readonly number[]): void {
-    const { tables } = this.steps;
-    for (const effect of effectsOf(tables, result)) {
+  function rejectTimerRace(result: number, events: readonly number[]): void {
+    for (const effect of listEffects(tables, result)) {
       const special = effect < 0 ? tables.specials[~effect] : undefined;
       if (special !== undefined && special.action !== 'toss' && events.includes(special.timer)) {
         throw new AsymmetryError('a timer is reset or cancelled at the instant it is due');
       }
     }
   }
+
+  return check;
 }
 
 /**
  * Serializes the combined effects and counts of two steps. Sends are sorted, since they all arrive at the same time.
  */
 function serializeEffects(tables: StepCache, results: readonly [number, number], tally: StepCounter): string {
-  const effects = results.flatMap((result) => effectsOf(tables, result));
+  const effects = results.flatMap((result) => listEffects(tables, result));
   const timers = new Map<number, number>();
   for (const effect of effects) {
     const special = effect < 0 ? tables.specials[~effect] : undefined;

@@ -11,10 +11,10 @@ export class Groups {
 
   constructor(groups: readonly (readonly number[])[], nodes: number) {
     this.groups = groups;
-    this.of = Array.from({ length: nodes }, (_, node) => {
-      const group = groups.findIndex((members) => members.includes(node));
-      return group < 0 ? NO_NODE : group;
-    });
+    // NO_NODE is −1, like a failed search.
+    this.of = Array.from({ length: nodes }, (_, node) =>
+      groups.findIndex((members) => members.includes(node)),
+    );
   }
 
   /** Returns the members of a node's group, or only the node if it is in none. */
@@ -49,15 +49,13 @@ export function findCandidateGroups(system: System, steps: Transitions, shapes: 
 }
 
 /** Whether swapping any two adjacent members preserves the loss rate of every link. */
-function hasSymmetricLinks({ network: { loss }, nodes }: System, members: readonly number[]): boolean {
+function hasSymmetricLinks({ network: { loss } }: System, members: readonly number[]): boolean {
   if (typeof loss === 'number') return true;
   return members.slice(1).every((b, i) => {
     const a = members[i] as number;
     const swap = (node: number) => (node === a ? b : node === b ? a : node);
     return loss.every((row, from) =>
-      Array.from({ length: nodes }, (_, to) => to).every(
-        (to) => from === to || row[to] === loss[swap(from)]?.[swap(to)],
-      ),
+      row.every((rate, to) => from === to || rate === loss[swap(from)]?.[swap(to)]),
     );
   });
 }

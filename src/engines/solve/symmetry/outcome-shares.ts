@@ -22,71 +22,63 @@ const MAX_PERMUTATIONS = 20_000;
  * Nodes that agree on everything the outcomes read need not be permuted, so an outcome that reads no group member is
  * evaluated once.
  */
-export class Shares {
-  private readonly groups: readonly (readonly number[])[];
-  private readonly isMember: (node: number) => boolean;
-  private readonly classify: Classifier;
+export function createShareCounter({ groups, of }: Groups, classify: Classifier): (end: End) => Share {
+  const isMember = (node: number) => of[node] !== NO_NODE;
   /** The properties of a node that have been read so far. */
-  private readonly paths: Paths = new Map();
-  private readonly cached = new Map<string, Share>();
-
-  constructor({ groups, of }: Groups, classify: Classifier) {
-    this.groups = groups;
-    this.isMember = (node) => of[node] !== NO_NODE;
-    this.classify = classify;
-  }
+  const paths: Paths = new Map();
+  const cache = new Map<string, Share>();
 
   /** @throws AsymmetryError if there are too many permutations */
-  of(end: End): Share {
+  function computeShare(end: End): Share {
     for (;;) {
       const views = end.nodes.map((node, i) =>
-        this.isMember(i) ? serializePaths(node, this.paths) : JSON.stringify(node),
+        isMember(i) ? serializePaths(node, paths) : JSON.stringify(node),
       );
-      const others = views.filter((_, node) => !this.isMember(node));
-      const members = this.groups.map((group) => group.map((node) => views[node] as string).sort());
+      const others = views.filter((_, node) => !isMember(node));
+      const members = groups.map((group) => group.map((node) => views[node] as string).sort());
       const key = JSON.stringify([others, members]);
-      const before = this.paths.size;
-      const share = this.cached.get(key) ?? this.countPermutations(end, views, members);
+      const before = paths.size;
+      const share = cache.get(key) ?? countPermutations(end, views, members);
       // Newly read properties may distinguish more nodes, so start again.
-      if (this.paths.size > before) {
-        this.cached.clear();
+      if (paths.size > before) {
+        cache.clear();
         continue;
       }
-      this.cached.set(key, share);
+      cache.set(key, share);
       return share;
     }
   }
 
   /** Evaluates the outcomes on every distinguishable permutation. */
-  private countPermutations(
+  function countPermutations(
     end: End,
     views: readonly string[],
     members: readonly (readonly string[])[],
   ): Share {
-    const before = this.paths.size;
+    const before = paths.size;
     const counts: { [name: string]: number } = {};
     const examples = new Map(end.nodes.map((node, i) => [views[i], node]));
     // Nodes that look equal are still different objects: an outcome may compare them with ===.
     const proxies = end.nodes.map(() => new Map<string, End['nodes'][number]>());
     const exampleAt = (place: number, view: string) => {
       const cached =
-        proxies[place]?.get(view) ?? trackReads(examples.get(view) as End['nodes'][number], this.paths);
+        proxies[place]?.get(view) ?? trackReads(examples.get(view) as End['nodes'][number], paths);
       proxies[place]?.set(view, cached);
       return cached;
     };
     const nodes = [...end.nodes];
     let ends = 0;
-    for (const arranged of permutations(members)) {
+    for (const arranged of listPermutations(members)) {
       chargeWork(4 * nodes.length);
-      for (const [g, group] of this.groups.entries()) {
+      for (const [g, group] of groups.entries()) {
         for (const [i, node] of group.entries()) {
           nodes[node] = exampleAt(node, arranged[g]?.[i] as string);
         }
       }
-      for (const [name, holds] of Object.entries(this.classify({ nodes: [...nodes] }))) {
+      for (const [name, holds] of Object.entries(classify({ nodes: [...nodes] }))) {
         counts[name] = (counts[name] ?? 0) + (holds ? 1 : 0);
       }
-      if (this.paths.size > before) break;
+      if (paths.size > before) break;
       if (++ends > MAX_PERMUTATIONS) throw new AsymmetryError('a final state has too many permutations');
     }
     return Object.fromEntries(
@@ -96,10 +88,12 @@ export class Shares {
       ]),
     );
   }
+
+  return computeShare;
 }
 
 /** Yields every combination of the distinct permutations of the sorted `lists`. */
-function* permutations(lists: readonly (readonly string[])[]): Generator<readonly (readonly string[])[]> {
+function* listPermutations(lists: readonly (readonly string[])[]): Generator<readonly (readonly string[])[]> {
   const [first, ...others] = lists;
   if (first === undefined) {
     yield [];
@@ -107,7 +101,7 @@ function* permutations(lists: readonly (readonly string[])[]): Generator<readonl
   }
   const order: string[] = [...first];
   do {
-    for (const rest of permutations(others)) yield [order, ...rest];
+    for (const rest of listPermutations(others)) yield [order, ...rest];
   } while (nextPermutation(order));
 }
 

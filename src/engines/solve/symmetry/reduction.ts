@@ -6,10 +6,10 @@ import type { StepCounter } from '../event-counts.js';
 import type { Transitions } from '../transitions.js';
 import { Shapes } from './anonymous-shapes.js';
 import { canonicalize } from './canonical-form.js';
-import { CommutativityCheck } from './commutativity.js';
-import { findCandidateGroups, type Groups } from './node-groups.js';
-import { type Classifier, type Share, Shares } from './outcome-shares.js';
-import { EquivalenceCheck } from './step-equivalence.js';
+import { createCommutativityCheck } from './commutativity.js';
+import { findCandidateGroups } from './node-groups.js';
+import { type Classifier, createShareCounter, type Share } from './outcome-shares.js';
+import { createEquivalenceCheck } from './step-equivalence.js';
 
 /** A symmetry reduction: it maps equivalent configurations to one representative. */
 export interface Symmetry {
@@ -48,26 +48,23 @@ export function detectSymmetry(system: System, steps: Transitions, tally: StepCo
   // Without random faults there are no runs to merge, since a toss rules symmetry out too.
   if (system.nodes > CHEAP_NODES && !steps.hasRandomFaults()) return noSymmetry;
   const shapes = new Shapes(steps.tables, system.nodes);
-  const groups: Groups = findCandidateGroups(system, steps, shapes);
+  const groups = findCandidateGroups(system, steps, shapes);
   if (groups.groups.length === 0) return noSymmetry;
-  const equivalence = new EquivalenceCheck(steps, shapes, groups, tally);
-  const commutativity = new CommutativityCheck(steps, shapes, groups, tally);
-  steps.onNewStep = (local, event) => equivalence.check(local, event);
+  const checkEquivalence = createEquivalenceCheck(steps, shapes, groups, tally);
+  const checkCommutativity = createCommutativityCheck(steps, shapes, groups, tally);
+  steps.onNewStep = checkEquivalence;
   steps.onSameTime = () => {
     throw new AsymmetryError('an event has zero delay');
   };
   for (let node = 0; node < system.nodes; node++) {
-    equivalence.check(steps.tables.unstarted(node), steps.tables.event(node, { event: 'start' }));
+    checkEquivalence(steps.tables.unstarted(node), steps.tables.event(node, { event: 'start' }));
   }
   return {
     groups: groups.groups,
     represent: (configuration, now) => {
-      if ((configuration.dues[0] ?? now) > now) commutativity.check(configuration);
+      if ((configuration.dues[0] ?? now) > now) checkCommutativity(configuration);
       return canonicalize(configuration, steps.tables, shapes, groups);
     },
-    shares: (classify) => {
-      const shares = new Shares(groups, classify);
-      return (end) => shares.of(end);
-    },
+    shares: (classify) => createShareCounter(groups, classify),
   };
 }

@@ -11,36 +11,30 @@ import type { Groups } from './node-groups.js';
  * Checks that the nodes of a group behave identically. Each new step is repeated with every member of the group as its
  * receiver and as its sender, and all results must have the same form.
  */
-export class EquivalenceCheck {
-  private readonly steps: Transitions;
-  private readonly shapes: Shapes;
-  private readonly groups: Groups;
-  private readonly tally: StepCounter;
-  private readonly seen = new Set<string>();
-
-  constructor(steps: Transitions, shapes: Shapes, groups: Groups, tally: StepCounter) {
-    this.steps = steps;
-    this.shapes = shapes;
-    this.groups = groups;
-    this.tally = tally;
-  }
+export function createEquivalenceCheck(
+  steps: Transitions,
+  shapes: Shapes,
+  groups: Groups,
+  tally: StepCounter,
+) {
+  const { tables } = steps;
+  const seen = new Set<string>();
 
   /** @throws AsymmetryError if the step of `event` in state `local` distinguishes the nodes of a group */
-  check(local: number, event: number): void {
-    const { shapes, groups, steps } = this;
-    const node = steps.tables.to[event] as number;
+  function check(local: number, event: number): void {
+    const node = tables.to[event] as number;
     const from = shapes.from(event);
     const [state, what] = [shapes.ofLocal(local), shapes.ofEvent(event)];
     const kind = (id: number) =>
       id === NO_NODE || groups.of[id] === NO_NODE ? `=${id}` : `*${groups.of[id]}`;
     const key = `${kind(node)} ${kind(from)} ${state} ${what}`;
-    if (this.seen.has(key)) return;
-    this.seen.add(key);
-    const form = this.formOf(local, event);
+    if (seen.has(key)) return;
+    seen.add(key);
+    const form = serializeStep(local, event);
     for (const to of groups.placesOf(node)) {
       for (const sender of from === NO_NODE ? [NO_NODE] : groups.placesOf(from)) {
         if (sender === to) continue;
-        if (this.formOf(shapes.local(state, to), shapes.event(what, to, sender)) !== form) {
+        if (serializeStep(shapes.local(state, to), shapes.event(what, to, sender)) !== form) {
           throw new AsymmetryError(`nodes ${node} and ${to} behave differently`);
         }
       }
@@ -48,9 +42,7 @@ export class EquivalenceCheck {
   }
 
   /** Serializes the result of a step without the identities of the group members involved. */
-  private formOf(local: number, event: number): string {
-    const { shapes, groups, steps } = this;
-    const { tables } = steps;
+  function serializeStep(local: number, event: number): string {
     const node = tables.to[event] as number;
     const from = shapes.from(event);
     const result = steps.resultOf(local, event);
@@ -59,7 +51,7 @@ export class EquivalenceCheck {
     const sends = new Map<string, number>();
     /** A message to a group must go to each member the same number of times. */
     const toGroups = new Map<string, Map<number, number>>();
-    for (const effect of effectsOf(tables, result)) {
+    for (const effect of listEffects(tables, result)) {
       if (effect < 0) {
         timers.push(describeTimer(tables, tables.specials[~effect]));
         continue;
@@ -86,12 +78,14 @@ export class EquivalenceCheck {
     }
     // A sender outside all groups is a fixed node, so "back" and "to" mean the same for every member.
     const sent = Array.from(sends, ([key, count]) => `${count} ${key}`).sort();
-    const counted = this.tally(result).map(formatRational);
+    const counted = tally(result).map(formatRational);
     return `${shapes.ofLocal(tables.next[result] as number)}; ${sent.join(', ')}; ${timers.join(', ')}; ${counted.join()}`;
   }
+
+  return check;
 }
 
-export function effectsOf(tables: StepCache, result: number): number[] {
+export function listEffects(tables: StepCache, result: number): number[] {
   const effects = tables.effects.subarray(tables.effectsFrom[result], tables.effectsFrom[result + 1]);
   chargeWork(8 + 2 * effects.length);
   return [...effects];

@@ -31,7 +31,7 @@ test('nor where a memory is full at that moment, or at any other', () => {
   let calls = 0;
   const full = vi.spyOn(StateStore.prototype, 'settle').mockImplementation(function (this: StateStore) {
     const { wasm } = this.segments.at(-1)!;
-    const isFull = this.overflowed || ++calls % 3 === 0;
+    const isFull = this.tables.overflowed || ++calls % 3 === 0;
     if (isFull) Object.assign(wasm, { loop: { ...wasm.loop, finish: () => 0 } });
     settle.call(this);
   });

@@ -12,9 +12,9 @@ import {
   system,
 } from '../../../../src/index.js';
 
-const { mostPages } = WasmInstance;
+const { maxPages } = WasmInstance;
 afterEach(() => {
-  WasmInstance.mostPages = mostPages;
+  WasmInstance.maxPages = maxPages;
 });
 
 /** With so few pages there are four memories and more. */
@@ -22,7 +22,7 @@ const FEW = 14;
 
 /** What is found where a memory has so many pages of 64 KiB. */
 function found(pages: number, properties: readonly Property[], mutant: 'none' | 'literal-accept' = 'none') {
-  WasmInstance.mostPages = pages;
+  WasmInstance.maxPages = pages;
   const { bytes: _, ...rest } = explore(referencePaxos({ leaders: 2, acceptors: 3, mutant }), { properties });
   return rest;
 }
@@ -33,14 +33,14 @@ test('the counts that other checkers found, in a few memories and in one', () =>
     // The states alone take 11 pages, and the index 8.
     const few = found(FEW, properties);
     expect(few).toMatchObject({ states: 101_408, transitions: 518_682, depth: 23, complete: true });
-    expect(few).toEqual(found(mostPages, properties));
+    expect(few).toEqual(found(maxPages, properties));
   }
 });
 
 test('a shortest run that goes through several memories', () => {
   const violated = found(FEW, [consistency], 'literal-accept');
   expect(violated.properties).toMatchObject([{ verdict: 'violated', steps: 18 }]);
-  expect(violated).toEqual(found(mostPages, [consistency], 'literal-accept'));
+  expect(violated).toEqual(found(maxPages, [consistency], 'literal-accept'));
 });
 
 test('the way to a late error through several memories', () => {
@@ -55,7 +55,7 @@ test('the way to a late error through several memories', () => {
     },
   });
   const told = (pages: number) => {
-    WasmInstance.mostPages = pages;
+    WasmInstance.maxPages = pages;
     try {
       return explore(system({ nodes: 3, role: () => counter })).states;
     } catch (error) {
@@ -63,5 +63,5 @@ test('the way to a late error through several memories', () => {
     }
   };
   expect(told(FEW)).toMatch(/too many/);
-  expect(told(FEW)).toBe(told(mostPages));
+  expect(told(FEW)).toBe(told(maxPages));
 });

@@ -259,7 +259,7 @@ describe('two threads without what is dead', () => {
         [],
       );
       const behaviour = new Behaviour(system);
-      const searchFor = () => new Search(system, rules, [], behaviour, reductionOf?.(behaviour));
+      const searchFor = () => new Search(rules, [], behaviour, reductionOf?.(behaviour));
       for (const first = searchFor(); !first.complete; ) first.advance(1000);
       const alone = searchFor();
       if (alone.complete) continue;

@@ -122,7 +122,7 @@ test('what is said to commute does, for as long as it is put off, on random prot
     const system = silenceByzantineNodes(given, rules);
     const { reductionOf } = planReductions(rules, { partialOrder: true }, system, [consistency]);
     const behaviour = new Behaviour(system);
-    const isEnough = reductionOf?.(behaviour).isEnough;
+    const isPersistent = reductionOf?.(behaviour).isPersistent;
     const space = new StateSpace(behaviour, rules);
     const successors = (state: GlobalState) =>
       Array.from(space.moves(state), (move) => ({ ...move, to: space.apply(state, move) }));
@@ -138,7 +138,7 @@ test('what is said to commute does, for as long as it is put off, on random prot
       for (const { to } of successors(state)) states.set(space.key(to), to);
       for (const { event: pending } of state.pending) {
         const node = behaviour.pendingEvents[pending]?.node as number;
-        if (isEnough?.(node, state.locals[node] as number, pending)) add(pending, state);
+        if (isPersistent?.(node, state.locals[node] as number, pending)) add(pending, state);
       }
     }
     for (const { pending, state } of waiting.values()) {

@@ -178,7 +178,7 @@ test('random protocols, shared from their first states on', () => {
     if (model.network.fifo) continue;
     // All steps are known from a first search: threads leave it to one of them to make room for new ones.
     const behaviour = new Behaviour(model);
-    const searchFor = () => new Search(model, resolveFaults(faults, model), properties, behaviour);
+    const searchFor = () => new Search(resolveFaults(faults, model), properties, behaviour);
     for (const first = searchFor(); !first.complete; ) first.advance(1000);
     const alone = searchFor();
     if (alone.complete || alone.decided) continue;
@@ -208,7 +208,7 @@ test('random protocols, shared from their first states on', () => {
 test('threads that leave many states to the first one take no more memory for that', () => {
   const model = referencePaxos({ leaders: 2, acceptors: 3 });
   const pool = new SearchWorkers(2, 1);
-  const search = withWorkers(pool, new Search(model, resolveFaults({}, model), [], new Behaviour(model)));
+  const search = withWorkers(pool, new Search(resolveFaults({}, model), [], new Behaviour(model)));
   while (!search.complete) search.advance(1 << 16);
   pool.end();
   expect(search.states).toBe(101_408);
@@ -219,10 +219,7 @@ test('threads record the handlers that they reach, and not those that were only 
   const model = referencePaxos({ leaders: 1, acceptors: 3 });
   const activity = new Activity(model.nodes);
   const pool = new SearchWorkers(2, 1);
-  const search = withWorkers(
-    pool,
-    new Search(model, resolveFaults({}, model), [], new Behaviour(model, activity)),
-  );
+  const search = withWorkers(pool, new Search(resolveFaults({}, model), [], new Behaviour(model, activity)));
   while (search.depth < 3) search.advance(50);
   const early = new Set(activity.ran[0]);
   while (!search.complete) search.advance(50);
