@@ -3,7 +3,7 @@ import { stderr } from 'node:process';
 import { lossCurve } from '../figures/charts/loss-curve/loss-curve.js';
 import type { Figure } from '../figures/core/figure.js';
 import { slugify } from '../figures/core/format-text.js';
-import { loadSweepFile } from '../sweep-files/recorded.node.js';
+import { loadSweepFile } from '../sweep-files/load-sweep.node.js';
 import { listMeasures } from '../sweep-files/tabulate-sweep.js';
 import { ArgumentError } from '../util/errors.js';
 

@@ -16,10 +16,10 @@ export {
 export { type Minimized, minimize } from './explore/minimize.js';
 export type { ReduceOptions } from './explore/reduction/plan-reductions.js';
 export { historyOf, type TimedCall } from './linearizability/history.js';
+export { linearizable, type ObservedOptions, observed } from './linearizability/instrument-system.js';
 export { type LinearizeOptions, linearize } from './linearizability/linearize.js';
 export { conflictIn } from './linearizability/minimal-conflict.js';
-export { linearizable, type ObservedOptions, observed } from './linearizability/observed.js';
-export { type EveryRun, type EveryRunOptions, everyRun } from './simulate/every-run.js';
+export { type EveryRun, type EveryRunOptions, everyRun } from './simulate/enumerate-runs.js';
 export { type MeasureOptions, measure } from './simulate/measure.js';
 export type { Seed } from './simulate/random-streams.js';
 export { type Rare, type RareOptions, rare } from './simulate/rare.js';

@@ -4,7 +4,7 @@
  * @packageDocumentation
  */
 
-export { recorded } from '../sweep-files/recorded.node.js';
+export { recorded } from '../sweep-files/load-sweep.node.js';
 export type { RecordedDetails, RecordedPoint, RecordedSweep } from '../sweep-files/recorded-types.js';
 export { bracha } from './byzantine/bracha-broadcast.js';
 export { IC1, IC2 } from './byzantine/interactive-consistency.js';
@@ -26,7 +26,6 @@ export {
 export { traitorProbability } from './byzantine/traitor-probability.js';
 export { commit, lockTimes } from './commit/atomic-commit.js';
 export { benOr, benOrRounds } from './consensus/ben-or.js';
-export { candidates } from './consensus/candidates.js';
 export { floodSet } from './consensus/flood-set.js';
 export {
   type Claim,
@@ -36,6 +35,7 @@ export {
   judge,
   judgeSteps,
 } from './consensus/judge-candidates.js';
+export { candidates } from './consensus/naive-protocols.js';
 export { type Experiment, type ExperimentParts, experiment } from './define-experiment.js';
 export { failureDetector, slowerThan } from './failure-detector.js';
 export { gossip } from './gossip.js';

@@ -4,10 +4,10 @@ import { type AnyRole, role } from '../model/role.js';
 import type { End } from '../model/system.js';
 import { deepEqual, type Value } from '../model/value.js';
 import { replicatedLog } from '../protocols/paxos/replicated-log.js';
-import { localCopies } from '../protocols/services/local-copies.js';
 import { list } from '../protocols/services/sequential-objects.js';
 import { Ask, type AskMessage, type Service } from '../protocols/services/service-interface.js';
 import { replicated } from '../protocols/services/state-machine-replication.js';
+import { localCopies } from '../protocols/services/uncoordinated-replication.js';
 import { experiment } from './define-experiment.js';
 import { requireDelayBound } from './parameter-checks.js';
 

@@ -1,5 +1,5 @@
 import type { ExploreFaults } from '../engines/state-space/fault-rules.js';
-import { initialLocals } from '../engines/state-space/initial-locals.js';
+import { initialLocals } from '../engines/state-space/initial-local-states.js';
 import type { Move } from '../engines/state-space/moves.js';
 import { possibleMoves } from '../engines/state-space/possible-moves.js';
 import { consistency, type Property, validity } from '../engines/state-space/properties.js';

@@ -1,5 +1,5 @@
 import type { Run, RunEvent } from '../engines/simulate/run.js';
-import { initialLocals } from '../engines/state-space/initial-locals.js';
+import { initialLocals } from '../engines/state-space/initial-local-states.js';
 import type { Move } from '../engines/state-space/moves.js';
 import { Replay } from '../engines/state-space/replay.js';
 import { capitalize } from '../figures/core/format-text.js';

@@ -35,6 +35,12 @@ export {
   type ReportMessage,
 } from './consensus/ben-or.js';
 export {
+  type FloodSetNode,
+  type FloodSetOptions,
+  floodSetNode,
+  type KnownMessage,
+} from './consensus/flood-set.js';
+export {
   alwaysZero,
   type Bit,
   type Forgetful,
@@ -44,13 +50,7 @@ export {
   type Vote,
   type Votes,
   waitForAll,
-} from './consensus/candidates.js';
-export {
-  type FloodSetNode,
-  type FloodSetOptions,
-  floodSetNode,
-  type KnownMessage,
-} from './consensus/flood-set.js';
+} from './consensus/naive-protocols.js';
 export { paxosLedBy, raftDeciding } from './consensus/single-value-paxos-raft.js';
 export {
   type BullyMessage,
@@ -160,7 +160,6 @@ export {
   raftNode,
 } from './raft/raft.js';
 export type { RaftEntry, RaftLog } from './raft/raft-log.js';
-export { type CopyMessage, localCopies } from './services/local-copies.js';
 export {
   fenced,
   type LockUser,
@@ -176,6 +175,7 @@ export { asking, type Question } from './services/scripted-client.js';
 export { type Lock, type LockOperation, list, lock, register } from './services/sequential-objects.js';
 export { type AnswerMessage, Ask, type AskMessage, type Service } from './services/service-interface.js';
 export { replicated } from './services/state-machine-replication.js';
+export { type CopyMessage, localCopies } from './services/uncoordinated-replication.js';
 export {
   type Account,
   type BankOptions,

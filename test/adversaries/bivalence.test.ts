@@ -8,7 +8,12 @@ import { decide } from '../../src/model/actions.js';
 import { role } from '../../src/model/role.js';
 import { system } from '../../src/model/system.js';
 import { benOrNode } from '../../src/protocols/consensus/ben-or.js';
-import { alwaysZero, leaderDecides, ownBit, waitForAll } from '../../src/protocols/consensus/candidates.js';
+import {
+  alwaysZero,
+  leaderDecides,
+  ownBit,
+  waitForAll,
+} from '../../src/protocols/consensus/naive-protocols.js';
 import { paxosLedBy, raftDeciding } from '../../src/protocols/consensus/single-value-paxos-raft.js';
 import { randomTable } from './random-protocols.js';
 

@@ -8,7 +8,7 @@ import { phaseKingNode } from '../../src/protocols/byzantine/phase-king.js';
 import { signingWith } from '../../src/protocols/byzantine/signatures.js';
 import { signedGeneral } from '../../src/protocols/byzantine/signed-messages.js';
 import { benOrNode } from '../../src/protocols/consensus/ben-or.js';
-import { ownBit } from '../../src/protocols/consensus/candidates.js';
+import { ownBit } from '../../src/protocols/consensus/naive-protocols.js';
 import { randomRounds, randomTable } from './random-protocols.js';
 
 /** For more of them: CASES=5000 npx vitest run covering. */

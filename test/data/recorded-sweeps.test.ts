@@ -6,7 +6,7 @@ import { sample } from '../../src/engines/simulate/sample.js';
 import { gridPoints, type Sweep } from '../../src/engines/simulate/sweep.js';
 import { experimentNamed } from '../../src/experiments/registry.js';
 import type { Estimate } from '../../src/stats/confidence-interval.js';
-import { parseRecorded, recorded, recordedNames } from '../../src/sweep-files/recorded.node.js';
+import { parseRecorded, recorded, recordedNames } from '../../src/sweep-files/load-sweep.node.js';
 import { csvMetadata, sweepCsv } from '../../src/sweep-files/tabulate-sweep.js';
 import { root } from '../cli/run-cli.js';
 

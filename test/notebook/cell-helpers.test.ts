@@ -3,14 +3,14 @@ import { run } from '../../src/engines/simulate/run.js';
 import { consistency, decisionsIn } from '../../src/engines/state-space/properties.js';
 import { judge } from '../../src/experiments/consensus/judge-candidates.js';
 import { paxosRound } from '../../src/experiments/paxos/paxos.js';
-import { judgedRun } from '../../src/figures/diagrams/judged-run.js';
 import { spaceTime } from '../../src/figures/diagrams/space-time/space-time.js';
+import { judgedRun } from '../../src/figures/diagrams/verdict-counterexample.js';
 import { type Displayable, displaySymbol } from '../../src/jupyter/display.js';
 import { system } from '../../src/model/system.js';
 import { guessed } from '../../src/notebook/compare-guess.js';
 import { counterexample } from '../../src/notebook/counterexample.js';
 import { decisions } from '../../src/notebook/node-decisions.js';
-import { ownBit, waitForAll } from '../../src/protocols/consensus/candidates.js';
+import { ownBit, waitForAll } from '../../src/protocols/consensus/naive-protocols.js';
 
 const textOf = (shown: Displayable) => (shown[displaySymbol]() as { 'text/plain': string })['text/plain'];
 

@@ -10,7 +10,7 @@ import { displaySymbol, type MimeBundle } from '../../src/jupyter/display.js';
 import { decide, send } from '../../src/model/actions.js';
 import { check } from '../../src/notebook/check-assignments.js';
 import { withDisplay } from '../../src/notebook/display-feedback.js';
-import { ownBit } from '../../src/protocols/consensus/candidates.js';
+import { ownBit } from '../../src/protocols/consensus/naive-protocols.js';
 import { acceptor } from '../../src/protocols/paxos/paxos.js';
 
 const of = (verdict: Verdict, message: string, more: Partial<Feedback> = {}): Feedback => ({

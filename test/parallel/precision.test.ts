@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest';
 import { sample } from '../../src/engines/simulate/sample.js';
 import { sweep } from '../../src/engines/simulate/sweep.js';
 import { paxosRound } from '../../src/experiments/paxos/paxos.js';
-import { parseRecorded } from '../../src/sweep-files/recorded.node.js';
+import { parseRecorded } from '../../src/sweep-files/load-sweep.node.js';
 import { called, root } from '../cli/run-cli.js';
 import { folderWith } from '../support/temp-folder.js';
 

@@ -17,7 +17,7 @@ import {
   system,
   toss,
 } from '../../src/index.js';
-import { parseRecorded } from '../../src/sweep-files/recorded.node.js';
+import { parseRecorded } from '../../src/sweep-files/load-sweep.node.js';
 import { folderWith } from '../support/temp-folder.js';
 
 const stored = (name: string): string => join(import.meta.dirname, '..', 'stored', 'd3982ea', name);

@@ -11,6 +11,7 @@ import type {
 } from './page/jupyterlab.js';
 import { type Helpers, Kernel } from './page/jupyterlite-kernel.js';
 import { containers, getSharedModule, setSharedModules } from './page/shared-modules.js';
+import { readNotebooks, save } from './site/browser-storage.js';
 import { typesetLazily } from './site/lazy-mathjax.js';
 import { loadWidgets } from './site/lazy-widgets.js';
 import { installLinkHandler } from './site/link-handler.js';
@@ -18,7 +19,6 @@ import { renameOutdatedCopies, trackVersions } from './site/notebook-versions.js
 import { cacheSiteFiles } from './site/offline-cache.js';
 import { createPlotRenderer, loadPlotly } from './site/plot-renderer.js';
 import { createPrintPlugin } from './site/print-plugin.js';
-import { readNotebooks, save } from './site/reader-files.js';
 import { draw } from './site/render-figure.js';
 
 const NAME = 'quorumlab-lite';

@@ -1,5 +1,5 @@
 /** Builds the document tree of a notebook. */
-import { createAppendix } from './appendix.js';
+
 import { attachCaptions, type Section } from './captions.js';
 import { convertOutputs } from './convert-outputs.js';
 import {
@@ -15,9 +15,10 @@ import {
   toPlainText,
   type Warn,
 } from './document-model.js';
-import { formatOutput, highlightCode } from './format-code.js';
 import { convertMarkdown } from './from-html.js';
+import { formatOutput, highlightCode } from './highlight-code.js';
 import { asObject, asText, type Cell, type CellContext, type Notebook } from './parse-notebook.js';
+import { createAppendix } from './provenance-appendix.js';
 
 /** The cells to print, and what to put before them. */
 export interface Selection {

@@ -9,8 +9,8 @@ import {
   type Figure,
 } from './document-model.js';
 import { parseEquation } from './equations.js';
-import { formatOutput } from './format-code.js';
 import { convertHtml, convertMarkdown } from './from-html.js';
+import { formatOutput } from './highlight-code.js';
 import { findImageType, loadImage } from './images.js';
 import { asArray, asObject, asText, type CellContext, type JsonObject } from './parse-notebook.js';
 

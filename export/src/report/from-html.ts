@@ -10,7 +10,7 @@ import {
   type TextStyle,
 } from './document-model.js';
 import { parseEquation } from './equations.js';
-import { highlightCode } from './format-code.js';
+import { highlightCode } from './highlight-code.js';
 import {
   findColor,
   findElements,

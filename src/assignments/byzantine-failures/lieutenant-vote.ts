@@ -1,4 +1,4 @@
-import { everyRun } from '../../engines/simulate/every-run.js';
+import { everyRun } from '../../engines/simulate/enumerate-runs.js';
 import type { Run } from '../../engines/simulate/run.js';
 import { consistencyOutcomes } from '../../experiments/byzantine/interactive-consistency.js';
 import { decide, send, setTimer } from '../../model/actions.js';

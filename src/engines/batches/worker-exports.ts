@@ -4,12 +4,12 @@
 export * from '../../model/actions.js';
 export { BoundHandler, bindHandler, findHandler, getSelf } from '../../model/bound-handler.js';
 export * from '../../model/compose-roles.js';
-export * from '../../model/direct-stepper.js';
 export * from '../../model/event.js';
 export * from '../../model/faults.js';
 export * from '../../model/freeze-canonical.js';
 export * from '../../model/handler-result.js';
 export * from '../../model/local-step.js';
+export * from '../../model/local-step-fast-path.js';
 export * from '../../model/network.js';
 export * from '../../model/network-requirements.js';
 export * from '../../model/parse-delay.js';

@@ -3,7 +3,7 @@ import { formatValue } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';
 import type { Run, RunMessage } from '../run-record.js';
 import { silenceByzantineNodes } from '../state-space/fault-rules.js';
-import { initialLocals } from '../state-space/initial-locals.js';
+import { initialLocals } from '../state-space/initial-local-states.js';
 import type { Move } from '../state-space/moves.js';
 import { checkProperties, evaluatePredicate, type Property } from '../state-space/properties.js';
 import { Replay, replay } from '../state-space/replay.js';

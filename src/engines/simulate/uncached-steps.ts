@@ -1,6 +1,6 @@
-import { DirectStepper, type EffectSink } from '../../model/direct-stepper.js';
 import type { NodeEvent } from '../../model/event.js';
 import { findKeyOrderHandlers, type Local, localStep } from '../../model/local-step.js';
+import { DirectStepper, type EffectSink } from '../../model/local-step-fast-path.js';
 import type { RandomDelay } from '../../model/network.js';
 import type { System } from '../../model/system.js';
 import type { Value } from '../../model/value.js';

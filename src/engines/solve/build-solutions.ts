@@ -16,7 +16,7 @@ import { NoSolutionError } from './errors.js';
 import { type Counts, createStepCounter } from './event-counts.js';
 import type { Distribution, Limits } from './propagate-probabilities.js';
 import { buildBoundedSolution, buildExactSolution, type Solution } from './solution.js';
-import type { Classifier } from './symmetry/outcome-shares.js';
+import type { Classifier } from './symmetry/outcome-fractions.js';
 import type { Symmetry } from './symmetry/reduction.js';
 import type { Transitions } from './transitions.js';
 import { chargeWork } from './work-limit.js';

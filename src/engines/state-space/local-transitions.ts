@@ -6,7 +6,7 @@ import { WRAPPER_DEPTH } from '../../model/value.js';
 import { checkTossSides } from '../toss-limit.js';
 import { Channels } from './fifo-channels.js';
 import type { Activity } from './handler-activity.js';
-import { initialLocals } from './initial-locals.js';
+import { initialLocals } from './initial-local-states.js';
 import type { PendingEvent } from './pending-event.js';
 
 /** One outcome of an event at a node: its next local state, and the changes to the pending events. */

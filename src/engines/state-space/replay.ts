@@ -10,7 +10,7 @@ import type { Run, RunEvent, RunMessage } from '../simulate/run.js';
 import { runSystems } from '../simulate/sample-origin.js';
 import { checkMoves, rejectMove } from './check-moves.js';
 import { type ExploreFaults, type Position, resolveFaults, silenceByzantineNodes } from './fault-rules.js';
-import { initialLocals } from './initial-locals.js';
+import { initialLocals } from './initial-local-states.js';
 import type { Move } from './moves.js';
 
 type Message = Writable<RunMessage>;

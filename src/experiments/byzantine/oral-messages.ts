@@ -2,7 +2,7 @@ import type { AnyRole } from '../../model/role.js';
 import { type System, system } from '../../model/system.js';
 import { oralGeneral } from '../../protocols/byzantine/oral-messages.js';
 import { COMMANDER, ordersSent } from '../../protocols/byzantine/relay-paths.js';
-import type { Bit } from '../../protocols/consensus/candidates.js';
+import type { Bit } from '../../protocols/consensus/naive-protocols.js';
 import { checkInteger, checkOptionNames, invalidArgument } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';
 import { experiment } from '../define-experiment.js';

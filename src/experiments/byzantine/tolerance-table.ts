@@ -1,4 +1,4 @@
-import { everyRun } from '../../engines/simulate/every-run.js';
+import { everyRun } from '../../engines/simulate/enumerate-runs.js';
 import type { Seed } from '../../engines/simulate/random-streams.js';
 import { sample } from '../../engines/simulate/sample.js';
 import { sampleOrigins } from '../../engines/simulate/sample-origin.js';

@@ -1,4 +1,4 @@
-import { enumerateTosses } from '../../engines/simulate/every-run.js';
+import { enumerateTosses } from '../../engines/simulate/enumerate-runs.js';
 import { run } from '../../engines/simulate/run.js';
 import type { AnyRole } from '../../model/role.js';
 import type { System } from '../../model/system.js';

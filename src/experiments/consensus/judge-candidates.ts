@@ -4,7 +4,7 @@ import type { ExploreFaults } from '../../engines/state-space/fault-rules.js';
 import { consistency, decides, termination } from '../../engines/state-space/properties.js';
 import { type AnyRole, checkRole } from '../../model/role.js';
 import { system } from '../../model/system.js';
-import type { Bit } from '../../protocols/consensus/candidates.js';
+import type { Bit } from '../../protocols/consensus/naive-protocols.js';
 import { checkInteger, checkOptionNames, type Fields } from '../../util/argument-checks.js';
 import { drain } from '../../util/drain.js';
 import { ArgumentError } from '../../util/errors.js';

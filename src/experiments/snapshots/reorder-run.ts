@@ -1,6 +1,6 @@
 import { extractMoves } from '../../engines/explore/minimize.js';
 import { type Run, type RunEvent, requireRun } from '../../engines/run-record.js';
-import { initialLocals } from '../../engines/state-space/initial-locals.js';
+import { initialLocals } from '../../engines/state-space/initial-local-states.js';
 import { Replay } from '../../engines/state-space/replay.js';
 import { UNSTARTED } from '../../model/local-step.js';
 import { checkSystem, type System } from '../../model/system.js';

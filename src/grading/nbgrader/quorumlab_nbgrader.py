@@ -24,7 +24,7 @@ STUB = "// Write your answer here.\nthrow new Error('not done yet');"
 
 def configure(c, node, folder):
     """Sets what nbgrader needs for a course in this folder; `node` is the program that runs the grader."""
-    grader.command = [node, str(Path(__file__).parent.parent / "lines.node.js")]
+    grader.command = [node, str(Path(__file__).parent.parent / "nbgrader-server.node.js")]
     course.file = Path(folder) / "course.json"
     c.CourseDirectory.root = str(folder)
     c.ClearSolutions.code_stub = {"typescript": STUB}

@@ -2,7 +2,7 @@ import { type Action, decide, toEveryone } from '../../model/actions.js';
 import { type Role, role, type Self } from '../../model/role.js';
 import { type Voters, withVoter } from '../../model/voter-set.js';
 import { checkInteger } from '../../util/argument-checks.js';
-import type { Bit } from '../consensus/candidates.js';
+import type { Bit } from '../consensus/naive-protocols.js';
 
 /*
  * Reliable broadcast (G. Bracha, "Asynchronous Byzantine agreement protocols", Information and Computation 75 (1987)).

@@ -2,7 +2,7 @@ import { broadcast, decide, setTimer } from '../../model/actions.js';
 import { type Role, role } from '../../model/role.js';
 import { type Voters, withVoter } from '../../model/voter-set.js';
 import { checkNumber } from '../../util/argument-checks.js';
-import type { Bit, Vote } from '../consensus/candidates.js';
+import type { Bit, Vote } from '../consensus/naive-protocols.js';
 
 /*
  * The majority vote of the slide "Byzantine Failures": the working nodes outvote the rest because they are more than

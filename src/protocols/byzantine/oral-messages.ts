@@ -2,7 +2,7 @@ import { decide, send, setTimer } from '../../model/actions.js';
 import { type Role, role, type Self } from '../../model/role.js';
 import { type Voters, withVoter } from '../../model/voter-set.js';
 import { checkInteger, checkNumber } from '../../util/argument-checks.js';
-import type { Bit } from '../consensus/candidates.js';
+import type { Bit } from '../consensus/naive-protocols.js';
 import {
   COMMANDER,
   childIndexes,

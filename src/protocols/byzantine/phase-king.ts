@@ -2,7 +2,7 @@ import { broadcast, decide, setTimer } from '../../model/actions.js';
 import { type Role, role } from '../../model/role.js';
 import { type Voters, withVoter } from '../../model/voter-set.js';
 import { checkInteger, checkNumber } from '../../util/argument-checks.js';
-import type { Bit } from '../consensus/candidates.js';
+import type { Bit } from '../consensus/naive-protocols.js';
 
 /*
  * The phase king algorithm in its simple textbook form (P. Berman and J. A. Garay, 1989): binary consensus with k

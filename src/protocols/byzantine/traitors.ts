@@ -10,7 +10,7 @@ import {
 } from '../../model/role.js';
 import { checkArray, checkFunction, formatValue } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';
-import type { Bit } from '../consensus/candidates.js';
+import type { Bit } from '../consensus/naive-protocols.js';
 
 /*
  * Byzantine strategies. A traitor is an ordinary role that replaces a node: `faults: { byzantine: { 2: traitor } }`.

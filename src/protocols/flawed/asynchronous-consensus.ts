@@ -6,7 +6,7 @@ import {
   majorityByDeadline,
   type Vote,
   waitForAll,
-} from '../consensus/candidates.js';
+} from '../consensus/naive-protocols.js';
 
 /** The bits received in the first and second round, by sender. */
 interface Ballots {

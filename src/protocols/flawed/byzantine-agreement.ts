@@ -1,7 +1,7 @@
 import { type Action, decide, send, setTimer } from '../../model/actions.js';
 import { type AnyRole, role } from '../../model/role.js';
 import { phaseKingNode } from '../byzantine/phase-king.js';
-import type { Bit } from '../consensus/candidates.js';
+import type { Bit } from '../consensus/naive-protocols.js';
 
 /** A node's current bit in a round. */
 interface Opinion {

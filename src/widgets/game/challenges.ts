@@ -4,7 +4,7 @@ import { twoGenerals } from '../../experiments/two-generals.js';
 import { broadcast, decide } from '../../model/actions.js';
 import { role } from '../../model/role.js';
 import { type System, system } from '../../model/system.js';
-import type { Bit, Vote } from '../../protocols/consensus/candidates.js';
+import type { Bit, Vote } from '../../protocols/consensus/naive-protocols.js';
 import { Accept, Last } from '../../protocols/paxos/paxos.js';
 import { type RaftNode, raft } from '../../protocols/raft/raft.js';
 import { type Account, bank, type Transfer } from '../../protocols/snapshots/bank.js';

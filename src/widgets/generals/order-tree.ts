@@ -1,5 +1,5 @@
 import { COMMANDER, lieutenants, type Path } from '../../protocols/byzantine/relay-paths.js';
-import type { Bit } from '../../protocols/consensus/candidates.js';
+import type { Bit } from '../../protocols/consensus/naive-protocols.js';
 
 /*
  * Computes each lieutenant's tree of orders in OM(m) directly from the traitors' lies, without simulating a run.

@@ -1,5 +1,5 @@
 import { type Displayable, displaySymbol } from '../../jupyter/display.js';
-import type { Bit } from '../../protocols/consensus/candidates.js';
+import type { Bit } from '../../protocols/consensus/naive-protocols.js';
 import { checkArray, checkInteger, checkOptionNames } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';
 import { standaloneWidget } from '../standalone-html.js';

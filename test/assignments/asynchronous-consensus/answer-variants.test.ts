@@ -6,7 +6,7 @@ import { survives } from '../../../src/assignments/shared/impossibility-challeng
 import { broadcast, cancelTimer, decide, setTimer, toss } from '../../../src/model/actions.js';
 import { type AnyRole, role } from '../../../src/model/role.js';
 import { benOrNode } from '../../../src/protocols/consensus/ben-or.js';
-import type { Bit } from '../../../src/protocols/consensus/candidates.js';
+import type { Bit } from '../../../src/protocols/consensus/naive-protocols.js';
 import { promising } from '../../../src/protocols/flawed/catalog.js';
 import { type Answers, tryAnswers } from '../shared/try-answers.js';
 

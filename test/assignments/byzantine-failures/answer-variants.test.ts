@@ -7,7 +7,7 @@ import { survives } from '../../../src/assignments/shared/impossibility-challeng
 import { broadcast, decide, setTimer } from '../../../src/model/actions.js';
 import { type AnyRole, role } from '../../../src/model/role.js';
 import { anything, lying, silent } from '../../../src/protocols/byzantine/traitors.js';
-import type { Bit, Vote } from '../../../src/protocols/consensus/candidates.js';
+import type { Bit, Vote } from '../../../src/protocols/consensus/naive-protocols.js';
 import { promising } from '../../../src/protocols/flawed/catalog.js';
 import { type Answers, tryAnswers } from '../shared/try-answers.js';
 

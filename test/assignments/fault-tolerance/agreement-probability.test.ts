@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { allAgree } from '../../../src/assignments/fault-tolerance/agreement-probability.js';
 import { todo } from '../../../src/assignments/shared/feedback.js';
 import { solve } from '../../../src/engines/solve/solve.js';
-import { candidates } from '../../../src/experiments/consensus/candidates.js';
+import { candidates } from '../../../src/experiments/consensus/naive-protocols.js';
 
 describe('3.1, the chance that three voters decide the same', () => {
   const check = (answer: unknown) => allAgree(answer as never);

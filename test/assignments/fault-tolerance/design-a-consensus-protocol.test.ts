@@ -10,7 +10,7 @@ import {
   majorityByDeadline,
   ownBit,
   waitForAll,
-} from '../../../src/protocols/consensus/candidates.js';
+} from '../../../src/protocols/consensus/naive-protocols.js';
 
 type Told = { type: 'Told'; bit: number };
 const told = (bit: number): Told => ({ type: 'Told', bit });

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { csvParse } from 'd3-dsv';
 import { expect, test } from 'vitest';
-import { recorded } from '../../../src/sweep-files/recorded.node.js';
+import { recorded } from '../../../src/sweep-files/load-sweep.node.js';
 import { folderWith } from '../../support/temp-folder.js';
 import { quorumlab } from '../run-cli.js';
 

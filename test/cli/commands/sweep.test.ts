@@ -6,7 +6,7 @@ import { parquetMetadata, parquetReadObjects } from 'hyparquet';
 import { afterAll, describe, expect, it } from 'vitest';
 import { range, sweep } from '../../../src/engines/simulate/sweep.js';
 import { paxosRound } from '../../../src/experiments/paxos/paxos.js';
-import { parseRecorded } from '../../../src/sweep-files/recorded.node.js';
+import { parseRecorded } from '../../../src/sweep-files/load-sweep.node.js';
 import { called, quorumlab } from '../run-cli.js';
 
 const folder = mkdtempSync(join(tmpdir(), 'quorumlab-sweep-'));

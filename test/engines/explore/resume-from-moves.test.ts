@@ -1,6 +1,6 @@
 /** From the middle of a run: what can happen next, and a search that goes on from there. */
 import { expect, test } from 'vitest';
-import { initialLocals } from '../../../src/engines/state-space/initial-locals.js';
+import { initialLocals } from '../../../src/engines/state-space/initial-local-states.js';
 import { Replay } from '../../../src/engines/state-space/replay.js';
 import {
   always,

@@ -3,7 +3,7 @@ import { sample } from '../../../src/engines/simulate/sample.js';
 import { sweep } from '../../../src/engines/simulate/sweep.js';
 import type { Estimate, System } from '../../../src/index.js';
 import { lossCurve, paxosRound, twoGenerals } from '../../../src/index.js';
-import { parseRecorded } from '../../../src/sweep-files/recorded.node.js';
+import { parseRecorded } from '../../../src/sweep-files/load-sweep.node.js';
 import { csvMetadata, sweepCsv } from '../../../src/sweep-files/tabulate-sweep.js';
 
 const paxos = paxosRound({ nodes: 3, loss: 0.2 });

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { defeat } from '../../../src/adversaries/defeat.js';
 import { explore } from '../../../src/engines/explore/explore.js';
-import { everyRun } from '../../../src/engines/simulate/every-run.js';
+import { everyRun } from '../../../src/engines/simulate/enumerate-runs.js';
 import { createRunner, run } from '../../../src/engines/simulate/run.js';
 import { sample } from '../../../src/engines/simulate/sample.js';
 import { solve } from '../../../src/engines/solve/solve.js';

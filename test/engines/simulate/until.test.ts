@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { defeat } from '../../../src/adversaries/defeat.js';
 import { explore } from '../../../src/engines/explore/explore.js';
-import { everyRun } from '../../../src/engines/simulate/every-run.js';
+import { everyRun } from '../../../src/engines/simulate/enumerate-runs.js';
 import { measure } from '../../../src/engines/simulate/measure.js';
 import { run } from '../../../src/engines/simulate/run.js';
 import { sample } from '../../../src/engines/simulate/sample.js';

@@ -1,6 +1,6 @@
 import cdf from '@stdlib/stats-base-dists-binomial-cdf';
 import { describe, expect, test } from 'vitest';
-import { everyRun } from '../../../src/engines/simulate/every-run.js';
+import { everyRun } from '../../../src/engines/simulate/enumerate-runs.js';
 import { run } from '../../../src/engines/simulate/run.js';
 import { sample } from '../../../src/engines/simulate/sample.js';
 import { solve } from '../../../src/engines/solve/solve.js';

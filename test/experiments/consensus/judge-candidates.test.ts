@@ -15,7 +15,7 @@ import {
   majorityByDeadline,
   ownBit,
   waitForAll,
-} from '../../../src/protocols/consensus/candidates.js';
+} from '../../../src/protocols/consensus/naive-protocols.js';
 import { ProtocolError } from '../../../src/util/errors.js';
 
 const verdicts = (candidate: AnyRole, nodes = 3) =>

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { run } from '../../../src/engines/simulate/run.js';
 import { type GeneralsTraitor, generals } from '../../../src/experiments/byzantine/oral-messages.js';
+import { sameView } from '../../../src/figures/diagrams/indistinguishable-runs.js';
 import { orderTree } from '../../../src/figures/diagrams/order-tree.js';
-import { sameView } from '../../../src/figures/diagrams/same-view.js';
 import type { AnyRole } from '../../../src/model/role.js';
 import { anything, lying, silent } from '../../../src/protocols/byzantine/traitors.js';
 import { labelsOf, the, tracesOf } from '../inspect-figure.js';

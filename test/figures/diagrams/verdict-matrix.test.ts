@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { judge } from '../../../src/experiments/consensus/judge-candidates.js';
 import { verdictMatrix } from '../../../src/figures/diagrams/verdict-matrix.js';
-import { alwaysZero, leaderDecides, ownBit } from '../../../src/protocols/consensus/candidates.js';
+import { alwaysZero, leaderDecides, ownBit } from '../../../src/protocols/consensus/naive-protocols.js';
 import { labelsOf, tracesOf } from '../inspect-figure.js';
 
 const judged = judge({ 'always 0': alwaysZero, 'own <b>it</b>': ownBit, 'leader decides': leaderDecides });

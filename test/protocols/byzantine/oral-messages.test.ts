@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { everyRun } from '../../../src/engines/simulate/every-run.js';
+import { everyRun } from '../../../src/engines/simulate/enumerate-runs.js';
 import { type Run, run } from '../../../src/engines/simulate/run.js';
 import { generals, oralMessages } from '../../../src/experiments/byzantine/oral-messages.js';
 import type { AnyRole } from '../../../src/model/role.js';

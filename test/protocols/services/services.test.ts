@@ -10,13 +10,13 @@ import type { AnyRole } from '../../../src/model/role.js';
 import type { SequentialObject } from '../../../src/model/sequential-object.js';
 import { type NodeEnd, system } from '../../../src/model/system.js';
 import { replicatedLog } from '../../../src/protocols/paxos/replicated-log.js';
-import { localCopies } from '../../../src/protocols/services/local-copies.js';
 import { lockUser, type Store } from '../../../src/protocols/services/lock-client-and-store.js';
 import { oneServer } from '../../../src/protocols/services/one-server.js';
 import { asking } from '../../../src/protocols/services/scripted-client.js';
 import { list, lock, register } from '../../../src/protocols/services/sequential-objects.js';
 import type { Service } from '../../../src/protocols/services/service-interface.js';
 import { replicated } from '../../../src/protocols/services/state-machine-replication.js';
+import { localCopies } from '../../../src/protocols/services/uncoordinated-replication.js';
 
 // biome-ignore lint/suspicious/noExplicitAny: objects of all kinds
 type AnyObject = SequentialObject<any, any>;

@@ -1,15 +1,9 @@
 import { types } from 'node:util';
 import { LEXICAL_KEYWORDS, type Reference } from '../../../syntax/free-variables.js';
 import { isCache } from '../../../util/cache-marker.js';
+import { classifyObject, isCellScope, isMutation, isNamespace, listFunctionKeys } from './allowlist.node.js';
 import { inspectBuiltins, isObject, PORTABLE_GLOBALS } from './builtins.node.js';
 import { type Scopes, withScopes } from './captured-variables.node.js';
-import {
-  classifyObject,
-  isCellScope,
-  isMutation,
-  isNamespace,
-  listFunctionKeys,
-} from './copyable-shapes.node.js';
 import { LIBRARY_MODULES } from './library-modules.js';
 import { listPublicNames, type Names } from './library-names.node.js';
 import { type Code, parseFunction } from './parse-function.node.js';
@@ -33,7 +27,7 @@ export interface SerializedClosure {
  *
  * @param others further exports of the module
  * @param known library values that the module imports instead of copying
- * @throws SerializationError unless everything is known to copy exactly; see `copyable-shapes.node.ts`
+ * @throws SerializationError unless everything is known to copy exactly; see `allowlist.node.ts`
  */
 export function serializeClosure(
   value: unknown,

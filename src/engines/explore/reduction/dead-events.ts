@@ -1,4 +1,4 @@
-import { type Closure, findAncestors, getOnlyTransition, listIncomingSteps } from './local-closure.js';
+import { type Closure, findAncestors, getOnlyTransition, listIncomingSteps } from './local-reachability.js';
 
 /**
  * Finds dead events: messages and timers that their node ignores in every local state that it can still reach.

@@ -1,4 +1,4 @@
-import { type Closure, listTransitions } from './local-closure.js';
+import { type Closure, listTransitions } from './local-reachability.js';
 
 /** For each node, the local states that it may pass through; undefined allows all. */
 export type AllowedLocals = readonly (ReadonlySet<number> | undefined)[];

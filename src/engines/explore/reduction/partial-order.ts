@@ -9,7 +9,7 @@ import {
   type Incoming,
   listIncomingSteps,
   listTransitions,
-} from './local-closure.js';
+} from './local-reachability.js';
 
 /**
  * Partial-order reduction: finds the deliveries that commute with everything that can happen before them.

@@ -8,7 +8,7 @@ import type { PendingEvent } from '../../state-space/pending-event.js';
 import type { Property } from '../../state-space/properties.js';
 import type { Constraint } from '../constraint.js';
 import { findDeadEvents } from './dead-events.js';
-import { type Closure, computeClosure } from './local-closure.js';
+import { type Closure, computeClosure } from './local-reachability.js';
 import { findCommutingDeliveries } from './partial-order.js';
 
 export interface ReduceOptions {

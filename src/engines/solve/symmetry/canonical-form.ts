@@ -1,7 +1,7 @@
 import type { StepCache } from '../../simulate/step-cache.js';
 import { type Configuration, DUPLICATE } from '../configuration.js';
 import { chargeWork } from '../work-limit.js';
-import { NO_NODE, type Shapes } from './anonymous-shapes.js';
+import { NO_NODE, type Shapes } from './anonymized-states.js';
 import type { Groups } from './node-groups.js';
 
 /**

@@ -5,7 +5,7 @@ import { type Configuration, DUPLICATE } from '../configuration.js';
 import { AsymmetryError } from '../errors.js';
 import type { StepCounter } from '../event-counts.js';
 import type { Transitions } from '../transitions.js';
-import { NO_NODE, type Shapes } from './anonymous-shapes.js';
+import { NO_NODE, type Shapes } from './anonymized-states.js';
 import type { Groups } from './node-groups.js';
 import { listEffects } from './step-equivalence.js';
 

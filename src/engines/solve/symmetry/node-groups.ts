@@ -1,7 +1,7 @@
 import type { System } from '../../../model/system.js';
 import { groupBy } from '../../../util/group-by.js';
 import type { Transitions } from '../transitions.js';
-import { NO_NODE, type Shapes } from './anonymous-shapes.js';
+import { NO_NODE, type Shapes } from './anonymized-states.js';
 
 /** The groups of nodes that are assumed to be interchangeable. */
 export class Groups {

@@ -4,11 +4,11 @@ import type { Configuration } from '../configuration.js';
 import { AsymmetryError } from '../errors.js';
 import type { StepCounter } from '../event-counts.js';
 import type { Transitions } from '../transitions.js';
-import { Shapes } from './anonymous-shapes.js';
+import { Shapes } from './anonymized-states.js';
 import { canonicalize } from './canonical-form.js';
 import { createCommutativityCheck } from './commutativity.js';
 import { findCandidateGroups } from './node-groups.js';
-import { type Classifier, createShareCounter, type Share } from './outcome-shares.js';
+import { type Classifier, createShareCounter, type Share } from './outcome-fractions.js';
 import { createEquivalenceCheck } from './step-equivalence.js';
 
 /** A symmetry reduction: it maps equivalent configurations to one representative. */

@@ -4,7 +4,7 @@ import { AsymmetryError } from '../errors.js';
 import type { StepCounter } from '../event-counts.js';
 import type { Transitions } from '../transitions.js';
 import { chargeWork } from '../work-limit.js';
-import { NO_NODE, type Shapes } from './anonymous-shapes.js';
+import { NO_NODE, type Shapes } from './anonymized-states.js';
 import type { Groups } from './node-groups.js';
 
 /**

@@ -8,7 +8,7 @@ import {
   majorityByDeadline,
   ownBit,
   waitForAll,
-} from '../../protocols/consensus/candidates.js';
+} from '../../protocols/consensus/naive-protocols.js';
 import { CRASHED, experiment, LOSS } from '../define-experiment.js';
 import { checkNodeCount, requireDelayBound } from '../parameter-checks.js';
 

@@ -2,7 +2,7 @@ import type { End } from '../../../model/system.js';
 import { type Rational, rational } from '../algebra/rational-number.js';
 import { AsymmetryError } from '../errors.js';
 import { chargeWork } from '../work-limit.js';
-import { NO_NODE } from './anonymous-shapes.js';
+import { NO_NODE } from './anonymized-states.js';
 import type { Groups } from './node-groups.js';
 import { type Paths, serializePaths, trackReads } from './read-tracking.js';
 
