@@ -54,7 +54,7 @@ export function readNotebook(path: string): Notebook {
   }
   if (!Array.isArray(notebook?.cells) || notebook.nbformat !== 4) {
     throw new ArgumentError(
-      `'${path}' is not a notebook in format 4. If it is an older notebook, open and save it in JupyterLab.`,
+      `'${path}' is not an nbformat 4 notebook. If it is an older notebook, open and save it in JupyterLab.`,
     );
   }
   return notebook as Notebook;

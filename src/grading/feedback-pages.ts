@@ -66,7 +66,7 @@ function renderSimilarAnswers(grades: readonly CourseGrade[]): string {
     return `<h3>Assignment ${escapeMarkup(assignment)}, ${group.length} students</h3>
 <div class="beside">${figures.join('')}</div>${others.length === 0 ? '' : `\n<p>Also: ${others.join(', ')}.</p>`}`;
   });
-  return `<h2>Answers that differ only in names</h2>
+  return `<h2>Answers that differ only in identifier names</h2>
 <p>This is not proof of copying. Two students may have had the same idea, worked together with permission, or used the same book.
 Read the answers and talk to the students.</p>
 ${sections.join('\n')}`;

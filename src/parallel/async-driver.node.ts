@@ -133,7 +133,9 @@ async function runBatches(
     if (reply.isSandboxError) throw deserializeError(reply.failure);
     // An error of the protocol itself is thrown here too.
     runMuted(() => simulate(range));
-    throw createMismatch(`only a worker failed (${reply.failure.message})`);
+    throw createMismatch(
+      `a worker threw an error that this thread could not reproduce (${reply.failure.message})`,
+    );
   };
   /** Set when this call ends, after which batches still in flight are dropped. */
   let isClosed = false;

@@ -18,7 +18,7 @@ export interface GossipNode {
 }
 
 /**
- * The gossip modes:
+ * The modes in which nodes exchange a rumour.
  *
  * - `push`: a node that has heard the rumour sends it.
  * - `pull`: a node that has not heard it asks for it.

@@ -81,7 +81,7 @@ export function widget<State extends object>(options: WidgetOptions<State>): Wid
   checkString('esm of widget', esm);
   if (!/\bexport\s+default\b|\bas\s+default\b|\bexport\s*\{\s*default\b/.test(esm)) {
     throw new ArgumentError(
-      `esm of widget must be the source of an ES module with \`export default { render({ model, el }) { … } }\`, but is ${formatValue(esm)}.`,
+      `\`esm\` of widget must be the source of an ES module with \`export default { render({ model, el }) { … } }\`, but is ${formatValue(esm)}.`,
     );
   }
   for (const [name, given] of Object.entries({ css, about })) {

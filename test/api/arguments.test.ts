@@ -701,7 +701,7 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     [() => call.historyOf(one), /^`callsOf` of historyOf must be a function .*, but is undefined\.$/],
     [
       () => call.historyOf(one, () => 3),
-      /^callsOf of historyOf must return an array of calls, .*, but returned 3 for node 0\.$/,
+      /^`callsOf` of historyOf must return an array of calls, .*, but returned 3 for node 0\.$/,
     ],
   ],
   conflictIn: [
@@ -736,7 +736,7 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     ],
     [
       () => call.observed(talk, { ...watcher, clients: [] }),
-      /^clients of observed is empty\. List at least one node/,
+      /^`clients` of observed\(\) is empty\. List at least one node/,
     ],
     [
       () => call.observed(talk, { ...watcher, clients: [2] }),
@@ -777,11 +777,11 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     ],
     [
       () => call.linearize([asked], { ...register, apply: () => 3 }),
-      /^apply of 'register' must return \[state, answer\] .*, but returned 3 for "read"\.$/,
+      /^the `apply` function of 'register' must return \[state, answer\] .*, but returned 3 for "read"\.$/,
     ],
     [
       () => call.linearize([asked], { ...register, apply: () => [Number.NaN, 1] }),
-      /^the state that apply of 'register' returned is NaN\. Use only/,
+      /^the state that the `apply` function of 'register' returned is NaN\. Use only/,
     ],
     [
       () => call.linearize([asked], register, { most: 3 }),
@@ -795,8 +795,8 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     [() => call.run({ nodes: 0, roles: [], inputs: [] }), /run takes a system.*an object/],
     [() => call.run(paxosRound(), { seeds: 1 }), /'seeds'.*seed/],
     [() => call.run(paxosRound(), { trial: -1 }), /trial.*-1/],
-    [() => call.run(paxosRound(), { lose: 3 }), /lose must be/],
-    [() => call.run(paxosRound(), { timers: [5, -1] }), /timers must be an array of timer delays in ms/],
+    [() => call.run(paxosRound(), { lose: 3 }), /`lose` must be/],
+    [() => call.run(paxosRound(), { timers: [5, -1] }), /`timers` must be an array of timer delays in ms/],
   ],
   sample: [
     [() => call.sample(paxosRound), /sample takes a system.*a function/],
@@ -878,15 +878,15 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     ],
     [
       () => call.solve(paxosRound(), { given: () => 1 }),
-      /^The given condition must return true or false, but returned 1\.$/,
+      /^The `given` condition must return true or false, but returned 1\.$/,
     ],
     [
       () => call.solve(paxosRound(), { given: () => false }),
-      /^The given condition is false at the end of every run, so conditional/,
+      /^The `given` condition is false at the end of every run, so conditional/,
     ],
     [
       () => call.solve(paxosRound(), { given: () => true, counts: { sent: library.messagesSent } }),
-      /^solve cannot combine counts with given.* Compute sent in a separate call without given\.$/,
+      /^solve cannot combine `counts` with `given`.* Compute sent in a separate call without `given`\.$/,
     ],
     [
       () => call.solve(paxosRound(), { limits: { states: 0 } }),
@@ -1636,7 +1636,7 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     [() => call.snapshotIn(3, 1), /^snapshotIn takes the states of the nodes, .*, but was given 3\.$/],
     [
       () => call.snapshotIn(one.end, 1),
-      /^Node 0 takes no snapshots: its state is an object without recordings\. Wrap its role in snapshotting\(…\)\.$/,
+      /^Node 0 takes no snapshots: its state, an object, contains no snapshot data\. Wrap its role in snapshotting\(…\)\.$/,
     ],
   ],
   snapshotOf: [
@@ -1711,7 +1711,7 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     [() => call.reordered(watched, 1, paxosRound), /^reordered takes a system.*a function/],
     [
       () => call.reordered(watched, 1, paxosRound()),
-      /^The run passed to reordered has 2 nodes, but the computation has 5\./,
+      /^The run passed to reordered\(\) has 2 nodes, but the computation has 5\./,
     ],
   ],
   bank: [

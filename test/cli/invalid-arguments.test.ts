@@ -74,7 +74,7 @@ const refused: readonly [string, readonly (string | RegExp)[]][] = [
   ['export nowhere.ipynb', ["'nowhere.ipynb'", 'no such file']],
   ['export .', ['folder']],
   ['export text.ipynb', ["'text.ipynb'", 'not JSON']],
-  ['export old.ipynb', ["'old.ipynb'", 'format 4']],
+  ['export old.ipynb', ["'old.ipynb'", 'nbformat 4']],
   ['export text.ipynb --formats svg,bmp', ["'bmp'", 'svg, png, pdf, html, json, csv']],
 ];
 

@@ -103,7 +103,7 @@ describe('installed with pip', () => {
 
   test('it provides the command quorumlab-kernel', async () => {
     await expect(terminal.run(['quorumlab-kernel'], folder, variables)).rejects.toThrow(
-      'Usage: quorumlab-kernel',
+      'Usage: run quorumlab-kernel install',
     );
   });
 });

@@ -16,7 +16,11 @@ const writeProtocol = (inWorker: string) =>
 test.each([
   ['differs at every point', '1', 'a worker got a different result'],
   ['differs at the last point only', 'loss === 0.5 ? 1 : loss', 'of point 2'],
-  ['throws', 'missing', 'only a worker failed (missing is not defined)'],
+  [
+    'throws',
+    'missing',
+    'a worker threw an error that this thread could not reproduce (missing is not defined)',
+  ],
 ])('a sweep discards the counts of a worker that %s', async (_, inWorker, finding) => {
   const folder = writeProtocol(inWorker);
   const run = (options: object) =>

@@ -25,7 +25,7 @@ export function parseEquation(source: string, { cell, macros, warn }: CellContex
     if (/\\(def|let|(re)?newcommand)\b/.test(latex))
       Object.assign(macros, temml.definePreamble(latex, { displayMode: display, macros: { ...macros } }));
     const [mathml] = findElements(parseHtml(markup), 'math');
-    if (!mathml) throw new Error('it is not mathematics');
+    if (!mathml) throw new Error('it produced no MathML');
     keepMathElements(mathml);
     const usesMacros = (latex.match(/\\[a-zA-Z]+/g) ?? []).some((name) => name in macros);
     return { type: 'equation', source, mathml, display, usesMacros, cell: cell.number };

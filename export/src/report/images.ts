@@ -83,9 +83,7 @@ async function readAddress(address: string, { cell, readImage }: CellContext): P
   }
   const path = decodePercent(address.replace(/[?#].*/s, '')).replaceAll('\\', '/');
   if (/^([a-z][a-z\d+.-]*:|\/)/i.test(path) || !readImage) {
-    throw new Error(
-      'a report downloads nothing and reads only relative paths. Paste the image into the cell',
-    );
+    throw new Error('remote URLs and absolute paths are not supported. Paste the image into the cell');
   }
   return readImage(path);
 }

@@ -44,7 +44,7 @@ export const asText = (value: unknown): string =>
 export function parseNotebook(json: unknown, warn: Warn): Notebook {
   const { cells, metadata } = asObject(json);
   if (!Array.isArray(cells))
-    throw new TypeError('This is not a notebook of format 4: it has no list of cells.');
+    throw new TypeError('This is not an nbformat 4 notebook: it has no list of cells.');
   return {
     metadata: asObject(metadata),
     cells: cells.map(asObject).map((cell, index) => {

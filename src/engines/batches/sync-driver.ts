@@ -137,7 +137,7 @@ function* runBatches<Result>(
       if (batch === undefined) continue;
       if (result === undefined) {
         runHere(id);
-        throw createMismatch(`only a worker failed (${error})`);
+        throw createMismatch(`a worker threw an error that this thread could not reproduce (${error})`);
       }
       audit.checkResult(worker, splitHead(batch)[0], result[0] as Result);
       planner.complete(

@@ -39,7 +39,7 @@ export interface Order {
 export function updateCallOrder(order: Order, client: number, calls: readonly Call<unknown>[]): Order {
   if (!Array.isArray(calls)) {
     throw new ArgumentError(
-      `calls of observed must return an array of calls for each client, but returned ${formatValue(calls)} for node ${client}`,
+      `\`calls\` of observed() must return an array of calls for each client, but returned ${formatValue(calls)} for node ${client}`,
     );
   }
   const known = order[client] ?? [];

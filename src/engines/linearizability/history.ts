@@ -60,7 +60,7 @@ export function historyOf<State, Operation = Value>(
     const calls = callsOf(state as State);
     if (!Array.isArray(calls)) {
       throw new ArgumentError(
-        `callsOf of historyOf must return an array of calls, empty for a node that makes none, but returned ${formatValue(calls)} for node ${node}.`,
+        `\`callsOf\` of historyOf must return an array of calls, empty for a node that makes none, but returned ${formatValue(calls)} for node ${node}.`,
       );
     }
     if (calls.length < own.length) {

@@ -63,7 +63,7 @@ export function observed(
   checkSystem('observed', plain);
   checkOptionNames('observed', options, ['clients', 'calls', 'object']);
   const clients = checkClients(options.clients, plain);
-  checkFunction('calls of observed', options.calls, "from a client's state to its calls");
+  checkFunction('`calls` of observed()', options.calls, "from a client's state to its calls");
   const object = checkSequentialObject('observed', options.object);
 
   const first = clients[0] as number;
@@ -128,10 +128,11 @@ const buildHistory = (state: Clients, callsOf: CallsOf): readonly TimedCall<unkn
   );
 
 function checkClients(given: unknown, { nodes, faults }: System): readonly number[] {
-  const clients = checkArray('clients of observed', given).map((client) =>
+  const clients = checkArray('`clients` of observed()', given).map((client) =>
     checkInteger('A client of observed', client, 0, nodes - 1),
   );
-  if (clients.length === 0) throw new ArgumentError('clients of observed is empty. List at least one node.');
+  if (clients.length === 0)
+    throw new ArgumentError('`clients` of observed() is empty. List at least one node.');
   for (const client of clients) {
     const isByzantine = client in faults.byzantine;
     if (!isByzantine && !faults.crash.some(({ node }) => node === client)) continue;

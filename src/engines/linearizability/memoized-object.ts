@@ -50,7 +50,7 @@ export class MemoizedObject {
     const given = [this.states[state] as string, operation].map((text) => JSON.parse(text) as Value);
     const answered: unknown = this.object.apply(...(given as [Value, Value]));
     const [next, answer] = Array.isArray(answered) ? answered : [];
-    const what = `apply of ${formatValue(this.object.name)}`;
+    const what = `the \`apply\` function of ${formatValue(this.object.name)}`;
     if (!Array.isArray(answered) || answered.length !== 2 || answer === null) {
       throw new ArgumentError(
         `${what} must return [state, answer] with a non-null answer, but returned ${formatValue(answered)} for ${operation}.`,

@@ -63,11 +63,11 @@ export function run<Outcome extends string>(system: System<Outcome>, options: Ru
   const { maxEvents, until } = resolveRunLimits(system, given);
   checkInteger('trial', given.trial ?? 0, 0);
   if (!isListOrAbsent(given.lose, Number.isInteger, 1))
-    throw new ArgumentError('lose must be an array of message numbers, counted from 1, such as [2, 5].');
+    throw new ArgumentError('`lose` must be an array of message numbers, counted from 1, such as [2, 5].');
   if (!isListOrAbsent(given.faces, Number.isInteger, 0))
-    throw new ArgumentError('faces must be an array of toss results, counted from 0, such as [1, 0].');
+    throw new ArgumentError('`faces` must be an array of toss results, counted from 0, such as [1, 0].');
   if (!isListOrAbsent(given.timers, Number.isFinite, 0))
-    throw new ArgumentError('timers must be an array of timer delays in ms, such as [150, 220.5].');
+    throw new ArgumentError('`timers` must be an array of timer delays in ms, such as [150, 220.5].');
   return createRunner(system, maxEvents, { until, repeatsOutput: true })(given);
 }
 

@@ -32,7 +32,7 @@ const outcomeKey = (outcome: string): string => `outcome ${outcome}`;
 const createClassifier =
   (system: System, given: Condition | undefined): Classifier =>
   (end) => {
-    const holds = given === undefined || callPredicate('The given condition', given, end);
+    const holds = given === undefined || callPredicate('The `given` condition', given, end);
     const outcomes = holds ? evaluateOutcomes(system, end) : {};
     const entries = Object.keys(system.outcomes).map((name) => [outcomeKey(name), outcomes[name] === true]);
     return { [CONDITION_KEY]: holds, ...Object.fromEntries(entries) };
@@ -118,7 +118,7 @@ function solveOutcomes(
   const holds = lowestTerms(sumOf(CONDITION_KEY));
   if (why === null && holds.numerator.terms.size === 0) {
     throw new NoSolutionError(
-      'The given condition is false at the end of every run, so conditional probabilities are undefined. Check the condition.',
+      'The `given` condition is false at the end of every run, so conditional probabilities are undefined. Check the condition.',
     );
   }
   const whyUndefined = (point: readonly Rational[]) =>

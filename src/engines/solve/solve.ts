@@ -214,6 +214,6 @@ function validateCondition(given: unknown, counted: readonly string[]): Conditio
   checkFunction('given of solve', given, 'of how the run ended');
   if (counted.length === 0) return given as Condition;
   throw new ArgumentError(
-    `solve cannot combine counts with given, because counts are averaged over all runs. Compute ${counted.join(', ')} in a separate call without given.`,
+    `solve cannot combine \`counts\` with \`given\`, because counts are averaged over all runs. Compute ${counted.join(', ')} in a separate call without \`given\`.`,
   );
 }

@@ -136,6 +136,6 @@ function getRecordings<State>(state: unknown, node: number): { readonly [number:
   const { snapshots } = state as Partial<Snapshotting<State>>;
   if (typeof snapshots === 'object' && snapshots !== null) return snapshots;
   throw new ArgumentError(
-    `Node ${node} takes no snapshots: its state is ${formatValue(state)} without recordings. Wrap its role in snapshotting(…).`,
+    `Node ${node} takes no snapshots: its state, ${formatValue(state)}, contains no snapshot data. Wrap its role in snapshotting(…).`,
   );
 }

@@ -52,7 +52,7 @@ export function reordered(run: Run, number: number, computation: System): Reorde
   checkSystem('reordered', computation);
   if (computation.nodes !== run.nodes) {
     throw new ArgumentError(
-      `The run passed to reordered has ${run.nodes} nodes, but the computation has ${computation.nodes}. Pass the same system without snapshotting.`,
+      `The run passed to reordered() has ${run.nodes} nodes, but the computation has ${computation.nodes}. Pass the same system without the snapshotting() wrapper.`,
     );
   }
 

@@ -27,7 +27,9 @@ export function createDiagram(
   }
   const draw = (current: Style): Plot => {
     if (current.greyscale && needsColour) {
-      throw new ArgumentError(`${subject} needs its colours to be understood: remove the option greyscale.`);
+      throw new ArgumentError(
+        `${subject} relies on colour and cannot be drawn in greyscale. Remove the \`greyscale\` option.`,
+      );
     }
     const axis = current.xTitle === undefined ? {} : { xaxis: { title: { text: current.xTitle } } };
     return addTitle({ data, layout: deepMerge(layout, axis) as PlotlyPart, ...(live && { live }) }, current);

@@ -13,7 +13,7 @@ export interface Promising {
 }
 
 /**
- * Plausible but flawed protocols, grouped by the impossibility argument that defeats them:
+ * Plausible but flawed protocols, grouped by the impossibility argument that defeats them.
  *
  * - `last-message`: two generals whose messages may be lost.
  * - `bivalence`: three asynchronous nodes, one of which may crash.

@@ -60,7 +60,7 @@ const broken: { readonly [mutant in SnapshotMutant]: (call: HandlerCall) => Wrap
 };
 
 /**
- * The mutants of `snapshotting`:
+ * The mutants of `snapshotting`, each with a planted bug.
  *
  * - `none`: the correct algorithm.
  * - `late-marker`: a node sends its markers in its next step instead of when it records its state.

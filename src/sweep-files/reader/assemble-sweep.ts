@@ -132,7 +132,7 @@ function readResults(
   const sample = { ...estimates };
   for (const [name, value] of Object.entries(details)) {
     const clash = rows.get(name);
-    if (clash) rejectCell(table, clash.row, 'outcome', 'a name other than those of the fields of a sample');
+    if (clash) rejectCell(table, clash.row, 'outcome', 'a name that is not reserved, as trials and seed are');
     // Callers list the outcomes with Object.keys(sample).
     Object.defineProperty(sample, name, { value, enumerable: name === 'measured' && measures.length > 0 });
   }

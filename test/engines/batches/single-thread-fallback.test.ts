@@ -87,7 +87,9 @@ test('an assignment that fails only in strict mode discards the counts of the wo
   );
   const options = { trials: 1_000_000, workers: 2 };
   const { high } = sample(protocol, { trials: options.trials });
-  const warning = expect.stringMatching(/only a worker failed .*'q'/s);
+  const warning = expect.stringMatching(
+    /a worker threw an error that this thread could not reproduce .*'q'/s,
+  );
   expect(sample(protocol, options)).toMatchObject({ high, warning });
   expect(await sampleInParallel(protocol, {}, { ...options, onWarning })).toMatchObject({ high, warning });
 });

@@ -72,7 +72,7 @@ test('where threads cannot have the protocol, one counts and says why', () => {
 
 test.each([
   ['return 2', 'a worker got a different result'],
-  ['throw 2', 'only a worker failed'],
+  ['throw 2', 'a worker threw an error that this thread could not reproduce'],
 ])('the audit catches what the serializer cannot see: %s', (inWorker, finding) => {
   const warn = vi.spyOn(console, 'warn').mockImplementation(() => undefined);
   const source = `if (process.getBuiltinModule('worker_threads').isMainThread) return 1; ${inWorker}`;

@@ -98,14 +98,14 @@ describe('outcomes on a condition', () => {
 describe('a condition is refused', () => {
   const one = twoGenerals({ messages: 1 });
   test.each([
-    ['that never holds', () => false, /^The given condition is false at the end of every run/],
-    ['that does not answer', () => 1, /^The given condition must return true or false, but returned 1\.$/],
+    ['that never holds', () => false, /^The `given` condition is false at the end of every run/],
+    ['that does not answer', () => 1, /^The `given` condition must return true or false, but returned 1\.$/],
     [
       'that throws',
       (): boolean => {
         throw new Error('oh');
       },
-      /^The given condition threw Error: oh\.$/,
+      /^The `given` condition threw Error: oh\.$/,
     ],
   ] as [string, () => unknown, RegExp][])('%s', (_, given, says) => {
     expect(() => solve(one, { given: given as () => boolean })).toThrow(says);

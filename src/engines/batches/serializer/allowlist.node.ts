@@ -41,7 +41,7 @@ export function classifyObject(value: object, at: Location): string {
     refuse(extendPath(at, '.length'), 'is a read-only property');
   if (keys.length < length) refuse(at, 'is a sparse array');
   if (types.isRegExp(value) && (value.global || value.sticky || value.lastIndex !== 0))
-    refuse(at, 'is a regular expression that keeps a position between calls');
+    refuse(at, 'is a regular expression with the g or y flag');
   if (types.isTypedArray(value)) {
     const isWhole = types.isArrayBuffer(value.buffer) && value.byteLength === value.buffer.byteLength;
     if (!isWhole) refuse(at, 'is a view of a shared buffer');

@@ -197,7 +197,7 @@ class Serializer {
     const variables = new Map<string, string>();
     for (const [variable, references] of code.references) {
       const at = { path: variable, owner };
-      if (LEXICAL_KEYWORDS.has(variable)) refuse(at, 'refers to the surrounding code');
+      if (LEXICAL_KEYWORDS.has(variable)) refuse(at, 'is lexically bound to the enclosing scope');
       const scope = scopes.find(({ object }) => Object.hasOwn(object, variable))?.object;
       if (variable === code.name) {
         // In the copy, a function's own name always means the function itself.
@@ -221,7 +221,9 @@ class Serializer {
 
   /** Copies only the members that the function names. */
   private serializeNamespace(namespace: object, references: readonly Reference[], at: Location): string {
-    const keys = references.map(({ members }) => members[0] ?? refuse(at, 'is a module used as a whole'));
+    const keys = references.map(
+      ({ members }) => members[0] ?? refuse(at, 'is a module namespace object, not a named import'),
+    );
     return formatObject([...new Set(keys)], (key) => {
       const inside = isCellScope(namespace) ? { ...at, path: key } : extendPath(at, `.${key}`);
       const uses = references

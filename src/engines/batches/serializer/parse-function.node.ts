@@ -37,7 +37,8 @@ function analyse(source: string, at: Location): Code {
   const tree = parseExpression(text);
   if (tree === undefined) return analyse(convertMethod(source, at), at);
   const parent = tree.superClass as SyntaxNode | null | undefined;
-  if (parent && parent.type !== 'Identifier') refuse(at, 'is a class that extends an expression');
+  if (parent && parent.type !== 'Identifier')
+    refuse(at, 'is a class whose base class is not a plain identifier');
   const members =
     tree.type === 'ClassExpression' ? ((tree.body as SyntaxNode).body as readonly SyntaxNode[]) : [];
   const methods = new Map<string, string>();

@@ -21,7 +21,7 @@ const FIRST_PROBES = 16;
 const GROWTH = 1.5;
 
 const ADVICE =
-  'It may not remember anything in variables outside it, because explore visits the states of many runs in turn. Keep ' +
+  'It must be a pure function of the state, because explore visits the states of many runs in turn. Keep ' +
   "the history in a node's state instead.";
 
 /**

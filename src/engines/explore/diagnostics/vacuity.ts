@@ -80,8 +80,9 @@ function* checkMessages({ system, rules, result, activity, isFromStart }: Findin
       // A role may broadcast a type that only its own kind handles, but a receiver's idle handler suggests a typo.
       const unused = idle.filter((name) => handles(receivers, name.slice('on '.length)));
       if (handles(senders, type) && unused.length === 0) continue;
-      const advice = unused.length > 0 ? `, and the spelling of ${quote(unused)}, which never ran` : '';
-      yield `Messages of type '${type}' are only sent to nodes that do not handle them. Check the receiver in send${advice}.`;
+      const advice =
+        unused.length > 0 ? ` Also check the spelling of ${quote(unused)}, which never ran.` : '';
+      yield `Messages of type '${type}' are only sent to nodes that do not handle them. Check the destination passed to send().${advice}`;
     }
   }
   if (unhandled.size === 0) return;

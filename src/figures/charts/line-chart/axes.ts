@@ -21,7 +21,7 @@ export function resolveAxes(given: LineChart, style: Style): LineChart {
   const points = listPoints(series);
   const spots = [...(given.marks ?? []), ...(given.guess ? [given.guess] : [])];
   if (points.length === 0 || !spots.every(isDrawable)) {
-    const problem = points.length === 0 ? 'no point has them' : 'a mark or guess is at 0 or below';
+    const problem = points.length === 0 ? 'no data point is positive' : 'a mark or guess is at 0 or below';
     throw new ArgumentError(`A log axis needs positive values, but ${problem}. Use a linear axis.`);
   }
 

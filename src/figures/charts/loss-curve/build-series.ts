@@ -112,7 +112,7 @@ export function buildSeries<Outcome extends string>(
     const found: Estimate | undefined = sample[line.outcome];
     if (found === undefined) {
       throw new ArgumentError(
-        `The recorded sweep has no outcome '${line.outcome}', only ${formatList(Object.keys(sample))}. Change the option recorded or outcomes.`,
+        `The recorded sweep has no outcome '${line.outcome}', only ${formatList(Object.keys(sample))}. Change \`recorded\` or \`outcomes\`.`,
       );
     }
     const { rate, low, high, count, trials, confidence } = failure ? complementEstimate(found) : found;

@@ -71,7 +71,7 @@ function checkOptions(options: LossCurveOptions, sweepCount: number): void {
   }
   checkFlag('failure', options.failure);
   if (options.failure && options.guess) {
-    throw new ArgumentError('A guess is about the rate of an outcome: remove either guess or failure.');
+    throw new ArgumentError('`guess` cannot be combined with `failure`. Remove one of them.');
   }
   const single = (['exact', 'recorded', 'guess'] as const).find((name) => options[name]);
   if (sweepCount > 1 && single !== undefined) {

@@ -192,6 +192,6 @@ function checkLength(run: Run, { run: { events, messages } }: TimeWindow): void 
   if (events.length + messages.length <= MAX_DRAWN) return;
   throw new ArgumentError(
     `This run has ${events.length} events and ${messages.length} messages${run.finished ? '' : ', and was cut off'}, but spaceTime can draw at most ${MAX_DRAWN} in total. ` +
-      'Draw its beginning with run(system, { maxEvents: 100 }) or spaceTime(run, { to: 10 }).',
+      'Draw its beginning with run(system, { limits: { events: 100 } }) or spaceTime(run, { to: 10 }).',
   );
 }
