@@ -1,13 +1,14 @@
 import { findFreeVariables, type SyntaxNode } from '../../../syntax/free-variables.js';
+import { isNamespace } from '../../batches/serializer/allowlist.node.js';
 import { withScopes } from '../../batches/serializer/captured-variables.node.js';
 import { parseFunction } from './mutated-variables.node.js';
 
 /** Bounds the search through large captured tables. */
 const MAX_FUNCTIONS = 500;
 
-/** Reads a data property, so that no getter of the user's runs. */
+/** Reads a variable of a module or an earlier cell, or else a data property, so that no getter of the user's runs. */
 const readMember = (value: unknown, name: string): unknown =>
-  Object.getOwnPropertyDescriptor(Object(value), name)?.value;
+  isNamespace(value) ? Reflect.get(value, name) : Object.getOwnPropertyDescriptor(Object(value), name)?.value;
 
 /** Whether a function, or a captured function that it refers to directly or indirectly, uses the identifier `name`. */
 export function mayCall(start: object, name: string): boolean {
