@@ -732,7 +732,7 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     [() => call.observed(talk, { ...watcher, client: 1 }), /^observed has no option 'client': /],
     [
       () => call.observed(talk, { ...watcher, clients: 1 }),
-      /^`clients` of observed must be an array, but is 1\.$/,
+      /^`clients` of observed\(\) must be an array, but is 1\.$/,
     ],
     [
       () => call.observed(talk, { ...watcher, clients: [] }),
@@ -742,7 +742,7 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
       () => call.observed(talk, { ...watcher, clients: [2] }),
       /^A client of observed must be .* to 1, but is 2\.$/,
     ],
-    [() => call.observed(talk, { ...watcher, calls: [] }), /^`calls` of observed must be a function /],
+    [() => call.observed(talk, { ...watcher, calls: [] }), /^`calls` of observed\(\) must be a function /],
     [
       () => call.observed(talk, { ...watcher, object: 3 }),
       /^`apply` of the object passed to observed must be /,

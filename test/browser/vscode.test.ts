@@ -50,7 +50,7 @@ test('a breakpoint, a step into another cell, its variables, and on to the end',
 
   await page.getByText('Kernel of the test').first().waitFor();
   await debug('function quorum');
-  await page.getByRole('dialog').getByText('Run any cell, then debug.').waitFor();
+  await page.getByRole('dialog').getByText('run any cell, and try again.').waitFor();
   await page.getByRole('button', { name: 'Cancel' }).click();
   await line('function quorum').click();
   await keyboard.press('Shift+Enter');

@@ -307,7 +307,7 @@ test('a run without end is refused, with the way to draw its beginning', () => {
   });
   const endless = system({ nodes: 3, role: echo });
   expect(() => spaceTime(run(endless, { mostEvents: 30_000 }))).toThrow(
-    /30000 events.*cut off.*maxEvents: 100/,
+    /30000 events.*cut off.*limits: \{ events: 100/,
   );
   expect(spaceTime(run(endless, { mostEvents: 100 })).data.length).toBeGreaterThan(0);
 });

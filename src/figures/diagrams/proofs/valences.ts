@@ -188,8 +188,8 @@ function drawSchedule(
     needsColour: true,
     name,
     ...drawing.build(WIDTH, height),
-    alt: `A line for a schedule of ${formatQuantity(steps, 'step')}, in which nothing is decided. Ways branch off it to the decisions 0 and 1; from its end they take ${last.toZero.length} and ${last.toOne.length} steps.`,
-    caption: `The schedule keeps the protocol undecided. At its end, as before, one way on leads to 0 and another to 1, after so many more steps.`,
+    alt: `A line for a schedule of ${formatQuantity(steps, 'step')}, in which nothing is decided. Continuations branch off it to the decisions 0 and 1; from its end they take ${last.toZero.length} and ${last.toOne.length} steps.`,
+    caption: `The schedule keeps the protocol undecided. At its end, as at earlier points, one continuation decides 0 and another decides 1, after the number of steps shown.`,
     rows: stages.map(({ at, toZero, toOne }) => ({ steps: at, 'to 0': toZero.length, 'to 1': toOne.length })),
   });
 }
