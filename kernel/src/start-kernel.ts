@@ -72,7 +72,7 @@ function parseCommandLine() {
     });
     return { connectionFile: positionals[0], packages: values.package };
   } catch (error) {
-    fail(`${(error as Error).message} ${usage}`);
+    fail(`${(error as Error).message}\n${usage}`);
   }
 }
 

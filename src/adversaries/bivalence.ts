@@ -58,11 +58,11 @@ export interface BivalenceOptions {
  * bivalence(careful, { nodes: 3, steps: 50 }).verdict     // 'undecided'
  */
 export function bivalence(protocol: Roles, options: BivalenceOptions): Bivalence {
-  const given = resolveAliases('bivalence', options, { maxConfigurations: 'limits.states' });
-  checkOptionNames('bivalence', given, ['nodes', 'steps', 'limits']);
-  checkOptionNames('limits of bivalence', given.limits ?? {}, ['states']);
-  const nodes = checkInteger('nodes of bivalence', options.nodes, 1, 12);
-  const steps = checkInteger('steps of bivalence', options.steps ?? 1_000, 1);
+  const given = resolveAliases('bivalence()', options, { maxConfigurations: 'limits.states' });
+  checkOptionNames('bivalence()', given, ['nodes', 'steps', 'limits']);
+  checkOptionNames('limits of bivalence()', given.limits ?? {}, ['states']);
+  const nodes = checkInteger('nodes of bivalence()', options.nodes, 1, 12);
+  const steps = checkInteger('steps of bivalence()', options.steps ?? 1_000, 1);
   const maxStates = checkInteger('limits.states', given.limits?.states ?? 5_000, 1);
   if (nodes === 1) return buildOutsideResult('n ≥ 2', 'A single node can always decide alone.');
   const systems = listInputs(nodes).map((inputs) =>

@@ -80,14 +80,14 @@ export interface Covering extends Refutation {
  */
 export function covering(protocol: Roles, options: CoveringOptions): Covering {
   const { maxEvents = 20_000 } = resolveLimitOptions(
-    'covering',
+    'covering()',
     options,
     ['nodes', 'traitors', 'form'],
     ['events'],
   );
-  const nodes = checkInteger('nodes of covering', options.nodes, 1, 1000);
-  const traitors = checkInteger('traitors of covering', options.traitors, 0, nodes);
-  const form = checkChoice('form of covering', options.form ?? 'consensus', [
+  const nodes = checkInteger('nodes of covering()', options.nodes, 1, 1000);
+  const traitors = checkInteger('traitors of covering()', options.traitors, 0, nodes);
+  const form = checkChoice('form of covering()', options.form ?? 'consensus', [
     'consensus',
     'commander',
     'weak',

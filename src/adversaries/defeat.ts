@@ -63,26 +63,26 @@ export function defeat<Outcome extends string>(
   goal: Outcome | ((run: Run<Outcome>) => boolean),
   options: DefeatOptions = {},
 ): Defeat<Outcome> {
-  checkSystem('defeat', system);
-  const given = resolveLimitOptions('defeat', options, [], ['runs', 'events']);
+  checkSystem('defeat()', system);
+  const given = resolveLimitOptions('defeat()', options, [], ['runs', 'events']);
   const { maxRuns = 100_000 } = given;
   const { maxEvents } = resolveRunLimits(system, given);
   const reached = createGoalTest(system, goal);
   if (system.network.delay.law !== 'constant' || system.network.duplication > 0) {
     throw new ArgumentError(
-      'defeat needs runs that depend only on message losses. Give the network a constant delay, and set its `duplication` to 0.',
+      'defeat() needs runs that depend only on message losses. Give the network a constant delay, and set its `duplication` to 0.',
     );
   }
 
   if (system.faults.crash.some(({ chance = 1 }) => chance > 0 && chance < 1)) {
     throw new ArgumentError(
-      'defeat needs runs that depend only on message losses, but a crash is random. Remove its `chance`, or set it to 0 or 1.',
+      'defeat() needs runs that depend only on message losses, but a crash is random. Remove its `chance`, or set it to 0 or 1.',
     );
   }
 
   const runs = createRunner(system, maxEvents, {
     randomTimer: (node, name, delay) =>
-      refuseRandomTimer('defeat needs runs that depend only on message losses', node, name, delay),
+      refuseRandomTimer('defeat() needs runs that depend only on message losses', node, name, delay),
   });
   const patterns = lossPatterns((lose) => runs({ lose }), maxRuns);
   let tried = 0;
@@ -94,7 +94,7 @@ export function defeat<Outcome extends string>(
     tried++;
     if (run.events.some((event) => event.kind === 'toss')) {
       throw new ArgumentError(
-        'defeat needs runs that depend only on message losses, but the protocol tosses a coin. Use explore, which tries every outcome of a toss.',
+        'defeat() needs runs that depend only on message losses, but the protocol tosses a coin. Use explore, which tries every outcome of a toss.',
       );
     }
     if (reached(run)) return { run, lost, tried, complete: true };
@@ -111,7 +111,7 @@ function createGoalTest<Outcome extends string>(
       const answer: unknown = goal(one);
       if (typeof answer === 'boolean') return answer;
       throw new ArgumentError(
-        `The goal of defeat must return true or false, but returned ${formatValue(answer)}.`,
+        `The goal of defeat() must return true or false, but returned ${formatValue(answer)}.`,
       );
     };
   }
@@ -119,6 +119,6 @@ function createGoalTest<Outcome extends string>(
     return ({ outcomes }) => outcomes[goal];
   const names = Object.keys(system.outcomes).join(', ') || 'none';
   throw new ArgumentError(
-    `The goal of defeat must be the name of an outcome or a function of a run, but is ${formatValue(goal)}. The outcomes of ${system.name} are: ${names}.`,
+    `The goal of defeat() must be the name of an outcome or a function of a run, but is ${formatValue(goal)}. The outcomes of ${system.name} are: ${names}.`,
   );
 }

@@ -66,7 +66,7 @@ export const createRefutation = (
 export function rerun(witness: Witness): Run {
   if (typeof witness !== 'object' || witness === null || !('system' in witness)) {
     throw new ArgumentError(
-      `rerun needs the witness of a refutation, such as lastMessage(plan).witness, but was given ${formatValue(witness)}.`,
+      `rerun() needs the witness of a refutation, such as lastMessage(plan).witness, but was given ${formatValue(witness)}.`,
     );
   }
   if ('options' in witness) return run(witness.system, witness.options);

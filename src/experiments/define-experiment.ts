@@ -176,7 +176,7 @@ function checkReturned(what: string, returned: unknown, wanted: string): void {
 const PARTS = ['name', 'about', 'slide', 'parameters', 'system', 'exact', 'means'];
 
 function checkParts(parts: unknown): void {
-  const given = checkOptionNames('experiment', parts, PARTS);
+  const given = checkOptionNames('experiment()', parts, PARTS);
   for (const key of ['name', 'about', 'slide']) checkString(`${key} of an experiment`, given[key]);
   const what = `of experiment ${formatValue(given.name)}`;
   checkFunction(`system ${what}`, given.system, 'from parameters to the options of a system');

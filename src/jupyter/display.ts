@@ -88,7 +88,7 @@ export function clearOutput(wait = false): void {
  * show(html('<b>both</b> attack'));
  */
 export function html(text: string): Displayable {
-  checkText('html', text);
+  checkText('html()', text);
   return toDisplayable({ 'text/html': text, 'text/plain': text.replace(/<[^>]*>/g, '').trim() });
 }
 
@@ -100,7 +100,7 @@ export function html(text: string): Displayable {
  * show(markdown('*both* attack with $q^m$'));
  */
 export function markdown(text: string): Displayable {
-  checkText('markdown', text);
+  checkText('markdown()', text);
   return toDisplayable({ 'text/markdown': text, 'text/plain': text });
 }
 

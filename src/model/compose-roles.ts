@@ -34,9 +34,9 @@ export function together<const Parts extends { readonly [name: string]: AnyRole 
   // biome-ignore lint/suspicious/noExplicitAny: the message types of the parts are a union that only their handlers know
 ): Role<{ readonly [Name in keyof Parts]: StateOf<Parts[Name]> }, any, any> {
   type State = Record<string, unknown>;
-  checkOptionNames('together', parts, Object.keys(parts ?? {}));
+  checkOptionNames('together()', parts, Object.keys(parts ?? {}));
   const names = Object.keys(parts);
-  for (const name of names) checkRole(`The part '${name}' passed to together`, parts[name]);
+  for (const name of names) checkRole(`The part '${name}' passed to together()`, parts[name]);
   const part = (name: string): AnyRole => parts[name] as AnyRole;
 
   /** Runs the `named` parts in turn and merges their states and actions. */

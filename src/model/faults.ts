@@ -32,7 +32,7 @@ export type Faults = Required<FaultOptions>;
 
 /** Validates fault options and applies the defaults. */
 export function createFaults(options: FaultOptions, nodes: number): Faults {
-  checkOptionNames('faults', options, ['crash', 'byzantine']);
+  checkOptionNames('`faults`', options, ['crash', 'byzantine']);
   const { crash = [], byzantine = {} } = options;
   const crashes = Array.from(checkArray('crash', crash), (one) => checkCrash(one, nodes));
   const crashing = new Set<number>();

@@ -113,7 +113,7 @@ export type Network = Required<NetworkOptions>;
 
 /** Validates network options and applies the defaults. */
 export function createNetwork(options: NetworkOptions, nodes: number): Network {
-  checkOptionNames('network', options, ['loss', 'delay', 'lifetime', 'fifo', 'duplication', 'partitions']);
+  checkOptionNames('`network`', options, ['loss', 'delay', 'lifetime', 'fifo', 'duplication', 'partitions']);
   const { loss = 0, delay = constant(1), fifo = false, duplication = 0, partitions = [] } = options;
   checkBoolean('fifo', fifo);
   return Object.freeze({

@@ -56,9 +56,9 @@ export function perhaps<Strategy extends AnyRole, Loyal extends AnyRole>(
   role: Loyal,
   // biome-ignore lint/suspicious/noExplicitAny: the messages of both are a union that only their handlers know
 ): Role<Perhaps<StateOf<Strategy> | StateOf<Loyal>>, any, any> {
-  checkProbability('chance of perhaps', chance);
-  checkRole('The strategy passed to perhaps', strategy);
-  checkRole('The role passed to perhaps', role);
+  checkProbability('chance of perhaps()', chance);
+  checkRole('The strategy passed to perhaps()', strategy);
+  checkRole('The role passed to perhaps()', role);
 
   type State = Perhaps | null;
   const innerRole = (traitor: boolean): AnyRole => (traitor ? strategy : role);

@@ -146,6 +146,6 @@ export function checkRole(what: string, given: unknown): AnyRole {
 export function role<State, Message extends { readonly type: string }, Input = unknown>(
   handlers: Role<State, Message, Input>,
 ): Role<State, Message, Input> {
-  checkRole('The argument of role', handlers);
+  checkRole('The argument of role()', handlers);
   return handlers;
 }

@@ -55,15 +55,15 @@ export function stopping<Part extends AnyRole>(
   options: StoppingOptions,
   // biome-ignore lint/suspicious/noExplicitAny: the messages are those of the role, which only its handlers know
 ): Role<Stopping<StateOf<Part> | null> | null, any, any> {
-  checkRole('The role passed to stopping', role);
-  const { after, within } = checkOptionNames('stopping', options, ['after', 'within']);
+  checkRole('The role passed to stopping()', role);
+  const { after, within } = checkOptionNames('stopping()', options, ['after', 'within']);
   if ((after === undefined) === (within === undefined)) {
     throw new ArgumentError(
-      'stopping needs exactly one of `after` and `within`: the number of messages before the node stops.',
+      'stopping() needs exactly one of `after` and `within`: the number of messages before the node stops.',
     );
   }
-  if (after !== undefined) checkInteger('after of stopping', after, 0);
-  const sides = within === undefined ? 0 : checkInteger('within of stopping', within, 0, 100_000) + 1;
+  if (after !== undefined) checkInteger('after of stopping()', after, 0);
+  const sides = within === undefined ? 0 : checkInteger('within of stopping()', within, 0, 100_000) + 1;
 
   type State = Stopping | null;
   const begin = (left: number, self: Self): Step<State, unknown> =>

@@ -148,7 +148,7 @@ const OPTIONS = [
 export function system<Outcome extends string = never, State = any>(
   options: SystemOptions<Outcome, State>,
 ): System<Outcome, State> {
-  checkOptionNames('system', options, OPTIONS);
+  checkOptionNames('system()', options, OPTIONS);
   const { name = 'system', role, outcomes = {}, measures = {}, exact = {} } = options;
   const { parameters = {}, symmetry = [], until } = options;
   const nodes = checkInteger('nodes', options.nodes, 1, 10_000);
@@ -230,7 +230,7 @@ function checkOutcomes(outcomes: object): object {
 }
 
 function checkMeasures<State>(measures: Measures<State>): Measures<State> {
-  checkOptionNames('measures', measures, Object.keys(measures ?? {}));
+  checkOptionNames('`measures`', measures, Object.keys(measures ?? {}));
   for (const [name, measure] of Object.entries(measures)) {
     checkFunction(`The measure '${name}'`, measure, 'from the end of a run to a number');
   }

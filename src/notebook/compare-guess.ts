@@ -34,18 +34,18 @@ export function guessed(
   actual: number | string,
   options: GuessedOptions = {},
 ): Displayable {
-  checkOptionNames('guessed', options, ['unit', 'why', 'close']);
+  checkOptionNames('guessed()', options, ['unit', 'why', 'close']);
   if (
     typeof guess !== typeof actual ||
     !(typeof guess === 'string' || (Number.isFinite(guess) && Number.isFinite(actual)))
   ) {
     throw new ArgumentError(
-      `guessed compares two numbers or two strings, but was given ${formatValue(guess)} and ${formatValue(actual)}.`,
+      `guessed() compares two numbers or two strings, but was given ${formatValue(guess)} and ${formatValue(actual)}.`,
     );
   }
   const { unit = '', why = '' } = options;
-  if (unit !== '') checkString('unit of guessed', unit);
-  if (why !== '') checkString('why of guessed', why);
+  if (unit !== '') checkString('unit of guessed()', unit);
+  if (why !== '') checkString('why of guessed()', why);
   const answer = (verdict: string, words: string) =>
     html(`<b>${verdict}</b>: ${escapeMarkup(why === '' ? `${words}.` : `${words}. ${why}`)}`);
   const format = (value: number | string) => formatGuess(value, unit);
@@ -64,6 +64,6 @@ function formatGuess(value: number | string, unit: string): string {
 function isClose(guess: unknown, actual: unknown, unit: string, close: number | undefined): boolean {
   if (typeof guess !== 'number' || typeof actual !== 'number') return false;
   const tolerance = close ?? (unit === '%' ? 0.05 : Math.abs(actual) / 5);
-  checkNumber('close of guessed', tolerance, 0);
+  checkNumber('close of guessed()', tolerance, 0);
   return Math.abs(guess - actual) <= tolerance;
 }

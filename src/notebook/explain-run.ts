@@ -57,8 +57,8 @@ export class Explanation implements Displayable {
  * story.lines[1]   // 'The message Propose(number 1) from General A to General B is lost.'
  */
 export function explain(run: Run, options: ExplainOptions = {}): Explanation {
-  checkRun('explain', run);
-  checkOptionNames('explain', options, ['names', 'label', 'most']);
+  checkRun('explain()', run);
+  checkOptionNames('explain()', options, ['names', 'label', 'most']);
   const names = resolveNodeNames(run.nodes, options.names);
   const label = createLabeller(options.label ?? describeMessage);
   const most = checkInteger('most', options.most ?? 200, 1);

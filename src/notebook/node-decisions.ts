@@ -13,7 +13,7 @@ import { resolveNodeNames } from '../figures/narration/node-names.js';
  * decisions(run(three, { lose: [1] }), ['A', 'B', 'C'])   // { A: '1', B: 'nothing', C: '1' }
  */
 export function decisions(run: Run, names?: readonly string[]): { readonly [node: string]: string } {
-  checkRun('decisions', run);
+  checkRun('decisions()', run);
   const labels = resolveNodeNames(run.nodes, names);
   return Object.fromEntries(
     run.end.nodes.map(({ decided }, id) => [

@@ -36,10 +36,10 @@ export interface Table extends Displayable {
 export function percent(share: number, digits = 1): string {
   if (!Number.isFinite(share)) {
     throw new ArgumentError(
-      `percent takes a finite number, such as 0.746, but was given ${formatValue(share)}.`,
+      `percent() takes a finite number, such as 0.746, but was given ${formatValue(share)}.`,
     );
   }
-  checkInteger('digits of percent', digits, 0, 20);
+  checkInteger('digits of percent()', digits, 0, 20);
   return formatPercent(share, digits);
 }
 
@@ -54,7 +54,9 @@ export function percent(share: number, digits = 1): string {
  */
 export function table(rows: readonly TableRow[]): Table {
   if (!Array.isArray(rows) || rows.length === 0) {
-    throw new ArgumentError(`table takes an array of at least one row, but was given ${formatValue(rows)}.`);
+    throw new ArgumentError(
+      `table() takes an array of at least one row, but was given ${formatValue(rows)}.`,
+    );
   }
   for (const [i, row] of rows.entries()) {
     if (!isRecord(row)) {

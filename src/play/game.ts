@@ -58,22 +58,22 @@ export interface Game {
  * @throws ArgumentError if an option is unknown or out of range
  */
 export function gameOf(system: System, options: GameOptions): Game {
-  checkSystem('play', system);
-  checkOptionNames('play', options, GAME_OPTIONS);
+  checkSystem('play()', system);
+  checkOptionNames('play()', options, GAME_OPTIONS);
   const { faults = { lose: 'any' }, shows = null, goal = '' } = options;
-  if (goal !== '') checkString('goal of play', goal);
-  for (const [name, part] of Object.entries(shows ?? {})) checkString(`${name} of shows`, part);
+  if (goal !== '') checkString('goal of play()', goal);
+  for (const [name, part] of Object.entries(shows ?? {})) checkString(`${name} of \`shows\``, part);
   const [properties, atRest] = [options.properties ?? [], options.atRest ?? []].map((those) =>
-    checkProperties(checkArray('properties of play', those) as readonly Property[]),
+    checkProperties(checkArray('properties of play()', those) as readonly Property[]),
   ) as [readonly Property[], readonly Property[]];
   const liveness = [...properties, ...atRest].find(({ kind }) => kind === 'eventually');
   if (liveness) {
     throw new ArgumentError(
-      `play cannot check the eventually property '${liveness.name}', because a game has finitely many moves. Use always or sometimes.`,
+      `play() cannot check the eventually() property '${liveness.name}', because a game has finitely many moves. Use always() or sometimes().`,
     );
   }
   const lasting =
-    options.lasting === undefined ? null : checkInteger('lasting of play', options.lasting, 1, 1_000);
+    options.lasting === undefined ? null : checkInteger('lasting of play()', options.lasting, 1, 1_000);
   const rules = resolveFaults(faults, system);
   return {
     given: system,

@@ -50,8 +50,8 @@ export const topologyShapes = Object.freeze(Object.keys(shapes)) as readonly Sha
  * topology('star', 3).out   // [[1, 2], [0], [0]]
  */
 export function topology(shape: Shape, nodes: number): Topology {
-  checkChoice('shape of topology', shape, topologyShapes);
-  checkInteger('nodes of topology', nodes, 1, 1000);
+  checkChoice('shape of topology()', shape, topologyShapes);
+  checkInteger('nodes of topology()', nodes, 1, 1000);
   return { out: listNodes(nodes).map((node) => shapes[shape](node, nodes)) };
 }
 

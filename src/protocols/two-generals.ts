@@ -29,7 +29,7 @@ export const B = 1;
  * run(generals, { lose: [3] }).end.nodes.map(({ decided }) => decided)   // ['attack', undefined]
  */
 export function general(messages: number): Role<General, Letter> {
-  checkInteger('messages of general', messages, 1);
+  checkInteger('messages of general()', messages, 1);
   const addressedTo = (id: number) => (id === A ? Math.floor(messages / 2) : Math.ceil(messages / 2));
   const attackIfAllCame = (id: number, arrived: number) =>
     arrived === addressedTo(id) ? [decide('attack')] : [];

@@ -76,18 +76,18 @@ export interface Widget<State extends object> extends Displayable {
  * round.get('success')   // 0
  */
 export function widget<State extends object>(options: WidgetOptions<State>): Widget<State> {
-  checkOptionNames('widget', options, ['esm', 'state', 'css', 'about']);
+  checkOptionNames('widget()', options, ['esm', 'state', 'css', 'about']);
   const { esm, state, css, about } = options;
-  checkString('esm of widget', esm);
+  checkString('esm of widget()', esm);
   if (!/\bexport\s+default\b|\bas\s+default\b|\bexport\s*\{\s*default\b/.test(esm)) {
     throw new ArgumentError(
-      `\`esm\` of widget must be the source of an ES module with \`export default { render({ model, el }) { … } }\`, but is ${formatValue(esm)}.`,
+      `\`esm\` of widget() must be the source of an ES module with \`export default { render({ model, el }) { … } }\`, but is ${formatValue(esm)}.`,
     );
   }
   for (const [name, given] of Object.entries({ css, about })) {
-    if (given !== undefined) checkString(`${name} of widget`, given);
+    if (given !== undefined) checkString(`${name} of widget()`, given);
   }
-  const values = packAll('state of widget', state);
+  const values = packAll('`state` of widget()', state);
   return new SharedState(esm, css ?? '', about, values) as unknown as Widget<State>;
 }
 

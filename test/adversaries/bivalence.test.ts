@@ -120,9 +120,9 @@ describe(`of ${CASES} random protocols at most one in a hundred is left open`, (
 });
 
 test.each([
-  [{ nodes: 0 }, '`nodes` of bivalence must be a whole number from 1 to 12, but is 0.'],
-  [{ nodes: 3, steps: 0 }, '`steps` of bivalence must be a whole number of at least 1, but is 0.'],
-  [{ nodes: 3, traitors: 1 }, "bivalence has no option 'traitors'"],
+  [{ nodes: 0 }, '`nodes` of bivalence() must be a whole number from 1 to 12, but is 0.'],
+  [{ nodes: 3, steps: 0 }, '`steps` of bivalence() must be a whole number of at least 1, but is 0.'],
+  [{ nodes: 3, traitors: 1 }, "bivalence() has no option 'traitors'"],
 ])('refused: %j', (options, message) => {
   expect(() => bivalence(ownBit, options)).toThrow(message);
 });

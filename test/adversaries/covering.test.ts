@@ -153,10 +153,10 @@ test(`of ${CASES} random tables, some with coins, at most one in a hundred is le
 
 describe('refused:', () => {
   test.each([
-    [{ nodes: 0, traitors: 1 }, '`nodes` of covering must be a whole number from 1 to 1000, but is 0.'],
-    [{ nodes: 3, traitors: 4 }, '`traitors` of covering must be a whole number from 0 to 3, but is 4.'],
-    [{ ...three, form: 'strong' }, '`form` of covering must be one of consensus, commander, weak'],
-    [{ ...three, copies: 2 }, "covering has no option 'copies'"],
+    [{ nodes: 0, traitors: 1 }, '`nodes` of covering() must be a whole number from 1 to 1000, but is 0.'],
+    [{ nodes: 3, traitors: 4 }, '`traitors` of covering() must be a whole number from 0 to 3, but is 4.'],
+    [{ ...three, form: 'strong' }, '`form` of covering() must be one of consensus, commander, weak'],
+    [{ ...three, copies: 2 }, "covering() has no option 'copies'"],
   ])('%j', (options, message) => {
     expect(() => covering(ownBit, options as CoveringOptions)).toThrow(message);
   });

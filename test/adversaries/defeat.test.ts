@@ -208,7 +208,7 @@ describe('refused, with what is allowed:', () => {
 
   test('an option by its old name and its new one', () => {
     expect(() => defeat(twoGenerals(), 'alone', { mostRuns: 1, maxRuns: 2 })).toThrow(
-      'defeat was given both maxRuns and mostRuns, two old names of limits.runs; give limits.runs alone.',
+      'defeat() was given both maxRuns and mostRuns, two old names of limits.runs; give limits.runs alone.',
     );
   });
 });

@@ -89,43 +89,49 @@ const judging = (name: 'judge' | 'judgeSteps'): Refusal[] => {
     return name === 'judge' ? made : made.next();
   };
   return [
-    [() => begun(), /^judge takes its options as an object, but was given undefined\.$/],
-    [() => begun({}), /^judge was given no candidates\. Pass roles by name, such as .*\.$/],
+    [() => begun(), /^judge\(\) takes its options as an object, but was given undefined\.$/],
+    [() => begun({}), /^judge\(\) was given no candidates\. Pass roles by name, such as .*\.$/],
     [() => begun(library.ownBit), /^The candidate 'start' must be a role, .*, but is a function\.$/],
     [() => begun({ mine: 3 }), /^The candidate 'mine' must be a role, .*, but is 3\.$/],
-    [() => begun({ own: library.ownBit }, { nodes: 6 }), /^`nodes` of judge .* from 2 to 5, but is 6\.$/],
+    [() => begun({ own: library.ownBit }, { nodes: 6 }), /^`nodes` of judge\(\) .* from 2 to 5, but is 6\.$/],
     [
       () => begun({ own: library.ownBit }, { states: 0 }),
-      /^`limits\.states` of judge .* at least 1, but is 0\.$/,
+      /^`limits\.states` of judge\(\) .* at least 1, but is 0\.$/,
     ],
     [
       () => begun({ own: library.ownBit }, { state: 9 }),
-      /^judge has no option 'state': it takes nodes, limits\.$/,
+      /^judge\(\) has no option 'state': it takes nodes, limits\.$/,
     ],
   ];
 };
 
+/** Matches a function's name in a message, where a name that is an English word is followed by parentheses. */
+const labelPattern = (name: Name): string => (/[A-Z]/.test(name) ? name : `${name}\\(\\)`);
+
 const cutting = (name: Name): Refusal[] => [
-  [() => call[name](), new RegExp(`^${name} takes a run.*undefined`)],
-  [() => call[name](one), new RegExp(`^The cut passed to ${name} must be an array, but is undefined`)],
+  [() => call[name](), new RegExp(`^${labelPattern(name)} takes a run.*undefined`)],
+  [
+    () => call[name](one),
+    new RegExp(`^The cut passed to ${labelPattern(name)} must be an array, but is undefined`),
+  ],
   [
     () => call[name](one, [1, 2]),
-    new RegExp(`^The cut passed to ${name} must have 3 entries, one per node, but has 2`),
+    new RegExp(`^The cut passed to ${labelPattern(name)} must have 3 entries, one per node, but has 2`),
   ],
   [
     () => call[name](one, [1, 'x', null]),
-    new RegExp(`^The cut passed to ${name} at node 1 must be .*, but is 'x'`),
+    new RegExp(`^The cut passed to ${labelPattern(name)} at node 1 must be .*, but is 'x'`),
   ],
 ];
 
 const withoutObject = (name: Name): Refusal[] => [
   [
     () => call[name](),
-    new RegExp(`^\`apply\` of the object passed to ${name} must be a function.*undefined`),
+    new RegExp(`^\`apply\` of the object passed to ${labelPattern(name)} must be a function.*undefined`),
   ],
   [
     () => call[name]({ first: 0, apply: 3 }),
-    new RegExp(`^\`apply\` of the object passed to ${name} .*, but is 3`),
+    new RegExp(`^\`apply\` of the object passed to ${labelPattern(name)} .*, but is 3`),
   ],
 ];
 
@@ -177,9 +183,9 @@ const message = 'makes a message: plain data; types are enough';
 
 const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
   defeat: [
-    [() => call.defeat(), /defeat takes a system.*undefined/],
+    [() => call.defeat(), /defeat\(\) takes a system.*undefined/],
     [() => call.defeat(paxosRound), /a function \(call it/],
-    [() => call.defeat(paxosRound(), 'win'), /goal of defeat.*'win'/],
+    [() => call.defeat(paxosRound(), 'win'), /goal of defeat\(\).*'win'/],
     [() => call.defeat(paxosRound(), 'success', { runs: 1 }), /'runs'.*limits/],
     [() => call.defeat(paxosRound(), 'success', { maxRuns: 0 }), /maxRuns.*is 0/],
   ],
@@ -188,21 +194,21 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     [() => call.lastMessage(library.general(1), { deadline: 'dawn' }), /^`deadline` .* but is 'dawn'\.$/],
   ],
   bivalence: [
-    [() => call.bivalence(library.ownBit), /^bivalence takes its options as an object.*undefined/],
+    [() => call.bivalence(library.ownBit), /^bivalence\(\) takes its options as an object.*undefined/],
     [() => call.bivalence(3, { nodes: 2 }), /^The role of node 0 must be a role, .*3/],
     [
       () => call.bivalence(library.ownBit, { nodes: 99 }),
-      /^`nodes` of bivalence .* from 1 to 12, but is 99\.$/,
+      /^`nodes` of bivalence\(\) .* from 1 to 12, but is 99\.$/,
     ],
   ],
   covering: [
-    [() => call.covering(library.ownBit), /^covering takes its options as an object.*undefined/],
+    [() => call.covering(library.ownBit), /^covering\(\) takes its options as an object.*undefined/],
     [() => call.covering(3, { nodes: 3, traitors: 1 }), /^The role of node 0 must be a role, .*3/],
-    [() => call.covering(library.ownBit, { nodes: 3 }), /^`traitors` of covering .*undefined/],
+    [() => call.covering(library.ownBit, { nodes: 3 }), /^`traitors` of covering\(\) .*undefined/],
   ],
   rerun: [
-    [() => call.rerun(), /^rerun needs the witness of a refutation, .*undefined/],
-    [() => call.rerun({ moves: [] }), /^rerun needs the witness of a refutation, .*an object/],
+    [() => call.rerun(), /^rerun\(\) needs the witness of a refutation, .*undefined/],
+    [() => call.rerun({ moves: [] }), /^rerun\(\) needs the witness of a refutation, .*an object/],
   ],
   promising: 'a constant',
   chainOfRuns: [
@@ -214,11 +220,11 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     ],
   ],
   coveringRing: [
-    [() => call.coveringRing(), /^coveringRing needs a result of covering .*undefined/],
+    [() => call.coveringRing(), /^coveringRing needs a result of covering\(\) .*undefined/],
     [() => call.coveringRing(library.covering(library.ownBit, { nodes: 4, traitors: 1 })), /without them\.$/],
   ],
   valences: [
-    [() => call.valences(), /^valences needs a result of bivalence .*undefined/],
+    [() => call.valences(), /^valences\(\) needs a result of bivalence\(\) .*undefined/],
     [
       () => call.valences(library.bivalence(library.ownBit, { nodes: 2 })),
       /configurations or an undecided schedule.*with neither/,
@@ -283,7 +289,7 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     ],
     [
       () => call.heatMap(rows, map({ value: 'nodes' })),
-      /^The value of a heat map must be a rate from 0 to 1 or a measure, but 'nodes' is 3/,
+      /^The value of a heat map must be a rate from 0 to 1 or a statistic returned by measure\(\), but 'nodes' is 3/,
     ],
     [() => call.heatMap([...rows, ...rows], map()), /^Two rows of a heat map have nodes 3 and rate 0\.5\. /],
     [
@@ -357,9 +363,9 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
   IC2: 'a property',
   majorityVote: withTraitors('majorityVote'),
   generals: [
-    [() => call.generals(), /^generals takes its options as an object, but was given undefined\.$/],
-    [() => call.generals({ nodes: 1, depth: 0 }), /^`nodes` of generals .* from 2 to 30, but is 1\.$/],
-    [() => call.generals({ nodes: 4 }), /^`depth` of generals .* at least 0, but is undefined\.$/],
+    [() => call.generals(), /^generals\(\) takes its options as an object, but was given undefined\.$/],
+    [() => call.generals({ nodes: 1, depth: 0 }), /^`nodes` of generals\(\) .* from 2 to 30, but is 1\.$/],
+    [() => call.generals({ nodes: 4 }), /^`depth` of generals\(\) .* at least 0, but is undefined\.$/],
     [() => call.generals({ nodes: 4, depth: 3 }), /^`depth` of .* must be at most 2 with 4 nodes, but is 3/],
     [
       () => call.generals({ nodes: 20, depth: 9 }),
@@ -367,7 +373,7 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     ],
     [
       () => call.generals({ nodes: 4, depth: 1, order: 2 }),
-      /^`order` of generals .* from 0 to 1, but is 2\.$/,
+      /^`order` of generals\(\) .* from 0 to 1, but is 2\.$/,
     ],
     [
       () => call.generals({ nodes: 4, depth: 1, loss: 2 }),
@@ -451,12 +457,12 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     ],
   ],
   anything: [
-    [() => call.anything(), /^The role passed to anything must be a role, .*, but is undefined\.$/],
-    [() => call.anything(library.ownBit, 2), /^`to` of anything must be an array, but is 2\.$/],
+    [() => call.anything(), /^The role passed to anything\(\) must be a role, .*, but is undefined\.$/],
+    [() => call.anything(library.ownBit, 2), /^`to` of anything\(\) must be an array, but is 2\.$/],
   ],
   lying: [
-    [() => call.lying(), /^The role passed to lying must be a role, .*, but is undefined\.$/],
-    [() => call.lying(library.ownBit), /^`tale` of lying must be a function .*, but is undefined\.$/],
+    [() => call.lying(), /^The role passed to lying\(\) must be a role, .*, but is undefined\.$/],
+    [() => call.lying(library.ownBit), /^`tale` of lying\(\) must be a function .*, but is undefined\.$/],
   ],
   silent: 'a role',
   explore: [
@@ -602,8 +608,8 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     ],
   ],
   replay: [
-    [() => call.replay(), /^replay takes a system, such as .*, but was given undefined\.$/],
-    [() => call.replay(paxosRound()), /^`moves` of replay must be an array, but is undefined\.$/],
+    [() => call.replay(), /^replay\(\) takes a system, such as .*, but was given undefined\.$/],
+    [() => call.replay(paxosRound()), /^`moves` of replay\(\) must be an array, but is undefined\.$/],
     [
       () => call.replay(paxosRound(), [{}]),
       /^Move 1, \{\}, cannot be made: `move` must be one of start, crash, recover, timer, deliver, lose, duplicate, lie\.$/,
@@ -642,7 +648,7 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     ],
     [
       () => call.replay(paxosRound(), [], { byzantine: {} }),
-      /^replay has no option 'byzantine': it takes faults\.$/,
+      /^replay\(\) has no option 'byzantine': it takes faults\.$/,
     ],
     [() => call.replay(paxosRound(), [], { faults: 3 }), /^`faults` of explore .*, but was given 3\.$/],
   ],
@@ -651,12 +657,12 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
   eventually: claiming('eventually'),
   termination: 'a property, which takes nothing',
   measure: [
-    [() => call.measure(), /^measure takes a system.*undefined/],
+    [() => call.measure(), /^measure\(\) takes a system.*undefined/],
     [
       () => call.measure(paxosRound()),
-      /^The second argument of measure takes its options as an object.*undefined/,
+      /^The second argument of measure\(\) takes its options as an object.*undefined/,
     ],
-    [() => call.measure(paxosRound(), {}), /^measure needs at least one function to measure, such as /],
+    [() => call.measure(paxosRound(), {}), /^measure\(\) needs at least one function to measure, such as /],
     [() => call.measure(paxosRound(), { time: 3 }), /^The measure 'time' must be a function.*, but is 3\.$/],
     [
       () => call.measure(paxosRound(), { time: () => 'soon' }),
@@ -665,7 +671,7 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     [() => call.measure(paxosRound(), { time: () => 1 }, { trials: 0 }), /^`trials` must be .*, but is 0\.$/],
   ],
   minimize: [
-    [() => call.minimize(), /^minimize takes a system.*undefined/],
+    [() => call.minimize(), /^minimize\(\) takes a system.*undefined/],
     [
       () => call.minimize(paxosRound(), run(paxosRound())),
       /^`properties\[0\]` must be created by always\(\), .* but is undefined\.$/,
@@ -677,16 +683,16 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
           run(paxosRound()),
           library.sometimes('once', () => true),
         ),
-      /^minimize needs a property created by always\(\), but 'once' was created by sometimes\(\)\.$/,
+      /^minimize\(\) needs a property created by always\(\), but 'once' was created by sometimes\(\)\.$/,
     ],
     [
       () => call.minimize(paxosRound(), run(paxosRound()), library.consistency),
       /^The property 'consistency' does not fail in this run, so there is nothing to minimize\. Pass a run that violates it\.$/,
     ],
-    [() => call.minimize(paxosRound(), {}, library.consistency), /^minimize needs a run.*an object/],
+    [() => call.minimize(paxosRound(), {}, library.consistency), /^minimize\(\) needs a run.*an object/],
     [
       () => call.minimize(paxosRound(), { events: [], messages: [] }, library.consistency),
-      /^minimize needs a run.*an object/,
+      /^minimize\(\) needs a run.*an object/,
     ],
   ],
   consistency: 'a property',
@@ -711,16 +717,19 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
   ],
   linearizable: 'a property',
   timeline: [
-    [() => call.timeline(), /^The history of timeline must be an array, but is undefined\.$/],
+    [() => call.timeline(), /^The history of timeline\(\) must be an array, but is undefined\.$/],
     [
       () => call.timeline([], register),
-      /^timeline needs at least one operation, but the history is empty\.$/,
+      /^timeline\(\) needs at least one operation, but the history is empty\.$/,
     ],
-    [() => call.timeline([asked], register, { heading: 'x' }), /^timeline has no option 'heading': /],
-    [() => call.timeline([asked], register, { unit: 's' }), /^`unit` of timeline must be one of ms, steps, /],
+    [() => call.timeline([asked], register, { heading: 'x' }), /^timeline\(\) has no option 'heading': /],
+    [
+      () => call.timeline([asked], register, { unit: 's' }),
+      /^`unit` of timeline\(\) must be one of ms, steps, /,
+    ],
     [
       () => call.timeline([asked], register, { label: () => 3 }),
-      /^`label` of timeline .*, but returned 3\.$/,
+      /^`label` of timeline\(\) .*, but returned 3\.$/,
     ],
     [
       () => call.timeline([{ ...asked, node: 1 }], register, { names: ['a'] }),
@@ -728,8 +737,8 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     ],
   ],
   observed: [
-    [() => call.observed(3, watcher), /^observed takes a system, .*, but was given 3\.$/],
-    [() => call.observed(talk, { ...watcher, client: 1 }), /^observed has no option 'client': /],
+    [() => call.observed(3, watcher), /^observed\(\) takes a system, .*, but was given 3\.$/],
+    [() => call.observed(talk, { ...watcher, client: 1 }), /^observed\(\) has no option 'client': /],
     [
       () => call.observed(talk, { ...watcher, clients: 1 }),
       /^`clients` of observed\(\) must be an array, but is 1\.$/,
@@ -740,12 +749,12 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     ],
     [
       () => call.observed(talk, { ...watcher, clients: [2] }),
-      /^A client of observed must be .* to 1, but is 2\.$/,
+      /^A client of observed\(\) must be .* to 1, but is 2\.$/,
     ],
     [() => call.observed(talk, { ...watcher, calls: [] }), /^`calls` of observed\(\) must be a function /],
     [
       () => call.observed(talk, { ...watcher, object: 3 }),
-      /^`apply` of the object passed to observed must be /,
+      /^`apply` of the object passed to observed\(\) must be /,
     ],
   ],
   linearize: [
@@ -761,11 +770,11 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     ],
     [
       () => call.linearize([{ ...asked, answered: null }], register),
-      /^history\[0\] has an answer, but no answer time\. Set both answer and answered, or set both to null\.$/,
+      /^history\[0\] has an answer, but no answer time\. Set both `answer` and `answered`, or set both to null\.$/,
     ],
     [
       () => call.linearize([{ ...asked, answer: null }], register),
-      /^history\[0\] has no answer, but was answered at 4 ms\. Set both answer and answered, or set both to null\.$/,
+      /^history\[0\] has no answer, but was answered at 4 ms\. Set both `answer` and `answered`, or set both to null\.$/,
     ],
     [
       () => call.linearize([{ ...asked, operation: () => 1 }], register),
@@ -920,8 +929,8 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     [() => call.gridPoints({ loss: [] }), /empty list for 'loss'/],
   ],
   rare: [
-    [() => call.rare(paxosRound), /^rare takes a system.*a function/],
-    [() => call.rare(paxosRound(), 100), /^rare takes its options as an object, but was given 100\.$/],
+    [() => call.rare(paxosRound), /^rare\(\) takes a system.*a function/],
+    [() => call.rare(paxosRound(), 100), /^rare\(\) takes its options as an object, but was given 100\.$/],
     [
       () => call.rare(library.twoGenerals()),
       /^`outcome` must be one of both, alone, neither, but is undefined\.$/,
@@ -1143,26 +1152,26 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
   experiments: 'a constant',
   curve: [
     [() => call.curve(), /curve/],
-    [() => call.curve([], { x: 'nodes', y: 'rate' }), /curve needs .*an array of length 0/],
+    [() => call.curve([], { x: 'nodes', y: 'rate' }), /curve\(\) needs .*an array of length 0/],
     [() => call.curve([null], { x: 'nodes', y: 'rate' }), /Row 0.*null/],
-    [() => call.curve(rows, { y: 'rate' }), /`x` of a curve.*undefined/],
-    [() => call.curve(rows, { x: 'nodes' }), /`y` of a curve.*undefined/],
-    [() => call.curve(rows, { x: 'nodes', y: 3 }), /`y` of a curve.*3/],
+    [() => call.curve(rows, { y: 'rate' }), /`x` of curve\(\).*undefined/],
+    [() => call.curve(rows, { x: 'nodes' }), /`y` of curve\(\).*undefined/],
+    [() => call.curve(rows, { x: 'nodes', y: 3 }), /`y` of curve\(\).*3/],
     [() => call.curve(rows, { x: 'nodes', y: 'rat' }), /'rat'.*rate/],
     [() => call.curve(rows, { x: 'nodes', y: 'rate', name: 3 }), /name.*3/],
     [() => call.curve(rows, { x: 'nodes', y: 'rate', percent: 'yes' }), /percent.*'yes'/],
-    [() => call.curve(rows, { x: 'nodes', y: 'rate', marks: 3 }), /`marks` of a curve must be an array.*3/],
+    [() => call.curve(rows, { x: 'nodes', y: 'rate', marks: 3 }), /`marks` of curve\(\) must be an array.*3/],
     [
       () => call.curve(rows, { x: 'nodes', y: 'rate', marks: [{ x: 1, y: '2', label: 'here' }] }),
-      /x and y of marks\[0\] of a curve must be finite numbers, but are 1 and '2'/,
+      /`x` and `y` of marks\[0\] of curve\(\) must be finite numbers, but are 1 and '2'/,
     ],
     [
       () => call.curve(rows, { x: 'nodes', y: 'rate', marks: [{ x: 1, y: 2 }] }),
-      /`label` of marks\[0\] of a curve must be a non-empty string, but is undefined/,
+      /`label` of marks\[0\] of curve\(\) must be a non-empty string, but is undefined/,
     ],
     [
       () => call.curve(rows, { x: 'nodes', y: 'rate', marks: [{ x: 1, y: 2, text: 'here' }] }),
-      /`marks\[0\]` of a curve has no option 'text': it takes x, y, label/,
+      /`marks\[0\]` of curve\(\) has no option 'text': it takes x, y, label/,
     ],
   ],
   Figure: [
@@ -1172,8 +1181,8 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     [() => new Figure({ ...figure, rows: 3 } as never), /rows.*3/],
     [() => new Figure({ ...figure, alt: null } as never), /alt.*null/],
     [() => new Figure({ ...figure, live: 3 } as never), /`live` of a figure must be an object, but is 3/],
-    [() => figure.save(undefined as never), /save takes the path.*undefined/],
-    [() => figure.save(3 as never), /save takes the path.*3/],
+    [() => figure.save(undefined as never), /save\(\) takes the path.*undefined/],
+    [() => figure.save(3 as never), /save\(\) takes the path.*3/],
     [() => figure.save(out('n.gif')), /'\.gif'.*\.svg/],
     [() => figure.save(out('n.svg'), { depth: 300 } as never), /'depth'.*width, height/],
     [() => figure.save(out('n.svg'), { widht: 3 } as never), /'widht'/],
@@ -1284,36 +1293,39 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     [() => call.system({ nodes: 1, role: { start }, network: { los: 1 } }), /'los'.*loss/],
   ],
   perhaps: [
-    [() => call.perhaps(), /^`chance` of perhaps must be a number from 0 to 1, but is undefined\.$/],
+    [() => call.perhaps(), /^`chance` of perhaps\(\) must be a number from 0 to 1, but is undefined\.$/],
     [
       () => call.perhaps(20, { start }, { start }),
-      /^`chance` of perhaps .* from 0 to 1, but is 20\. For 20%, write 0\.2\.$/,
+      /^`chance` of perhaps\(\) .* from 0 to 1, but is 20\. For 20%, write 0\.2\.$/,
     ],
     [
       () => call.perhaps(0.2, { start }),
-      /^The role passed to perhaps must be a role, .*, but is undefined\.$/,
+      /^The role passed to perhaps\(\) must be a role, .*, but is undefined\.$/,
     ],
     [
       () => call.perhaps(0.2, { on: {} }, { start }),
-      /^The strategy passed to perhaps must be a role.*no `start` handler/,
+      /^The strategy passed to perhaps\(\) must be a role.*no `start` handler/,
     ],
     [
       () => call.perhaps(0.2, { start }, { start, timers: {} }),
-      /^The role passed to perhaps has no option 'timers'/,
+      /^The role passed to perhaps\(\) has no option 'timers'/,
     ],
   ],
   stopping: [
-    [() => call.stopping(), /^The role passed to stopping must be a role, .*, but is undefined\.$/],
+    [() => call.stopping(), /^The role passed to stopping\(\) must be a role, .*, but is undefined\.$/],
     [
       () => call.stopping(library.ownBit, {}),
-      /^stopping needs exactly one of `after` and `within`: the number of messages/,
+      /^stopping\(\) needs exactly one of `after` and `within`: the number of messages/,
     ],
     [
       () => call.stopping(library.ownBit, { after: 1, within: 2 }),
-      /^stopping needs exactly one of `after` and `within`/,
+      /^stopping\(\) needs exactly one of `after` and `within`/,
     ],
-    [() => call.stopping(library.ownBit, { after: -1 }), /^`after` of stopping .* at least 0, but is -1\.$/],
-    [() => call.stopping(library.ownBit, { within: 0.5 }), /^`within` of stopping .*, but is 0\.5\.$/],
+    [
+      () => call.stopping(library.ownBit, { after: -1 }),
+      /^`after` of stopping\(\) .* at least 0, but is -1\.$/,
+    ],
+    [() => call.stopping(library.ownBit, { within: 0.5 }), /^`within` of stopping\(\) .*, but is 0\.5\.$/],
   ],
   together: [
     [() => call.together(), /together.*undefined/],
@@ -1326,18 +1338,18 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     [() => call.clearOutput(null), /clearOutput.*null/],
   ],
   html: [
-    [() => call.html(), /html takes a string.*undefined/],
-    [() => call.html(3), /html takes a string.*3/],
+    [() => call.html(), /html\(\) takes a string.*undefined/],
+    [() => call.html(3), /html\(\) takes a string.*3/],
   ],
   markdown: [
-    [() => call.markdown(), /markdown takes a string.*undefined/],
-    [() => call.markdown(['a']), /markdown takes a string.*an array of length 1/],
+    [() => call.markdown(), /markdown\(\) takes a string.*undefined/],
+    [() => call.markdown(['a']), /markdown\(\) takes a string.*an array of length 1/],
   ],
   myPoints: 'takes nothing',
   newDisplay: 'takes nothing, and shows anything',
   show: 'shows anything',
   explain: [
-    [() => call.explain(), /explain takes a run.*undefined/],
+    [() => call.explain(), /explain\(\) takes a run.*undefined/],
     [() => call.explain(paxosRound), /a function\. Call it .* run first/],
     [() => call.explain(one, { names: ['A'] }), /names.*3 strings/],
     [() => call.explain(one, { label: 3 }), /label.*3/],
@@ -1354,11 +1366,11 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     [() => call.withProgress(swept), /withProgress takes.*an object/],
   ],
   guessed: [
-    [() => call.guessed(0.5, '50 %'), /guessed compares two numbers or two strings.*0\.5 and '50 %'/],
-    [() => call.guessed(1, 2, { unit: 3 }), /`unit` of guessed must be a non-empty string, but is 3/],
+    [() => call.guessed(0.5, '50 %'), /guessed\(\) compares two numbers or two strings.*0\.5 and '50 %'/],
+    [() => call.guessed(1, 2, { unit: 3 }), /`unit` of guessed\(\) must be a non-empty string, but is 3/],
   ],
   decisions: [
-    [() => call.decisions(), /decisions takes a run.*undefined/],
+    [() => call.decisions(), /decisions\(\) takes a run.*undefined/],
     [() => call.decisions(one, ['A']), /names/],
   ],
   decisionsIn: 'gets the end of a run from the engines; types are enough',
@@ -1377,36 +1389,39 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     ],
   ],
   percent: [
-    [() => call.percent(), /percent takes.*undefined/],
-    [() => call.percent(Number.NaN), /percent takes.*NaN/],
+    [() => call.percent(), /percent\(\) takes.*undefined/],
+    [() => call.percent(Number.NaN), /percent\(\) takes.*NaN/],
     [() => call.percent(0.5, 0.5), /digits.*0\.5/],
   ],
   table: [
-    [() => call.table(), /table takes.*undefined/],
-    [() => call.table([]), /table takes.*an array of length 0/],
+    [() => call.table(), /table\(\) takes.*undefined/],
+    [() => call.table([]), /table\(\) takes.*an array of length 0/],
     [() => call.table([3]), /Row 1.*3/],
     [() => call.table([{ a: null }]), /'a'.*null/],
   ],
   play: [
-    [() => call.play(), /^play takes a system, such as .*, but was given undefined\.$/],
+    [() => call.play(), /^play\(\) takes a system, such as .*, but was given undefined\.$/],
     [
       () => call.play(paxosRound(), { fault: {} }),
-      /^play has no option 'fault': it takes faults, properties/,
+      /^play\(\) has no option 'fault': it takes faults, properties/,
     ],
-    [() => call.play(paxosRound(), { properties: 3 }), /^`properties` of play must be an array, but is 3\.$/],
-    [() => call.play(paxosRound(), { goal: 3 }), /^`goal` of play must be a non-empty string.*3/],
-    [() => call.play(paxosRound(), { from: 3 }), /^`moves` of play must be an array, but is 3\.$/],
+    [
+      () => call.play(paxosRound(), { properties: 3 }),
+      /^`properties` of play\(\) must be an array, but is 3\.$/,
+    ],
+    [() => call.play(paxosRound(), { goal: 3 }), /^`goal` of play\(\) must be a non-empty string.*3/],
+    [() => call.play(paxosRound(), { from: 3 }), /^`moves` of play\(\) must be an array, but is 3\.$/],
   ],
   sliders: [
-    [() => call.sliders(3), /^sliders takes an experiment, such as paxosRound, but was given 3\.$/],
-    [() => call.sliders(paxosRound, { nodes: 3 }), /^`nodes` of sliders must be an array, but is 3\.$/],
+    [() => call.sliders(3), /^sliders\(\) takes an experiment, such as paxosRound, but was given 3\.$/],
+    [() => call.sliders(paxosRound, { nodes: 3 }), /^`nodes` of sliders\(\) must be an array, but is 3\.$/],
     [
       () => call.sliders(paxosRound, { nodes: [] }),
-      /needs at least one value for nodes, but its array is empty/,
+      /needs at least one value for `nodes`, but its array is empty/,
     ],
     [
       () => call.sliders(paxosRound, { loss: [0.1] }),
-      /always has a slider for loss\. Remove loss from the grid/,
+      /always has a slider for `loss`\. Remove `loss` from the grid/,
     ],
     [
       () => call.sliders(paxosRound, { nodes: Array(101).fill(3) }),
@@ -1414,7 +1429,7 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     ],
     [
       () => call.sliders(paxosRound, { nodes: [3] }, { outcomes: ['win'] }),
-      /`outcomes` of sliders must be one of success/,
+      /`outcomes` of sliders\(\) must be one of success/,
     ],
   ],
   playGenerals: [
@@ -1440,9 +1455,9 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     [() => call.challenge(), /^The challenge must be one of .* is undefined\.$/],
   ],
   widget: [
-    [() => call.widget(), /widget takes its options as an object.*undefined/],
-    [() => call.widget({ esm: 3, state: {} }), /`esm` of widget must be a non-empty string.*3/],
-    [() => call.widget({ esm: 'export default {}', state: 3 }), /state of widget.*3/],
+    [() => call.widget(), /widget\(\) takes its options as an object.*undefined/],
+    [() => call.widget({ esm: 3, state: {} }), /`esm` of widget\(\) must be a non-empty string.*3/],
+    [() => call.widget({ esm: 'export default {}', state: 3 }), /`state` of widget\(\).*3/],
   ],
   openComm: [
     [() => call.openComm(3), /`target` of openComm must be a non-empty string.*3/],
@@ -1470,20 +1485,23 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
   ],
   Marker: message,
   snapshotting: [
-    [() => call.snapshotting(), /^The role passed to snapshotting must be a role.*undefined/],
+    [() => call.snapshotting(), /^The role passed to snapshotting\(\) must be a role.*undefined/],
     [
       () => call.snapshotting({ start, on: { Marker: start } }, {}),
-      /^The role passed to snapshotting handles a message type 'Marker', .* Rename it\.$/,
+      /^The role passed to snapshotting\(\) handles a message type 'Marker', .* Rename it\.$/,
     ],
     [
       () => call.snapshotting({ start, timer: { 'snapshot 1': start } }, {}),
-      /a timer 'snapshot 1', a name that snapshotting reserves/,
+      /a timer 'snapshot 1', a name that snapshotting\(\) reserves/,
     ],
-    [() => call.snapshotting({ start }), /^snapshotting takes its options.*undefined/],
-    [() => call.snapshotting({ start }, { topology: 'ring' }), /^snapshotting takes a topology.*'ring'\.$/],
+    [() => call.snapshotting({ start }), /^snapshotting\(\) takes its options.*undefined/],
+    [
+      () => call.snapshotting({ start }, { topology: 'ring' }),
+      /^snapshotting\(\) takes a topology.*'ring'\.$/,
+    ],
     [
       () => call.snapshotting({ start }, { topology: ring }),
-      /^`initiators` of snapshotting must be an array, but is undefined/,
+      /^`initiators` of snapshotting\(\) must be an array, but is undefined/,
     ],
     [
       () => call.snapshotting({ start }, { topology: ring, initiators: [{ node: 3, at: 0 }] }),
@@ -1495,20 +1513,20 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     ],
     [
       () => call.snapshotting({ start }, { topology: ring, initiators: [{ node: 0, when: 1 }] }),
-      /^An initiator of snapshotting has no option 'when': it takes node, at\.$/,
+      /^An initiator of snapshotting\(\) has no option 'when': it takes node, at\.$/,
     ],
   ],
   topology: [
     [
       () => call.topology('mesh', 3),
-      /^`shape` of topology must be one of complete, ring, line, star, but is 'mesh'\.$/,
+      /^`shape` of topology\(\) must be one of complete, ring, line, star, but is 'mesh'\.$/,
     ],
-    [() => call.topology('toString', 3), /^`shape` of topology.*'toString'\.$/],
+    [() => call.topology('toString', 3), /^`shape` of topology\(\).*'toString'\.$/],
     [
       () => call.topology('ring'),
-      /^`nodes` of topology must be a whole number from 1 to 1000, but is undefined\.$/,
+      /^`nodes` of topology\(\) must be a whole number from 1 to 1000, but is undefined\.$/,
     ],
-    [() => call.topology('ring', 0), /^`nodes` of topology.*is 0\.$/],
+    [() => call.topology('ring', 0), /^`nodes` of topology\(\).*is 0\.$/],
   ],
   topologyShapes: 'a constant',
   randomTopology: [
@@ -1581,7 +1599,10 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
   judge: judging('judge'),
   judgeSteps: judging('judgeSteps'),
   verdictMatrix: [
-    [() => call.verdictMatrix(), /^verdictMatrix takes the result of judge, .*, but was given undefined\.$/],
+    [
+      () => call.verdictMatrix(),
+      /^verdictMatrix takes the result of judge\(\), .*, but was given undefined\.$/,
+    ],
     [() => call.verdictMatrix([]), /but was given an array of length 0\.$/],
     [() => call.verdictMatrix([{ candidate: 'own bit' }]), /but was given an array of length 1\.$/],
     [() => call.verdictMatrix(judged, { nam: 'x' }), /no option 'nam': it takes name/],
@@ -1668,10 +1689,10 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
       () => call.mutantSnapshotting('late', { start }, watching),
       /^`mutant` of mutantSnapshotting must be one of none, late-marker.*'late'/,
     ],
-    [() => call.mutantSnapshotting('none', { start }), /^snapshotting takes its options.*undefined/],
+    [() => call.mutantSnapshotting('none', { start }), /^snapshotting\(\) takes its options.*undefined/],
     [
       () => call.mutantSnapshotting('literal', 3, watching),
-      /^The role passed to snapshotting must be a role.*3/,
+      /^The role passed to snapshotting\(\) must be a role.*3/,
     ],
   ],
   orphans: cutting('orphans'),
@@ -1699,32 +1720,32 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
   ],
   smallSnapshotBank: [
     [() => call.smallSnapshotBank({ shape: 'ring' }), /no option 'shape'/],
-    [() => call.smallSnapshotBank({ channels: 'square' }), /^`shape` of topology .*'square'/],
+    [() => call.smallSnapshotBank({ channels: 'square' }), /^`shape` of topology\(\) .*'square'/],
     [() => call.smallSnapshotBank({ mutant: 'late' }), /^`mutant` of mutantSnapshotting .*'late'/],
   ],
   reordered: [
-    [() => call.reordered(), /^reordered takes a run.*undefined\.$/],
+    [() => call.reordered(), /^reordered\(\) takes a run.*undefined\.$/],
     [
       () => call.reordered(watched, 2, talk),
       /^Snapshot 2 is incomplete: node 0 has not recorded its state\.$/,
     ],
-    [() => call.reordered(watched, 1, paxosRound), /^reordered takes a system.*a function/],
+    [() => call.reordered(watched, 1, paxosRound), /^reordered\(\) takes a system.*a function/],
     [
       () => call.reordered(watched, 1, paxosRound()),
       /^The run passed to reordered\(\) has 2 nodes, but the computation has 5\./,
     ],
   ],
   bank: [
-    [() => call.bank(), /^bank takes its options.*undefined\.$/],
-    [() => call.bank({ topology: 3 }), /^bank takes a topology.*given 3\.$/],
-    [() => call.bank({ topology: ring }), /^`balances` of bank must be an array, but is undefined\.$/],
+    [() => call.bank(), /^bank\(\) takes its options.*undefined\.$/],
+    [() => call.bank({ topology: 3 }), /^bank\(\) takes a topology.*given 3\.$/],
+    [() => call.bank({ topology: ring }), /^`balances` of bank\(\) must be an array, but is undefined\.$/],
     [
       () => call.bank({ topology: ring, balances: [5, -1, 0], transfers: [] }),
-      /^`balances\[1\]` of bank must be a whole number of at least 0, but is -1\.$/,
+      /^`balances\[1\]` of bank\(\) must be a whole number of at least 0, but is -1\.$/,
     ],
     [
       () => call.bank({ topology: ring, balances: [5], transfers: [] }),
-      /^`balances` of bank must have one entry per node of the topology \(3\), but has 1\.$/,
+      /^`balances` of bank\(\) must have one entry per node of the topology \(3\), but has 1\.$/,
     ],
     [
       () => call.bank({ ...rich, transfers: [{ at: 1, from: 0, to: 1, amount: -4 }] }),
@@ -1749,9 +1770,9 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     [() => call.randomBank({ ...rich, payments: 2, every: 1, most: 0 }), /^`most` of randomBank .* is 0\.$/],
   ],
   diners: [
-    [() => call.diners(), /^diners takes its options.*undefined\.$/],
-    [() => call.diners({ meals: -1 }), /^`meals` of diners .*-1\.$/],
-    [() => call.diners({ meals: 1, rest: 1, eat: '2' }), /^`eat` of diners .*'2'\.$/],
+    [() => call.diners(), /^diners\(\) takes its options.*undefined\.$/],
+    [() => call.diners({ meals: -1 }), /^`meals` of diners\(\) .*-1\.$/],
+    [() => call.diners({ meals: 1, rest: 1, eat: '2' }), /^`eat` of diners\(\) .*'2'\.$/],
   ],
   ProposeFirst: message,
   acceptorTelling: [
@@ -1772,7 +1793,7 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
   ],
   Ask: message,
   asking: [
-    [() => call.asking(), /^`questions` of asking must be an array, but is undefined\.$/],
+    [() => call.asking(), /^`questions` of asking\(\) must be an array, but is undefined\.$/],
     [() => call.asking([{ node: 0, at: 1 }]), /^questions\[0\]\.operation is undefined/],
     [
       () => call.asking([{ node: 0, at: -1, operation: 'read' }]),
@@ -1797,8 +1818,8 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
   ],
   fenced: 'compares two numbers; types are enough',
   store: [
-    [() => call.store({ fence: true }), /^store has no option 'fence': it takes accepts\.$/],
-    [() => call.store({ accepts: true }), /^`accepts` of store must be a function .*, but is true\.$/],
+    [() => call.store({ fence: true }), /^store\(\) has no option 'fence': it takes accepts\.$/],
+    [() => call.store({ accepts: true }), /^`accepts` of store\(\) must be a function .*, but is true\.$/],
   ],
   lockedCounter: [
     [
@@ -1880,9 +1901,9 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     ],
   ],
   bully: [
-    [() => call.bully(), /^bully takes its options as an object, but was given undefined\.$/],
-    [() => call.bully({}), /^`timeout` of bully must be a number of at least 0, but is undefined\.$/],
-    [() => call.bully({ timeout: 3, initiators: [0] }), /^An initiator of bully .*, but was given 0\.$/],
+    [() => call.bully(), /^bully\(\) takes its options as an object, but was given undefined\.$/],
+    [() => call.bully({}), /^`timeout` of bully\(\) must be a number of at least 0, but is undefined\.$/],
+    [() => call.bully({ timeout: 3, initiators: [0] }), /^An initiator of bully\(\) .*, but was given 0\.$/],
   ],
   bullyMessages: [
     [() => call.bullyMessages(), /^`nodes` of bullyMessages .*, but is undefined\.$/],
@@ -1893,11 +1914,11 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
   startOfRound: 'makes a state: plain data; types are enough',
   majority: 'compares two numbers; types are enough',
   leader: [
-    [() => call.leader(), /`rounds` of leader.*undefined/],
-    [() => call.leader(0, -5), /`rounds` of leader.*is 0/],
-    [() => call.leader(1, -5), /`timeout` of leader.*-5/],
-    [() => call.leader(1, Infinity), /`timeout` of leader.*Infinity/],
-    [() => call.leader(1, 5, 3), /`isQuorum` of leader.*3/],
+    [() => call.leader(), /`rounds` of leader\(\).*undefined/],
+    [() => call.leader(0, -5), /`rounds` of leader\(\).*is 0/],
+    [() => call.leader(1, -5), /`timeout` of leader\(\).*-5/],
+    [() => call.leader(1, Infinity), /`timeout` of leader\(\).*Infinity/],
+    [() => call.leader(1, 5, 3), /`isQuorum` of leader\(\).*3/],
   ],
   Propose: message,
   paxosCosts: 'measures of a run, no function',
@@ -1908,12 +1929,12 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     [() => call.timedLeader({ leaders: 2, wait: 3, spread: 'a' }), /^`spread` of timedLeader.*'a'\.$/],
   ],
   proposing: [
-    [() => call.proposing(3), /^`after` of proposing must be .*3\.$/],
-    [() => call.proposing([0, -1]), /^`after\[1\]` of proposing must be .*, but is -1\.$/],
+    [() => call.proposing(3), /^`after` of proposing\(\) must be .*3\.$/],
+    [() => call.proposing([0, -1]), /^`after\[1\]` of proposing\(\) must be .*, but is -1\.$/],
   ],
   writing: [
-    [() => call.writing({ entries: 0, every: 6 }), /^`entries` of writing.*at least 1, but is 0\.$/],
-    [() => call.writing({ entries: 2 }), /^`every` of writing must be .*undefined\.$/],
+    [() => call.writing({ entries: 0, every: 6 }), /^`entries` of writing\(\).*at least 1, but is 0\.$/],
+    [() => call.writing({ entries: 2 }), /^`every` of writing\(\) must be .*undefined\.$/],
     [() => call.writing({ entries: 2, every: 6, by: 1 }), /'by'/],
   ],
   paxosNode: [
@@ -1930,20 +1951,20 @@ const table: Readonly<Record<Name, readonly Refusal[] | string>> = {
     [() => call.commitByPaxos({ timeout: Infinity }), /^`timeout` of .*Infinity\.$/],
   ],
   coordinator: [
-    [() => call.coordinator(3), /^coordinator takes its options.*3\.$/],
-    [() => call.coordinator({ timeout: '5' }), /^`timeout` of coordinator must be a number.*'5'\.$/],
+    [() => call.coordinator(3), /^coordinator\(\) takes its options.*3\.$/],
+    [() => call.coordinator({ timeout: '5' }), /^`timeout` of coordinator\(\) must be a number.*'5'\.$/],
   ],
   participant: [
-    [() => call.participant({ vote: 'no' }), /^participant has no option 'vote'/],
+    [() => call.participant({ vote: 'no' }), /^participant\(\) has no option 'vote'/],
     [
       () => call.participant({ onTimeout: 'abort' }),
-      /^`onTimeout` of participant must be a function.*'abort'/,
+      /^`onTimeout` of participant\(\) must be a function.*'abort'/,
     ],
   ],
   general: [
-    [() => call.general(), /`messages` of general.*undefined/],
-    [() => call.general(-1.5), /`messages` of general.*-1\.5/],
-    [() => call.general(0), /`messages` of general.*is 0/],
+    [() => call.general(), /`messages` of general\(\).*undefined/],
+    [() => call.general(-1.5), /`messages` of general\(\).*-1\.5/],
+    [() => call.general(0), /`messages` of general\(\).*is 0/],
   ],
   resendingGeneral: [
     [() => call.resendingGeneral(0, -1), /`tries` of resendingGeneral.*is 0/],
@@ -2143,8 +2164,8 @@ test.each<[string, unknown, RegExp]>([
 });
 
 test('a traitor whose tale is no bit is told so', () => {
-  expect(liesOf((bit) => bit * 2)).toThrow(/lying must return 0, 1, or null for silence, but returned 2/);
-  expect(liesOf(() => undefined)).toThrow(/lying must return .*, but returned undefined/);
+  expect(liesOf((bit) => bit * 2)).toThrow(/lying\(\) must return 0, 1, or null for silence, but returned 2/);
+  expect(liesOf(() => undefined)).toThrow(/lying\(\) must return .*, but returned undefined/);
   expect(liesOf(() => null)).not.toThrow();
 });
 

@@ -97,7 +97,7 @@ describe('a share in per cent', () => {
     );
     expect(() => percent(Number.NaN)).toThrow(/was given NaN/);
     expect(() => percent({ rate: 0.5 } as never)).toThrow(/was given an object/);
-    expect(() => percent(0.5, -1)).toThrow(/`digits` of percent must be a whole number from 0 to 20/);
+    expect(() => percent(0.5, -1)).toThrow(/`digits` of percent\(\) must be a whole number from 0 to 20/);
   });
 });
 

@@ -389,9 +389,13 @@ describe('a mistake is named', () => {
   loop.push(loop);
 
   test.each<[string, () => unknown, string]>([
-    ['no module', made({ esm: 3, state: {} }), '`esm` of widget must be a non-empty string, but is 3.'],
+    ['no module', made({ esm: 3, state: {} }), '`esm` of widget() must be a non-empty string, but is 3.'],
     ['a text that is no module', made({ esm: 'hello', state: {} }), 'export default { render({ model, el })'],
-    ['no state', made({ esm }), 'state of widget must be an object such as { loss: 0.2 }, but is undefined.'],
+    [
+      'no state',
+      made({ esm }),
+      '`state` of widget() must be an object such as { loss: 0.2 }, but is undefined.',
+    ],
     [
       'a function in it',
       made({ esm, state: { f: () => 3 } }),
@@ -403,11 +407,11 @@ describe('a mistake is named', () => {
     ['itself in itself', made({ esm, state: { loop } }), 'nested more than 200 levels deep'],
     ["a name of the page's", made({ esm, state: { _esm: '' } }), "cannot have the key '_esm'"],
     ["another name of the page's", made({ esm, state: { layout: 1 } }), "cannot have the key 'layout'"],
-    ['an option there is not', made({ esm, state: {}, html: '' }), "widget has no option 'html'"],
+    ['an option there is not', made({ esm, state: {}, html: '' }), "widget() has no option 'html'"],
     [
       'css that is no text',
       made({ esm, state: {}, css: 3 }),
-      '`css` of widget must be a non-empty string, but is 3.',
+      '`css` of widget() must be a non-empty string, but is 3.',
     ],
     [
       'a name that is not in the state',

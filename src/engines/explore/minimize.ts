@@ -41,16 +41,16 @@ export function minimize<Outcome extends string>(
   run: Run,
   property: Property,
 ): Minimized<Outcome> {
-  checkSystem('minimize', system);
+  checkSystem('minimize()', system);
   checkRun(run, property);
   if (property.kind !== 'always') {
     throw new ArgumentError(
-      `minimize needs a property created by always(), but '${property.name}' was created by ${property.kind}().`,
+      `minimize() needs a property created by always(), but '${property.name}' was created by ${property.kind}().`,
     );
   }
   if (system.network.duplication > 0) {
     throw new ArgumentError(
-      'minimize does not support a network that duplicates messages. Set `network.duplication` to 0.',
+      'minimize() does not support a network that duplicates messages. Set `network.duplication` to 0.',
     );
   }
   // Nodes that are Byzantine only in the run need no list of messages, since the run says what they send.
@@ -77,7 +77,7 @@ function checkRun(run: unknown, property: unknown): void {
   const { events, messages, byzantine } = (run ?? {}) as Partial<Run>;
   if ([events, messages, byzantine].every(Array.isArray)) return;
   throw new ArgumentError(
-    `minimize needs a run as its second argument, such as the result of run(system), but was given ${formatValue(run)}.`,
+    `minimize() needs a run as its second argument, such as the result of run(system), but was given ${formatValue(run)}.`,
   );
 }
 

@@ -39,13 +39,13 @@ export interface Order {
 export function updateCallOrder(order: Order, client: number, calls: readonly Call<unknown>[]): Order {
   if (!Array.isArray(calls)) {
     throw new ArgumentError(
-      `\`calls\` of observed() must return an array of calls for each client, but returned ${formatValue(calls)} for node ${client}`,
+      `\`calls\` of observed() must return an array of calls for each client, but returned ${formatValue(calls)} for node ${client}.`,
     );
   }
   const known = order[client] ?? [];
   if (calls.length < known.length) {
     throw new ArgumentError(
-      `node ${client} has made ${known.length} calls, but its state lists only ${calls.length}. Keep every call in the state`,
+      `Node ${client} has made ${known.length} calls, but its state lists only ${calls.length}. Keep every call in the state.`,
     );
   }
   let now = 0;

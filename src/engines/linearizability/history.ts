@@ -112,7 +112,7 @@ function checkCall(what: string, given: unknown): void {
   checkNumber(`called of ${what}`, called, 0);
   if ((answer === null) !== (answered === null)) {
     throw new ArgumentError(
-      `${what} has ${answer === null ? `no answer, but was answered at ${formatValue(answered)} ms` : 'an answer, but no answer time'}. Set both answer and answered, or set both to null.`,
+      `${what} has ${answer === null ? `no answer, but was answered at ${formatValue(answered)} ms` : 'an answer, but no answer time'}. Set both \`answer\` and \`answered\`, or set both to null.`,
     );
   }
   if (answered === null) return;

@@ -60,11 +60,11 @@ export function observed(
   // biome-ignore lint/suspicious/noExplicitAny: calls written in a cell read their states without a type argument
   options: ObservedOptions<any, any>,
 ): System<'linearizable'> {
-  checkSystem('observed', plain);
-  checkOptionNames('observed', options, ['clients', 'calls', 'object']);
+  checkSystem('observed()', plain);
+  checkOptionNames('observed()', options, ['clients', 'calls', 'object']);
   const clients = checkClients(options.clients, plain);
   checkFunction('`calls` of observed()', options.calls, "from a client's state to its calls");
-  const object = checkSequentialObject('observed', options.object);
+  const object = checkSequentialObject('observed()', options.object);
 
   const first = clients[0] as number;
   const isOther = (node: number) => node !== first && clients.includes(node);
@@ -129,7 +129,7 @@ const buildHistory = (state: Clients, callsOf: CallsOf): readonly TimedCall<unkn
 
 function checkClients(given: unknown, { nodes, faults }: System): readonly number[] {
   const clients = checkArray('`clients` of observed()', given).map((client) =>
-    checkInteger('A client of observed', client, 0, nodes - 1),
+    checkInteger('A client of observed()', client, 0, nodes - 1),
   );
   if (clients.length === 0)
     throw new ArgumentError('`clients` of observed() is empty. List at least one node.');
@@ -137,7 +137,7 @@ function checkClients(given: unknown, { nodes, faults }: System): readonly numbe
     const isByzantine = client in faults.byzantine;
     if (!isByzantine && !faults.crash.some(({ node }) => node === client)) continue;
     throw new ArgumentError(
-      `Node ${client} ${isByzantine ? 'is Byzantine' : 'crashes'}, so it cannot be a client of observed, which merges all clients into one correct node. Restrict faults to servers.`,
+      `Node ${client} ${isByzantine ? 'is Byzantine' : 'crashes'}, so it cannot be a client of observed(), which merges all clients into one correct node. Restrict faults to servers.`,
     );
   }
   return [...new Set(clients)].sort((a, b) => a - b);
@@ -151,7 +151,7 @@ function mapNetwork(
   const { loss, lifetime, partitions } = network;
   const refuse = (problem: string, fix: string): never => {
     throw new ArgumentError(
-      `The network ${problem}, but observed merges all clients into one node, with one link to each server. ${fix}.`,
+      `The network ${problem}, but observed() merges all clients into one node, with one link to each server. ${fix}.`,
     );
   };
   if (network.fifo && clients.length > 1) refuse('has FIFO links', 'Set fifo to false');

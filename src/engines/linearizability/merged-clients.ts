@@ -60,7 +60,7 @@ export function mergeClients(routing: ClientRouting, callsOf: CallsOf): AnyRole 
     const type = String((message as { readonly type?: unknown } | null | undefined)?.type);
     if (!Object.hasOwn(roleOf(node).on ?? {}, type)) return [];
     throw new ArgumentError(
-      `client ${client} sends ${type} to client ${node}, but observed merges all clients into one node, with no network between them. Let clients send only to servers`,
+      `client ${client} sends ${type} to client ${node}, but observed() merges all clients into one node, with no network between them. Let clients send only to servers`,
     );
   };
 
@@ -114,7 +114,7 @@ export function mergeClients(routing: ClientRouting, callsOf: CallsOf): AnyRole 
     toss: Object.fromEntries(clients.flatMap(named('toss'))),
     recover: () => {
       throw new ArgumentError(
-        `clients ${formatList(clients.map(String))} are merged into one node by observed, and that node cannot recover from a crash. Let only servers crash, for example with crash: { nodes: [0], atMost: 1 }`,
+        `clients ${formatList(clients.map(String))} are merged into one node by observed(), and that node cannot recover from a crash. Let only servers crash, for example with crash: { nodes: [0], atMost: 1 }`,
       );
     },
   };

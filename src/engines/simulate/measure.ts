@@ -51,17 +51,17 @@ export function measure<Name extends string>(
   of: { readonly [name in Name]: (run: Run) => number | null },
   options: MeasureOptions = {},
 ): { readonly [name in Name]: Measured } {
-  checkSystem('measure', system);
-  checkOptionNames('The second argument of measure', of, Object.keys(of ?? {}));
+  checkSystem('measure()', system);
+  checkOptionNames('The second argument of measure()', of, Object.keys(of ?? {}));
   const measures = Object.entries(of) as [Name, (run: Run) => number | null][];
   if (measures.length === 0)
     throw new ArgumentError(
-      'measure needs at least one function to measure, such as { messages: (run) => run.messages.length }.',
+      'measure() needs at least one function to measure, such as { messages: (run) => run.messages.length }.',
     );
   for (const [name, formula] of measures)
     checkFunction(`The measure '${name}'`, formula, 'from a run to a number');
   const given = resolveLimitOptions(
-    'measure',
+    'measure()',
     options,
     ['trials', 'seed', 'point', 'confidence', 'until', 'workers'],
     ['events'],

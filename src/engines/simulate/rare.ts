@@ -83,9 +83,9 @@ export function rare<Outcome extends string, State>(
   system: System<Outcome, State>,
   options: RareOptions<Outcome, State> = {},
 ): Rare {
-  checkSystem('rare', system);
+  checkSystem('rare()', system);
   const given = resolveLimitOptions(
-    'rare',
+    'rare()',
     options,
     ['outcome', 'level', 'population', 'repetitions', 'seed', 'confidence', 'until'],
     ['events'],

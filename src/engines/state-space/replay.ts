@@ -39,9 +39,9 @@ export function replay<Outcome extends string>(
   moves: readonly Move[],
   options: { readonly faults?: ExploreFaults } = {},
 ): Run<Outcome> {
-  checkSystem('replay', system);
-  const checked = checkMoves(moves, system, 'replay');
-  checkOptionNames('replay', options, ['faults']);
+  checkSystem('replay()', system);
+  const checked = checkMoves(moves, system, 'replay()');
+  checkOptionNames('replay()', options, ['faults']);
   const silenced = withPrintOnce(silenceByzantineNodes(system, resolveFaults(options.faults ?? {}, system)));
   const replayed = new Replay(silenced, initialLocals(silenced));
   for (const [time, move] of checked.entries()) replayed.make(move, time);
@@ -149,7 +149,7 @@ export class Replay {
         if (!(move.from in this.system.faults.byzantine)) {
           this.reject(
             move,
-            `node ${move.from} is not Byzantine. Pass replay the same \`faults\` option that explore was given`,
+            `node ${move.from} is not Byzantine. Pass replay() the same \`faults\` option that explore was given`,
           );
         }
         this.send(move.from, move.to, move.message, time, null);

@@ -62,11 +62,11 @@ export interface GeneralsOptions {
  * run(generals({ nodes: 3, depth: 1, order: 1, traitors })).outcomes   // { ic1: true, ic2: false, both: false }
  */
 export function generals(options: GeneralsOptions): System<'ic1' | 'ic2' | 'both'> {
-  checkOptionNames('generals', options, ['nodes', 'depth', 'order', 'traitors', 'loss']);
-  const nodes = checkInteger('nodes of generals', options.nodes, 2, MAX_GENERALS);
-  const depth = checkInteger('depth of generals', options.depth, 0);
+  checkOptionNames('generals()', options, ['nodes', 'depth', 'order', 'traitors', 'loss']);
+  const nodes = checkInteger('nodes of generals()', options.nodes, 2, MAX_GENERALS);
+  const depth = checkInteger('depth of generals()', options.depth, 0);
   const { order, traitors = {}, loss = 0 } = options;
-  if (order !== undefined) checkInteger('order of generals', order, 0, 1);
+  if (order !== undefined) checkInteger('order of generals()', order, 0, 1);
   checkDepth(nodes, depth);
   const general = oralGeneral(depth, DEFAULT_ROUND);
   const commander = order === undefined ? withRandomBit(general) : general;

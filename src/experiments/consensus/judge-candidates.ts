@@ -84,12 +84,12 @@ export function* judgeSteps(
   candidates: { readonly [name: string]: AnyRole },
   options: JudgeOptions = {},
 ): Generator<{ readonly done: number; readonly of: number }, Judgement[], void> {
-  const given = resolveAliases('judge', options, { states: 'limits.states' });
-  checkOptionNames('judge', given, ['nodes', 'limits']);
+  const given = resolveAliases('judge()', options, { states: 'limits.states' });
+  checkOptionNames('judge()', given, ['nodes', 'limits']);
   const { limits = {} } = given;
-  checkOptionNames('limits of judge', limits, ['states']);
-  const nodes = checkInteger('nodes of judge', given.nodes ?? 3, 2, 5);
-  const states = checkInteger('limits.states of judge', limits.states ?? 100_000, 1);
+  checkOptionNames('limits of judge()', limits, ['states']);
+  const nodes = checkInteger('nodes of judge()', given.nodes ?? 3, 2, 5);
+  const states = checkInteger('limits.states of judge()', limits.states ?? 100_000, 1);
   const names = checkCandidates(candidates);
   const rows = listInputs(nodes);
   const of = names.length * faults.length * rows.length;
@@ -114,10 +114,10 @@ export function* judgeSteps(
 
 function checkCandidates(candidates: Fields): string[] {
   const names = Object.keys(candidates ?? {});
-  checkOptionNames('judge', candidates, names);
+  checkOptionNames('judge()', candidates, names);
   if (names.length === 0) {
     throw new ArgumentError(
-      "judge was given no candidates. Pass roles by name, such as { 'always 0': alwaysZero }.",
+      "judge() was given no candidates. Pass roles by name, such as { 'always 0': alwaysZero }.",
     );
   }
   for (const name of names) checkRole(`The candidate '${name}'`, candidates[name]);

@@ -87,7 +87,7 @@ export function cutWhen<State>(run: Run, holds: (state: State, node: number) => 
  * orphans(one, [1, 2]).length   // 0
  */
 export function orphans(run: Run, cut: Cut): RunMessage[] {
-  return findOrphans('orphans', run, cut);
+  return findOrphans('orphans()', run, cut);
 }
 
 /**
@@ -123,7 +123,7 @@ function findOrphans(what: string, run: Run, cut: Cut): RunMessage[] {
  * crossing(one, [1, 2]).map(({ number }) => number)   // [1]
  */
 export function crossing(run: Run, cut: Cut): RunMessage[] {
-  const isBefore = checkCut('crossing', run, cut);
+  const isBefore = checkCut('crossing()', run, cut);
   return run.messages.filter(
     ({ from, to, sentBy, receivedBy, lost }) =>
       !lost &&

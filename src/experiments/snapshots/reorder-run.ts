@@ -44,12 +44,12 @@ export interface Reordered {
  * reordered(run(watched), 1, alone).passes   // true
  */
 export function reordered(run: Run, number: number, computation: System): Reordered {
-  const snapshot = snapshotOf(requireRun('reordered', run), number);
+  const snapshot = snapshotOf(requireRun('reordered()', run), number);
   const { cut } = snapshot;
   const missing = cut.indexOf(null);
   if (missing >= 0)
     throw new ArgumentError(`Snapshot ${number} is incomplete: node ${missing} has not recorded its state.`);
-  checkSystem('reordered', computation);
+  checkSystem('reordered()', computation);
   if (computation.nodes !== run.nodes) {
     throw new ArgumentError(
       `The run passed to reordered() has ${run.nodes} nodes, but the computation has ${computation.nodes}. Pass the same system without the snapshotting() wrapper.`,

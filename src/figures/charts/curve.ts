@@ -112,20 +112,20 @@ const CURVE_POINTS = 201;
  */
 export function curve<R extends object>(rows: readonly R[], options: CurveOptions<R>): Figure {
   const style = parseStyle(
-    'curve',
+    'curve()',
     options?.failure ? { ...options, yType: options.yType ?? 'log' } : options,
     OPTIONS,
   );
   const { failure } = options;
   if (!Array.isArray(rows) || rows.length === 0) {
     throw new ArgumentError(
-      `curve needs an array with at least one row, but was given ${formatValue(rows)}.`,
+      `curve() needs an array with at least one row, but was given ${formatValue(rows)}.`,
     );
   }
   for (const [i, row] of rows.entries()) {
     if (typeof row !== 'object' || row === null) {
       throw new ArgumentError(
-        `Row ${i} of a curve must be an object such as { nodes: 3 }, but is ${formatValue(row)}.`,
+        `Row ${i} passed to curve() must be an object such as { nodes: 3 }, but is ${formatValue(row)}.`,
       );
     }
   }
@@ -135,13 +135,13 @@ export function curve<R extends object>(rows: readonly R[], options: CurveOption
   const marks = validateMarks(options.marks ?? []).map((mark) =>
     failure ? { ...mark, y: 1 - mark.y } : mark,
   );
-  const x = checkString('x of a curve', options.x) as keyof R & string;
+  const x = checkString('x of curve()', options.x) as keyof R & string;
   const drawn = [options.y].flat() as readonly Drawn<R>[];
   for (const y of drawn) {
-    if (typeof y !== 'function') checkString('y of a curve (a formula, or the name of a column)', y);
+    if (typeof y !== 'function') checkString('y of curve() (a formula, or the name of a column)', y);
   }
   if (drawn.length === 0)
-    throw new ArgumentError('The option y of curve is empty. Give one or more column names or formulas.');
+    throw new ArgumentError('The option `y` of curve() is empty. Give one or more column names or formulas.');
   const lines = drawn
     .map((y) => ({ label: nameQuantity(y), values: readValues(rows, x, y) }))
     .map((line) => (failure ? complementLine(line) : line));
@@ -238,22 +238,22 @@ function validateExact(given: unknown, lines: number): readonly (Exactly | null)
   const all = Array.isArray(given) ? given : [given];
   if (all.length > lines) {
     throw new ArgumentError(
-      `The option exact has ${all.length} functions, but curve draws ${formatQuantity(lines, 'line')}. Give at most one per line.`,
+      `The option \`exact\` has ${all.length} functions, but curve() draws ${formatQuantity(lines, 'line')}. Give at most one per line.`,
     );
   }
-  for (const one of all) if (one !== null) checkFunction('exact of a curve', one, 'from x to a number');
+  for (const one of all) if (one !== null) checkFunction('exact of curve()', one, 'from x to a number');
   return all;
 }
 
 function validateMarks(given: readonly Mark[]): readonly Mark[] {
-  for (const [i, mark] of checkArray('marks of a curve', given).entries()) {
-    const what = `marks[${i}] of a curve`;
+  for (const [i, mark] of checkArray('marks of curve()', given).entries()) {
+    const what = `marks[${i}] of curve()`;
     checkOptionNames(what, mark, ['x', 'y', 'label']);
     const { x, y, label } = mark as Mark;
     checkString(`label of ${what}`, label);
     if (Number.isFinite(x) && Number.isFinite(y)) continue;
     throw new ArgumentError(
-      `x and y of ${what} must be finite numbers, but are ${formatValue(x)} and ${formatValue(y)}.`,
+      `\`x\` and \`y\` of ${what} must be finite numbers, but are ${formatValue(x)} and ${formatValue(y)}.`,
     );
   }
   return given;

@@ -104,7 +104,7 @@ export function parseStyle(caller: string, options: ChartOptions, allowed: reado
 }
 
 export function refuseLayout(caller: string, path: string): never {
-  throw new ArgumentError(`${caller} cannot apply layout.${path}: remove it from the layout option.`);
+  throw new ArgumentError(`${caller} cannot apply layout.${path}: remove it from the \`layout\` option.`);
 }
 
 function takeAttribute(layout: PlotlyPart, path: string): unknown {

@@ -148,6 +148,6 @@ function checkJudgements(given: unknown): void {
   };
   if (Array.isArray(given) && given.length > 0 && given.every(isJudgement)) return;
   throw new ArgumentError(
-    `verdictMatrix takes the result of judge, such as judge({ 'always 0': alwaysZero }), but was given ${formatValue(given)}.`,
+    `verdictMatrix takes the result of judge(), such as judge({ 'always 0': alwaysZero }), but was given ${formatValue(given)}.`,
   );
 }

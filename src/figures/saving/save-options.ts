@@ -26,10 +26,10 @@ export const MM_PER_UNIT = { mm: 1, cm: 10, in: 25.4, pt: 25.4 / 72 };
 
 /** @throws ArgumentError for an unknown option or an invalid value */
 export function parseSaveOptions(options: SaveOptions): SaveRequest {
-  checkOptionNames('save', options, ['width', 'height', 'dpi', 'guess']);
+  checkOptionNames('save()', options, ['width', 'height', 'dpi', 'guess']);
   const { dpi, guess = false } = options;
   if (typeof guess !== 'boolean') {
-    throw new ArgumentError(`\`guess\` of save must be true or false, but is ${formatValue(guess)}.`);
+    throw new ArgumentError(`\`guess\` of save() must be true or false, but is ${formatValue(guess)}.`);
   }
   if (dpi !== undefined && !(typeof dpi === 'number' && dpi >= 30 && dpi <= 2400)) {
     throw new ArgumentError(
@@ -75,7 +75,7 @@ export const takesSize = (ending: string, unit: SaveRequest['unit']): boolean =>
 export function parseEnding(what: 'figure' | 'table', path: string, endings: readonly string[]): string {
   if (typeof path !== 'string' || path === '') {
     throw new ArgumentError(
-      `save takes the path of a file, such as 'out/${what}${endings[0]}', but was given ${formatValue(path)}.`,
+      `save() takes the path of a file, such as 'out/${what}${endings[0]}', but was given ${formatValue(path)}.`,
     );
   }
   const ending = /[^/\\](\.[^./\\]*)$/.exec(path)?.[1]?.toLowerCase();

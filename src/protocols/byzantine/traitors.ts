@@ -50,8 +50,8 @@ export type Tale = (bit: Bit, to: number, self: Self) => number | null;
  * run(three).end.nodes[1].decided   // 0: the commander said 1, and node 2 says that it said 0
  */
 export function lying(role: AnyRole, tale: Tale): AnyRole {
-  checkRole('The role passed to lying', role);
-  checkFunction('tale of lying', tale, '(bit, to, self) that returns a bit');
+  checkRole('The role passed to lying()', role);
+  checkFunction('tale of lying()', tale, '(bit, to, self) that returns a bit');
   return interceptSends(role, {
     first: {},
     say: (me, said, self) => {
@@ -67,7 +67,7 @@ export function lying(role: AnyRole, tale: Tale): AnyRole {
 function checkBit(told: unknown): Bit | null {
   if (told === 0 || told === 1 || told === null) return told;
   throw new ArgumentError(
-    `The function passed to lying must return 0, 1, or null for silence, but returned ${formatValue(told)}.`,
+    `The function passed to lying() must return 0, 1, or null for silence, but returned ${formatValue(told)}.`,
   );
 }
 
@@ -91,8 +91,8 @@ function checkBit(told: unknown): Bit | null {
  * [runs, outcomes.obeys.count]   // [2, 1]
  */
 export function anything(role: AnyRole, to: Listeners | null = null): AnyRole {
-  checkRole('The role passed to anything', role);
-  if (to !== null) checkArray('to of anything', to);
+  checkRole('The role passed to anything()', role);
+  if (to !== null) checkArray('to of anything()', to);
   const groups = to?.map((one) => [one].flat()) ?? null;
   const next = (me: RandomTraitor): readonly [RandomTraitor, ...Action[]] => {
     const [first] = me.toSay;

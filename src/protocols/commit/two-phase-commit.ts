@@ -67,7 +67,7 @@ export interface Coordinator {
  * run(books).end.nodes.map(({ decided }) => decided)   // ['abort', 'abort', 'abort']
  */
 export function coordinator(options: CommitOptions = {}): Role<Coordinator, CommitMessage> {
-  const { startTimer, onExpiry } = checkTimeoutOptions('coordinator', options);
+  const { startTimer, onExpiry } = checkTimeoutOptions('coordinator()', options);
   const conclude = (decided: Decision): Step<Coordinator, CommitMessage> => [
     { missing: [], decided },
     decide(decided),
@@ -129,7 +129,7 @@ export interface Participant {
 export function participant(
   options: CommitOptions = {},
 ): Role<Participant, CommitMessage, CommitVote | null> {
-  const { startTimer, onExpiry } = checkTimeoutOptions('participant', options);
+  const { startTimer, onExpiry } = checkTimeoutOptions('participant()', options);
   const conclude = (me: Participant, decided: Decision): Step<Participant, CommitMessage> =>
     me.decided !== null ? me : [{ ...me, decided }, decide(decided), cancelTimer('timeout')];
   const voteNo = (me: Participant): Step<Participant, CommitMessage> => {

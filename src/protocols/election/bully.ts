@@ -52,10 +52,10 @@ export interface BullyOptions {
  * run(crashed).end.nodes.map(({ state }) => (state as BullyNode | null)?.leader)   // [2, 2, 2, undefined]
  */
 export function bully(options: BullyOptions): Role<BullyNode, BullyMessage> {
-  const given = resolveAliases('bully', options, { patience: 'timeout' });
-  checkOptionNames('bully', given, ['timeout', 'initiators']);
-  const timeout = checkNumber('timeout of bully', given.timeout, 0);
-  const initiators = given.initiators === undefined ? null : checkInitiators('bully', given.initiators);
+  const given = resolveAliases('bully()', options, { patience: 'timeout' });
+  checkOptionNames('bully()', given, ['timeout', 'initiators']);
+  const timeout = checkNumber('timeout of bully()', given.timeout, 0);
+  const initiators = given.initiators === undefined ? null : checkInitiators('bully()', given.initiators);
 
   // The highest node has nobody to ask, but still waits, so that it announces itself only once to all who ask
   // meanwhile.

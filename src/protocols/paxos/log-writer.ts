@@ -23,9 +23,9 @@ export interface WritingOptions {
  * log.entries.map(({ command }) => command)   // ['tea 0', 'tea 1']
  */
 export function writing(options: WritingOptions): Role<number, AppendMessage, Value> {
-  checkOptionNames('writing', options, ['entries', 'every']);
-  const entries = checkInteger('entries of writing', options.entries, 1);
-  const every = checkNumber('every of writing', options.every, 0);
+  checkOptionNames('writing()', options, ['entries', 'every']);
+  const entries = checkInteger('entries of writing()', options.entries, 1);
+  const every = checkNumber('every of writing()', options.every, 0);
   return role<number, AppendMessage, Value>({
     start: ({ input }) => (input === null ? 0 : [0, setTimer('write', 0)]),
     timer: {

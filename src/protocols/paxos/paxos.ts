@@ -170,9 +170,9 @@ export function leader(
   timeout: number,
   isQuorum = majority,
 ): Role<Leader, PaxosMessage, Value> {
-  checkInteger('rounds of leader', rounds, 1);
-  checkNumber('timeout of leader', timeout, 0);
-  checkFunction('isQuorum of leader', isQuorum, 'from votes and nodes to true or false');
+  checkInteger('rounds of leader()', rounds, 1);
+  checkNumber('timeout of leader()', timeout, 0);
+  checkFunction('isQuorum of leader()', isQuorum, 'from votes and nodes to true or false');
   // 1. Initiates a round: sends Collect to everyone.
   const collect = (round: number, self: Self<Value>) =>
     [

@@ -16,8 +16,8 @@ import { Propose, type ProposeMessage } from './paxos-node.js';
  * end.nodes[1].decided   // 'tea': node 1 proposes too late
  */
 export function proposing(after: readonly number[] = []): Role<object, ProposeMessage, Value> {
-  for (const [node, ms] of checkArray('after of proposing', after).entries()) {
-    checkNumber(`after[${node}] of proposing`, ms, 0);
+  for (const [node, ms] of checkArray('after of proposing()', after).entries()) {
+    checkNumber(`after[${node}] of proposing()`, ms, 0);
   }
   return role<object, ProposeMessage, Value>({
     start: ({ id, input }) => {

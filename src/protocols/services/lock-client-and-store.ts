@@ -124,9 +124,9 @@ export const fenced = (token: number, newest: number): boolean => token >= newes
  * careful.start({ id: 0, nodes: 1, input: null })   // { value: 0, newest: 0 }
  */
 export function store(options: StoreOptions = {}): Role<Store, StoreMessage> {
-  checkOptionNames('store', options, ['accepts']);
+  checkOptionNames('store()', options, ['accepts']);
   const { accepts = () => true } = options;
-  checkFunction('accepts of store', accepts, 'from a token and the newest one to true or false');
+  checkFunction('accepts of store()', accepts, 'from a token and the newest one to true or false');
   const refused = { type: 'Refused' } as const;
   return role<Store, StoreMessage>({
     start: () => ({ value: 0, newest: 0 }),

@@ -21,11 +21,11 @@ export interface Question extends Initiator {
  * end.nodes.map(({ state }) => (state as { service: Service }).service.copy)   // [5, 0]: node 0 is the server
  */
 export function asking(questions: readonly Question[]): Role<object, AskMessage> {
-  const operations = checkArray('questions of asking', questions).map((one, i) =>
+  const operations = checkArray('questions of asking()', questions).map((one, i) =>
     checkPlainValue(`questions[${i}].operation`, (one as Partial<Question> | null)?.operation),
   );
   const initiators = checkInitiators(
-    'asking',
+    'asking()',
     questions.map(({ node, at }) => ({ node, at })),
   );
   const ask = createInitiatorTimers('ask', initiators, (number) => (me: object, { id }: { id: number }) => {

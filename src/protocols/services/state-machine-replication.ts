@@ -36,7 +36,7 @@ interface Command {
 export function replicated<State, Operation>(
   object: SequentialObject<State, Operation>,
 ): Role<Service<State>, AskMessage | AnswerMessage | AppendMessage | EntryMessage> {
-  const { first, apply } = checkSequentialObject('replicated', object);
+  const { first, apply } = checkSequentialObject('replicated()', object);
   return role<Service<State>, AskMessage | AnswerMessage | AppendMessage | EntryMessage>({
     start: () => ({ copy: first, calls: [] }),
     on: {

@@ -77,9 +77,9 @@ const receive = <Payee extends Account>(me: Payee, { number, amount }: Transfer)
  * run(system({ nodes: 2, role: pair })).end.nodes.map(({ state }) => (state as Account).balance)   // [6, 4]
  */
 export function bank(options: BankOptions): Role<Account, Transfer> {
-  checkOptionNames('bank', options, ['topology', 'balances', 'transfers']);
-  const { topology, balances } = checkAccounts('bank', options);
-  const transfers = checkArray('transfers of bank', options.transfers).map((given, i) => ({
+  checkOptionNames('bank()', options, ['topology', 'balances', 'transfers']);
+  const { topology, balances } = checkAccounts('bank()', options);
+  const transfers = checkArray('transfers of bank()', options.transfers).map((given, i) => ({
     ...checkTransfer(given, topology),
     number: i + 1,
   }));
@@ -179,7 +179,7 @@ function checkAccounts(
 }
 
 function checkTransfer(given: unknown, { out }: Topology): ScheduledTransfer {
-  const one = checkOptionNames('A transfer of bank', given, ['at', 'from', 'to', 'amount']);
+  const one = checkOptionNames('A transfer of bank()', given, ['at', 'from', 'to', 'amount']);
   const at = checkNumber('at of a transfer', one.at, 0);
   const from = checkInteger('from of a transfer', one.from, 0, out.length - 1);
   const to = checkInteger('to of a transfer', one.to, 0, out.length - 1);

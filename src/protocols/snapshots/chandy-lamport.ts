@@ -99,9 +99,9 @@ export function snapshotting<State, Message extends { readonly type: string }, I
   options: SnapshotOptions,
 ): Role<Snapshotting<State>, Message | MarkerMessage, Input> {
   const own = checkComputation(computation);
-  checkOptionNames('snapshotting', options, ['topology', 'initiators']);
-  const topology = checkTopology('snapshotting', options.topology);
-  const initiators = checkInitiators('snapshotting', options.initiators, topology.out.length);
+  checkOptionNames('snapshotting()', options, ['topology', 'initiators']);
+  const topology = checkTopology('snapshotting()', options.topology);
+  const initiators = checkInitiators('snapshotting()', options.initiators, topology.out.length);
   type Me = Snapshotting<State>;
 
   // Records its own state, and sends a marker into each outgoing channel. From now on it records what comes in on all
@@ -162,15 +162,15 @@ export function snapshotting<State, Message extends { readonly type: string }, I
 }
 
 function checkComputation(given: unknown): AnyRole {
-  const own = checkRole('The role passed to snapshotting', given);
+  const own = checkRole('The role passed to snapshotting()', given);
   const timer = Object.keys(own.timer ?? {}).find((name) => /^snapshot \d+$/.test(name));
   if (own.on !== undefined && 'Marker' in own.on) {
     throw new ArgumentError(
-      "The role passed to snapshotting handles a message type 'Marker', which snapshotting reserves. Rename it.",
+      "The role passed to snapshotting() handles a message type 'Marker', which snapshotting() reserves. Rename it.",
     );
   }
   if (timer === undefined) return own;
   throw new ArgumentError(
-    `The role passed to snapshotting has a timer '${timer}', a name that snapshotting reserves. Rename it.`,
+    `The role passed to snapshotting() has a timer '${timer}', a name that snapshotting() reserves. Rename it.`,
   );
 }

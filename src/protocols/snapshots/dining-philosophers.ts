@@ -53,10 +53,10 @@ export interface DinersOptions {
  * doing(3)   // ['waits for the next', 'waits for the next', 'waits for the next']
  */
 export function diners(options: DinersOptions): Role<Diner, ForkMessage> {
-  checkOptionNames('diners', options, ['meals', 'rest', 'eat']);
-  const meals = checkInteger('meals of diners', options.meals, 0);
-  const rest = checkNumber('rest of diners', options.rest, 0);
-  const eat = checkNumber('eat of diners', options.eat, 0);
+  checkOptionNames('diners()', options, ['meals', 'rest', 'eat']);
+  const meals = checkInteger('meals of diners()', options.meals, 0);
+  const rest = checkNumber('rest of diners()', options.rest, 0);
+  const eat = checkNumber('eat of diners()', options.eat, 0);
   const next = ({ id, nodes }: Self) => (id + 1) % nodes;
   type Result = readonly [Diner, ...Action<ForkMessage>[]];
 

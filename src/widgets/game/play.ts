@@ -53,12 +53,12 @@ export function play<Outcome extends string>(
   system: System<Outcome>,
   options: PlayOptions = {},
 ): Play<Outcome> {
-  checkOptionNames('play', options, [...GAME_OPTIONS, 'from']);
+  checkOptionNames('play()', options, [...GAME_OPTIONS, 'from']);
   const { from = [], ...others } = options;
   const game = gameOf(system, others);
   const state = createGameState(
     game,
-    typeof from === 'string' ? movesOf(game, from) : checkMoves(from, system, 'play'),
+    typeof from === 'string' ? movesOf(game, from) : checkMoves(from, system, 'play()'),
   );
   const replayMoves = (moves: readonly Move[]): Run<Outcome> =>
     replay(system, moves, { faults: game.faults });

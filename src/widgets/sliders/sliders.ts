@@ -71,20 +71,20 @@ export function solveCurves<Values extends Parameters, Outcome extends string>(
 ): Curves {
   if (typeof experiment !== 'function') {
     throw new ArgumentError(
-      `sliders takes an experiment, such as paxosRound, but was given ${formatValue(experiment)}.`,
+      `sliders() takes an experiment, such as paxosRound, but was given ${formatValue(experiment)}.`,
     );
   }
-  checkOptionNames('sliders', options, ['outcomes']);
+  checkOptionNames('sliders()', options, ['outcomes']);
   const parameters = Object.entries(grid ?? {}).map(([name, values]) => ({
     name,
-    values: checkArray(`${name} of sliders`, values) as readonly number[],
+    values: checkArray(`${name} of sliders()`, values) as readonly number[],
   }));
   const invalid = parameters.find(({ name, values }) => values.length === 0 || name === 'loss');
   if (invalid) {
     throw new ArgumentError(
       invalid.name === 'loss'
-        ? 'sliders always has a slider for loss. Remove loss from the grid.'
-        : `sliders needs at least one value for ${invalid.name}, but its array is empty.`,
+        ? 'sliders() always has a slider for `loss`. Remove `loss` from the grid.'
+        : `sliders() needs at least one value for \`${invalid.name}\`, but its array is empty.`,
     );
   }
   const combinations = parameters.reduce<readonly (readonly number[])[]>(
@@ -93,7 +93,7 @@ export function solveCurves<Values extends Parameters, Outcome extends string>(
   );
   if (combinations.length > MAX_CURVES) {
     throw new ArgumentError(
-      `sliders can solve at most ${MAX_CURVES} combinations of values, but the grid has ${combinations.length}. Use fewer values.`,
+      `sliders() can solve at most ${MAX_CURVES} combinations of values, but the grid has ${combinations.length}. Use fewer values.`,
     );
   }
   let names: readonly string[] = options.outcomes ?? [];
@@ -105,7 +105,7 @@ export function solveCurves<Values extends Parameters, Outcome extends string>(
     >;
     if (names.length === 0) names = Object.keys(solved);
     const rows = names.map((name) => {
-      const curve = solved[checkChoice('outcomes of sliders', name, Object.keys(solved))];
+      const curve = solved[checkChoice('outcomes of sliders()', name, Object.keys(solved))];
       return LOSSES.map((loss) => curve?.at(loss).value as number);
     });
     const words = parameters.map(({ name }, i) => formatSetting(name, values[i] as number)).join(', ');

@@ -334,7 +334,7 @@ test('a run with a Byzantine node is made again where that node is Byzantine, an
   }
   const lie = { move: 'lie', from: 0, to: 2, message: { type: 'Order', value: 'flee' } } as const;
   expect(() => replay(army, [lie])).toThrow(
-    /^Move 1, .*, cannot be made: node 0 is not Byzantine\. Pass replay the same `faults` option/,
+    /^Move 1, .*, cannot be made: node 0 is not Byzantine\. Pass replay\(\) the same `faults` option/,
   );
 });
 

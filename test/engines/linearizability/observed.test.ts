@@ -86,7 +86,7 @@ describe('explore', () => {
     // It forgets what was written.
     expect(search([0])).toBe('violated');
     expect(() => search([2])).toThrow(
-      /clients 2 and 3 are merged into one node by observed, .*\. Let only servers crash/,
+      /clients 2 and 3 are merged into one node by observed\(\), .*\. Let only servers crash/,
     );
   });
 });
@@ -213,7 +213,7 @@ describe('what one node cannot stand for is refused, with the reason', () => {
       timer: { forget: () => ({ calls: [] }) },
     });
     const one = observed(talk({ role: forgetful }), talkers);
-    expect(() => run(one)).toThrow(/node 0 has made 1 calls, but its state lists only 0\. Keep every call/);
+    expect(() => run(one)).toThrow(/Node 0 has made 1 calls, but its state lists only 0\. Keep every call/);
   });
 
   test('a system without an observer, where the property is asked', () => {

@@ -132,7 +132,7 @@ describe('where chance has no say', () => {
     [
       'defeat',
       () => defeat(two(uniform(150, 300)), 'any'),
-      /^defeat needs runs that depend only on message losses/,
+      /^defeat\(\) needs runs that depend only on message losses/,
     ],
   ])('%s refuses it, and says who sets it and what to write', (_, ask, begins) => {
     expect(ask).toThrow(begins);

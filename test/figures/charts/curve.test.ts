@@ -236,10 +236,10 @@ describe('measured columns', () => {
   });
 
   test('an exact line is a formula, and there is no more than one for each line', () => {
-    expect(() => curve(rows, { x: 'loss', y: 'rounds', exact: 3 as never })).toThrow(/`exact` of a curve/);
+    expect(() => curve(rows, { x: 'loss', y: 'rounds', exact: 3 as never })).toThrow(/`exact` of curve\(\)/);
     const two = [() => 1, () => 2];
     expect(() => curve(rows, { x: 'loss', y: 'rounds', exact: two })).toThrow(
-      /has 2 functions, but curve draws 1 line/,
+      /has 2 functions, but curve\(\) draws 1 line/,
     );
   });
 });

@@ -233,7 +233,7 @@ test('a reader’s guess is not in a file, unless it is asked for', async () => 
   expect(await stored(guess)).toEqual(await stored(plain));
   expect(JSON.stringify(await stored(guess, { guess: true }))).toMatch(/your guess.*You guessed 40 %/);
   await expect(guess.save(join(folder, 'guess.json'), { guess: 1 } as never)).rejects.toThrow(
-    /`guess` of save/,
+    /`guess` of save\(\)/,
   );
 });
 

@@ -177,7 +177,7 @@ test('a link holds a whole play', () => {
 
 test('what cannot end a play is refused', () => {
   const never = eventually('somebody decides', () => false);
-  expect(() => play(twoGenerals(), { properties: [never] })).toThrow(/Use always or sometimes/);
+  expect(() => play(twoGenerals(), { properties: [never] })).toThrow(/Use always\(\) or sometimes\(\)/);
   expect(() => play(twoGenerals(), { names: ['A'] })).toThrow(/`names` must be an array of 2 strings/);
 });
 

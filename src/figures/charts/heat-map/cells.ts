@@ -86,7 +86,7 @@ export function buildCells<R extends PointRow>(
     const share = isEstimate(found) ? found.rate : isMean ? found.mean : found;
     if (typeof share !== 'number' || !(isMean || (share >= 0 && share <= 1))) {
       throw new ArgumentError(
-        `The value of a heat map must be a rate from 0 to 1 or a measure, but '${label}' is ${formatValue(share)} in one row.`,
+        `The value of a heat map must be a rate from 0 to 1 or a statistic returned by measure(), but '${label}' is ${formatValue(share)} in one row.`,
       );
     }
     const at = { column: xs.indexOf(row[x]), line: ys.indexOf(row[y]) };

@@ -28,7 +28,7 @@ export function evaluateCurveGuess<Outcome extends string>(
   asked?: string,
 ): { at: Point; answer: string; more: string } {
   const groups = Object.keys(lines[0]?.group ?? {});
-  checkOptionNames('guess', guess, [x, ...groups, ...outcomes]);
+  checkOptionNames('`guess`', guess, [x, ...groups, ...outcomes]);
   const named = outcomes.filter((outcome) => guess[outcome] !== undefined);
   const [outcome] = named;
   const example = `{ ${x}: …, ${groups.map((name) => `${name}: …, `).join('')}${outcomes[0]}: … }`;

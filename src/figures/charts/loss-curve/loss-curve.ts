@@ -61,7 +61,7 @@ function chooseMeasure(sweep: Sweep, options: LossCurveOptions): string | undefi
   );
   if (measure === undefined || conflict === undefined) return measure;
   throw new ArgumentError(
-    `The option ${conflict} does not apply to a measure: remove it to plot { measure: ${formatValue(measure)} }.`,
+    `The option \`${conflict}\` does not apply to a measure: remove it to plot { measure: ${formatValue(measure)} }.`,
   );
 }
 
@@ -76,7 +76,7 @@ function checkOptions(options: LossCurveOptions, sweepCount: number): void {
   const single = (['exact', 'recorded', 'guess'] as const).find((name) => options[name]);
   if (sweepCount > 1 && single !== undefined) {
     throw new ArgumentError(
-      `The option ${single} applies to one sweep, but there are ${sweepCount}. Remove it, or plot each sweep in its own panel.`,
+      `The option \`${single}\` applies to one sweep, but there are ${sweepCount}. Remove it, or plot each sweep in its own panel.`,
     );
   }
   const { recorded } = options;
@@ -90,7 +90,7 @@ function checkOptions(options: LossCurveOptions, sweepCount: number): void {
 function checkVaries(sweep: Sweep, x: string, label: string): void {
   if (!sweep.varied.includes(x)) {
     throw new ArgumentError(
-      `'${x}' does not vary in ${label ? `the sweep '${label}'` : 'this sweep'}, which varies ${formatList(sweep.varied) || 'nothing'}. Set the option x to a swept parameter, or sweep over '${x}'.`,
+      `'${x}' does not vary in ${label ? `the sweep '${label}'` : 'this sweep'}, which varies ${formatList(sweep.varied) || 'nothing'}. Set the option \`x\` to a swept parameter, or sweep over '${x}'.`,
     );
   }
   if (!sweep.points.every(({ parameters }) => typeof parameters[x] === 'number')) {

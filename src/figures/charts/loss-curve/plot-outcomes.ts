@@ -124,7 +124,7 @@ function chooseOutcomes(sweeps: readonly Sweep[], options: LossCurveOptions): re
   const empty = sweeps.find(({ outcomes }) => outcomes.length === 0);
   if (empty)
     throw new ArgumentError(
-      `The system '${empty.name}' has no outcomes to draw. Add outcomes to it, or use the option measure.`,
+      `The system '${empty.name}' has no outcomes to draw. Add outcomes to it, or use the option \`measure\`.`,
     );
   const known = [...new Set(sweeps.flatMap(({ outcomes }) => outcomes))];
   if (options.outcomes === undefined) {

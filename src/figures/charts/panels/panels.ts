@@ -37,15 +37,15 @@ const MAX_PANELS = 26;
 export function panels(figures: readonly Figure[], options: PanelsOptions = {}): Figure {
   checkInteger(
     'The number of panels',
-    checkArray('The first argument of panels', figures).length,
+    checkArray('The first argument of panels()', figures).length,
     1,
     MAX_PANELS,
   );
-  const style = parseStyle('panels', options, ['columns', 'name', ...SIZE_OPTIONS, ...FIGURE_OPTIONS]);
+  const style = parseStyle('panels()', options, ['columns', 'name', ...SIZE_OPTIONS, ...FIGURE_OPTIONS]);
   for (const key of ['xaxis', 'yaxis', 'legend', 'margin', 'colorway']) {
-    if (key in style.layout) refuseLayout('panels', key);
+    if (key in style.layout) refuseLayout('panels()', key);
   }
-  const columns = Math.min(figures.length, checkInteger('columns of panels', options.columns ?? 2, 1));
+  const columns = Math.min(figures.length, checkInteger('columns of panels()', options.columns ?? 2, 1));
   const recipes = Array.from(figures, preparePanel).map((recipe) =>
     style.greyscale ? { ...recipe, style: { ...recipe.style, greyscale: true } } : recipe,
   );
@@ -53,7 +53,7 @@ export function panels(figures: readonly Figure[], options: PanelsOptions = {}):
   const sizeOption = SIZE_OPTIONS.find((name) => name in style);
   if (fixed >= 0 && sizeOption !== undefined) {
     throw new ArgumentError(
-      `panels cannot apply ${sizeOption}, because panel ${formatPanelLabel(fixed)} is a diagram or an edited figure. Pass a size to save instead.`,
+      `panels() cannot apply ${sizeOption}, because panel ${formatPanelLabel(fixed)} is a diagram or an edited figure. Pass a size to save() instead.`,
     );
   }
   const join = (key: 'alt' | 'caption'): string =>

@@ -48,7 +48,7 @@ export function coveringRing(found: Covered, options: CoveringRingOptions = {}):
   const { ring, scenarios, shown: arc, run } = (found ?? {}) as Partial<Covered>;
   if (!Array.isArray(ring) || ring.length === 0 || !scenarios || run == null || typeof arc !== 'number') {
     throw new ArgumentError(
-      `coveringRing needs a result of covering that has a ring and a run, but was given ${formatValue(found)} without them.`,
+      `coveringRing needs a result of covering() that has a ring and a run, but was given ${formatValue(found)} without them.`,
     );
   }
   const style = parseStyle('coveringRing', options, ['names', 'name', ...FIGURE_OPTIONS]);

@@ -62,13 +62,13 @@ const MAX_CONFIGURATIONS = 300;
  * valences(undecided).rows[0].steps                       // 0
  */
 export function valences(found: WithValences, options: ValencesOptions = {}): Figure {
-  const style = parseStyle('valences', options, ['name', ...FIGURE_OPTIONS]);
+  const style = parseStyle('valences()', options, ['name', ...FIGURE_OPTIONS]);
   const { valences: all, undecided } = (found ?? {}) as Partial<WithValences>;
   const name = options.name ?? 'valences';
   if (all) return drawGraph(all, name, style);
   if (undecided) return drawSchedule(undecided, (found as WithValences).steps, name, style);
   throw new ArgumentError(
-    `valences needs a result of bivalence that has configurations or an undecided schedule, but was given ${formatValue(found)} with neither.`,
+    `valences() needs a result of bivalence() that has configurations or an undecided schedule, but was given ${formatValue(found)} with neither.`,
   );
 }
 
@@ -79,7 +79,7 @@ function drawGraph(
 ): Figure {
   if (valence.length > MAX_CONFIGURATIONS) {
     throw new ArgumentError(
-      `There are ${formatNumeral(valence.length)} configurations, but valences can draw at most ${MAX_CONFIGURATIONS}. Use fewer nodes.`,
+      `There are ${formatNumeral(valence.length)} configurations, but valences() can draw at most ${MAX_CONFIGURATIONS}. Use fewer nodes.`,
     );
   }
   const depth = [0];

@@ -75,7 +75,7 @@ export function timeline(
   object: SequentialObject<any, any>,
   options: TimelineOptions = {},
 ): Figure {
-  const style = parseStyle('timeline', options, [
+  const style = parseStyle('timeline()', options, [
     'names',
     'label',
     'unit',
@@ -87,11 +87,11 @@ export function timeline(
     ...FIGURE_OPTIONS,
   ]);
   const { limits, maxSteps, mostSteps, label = formatCall } = options;
-  checkFunction('label of timeline', label, 'from a call to its label');
-  const clock = getTimeAxisForUnit(checkChoice('unit of timeline', options.unit ?? 'ms', ['ms', 'steps']));
-  const conflict = findConflict('timeline', history, object, { limits, maxSteps, mostSteps });
+  checkFunction('label of timeline()', label, 'from a call to its label');
+  const clock = getTimeAxisForUnit(checkChoice('unit of timeline()', options.unit ?? 'ms', ['ms', 'steps']));
+  const conflict = findConflict('timeline()', history, object, { limits, maxSteps, mostSteps });
   if (history.length === 0)
-    throw new ArgumentError('timeline needs at least one operation, but the history is empty.');
+    throw new ArgumentError('timeline() needs at least one operation, but the history is empty.');
   const names = resolveNodeNames(
     options.names?.length ?? Math.max(...history.map(({ node }) => node)) + 1,
     options.names,
@@ -99,13 +99,15 @@ export function timeline(
   const unnamed = history.find(({ node }) => node >= names.length);
   if (unnamed !== undefined) {
     throw new ArgumentError(
-      `\`names\` of timeline must include node ${unnamed.node}, but has only ${formatQuantity(names.length, 'item')}.`,
+      `\`names\` of timeline() must include node ${unnamed.node}, but has only ${formatQuantity(names.length, 'item')}.`,
     );
   }
   const textOf = (call: TimedCall): string => {
     const text: unknown = label(call);
     if (typeof text === 'string') return text;
-    throw new ArgumentError(`\`label\` of timeline must return a string, but returned ${formatValue(text)}.`);
+    throw new ArgumentError(
+      `\`label\` of timeline() must return a string, but returned ${formatValue(text)}.`,
+    );
   };
 
   const lanes = assignLanes(history);
