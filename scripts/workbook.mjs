@@ -15,5 +15,5 @@ if (Number(process.versions.node.split('.')[0]) < oldest) {
   );
   process.exitCode = 1;
 } else {
-  import('./lib/main.mjs').then((module) => module.main(process.argv.slice(2)));
+  import('./lib/workbook-commands.mjs').then((module) => module.main(process.argv.slice(2)));
 }

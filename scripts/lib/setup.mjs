@@ -4,7 +4,6 @@ import { dirname, join, relative } from 'node:path';
 import { environment } from './child-environment.mjs';
 import { diagnose } from './diagnose-failure.mjs';
 import { CommandError, UserError } from './errors.mjs';
-import { writeJupyterFiles } from './jupyter-files.mjs';
 import { findSystemNpm, isSystemNodeSupported, wheelNode } from './node-runtime.mjs';
 import { commandsOf, places as here } from './paths.mjs';
 import { addHolder, removeHolder, withLock } from './setup-lock.mjs';
@@ -13,6 +12,7 @@ import { buildStep } from './step-build.mjs';
 import { npmStep } from './step-npm.mjs';
 import { nbgraderStep, pythonStep, siteStep, testStep } from './step-python.mjs';
 import { capture } from './subprocess.mjs';
+import { writeJupyterFiles } from './write-jupyter-config.mjs';
 
 /**
  * The tools that a finished set-up provides.

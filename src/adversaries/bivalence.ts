@@ -3,6 +3,14 @@ import { checkInteger, checkOptionNames } from '../util/argument-checks.js';
 import { resolveAliases } from '../util/option-aliases.js';
 import { findBivalentSchedule } from './bivalence/bivalent-schedule.js';
 import {
+  type Bivalence,
+  buildNonTerminationResult,
+  buildOutsideResult,
+  buildUndecidedResult,
+  buildViolationResult,
+  type FoundSchedule,
+} from './bivalence/build-results.js';
+import {
   buildConfigurationGraph,
   type ConfigurationGraph,
   computeValences,
@@ -10,14 +18,6 @@ import {
 import { CoinTossed, Configurations } from './bivalence/configurations.js';
 import { DecisionSearch } from './bivalence/decision-search.js';
 import { findNonTerminatingRun } from './bivalence/non-terminating-run.js';
-import {
-  type Bivalence,
-  buildNonTerminationResult,
-  buildOutsideResult,
-  buildUndecidedResult,
-  buildViolationResult,
-  type FoundSchedule,
-} from './bivalence/results.js';
 import { findSilentSchedule } from './bivalence/silent-node-schedule.js';
 import type { Roles } from './refutation.js';
 

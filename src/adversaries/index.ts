@@ -4,7 +4,7 @@
  * @packageDocumentation
  */
 
-export type { Bivalence, Undecided, UndecidedSchedule, Valences } from './bivalence/results.js';
+export type { Bivalence, Undecided, UndecidedSchedule, Valences } from './bivalence/build-results.js';
 export { type BivalenceOptions, bivalence } from './bivalence.js';
 export {
   type CoveredNode,

@@ -5,7 +5,7 @@ import type { Move } from '../engines/state-space/moves.js';
 import { formatQuantity } from '../figures/core/format-text.js';
 import { describeMessage, describeValue } from '../figures/narration/describe-value.js';
 import type { Value } from '../model/value.js';
-import { formatCount, formatHeading } from './format-output.js';
+import { formatCount, formatHeading } from './format-heading.js';
 
 /** Formats the result of an exploration for a terminal. */
 export function formatExploration(

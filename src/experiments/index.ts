@@ -37,9 +37,9 @@ export {
 } from './consensus/judge-candidates.js';
 export { candidates } from './consensus/naive-protocols.js';
 export { type Experiment, type ExperimentParts, experiment } from './define-experiment.js';
+export { type LockedCounterOptions, lockedCounter } from './distributed-lock-counter.js';
 export { failureDetector, slowerThan } from './failure-detector.js';
 export { gossip } from './gossip.js';
-export { type LockedCounterOptions, lockedCounter } from './locked-counter.js';
 export { mutualExclusion } from './mutual-exclusion.js';
 export { duel } from './paxos/leader-duel.js';
 export { paxos, paxosCosts, paxosCrash, paxosRound } from './paxos/paxos.js';
@@ -51,7 +51,7 @@ export {
 export { raft } from './raft/raft.js';
 export { type RaftHistory, raftSafety, withHistory } from './raft/raft-safety.js';
 export { experimentNamed, experiments } from './registry.js';
-export { replicas } from './replicas.js';
+export { replicas } from './replicated-service.js';
 export {
   type ChannelState,
   type Holdings,

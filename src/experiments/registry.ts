@@ -18,7 +18,7 @@ import { duel } from './paxos/leader-duel.js';
 import { paxos, paxosCrash, paxosRound } from './paxos/paxos.js';
 import { referencePaxos } from './paxos/reference-paxos.js';
 import { raft } from './raft/raft.js';
-import { replicas } from './replicas.js';
+import { replicas } from './replicated-service.js';
 import { snapshot } from './snapshots/snapshot-experiment.js';
 import { twoGenerals, twoGeneralsResend } from './two-generals.js';
 

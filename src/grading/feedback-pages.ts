@@ -3,7 +3,7 @@ import { groupBy } from '../util/group-by.js';
 import type { Grade } from './grade-cell.node.js';
 import type { CourseGrade } from './grade-course.node.js';
 import { sumPoints, sumPossible } from './gradebook-csv.js';
-import { findSimilarAnswers } from './similarity.js';
+import { findSimilarAnswers } from './similar-answers.js';
 
 const renderPage = (title: string, body: string): string =>
   `<!doctype html>

@@ -29,7 +29,7 @@ export {
   pareto,
   uniform,
 } from './network.js';
-export { type Perhaps, perhaps } from './random-traitor.js';
+export { type Perhaps, perhaps } from './probabilistic-traitor.js';
 export { type AnyRole, type Role, role, type Self, type Step } from './role.js';
 export type { Call, SequentialObject } from './sequential-object.js';
 export { type Stopping, type StoppingOptions, stopping } from './stop-after-sends.js';

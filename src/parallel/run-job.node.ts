@@ -7,8 +7,8 @@ import { formatFallback, WorkerMismatch } from '../engines/batches/worker-audit.
 import { type Counts, createRangeSimulator, type SampleOptions } from '../engines/simulate/sample.js';
 import { experiments } from '../experiments/registry.js';
 import { ANONYMOUS, loadProtocol, resolveSource, type Source } from '../loader/load-protocol.node.js';
-import { portable } from '../loader/portable-source.node.js';
 import { type Protocol, protocolFromExport } from '../loader/protocol-from-export.js';
+import { portable } from '../loader/source-for-remote-workers.node.js';
 import { isSystem, type System } from '../model/system.js';
 import { checkInteger, checkString } from '../util/argument-checks.js';
 import { ArgumentError } from '../util/errors.js';

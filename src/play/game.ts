@@ -10,7 +10,7 @@ import { withPrintOnce } from '../model/local-step.js';
 import { checkSystem, type End, type System } from '../model/system.js';
 import { checkArray, checkInteger, checkOptionNames, checkString } from '../util/argument-checks.js';
 import { ArgumentError } from '../util/errors.js';
-import { isUnknown } from './handler-table.js';
+import { isUnknown } from './record-handler-results.js';
 
 /** The rules and presentation of a game. */
 export interface GameOptions {

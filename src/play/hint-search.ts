@@ -3,7 +3,7 @@ import { findDeadEvents } from '../engines/explore/reduction/dead-events.js';
 import { computeClosure } from '../engines/explore/reduction/local-reachability.js';
 import { Behaviour } from '../engines/state-space/local-transitions.js';
 import type { EncodedMove, Move } from '../engines/state-space/moves.js';
-import { advanceRules } from '../engines/state-space/remaining-faults.js';
+import { advanceRules } from '../engines/state-space/remaining-fault-budget.js';
 import { SearchTree } from '../engines/state-space/search-tree.js';
 import {
   type GlobalState,
@@ -11,7 +11,7 @@ import {
   type PendingEntry,
   StateSpace,
 } from '../engines/state-space/successors.js';
-import { drain } from '../util/drain.js';
+import { drain } from '../util/drain-generator.js';
 import { findEndingProperty, type Game } from './game.js';
 
 /** A hint: whether a game can still be won, and how. */

@@ -6,7 +6,7 @@ import { consistency, type Property, validity } from '../engines/state-space/pro
 import { Replay } from '../engines/state-space/replay.js';
 import type { End, System } from '../model/system.js';
 import { type Game, gameOf } from './game.js';
-import { type HandlerTable, recordHandlers, restoreSystem } from './handler-table.js';
+import { type HandlerTable, recordHandlers, restoreSystem } from './record-handler-results.js';
 
 /*
  * Serializes a game as plain data, for pages without a kernel. Notebooks store this format, so it must stay readable.

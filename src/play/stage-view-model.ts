@@ -9,8 +9,8 @@ import type { Local } from '../model/local-step.js';
 import { deepEqual, type Value } from '../model/value.js';
 import { groupBy } from '../util/group-by.js';
 import { findEndingProperty, type Game } from './game.js';
-import { isUnknown } from './handler-table.js';
 import { type Choice, listChoices } from './next-choices.js';
+import { isUnknown } from './record-handler-results.js';
 
 /** Everything that the player sees and can do after some moves, as plain data for a front end to draw. */
 export interface Stage {

@@ -91,7 +91,7 @@ export {
   gossip,
   gossipNode,
 } from './gossip.js';
-export type { Initiator } from './initiators.js';
+export type { Initiator } from './initiator-timers.js';
 export {
   type MutualExclusionMessage,
   type MutualExclusionNode,
@@ -100,6 +100,7 @@ export {
   mutualExclusionNode,
   type ResourceRequest,
 } from './mutual-exclusion.js';
+export { type TimedLeaderOptions, timedLeader } from './paxos/leader-with-timeout.js';
 export { acceptorTelling, type Learner, learner } from './paxos/learner.js';
 export { type WritingOptions, writing } from './paxos/log-writer.js';
 export {
@@ -149,7 +150,6 @@ export {
   replicatedLog,
   type SlotMessage,
 } from './paxos/replicated-log.js';
-export { type TimedLeaderOptions, timedLeader } from './paxos/timed-leader.js';
 export {
   type RaftMessage,
   type RaftMutant,
@@ -170,10 +170,10 @@ export {
   type StoreOptions,
   store,
 } from './services/lock-client-and-store.js';
-export { oneServer, type ServerMessage } from './services/one-server.js';
 export { asking, type Question } from './services/scripted-client.js';
 export { type Lock, type LockOperation, list, lock, register } from './services/sequential-objects.js';
 export { type AnswerMessage, Ask, type AskMessage, type Service } from './services/service-interface.js';
+export { oneServer, type ServerMessage } from './services/single-server.js';
 export { replicated } from './services/state-machine-replication.js';
 export { type CopyMessage, localCopies } from './services/uncoordinated-replication.js';
 export {

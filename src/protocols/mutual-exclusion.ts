@@ -1,7 +1,7 @@
 import { type Action, broadcast, send, setTimer } from '../model/actions.js';
 import { normalizeStep, type Role, role, type Self, type Step } from '../model/role.js';
 import { checkNumber, checkOptionNames } from '../util/argument-checks.js';
-import { checkInitiators, createInitiatorTimers, type Initiator } from './initiators.js';
+import { checkInitiators, createInitiatorTimers, type Initiator } from './initiator-timers.js';
 
 /*
  * Mutual exclusion without a server (L. Lamport, "Time, clocks, and the ordering of events in a distributed system",

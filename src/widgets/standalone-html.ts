@@ -1,5 +1,5 @@
-import { type SnapshotWidget, type StaticView, snapshotWidget } from './snapshot-widget.js';
 import type { WidgetOptions } from './widget.js';
+import { type SnapshotWidget, type StaticView, snapshotWidget } from './widget-state-snapshot.js';
 
 /** Escapes text for an element's content or a single-quoted attribute. */
 const escapeHtml = (text: string): string =>

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { Bivalence } from '../../src/adversaries/bivalence/results.js';
+import type { Bivalence } from '../../src/adversaries/bivalence/build-results.js';
 import { type BivalenceOptions, bivalence } from '../../src/adversaries/bivalence.js';
 import { type Roles, rerun } from '../../src/adversaries/refutation.js';
 import type { Move } from '../../src/engines/state-space/moves.js';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
+import { addCounts } from '../../src/engines/simulate/add-counts.js';
 import { countOutcomes } from '../../src/engines/simulate/count-outcomes.js';
-import { addCounts } from '../../src/engines/simulate/counts.js';
 import {
   type AnyRole,
   consistency,

@@ -6,7 +6,7 @@ import { solve } from '../../src/engines/solve/solve.js';
 import { paxosRound } from '../../src/experiments/paxos/paxos.js';
 import { together } from '../../src/model/compose-roles.js';
 import { type NetworkOptions, uniform } from '../../src/model/network.js';
-import { perhaps } from '../../src/model/random-traitor.js';
+import { perhaps } from '../../src/model/probabilistic-traitor.js';
 import { type AnyRole, role } from '../../src/model/role.js';
 import { stopping } from '../../src/model/stop-after-sends.js';
 import { type System, system } from '../../src/model/system.js';

@@ -6,7 +6,7 @@ import { countOutcomes } from '../../src/engines/simulate/sample.js';
 import { always } from '../../src/engines/state-space/properties.js';
 import { broadcast, decide, flip, send, setTimer } from '../../src/model/actions.js';
 import type { Crash } from '../../src/model/faults.js';
-import { type Perhaps, perhaps } from '../../src/model/random-traitor.js';
+import { type Perhaps, perhaps } from '../../src/model/probabilistic-traitor.js';
 import { type AnyRole, role } from '../../src/model/role.js';
 import { type End, type System, system } from '../../src/model/system.js';
 import { systems } from '../engines/random-systems.js';

@@ -7,8 +7,8 @@ import { folderWith, GREETING } from '../support/temp-folder.js';
 // They import files of users, for which Node's own loader is needed.
 const built = <Module>(path: string): Promise<Module> =>
   import(pathToFileURL(join(root, 'dist', `${path}.js`)).href);
-const { portable } = await built<typeof import('../../src/loader/portable-source.node.js')>(
-  'loader/portable-source.node',
+const { portable } = await built<typeof import('../../src/loader/source-for-remote-workers.node.js')>(
+  'loader/source-for-remote-workers.node',
 );
 const { default: runBatch } = await built<typeof import('../../src/parallel/batch-worker.node.js')>(
   'parallel/batch-worker.node',

@@ -33,5 +33,5 @@ export const COMPILER_STAND_INS = {
   'kernel/src/modules/provided-packages.ts': 'web/src/stand-ins/compiler/module-names.ts',
   'kernel/src/modules/resolve-local-file.ts': 'web/src/stand-ins/compiler/module-names.ts',
   'kernel/src/diagnostics/missing-import-hints.ts': 'web/src/stand-ins/compiler/missing-modules.ts',
-  'kernel/src/compiler/watch-program.ts': 'web/src/stand-ins/compiler/module-names.ts',
+  'kernel/src/compiler/patch-tslab-program.ts': 'web/src/stand-ins/compiler/module-names.ts',
 };

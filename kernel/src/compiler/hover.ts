@@ -3,7 +3,7 @@ import type * as Ts from '@tslab/typescript-for-tslab';
 import { restoreNames } from './cell-declarations.js';
 import { findCalleeAt } from './cell-syntax.js';
 import type { Tslab } from './load-tslab.js';
-import { shortenPackageUrls } from './watch-program.js';
+import { shortenPackageUrls } from './patch-tslab-program.js';
 
 type Info = Ts.QuickInfo | undefined;
 type Inspect = (code: string, at: number) => Info;

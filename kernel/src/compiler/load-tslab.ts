@@ -19,8 +19,8 @@ import {
 } from '../diagnostics/source-map.js';
 import { snapshot } from '../snapshot/snapshot-contents.js';
 import { rewriteDynamicImports } from './import-transformers.js';
+import { type Program, patchProgram } from './patch-tslab-program.js';
 import { createShorthandVisitor } from './shorthand-properties.js';
-import { type Program, patchProgram } from './watch-program.js';
 
 export type { Converter, ConvertResult, Executor };
 

@@ -3,7 +3,7 @@
 import { type Content, isRecord } from '../protocol/wire-format.js';
 import { evictOldest } from '../util/evict-oldest.js';
 import type { RequestedBreakpoint } from './breakpoints.js';
-import { cellPath, HASH_SEED, PREFIX, SUFFIX } from './cell-path.js';
+import { cellPath, HASH_SEED, PREFIX, SUFFIX } from './cell-source-path.js';
 import type { Connection } from './connection.js';
 import { type Emit, THREAD } from './protocol-types.js';
 

@@ -5,7 +5,7 @@
 import { pathToFileURL } from 'node:url';
 import type { Position } from '../diagnostics/source-map.js';
 import { distUrl } from '../dist-url.js';
-import { PREFIX } from './cell-path.js';
+import { PREFIX } from './cell-source-path.js';
 import { type Inspector, wrapUserCode } from './inspector-session.js';
 import type { SourceText } from './main-thread-agent.js';
 import type { Breakpoint, Source } from './protocol-types.js';

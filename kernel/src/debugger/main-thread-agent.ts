@@ -14,7 +14,7 @@ import { currentOutput } from '../output/capture-streams.js';
 import { inspectText, toMimeBundle } from '../output/mime-bundle.js';
 import { inferRichBundle } from '../output/rich-display.js';
 import { evictOldest } from '../util/evict-oldest.js';
-import { cellPath } from './cell-path.js';
+import { cellPath } from './cell-source-path.js';
 import type { Source, Variable } from './protocol-types.js';
 import { ValueRegistry } from './value-preview.js';
 

@@ -2,8 +2,8 @@
 import { dirname } from 'node:path';
 import { mentionsSuperseded, restoreNames } from '../compiler/cell-declarations.js';
 import { type CellDiagnostic, isCellFile } from '../compiler/cell-source.js';
+import { shortenPackageUrls } from '../compiler/patch-tslab-program.js';
 import { suggestSpelling, type Ts } from '../compiler/typescript-api.js';
-import { shortenPackageUrls } from '../compiler/watch-program.js';
 import { relativeLabel } from '../modules/resolve-local-file.js';
 import { adviseOnReadonly } from './readonly-array-hints.js';
 import type { Position } from './source-map.js';

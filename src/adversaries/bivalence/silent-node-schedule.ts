@@ -1,5 +1,5 @@
+import type { FoundSchedule } from './build-results.js';
 import type { DecisionSearch } from './decision-search.js';
-import type { FoundSchedule } from './results.js';
 
 /**
  * Keeps a protocol undecided whose inputs determine its decision (lemma 2 of the paper). Some inputs that lead to 0

@@ -1,6 +1,6 @@
 import { deepEqual, type Value } from '../../model/value.js';
 import type { Violation } from '../refutation.js';
-import type { Form } from './problem.js';
+import type { Form } from './problem-parameters.js';
 
 export interface Loyal {
   readonly id: number;

@@ -6,7 +6,7 @@ import type { System } from '../../model/system.js';
 import type { Value } from '../../model/value.js';
 import { rerun, type Witness } from '../refutation.js';
 import { findForgeries } from './forged-signatures.js';
-import type { Problem } from './problem.js';
+import type { Problem } from './problem-parameters.js';
 import { type Place, runSynchronously, type SentMessage } from './synchronous-network.js';
 
 /** A scenario in the real system. */

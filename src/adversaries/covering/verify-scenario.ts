@@ -2,8 +2,8 @@ import { deepEqual } from '../../model/value.js';
 import { type Observation, viewOf } from '../node-view.js';
 import type { Violation } from '../refutation.js';
 import { findViolation } from './agreement-conditions.js';
-import { COIN_SEQUENCES, type Problem } from './problem.js';
-import { buildRealSystem, type RingPlace } from './ring.js';
+import { buildRealSystem, type RingPlace } from './build-ring.js';
+import { COIN_SEQUENCES, type Problem } from './problem-parameters.js';
 import { type RealRun, type RealScenario, replayScenario, runScenario } from './scenario-run.js';
 import { isOver, type SynchronousRun } from './synchronous-network.js';
 

@@ -1,5 +1,5 @@
 import { createRunner, type Run } from '../../engines/simulate/run.js';
-import { lockedCounter } from '../../experiments/locked-counter.js';
+import { lockedCounter } from '../../experiments/distributed-lock-counter.js';
 import { exponential } from '../../model/network.js';
 import { fenced } from '../../protocols/services/lock-client-and-store.js';
 import {

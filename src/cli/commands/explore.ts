@@ -4,7 +4,7 @@ import type { ExploreProgress } from '../../engines/explore/explore.js';
 import { deserializeError } from '../../parallel/serialize-error.js';
 import { CommandError, EXIT_INCOMPLETE } from '../command-error.js';
 import type { ExploreMessage, ExploreTask } from '../explore-thread.js';
-import { formatCount } from '../format-output.js';
+import { formatCount } from '../format-heading.js';
 import { getExitCode } from '../interrupt-signal.js';
 import type { Target } from '../load-target.js';
 import { addRenamedOption, type Flags, parseParameters } from '../parameter-flags.js';

@@ -16,7 +16,7 @@ import { ensureWritable, writeFileAtomically } from '../../util/atomic-write.nod
 import { ArgumentError } from '../../util/errors.js';
 import { groupBy } from '../../util/group-by.js';
 import { CommandError } from '../command-error.js';
-import { formatCount } from '../format-output.js';
+import { formatCount } from '../format-heading.js';
 import { getExitCode, listenForInterrupt } from '../interrupt-signal.js';
 import { parseNumber } from '../parameter-flags.js';
 import { createProgressLine } from '../progress-line.js';

@@ -9,7 +9,7 @@ import type { Estimate } from '../../stats/confidence-interval.js';
 import { formatPrecisionWarning } from '../../stats/sample-size.js';
 import { alignColumns } from '../../util/align-columns.js';
 import { CommandError } from '../command-error.js';
-import { formatCount, formatHeading } from '../format-output.js';
+import { formatCount, formatHeading } from '../format-heading.js';
 import { getExitCode } from '../interrupt-signal.js';
 import type { Target } from '../load-target.js';
 import { type Flags, parseParameters } from '../parameter-flags.js';

@@ -8,7 +8,7 @@ import { checkInteger } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';
 import { CommandError, EXIT_INCOMPLETE } from '../command-error.js';
 import { formatGrowth } from '../format-exploration.js';
-import { formatCount, formatHeading } from '../format-output.js';
+import { formatCount, formatHeading } from '../format-heading.js';
 import type { Target } from '../load-target.js';
 import { addRenamedOption, type Flags, parseNumberFlags, parseParameters } from '../parameter-flags.js';
 import type { ProtocolCommand } from '../protocol-command.js';

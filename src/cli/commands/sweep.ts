@@ -10,7 +10,7 @@ import { SWEEP_FORMATS, serializeSweep } from '../../sweep-files/serialize-sweep
 import { formatParameter, type Provenance } from '../../sweep-files/tabulate-sweep.js';
 import { ensureWritable, writeFileAtomically } from '../../util/atomic-write.node.js';
 import { ArgumentError } from '../../util/errors.js';
-import { formatCount } from '../format-output.js';
+import { formatCount } from '../format-heading.js';
 import type { Target } from '../load-target.js';
 import { readVersion } from '../package-info.js';
 import { type Flags, getParameterTexts, parseValueList, toFlag } from '../parameter-flags.js';

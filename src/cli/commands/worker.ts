@@ -7,7 +7,7 @@ import { createBatchThreads, TRUSTED_BATCH_WORKER } from '../../parallel/queue/b
 import { serveQueue } from '../../parallel/queue/worker.node.js';
 import { checkInteger } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';
-import { formatCount } from '../format-output.js';
+import { formatCount } from '../format-heading.js';
 import { listenForInterrupt } from '../interrupt-signal.js';
 import { parseNumber } from '../parameter-flags.js';
 import { createProgressLine } from '../progress-line.js';

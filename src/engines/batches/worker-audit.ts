@@ -5,7 +5,7 @@
 
 import { areHistogramsEqual } from '../../stats/histogram.js';
 import { runMuted } from '../../util/mute-console.js';
-import type { Counts } from '../simulate/counts.js';
+import type { Counts } from '../simulate/add-counts.js';
 import type { TrialRange } from './batch-planner.js';
 
 /** The workers' counts must be discarded. The message is the warning for the user. */

@@ -5,7 +5,7 @@ import { checkInteger } from '../../util/argument-checks.js';
 import { runMuted } from '../../util/mute-console.js';
 import { buildEnd, evaluateOutcomes } from '../end-state.js';
 import { resolveLimitOptions } from '../limit-options.js';
-import type { Counts } from './counts.js';
+import type { Counts } from './add-counts.js';
 import { type Seed, type StreamState, trialStreams } from './random-streams.js';
 import { RowInterner } from './row-interner.js';
 import { type RunLimits, resolveRunLimits } from './run-limits.js';

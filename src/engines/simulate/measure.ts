@@ -9,15 +9,15 @@ import {
   summarizeHistogram,
 } from '../../stats/histogram.js';
 import { checkFunction, checkInteger, checkOptionNames } from '../../util/argument-checks.js';
-import { drain } from '../../util/drain.js';
+import { drain } from '../../util/drain-generator.js';
 import { ArgumentError } from '../../util/errors.js';
 import type { TrialRange } from '../batches/batch-planner.js';
 import { runWithWorkers } from '../batches/sync-driver.js';
 import { resolveLimitOptions } from '../limit-options.js';
 import type { Seed } from './random-streams.js';
+import { listSettings, recordOrigin } from './result-provenance.js';
 import { createRunner, type Run } from './run.js';
 import { type RunLimits, resolveRunLimits } from './run-limits.js';
-import { listSettings, recordOrigin } from './sample-origin.js';
 
 export interface MeasureOptions extends RunLimits {
   /** The number of runs. Default: 1,000. */

@@ -1,7 +1,7 @@
 import { checkPrecision, countRemainingTrials, type Precision } from '../../stats/sample-size.js';
 import { checkInteger } from '../../util/argument-checks.js';
 import type { TrialRange } from '../batches/batch-planner.js';
-import { addCounts, type Counts } from './counts.js';
+import { addCounts, type Counts } from './add-counts.js';
 
 /** The trials that one point needs in a stage. */
 export interface StageRange extends TrialRange {

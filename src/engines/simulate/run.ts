@@ -17,8 +17,8 @@ import {
 } from '../run-record.js';
 import { warnInCell } from '../warn-in-cell.js';
 import { type Seed, trialStreams } from './random-streams.js';
+import { forcedChoices, runSystems } from './result-provenance.js';
 import { type RunLimits, resolveRunLimits } from './run-limits.js';
-import { forcedChoices, runSystems } from './sample-origin.js';
 import { Simulation } from './simulation.js';
 import type { TrialObserver } from './trial-observer.js';
 

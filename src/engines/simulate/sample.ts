@@ -4,23 +4,23 @@ import { checkConfidence, type Estimate, wilson } from '../../stats/confidence-i
 import { type Measured, summarizeHistogram } from '../../stats/histogram.js';
 import { formatPrecisionWarning } from '../../stats/sample-size.js';
 import { checkInteger } from '../../util/argument-checks.js';
-import { drain } from '../../util/drain.js';
+import { drain } from '../../util/drain-generator.js';
 import type { TrialRange } from '../batches/batch-planner.js';
 import { type JobResult, runWithWorkers, type TrialsDone } from '../batches/sync-driver.js';
 import { areCountsEqual } from '../batches/worker-audit.js';
 import { warnInCell } from '../warn-in-cell.js';
+import { addCounts, type Counts } from './add-counts.js';
 import {
   countOutcomes,
   resolveSampleOptions,
   type SampleOptions,
   type SimulationCache,
 } from './count-outcomes.js';
-import { addCounts, type Counts } from './counts.js';
 import { formatCutOffWarning } from './cut-off-warning.js';
 import { addStage, planStage } from './precision-stages.js';
 import type { Seed } from './random-streams.js';
+import { listSettings, recordOrigin } from './result-provenance.js';
 import { resolveRunLimits } from './run-limits.js';
-import { listSettings, recordOrigin } from './sample-origin.js';
 import type { Tally } from './simulation.js';
 
 export { addCounts, type Counts, countOutcomes, type SampleOptions };

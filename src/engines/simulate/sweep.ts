@@ -2,7 +2,7 @@ import { extractKeyOrderWarning } from '../../model/key-order-check.js';
 import type { Parameters, System } from '../../model/system.js';
 import { checkNumber, checkOptionNames, formatValue } from '../../util/argument-checks.js';
 import { markAsCache } from '../../util/cache-marker.js';
-import { drain } from '../../util/drain.js';
+import { drain } from '../../util/drain-generator.js';
 import { ArgumentError } from '../../util/errors.js';
 import { resolveSampleOptions } from './count-outcomes.js';
 import type { Seed } from './random-streams.js';

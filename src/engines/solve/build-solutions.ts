@@ -16,8 +16,8 @@ import { NoSolutionError } from './errors.js';
 import { type Counts, createStepCounter } from './event-counts.js';
 import type { Distribution, Limits } from './propagate-probabilities.js';
 import { buildBoundedSolution, buildExactSolution, type Solution } from './solution.js';
+import type { Symmetry } from './symmetry/detect-symmetry.js';
 import type { Classifier } from './symmetry/outcome-fractions.js';
-import type { Symmetry } from './symmetry/reduction.js';
 import type { Transitions } from './transitions.js';
 import { chargeWork } from './work-limit.js';
 

@@ -3,7 +3,7 @@ import { type RationalFunction, ratioOf } from './algebra/rational-function.js';
 import { type Rational, toNumber } from './algebra/rational-number.js';
 import type { Configuration } from './configuration.js';
 import { Frontier, type Weighted } from './frontier.js';
-import type { Symmetry } from './symmetry/reduction.js';
+import type { Symmetry } from './symmetry/detect-symmetry.js';
 import type { Transitions } from './transitions.js';
 
 /** The limits of `SolveOptions` that produce bounds, with their defaults applied. */

@@ -1,14 +1,14 @@
 import { withPrintOnce } from '../../model/local-step.js';
 import { checkSystem, type End, type Outcomes, type Parameters, type System } from '../../model/system.js';
 import { checkFunction, checkInteger, checkNumber, checkOptionNames } from '../../util/argument-checks.js';
-import { drain } from '../../util/drain.js';
+import { drain } from '../../util/drain-generator.js';
 import { ArgumentError } from '../../util/errors.js';
-import { describeGrowth } from '../unbounded-growth.js';
+import { describeGrowth } from '../describe-state-growth.js';
 import type { Condition, Questions } from './build-solutions.js';
+import { type SolverLimits, solveWithSymmetryFallback } from './choose-solver.js';
 import { type Counts, validateCounts } from './event-counts.js';
 import type { SolveProgress } from './propagate-probabilities.js';
 import type { Solution } from './solution.js';
-import { type SolverLimits, solveWithSymmetryFallback } from './strategy.js';
 import { Transitions } from './transitions.js';
 import { resolveUnknowns } from './unknowns.js';
 import { DEFAULT_WORK_LIMIT, limitWork } from './work-limit.js';

@@ -1,10 +1,10 @@
 import type { NodeEvent } from '../../model/event.js';
 import { localStep } from '../../model/local-step.js';
 import type { System } from '../../model/system.js';
+import { checkTossSides } from '../check-toss-sides.js';
 import { createPartitionTest } from '../partitions.js';
 import { refuseRandomTimer } from '../refuse-random-timer.js';
 import { type LocalEffect, StepCache } from '../simulate/step-cache.js';
-import { checkTossSides } from '../toss-limit.js';
 import { ONE } from './algebra/polynomial.js';
 import {
   type Configuration,

@@ -3,7 +3,7 @@ import { freezeCanonical } from '../../model/freeze-canonical.js';
 import { type HandlerCall, type Local, localStep, UNSTARTED } from '../../model/local-step.js';
 import type { System } from '../../model/system.js';
 import { WRAPPER_DEPTH } from '../../model/value.js';
-import { checkTossSides } from '../toss-limit.js';
+import { checkTossSides } from '../check-toss-sides.js';
 import { Channels } from './fifo-channels.js';
 import type { Activity } from './handler-activity.js';
 import { initialLocals } from './initial-local-states.js';

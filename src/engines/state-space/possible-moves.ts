@@ -5,7 +5,7 @@ import { checkMoves } from './check-moves.js';
 import { type ExploreFaults, resolveFaults, silenceByzantineNodes } from './fault-rules.js';
 import { Behaviour } from './local-transitions.js';
 import { decodeMove, type Move } from './moves.js';
-import { advanceRules } from './remaining-faults.js';
+import { advanceRules } from './remaining-fault-budget.js';
 import { StateSpace } from './successors.js';
 
 /**

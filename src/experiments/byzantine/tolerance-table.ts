@@ -1,7 +1,7 @@
 import { everyRun } from '../../engines/simulate/enumerate-runs.js';
 import type { Seed } from '../../engines/simulate/random-streams.js';
+import { sampleOrigins } from '../../engines/simulate/result-provenance.js';
 import { sample } from '../../engines/simulate/sample.js';
-import { sampleOrigins } from '../../engines/simulate/sample-origin.js';
 import type { System } from '../../model/system.js';
 import {
   checkArray,

@@ -1,4 +1,4 @@
-import { perhaps } from '../../model/random-traitor.js';
+import { perhaps } from '../../model/probabilistic-traitor.js';
 import type { End } from '../../model/system.js';
 import { majorityVoter } from '../../protocols/byzantine/majority-vote.js';
 import { oralGeneral } from '../../protocols/byzantine/oral-messages.js';

@@ -6,7 +6,7 @@ import { type AnyRole, checkRole } from '../../model/role.js';
 import { system } from '../../model/system.js';
 import type { Bit } from '../../protocols/consensus/naive-protocols.js';
 import { checkInteger, checkOptionNames, type Fields } from '../../util/argument-checks.js';
-import { drain } from '../../util/drain.js';
+import { drain } from '../../util/drain-generator.js';
 import { ArgumentError } from '../../util/errors.js';
 import { resolveAliases } from '../../util/option-aliases.js';
 

@@ -1,6 +1,6 @@
 import { type Delay, uniform } from '../../model/network.js';
 import { type System, system } from '../../model/system.js';
-import type { Initiator } from '../../protocols/initiators.js';
+import type { Initiator } from '../../protocols/initiator-timers.js';
 import { bank } from '../../protocols/snapshots/bank.js';
 import { snapshotting } from '../../protocols/snapshots/chandy-lamport.js';
 import { mutantSnapshotting, type SnapshotMutant } from '../../protocols/snapshots/chandy-lamport-mutants.js';

@@ -29,7 +29,6 @@ import { CHART_OPTIONS, type ChartOptions, checkFlag, parseStyle } from '../core
 import { describeRowSources } from '../core/provenance.js';
 import { formatCutoffNote } from './cutoff-note.js';
 import { describeTrends } from './describe-trends.js';
-import { evaluateGuess, type Guess } from './guess.js';
 import { formatNotes, formatRange, resolveAxes } from './line-chart/axes.js';
 import {
   type ChartPoint,
@@ -48,6 +47,7 @@ import {
 } from './line-chart/failure-probability.js';
 import { createLineChart } from './line-chart/line-chart.js';
 import { evaluateFormula, nameQuantity } from './row-formula.js';
+import { evaluateGuess, type Guess } from './student-guess.js';
 
 /** A row as a formula receives it: each estimate is replaced by its rate. */
 export type Plain<R> = { readonly [column in keyof R]: R[column] extends Estimate ? number : R[column] };

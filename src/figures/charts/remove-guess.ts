@@ -1,7 +1,7 @@
 import type { FigureParts, PlotlyPart } from '../core/figure-types.js';
 import { ANSWER_HEIGHT } from '../core/theme.js';
-import { ANSWER_PREFIX } from './guess.js';
 import { GUESS } from './line-chart/traces.js';
+import { ANSWER_PREFIX } from './student-guess.js';
 
 /** Removes a reader's guess from a figure: its marker and label, the feedback, and the space above the plot. */
 export function withoutGuess(figure: FigureParts): FigureParts {

@@ -4,7 +4,7 @@ import { convertToGreyscale } from './greyscale.js';
 import { applyLayout } from './layout-overrides.js';
 import type { Style } from './options.js';
 import { createProvenance } from './provenance.js';
-import { drawRecipe, type Plot, type Recipe } from './redraw.js';
+import { drawRecipe, type Plot, type Recipe } from './redraw-with-style.js';
 
 /** The parts of a figure that do not depend on its size or style. */
 export interface Description extends Pick<FigureParts, 'name' | 'alt' | 'caption' | 'rows'> {

@@ -1,11 +1,11 @@
-import type { Run } from '../../engines/simulate/run.js';
 import {
   forcedChoices,
   listSettings,
   runSystems,
   type SampleOrigin,
   sampleOrigins,
-} from '../../engines/simulate/sample-origin.js';
+} from '../../engines/simulate/result-provenance.js';
+import type { Run } from '../../engines/simulate/run.js';
 import { formatParameter, type SweepData } from '../../sweep-files/tabulate-sweep.js';
 import { groupBy } from '../../util/group-by.js';
 import type { FigureProvenance, FigureSource } from './figure-types.js';

@@ -2,7 +2,7 @@ import { extname } from 'node:path';
 import { ArgumentError } from '../../util/errors.js';
 import { loadOptional } from '../../util/optional-dependency.node.js';
 import type { FigureParts, PlotlyPart } from '../core/figure-types.js';
-import type { Output } from './save-plan.js';
+import type { Output } from './plan-save.js';
 
 /**
  * The API of `quorumlab-export`, which renders pictures without a browser. It is optional because it takes

@@ -3,8 +3,8 @@ import type { FigureParts } from '../core/figure-types.js';
 import { livePlot, plotlySpecification } from '../core/to-plotly.js';
 import { formatFigureCsv } from './figure-csv.js';
 import { findExporter, requireExporter } from './load-exporter.node.js';
+import { type Output, planSave, printWarnings, sizeOf } from './plan-save.js';
 import { parseEnding, type SaveOptions } from './save-options.js';
-import { type Output, planSave, printWarnings, sizeOf } from './save-plan.js';
 
 /** The extensions that `saveFigure` supports. */
 export const endings: readonly string[] = ['.svg', '.png', '.pdf', '.html', '.json', '.csv'];

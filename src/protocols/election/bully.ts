@@ -2,7 +2,7 @@ import { cancelTimer, listOtherNodes, send, setTimer } from '../../model/actions
 import { type Role, role, type Self } from '../../model/role.js';
 import { checkInteger, checkNumber, checkOptionNames } from '../../util/argument-checks.js';
 import { resolveAliases } from '../../util/option-aliases.js';
-import { checkInitiators, createInitiatorTimers, type Initiator } from '../initiators.js';
+import { checkInitiators, createInitiatorTimers, type Initiator } from '../initiator-timers.js';
 
 /*
  * The bully algorithm elects the live node with the highest id (H. Garcia-Molina, "Elections in a distributed computing

@@ -1,7 +1,7 @@
 import { send } from '../../model/actions.js';
 import { type Role, role, type Self } from '../../model/role.js';
 import { checkInteger, checkOptionNames } from '../../util/argument-checks.js';
-import { checkInitiators, createInitiatorTimers, type Initiator } from '../initiators.js';
+import { checkInitiators, createInitiatorTimers, type Initiator } from '../initiator-timers.js';
 
 /*
  * Leader election in a ring (E. Chang and R. Roberts, "An improved algorithm for decentralized extrema-finding in

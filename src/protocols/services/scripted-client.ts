@@ -2,7 +2,7 @@ import { send } from '../../model/actions.js';
 import { type Role, role } from '../../model/role.js';
 import { checkPlainValue, type Value } from '../../model/value.js';
 import { checkArray } from '../../util/argument-checks.js';
-import { checkInitiators, createInitiatorTimers, type Initiator } from '../initiators.js';
+import { checkInitiators, createInitiatorTimers, type Initiator } from '../initiator-timers.js';
 import { Ask, type AskMessage } from './service-interface.js';
 
 /** An operation that a node invokes on its service, `at` ms after its start. */

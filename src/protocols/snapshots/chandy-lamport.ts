@@ -4,7 +4,7 @@ import { type AnyRole, checkRole, type Role, type Self, type Step } from '../../
 import type { Value } from '../../model/value.js';
 import { checkOptionNames } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';
-import { checkInitiators, createInitiatorTimers, type Initiator } from '../initiators.js';
+import { checkInitiators, createInitiatorTimers, type Initiator } from '../initiator-timers.js';
 import { checkTopology, sendersTo, type Topology } from '../topology.js';
 import { type WrapperStep, wrapComputation } from './wrap-computation.js';
 

@@ -1,4 +1,4 @@
-import { recordOrigin } from '../../engines/simulate/sample-origin.js';
+import { recordOrigin } from '../../engines/simulate/result-provenance.js';
 import { formatValue } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';
 import { formatParameterHeading, parseHeading, RESULTS, STATISTIC_NAMES } from '../columns.js';

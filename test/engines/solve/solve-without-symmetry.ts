@@ -1,6 +1,6 @@
+import { type SolverResult, solveWith } from '../../../src/engines/solve/choose-solver.js';
 import type { Counts } from '../../../src/engines/solve/event-counts.js';
-import { type SolverResult, solveWith } from '../../../src/engines/solve/strategy.js';
-import { noSymmetry } from '../../../src/engines/solve/symmetry/reduction.js';
+import { noSymmetry } from '../../../src/engines/solve/symmetry/detect-symmetry.js';
 import { Transitions } from '../../../src/engines/solve/transitions.js';
 import { resolveUnknowns } from '../../../src/engines/solve/unknowns.js';
 import type { System } from '../../../src/model/system.js';

@@ -5,7 +5,7 @@ import { resolveUnknowns } from '../../../src/engines/solve/unknowns.js';
 import { broadcast, decide, flip, send, toss } from '../../../src/model/actions.js';
 import type { Crash, FaultOptions } from '../../../src/model/faults.js';
 import type { NetworkOptions } from '../../../src/model/network.js';
-import { perhaps } from '../../../src/model/random-traitor.js';
+import { perhaps } from '../../../src/model/probabilistic-traitor.js';
 import { type AnyRole, role } from '../../../src/model/role.js';
 import { type End, system } from '../../../src/model/system.js';
 import { ArgumentError } from '../../../src/util/errors.js';

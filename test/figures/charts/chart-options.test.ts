@@ -7,7 +7,7 @@ import { chooseTicks } from '../../../src/figures/charts/line-chart/ticks.js';
 import { readList, readPart } from '../../../src/figures/core/layout-overrides.js';
 import { LAYOUT_SCHEMA } from '../../../src/figures/core/layout-schema.js';
 import type { Frame } from '../../../src/figures/core/margins.js';
-import { relayoutFigure } from '../../../src/figures/core/relayout.js';
+import { relayoutFigure } from '../../../src/figures/core/relayout-for-size.js';
 import { textWidth } from '../../../src/figures/core/text-width.js';
 import {
   type ChartOptions,

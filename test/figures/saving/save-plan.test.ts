@@ -7,7 +7,7 @@ import { figureFromPlotly } from '../../../src/figures/core/from-plotly.js';
 import { createProvenance } from '../../../src/figures/core/provenance.js';
 import { applyTheme, FONT_SIZE } from '../../../src/figures/core/theme.js';
 import { livePlot } from '../../../src/figures/core/to-plotly.js';
-import { planSave } from '../../../src/figures/saving/save-plan.js';
+import { planSave } from '../../../src/figures/saving/plan-save.js';
 import { example } from '../example-figure.js';
 
 /** A chart whose label names the size that it was placed for. */

@@ -27,7 +27,7 @@ import {
   failureDetectorNode,
   heartbeatSender,
 } from '../../../src/protocols/failure-detector.js';
-import type { Initiator } from '../../../src/protocols/initiators.js';
+import type { Initiator } from '../../../src/protocols/initiator-timers.js';
 import { mutualExclusionNode } from '../../../src/protocols/mutual-exclusion.js';
 import { type Accepted, acceptor, leader } from '../../../src/protocols/paxos/paxos.js';
 import { type PaxosNodeMessage, Propose, paxosNode } from '../../../src/protocols/paxos/paxos-node.js';

@@ -1,6 +1,6 @@
 /** The HTML of `quorumlab report`, made in the browser. This bundle is loaded on demand. */
 import { figureFromPlotly } from '../../../dist/figures/core/from-plotly.js';
-import { sizeOf } from '../../../dist/figures/saving/save-plan.js';
+import { sizeOf } from '../../../dist/figures/saving/plan-save.js';
 import { htmlReport, type Report } from '../../../export/src/report/html.js';
 import manifest from '../../../package.json' with { type: 'json' };
 import type { Picture, Rendered } from '../worker-messages.js';

@@ -1,6 +1,6 @@
 import { countCopies, type GlobalState } from '../../state-space/successors.js';
 import { mixBits } from './sort-keys.js';
-import { applySwap, type Swap } from './swap.js';
+import { applySwap, type Swap } from './swap-nodes.js';
 import type { SymmetricBehaviour } from './symmetric-behaviour.js';
 
 /**

@@ -1,4 +1,4 @@
-import type { Images } from './swap.js';
+import type { Images } from './swap-nodes.js';
 
 /**
  * The per-node parts of a state for one symmetry group. A slot, such as the local state or a given message from the

@@ -1,6 +1,6 @@
 import { ArgumentError } from '../../../util/errors.js';
 import { describePredicate, evaluateOnLocals, type Predicate } from '../../state-space/properties.js';
-import { applySwap } from './swap.js';
+import { applySwap } from './swap-nodes.js';
 import type { SymmetricBehaviour } from './symmetric-behaviour.js';
 
 /**

@@ -1,4 +1,4 @@
-import { applySwap, type Images, type Swap } from './swap.js';
+import { applySwap, type Images, type Swap } from './swap-nodes.js';
 
 /**
  * The keys by which interchangeable nodes are sorted. Each local state and pending event contributes a number for

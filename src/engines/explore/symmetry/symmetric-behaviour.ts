@@ -6,7 +6,7 @@ import { Behaviour, type LocalTransition } from '../../state-space/local-transit
 import type { PendingEvent } from '../../state-space/pending-event.js';
 import { formatSend, formatState, formatStep, type Step } from './format-step.js';
 import { SortKeys } from './sort-keys.js';
-import { applySwap, type Images, type Swap } from './swap.js';
+import { applySwap, type Images, type Swap } from './swap-nodes.js';
 
 /**
  * A Behaviour that also infers the image of each local state and pending event under each swap of interchangeable

@@ -8,8 +8,8 @@ import {
   ZERO_FUNCTION,
 } from '../algebra/rational-function.js';
 import type { Chain } from './build-chain.js';
-import type { Component } from './components.js';
 import { solveComponent } from './gaussian-elimination.js';
+import type { Component } from './sort-components.js';
 
 export interface Visits {
   /** The absorption probability of each final state. */

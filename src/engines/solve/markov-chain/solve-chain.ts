@@ -6,8 +6,8 @@ import { NoSolutionError } from '../errors.js';
 import type { Distribution, Resumable, SolverContext } from '../propagate-probabilities.js';
 import type { Transitions } from '../transitions.js';
 import { buildChain, type Chain } from './build-chain.js';
-import { type Component, sortComponents } from './components.js';
 import { computeVisits } from './expected-visits.js';
+import { type Component, sortComponents } from './sort-components.js';
 import { mayNotTerminate } from './termination.js';
 
 /** Eliminating a larger component would take too long. */

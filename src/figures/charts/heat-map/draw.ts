@@ -11,7 +11,7 @@ import {
   wrapTitle,
 } from '../../core/margins.js';
 import type { Style } from '../../core/options.js';
-import type { Plot } from '../../core/redraw.js';
+import type { Plot } from '../../core/redraw-with-style.js';
 import { applyTheme, FAINT, FONT_SIZE, INK, MAX_WIDTH, PAPER, WIDTH } from '../../core/theme.js';
 import { annotateAbove, LINE_HEIGHT, wrapText } from '../../core/wrap-text.js';
 import { measureWidest, roundValue } from '../line-chart/ticks.js';

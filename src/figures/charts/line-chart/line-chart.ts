@@ -6,7 +6,7 @@ import { escapeMarkup } from '../../core/format-text.js';
 import { findTickOverride } from '../../core/layout-overrides.js';
 import { drawAxisText, drawTitle, fitFrame, measurePlotArea } from '../../core/margins.js';
 import type { Style } from '../../core/options.js';
-import type { Plot } from '../../core/redraw.js';
+import type { Plot } from '../../core/redraw-with-style.js';
 import { textWidth } from '../../core/text-width.js';
 import {
   ANSWER_HEIGHT,
@@ -19,7 +19,7 @@ import {
 } from '../../core/theme.js';
 import { annotateAbove } from '../../core/wrap-text.js';
 import type { LineChart } from './chart-types.js';
-import { areEndsApart, labelAlong, labelEnds } from './labels.js';
+import { areEndsApart, labelAlong, labelEnds } from './direct-line-labels.js';
 import { type Naming, type Plan, placesLegend, planFrame } from './plan-margins.js';
 import { computeRange, hasBreak } from './ticks.js';
 import { drawTraces } from './traces.js';

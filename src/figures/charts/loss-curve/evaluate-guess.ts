@@ -11,7 +11,7 @@ import {
 } from '../../core/format-text.js';
 import type { Point } from '../../core/geometry.js';
 import { findCrossing, findHeightAt } from '../describe-trends.js';
-import { ANSWER_PREFIX } from '../guess.js';
+import { ANSWER_PREFIX } from '../student-guess.js';
 import { type Line, readParameter } from './build-series.js';
 
 /**

@@ -14,8 +14,8 @@ import { complementEstimate, FAILURE_AXIS, nameFailure } from '../line-chart/fai
 import { createLineChart } from '../line-chart/line-chart.js';
 import { belongsToLine, buildSeries, computeExactCurve, groupPoints, type Line } from './build-series.js';
 import { describeOrigin, formatAltText, formatCaption } from './captions.js';
+import { chooseExactSource, findExactAt, validateExact } from './choose-exact-curve.js';
 import { evaluateCurveGuess } from './evaluate-guess.js';
-import { chooseExactSource, findExactAt, validateExact } from './exact-source.js';
 import { type Dataset, joinLabels, labelCaption, labelRows, nameSystems } from './label-sweeps.js';
 import type { LossCurveOptions } from './options.js';
 

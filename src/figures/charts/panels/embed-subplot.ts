@@ -2,7 +2,7 @@ import type { PlotlyPart, Size } from '../../core/figure-types.js';
 import type { Point } from '../../core/geometry.js';
 import { readList, readPart } from '../../core/layout-overrides.js';
 import { type Frame, measurePlotArea } from '../../core/margins.js';
-import type { Plot } from '../../core/redraw.js';
+import type { Plot } from '../../core/redraw-with-style.js';
 import { textWidth } from '../../core/text-width.js';
 import { deepMerge, PAPER } from '../../core/theme.js';
 import { LEGEND_GAP, measureLegendRow } from '../line-chart/plan-margins.js';

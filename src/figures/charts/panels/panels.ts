@@ -12,10 +12,10 @@ import {
   refuseLayout,
   SIZE_OPTIONS,
 } from '../../core/options.js';
-import { findRecipe, type Recipe } from '../../core/redraw.js';
+import { findRecipe, type Recipe } from '../../core/redraw-with-style.js';
 import { applyTheme, isPlain } from '../../core/theme.js';
 import { withoutGuess } from '../remove-guess.js';
-import { drawPanels, formatPanelLabel } from './draw-grid.js';
+import { drawPanels, formatPanelLabel } from './layout-panels.js';
 
 export interface PanelsOptions extends FigureOptions, Pick<ChartOptions, 'fontSize' | 'width' | 'height'> {
   /** Panels per row. Default: 2. */

@@ -1,7 +1,7 @@
 import type { PlotlyPart } from '../../core/figure-types.js';
 import { escapeLines } from '../../core/format-text.js';
 import type { Point } from '../../core/geometry.js';
-import type { Plot } from '../../core/redraw.js';
+import type { Plot } from '../../core/redraw-with-style.js';
 import { applyTheme, FONT_SIZE, HAIRLINE, INK, PAPER } from '../../core/theme.js';
 
 /** A line style. Lines with equal styles share one trace, which `meta` names. */

@@ -3,8 +3,8 @@
 import type { FigureParts } from '../../../../dist/figures/core/figure-types.js';
 import { plotlySpecification } from '../../../../dist/figures/core/to-plotly.js';
 import { formatFigureCsv } from '../../../../dist/figures/saving/figure-csv.js';
+import { type Output, planSave, printWarnings, sizeOf } from '../../../../dist/figures/saving/plan-save.js';
 import { parseEnding, type SaveOptions } from '../../../../dist/figures/saving/save-options.js';
-import { type Output, planSave, printWarnings, sizeOf } from '../../../../dist/figures/saving/save-plan.js';
 import { page } from '../../worker/page-proxy.js';
 import type { Picture } from '../../worker-messages.js';
 

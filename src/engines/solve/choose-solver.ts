@@ -6,7 +6,7 @@ import { AsymmetryError, NoSolutionError } from './errors.js';
 import { createStepCounter } from './event-counts.js';
 import { findLastPartitionEnd, solveChain } from './markov-chain/solve-chain.js';
 import { type Distribution, type Limits, propagate, type Resumable } from './propagate-probabilities.js';
-import { detectSymmetry, noSymmetry, type Symmetry } from './symmetry/reduction.js';
+import { detectSymmetry, noSymmetry, type Symmetry } from './symmetry/detect-symmetry.js';
 import type { Transitions } from './transitions.js';
 import type { Unknowns } from './unknowns.js';
 

@@ -2,7 +2,7 @@ import type { PlotlyPart } from '../../core/figure-types.js';
 import { applyLayout, readPart } from '../../core/layout-overrides.js';
 import { drawTitle, type Frame, type Margin, wrapTitle } from '../../core/margins.js';
 import type { Style } from '../../core/options.js';
-import type { Plot, Recipe } from '../../core/redraw.js';
+import type { Plot, Recipe } from '../../core/redraw-with-style.js';
 import { applyTheme, deepMerge, FONT_SIZE } from '../../core/theme.js';
 import { annotateAbove, wrapText } from '../../core/wrap-text.js';
 import { embedPanel } from './embed-subplot.js';

@@ -4,7 +4,7 @@ import type { FaultRules } from '../../state-space/fault-rules.js';
 import type { Activity } from '../../state-space/handler-activity.js';
 import type { Property } from '../../state-space/properties.js';
 import { listByzantineMessages } from '../../state-space/successors.js';
-import { applySwap } from './swap.js';
+import { applySwap } from './swap-nodes.js';
 import { SymmetricBehaviour } from './symmetric-behaviour.js';
 
 /**

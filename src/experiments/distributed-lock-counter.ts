@@ -9,8 +9,8 @@ import {
   type StoreOptions,
   store,
 } from '../protocols/services/lock-client-and-store.js';
-import { oneServer } from '../protocols/services/one-server.js';
 import { lock } from '../protocols/services/sequential-objects.js';
+import { oneServer } from '../protocols/services/single-server.js';
 import { replicated } from '../protocols/services/state-machine-replication.js';
 import { checkChoice, checkNumber, checkOptionNames } from '../util/argument-checks.js';
 

@@ -1,5 +1,5 @@
 import { type System, system } from '../../model/system.js';
-import type { Form, Problem } from './problem.js';
+import type { Form, Problem } from './problem-parameters.js';
 import type { Place } from './synchronous-network.js';
 
 /*

@@ -2,7 +2,7 @@
 import { ArgumentError } from '../../util/errors.js';
 import { withoutGuess } from '../charts/remove-guess.js';
 import type { FigureParts, PlotlyPart, Size } from '../core/figure-types.js';
-import { relayoutFigure } from '../core/relayout.js';
+import { relayoutFigure } from '../core/relayout-for-size.js';
 import { FONT_SIZE, HEIGHT, WIDTH } from '../core/theme.js';
 import {
   MM_PER_UNIT,
