@@ -3,7 +3,7 @@
  *
  * tslab's converter hard-codes its compiler options and discards source maps. Both pass through the compiler module,
  * so we put a copy in the `require` cache that overrides a few functions: program creation and checking
- * (`watch-program.ts`), conversion to CommonJS, and the visitor that finds variables of earlier cells. tslab itself is
+ * (`patch-tslab-program.ts`), conversion to CommonJS, and the visitor that finds variables of earlier cells. tslab itself is
  * unmodified.
  */
 import Module, { createRequire } from 'node:module';

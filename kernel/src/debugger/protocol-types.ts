@@ -1,7 +1,7 @@
 /** The types that we use from the Debug Adapter Protocol (microsoft.github.io/debug-adapter-protocol). */
 import type { Content } from '../protocol/wire-format.js';
 
-/** A cell's path is derived from its text (`cell-path.ts`) and is not a real file. */
+/** A cell's path is derived from its text (`cell-source-path.ts`) and is not a real file. */
 export interface Source {
   readonly name: string;
   readonly path: string;
