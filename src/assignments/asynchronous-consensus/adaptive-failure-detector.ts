@@ -112,7 +112,7 @@ function checkShortRuns(alive: Run, crashed: Run): Diagnosis | null {
   if (suspicions.slice(first).every(({ suspects }) => suspects === true)) {
     return {
       message:
-        'Once B suspects A, it suspects it forever, although more heartbeats arrive. A heartbeat says that A is alive.',
+        'Once B suspects A, B suspects A forever, although more heartbeats arrive. A heartbeat says that A is alive.',
       run: alive,
     };
   }

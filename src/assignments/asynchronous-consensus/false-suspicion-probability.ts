@@ -18,7 +18,7 @@ export function wronglySuspected(answer: (timeout: number, loss: number) => numb
       },
       {
         rule: (timeout, loss) => loss + Math.exp(-timeout),
-        message: 'That counts some heartbeats twice: one that is lost cannot be slow as well.',
+        message: 'Your formula counts some heartbeats twice: one that is lost cannot be slow as well.',
       },
       {
         rule: (timeout, loss) => (1 - loss) * Math.exp(-timeout),

@@ -82,24 +82,27 @@ const ODD_ONE = 1;
 const MISTAKES: readonly Mistake<Vote>[] = [
   {
     rule: (own) => own,
-    message: 'That obeys the commander, whatever the others say. But the commander may be a traitor.',
+    message:
+      'Your function obeys the commander, whatever the others say. But the commander may be a traitor.',
   },
   {
     rule: (_, others) => (countOnes(others) > others.length / 2 ? 1 : 0),
-    message: 'That leaves out what the commander told the lieutenant itself. It is a vote like the others.',
+    message:
+      'Your function leaves out what the commander told the lieutenant itself. It is a vote like the others.',
   },
   {
     rule: (own, others) => (countOnes([own, ...others]) === others.length + 1 ? 1 : 0),
-    message: 'That requires all votes to be 1. A single traitor can always prevent that.',
+    message:
+      'Your function requires all votes to be 1. A single traitor can always prevent a unanimous vote.',
   },
   {
     rule: (own, others) => (countOnes([own, ...others]) > 0 ? 1 : 0),
-    message: 'That accepts a single vote for 1, which may be the traitor’s.',
+    message: 'Your function accepts a single vote for 1, which may be the traitor’s.',
   },
   {
     rule: (own, others) => (countOnes([own, ...others]) >= (others.length + 1) / 2 ? 1 : 0),
     message:
-      'That decides 1 in a tie. In OM(m) a tie counts as 0, and the other lieutenants follow that rule.',
+      'Your function decides 1 in a tie. In OM(m) a tie counts as 0, and the other lieutenants follow that rule.',
   },
   {
     rule: (own, others) => {
@@ -107,7 +110,7 @@ const MISTAKES: readonly Mistake<Vote>[] = [
       return votes === of / 2 ? own : votes > of / 2 ? 1 : 0;
     },
     message:
-      'That obeys the commander in a tie. But the commander may have given others a different order, and all must resolve a tie in the same way.',
+      'Your function obeys the commander in a tie. But the commander may have given others a different order, and all must resolve a tie in the same way.',
   },
 ];
 

@@ -68,7 +68,7 @@ const findSmallest =
 const MISTAKES: readonly Mistake<Sizes>[] = [
   {
     rule: findSmallest((nodes) => Math.floor(nodes / 3)),
-    message: 'That lets a third of the nodes be traitors. They must be fewer: n > 3k.',
+    message: 'Your function lets a third of the nodes be traitors. They must be fewer: n > 3k.',
   },
   {
     rule: findSmallest((nodes) => Math.floor((nodes - 1) / 2)),
@@ -82,7 +82,7 @@ const MISTAKES: readonly Mistake<Sizes>[] = [
   {
     rule: findSmallest(countTolerated, 4, 3),
     message:
-      'That tries only 4, 7, 10, … nodes. Two nodes can be enough if it is likely that neither of them is a traitor.',
+      'Your function tries only 4, 7, 10, … nodes. Two nodes can be enough if it is likely that neither of them is a traitor.',
   },
 ];
 

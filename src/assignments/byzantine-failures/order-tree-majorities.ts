@@ -100,10 +100,10 @@ const MISTAKES: readonly Mistake<(heard: Votes) => number>[] = [
   {
     rule: (heard) => heard[0] as number,
     message:
-      'That uses only what each lieutenant said directly. It may be a traitor, so what the others heard from it counts equally.',
+      'Your answer uses only what each lieutenant said directly. It may be a traitor, so what the others heard from it counts equally.',
   },
   {
     rule: (heard) => (countOnes(heard.slice(1)) > 1.5 ? 1 : 0),
-    message: 'That leaves out what each lieutenant said directly, which is one of the four votes.',
+    message: 'Your answer leaves out what each lieutenant said directly, which is one of the four votes.',
   },
 ];

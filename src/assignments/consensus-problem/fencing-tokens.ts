@@ -67,38 +67,39 @@ const MISTAKES: readonly Mistake<Rule>[] = [
   {
     rule: () => true,
     message:
-      'That serves every node. A node that has lost the lock can overwrite what the next holder has written.',
+      'Your rule serves every node. A node that has lost the lock can overwrite what the next holder has written.',
   },
   {
     rule: () => false,
-    message: 'That serves no node, not even the holder of the lock.',
+    message: 'Your rule serves no node, not even the holder of the lock.',
   },
   {
     rule: (token, newest) => token > newest,
     message:
-      'That serves each token once. But a node reads first, and then writes with the same token. The store would refuse the write.',
+      'Your rule accepts each token only once. The lock holder reads and then writes with the same token, so the store would reject the write.',
   },
   {
     rule: (token, newest) => token <= newest,
-    message: 'That is the wrong way round: the newest token belongs to the current holder of the lock.',
+    message: 'Your comparison is inverted: the newest token belongs to the current holder of the lock.',
   },
   {
     rule: (token, newest) => token < newest,
-    message: 'That is the wrong way round: it serves only nodes that have lost the lock.',
+    message: 'Your rule is inverted: it serves only nodes that have lost the lock.',
   },
   {
     rule: (token, newest) => token === newest,
-    message: 'That serves only the node that was served last, so it refuses every new holder of the lock.',
+    message:
+      'Your rule serves only the node that was served last, so it refuses every new holder of the lock.',
   },
   {
     rule: (token, newest) => token === newest || token === newest + 1,
     message:
-      'Nearly. A node may crash before it reaches the store. Then the store never sees its token, and one number is missing.',
+      'Nearly. A node may crash before it reaches the store. Then the store never sees its token, and the token numbers have a gap.',
   },
   {
     rule: (token, newest) => token === newest + 1,
     message:
-      'A node reads first, and then writes with the same token. And if a node crashes before it reaches the store, one number is missing.',
+      'A node reads first, and then writes with the same token. And if a node crashes before it reaches the store, the token numbers have a gap.',
   },
 ];
 

@@ -120,7 +120,7 @@ const MISTAKES: readonly Mistake<Count>[] = [
   {
     rule: ({ length }) => length ** 2,
     message:
-      'That lets every number travel around the whole ring. A node with a larger number does not forward it.',
+      'Your function lets every number travel around the whole ring. A node with a larger number does not forward it.',
   },
   {
     rule: ({ length }) => (length * (length + 1)) / 2,
@@ -143,7 +143,7 @@ const MISTAKES: readonly Mistake<Count>[] = [
   {
     rule: (names) => exact(names) + names.length,
     message:
-      'That includes the messages that announce the leader. Count only the messages with the numbers of candidates.',
+      'Your function includes the messages that announce the leader. Count only the messages with the numbers of candidates.',
   },
   {
     rule: (names) => exact(names) - names.length,
@@ -162,14 +162,16 @@ const MISTAKES: readonly Mistake<Count>[] = [
   {
     rule: (names) => exact([...names].reverse()),
     message:
-      'That goes around the ring in the wrong direction. The first node in the list sends to the second.',
+      'Your function goes around the ring in the wrong direction. The first node in the list sends to the second.',
   },
   {
     rule: (names) => sum(countHops(names, (other, name) => other < name)),
-    message: 'That lets a smaller number stop a larger one. It is the other way round: the largest wins.',
+    message:
+      'Your function lets a smaller number stop a larger one. The comparison is inverted: the largest number wins.',
   },
   {
     rule: (names) => sum(countHops(names, isLarger).map((hops, i) => Math.min(hops, names.length - 1 - i))),
-    message: 'That stops at the end of the list. The nodes form a ring: the last one sends to the first.',
+    message:
+      'Your function stops at the end of the list. The nodes form a ring: the last one sends to the first.',
   },
 ];

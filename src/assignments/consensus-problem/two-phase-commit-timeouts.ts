@@ -40,7 +40,7 @@ export function onTimeout(answer: (awaited: Awaited) => TimeoutAction): Feedback
       return {
         verdict: 'right',
         message:
-          'A node that has promised nothing may abort, because nobody can commit without its yes or without all votes. A node that has voted yes can only wait.',
+          'A participant that has not voted yes may abort, because nobody can commit without its yes. The coordinator may abort while it waits for votes, because nobody can commit before it decides. A participant that has voted yes can only wait.',
       };
     }
     // A constant answer gets no partial credit.
@@ -84,7 +84,7 @@ const MISTAKES: readonly Mistake[] = [
     awaited: 'decision',
     does: 'abort',
     votes: ['yes', 'yes'],
-    why: 'But it has voted yes, and the coordinator may have relied on that. Below, one participant aborts and the other commits.',
+    why: 'But it has voted yes, and the coordinator may have relied on that vote. Below, one participant aborts and the other commits.',
   },
   {
     awaited: 'decision',
@@ -109,14 +109,14 @@ const MISTAKES: readonly Mistake[] = [
     does: 'wait',
     votes: ['yes', 'yes'],
     crash: { node: 2, at: 0.5 },
-    why: 'That is safe, but it waits forever if a participant has crashed, as B has below. Can anybody commit before the coordinator says so?',
+    why: 'Waiting is safe, but the coordinator blocks forever if a participant has crashed, as B has below. Can anybody commit before the coordinator says so?',
   },
   {
     awaited: 'Prepare',
     does: 'wait',
     votes: ['yes', 'yes'],
     crash: { node: COORDINATOR, at: 0 },
-    why: 'That is safe, but it waits forever if the coordinator has crashed, as below. Can anybody commit without this participant’s yes?',
+    why: 'Waiting is safe, but the participant blocks forever if the coordinator has crashed, as below. Can anybody commit without this participant’s yes?',
   },
 ];
 

@@ -45,7 +45,8 @@ export function allAgree(answer: (loss: number) => number): Feedback {
       },
       {
         rule: (loss) => 2 * loss * (1 - loss),
-        message: 'That is the chance that it hears exactly one of the others. Hearing both also works.',
+        message:
+          'That is the chance that the node with the 1 hears exactly one of the others. Hearing both also works.',
       },
       {
         rule: (loss) => 100 * (1 - loss ** 2),

@@ -95,38 +95,39 @@ const MISTAKES: readonly Mistake<(mayDecide: MayDecide) => boolean>[] = [
   {
     rule: (all) => all.every(hasBoth),
     message:
-      'That requires both values for every row of bits. But if all nodes start with 0, no run needs to decide 1.',
+      'Your function requires both values for every row of bits. But if all nodes start with 0, no run needs to decide 1.',
   },
   {
     rule: (all) => all.some(hasBoth),
     message:
-      'That requires both values for the same row of bits. A candidate whose decision depends only on the bits has no such row, and can still be non-trivial.',
+      'Your function requires both values for the same row of bits. A candidate whose decision depends only on the bits has no such row, and can still be non-trivial.',
   },
   {
     rule: (all) => has(0)(all[0] ?? []) && has(1)(all.at(-1) ?? []),
     message:
-      'That requires a 0 if all nodes start with 0, and a 1 if all start with 1. This is a stronger property, called validity. Non-triviality does not say which bits lead to which value.',
+      'Your function requires a 0 if all nodes start with 0, and a 1 if all start with 1. This is a stronger property, called validity. Non-triviality does not say which bits lead to which value.',
   },
   {
     rule: (all) => all.some(has(1)),
-    message: 'That only requires that 1 can be decided. "Always 1" is as trivial as "always 0".',
+    message: 'Your function only requires that 1 can be decided. "Always 1" is as trivial as "always 0".',
   },
   {
     rule: (all) => all.some(has(0)),
-    message: 'That only requires that 0 can be decided. "Always 0" is exactly what non-triviality rules out.',
+    message:
+      'Your function only requires that 0 can be decided. "Always 0" is exactly what non-triviality rules out.',
   },
   {
     rule: (all) => all.some((values) => values.length > 0),
-    message: 'That tests whether anything is ever decided. "Always 0" also decides.',
+    message: 'Your function tests whether anything is ever decided. "Always 0" also decides.',
   },
   {
     rule: (all) => new Set(all.map((values) => values.join())).size > 1,
     message:
-      'That tests whether the bits make a difference. They do for a candidate that decides either 0 or nothing, although it never decides 1.',
+      'Your function tests whether the bits make a difference. They do for a candidate that decides either 0 or nothing, although it never decides 1.',
   },
   {
     rule: (all) => !isNonTrivial(all),
-    message: 'That is the other way round: it is true for the trivial candidates.',
+    message: 'Your function is inverted: it is true for the trivial candidates.',
   },
   { rule: () => true, message: 'Your function is true for every candidate, even for "always 0".' },
   { rule: () => false, message: 'Your function is false for every candidate, even for "own bit".' },

@@ -104,19 +104,21 @@ const MISTAKES: readonly Mistake<(voices: number, nodes: number) => boolean>[] =
   },
   {
     rule: (voices, nodes) => voices > nodes / 2 + 1,
-    message: 'That is one too many: more than half is enough.',
+    message: 'Your quorum is one node too large: more than half is enough.',
   },
   {
     rule: (voices, nodes) => voices >= nodes / 2 + 1,
-    message: 'With an odd number of nodes that asks for one too many: (n + 1) / 2 is more than half already.',
+    message:
+      'With an odd number of nodes, your function requires one node too many: (n + 1) / 2 is more than half already.',
   },
   {
     rule: (voices, nodes) => voices > (2 * nodes) / 3,
-    message: 'Two thirds are needed if nodes can lie. Here they only stop, and more than half is enough.',
+    message:
+      'Two thirds are needed for Byzantine failures, where nodes can lie. Here nodes only crash, and more than half is enough.',
   },
   { rule: (voices) => voices > 0, message: 'One node out of several is not a quorum.' },
   {
     rule: (voices, nodes) => voices < nodes / 2,
-    message: 'That is the other way round: it is true for a minority.',
+    message: 'Your function is inverted: it is true for a minority.',
   },
 ];

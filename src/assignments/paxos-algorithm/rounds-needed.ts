@@ -34,12 +34,13 @@ export function roundsFor(answer: (success: number, sure: number) => number): Fe
       },
       {
         rule: (success) => Math.ceil(1 / success),
-        message: 'That is how many it takes on average. Often it takes more.',
+        message:
+          'That is the average number of rounds until the first success. Often more rounds are needed.',
       },
       {
         rule: (success, sure) => Math.ceil(Math.log(sure) / Math.log(success)),
         message:
-          'That is about all rounds succeeding, but one success is enough. Start from the chance that all rounds fail.',
+          'Your formula uses the chance that all rounds succeed, but one success is enough. Start from the chance that all rounds fail.',
       },
     ],
     right:

@@ -108,7 +108,7 @@ const MISTAKES: readonly Mistake<Answer>[] = [
   {
     rule: (_, own) => own,
     message:
-      'That ignores the opinions. A majority may have agreed to a value already. If the leader proposes its own value, a second value may be decided.',
+      'Your function ignores the opinions. A majority may have agreed to a value already. If the leader proposes its own value, a second value may be decided.',
   },
   {
     rule: (opinions, own) => withoutNulls(opinions)[0]?.value ?? own,

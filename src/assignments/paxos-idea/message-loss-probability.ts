@@ -22,19 +22,19 @@ export function neverArrives(answer: (loss: number, mean: number, lifetime: numb
     mistakes: [
       {
         rule: (loss, mean, lifetime) => loss + late(mean, lifetime),
-        message: 'That counts some messages twice: a lost message cannot also be late.',
+        message: 'Your formula counts some messages twice: a lost message cannot also be late.',
       },
       {
         rule: (loss, mean, lifetime) => Math.min(1, loss + late(mean, lifetime)),
-        message: 'That counts some messages twice: a lost message cannot also be late.',
+        message: 'Your formula counts some messages twice: a lost message cannot also be late.',
       },
       {
         rule: (loss, mean, lifetime) => (1 - loss) * (1 - late(mean, lifetime)),
-        message: 'That is the chance that it arrives. Subtract it from 1.',
+        message: 'That is the chance that the message arrives. Subtract it from 1.',
       },
       {
         rule: (loss, mean, lifetime) => loss * late(mean, lifetime),
-        message: 'That would be right if both had to go wrong. One is enough.',
+        message: 'Your formula requires the message to be both lost and late. Either one is enough.',
       },
       {
         rule: (_, mean, lifetime) => late(mean, lifetime),
@@ -42,7 +42,7 @@ export function neverArrives(answer: (loss: number, mean: number, lifetime: numb
       },
       {
         rule: (loss, mean, lifetime) => (1 - loss) * late(mean, lifetime),
-        message: 'That is the chance that it would come too late. It may also be lost on the way.',
+        message: 'That is the chance that the message would arrive too late. It may also be lost on the way.',
       },
       {
         rule: (loss, mean, lifetime) => loss + (1 - loss) * Math.exp(-lifetime * mean),
@@ -52,7 +52,7 @@ export function neverArrives(answer: (loss: number, mean: number, lifetime: numb
       {
         rule: (loss, mean, lifetime) => loss + (1 - loss) * (1 - late(mean, lifetime)),
         message:
-          'exp(−lifetime / mean) is the chance that it takes longer than its lifetime. You have used it as the chance that it arrives in time.',
+          'exp(−lifetime / mean) is the chance that the message takes longer than its lifetime. You have used it as the chance that it arrives in time.',
       },
     ],
     right: 'The message is either lost, or not lost but too slow. The receiver cannot tell which.',

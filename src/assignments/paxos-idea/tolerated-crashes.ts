@@ -20,11 +20,11 @@ export function mayStop(answer: (nodes: number) => number): Feedback {
       },
       {
         rule: (nodes) => Math.floor(nodes / 2) + 1,
-        message: 'That is how many must be up. So how many may stop?',
+        message: 'That is the number of nodes that must be up. So how many may stop?',
       },
       {
         rule: (nodes) => Math.floor((nodes - 1) / 3),
-        message: 'That is the bound for nodes that lie. Here they only stop.',
+        message: 'That is the bound for Byzantine failures, where nodes can lie. Here nodes only crash.',
       },
       {
         rule: (nodes) => nodes - 1,

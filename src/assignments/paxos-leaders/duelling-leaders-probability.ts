@@ -19,7 +19,7 @@ export function stillDuelling(answer: (faces: number, rounds: number) => number)
       },
       {
         rule: (faces, rounds) => 1 - faces ** (1 - rounds),
-        message: 'That is the chance that they have decided. Subtract it from 1.',
+        message: 'That is the chance that the leaders have decided. Subtract it from 1.',
       },
       {
         rule: (faces, rounds) => (1 - 1 / faces) ** (rounds - 1),
@@ -28,7 +28,8 @@ export function stillDuelling(answer: (faces: number, rounds: number) => number)
       },
       {
         rule: (faces) => 1 / faces,
-        message: 'That is for a single round that may fail. There are several, one after the other.',
+        message:
+          'Your formula covers only one round that may fail. There are several such rounds, one after the other.',
       },
       {
         rule: (faces, rounds) => (rounds === 1 ? 1 : 1 / (faces * (rounds - 1))),

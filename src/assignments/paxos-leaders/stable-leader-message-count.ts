@@ -16,20 +16,20 @@ export function steadyMessages(answer: (nodes: number, entries: number) => numbe
       {
         rule: (nodes, entries) => 5 * (nodes - 1) * entries,
         message:
-          'That is for a leader that sends Collect for every entry. A steady leader sends it only for the first.',
+          'Your formula assumes that the leader sends Collect for every entry. A steady leader sends Collect only for the first entry.',
       },
       {
         rule: (nodes, entries) => 3 * (nodes - 1) * entries,
         message:
-          'That leaves out Collect and Last for the first entry. There is no leader before that entry.',
+          'Your formula leaves out Collect and Last for the first entry. There is no leader before that entry.',
       },
       {
         rule: (nodes, entries) => nodes * (3 * entries + 2),
-        message: 'That includes the messages that the leader sends to itself, which do not count.',
+        message: 'Your formula includes the messages that the leader sends to itself, which do not count.',
       },
       {
         rule: (nodes, entries) => (nodes - 1) * (2 * entries + 2),
-        message: 'That leaves out Success, which tells the other nodes what is decided.',
+        message: 'Your formula leaves out Success, which tells the other nodes what is decided.',
       },
       {
         rule: (nodes, entries) => (nodes - 1) * (3 * entries + 1),
@@ -37,7 +37,8 @@ export function steadyMessages(answer: (nodes: number, entries: number) => numbe
       },
       {
         rule: (_, entries) => 3 * entries + 2,
-        message: 'That is for one other node. Each of the others gets and sends as many.',
+        message:
+          'Your formula counts the messages of only one other node. Each of the other nodes receives and sends the same number.',
       },
     ],
     right:

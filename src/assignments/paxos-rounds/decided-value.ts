@@ -44,7 +44,7 @@ export function decidedValue(answer: Rule): Feedback {
     const why =
       expected === null
         ? 'In no round have more than half of the acceptors accepted a value.'
-        : 'In one round more than half of the acceptors have accepted it.';
+        : 'In one round more than half of the acceptors have accepted this value.';
     return {
       verdict: 'wrong',
       message: `${describeCase(mismatch)} your function returns ${formatValue(given[mismatch])}, and should return ${formatValue(expected)}. ${why}`,
@@ -125,7 +125,7 @@ const newest = (accepts: readonly HeardAccept[]): HeardAccept | undefined =>
   accepts.toSorted((a, b) => b.round - a.round)[0];
 
 const SAME_VALUE =
-  'Your function adds up the acceptors of a value across different rounds. That is not isEnough: a later round may still decide another ' +
+  'Your function adds up the acceptors of a value across different rounds. That is not enough: a later round may still decide another ' +
   'value. In this run A accepts 1 in round 1, and B accepts 1 in round 3. C accepts 2 in round 2. Then leader 4 hears from A and ' +
   'C, takes the newest value, and decides 2.';
 

@@ -16,25 +16,27 @@ export function allRecorded(answer: (nodes: number, loss: number) => number): Fe
     mistakes: [
       {
         rule: (nodes, loss) => (1 - loss) ** (nodes - 1),
-        message: "That counts only the initiator's markers. All other nodes send markers, too.",
+        message: "Your formula counts only the initiator's markers. All other nodes send markers, too.",
       },
       {
         rule: (nodes, loss) => (1 - loss) ** nodes,
-        message: 'That is one marker for each node. But a node sends one marker into each of its channels.',
+        message:
+          'Your formula counts one marker for each node. But a node sends one marker into each of its channels.',
       },
       {
         rule: (nodes, loss) => (1 - loss) ** ((nodes * (nodes - 1)) / 2),
         message:
-          'That counts each pair of nodes once. A channel goes in one direction, so a pair has two channels and two markers.',
+          'Your formula counts each pair of nodes once. A channel goes in one direction, so a pair has two channels and two markers.',
       },
       {
         rule: (nodes, loss) => (1 - loss) ** (nodes * nodes),
-        message: 'That also counts a channel from each node to itself. There are only n (n − 1) channels.',
+        message:
+          'Your formula also counts a channel from each node to itself. There are only n (n − 1) channels.',
       },
       {
         rule: (nodes, loss) => (1 - loss) ** (2 * (nodes - 1)),
         message:
-          "That counts the initiator's markers and the answers to them. The other nodes send markers to each other, too.",
+          "Your formula counts the initiator's markers and the answers to them. The other nodes send markers to each other, too.",
       },
       {
         rule: (nodes, loss) => 1 - loss ** (nodes * (nodes - 1)),
@@ -55,7 +57,7 @@ export function allRecorded(answer: (nodes: number, loss: number) => number): Fe
       })),
       {
         rule: (_, loss) => 1 - loss,
-        message: 'That is correct for one marker, but it does not depend on the number of markers.',
+        message: 'Your formula is correct for one marker, but it ignores the number of markers.',
       },
       {
         rule: (nodes, loss) => 100 * (1 - loss) ** (nodes * (nodes - 1)),

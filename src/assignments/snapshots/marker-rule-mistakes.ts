@@ -11,7 +11,7 @@ export const MARKER_MUTANTS: readonly Mistake<MarkerRule>[] = [
   },
   {
     message:
-      'The node records its state, but it sends no markers. So the other nodes do not learn from it that there is a snapshot.',
+      'The node records its state, but it sends no markers. So it does not notify the other nodes of the snapshot.',
     rule: (me, _, from, self) => stopRecording(me.recorded === null ? recordState(me, self)[0] : me, from),
   },
   {

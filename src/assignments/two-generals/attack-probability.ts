@@ -40,11 +40,11 @@ export function bothAttack(answer: (messages: number, loss: number) => number): 
       },
       {
         rule: (messages, loss) => (1 - loss) ** (messages + 1),
-        message: 'That is one message too many. The proposal is message 1.',
+        message: 'Your formula counts one message too many. The proposal is message 1.',
       },
       {
         rule: (_, loss) => 1 - loss,
-        message: 'That is correct for one message, but it does not depend on the number of messages.',
+        message: 'Your formula is correct for one message, but it ignores the number of messages.',
       },
       {
         rule: (messages, loss) => messages * (1 - loss),

@@ -67,7 +67,7 @@ export function plan(answer: Plan): Feedback {
             `${message} One lost message is enough to stop the attack, because the plan sends it only once.`,
             failed,
           )
-        : withRun('wrong', `${message} Here ${losses} lost messages stop it.`, failed);
+        : withRun('wrong', `${message} Here ${losses} lost messages stop the attack.`, failed);
     }
     const right = `${share}, with ${BUDGET} messages at most.`;
     const broken = runs.find(({ outcomes: { alone } }) => alone);
@@ -144,7 +144,7 @@ function checkNoSharedState(one: PlanRun, known: Map<string, string>): Finding |
     const did = JSON.stringify([after, decisions[node], sent.map(({ to, message }) => [to, message])]);
     if ((known.get(seen) ?? did) !== did) {
       return reportMistake(
-        `${NAMES[node]} acts differently in two runs in which it sees the same. So it knows something that no message has told it. A general knows only its state and its messages: the two may not share a variable.`,
+        `${NAMES[node]} acts differently in two runs in which it observes the same events. So it uses information that no message carried. A general knows only its state and its messages: the two may not share a variable.`,
         one,
       );
     }

@@ -122,7 +122,7 @@ async function defeatCommand(name: string, file: string, flags: Flags): Promise<
   stdout.write(flags.json ? `${JSON.stringify(toJson(refutation))}\n` : formatRefutation(refutation));
   if (refutation.verdict === 'open')
     throw new CommandError(
-      'The proof reached a limit, so the verdict is open. Try a smaller protocol.',
+      'The result is inconclusive (verdict: open) because the search reached its limit. Try a protocol with fewer states.',
       EXIT_INCOMPLETE,
     );
 }

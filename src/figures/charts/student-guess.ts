@@ -36,7 +36,7 @@ export function evaluateGuess(
   if (typeof guess === 'number') {
     if (!Number.isFinite(guess) || (shares && (guess < 0 || guess > 1))) {
       throw new ArgumentError(
-        `\`guess\` must be a finite number, and from 0 to 1 for a rate, but is ${formatValue(guess)}.`,
+        `\`guess\` must be a finite number (between 0 and 1 for a rate), but is ${formatValue(guess)}.`,
       );
     }
     const height = shares ? guess * 100 : guess;

@@ -78,7 +78,7 @@ describe('8.3, a failure detector that learns', () => {
       detector((me) => ({ ...me, suspects: false })),
       /does not notice.* start the timer again/,
     ],
-    ['never trusts again', detector((me) => [me, setTimer('silence', me.timeout)]), /suspects it forever/],
+    ['never trusts again', detector((me) => [me, setTimer('silence', me.timeout)]), /suspects A forever/],
     ['does not learn', detector((me) => trusting(me.timeout)), /after 10 heartbeats B still suspects it/],
   ])('known mistake, with its run: %s', (_, answer, message) => {
     const found = learning(answer);

@@ -20,8 +20,8 @@ describe('a known mistake is named, with a run in which an addition is lost', ()
   test.each<[string, Rule, RegExp]>([
     ['everybody', () => true, /serves every node/],
     ['nobody', () => false, /serves no node/],
-    ['each token once', (token, newest) => token > newest, /each token once/],
-    ['the wrong way round', (token, newest) => token <= newest, /wrong way round/],
+    ['each token once', (token, newest) => token > newest, /each token only once/],
+    ['the wrong way round', (token, newest) => token <= newest, /is inverted/],
   ])('%s', (_, rule, says) => {
     const { verdict, message, run } = accepts(rule);
     expect([verdict, message]).toEqual(['known mistake', expect.stringMatching(says)]);

@@ -83,7 +83,7 @@ describe("2.2, the candidates' messages of a ring", () => {
       (names) => sent([...names].reverse()),
       /first node in the list sends to the second/,
     ],
-    ['the smallest wins', smaller, /the largest wins/],
+    ['the smallest wins', smaller, /the largest number wins/],
     [
       'a line',
       (names) => {

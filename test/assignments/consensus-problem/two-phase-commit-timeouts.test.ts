@@ -59,13 +59,13 @@ describe('2.1, what a node may do that has waited in vain', () => {
     [
       'for a vote',
       ['abort', 'wait', 'wait'],
-      /for the votes, your node chooses 'wait'. That is safe/,
+      /for the votes, your node chooses 'wait'. Waiting is safe/,
       'participant B',
     ],
     [
       'to be asked',
       ['wait', 'abort', 'wait'],
-      /for Prepare, your node chooses 'wait'. That is safe/,
+      /for Prepare, your node chooses 'wait'. Waiting is safe/,
       'coordinator',
     ],
   ])('known mistake: it waits %s for ever, without need', (_, answers, message, gone) => {
@@ -89,7 +89,7 @@ describe('2.1, what a node may do that has waited in vain', () => {
       expect(points).toBe(new Set(answers).size === 1 ? 0 : places);
       const [prepare, votes, decision] = answers;
       const isSafe = prepare !== 'commit' && votes !== 'commit' && decision === 'wait';
-      if (!right) expect(message.includes('That is safe')).toBe(isSafe);
+      if (!right) expect(message.includes('Waiting is safe')).toBe(isSafe);
     }
   });
 });

@@ -39,7 +39,7 @@ describe('3.2, non-triviality', () => {
     ['a 0', (all) => all.flat().includes(0), /only requires that 0/],
     ['anything', (all) => all.flat().length > 0, /anything is ever decided/],
     ['a difference', (all) => new Set(all.map(String)).size !== 1, /make a difference/],
-    ['the other way round', (all) => new Set(all.flat()).size < 2, /other way round/],
+    ['the other way round', (all) => new Set(all.flat()).size < 2, /is inverted/],
     ['true', () => true, /true for every candidate/],
     ['false', () => false, /false for every candidate/],
   ])('known mistake: %s', (_, answer, message) => {

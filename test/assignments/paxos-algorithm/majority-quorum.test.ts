@@ -54,11 +54,11 @@ describe('6.1, what a quorum is', () => {
     ['half, rounded down', (v, n) => v >= Math.floor(n / 2), /rounded down/],
     ['all', (v, n) => v === n, /does not need all nodes.* With 3 nodes, 1 of them crashed, 2 are left/],
     ['all but one', (v, n) => v >= n - 1, /All but one/],
-    ['one too many', (v, n) => v > n / 2 + 1, /one too many/],
+    ['one too many', (v, n) => v > n / 2 + 1, /one node too large/],
     ['one too many where n is odd', (v, n) => v >= n / 2 + 1, /an odd number of nodes/],
-    ['two thirds', (v, n) => 3 * v > 2 * n, /if nodes can lie/],
+    ['two thirds', (v, n) => 3 * v > 2 * n, /where nodes can lie/],
     ['anybody', (v) => v >= 1, /One node out of several is not a quorum/],
-    ['the other way round', (v, n) => v < n / 2, /the other way round/],
+    ['the other way round', (v, n) => v < n / 2, /is inverted/],
   ])('known mistake: %s', (_, answer, message) => {
     const found = check(answer);
     expect(found.message).toMatch(message);

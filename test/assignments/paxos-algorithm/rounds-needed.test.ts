@@ -34,7 +34,7 @@ test.each<[string, unknown, string, RegExp]>([
     /one round too few/,
   ],
   ['added up', (s: number, sure: number) => Math.ceil(sure / s), 'known mistake', /cannot add/],
-  ['on average', (s: number) => Math.ceil(1 / s), 'known mistake', /on average/],
+  ['on average', (s: number) => Math.ceil(1 / s), 'known mistake', /average number of rounds/],
   [
     'always one',
     () => 1,

@@ -40,7 +40,12 @@ test.each<[string, unknown, string, RegExp]>([
     'known mistake',
     /Subtract it from 1/,
   ],
-  ['both at once', (p: number, m: number, l: number) => p * exp(-l / m), 'known mistake', /One is enough/],
+  [
+    'both at once',
+    (p: number, m: number, l: number) => p * exp(-l / m),
+    'known mistake',
+    /Either one is enough/,
+  ],
   [
     'late only',
     (_: number, m: number, l: number) => exp(-l / m),

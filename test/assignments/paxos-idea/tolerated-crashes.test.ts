@@ -23,7 +23,7 @@ test.each<[string, unknown, string, RegExp]>([
   ['half, rounded down', (n: number) => Math.floor(n / 2), 'known mistake', /half is not a majority/],
   ['half', (n: number) => n / 2, 'known mistake', /^mayStop\(1\) is 0\.5\. If half of the nodes stop/],
   ['how many must be up', (n: number) => Math.floor(n / 2) + 1, 'known mistake', /must be up/],
-  ['as with liars', (n: number) => Math.floor((n - 1) / 3), 'known mistake', /nodes that lie/],
+  ['as with liars', (n: number) => Math.floor((n - 1) / 3), 'known mistake', /where nodes can lie/],
   ['all but one', (n: number) => n - 1, 'known mistake', /decides alone/],
   ['broken numbers', (n: number) => n / 4, 'known mistake', /must be a whole number/],
   ['always 2', () => 2, 'wrong', /^mayStop\(1\) is 2\. Then -1 of 1 are left, which is not a majority/],

@@ -24,14 +24,14 @@ test('7b.1: right is what the duel does, however it is written', () => {
 test.each<[string, unknown, string, RegExp]>([
   ['a stub', () => todo(), 'not started', /Replace todo\(\)/],
   ['one too many', (f: number, r: number) => f ** -r, 'known mistake', /the first round is overtaken/],
-  ['decided', (f: number, r: number) => 1 - right(f, r), 'known mistake', /they have decided/],
+  ['decided', (f: number, r: number) => 1 - right(f, r), 'known mistake', /the leaders have decided/],
   [
     'waits',
     (f: number, r: number) => (1 - 1 / f) ** (r - 1),
     'known mistake',
     /shows 0\. That has probability 1 \/ faces/,
   ],
-  ['one round', (f: number) => 1 / f, 'known mistake', /single round that may fail/],
+  ['one round', (f: number) => 1 / f, 'known mistake', /only one round that may fail/],
   ['added up', (f: number, r: number) => (r === 1 ? 1 : 1 / (f * (r - 1))), 'known mistake', /multiplied/],
   ['one too few', (f: number, r: number) => f ** (2 - r), 'wrong shape', /from 0 to 1, but is/],
   ['rounded', (f: number, r: number) => Number(right(f, r).toFixed(2)), 'known mistake', /Do not round/],

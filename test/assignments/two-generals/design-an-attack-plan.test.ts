@@ -174,7 +174,7 @@ describe('4.3, a plan of one’s own', () => {
       });
       const found = check(A, B);
       expect(found.verdict).toBe('known mistake');
-      expect(found.message).toMatch(/General A acts differently .* something that no message has told it/);
+      expect(found.message).toMatch(/General A acts differently .* information that no message carried/);
     });
   });
 

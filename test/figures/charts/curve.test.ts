@@ -204,7 +204,11 @@ test.each([
     () => curve(counts, { x: 'messages', y: 'both', guess: 'maybe' }),
     /'more', 'fewer'.*'maybe'/,
   ],
-  ['a guessed share above 1', () => curve(counts, { x: 'messages', y: 'both', guess: 80 }), /from 0 to 1/],
+  [
+    'a guessed share above 1',
+    () => curve(counts, { x: 'messages', y: 'both', guess: 80 }),
+    /between 0 and 1/,
+  ],
 ])('%s is refused', (_, draw, message) => {
   expect(draw).toThrow(ArgumentError);
   expect(draw).toThrow(message);
