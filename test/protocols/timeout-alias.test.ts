@@ -35,6 +35,8 @@ describe.each<[string, (waiting: Waiting) => AnyRole | ((id: number) => AnyRole)
 
   test('refuses both with different values', () => {
     const both = () => system({ nodes: 3, role: roles({ timeout: 6, patience: 7 }) });
-    expect(both).toThrow(`${name} was given both timeout and patience, its old name; give timeout alone.`);
+    // A name that is also an English word is marked as a function.
+    const label = /[A-Z]/.test(name) ? name : `${name}()`;
+    expect(both).toThrow(`${label} was given both timeout and patience, its old name; give timeout alone.`);
   });
 });

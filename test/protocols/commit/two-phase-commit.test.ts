@@ -91,7 +91,9 @@ describe.each(Object.entries(protocols))('%s', (name, role) => {
     const make = { 'two-phase commit': participant, 'commit by Paxos': commitByPaxos }[name] as (
       options: unknown,
     ) => unknown;
-    expect(() => make({ timeout: -1 })).toThrow(/`timeout` of \w+ must be a number of at least 0, but is -1/);
+    expect(() => make({ timeout: -1 })).toThrow(
+      /`timeout` of \w+(\(\))? must be a number of at least 0, but is -1/,
+    );
     expect(() => make({ patiense: 1 })).toThrow(/no option 'patiense': it takes timeout/);
   });
 });
