@@ -3,7 +3,12 @@ import { resolve } from 'node:path';
 import { defineConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 import { PATIENCE } from './test/patience.ts';
-import { PROGRAM_TAGS, shouldSkip } from './test/support/external-programs.ts';
+import {
+  INSTALL_TAG,
+  PROGRAM_TAGS,
+  shouldSkip,
+  shouldSkipInstallTests,
+} from './test/support/external-programs.ts';
 import { SEED } from './test/support/seed.ts';
 
 /** The slowest files. They start first, so that none is left running alone at the end. */
@@ -58,6 +63,9 @@ const long = [
   'test/protocols/**/{ben-or,chandy-lamport,failure-detector,leaders,oral-messages,paxos-node,two-phase-commit}.test.ts',
 ];
 
+/** `skip: false` is left out because it would override another tag of the same test. */
+const defineTag = (name: string, skip: boolean) => (skip ? { name, skip } : { name });
+
 export default defineConfig({
   // Modules that the build generates.
   resolve: {
@@ -87,8 +95,10 @@ export default defineConfig({
     // For the programs that tests start.
     env: { PATIENCE: String(PATIENCE / 1000), QUORUMLAB_TEST_SEED: String(SEED) },
     setupFiles: [resolve(import.meta.dirname, 'test/support/vitest-setup.ts')],
-    // `skip: false` is left out because it would override another tag of the same test.
-    tags: PROGRAM_TAGS.map((name) => (shouldSkip(name) ? { name, skip: true } : { name })),
+    tags: [
+      ...PROGRAM_TAGS.map((name) => defineTag(name, shouldSkip(name))),
+      defineTag(INSTALL_TAG, shouldSkipInstallTests()),
+    ],
     sequence: { sequencer: LongestFirst },
     // Reloading the library would take longer than most test files do.
     isolate: false,

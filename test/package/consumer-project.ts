@@ -43,10 +43,15 @@ export async function npm(cwd: string, ...args: readonly string[]): Promise<stri
 }
 
 export class Project {
-  readonly folder = mkdtempSync(join(tmpdir(), 'quorumlab project ')); // with a space, as people have them
+  #folder: string | undefined;
 
-  constructor() {
-    this.write('package.json', JSON.stringify({ name: 'somebody', version: '1.0.0', type: 'module' }));
+  /** Created on first use, so that a skipped test leaves nothing behind. */
+  get folder(): string {
+    if (this.#folder === undefined) {
+      this.#folder = mkdtempSync(join(tmpdir(), 'quorumlab project ')); // with a space, as people have them
+      this.write('package.json', JSON.stringify({ name: 'somebody', version: '1.0.0', type: 'module' }));
+    }
+    return this.#folder;
   }
 
   write(name: string, text: string): string {

@@ -1,5 +1,6 @@
 /** Installing the library from source, which makes npm build it. */
 // @module-tag git
+// @module-tag install
 
 import { execFileSync } from 'node:child_process';
 import { cpSync, readFileSync } from 'node:fs';

@@ -1,6 +1,8 @@
 /** The kernel installed by the commands of docs/kernel.md, for a Jupyter that knows nothing of this repository. */
+// @module-tag install
 import { execFile } from 'node:child_process';
-import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { randomUUID } from 'node:crypto';
+import { cpSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
@@ -10,7 +12,8 @@ import { repository } from './consumer-project.js';
 import { readCommands, Terminal } from './documented-commands.js';
 
 const run = promisify(execFile);
-const folder = mkdtempSync(join(tmpdir(), 'quorumlab kernel ')); // with a space, as people have them
+// Created by beforeAll, which does not run if the tests are skipped. Its name has a space, as people's do.
+const folder = join(tmpdir(), `quorumlab kernel ${randomUUID()}`);
 const clone = join(folder, 'clone');
 const environment = join(folder, 'environment');
 const python = pythonOf(environment);
@@ -25,7 +28,7 @@ const FIGURE =
 beforeAll(async () => {
   // The commands write into the clone, so they get one of their own that shares the installed packages.
   const copied = ['package.json', '.npmrc', 'tsconfig.json', 'tsconfig.build.json', 'src', 'dist', 'data'];
-  for (const path of [...copied, 'scripts', 'kernel', 'export']) {
+  for (const path of [...copied, 'package-lock.json', 'scripts', 'kernel', 'export']) {
     const filter = (file: string) => !file.endsWith('.blob');
     cpSync(join(repository, path), join(clone, path), { recursive: true, filter });
   }

@@ -1,4 +1,5 @@
 /** The library as users get it: packed by npm and installed outside this repository. */
+// @module-tag install
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { type AddressInfo, createServer } from 'node:net';

@@ -1,4 +1,5 @@
 /** The WebAssembly modules of `explore` are committed, so compiling their source must reproduce them exactly. */
+// @module-tag install
 import { cpSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';

@@ -65,6 +65,15 @@ describe('a test that needs Git, with no Git on the PATH,', () => {
   });
 });
 
+test('tests that install packages from scratch are skipped by default, and listed', async () => {
+  const vitest = join(places.nodeModules, 'vitest', 'vitest.mjs');
+  const args = [vitest, 'run', ...REPORTER_OPTIONS, 'test/package/wasm-reproducible'];
+  const env = { ...process.env, QUORUMLAB_TEST_INSTALL: '0', QUORUMLAB_COUNTS: '' };
+  const { code, output } = await capture(process.execPath, args, { cwd: places.root, env });
+  expect(output).toMatch(/Skipped 1 test that needs packages installed from scratch.*\n.*wasm-reproducible/);
+  expect(code).toBe(0);
+});
+
 test('property tests use QUORUMLAB_TEST_SEED', () => {
   const { seed } = fc.check(fc.property(fc.nat(), (n) => n >= 0));
   expect(seed).toBe(Number(process.env.QUORUMLAB_TEST_SEED));

@@ -80,10 +80,20 @@ export function describeMissing(tag: ProgramTag): string {
   return `${title}${hidden}. To install: ${advice}`;
 }
 
-/** Whether tests with this tag are skipped. With QUORUMLAB_TEST_STRICT they run, and setup.ts fails them. */
+/** Whether tests with this tag are skipped. With QUORUMLAB_TEST_STRICT they run, and vitest-setup.ts fails them. */
 export function shouldSkip(tag: ProgramTag): boolean {
-  const strict = !['', '0', 'false'].includes(process.env.QUORUMLAB_TEST_STRICT ?? '');
-  return !strict && findProgram(tag) === undefined;
+  return !isEnabled('QUORUMLAB_TEST_STRICT') && findProgram(tag) === undefined;
+}
+
+/** The tag of tests that download and install packages from scratch, which takes minutes. */
+export const INSTALL_TAG = 'install';
+
+export function shouldSkipInstallTests(): boolean {
+  return !isEnabled('QUORUMLAB_TEST_INSTALL');
+}
+
+function isEnabled(variable: string): boolean {
+  return !['', '0', 'false'].includes(process.env[variable] ?? '');
 }
 
 function listHidden(): string[] {
