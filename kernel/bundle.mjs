@@ -13,7 +13,7 @@ const { resolve } = createRequire(createRequire(import.meta.url).resolve('tslab/
  * for the other commands.
  * @param {string} dist the folder of the compiled modules
  */
-export async function bundleKernel(dist) {
+export async function bundle(dist) {
   await build({
     entryPoints: THREADS.map((name) => join(dist, name)),
     // Paths in comments are relative to it.

@@ -1,9 +1,10 @@
 /** Separate virtual environments for the benchmarks, so that their baselines are not installed into the workbook. */
-import { rmSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { readStamp, writeStamp } from './lib/build-stamp.mjs';
 import { diagnose } from './lib/diagnose-failure.mjs';
 import { UserError } from './lib/errors.mjs';
+import { remove } from './lib/file-operations.mjs';
 import { places, pythonOf } from './lib/paths.mjs';
 import { readInstallEnvironment } from './lib/pip-settings.mjs';
 import { capture } from './lib/subprocess.mjs';
@@ -20,7 +21,7 @@ export async function benchPython(topic, packages) {
   const python = pythonOf(venv);
   const wanted = [venv, ...packages].join('\n');
   if (readStamp(venv) === wanted) return python;
-  rmSync(venv, { recursive: true, force: true });
+  await remove(venv);
   await run(places.python, ['-m', 'venv', '--without-pip', venv]);
   writeFileSync(join(venv, '.gitignore'), '*\n');
   const env = await readInstallEnvironment(places.python);

@@ -7,7 +7,7 @@
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, delimiter, join } from 'node:path';
-import { chromium } from 'playwright-core';
+import { setUp } from './lib/setup.mjs';
 
 const PER_SHEET = 4;
 
@@ -43,6 +43,8 @@ const STYLE = `<style>
   body { display: grid; grid-template-columns: 1fr 1fr; gap: 12px; font-family: sans-serif }
   img { max-width: 100%; outline: 1px solid #ccc }
 </style>`;
+await setUp(['testRunner']);
+const { chromium } = await import('playwright-core');
 const browser = await chromium.launch({ executablePath });
 try {
   const page = await browser.newPage({ viewport: { width: 1600, height: 200 } });

@@ -2,7 +2,7 @@
 import { resolve } from 'node:path';
 import { UserError } from './errors.mjs';
 
-const overview = `Usage: npm start | npm test | npm run setup | npm run bench | npm run notebooks | npm run site | npm run nbgrader
+const overview = `Usage: npm start | npm test | npm run COMMAND
 
   npm start           open the workbook in JupyterLab
   npm test            run all checks and tests
@@ -11,9 +11,12 @@ const overview = `Usage: npm start | npm test | npm run setup | npm run bench | 
   npm run notebooks   run the notebooks and save their outputs
   npm run site        build the workbook as a static site
   npm run nbgrader    run nbgrader in a course folder
+  npm run format      format the code
+  npm run docs        regenerate the API reference
 
-Every command first installs and builds whatever is missing.
+Every command first installs and builds what it needs.
 Put options after two dashes: npm start -- --no-browser --port 8899
+In PowerShell, type npm.cmd instead of npm.
 Help for one command: npm start -- --help`;
 
 const help = {
@@ -21,13 +24,14 @@ const help = {
 
 Installs everything the workbook needs into this folder: .venv (JupyterLab, and a newer Node.js if yours is
 too old), node_modules, dist and the notebook kernel. Completed steps are skipped, and interrupted steps are
-run again. Logs are written to .setup/logs.`,
+run again. Logs are written to .setup/logs. The tools for tests, docs and the site are installed by the first
+command that needs them.`,
 
   start: `Usage: npm start -- [options]
 
 Copies the notebooks to work/, or merges their new versions into your copies there. Then starts JupyterLab and
 opens work/00-start-here.ipynb. The server listens only on 127.0.0.1 and requires a token, which is included
-in the URL that it prints. Press Ctrl-C to stop it.
+in the URL that it prints. Press Ctrl-C to stop it. Its log is .setup/logs/jupyterlab.log.
 
   --no-browser   print the URL without opening a browser (on a remote machine, combine it with
                  --port 8899 and ssh -L 8899:127.0.0.1:8899)
@@ -39,11 +43,12 @@ in the URL that it prints. Press Ctrl-C to stop it.
   test: `Usage: npm test -- [filters and options for vitest]
 
 Checks format, lint, import direction and types (biome, tsc, ruff, mypy), and runs the
-tests (vitest). Tests that need a missing program, such as a browser or Redis, are skipped and listed; see
-test/README.md. Ends with a line "N passed, N failed". Examples:
+tests (vitest). Tests that need a missing program, such as a browser or Redis, are skipped and listed, and
+so are those that install packages from scratch; see test/README.md. With a filter, only the selected tests are
+prepared and run. Ends with a line "N passed, N failed". Examples:
 
-  npm test                         everything
-  npm test -- quick                the fast tests of the library
+  npm test                         all checks and tests
+  npm test -- quick                format, lint, types and the fast tests of the library
   npm test -- test/engines         the test files whose path contains test/engines
   npm test -- -t "replays"         the tests whose name contains "replays"`,
 
@@ -72,6 +77,14 @@ npx --no-install quorumlab course new. Examples:
 Runs all notebooks, or the named ones, each in a fresh kernel, and saves their outputs.
 
   --check   compare with the saved outputs instead, and report the cell that differs`,
+
+  format: `Usage: npm run format -- [PATH ...]
+
+Formats the code with Biome, and applies its safe fixes.`,
+
+  docs: `Usage: npm run docs
+
+Regenerates docs/api/ from the doc comments.`,
 };
 
 /** @param {string} message */
@@ -79,9 +92,10 @@ const usageError = (message) => new UserError(message, 2);
 
 /**
  * @typedef {{ command: 'help', text: string }
- *   | { command: 'setup' }
+ *   | { command: 'setup' | 'docs' }
  *   | { command: 'start', browser: boolean, port: number | undefined, originals?: boolean, reset?: string }
- *   | { command: 'test' | 'bench' | 'notebooks' | 'site', rest: string[] }
+ *   | { command: 'test', rest: string[] }
+ *   | { command: 'bench' | 'notebooks' | 'site' | 'format', rest: string[] }
  *   | { command: 'nbgrader', course: string, rest: string[] }} Request
  */
 
@@ -101,20 +115,14 @@ export function parse(args, env = process.env) {
   }
   const known = /** @type {keyof typeof help} */ (command);
   if (rest.includes('--help') || rest.includes('-h')) return { command: 'help', text: help[known] };
+  refuseConsumedOptions(known, env);
   switch (known) {
     case 'start':
-      // In `npm start --no-browser`, npm silently consumes the option as its own.
-      if (
-        ['port', 'originals', 'reset'].some((name) => env[`npm_config_${name}`] !== undefined) ||
-        env.npm_config_browser === ''
-      )
-        throw usageError(
-          'npm did not pass the option on. Put two dashes before it, as in: npm start -- --no-browser --port 8899',
-        );
       return parseStart(rest);
     case 'setup':
-      if (rest.length > 0) throw usageError(`setup takes no arguments, but was given "${rest[0]}".`);
-      return { command: 'setup' };
+    case 'docs':
+      if (rest.length > 0) throw usageError(`${known} takes no arguments, but was given "${rest[0]}".`);
+      return { command: known };
     case 'nbgrader': {
       const [course, ...others] = rest;
       if (course === undefined)
@@ -127,6 +135,35 @@ export function parse(args, env = process.env) {
     default:
       return { command: known, rest };
   }
+}
+
+/**
+ * For each command, an example, and the variables in which npm records our options when it takes them for its own.
+ * @type {Record<string, { example: string, variables: string[] }>}
+ */
+const CONSUMED_OPTIONS = {
+  start: { example: 'start -- --no-browser --port 8899', variables: ['port', 'originals', 'reset'] },
+  site: { example: 'run site -- --serve', variables: ['serve', 'port', 'check'] },
+  notebooks: { example: 'run notebooks -- --check', variables: ['check'] },
+};
+
+/**
+ * npm consumes the options that do not follow `--`, and PowerShell can remove those dashes. Without its option, a command
+ * would do something else: `notebooks` would overwrite the outputs that it was asked to check.
+ * @param {string} command
+ * @param {Record<string, string | undefined>} env
+ */
+function refuseConsumedOptions(command, env) {
+  const { example, variables = [] } = CONSUMED_OPTIONS[command] ?? {};
+  // `browser` is also a setting of npm's own, which --no-browser empties.
+  const isConsumed =
+    variables.some((name) => env[`npm_config_${name}`] !== undefined) ||
+    (command === 'start' && env.npm_config_browser === '');
+  if (!isConsumed) return;
+  throw usageError(
+    `npm did not pass the option on. Put two dashes before it, as in: npm ${example} ` +
+      '(PowerShell can drop them, so there type npm.cmd instead of npm).',
+  );
 }
 
 /**

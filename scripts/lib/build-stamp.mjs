@@ -3,16 +3,18 @@
  * hash of its inputs, into its output folder.
  */
 import { createHash } from 'node:crypto';
-import { readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
+import { remove, tryReadFile } from './file-operations.mjs';
 
 /**
  * A hash of files' names and contents.
  * @param {string} root
  * @param {string[]} paths files and folders, relative to `root`; one that does not exist counts as empty
+ * @param {string} [settings] any other input
  */
-export function hashFiles(root, paths) {
-  const hash = createHash('sha256');
+export function hashFiles(root, paths, settings = '') {
+  const hash = createHash('sha256').update(settings);
   for (const file of paths.flatMap((path) => listFiles(join(root, path)))) {
     const content = readFileSync(file);
     hash.update(`${relative(root, file)}:${content.length}:`).update(content);
@@ -39,13 +41,7 @@ const stampPath = (folder) => join(folder, '.made-from');
  * @param {string} folder
  * @returns {string | undefined} undefined if the folder is missing or incomplete
  */
-export function readStamp(folder) {
-  try {
-    return readFileSync(stampPath(folder), 'utf8');
-  } catch {
-    return undefined;
-  }
-}
+export const readStamp = (folder) => tryReadFile(stampPath(folder));
 
 /**
  * @param {string} folder
@@ -54,4 +50,4 @@ export function readStamp(folder) {
 export const writeStamp = (folder, sources) => writeFileSync(stampPath(folder), sources);
 
 /** @param {string} folder */
-export const removeStamp = (folder) => rmSync(stampPath(folder), { force: true });
+export const removeStamp = (folder) => remove(stampPath(folder));

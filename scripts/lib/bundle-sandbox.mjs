@@ -1,7 +1,8 @@
 /** Bundles the code that runs in the sandbox: its bootstrap and the library, without what needs Node or only renders. */
-import { rmSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { build } from 'esbuild';
+import { remove } from './file-operations.mjs';
 
 /** The checks stay outside the sandbox, because they contain the answers. */
 const OMITTED =
@@ -41,7 +42,7 @@ export async function bundleSandbox(folder) {
     banner: { js: '"use strict";' },
     plugins: [omit],
   });
-  rmSync(guest, { recursive: true });
+  await remove(guest);
   writeFileSync(
     join(folder, 'guest-bundle.js'),
     `export const code = ${JSON.stringify(outputFiles[0]?.text)};\n`,

@@ -4,11 +4,12 @@
  * Each layer becomes one file in its `shared/` folder. Every module keeps its path and re-exports from that file, so it is
  * instantiated once however it is imported. `modules/` keeps the separate modules for bundlers to tree-shake.
  */
-import { cpSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
 import { rolldown } from 'rolldown';
 import { parseAst } from 'rolldown/parseAst';
 import { listFiles } from './build-stamp.mjs';
+import { copyFile } from './file-operations.mjs';
 import { LAYERS } from './layers.mjs';
 
 /**
@@ -24,12 +25,12 @@ const BUNDLES = Object.keys(LAYERS).flatMap((layer) => {
 const DIST = '@dist/';
 
 /** @param {string} dist the compiled modules, which are replaced */
-export async function bundle(dist) {
+export async function bundleLayers(dist) {
   const modules = join(dist, 'modules');
   const names = listFiles(dist).flatMap((file) =>
     file.endsWith('.js') ? relative(dist, file).replaceAll(sep, '/').slice(0, -'.js'.length) : [],
   );
-  for (const name of names) cpSync(join(dist, `${name}.js`), join(modules, `${name}.js`));
+  for (const name of names) copyFile(join(dist, `${name}.js`), join(modules, `${name}.js`));
   const moduleAt = (/** @type {string} */ id) => relative(modules, id).replaceAll(sep, '/');
 
   const library = await rolldown({

@@ -22,11 +22,18 @@ const causes = [
       'Check your network connection, set HTTPS_PROXY if you use a proxy, and run the same command again. ' +
       'Completed steps are kept.',
   },
+  // This must precede the next, which pip's message also matches.
+  {
+    pattern: /No matching distribution found for nodejs[-_]wheel/i,
+    advice:
+      'The set-up needs a newer Node.js, and could not download one for this system. ' +
+      'Install the LTS version from https://nodejs.org/en/download, then run the same command again.',
+  },
   {
     pattern: /Could not find a version that satisfies|No matching distribution found|ResolutionImpossible/i,
     advice:
       'A pinned Python package was not found. Either the package index could not be reached (check the network, a proxy, ' +
-      'PIP_INDEX_URL), or it has nothing for this version of Python: 3.10 to 3.13 are known to work.',
+      'PIP_INDEX_URL), or it has nothing for this version of Python: 3.10 to 3.15 are known to work.',
   },
   {
     pattern: /\bEACCES\b|Permission denied|\bEPERM\b|Access is denied/i,

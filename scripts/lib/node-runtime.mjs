@@ -5,23 +5,29 @@ import { sitePackagesOf } from './paths.mjs';
 
 /**
  * @param {string} version such as 20.20.2
- * @param {string} range from `engines` in package.json; only the form >=1.2.3 is supported
+ * @param {string} range from `engines` in package.json: alternatives of the forms ^1.2.3 and >=1.2.3, joined by ||
  */
 export function satisfies(version, range) {
-  const [have, wanted] = [version, range.replace('>=', '')].map((text) => text.split('.').map(Number));
-  const differs = wanted?.findIndex((part, at) => part !== have?.[at]) ?? -1;
-  return differs === -1 || Number(have?.[differs]) > Number(wanted?.[differs]);
+  const have = version.split('.').map((part) => Number.parseInt(part, 10));
+  return range.split('||').some((alternative) => {
+    const [, operator, ...parts] = /^(\^|>=)(\d+)\.(\d+)\.(\d+)$/.exec(alternative.trim()) ?? [];
+    if (operator === undefined) throw new Error(`Unsupported range "${range}". Use ^1.2.3 or >=1.2.3.`);
+    const oldest = parts.map(Number);
+    if (operator === '^' && have[0] !== oldest[0]) return false;
+    const differs = oldest.findIndex((part, at) => part !== have[at]);
+    return differs === -1 || Number(have[differs]) > Number(oldest[differs]);
+  });
 }
 
 /**
- * Whether the running Node is new enough for the workbook.
+ * Whether all of our packages, and so their dependencies, support a version of Node.
  * @param {string} root
  */
-export function isSystemNodeSupported(root) {
-  // The kernel needs a newer Node than the library does.
-  const file = ['kernel/package.json', 'package.json'].find((path) => existsSync(join(root, path)));
-  const { engines } = JSON.parse(readFileSync(join(root, String(file)), 'utf8'));
-  return satisfies(process.versions.node, engines.node);
+export function isSystemNodeSupported(root, version = process.versions.node) {
+  return ['.', 'export', 'kernel']
+    .map((folder) => join(root, folder, 'package.json'))
+    .filter((file) => existsSync(file))
+    .every((file) => satisfies(version, JSON.parse(readFileSync(file, 'utf8')).engines.node));
 }
 
 /**

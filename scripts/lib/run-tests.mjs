@@ -1,10 +1,20 @@
 /** `npm test`: runs the format, lint and type checks and the tests, and prints one total. */
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join, sep } from 'node:path';
+import { UserError } from './errors.mjs';
+import { remove } from './file-operations.mjs';
 import { pythonOf } from './paths.mjs';
 import { checkPython } from './python-checks.mjs';
+import { setUp } from './setup.mjs';
 import { capture, foreground } from './subprocess.mjs';
+import { listPartsFor } from './test-selection.mjs';
+
+/**
+ * The type check covers the sources of every workspace.
+ * @type {readonly import('./setup.mjs').Part[]}
+ */
+const CHECK_PARTS = ['formatter', 'apiReference', 'siteLibraries'];
 
 export const REPORTER_OPTIONS = [
   '--reporter=default',
@@ -17,26 +27,27 @@ export const REPORTER_OPTIONS = [
  */
 
 /**
- * @param {import('./setup.mjs').Tools} tools
  * @param {string[]} rest arguments for Vitest, optionally preceded by `quick`
  * @returns {Promise<number>} 0 if nothing failed
  */
-export async function test(tools, rest) {
-  const { node, places, env } = tools;
-  const bin = (/** @type {string[]} */ ...path) => join(places.nodeModules, ...path);
-  const run = (/** @type {string[]} */ ...args) => capture(node, args, { cwd: places.root, env });
-  const biome = bin('@biomejs', 'biome', 'bin', 'biome');
-  const checks = await Promise.all([
-    report('Format, lint, import direction', run(biome, 'check', '--error-on-warnings')),
-    report('Types', run(bin('typescript', 'bin', 'tsc'), '-p', join(places.root, 'tsconfig.json'))),
-  ]);
-  // A quick run does not install .venv-test, which has ruff and mypy.
-  if (rest[0] !== 'quick') {
-    checks.push(
-      await report('Python format, lint, types', checkPython(pythonOf(places.testVenv), places.root)),
-    );
-  }
-  const tests = await runVitest(tools, bin('vitest', 'vitest.mjs'), vitestArguments(rest));
+export async function test(rest) {
+  const isQuick = rest[0] === 'quick';
+  const given = isQuick ? rest.slice(1) : rest;
+  const args = isQuick ? ['--project=quick', ...given] : given;
+  const isSelection = given.some((word) => !word.startsWith('-'));
+  /** @type {import('./setup.mjs').Part[]} */
+  const parts = ['testRunner', 'quorumlab', ...(isSelection ? [] : CHECK_PARTS)];
+  // Vitest itself says which files the arguments select, so it is installed first.
+  const files = await listTestFiles(await setUp(parts), args);
+  const checksPython = !isSelection && !isQuick;
+  if (checksPython) parts.push('pythonTestTools');
+  const tools = await setUp([...parts, ...listPartsFor(files)]);
+
+  const checks = isSelection ? [] : await runChecks(tools, checksPython);
+  // Tests that install packages from scratch are slow, so they run only when selected, and in CI.
+  const env = { QUORUMLAB_TEST_INSTALL: isSelection ? '1' : '0', ...tools.env };
+  const tests = await runVitest({ ...tools, env }, args);
+  if (isSelection) console.log('Format, lint and types were not checked. To check them: npm test -- quick');
   const failed = checks.filter((passed) => !passed).length;
   const counts = {
     ...tests,
@@ -48,10 +59,39 @@ export async function test(tools, rest) {
 }
 
 /**
- * Translates a leading `quick` into the Vitest project of that name.
- * @param {string[]} rest
+ * @param {import('./setup.mjs').Tools} tools
+ * @param {string[]} args
+ * @returns {Promise<import('./test-selection.mjs').TestFile[]>}
  */
-export const vitestArguments = (rest) => (rest[0] === 'quick' ? ['--project=quick', ...rest.slice(1)] : rest);
+async function listTestFiles({ node, places, env }, args) {
+  const command = [locateVitest(places), 'list', '--filesOnly', ...args];
+  const { code, output } = await capture(node, command, { cwd: places.root, env });
+  if (code !== 0) throw new UserError(output.trimEnd());
+  const files = [...output.matchAll(/^\[(\w+)\] (.+?)\r?$/gm)];
+  return files.map(([, project = '', path = '']) => ({ project, path: path.replaceAll(sep, '/') }));
+}
+
+/** @param {import('./paths.mjs').Places} places */
+const locateVitest = ({ nodeModules }) => join(nodeModules, 'vitest', 'vitest.mjs');
+
+/**
+ * @param {import('./setup.mjs').Tools} tools
+ * @param {boolean} checksPython
+ * @returns {Promise<boolean[]>} whether each check passed
+ */
+function runChecks({ node, places, env }, checksPython) {
+  const run = (/** @type {string} */ program, /** @type {string[]} */ ...args) =>
+    capture(node, [join(places.nodeModules, program), ...args], { cwd: places.root, env });
+  const cache = join(places.setup, 'types.tsbuildinfo');
+  const checks = [
+    report('Format, lint, import direction', run('@biomejs/biome/bin/biome', 'check', '--error-on-warnings')),
+    report('Types', run('typescript/bin/tsc', '-p', '.', '--incremental', '--tsBuildInfoFile', cache)),
+  ];
+  if (checksPython) {
+    checks.push(report('Python format, lint, types', checkPython(pythonOf(places.testVenv), places.root)));
+  }
+  return Promise.all(checks);
+}
 
 /** @param {Counts} counts */
 export function countLine({ passed, failed, skipped }) {
@@ -72,19 +112,18 @@ async function report(name, check) {
 
 /**
  * @param {import('./setup.mjs').Tools} tools
- * @param {string} program
  * @param {string[]} rest
  * @returns {Promise<Counts>}
  */
-async function runVitest({ node, places, env }, program, rest) {
+async function runVitest({ node, places, env }, rest) {
   const folder = mkdtempSync(join(tmpdir(), 'quorumlab-'));
   const file = join(folder, 'counts.json');
   try {
-    const args = [program, 'run', ...REPORTER_OPTIONS, ...rest];
+    const args = [locateVitest(places), 'run', ...REPORTER_OPTIONS, ...rest];
     const code = await foreground(node, args, { cwd: places.root, env: { ...env, QUORUMLAB_COUNTS: file } });
     return reconcileCounts(code, readCounts(file));
   } finally {
-    rmSync(folder, { recursive: true, force: true });
+    await remove(folder);
   }
 }
 

@@ -5,11 +5,16 @@
  * which may outlive it. A holder counts only while it is alive and its file has a recent heartbeat, because IDs are
  * reused after a reboot.
  */
-import { mkdirSync, readdirSync, renameSync, rmdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, renameSync, rmdirSync, statSync, unlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { setTimeout as pause } from 'node:timers/promises';
+import { isBusy, remove } from './file-operations.mjs';
 
 const HEARTBEAT_MS = 5_000;
 const STALE_AFTER_MS = 60_000;
+const POLL_MS = 200;
+/** How many times in a row the lock may be refused although nobody holds it. */
+const MAX_REFUSALS = 50;
 
 /**
  * Acquires the lock, runs `work`, and always releases the lock.
@@ -20,14 +25,7 @@ const STALE_AFTER_MS = 60_000;
  * @returns {Promise<T>}
  */
 export async function withLock(lock, work, onWait = () => {}) {
-  // Built elsewhere and renamed atomically, so that the lock never exists without a holder.
-  const mine = `${lock}-${process.pid}`;
-  mkdirSync(mine, { recursive: true });
-  for (let notified = false; !tryAcquire(mine, lock); notified = true) {
-    const [holder] = pruneHolders(lock);
-    if (holder && !notified) onWait(holder);
-    if (holder) await new Promise((resolve) => setTimeout(resolve, 200));
-  }
+  await acquire(lock, onWait);
   const beat = setInterval(() => {
     for (const pid of listHolders(lock)) addHolder(lock, pid);
   }, HEARTBEAT_MS);
@@ -41,18 +39,35 @@ export async function withLock(lock, work, onWait = () => {}) {
 }
 
 /**
- * @param {string} mine
  * @param {string} lock
+ * @param {(holder: string) => void} onWait
  */
-function tryAcquire(mine, lock) {
-  addHolder(mine, process.pid);
-  try {
-    renameSync(mine, lock); // fails if the target is a non-empty folder
-    return true;
-  } catch (error) {
-    const code = String(/** @type {NodeJS.ErrnoException} */ (error).code);
-    if (['ENOTEMPTY', 'EEXIST', 'EPERM', 'EACCES', 'EBUSY'].includes(code)) return false;
-    throw error;
+async function acquire(lock, onWait) {
+  // Built elsewhere and renamed atomically, so that the lock never exists without a holder.
+  const mine = `${lock}-${process.pid}`;
+  mkdirSync(mine, { recursive: true });
+  let isNotified = false;
+  let refusals = 0;
+  for (;;) {
+    addHolder(mine, process.pid);
+    try {
+      return renameSync(mine, lock); // fails if the target is a non-empty folder
+    } catch (error) {
+      const code = String(/** @type {NodeJS.ErrnoException} */ (error).code);
+      const [holder] = pruneHolders(lock);
+      refusals = holder ? 0 : refusals + 1;
+      // Windows reports a taken lock with the same code as a missing permission.
+      const mayBeTaken = ['ENOTEMPTY', 'EEXIST'].includes(code) || isBusy(error);
+      if (!mayBeTaken || refusals > MAX_REFUSALS) {
+        await remove(mine);
+        throw error;
+      }
+      if (holder && !isNotified) {
+        onWait(holder);
+        isNotified = true;
+      }
+    }
+    await pause(POLL_MS);
   }
 }
 
@@ -94,7 +109,13 @@ export const addHolder = (lock, pid) => writeFileSync(join(lock, String(pid)), '
  * @param {string} lock
  * @param {string | number} pid
  */
-export const removeHolder = (lock, pid) => rmSync(join(lock, String(pid)), { force: true });
+export function removeHolder(lock, pid) {
+  try {
+    unlinkSync(join(lock, String(pid)));
+  } catch {
+    // Already removed, or open in a virus scanner. The file of a process that has ended does not count.
+  }
+}
 
 /** @param {number} pid */
 function isAlive(pid) {

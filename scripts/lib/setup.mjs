@@ -1,9 +1,12 @@
 /** Defines the steps of the set-up and runs them in dependency order. */
-import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
+import { PACKAGE_NAMES } from './build-inputs.mjs';
 import { environment } from './child-environment.mjs';
 import { diagnose } from './diagnose-failure.mjs';
 import { CommandError, UserError } from './errors.mjs';
+import { remove } from './file-operations.mjs';
+import { listWorkbookDependencies, TOOLS } from './lockfile.mjs';
 import { findSystemNpm, isSystemNodeSupported, wheelNode } from './node-runtime.mjs';
 import { commandsOf, places as here } from './paths.mjs';
 import { addHolder, removeHolder, withLock } from './setup-lock.mjs';
@@ -25,47 +28,59 @@ import { writeJupyterFiles } from './write-jupyter-config.mjs';
  *
  * @typedef {{ name: string, isDone: () => boolean, run: (exec: Exec) => Promise<void> }} Step
  *   `isDone` runs at every start, so it must be fast; `run` must be safe to repeat after an interruption
+ *
+ * @typedef {import('./build-inputs.mjs').PackageName | keyof typeof TOOLS | 'jupyter' | 'pythonTestTools' | 'nbgrader'
+ *   | 'siteGenerators'} Part something that a command can ask for
  */
 
 /**
- * Runs the steps that are not up to date.
- * @param {{ tests?: boolean, site?: boolean, nbgrader?: boolean, places?: import('./paths.mjs').Places, execute?: typeof capture }} [options]
- *   `tests`, `site`, `nbgrader`: also install what these commands need; the other options are for tests
+ * What `npm start` needs.
+ * @type {readonly Part[]}
+ */
+export const WORKBOOK = ['jupyter', ...PACKAGE_NAMES];
+
+/**
+ * Installs and builds whatever is missing or out of date in these parts.
+ * @param {readonly Part[]} [parts]
+ * @param {{ places?: import('./paths.mjs').Places, execute?: typeof capture }} [options] for tests
  * @returns {Promise<Tools>}
  * @throws {UserError} if a prerequisite is missing or a step fails
  */
-export async function setUp({
-  tests = false,
-  site = false,
-  nbgrader = false,
-  places = here,
-  execute = capture,
-} = {}) {
+export async function setUp(parts = WORKBOOK, { places = here, execute = capture } = {}) {
+  const needs = (/** @type {string} */ name) => parts.some((part) => part === name);
   const npm = findSystemNpm();
-  const ownNode = !isSystemNodeSupported(places.root) || !npm;
+  // In JupyterLab's terminal, this script itself runs on the wheel's Node, which must then stay installed.
+  const ownNode =
+    !isSystemNodeSupported(places.root) || !npm || process.execPath === wheelNode(places.venv)?.node;
   // Resolved lazily, because the Python step may install them.
   const node = () => (ownNode && wheelNode(places.venv)?.node) || process.execPath;
   const npmCommand = () => (npm ? [process.execPath, npm] : Object.values(wheelNode(places.venv) ?? {}));
-  const python = pythonStep(places, ownNode);
-  const packages = npmStep(places, npmCommand);
-  // The site's generator has its own lockfile, so that students do not install it.
-  const generator = {
-    ...npmStep({ ...places, root: join(places.root, 'web', 'reading') }, npmCommand),
-    name: 'site generator',
-  };
+
+  const builds = PACKAGE_NAMES.filter(needs);
+  const environments = [
+    ...(needs('pythonTestTools') ? [testStep(places)] : []),
+    ...(needs('nbgrader') ? [nbgraderStep(places)] : []),
+    ...(needs('siteGenerators') ? [siteStep(places)] : []),
+  ];
+  const needsPython = needs('jupyter') || environments.length > 0 || !npm || (ownNode && builds.length > 0);
+  const python = needsPython ? [pythonStep(places, ownNode)] : [];
+  const tools = Object.entries(TOOLS).flatMap(([name, packages]) => (needs(name) ? packages : []));
+  const packages = [
+    npmStep('npm packages', places, (all) => [...listWorkbookDependencies(all), ...tools], npmCommand),
+  ];
+  if (needs('siteGenerators')) {
+    // VitePress has its own lockfile.
+    const folders = { root: join(places.root, 'web', 'reading'), setup: places.setup };
+    packages.push(npmStep('site generator', folders, listWorkbookDependencies, npmCommand));
+  }
   // The steps of a stage run concurrently. npm runs on any Node, so it need not wait for the newer one.
   const stages = [
-    ...(npm ? [[python, packages]] : [[python], [packages]]),
-    [
-      buildStep(places, node),
-      ...(tests ? [testStep(places)] : []),
-      ...(site ? [siteStep(places), generator] : []),
-      ...(nbgrader ? [nbgraderStep(places)] : []),
-    ],
+    ...(npm ? [[...python, ...packages]] : [python, packages]),
+    [buildStep(places, node, builds), ...environments],
   ];
   if (!stages.flat().every((step) => step.isDone()))
     await runUnderLock(places, () => runStages(stages, places, execute));
-  writeJupyterFiles(places, node());
+  if (needs('jupyter')) await writeJupyterFiles(places, node());
   // Make `node` on the PATH resolve to the chosen one. For the wheel, use the wrappers in .venv: the `npm` next to its
   // binary is a copy of what should be a symlink, and does not run.
   const folders = [...(node() === process.execPath ? [dirname(node())] : []), commandsOf(places.venv)];
@@ -108,7 +123,7 @@ async function runStages(stages, places, execute) {
     const results = await Promise.allSettled(pending.map((step) => runStep(step, places, execute)));
     for (const result of results) if (result.status === 'rejected') throw result.reason;
   }
-  rmSync(places.uvCache, { recursive: true, force: true });
+  await remove(places.uvCache);
 }
 
 /**
@@ -118,7 +133,7 @@ async function runStages(stages, places, execute) {
  */
 async function runStep({ name, run }, { root, lock, logs }, execute) {
   const log = join(logs, `${name.toLowerCase().replaceAll(' ', '-')}.log`);
-  rmSync(log, { force: true });
+  await remove(log);
   const ended = startProgress(name);
   try {
     await run(async (file, args, options) => {

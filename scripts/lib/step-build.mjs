@@ -1,37 +1,21 @@
-/** The set-up step that builds our packages with scripts/build.mjs. */
+/** The set-up step that builds those of our packages whose inputs have changed. */
 import { join } from 'node:path';
-import { hashFiles, readStamp, writeStamp } from './build-stamp.mjs';
-
-const program = 'scripts/build.mjs';
-
-/** The output folders, each replaced as a whole. */
-const outputs = ['dist', 'export/dist', 'kernel/dist'];
-
-/** The inputs of the build. */
-const sources = [
-  ...['src', 'export/src', 'kernel/src', 'tsconfig.json', 'node_modules/typescript/package.json', program],
-  ...['scripts/lib/bundle.mjs', 'kernel/bundle.mjs', 'node_modules/rolldown/package.json'],
-  ...['scripts/lib/layers.mjs', 'scripts/lib/forwarding-modules.mjs', 'scripts/lib/deprecated-paths.json'],
-  ...['tsconfig.build.json', 'export/tsconfig.build.json', 'kernel/tsconfig.build.json'],
-];
-
-/** @param {string} root */
-export const hashOfSources = (root) => hashFiles(root, sources);
+import { describeSnapshotStamp, isBuilt } from './build-inputs.mjs';
 
 /**
  * @param {import('./paths.mjs').Places} places
  * @param {() => string} node
+ * @param {readonly import('./build-inputs.mjs').PackageName[]} names
  * @returns {import('./setup.mjs').Step}
  */
-export function buildStep({ root }, node) {
-  const current = () => hashOfSources(root);
+export function buildStep({ root }, node, names) {
   return {
     name: 'Build',
-    isDone: () => outputs.every((path) => readStamp(join(root, path)) === current()),
+    isDone: () =>
+      names.every((name) => isBuilt(root, name)) &&
+      (!names.includes('quorumlab-kernel') || describeSnapshotStamp(root).isCurrent),
     async run(exec) {
-      const hash = current();
-      await exec(node(), [join(root, program)]);
-      for (const path of outputs) writeStamp(join(root, path), hash);
+      await exec(node(), [join(root, 'scripts', 'build.mjs'), '--if-changed', ...names]);
     },
   };
 }

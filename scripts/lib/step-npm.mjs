@@ -1,74 +1,190 @@
-/** The set-up step that installs the npm packages in the lockfile. */
-import {
-  copyFileSync,
-  existsSync,
-  mkdirSync,
-  readFileSync,
-  realpathSync,
-  rmSync,
-  symlinkSync,
-  writeFileSync,
-} from 'node:fs';
-import { join } from 'node:path';
+/**
+ * The set-up step that installs a part of the lockfile.
+ *
+ * npm downloads and verifies the missing packages in a staging folder, and each is then renamed into place. Installed
+ * packages are not touched, so the step can run beside a kernel that has them open, and can resume after an interruption.
+ */
+import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { CommandError } from './errors.mjs';
-import { replaceFolder } from './replace-folder.mjs';
+import { remove, renameWithRetries, replaceFolder, supportsSymlinks } from './file-operations.mjs';
+import { getFolderName, getOwner, readInstalledVersion, readLockfile, selectPackages } from './lockfile.mjs';
+import { isLinked, linkWorkspace } from './workspace-links.mjs';
+
+/** @typedef {import('./lockfile.mjs').Packages} Packages */
 
 /**
- * Flags that override the user's npm configuration. For example, `omit=dev` would skip the compiler, and `global` would
- * install elsewhere. Install scripts are disabled: none of our packages needs one, and they are a common supply-chain
- * attack.
+ * Flags that override the user's npm configuration. For example, `global` would install elsewhere. Install scripts are
+ * disabled: none of our packages needs one, and they are a common supply-chain attack.
  */
-export const settings = [
-  ...['--include=dev', '--include=optional', '--include=peer', '--ignore-scripts', '--bin-links'],
-  ...['--no-global', '--location=project', '--install-strategy=hoisted', '--no-install-links'],
+const SETTINGS = [
+  ...['--ignore-scripts', '--no-global', '--location=project', '--install-strategy=hoisted'],
   ...['--package-lock', '--no-package-lock-only', '--no-dry-run', '--no-engine-strict', '--no-force'],
-  ...['--no-legacy-peer-deps', '--no-strict-peer-deps', '--no-audit', '--no-fund', '--no-update-notifier'],
-  ...['--no-json', '--loglevel=error'],
+  ...['--no-audit', '--no-fund', '--no-update-notifier', '--no-json', '--loglevel=error'],
 ];
 
 /**
- * @typedef {{ version?: string, resolved?: string, integrity?: string, name?: string, link?: boolean,
- *   optional?: boolean, os?: string[], cpu?: string[], libc?: string[] }} Entry
- * @typedef {Record<string, Entry>} Packages path → package
- */
-
-/**
- * @param {import('./paths.mjs').Places} places
+ * @param {string} name
+ * @param {{ root: string, setup: string }} places `root` is the folder of the lockfile
+ * @param {(packages: Packages) => readonly string[]} listNames chooses the dependencies to install
  * @param {() => string[]} command how npm is run: Node and npm-cli.js
  * @returns {import('./setup.mjs').Step}
  */
-export function npmStep({ root, setup }, command) {
+export function npmStep(name, { root, setup }, listNames, command) {
+  const inspect = () => {
+    const packages = readLockfile(root);
+    const wanted = selectPackages(packages, listNames(packages));
+    const missing = wanted.filter((path) => !isInstalled(root, packages, path));
+    return { packages, wanted, missing, obsolete: listObsolete(root, packages, wanted) };
+  };
   return {
-    name: 'npm packages',
-    isDone: () => isInstalled(root),
+    name,
+    isDone() {
+      const { missing, obsolete } = inspect();
+      return missing.length === 0 && obsolete.length === 0;
+    },
     async run(exec) {
-      const [node = '', npm = ''] = command();
-      const fresh = join(setup, 'npm');
-      const lock = JSON.parse(readFileSync(join(root, 'package-lock.json'), 'utf8'));
-      /** The project itself and its workspaces. */
-      const own = Object.keys(lock.packages).filter((path) => !/(^|\/)node_modules\//.test(path));
-      rmSync(fresh, { recursive: true, force: true });
-      for (const path of own) {
-        mkdirSync(join(fresh, path), { recursive: true });
-        copyFileSync(join(root, path, 'package.json'), join(fresh, path, 'package.json'));
+      const { packages, wanted, missing, obsolete } = inspect();
+      // This is npm's cache of the folder's contents, which we are about to change.
+      await remove(join(root, 'node_modules', '.package-lock.json'));
+      for (const path of obsolete) await remove(join(root, path));
+
+      // A package is replaced together with those inside it.
+      const outermost = new Set(missing.filter((path) => !packages[path]?.link).map(getOutermost));
+      if (outermost.size > 0) {
+        const staging = join(setup, name.toLowerCase().replaceAll(' ', '-'));
+        const paths = wanted.filter((path) => outermost.has(getOutermost(path)));
+        await download(exec, command(), staging, describeDownload(packages, paths));
+        await moveCommands(staging, root);
+        for (const path of outermost)
+          await replaceFolder(join(staging, getStagedPath(path)), join(root, path));
+        await remove(staging);
       }
-      const install = (/** @type {unknown} */ content) => {
-        writeFileSync(join(fresh, 'package-lock.json'), JSON.stringify(content));
-        return exec(node, [npm, 'ci', ...settings], { cwd: fresh });
-      };
-      const registry = (await exec(node, [npm, 'config', 'get', 'registry'])).trim().split(/\s+/).at(-1);
-      try {
-        await install({ ...lock, packages: addTarballUrls(lock.packages, String(registry)) });
-      } catch (error) {
-        if (!(error instanceof CommandError) || !/\bE40\d\b/.test(error.output)) throw error;
-        await install(lock); // this registry uses other URLs, so let npm look them up
+      for (const path of missing) {
+        const { link, resolved = '' } = packages[path] ?? {};
+        if (link) await linkWorkspace(join(root, path), join(root, resolved));
       }
-      relink(lock.packages, fresh, root);
-      for (const path of own)
-        await replaceFolder(join(fresh, path, 'node_modules'), join(root, path, 'node_modules'));
-      rmSync(fresh, { recursive: true, force: true });
     },
   };
+}
+
+/**
+ * @param {string} root
+ * @param {Packages} packages
+ * @param {string} path
+ */
+function isInstalled(root, packages, path) {
+  const { link, resolved = '', version } = packages[path] ?? {};
+  if (link) return isLinked(join(root, path), join(root, resolved));
+  return readInstalledVersion(join(root, path)) === version;
+}
+
+/**
+ * Lists the packages that the lockfile no longer has inside a wanted package or workspace, where they would hide the
+ * right version. Those at the top level hide nothing, and may be the user's own.
+ * @param {string} root
+ * @param {Packages} packages
+ * @param {string[]} wanted
+ */
+function listObsolete(root, packages, wanted) {
+  /** @type {(folder: string) => string[]} */
+  const listPackages = (folder) =>
+    listFolder(join(root, folder))
+      .filter((name) => !name.startsWith('.'))
+      .flatMap((name) => (name.startsWith('@') ? listPackages(`${folder}/${name}`) : `${folder}/${name}`));
+  return wanted
+    .flatMap((path) => listPackages(`${packages[path]?.link ? packages[path].resolved : path}/node_modules`))
+    .filter((path) => !Object.hasOwn(packages, path));
+}
+
+/** @param {string} folder */
+const listFolder = (folder) => (existsSync(folder) ? readdirSync(folder) : []);
+
+/**
+ * Returns the package that contains `path` and is not itself inside another.
+ * @param {string} path
+ * @returns {string}
+ */
+function getOutermost(path) {
+  const owner = getOwner(path);
+  return owner.includes('node_modules/') ? getOutermost(owner) : path;
+}
+
+/**
+ * The staging folder has no workspaces, because npm would need links for them. Their packages get an alias instead:
+ * `docs/node_modules/a` is staged as `node_modules/docs--a`.
+ * @param {string} path
+ */
+function getStagedPath(path) {
+  if (path.startsWith('node_modules/')) return path;
+  const outermost = getOutermost(path);
+  const alias = `${getOwner(outermost)}--${getFolderName(outermost)}`.replace(/[@/]/g, '-');
+  return `node_modules/${alias}${path.slice(outermost.length)}`;
+}
+
+/**
+ * Returns the entries of a lockfile from which npm installs exactly these paths: each package depends only on those
+ * inside it.
+ * @param {Packages} packages
+ * @param {string[]} paths sorted, so that a package comes before those inside it
+ * @returns {Packages}
+ */
+function describeDownload(packages, paths) {
+  /** @type {Packages} */
+  const staged = { '': {} };
+  for (const path of paths) {
+    const { name = getFolderName(path), version, resolved, integrity, bin } = packages[path] ?? {};
+    const stagedPath = getStagedPath(path);
+    // A workspace's commands must not replace those of the project.
+    const entry = { name, version, resolved, integrity, bin: stagedPath === path ? bin : undefined };
+    staged[stagedPath] = /** @type {Packages[string]} */ (entry);
+    const owner = staged[getOwner(stagedPath)] ?? {};
+    owner.dependencies = { ...owner.dependencies, [getFolderName(stagedPath)]: `npm:${name}@${version}` };
+  }
+  return staged;
+}
+
+/**
+ * @param {import('./setup.mjs').Exec} exec
+ * @param {string[]} command
+ * @param {string} staging
+ * @param {Packages} packages
+ */
+async function download(exec, [node = '', npm = ''], staging, packages) {
+  await remove(staging);
+  mkdirSync(staging, { recursive: true });
+  writeFileSync(join(staging, 'package.json'), JSON.stringify(packages['']));
+  // npm's commands are symbolic links, except on Windows. Our scripts do not use them.
+  const commands =
+    process.platform === 'win32' || supportsSymlinks(staging) ? '--bin-links' : '--no-bin-links';
+  const install = (/** @type {Packages} */ entries) => {
+    writeFileSync(
+      join(staging, 'package-lock.json'),
+      JSON.stringify({ lockfileVersion: 3, packages: entries }),
+    );
+    return exec(node, [npm, 'ci', commands, ...SETTINGS], { cwd: staging });
+  };
+  const registry = (await exec(node, [npm, 'config', 'get', 'registry'])).trim().split(/\s+/).at(-1);
+  try {
+    await install(addTarballUrls(packages, String(registry)));
+  } catch (error) {
+    if (!(error instanceof CommandError) || !/\bE40\d\b/.test(error.output)) throw error;
+    await install(packages); // this registry uses other URLs, so let npm look them up
+  }
+}
+
+/**
+ * Moves the commands that `npx` finds. They refer to their packages by relative paths.
+ * @param {string} staging
+ * @param {string} root
+ */
+async function moveCommands(staging, root) {
+  const folder = join('node_modules', '.bin');
+  for (const name of listFolder(join(staging, folder))) {
+    const target = join(root, folder, name);
+    mkdirSync(dirname(target), { recursive: true });
+    await renameWithRetries(join(staging, folder, name), target);
+  }
 }
 
 /**
@@ -82,7 +198,7 @@ export function addTarballUrls(packages, registry) {
   const base = registry.replace(/\/+$/, '');
   return Object.fromEntries(
     Object.entries(packages).map(([path, entry]) => {
-      const name = entry.name ?? path.slice(path.lastIndexOf('node_modules/') + 'node_modules/'.length);
+      const name = entry.name ?? getFolderName(path);
       if (!entry.integrity || entry.resolved) return [path, entry];
       return [
         path,
@@ -90,49 +206,4 @@ export function addTarballUrls(packages, registry) {
       ];
     }),
   );
-}
-
-/**
- * Redirects workspace links from the staging folder to `root`. This is needed only on Windows, where junctions are
- * absolute.
- * @param {Packages} packages
- * @param {string} fresh
- * @param {string} root
- */
-function relink(packages, fresh, root) {
-  if (process.platform !== 'win32') return;
-  for (const [path, { link, resolved }] of Object.entries(packages)) {
-    if (!link) continue;
-    rmSync(join(fresh, path), { recursive: true, force: true });
-    symlinkSync(join(root, String(resolved)), join(fresh, path), 'junction');
-  }
-}
-
-/**
- * Whether node_modules matches the lockfile, according to the record that npm writes after any installation.
- * @param {string} root
- */
-export function isInstalled(root) {
-  try {
-    const read = (/** @type {string} */ path) => JSON.parse(readFileSync(join(root, path), 'utf8')).packages;
-    const wanted = /** @type {Packages} */ (read('package-lock.json'));
-    const present = /** @type {Packages} */ (read('node_modules/.package-lock.json'));
-    return Object.entries(wanted).every(([path, entry]) => {
-      if (!/(^|\/)node_modules\//.test(path)) return true; // our own
-      const place = join(root, path);
-      if (entry.link) return realpathSync(place) === realpathSync(join(root, entry.resolved ?? ''));
-      if (!isRequired(entry)) return true;
-      return present[path]?.version === entry.version && existsSync(join(place, 'package.json'));
-    });
-  } catch {
-    return false;
-  }
-}
-
-/**
- * Whether a package must be installed. An optional one is required only if it is a binary for this platform.
- * @param {Entry} entry
- */
-function isRequired({ optional, os, cpu, libc }) {
-  return !optional || Boolean(!libc && os?.includes(process.platform) && cpu?.includes(process.arch));
 }

@@ -2,9 +2,11 @@
  * The set-up steps that create virtual environments. .venv has JupyterLab, and Node if the system's is too old.
  * .venv-test, .venv-nbgrader and .venv-site are separate, so that a student's JupyterLab shows no grading tools.
  */
-import { existsSync, realpathSync, rmSync } from 'node:fs';
+import { existsSync, mkdirSync, realpathSync } from 'node:fs';
+import { join } from 'node:path';
 import { hashFiles, readStamp, removeStamp, writeStamp } from './build-stamp.mjs';
-import { findPython } from './find-python.mjs';
+import { remove, supportsSymlinks } from './file-operations.mjs';
+import { checkPathLength, findPython } from './find-python.mjs';
 import { pythonOf } from './paths.mjs';
 import { readInstallEnvironment } from './pip-settings.mjs';
 
@@ -34,11 +36,11 @@ export function pythonStep(places, ownNode) {
       // Update a complete environment in place, because JupyterLab may be running in it and the user may have added
       // packages. Recreate an incomplete or moved one.
       const inPlace = readStamp(venv)?.startsWith(computeStamp(venv, root));
-      removeStamp(venv);
+      await removeStamp(venv);
       if (!inPlace) {
         const base = await findPython();
-        rmSync(venv, { recursive: true, force: true, maxRetries: 3 });
-        await exec(base, ['-m', 'venv', venv]);
+        await checkPathLength(base, places);
+        await createVenv(exec, base, venv);
       }
       const env = await readInstallEnvironment(python);
       const wanted = [...requirementArguments(requirements), `./${papermill}`, `./${exporters}`];
@@ -88,14 +90,29 @@ function venvStep(places, name, venv, requirements, folders = []) {
     name,
     isDone: () => readStamp(venv) === current(),
     async run(exec) {
-      rmSync(venv, { recursive: true, force: true, maxRetries: 3 });
-      await exec(python, ['-m', 'venv', '--without-pip', venv]);
+      await createVenv(exec, python, venv, ['--without-pip']);
       const stamp = current();
       const wanted = [...requirementArguments(requirements), ...folders.map((folder) => `./${folder}`)];
       await uvInstall(exec, places, venv, wanted, await readInstallEnvironment(python));
       writeStamp(venv, stamp);
     },
   };
+}
+
+/**
+ * Creates an empty environment in place of any old one.
+ * @param {import('./setup.mjs').Exec} exec
+ * @param {string} python
+ * @param {string} venv
+ * @param {string[]} [options]
+ */
+async function createVenv(exec, python, venv, options = []) {
+  await removeStamp(venv);
+  await remove(venv);
+  mkdirSync(venv);
+  // On Linux, venv fails if it cannot create lib64 as a link to lib. It accepts an existing folder.
+  if (process.platform === 'linux' && !supportsSymlinks(venv)) mkdirSync(join(venv, 'lib64'));
+  await exec(python, ['-m', 'venv', ...options, venv]);
 }
 
 /** @param {string[]} requirements */
@@ -128,5 +145,8 @@ async function uvInstall(exec, { python, uvCache }, venv, wanted, env) {
  */
 function computeStamp(venv, root, sources = '') {
   const python = pythonOf(venv);
-  return existsSync(python) ? `${root}\n${realpathSync(python)}\n${sources}` : 'no Python';
+  if (!existsSync(python)) return 'no Python';
+  const paths = `${root}\n${realpathSync(python)}`;
+  // On Windows, terminals spell the same folder differently: c:\users and C:\Users.
+  return `${process.platform === 'win32' ? paths.toLowerCase() : paths}\n${sources}`;
 }

@@ -1,7 +1,8 @@
 /** Prepares the students' copies in work/ before JupyterLab starts. */
-import { existsSync, readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { UserError } from './errors.mjs';
+import { replaceFile } from './file-operations.mjs';
 import { foreground } from './subprocess.mjs';
 
 /**
@@ -21,21 +22,17 @@ export async function updateCopies({ node, places, env }, reset) {
       'JupyterLab was not started. To open the originals: npm start -- --originals',
       code || 1,
     );
-  if (isFirst) redirectTabs(join(jupyterState, 'lab', 'workspaces'));
+  if (isFirst) await redirectTabs(join(jupyterState, 'lab', 'workspaces'));
 }
 
 /**
  * JupyterLab reopens the tabs of its last session. Those of a release without copies would show the originals.
  * @param {string} folder
  */
-export function redirectTabs(folder) {
+export async function redirectTabs(folder) {
   for (const name of existsSync(folder) ? readdirSync(folder) : []) {
     if (!name.endsWith('.jupyterlab-workspace')) continue;
     const file = join(folder, name);
-    writeFileSync(
-      `${file}.tmp`,
-      readFileSync(file, 'utf8').replace(/(?<=[":])notebooks(?=\/|"\s*})/g, 'work'),
-    );
-    renameSync(`${file}.tmp`, file);
+    await replaceFile(file, readFileSync(file, 'utf8').replace(/(?<=[":])notebooks(?=\/|"\s*})/g, 'work'));
   }
 }

@@ -52,7 +52,8 @@ const captured = /** @type {Set<import('node:child_process').ChildProcess>} */ (
 
 /** @param {NodeJS.Signals} signal */
 function stop(signal) {
-  for (const child of captured) child.kill(signal);
+  // Windows cannot send SIGHUP, and ends the process whatever the signal.
+  for (const child of captured) child.kill(process.platform === 'win32' ? 'SIGTERM' : signal);
   process.stderr.write('\nInterrupted. Run the same command again to resume.\n');
   process.exit(signalCode(signal));
 }

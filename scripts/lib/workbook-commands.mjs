@@ -4,10 +4,13 @@ import { delimiter, join } from 'node:path';
 import { parse } from './arguments.mjs';
 import { UserError } from './errors.mjs';
 import { commandsOf, pythonOf } from './paths.mjs';
-import { setUp } from './setup.mjs';
+import { setUp, WORKBOOK } from './setup.mjs';
 import { start } from './start-jupyterlab.mjs';
 import { updateCopies } from './student-copies.mjs';
 import { foreground } from './subprocess.mjs';
+
+/** @type {readonly import('./setup.mjs').Part[]} */
+const SITE = [...WORKBOOK, 'siteLibraries', 'siteGenerators'];
 
 /** @param {string[]} args */
 export async function main(args) {
@@ -37,15 +40,21 @@ async function run(request) {
     return start(tools, request);
   }
   if (request.command === 'nbgrader') return runNbgrader(request);
-  // The quick tests start none of Jupyter's clients.
-  const tests = request.command === 'test' && request.rest[0] !== 'quick';
-  const tools = await setUp({ tests, site: tests || request.command === 'site' });
-  const { node, python, places, env } = tools;
+  if (request.command === 'test') return (await import('./run-tests.mjs')).test(request.rest);
+  const { node, python, places, env } = await setUp(listParts(request));
   const run = (/** @type {string} */ file, /** @type {string[]} */ ...args) =>
     foreground(file, args, { cwd: places.root, env });
   switch (request.command) {
-    case 'test':
-      return (await import('./run-tests.mjs')).test(tools, request.rest);
+    case 'format':
+      return run(
+        node,
+        join('node_modules', '@biomejs', 'biome', 'bin', 'biome'),
+        'check',
+        '--write',
+        ...request.rest,
+      );
+    case 'docs':
+      return run(node, join('docs', 'api.mjs'));
     case 'bench':
       return run(node, join('bench', 'main.ts'), ...request.rest);
     case 'site':
@@ -62,6 +71,26 @@ async function run(request) {
 }
 
 /**
+ * @param {{ command: string, rest?: string[] }} request
+ * @returns {readonly import('./setup.mjs').Part[]} what the command needs
+ */
+function listParts({ command, rest = [] }) {
+  switch (command) {
+    case 'format':
+      return ['formatter'];
+    case 'docs':
+      return ['apiReference'];
+    case 'bench':
+      // The benchmarks share models and the browser's driver with the tests.
+      return [...WORKBOOK, 'testRunner'];
+    case 'site':
+      return rest.includes('--check') ? [...SITE, 'testRunner'] : SITE;
+    default:
+      return WORKBOOK;
+  }
+}
+
+/**
  * @param {{ course: string, rest: string[] }} request
  * @returns {Promise<number>} the exit code
  */
@@ -71,7 +100,7 @@ async function runNbgrader({ course, rest }) {
       `${course} is not a course folder: it has no nbgrader_config.py. Create one with: npx --no-install quorumlab course new`,
       2,
     );
-  const { node, places, env } = await setUp({ nbgrader: true });
+  const { node, places, env } = await setUp([...WORKBOOK, 'nbgrader']);
   const { nbgraderVenv: venv } = places;
   // nbgrader finds its helper programs on the PATH.
   const PATH = [commandsOf(venv), env.PATH ?? env.Path].join(delimiter);

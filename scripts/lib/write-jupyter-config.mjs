@@ -1,19 +1,21 @@
 /** The kernelspec and settings for Jupyter in .venv. Nothing is written outside the project. */
 import { createHash } from 'node:crypto';
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { replaceFile, tryReadFile } from './file-operations.mjs';
 import { kernelCommand } from './kernel-command.mjs';
+
+/** The release series of the JupyterLab in requirements.txt. The plugins use two of its private members. */
+const JUPYTERLAB_RANGE = '~4.6.0';
 
 /**
  * Writes the files that are missing or out of date.
  * @param {import('./paths.mjs').Places} places
  * @param {string} node
  */
-export function writeJupyterFiles(places, node) {
+export async function writeJupyterFiles(places, node) {
   for (const [file, text] of Object.entries(listJupyterFiles(places, node))) {
-    if (tryReadFile(file) === text) continue;
-    mkdirSync(dirname(file), { recursive: true });
-    writeFileSync(file, text);
+    if (tryReadFile(file) !== text) await replaceFile(file, text);
   }
 }
 
@@ -101,21 +103,17 @@ function listExtensionFiles(share) {
 `;
   const load = `static/remoteEntry.${hash(script)}.js`;
   const jupyterlab = { extension: true, _build: { load, extension: './extension' } };
+  // With these, `jupyter labextension list` reports a JupyterLab on which the plugins have not been tested.
+  const dependencies = {
+    '@jupyterlab/notebook': JUPYTERLAB_RANGE,
+    '@jupyterlab/rendermime': JUPYTERLAB_RANGE,
+  };
   return {
     [join(folder, load)]: script,
     [join(folder, 'static', module)]: plugins,
-    [join(folder, 'package.json')]: JSON.stringify({ name, version: '0.1.0', dependencies: {}, jupyterlab }),
+    [join(folder, 'package.json')]: JSON.stringify({ name, version: '0.1.0', dependencies, jupyterlab }),
   };
 }
 
 /** @param {unknown} value */
 const formatJson = (value) => `${JSON.stringify(value, null, 2)}\n`;
-
-/** @param {string} file */
-function tryReadFile(file) {
-  try {
-    return readFileSync(file, 'utf8');
-  } catch {
-    return undefined;
-  }
-}

@@ -63,6 +63,19 @@ test.each([{ npm_config_port: 'true' }, { npm_config_browser: '' }])(
   },
 );
 
+test.each([
+  ['notebooks', 'check', 'npm run notebooks -- --check'],
+  ['site', 'serve', 'npm run site -- --serve'],
+  ['start', 'reset', 'npm start -- '],
+])(
+  '%s does not run without a --%s that npm consumed, and names PowerShell as a cause',
+  (command, option, example) => {
+    const { message } = caught(() => parse([command], { [`npm_config_${option}`]: 'true' }));
+    expect(message).toContain(example);
+    expect(message).toMatch(/PowerShell.*npm\.cmd/);
+  },
+);
+
 function caught(work: () => unknown): UserError {
   try {
     work();

@@ -1,11 +1,21 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  utimesSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { withLock } from '../../scripts/lib/setup-lock.mjs';
+import { refuseRenames } from './file-system-traits.ts';
 
 const module = pathToFileURL(
   resolve(import.meta.dirname, '..', '..', 'scripts', 'lib', 'setup-lock.mjs'),
@@ -88,4 +98,15 @@ test('after a restart of the machine, a number that is now of another program ho
 test('a failure gives the lock back', async () => {
   await expect(withLock(lock, () => Promise.reject(new Error('no')))).rejects.toThrow('no');
   expect(existsSync(lock)).toBe(false);
+});
+
+test('a rename that a virus scanner delays is tried again', async () => {
+  refuseRenames(2);
+  expect(await withLock(lock, async () => 'acquired')).toBe('acquired');
+});
+
+test('a lock that is refused although nobody holds it ends with the error', async () => {
+  refuseRenames(Number.POSITIVE_INFINITY);
+  await expect(withLock(lock, async () => 'acquired')).rejects.toThrow('EPERM');
+  expect(readdirSync(folder)).toEqual([]);
 });

@@ -1,13 +1,10 @@
-import { spawnSync } from 'node:child_process';
-import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { environment } from '../../scripts/lib/child-environment.mjs';
-import { findSystemNpm } from '../../scripts/lib/node-runtime.mjs';
-import { resolvePaths } from '../../scripts/lib/paths.mjs';
 import { buildInstallEnvironment } from '../../scripts/lib/pip-settings.mjs';
-import { addTarballUrls, isInstalled, npmStep } from '../../scripts/lib/step-npm.mjs';
+import { addTarballUrls } from '../../scripts/lib/step-npm.mjs';
 
 /* A user's settings may choose mirrors and proxies, but must not change what is installed. */
 
@@ -17,17 +14,14 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
-function put(path: string, text: string): void {
-  mkdirSync(dirname(join(folder, path)), { recursive: true });
-  writeFileSync(join(folder, path), text);
-}
-
 test('what changes how programs work is left out of their environment; certificates and memory are not', () => {
   const user = {
     PATH: '/bin',
     PYTHONPATH: '/other',
     PYTHONDONTWRITEBYTECODE: '1',
     JUPYTER_CONFIG_DIR: '/other',
+    JUPYTER_RUNTIME_DIR: '/private',
+    JUPYTER_ALLOW_INSECURE_WRITES: '1',
     NODE_ENV: 'production',
     NODE_OPTIONS: '--require /other.js --max-old-space-size=8192 --use-system-ca',
     NODE_EXTRA_CA_CERTS: '/school.pem',
@@ -35,6 +29,8 @@ test('what changes how programs work is left out of their environment; certifica
   };
   expect(environment(['/first'], user)).toEqual({
     PYTHONIOENCODING: 'utf-8',
+    JUPYTER_RUNTIME_DIR: '/private',
+    JUPYTER_ALLOW_INSECURE_WRITES: '1',
     PATH: ['/first', '/bin'].join(process.platform === 'win32' ? ';' : ':'),
     NODE_OPTIONS: '--max-old-space-size=8192 --use-system-ca',
     NODE_EXTRA_CA_CERTS: '/school.pem',
@@ -81,40 +77,3 @@ test('npm is told where a package is, on the registry of the user', () => {
     'node_modules/a/node_modules/@b/c': { ...entry, resolved: 'https://mirror.test/npm/@b/c/-/c-1.2.3.tgz' },
   });
 });
-
-test('the real npm leaves nothing out, whatever is set for it', async () => {
-  put('package.json', '{"name":"book","version":"1.0.0","devDependencies":{"tool":"file:tool"}}');
-  put('tool/package.json', '{"name":"tool","version":"1.0.0","bin":"tool.js"}');
-  put('tool/tool.js', '#!/usr/bin/env node\n');
-  put(
-    'package-lock.json',
-    JSON.stringify({
-      name: 'book',
-      version: '1.0.0',
-      lockfileVersion: 3,
-      packages: {
-        '': { name: 'book', version: '1.0.0', devDependencies: { tool: 'file:tool' } },
-        'node_modules/tool': { resolved: 'tool', link: true },
-        tool: { version: '1.0.0', dev: true, bin: { tool: 'tool.js' } },
-      },
-    }),
-  );
-  put('home/.npmrc', 'omit=dev\nglobal=true\ndry-run=true\npackage-lock-only=true\nengine-strict=true\n');
-  const env = {
-    ...process.env,
-    NODE_ENV: 'production',
-    npm_config_userconfig: join(folder, 'home', '.npmrc'),
-    npm_config_omit: 'dev',
-    npm_config_install_links: 'true',
-  };
-  const places = resolvePaths(folder);
-  const step = npmStep(places, () => [process.execPath, String(findSystemNpm())]);
-  expect(step.isDone()).toBe(false);
-  await step.run(async (file, args, { cwd = folder } = {}) => {
-    const { status, stdout, stderr } = spawnSync(file, args, { cwd, env, encoding: 'utf8' });
-    expect(status, stderr).toBe(0);
-    return stdout;
-  });
-  expect(existsSync(join(folder, 'node_modules', 'tool', 'tool.js'))).toBe(true);
-  expect(isInstalled(folder)).toBe(true);
-}, 120_000);

@@ -1,0 +1,33 @@
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { replaceFile, replaceFolder, supportsSymlinks } from '../../scripts/lib/file-operations.mjs';
+import { folderWith } from '../support/temp-folder.js';
+import { refuseLinks, refuseRenames } from './file-system-traits.ts';
+
+test('a folder and a file are replaced although a virus scanner delays each rename', async () => {
+  const folder = folderWith({ 'dist/old.js': '', 'staged/new.js': '', 'kernel.json': 'old' });
+  refuseRenames(3);
+  await replaceFolder(join(folder, 'staged'), join(folder, 'dist'));
+  await replaceFile(join(folder, 'kernel.json'), 'new');
+  expect(readdirSync(folder).sort()).toEqual(['dist', 'kernel.json']);
+  expect(readdirSync(join(folder, 'dist'))).toEqual(['new.js']);
+  expect(readFileSync(join(folder, 'kernel.json'), 'utf8')).toBe('new');
+});
+
+test('the old folder is put back if the new one cannot take its place', async () => {
+  const folder = folderWith({ 'dist/old.js': '' });
+  await expect(replaceFolder(join(folder, 'missing'), join(folder, 'dist'))).rejects.toThrow('ENOENT');
+  expect(existsSync(join(folder, 'dist', 'old.js'))).toBe(true);
+});
+
+test.skipIf(process.platform === 'win32')(
+  'a drive without links is recognized, and the probe is removed',
+  () => {
+    const folder = folderWith({});
+    expect(supportsSymlinks(folder)).toBe(true);
+    refuseLinks();
+    expect(supportsSymlinks(folder)).toBe(false);
+    expect(readdirSync(folder)).toEqual([]);
+  },
+);
