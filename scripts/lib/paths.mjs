@@ -31,6 +31,7 @@ export function resolvePaths(root) {
     /** User data: the kernel's history, and JupyterLab's layout and settings. */
     state,
     jupyterState: join(state, 'jupyter'),
+    jupyterData: join(state, 'jupyter', 'data'),
     /** What `npm start` opens, without and with `--originals`. */
     startNotebook: 'work/00-start-here.ipynb',
     startOriginal: 'notebooks/00-start-here.ipynb',

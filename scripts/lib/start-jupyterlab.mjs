@@ -2,9 +2,11 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { connect } from 'node:net';
-import { join } from 'node:path';
+import { join, relative } from 'node:path';
 import { createInterface } from 'node:readline';
 import { setTimeout as pause } from 'node:timers/promises';
+import { createLog, createLogFilter } from './jupyter-log.mjs';
+import { preparePrivateFolder, TRUST_FILES } from './private-folder.mjs';
 import { signalCode, signals } from './subprocess.mjs';
 
 /** @typedef {{ browser: boolean, port: number | undefined, originals?: boolean }} Options */
@@ -13,17 +15,25 @@ import { signalCode, signals } from './subprocess.mjs';
  * Isolates Jupyter's configuration in the project. The user's might set a certificate or password, and a shared layout
  * would open the tabs of another clone.
  * @param {import('./paths.mjs').Places} places
+ * @param {string} privateFolder
  */
-export const jupyterEnvironment = ({ jupyterState }) => ({
+const jupyterEnvironment = ({ jupyterState, jupyterData }, privateFolder) => ({
   JUPYTER_CONFIG_DIR: jupyterState,
-  JUPYTER_DATA_DIR: join(jupyterState, 'data'),
+  JUPYTER_DATA_DIR: jupyterData,
+  JUPYTER_RUNTIME_DIR: process.env.JUPYTER_RUNTIME_DIR || privateFolder,
 });
 
 /**
  * @param {import('./paths.mjs').Places} places
  * @param {Options} options
+ * @param {string} privateFolder
  */
-export const jupyterArguments = ({ root, startNotebook, startOriginal }, { browser, port, originals }) => [
+export const jupyterArguments = (
+  { root, startNotebook, startOriginal },
+  { browser, port, originals },
+  privateFolder,
+) => [
+  '-Xfaulthandler', // a crash in native code then prints a traceback too
   join(root, 'scripts', 'lab.py'),
   '--ServerApp.ip=127.0.0.1',
   `--ServerApp.root_dir=${root}`,
@@ -31,6 +41,8 @@ export const jupyterArguments = ({ root, startNotebook, startOriginal }, { brows
   // Try other ports only if none was requested.
   ...(port === undefined ? [] : [`--ServerApp.port=${port}`, '--ServerApp.port_retries=0']),
   ...(browser ? [] : ['--no-browser']),
+  `--NotebookNotary.secret_file=${join(privateFolder, TRUST_FILES.key)}`,
+  `--NotebookNotary.db_file=${join(privateFolder, TRUST_FILES.database)}`,
   '--ServerApp.answer_yes=True', // Ctrl-C stops at once instead of asking
   '--LabApp.news_url=None',
   '--LabApp.check_for_updates_class=jupyterlab.NeverCheckForUpdate',
@@ -44,13 +56,14 @@ export const jupyterArguments = ({ root, startNotebook, startOriginal }, { brows
 /**
  * @param {import('./setup.mjs').Tools} tools
  * @param {Options} options
- * @returns {Promise<number>} Jupyter's exit code
+ * @returns {Promise<number>} the exit code
  */
-export function start({ python, places, env }, options) {
+export async function start({ python, places, env }, options) {
+  const privateFolder = await preparePrivateFolder(places);
   console.error('Starting JupyterLab ...');
-  const child = spawn(python, jupyterArguments(places, options), {
+  const child = spawn(python, jupyterArguments(places, options, privateFolder), {
     cwd: places.root,
-    env: { ...env, ...jupyterEnvironment(places) },
+    env: { ...env, ...jupyterEnvironment(places, privateFolder) },
     stdio: ['inherit', 'pipe', 'pipe'],
   });
   let stopping = false;
@@ -71,19 +84,32 @@ export function start({ python, places, env }, options) {
   const watch = setInterval(() => {
     if (process.env.npm_lifecycle_event && process.ppid !== parent && !stopping) stop();
   }, 500);
+  let isListening = false;
   const filterLine = createLogFilter(options.browser, async (text, url) => {
-    if (!url || (await waitUntilListening(url, child))) console.error(text);
+    if (url) isListening = await waitUntilListening(url, child);
+    if (!url || isListening) console.error(text);
   });
+  const logFile = join(places.logs, 'jupyterlab.log');
+  const log = createLog(logFile);
   for (const stream of [child.stdout, child.stderr]) {
-    createInterface({ input: stream }).on('line', (line) => stopping || filterLine(line));
-  }
-  return new Promise((done) => {
-    child.on('error', (error) => console.error(`JupyterLab could not be started: ${error.message}`));
-    child.on('close', (code, signal) => {
-      clearInterval(watch);
-      done(stopping ? 0 : (code ?? signalCode(signal)));
+    createInterface({ input: stream }).on('line', (line) => {
+      log.add(line);
+      if (!stopping) filterLine(line);
     });
-  });
+  }
+  child.on('error', (error) => log.add(`Python could not be started: ${error.message}`));
+
+  /** @type {[number | null, NodeJS.Signals | null]} */
+  const [code, signal] = await new Promise((done) => child.on('close', (...result) => done(result)));
+  clearInterval(watch);
+  // File > Shut Down ends the server with code 0.
+  if (stopping || (code === 0 && isListening)) return 0;
+  const ending = signal ? `signal ${signal}` : `exit code ${code}`;
+  const where = log.isSaved() ? `; the full log is in ${relative(process.cwd(), logFile)}` : '';
+  const summary = `JupyterLab ${isListening ? 'stopped unexpectedly' : 'failed to start'} (${ending})${where}.`;
+  console.error(`\n${summary} ${log.tail.length > 0 ? 'Its output ends with:' : 'It printed nothing.'}`);
+  for (const line of log.tail) console.error(`  | ${line}`);
+  return signal ? signalCode(signal) : Math.max(code ?? 1, 1);
 }
 
 /**
@@ -106,27 +132,4 @@ export async function waitUntilListening(url, server) {
     }
   }
   return false;
-}
-
-/**
- * Filters Jupyter's log down to startup warnings, errors, and the URL with its token, which is printed once and never
- * stored. Later warnings would only scroll the URL out of view.
- * @param {boolean} browser
- * @param {(text: string, url?: string) => void} [print] prints a message; also receives the URL if the message contains it
- * @returns {(line: string) => void}
- */
-export function createLogFilter(browser, print = (text) => console.error(text)) {
-  let shown = false;
-  let level = 'I';
-  return (line) => {
-    const url = /https?:\/\/127\.0\.0\.1:\d+\/\S*/.exec(line)?.[0];
-    level = /^\[([A-Z]) /.exec(line)?.[1] ?? level; // a line without one continues the last
-    if (url && !shown) {
-      shown = true;
-      print(
-        `${browser ? 'Your browser should open automatically. If it does not, use the URL below.' : ''}\nPress Ctrl-C to stop the server.\nOpen ${url}`,
-        url,
-      );
-    } else if (!url && line.trim() && (level === 'E' || (!shown && 'WC'.includes(level)))) print(line);
-  };
 }

@@ -1,15 +1,17 @@
+/** `npm start` with the real JupyterLab, in a temporary clone and home directory. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { pathToFileURL } from 'node:url';
-import { expect, test } from 'vitest';
-import { resolvePaths } from '../../scripts/lib/paths.mjs';
+import { expect, onTestFinished, test } from 'vitest';
+import { listFiles } from '../../scripts/lib/build-stamp.mjs';
+import { places as ours, resolvePaths } from '../../scripts/lib/paths.mjs';
+import { folderWith } from '../support/temp-folder.js';
 
-const root = resolve(import.meta.dirname, '..', '..');
-const moduleOf = (name: string) => JSON.stringify(pathToFileURL(join(root, 'scripts', 'lib', name)).href);
+const moduleOf = (name: string) =>
+  JSON.stringify(pathToFileURL(join(ours.root, 'scripts', 'lib', name)).href);
 
 /** A user's own server configuration in ~/.jupyter. */
 const configuration = `
@@ -22,49 +24,108 @@ c.IdentityProvider.token = ''
 c.PasswordIdentityProvider.hashed_password = 'argon2:x'
 `;
 
-test('the real JupyterLab: at the address that is told, behind its token, with its layout in the project, whatever the user has configured', async () => {
-  const home = mkdtempSync(join(tmpdir(), 'quorumlab-home-'));
-  writeFileSync(join(home, 'jupyter_server_config.py'), configuration);
-  const places = { ...resolvePaths(root), jupyterState: join(home, 'project') };
-  expect(existsSync(places.python), 'npm test sets .venv up before it runs this test').toBe(true);
+/** As on /mnt/c in WSL, on exFAT and on CIFS shares: every file in the clone has mode 777. */
+const NO_PERMISSIONS = `
+import os
+real_stat, clone = os.stat, os.getcwd()
+def stat(path, **options):
+    found = real_stat(path, **options)
+    if not str(path).startswith(clone):
+        return found
+    fields, named_fields = found.__reduce__()[1]
+    return os.stat_result((found.st_mode | 0o777, *fields[1:]), named_fields)
+os.stat = stat
+`;
+
+/** Starts the server after running `fault`, which is Python code. */
+function startServer(fault: string, python = ours.python) {
+  expect(existsSync(ours.python), 'npm test sets .venv up before it runs this test').toBe(true);
+  const home = folderWith({ 'jupyter_server_config.py': configuration });
+  const launcher = readFileSync(join(ours.root, 'scripts', 'lab.py'), 'utf8');
+  const places = resolvePaths(
+    folderWith({ 'scripts/lab.py': `${fault}\n${launcher}`, 'notebooks/.keep': '' }),
+  );
   const program = `
     import { environment } from ${moduleOf('child-environment.mjs')};
     import { start } from ${moduleOf('start-jupyterlab.mjs')};
-    const places = ${JSON.stringify(places)};
-    const tools = { node: process.execPath, python: places.python, places, env: environment() };
+    const tools = { ...${JSON.stringify({ python, places })}, env: environment() };
     process.exitCode = await start(tools, { browser: false, port: undefined });`;
-  const env = { ...process.env, JUPYTER_CONFIG_DIR: home, JUPYTER_CONFIG_PATH: home, JUPYTER_TOKEN: 'known' };
-  const server = spawn(process.execPath, ['--input-type=module', '-e', program], { env });
-  const ended = once(server, 'exit');
-  try {
-    const said: string[] = [];
-    let address: URL | undefined;
-    for await (const line of createInterface(server.stderr)) {
-      said.push(line);
-      if (!line.startsWith('Open ')) continue;
-      address = new URL(line.slice('Open '.length));
-      break;
-    }
-    if (!address) throw new Error(`JupyterLab has not started:\n${said.join('\n')}`);
-    expect(address.href).toMatch(
-      /^http:\/\/127\.0\.0\.1:\d+\/lab\/tree\/work\/00-start-here\.ipynb\?token=\w{20}/,
-    );
-
-    expect((await fetch(`${address.origin}/api/contents`)).status).toBe(403);
-    const contents = await fetch(`${address.origin}/api/contents/notebooks?${address.searchParams}`);
-    expect(await contents.json()).toMatchObject({ path: 'notebooks', type: 'directory' });
-
-    const layout = { data: {}, metadata: { id: 'default' } };
-    const saved = await fetch(`${address.origin}/lab/api/workspaces/default?${address.searchParams}`, {
-      method: 'PUT',
-      body: JSON.stringify(layout),
+  const env = {
+    ...process.env,
+    HOME: home,
+    USERPROFILE: home,
+    JUPYTER_RUNTIME_DIR: undefined,
+    JUPYTER_CONFIG_DIR: home,
+    JUPYTER_CONFIG_PATH: home,
+    JUPYTER_TOKEN: 'known',
+  };
+  const server = spawn(process.execPath, ['--input-type=module', '-e', program], { env, cwd: places.root });
+  const exitCode = once(server, 'close').then(([code]) => code);
+  onTestFinished(async () => {
+    server.kill();
+    await exitCode;
+  });
+  const output: string[] = [];
+  /** Undefined if the server ends without printing one. */
+  const address = new Promise<URL | undefined>((resolve) => {
+    const lines = createInterface(server.stderr);
+    lines.on('line', (line) => {
+      output.push(line);
+      if (line.startsWith('Open ')) resolve(new URL(line.slice('Open '.length)));
     });
-    expect(saved.status).toBe(204);
-    expect(readdirSync(join(places.jupyterState, 'lab', 'workspaces'))).toHaveLength(1);
-  } finally {
-    server.kill('SIGINT');
-    const [code] = await ended;
-    expect(code).toBe(0);
-    rmSync(home, { recursive: true, force: true, maxRetries: 3 });
-  }
+    lines.on('close', () => resolve(undefined));
+  });
+  const readLog = () => readFileSync(join(places.logs, 'jupyterlab.log'), 'utf8');
+  return { server, places, home, output, address, exitCode, readLog };
+}
+
+test("JupyterLab starts in a clone without permissions, ignores the user's configuration, and keeps its secrets outside", async () => {
+  const { server, places, home, output, exitCode, readLog, ...started } = startServer(NO_PERMISSIONS);
+  const address = await started.address;
+  if (!address) throw new Error(`JupyterLab has not started:\n${output.join('\n')}`);
+  expect(address.href).toMatch(
+    /^http:\/\/127\.0\.0\.1:\d+\/lab\/tree\/work\/00-start-here\.ipynb\?token=\w{20}/,
+  );
+  const request = (path: string, init = {}) =>
+    fetch(`${address.origin}${path}?${address.searchParams}`, init);
+  const put = (path: string, body: unknown) => request(path, { method: 'PUT', body: JSON.stringify(body) });
+
+  expect((await fetch(`${address.origin}/api/contents`)).status).toBe(403);
+  expect(await (await request('/api/contents/notebooks')).json()).toMatchObject({ type: 'directory' });
+
+  const layout = { data: {}, metadata: { id: 'default' } };
+  expect((await put('/lab/api/workspaces/default', layout)).status).toBe(204);
+  expect(readdirSync(join(places.jupyterState, 'lab', 'workspaces'))).toHaveLength(1);
+
+  // Saving a notebook signs it.
+  const content = { nbformat: 4, nbformat_minor: 5, metadata: {}, cells: [] };
+  expect((await put('/api/contents/new.ipynb', { type: 'notebook', content })).status, readLog()).toBe(201);
+  const token = address.searchParams.get('token')!;
+  const listSecrets = (folder: string) =>
+    listFiles(folder).filter((file) => /_secret$/.test(file) || readFileSync(file, 'utf8').includes(token));
+  expect(listSecrets(places.root)).toEqual([]);
+  expect(listSecrets(home).join()).toMatch(/jpserver-.*jupyter_cookie_secret.*notebook_secret/);
+  expect(readLog()).toContain('is running at');
+
+  server.kill('SIGINT');
+  expect(await exitCode).toBe(0);
+});
+
+test.each([
+  ['a native module does not load', 'import sys\nsys.modules["zmq"] = None', /ModuleNotFoundError: .*zmq/, 1],
+  ['it gives up without a traceback', 'import sys\nprint("No licence")\nsys.exit(3)', /No licence/, 3],
+  ['it exits as if all were well', 'import sys\nprint("Nothing to do")\nsys.exit(0)', /Nothing to do/, 1],
+  ['native code crashes', 'import os\nos.abort()', /Fatal Python error: Aborted[\s\S]*lab\.py/, 134],
+])('the cause is shown and logged if %s', async (_, fault, cause, code) => {
+  const { output, exitCode, readLog } = startServer(fault);
+  expect(await exitCode).toBe(code);
+  expect(output.join('\n')).toMatch(/JupyterLab failed to start .*\.setup.logs.jupyterlab\.log/);
+  expect(output.join('\n')).toMatch(cause);
+  expect(readLog()).toMatch(cause);
+});
+
+test('the cause is shown if Python cannot be started', async () => {
+  const { output, exitCode } = startServer('', join(folderWith({}), 'python'));
+  expect(await exitCode).toBe(1);
+  expect(output.at(-1)).toMatch(/Python could not be started: .*ENOENT/);
 });

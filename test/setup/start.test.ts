@@ -4,16 +4,17 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { createLogFilter } from '../../scripts/lib/jupyter-log.mjs';
 import { resolvePaths } from '../../scripts/lib/paths.mjs';
-import {
-  createLogFilter,
-  jupyterArguments,
-  waitUntilListening,
-} from '../../scripts/lib/start-jupyterlab.mjs';
+import { jupyterArguments, waitUntilListening } from '../../scripts/lib/start-jupyterlab.mjs';
 import { redirectTabs } from '../../scripts/lib/student-copies.mjs';
 
 test('Jupyter listens on loopback, with its token, on the port asked for and no other', () => {
-  const args = jupyterArguments(resolvePaths('/some where/quorumlab'), { browser: false, port: 8899 });
+  const args = jupyterArguments(
+    resolvePaths('/some where/quorumlab'),
+    { browser: false, port: 8899 },
+    '/private',
+  );
   expect(args).toContain('--ServerApp.ip=127.0.0.1');
   expect(args).toContain('--ServerApp.port=8899');
   expect(args).toContain('--ServerApp.port_retries=0');
@@ -23,12 +24,12 @@ test('Jupyter listens on loopback, with its token, on the port asked for and no 
 
 test('a student gets the copies, and a contributor the originals', () => {
   const list = (originals: boolean) =>
-    jupyterArguments(resolvePaths('/clone'), { browser: true, port: undefined, originals });
+    jupyterArguments(resolvePaths('/clone'), { browser: true, port: undefined, originals }, '/private');
   expect(list(false)).toContain('--LabApp.default_url=/lab/tree/work/00-start-here.ipynb');
   expect(list(true)).toContain('--LabApp.default_url=/lab/tree/notebooks/00-start-here.ipynb');
 });
 
-test('the tabs and the file browser of an earlier session move to the copies', () => {
+test('the tabs and the file browser of an earlier session move to the copies', async () => {
   const createLayout = (folder: string) => ({
     'file-browser-filebrowser:cwd': { path: folder },
     [`notebook:${folder}/04.ipynb`]: { data: { path: `${folder}/04.ipynb`, factory: 'Notebook' } },
@@ -37,7 +38,7 @@ test('the tabs and the file browser of an earlier session move to the copies', (
   const folder = mkdtempSync(join(tmpdir(), 'quorumlab-tabs-'));
   const file = join(folder, 'default-37a8.jupyterlab-workspace');
   writeFileSync(file, JSON.stringify(createLayout('notebooks')));
-  redirectTabs(folder);
+  await redirectTabs(folder);
   expect(JSON.parse(readFileSync(file, 'utf8'))).toEqual(createLayout('work'));
   rmSync(folder, { recursive: true });
 });

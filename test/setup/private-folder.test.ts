@@ -1,0 +1,63 @@
+import { mkdirSync, readdirSync, readFileSync, statSync, symlinkSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { resolvePaths } from '../../scripts/lib/paths.mjs';
+import { preparePrivateFolder } from '../../scripts/lib/private-folder.mjs';
+import { folderWith } from '../support/temp-folder.js';
+import { ignorePermissions } from './file-system-traits.ts';
+
+const OLD_KEYS = {
+  '.quorumlab/jupyter/data/notebook_secret': 'key',
+  '.quorumlab/jupyter/data/nbsignatures.db': 'signatures',
+  '.quorumlab/jupyter/data/runtime/jpserver-1.json': '{"token":"secret"}',
+  '.quorumlab/jupyter/data/kernels/mine/kernel.json': '{}',
+};
+
+test('the keys of an earlier release leave the clone, and its notebooks stay trusted', async () => {
+  const places = resolvePaths(folderWith(OLD_KEYS));
+  const folder = await preparePrivateFolder(places, [join(folderWith({}), 'private')]);
+  expect(readFileSync(join(folder, 'notebook_secret'), 'utf8')).toBe('key');
+  expect(readFileSync(join(folder, 'nbsignatures.db'), 'utf8')).toBe('signatures');
+  expect(readdirSync(places.jupyterData)).toEqual(['kernels']);
+});
+
+test('a second clone does not replace the key of the first', async () => {
+  const folder = folderWith({ notebook_secret: 'first' });
+  await preparePrivateFolder(resolvePaths(folderWith(OLD_KEYS)), [folder]);
+  expect(readdirSync(folder)).toEqual(['notebook_secret']);
+  expect(readFileSync(join(folder, 'notebook_secret'), 'utf8')).toBe('first');
+});
+
+test('a folder inside the clone is not used, even if the clone is the home directory', async () => {
+  const places = resolvePaths(folderWith({}));
+  const outside = folderWith({});
+  expect(await preparePrivateFolder(places, [join(places.root, '.quorumlab', 'runtime'), outside])).toBe(
+    outside,
+  );
+});
+
+describe.skipIf(process.platform === 'win32')('permissions', () => {
+  test('an existing folder that others can read is made private', async () => {
+    const folder = join(folderWith({}), 'runtime');
+    mkdirSync(folder, { mode: 0o755 });
+    await preparePrivateFolder(resolvePaths(folderWith({})), [folder]);
+    expect(statSync(folder).mode & 0o777).toBe(0o700);
+  });
+
+  test('a home directory on a share without permissions gives way to the next folder', async () => {
+    const [share, local] = [folderWith({}), folderWith({})];
+    ignorePermissions(share);
+    const places = resolvePaths(folderWith({}));
+    expect(await preparePrivateFolder(places, [join(share, 'runtime'), local])).toBe(local);
+    await expect(preparePrivateFolder(places, [join(share, 'runtime')])).rejects.toThrow(
+      /private folder.*TMPDIR/s,
+    );
+  });
+
+  test('a link is not followed, because another user could have made it', async () => {
+    const [shared, local] = [folderWith({}), folderWith({})];
+    symlinkSync(folderWith({}), join(shared, 'runtime'));
+    const places = resolvePaths(folderWith({}));
+    expect(await preparePrivateFolder(places, [join(shared, 'runtime'), local])).toBe(local);
+  });
+});
