@@ -28,12 +28,22 @@ export async function createNotebookPlugins(name, getSharedModule) {
         const { createRenderer } = RenderMimeRegistry.prototype;
         RenderMimeRegistry.prototype.createRenderer = function (/** @type {string} */ type) {
           const renderer = createRenderer.call(this, type);
-          if (type === WIDGET_VIEW && renderer._manager) addSavedView(renderer, this);
+          if (type !== WIDGET_VIEW) return renderer;
+          if (renderer._manager) addSavedView(renderer, this);
+          else warnOfVersion('Saved games and sliders cannot be shown without their kernel');
           return renderer;
         };
       },
     },
   ];
+}
+
+/**
+ * Reports that a private member, on which a plugin relies, is missing.
+ * @param {string} consequence
+ */
+function warnOfVersion(consequence) {
+  console.warn(`Quorumlab: ${consequence}. Use the version of JupyterLab that requirements.txt names.`);
 }
 
 /**
@@ -44,6 +54,7 @@ function waitForKernel(runCell) {
   /** One promise per session, so that its cells resume in order. @type {WeakMap<object, Promise<void>>} */
   const starts = new WeakMap();
   const start = async (/** @type {Lab} */ session) => {
+    if (!session._initPromise) warnOfVersion('A cell that is run early may ask for a kernel');
     // Calling `initialize()` before the notebook has named its kernel would make JupyterLab ask for one.
     await (session._initPromise?.promise ?? session.initialize());
     if (session.hasNoKernel) await session.startKernel();
