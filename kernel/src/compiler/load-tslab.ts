@@ -87,6 +87,8 @@ export function loadTslab(): Tslab {
 
 function load(): Tslab {
   const ts = snapshot?.ts ?? (fromTslab(compilerPath) as typeof Ts);
+  // tslab ends its prefix with this, and our offsets assume PREFIX. The default is CRLF on Windows.
+  ts.sys.newLine = '\n';
   // The source maps of recent output, which `mapOf` reads right after each conversion.
   const maps = new Map<string, SourceMapChain>();
   const { patches, program } = patchProgram(ts);

@@ -100,7 +100,7 @@ function formatFrames(error: Error): string[] {
 
 /** Returns the source line at `start`, underlined with carets. */
 function formatCodeFrame(code: string, start: Position, end?: Position): string {
-  const lines = code.split('\n');
+  const lines = code.split(/\r?\n/);
   const line = lines[start.line];
   // An error at the very end of a cell is reported past its last line.
   if (line === undefined)
