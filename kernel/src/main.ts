@@ -36,9 +36,9 @@ if (command === 'install') {
     fail(`Could not build the snapshot, so the kernel will start more slowly: ${(error as Error).message}`);
   }
 } else {
-  const { restartFromSnapshot } = await import('./snapshot/restart-from-snapshot.js');
-  restartFromSnapshot();
-  createRequire(import.meta.url)('./start.cjs');
+  const { hasNodeOptions, relaunchWithNodeOptions } = await import('./relaunch.js');
+  if (hasNodeOptions()) createRequire(import.meta.url)('./start.cjs');
+  else relaunchWithNodeOptions();
 }
 
 async function parseOptions<const Options extends NonNullable<ParseArgsConfig['options']>>(

@@ -5,7 +5,7 @@ const snapshot = process.execArgv.indexOf('--snapshot-blob');
 if (snapshot >= 0) {
   // Child processes inherit execArgv, and must not start from the snapshot.
   process.execArgv.splice(snapshot, 2);
-  // Remove this file, which `restartFromSnapshot` put before the command's own path.
+  // Remove this file, which `listSnapshotArguments` put before the command's own path.
   process.argv.splice(1, 1);
 }
 // Speeds up later starts.

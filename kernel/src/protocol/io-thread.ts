@@ -18,7 +18,7 @@ import {
 } from '../interrupt/shared-state.js';
 import { signalAwaitedChild } from '../interrupt/signal-child-process.js';
 import { terminateUserCode } from '../interrupt/terminate-execution.js';
-import { isAlive } from '../util/process-alive.js';
+import { killProcess, watchParent } from '../util/watch-parent.js';
 import type { FromIo, IoData, ToIo } from './io-thread-client.js';
 import { type Connection, type Extra, type Header, type Message, Wire } from './wire-format.js';
 import { bind, zmq } from './zeromq-sockets.js';
@@ -45,8 +45,6 @@ const GRACE_ATTEMPTS = 5;
 const RETRY_MS = 200;
 /** The attempts at which an awaited child process gets SIGINT and SIGKILL. */
 const CHILD = { interrupt: 2, kill: 3 };
-/** How often to check that the parent process is alive. */
-const PARENT_MS = 1000;
 
 const { connectionFile, shared, session, answers } = workerData as IoData;
 const connection = JSON.parse(readFileSync(connectionFile, 'utf8')) as Connection;
@@ -258,25 +256,4 @@ function force(cell: number, checksLeft = GRACE_CHECKS, attempts = 0): void {
   if (attempts >= CHILD.kill) signalAwaitedChild('SIGKILL', cellStart);
   // After a termination, the main thread may enter another callback of the cell before it sees the interrupt.
   forceTimer = setTimeout(() => force(cell, checksLeft, attempts + 1), RETRY_MS * 2 ** Math.min(attempts, 6));
-}
-
-/**
- * Exits when the Jupyter server dies, so that an orphaned kernel does not run forever. Jupyter omits JPY_PARENT_PID
- * for kernels that should outlive it.
- */
-function watchParent(): void {
-  const jupyter = Number(process.env.JPY_PARENT_PID);
-  if (!jupyter) return;
-  const parent = process.ppid;
-  // A wrapper script may sit between Jupyter and us. On Windows, JPY_PARENT_PID is a handle, not a process ID.
-  const watched = process.platform === 'win32' ? [parent] : [parent, jupyter];
-  const alive = watched.filter((pid) => pid > 1 && isAlive(pid));
-  setInterval(() => {
-    if ((parent > 1 && process.ppid !== parent) || !alive.every(isAlive)) killProcess();
-  }, PARENT_MS);
-}
-
-/** `process.exit` would end only this thread. */
-function killProcess(): void {
-  process.kill(process.pid, 'SIGKILL');
 }

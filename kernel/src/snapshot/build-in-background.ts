@@ -6,7 +6,7 @@ import { fileURLToPath } from 'node:url';
 import { distUrl } from '../dist-url.js';
 import { providedPackageArgs } from '../modules/provided-packages.js';
 import { setTimeout } from '../util/native-timers.js';
-import { buildLockFolder, canUseSnapshot } from './restart-from-snapshot.js';
+import { buildLockFolder, canUseSnapshot } from './snapshot-files.js';
 
 /** Short batch runs finish before this. */
 const DELAY_MS = 60_000;

@@ -8,8 +8,8 @@ import { distUrl } from '../dist-url.js';
 import { isProvidedType, providedTypes, providePackages } from '../modules/provided-packages.js';
 import { stampFile } from '../util/file-changes.js';
 import { tempPathFor } from '../util/temp-files.js';
-import { buildLockFolder, canUseSnapshot, snapshotFile, stampsFile } from './restart-from-snapshot.js';
 import type { SnapshotInput } from './snapshot-contents.js';
+import { buildLockFolder, canUseSnapshot, snapshotFile, stampsFile } from './snapshot-files.js';
 
 /** Written by `kernel/bundle.mjs`. */
 const MINIFIED_COMPILER = fileURLToPath(distUrl('snapshot/compiler.cjs'));

@@ -1,6 +1,6 @@
 /**
- * Restarts the process from a V8 snapshot in which the compiler is loaded and the standard declarations are parsed,
- * which is most of the start-up time. Without a valid snapshot, the kernel starts normally.
+ * Locates the V8 snapshot in which the compiler is loaded and the standard declarations are parsed, which is most of
+ * the start-up time. Without a valid snapshot, the kernel starts normally.
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
@@ -20,26 +20,9 @@ export const buildLockFolder = `${snapshotFile}.begun`;
 /** Windows cannot replace a running process. */
 export const canUseSnapshot = process.platform !== 'win32' && process.execve !== undefined;
 
-/**
- * Node 22 aborts on a corrupt async stack after a callback is terminated, unless it tracks contexts as Node 24 does.
- */
-const ASYNC_CONTEXT_OPTIONS = process.version.startsWith('v22.')
-  ? ['--experimental-async-context-frame']
-  : [];
-/** Each cell allocates a new compiler program. A larger young generation means fewer full garbage collections. */
-const HEAP_OPTIONS = ['--min-semi-space-size=32', '--max-semi-space-size=32'];
-
-/**
- * Replaces this process with one that has our Node options and uses the snapshot, if that is valid. Returns if this is
- * unnecessary or impossible.
- */
-export function restartFromSnapshot(): void {
-  const options = [...ASYNC_CONTEXT_OPTIONS, ...HEAP_OPTIONS];
-  if (!canUseSnapshot || options.every((option) => process.execArgv.includes(option))) return;
-  const [node, main, ...args] = process.argv as [string, string, ...string[]];
-  const start = [main];
-  if (isSnapshotValid()) start.unshift('--snapshot-blob', snapshotFile, fileURLToPath(distUrl('start.cjs')));
-  process.execve?.(node, [node, ...process.execArgv, ...options, ...start, ...args], process.env);
+/** Returns the arguments that make Node start the kernel from the snapshot, or none if there is no valid one. */
+export function listSnapshotArguments(): string[] {
+  return isSnapshotValid() ? ['--snapshot-blob', snapshotFile, fileURLToPath(distUrl('start.cjs'))] : [];
 }
 
 function isSnapshotValid(): boolean {
