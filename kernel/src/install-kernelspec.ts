@@ -1,8 +1,9 @@
-import { cpSync, existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { cp } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import { dirname, join, resolve, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { tempPathFor } from './util/temp-files.js';
+import { removeTree, renameWithRetries, tempPathFor } from './util/temp-files.js';
 
 /** An interrupt can terminate a cell inside a Node callback; see scripts/lib/kernel-command.mjs. */
 const OPTIONS = ['--no-force-async-hooks-checks'];
@@ -13,22 +14,22 @@ const OPTIONS = ['--no-force-async-hooks-checks'];
  * @param prefix a Python environment to install into; by default, all Jupyter installations of this user
  * @returns the folder of the `typescript` kernelspec
  */
-export function install(prefix: string | undefined): string {
+export async function install(prefix: string | undefined): Promise<string> {
   const data = resolve(prefix === undefined ? userDataFolder() : join(prefix, 'share', 'jupyter'));
   const argv = [
     process.execPath,
     ...OPTIONS,
-    ensurePermanent(join(data, 'quorumlab-kernel')),
+    await ensurePermanent(join(data, 'quorumlab-kernel')),
     '{connection_file}',
   ];
   const general = join(data, 'kernels', 'typescript');
   const workbook = join(data, 'kernels', 'quorumlab');
-  writeKernelspec(general, 'TypeScript', argv);
-  if (!providesPackage(workbook)) writeKernelspec(workbook, 'TypeScript (Quorumlab)', argv);
+  await writeKernelspec(general, 'TypeScript', argv);
+  if (!providesPackage(workbook)) await writeKernelspec(workbook, 'TypeScript (Quorumlab)', argv);
   return general;
 }
 
-function writeKernelspec(folder: string, displayName: string, argv: readonly string[]): void {
+async function writeKernelspec(folder: string, displayName: string, argv: readonly string[]): Promise<void> {
   const spec = {
     argv,
     display_name: displayName,
@@ -37,9 +38,9 @@ function writeKernelspec(folder: string, displayName: string, argv: readonly str
     metadata: { debugger: true },
   };
   mkdirSync(folder, { recursive: true });
-  const temp = tempPathFor(join(folder, 'kernel.json'));
+  const temp = await tempPathFor(join(folder, 'kernel.json'));
   writeFileSync(temp, `${JSON.stringify(spec, null, 2)}\n`);
-  renameSync(temp, join(folder, 'kernel.json'));
+  renameWithRetries(temp, join(folder, 'kernel.json'));
 }
 
 /** Whether a kernelspec has a valid `--package`, as a clone's or a JupyterHub's does. Replacing it would break imports. */
@@ -63,17 +64,17 @@ function userDataFolder(): string {
 }
 
 /** Returns a permanent path to this program. If it runs from npx's temporary cache, it is copied to `folder` first. */
-function ensurePermanent(folder: string): string {
+async function ensurePermanent(folder: string): Promise<string> {
   const main = fileURLToPath(new URL('main.js', import.meta.url));
   const [cache] = main.split(`${sep}node_modules${sep}`);
   if (cache === undefined || !cache.includes(`${sep}_npx${sep}`)) return main;
   mkdirSync(dirname(folder), { recursive: true });
-  const temp = tempPathFor(folder);
-  cpSync(join(cache, 'node_modules'), join(temp, 'node_modules'), {
+  const temp = await tempPathFor(folder);
+  await cp(join(cache, 'node_modules'), join(temp, 'node_modules'), {
     recursive: true,
     verbatimSymlinks: true,
   });
-  rmSync(folder, { recursive: true, force: true, maxRetries: 3 });
-  renameSync(temp, folder);
+  await removeTree(folder);
+  renameWithRetries(temp, folder);
   return join(folder, main.slice(cache.length));
 }

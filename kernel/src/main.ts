@@ -22,7 +22,11 @@ if (command === 'install') {
   const { install } = await import('./install-kernelspec.js');
   const usage = 'quorumlab-kernel install [--prefix <Python environment>]';
   const { prefix } = await parseOptions({ prefix: { type: 'string' } }, usage);
-  console.log(`Installed the TypeScript kernel in ${install(prefix)}`);
+  try {
+    console.log(`Installed the TypeScript kernel in ${await install(prefix)}`);
+  } catch (error) {
+    fail(`Could not install the kernel: ${(error as Error).message}`);
+  }
 } else if (command === 'snapshot') {
   const { buildSnapshot } = await import('./snapshot/build-snapshot.js');
   const usage = 'quorumlab-kernel snapshot [--package <folder> …]';
@@ -31,7 +35,7 @@ if (command === 'install') {
     usage,
   );
   try {
-    buildSnapshot(packages);
+    await buildSnapshot(packages);
   } catch (error) {
     fail(`Could not build the snapshot, so the kernel will start more slowly: ${(error as Error).message}`);
   }

@@ -3,7 +3,8 @@
 // What npm installs for the kernel goes into it as it is: zeromq has its binaries for all systems in its package, so that one
 // wheel serves them all.
 import { execFileSync } from 'node:child_process';
-import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, readFileSync } from 'node:fs';
+import { cp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -30,7 +31,7 @@ if (!existsSync(python) || !existsSync(join(kernel, 'dist'))) {
 
 const made = mkdtempSync(join(tmpdir(), 'quorumlab-kernel-'));
 try {
-  cpSync(here, made, { recursive: true });
+  await cp(here, made, { recursive: true });
   const node = join(made, 'quorumlab_kernel', 'node');
   mkdirSync(node);
   /** @param {string} cwd @param {string[]} args */
@@ -55,5 +56,5 @@ try {
     { stdio: 'inherit' },
   );
 } finally {
-  rmSync(made, { recursive: true, force: true, maxRetries: 3 });
+  await rm(made, { recursive: true, force: true, maxRetries: 3 });
 }

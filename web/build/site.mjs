@@ -1,6 +1,7 @@
 /** `npm run site`: builds the workbook as a static site and, with `--serve`, serves it. */
 import { spawnSync } from 'node:child_process';
-import { cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { cp, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { places, pythonOf, sitePackagesOf } from '../../scripts/lib/paths.mjs';
@@ -76,14 +77,14 @@ function checkAll() {
 
 async function build() {
   // Leftovers from an earlier build would make JupyterLite skip steps.
-  for (const old of [made, site]) rmSync(old, { recursive: true, force: true });
+  for (const old of [made, site]) await rm(old, { recursive: true, force: true, maxRetries: 3 });
   const extensions = join(made, 'extensions');
   putContents(join(made, 'files'));
   await bundle(extensions);
   // The front end for `widget`.
   for (const name of ['@jupyter-widgets', 'anywidget']) {
     const installed = join(places.venv, 'share', 'jupyter', 'labextensions', name);
-    cpSync(installed, join(extensions, name), { recursive: true });
+    await cp(installed, join(extensions, name), { recursive: true });
   }
   writeFileSync(join(made, 'jupyter-lite.json'), JSON.stringify(settings));
   mkdirSync(join(made, 'lab'));

@@ -3,7 +3,7 @@
  * (`kernel/vscode/`) sends them over a Unix socket as lines of JSON.
  */
 import { once } from 'node:events';
-import { existsSync, rmSync } from 'node:fs';
+import { existsSync, unlinkSync } from 'node:fs';
 import { createServer, type Server, type Socket } from 'node:net';
 import { createInterface } from 'node:readline';
 import { type Content, isRecord } from '../protocol/wire-format.js';
@@ -26,7 +26,7 @@ export class DebugSocket {
     // An earlier kernel that exits late may have removed our socket.
     if (this.#servers.has(path) && existsSync(path)) return;
     this.#servers.get(path)?.close();
-    rmSync(path, { force: true });
+    if (existsSync(path)) unlinkSync(path);
     const server = createServer((client) => void this.#serve(client)).listen(path);
     this.#servers.set(path, server);
     await once(server, 'listening');

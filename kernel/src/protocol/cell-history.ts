@@ -2,10 +2,11 @@
  * The history of cells across sessions, as used by the arrow keys in `jupyter console`. As in IPython, it is stored in
  * SQLite, which allows concurrent kernels and survives a crash.
  */
-import { chmodSync, closeSync, existsSync, mkdirSync, openSync, renameSync } from 'node:fs';
+import { chmodSync, closeSync, existsSync, mkdirSync, openSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { DatabaseSync, type StatementSync } from 'node:sqlite';
 import { log } from '../output/capture-streams.js';
+import { renameWithRetries } from '../util/temp-files.js';
 import type { Content } from './wire-format.js';
 
 /** An entry of a `history_reply`. If `output` was requested, the source is an input-output pair. */
@@ -150,7 +151,7 @@ function openOrMoveAside(file: string): Opened {
     if (!DAMAGED.has((error as { errcode?: number }).errcode ?? 0)) throw error;
     const aside = findUnusedPath(`${file}.damaged`);
     for (const part of ['', '-wal', '-shm']) {
-      if (existsSync(file + part)) renameSync(file + part, aside + part);
+      if (existsSync(file + part)) renameWithRetries(file + part, aside + part);
     }
     log(
       `the history in ${file} is damaged (${(error as Error).message}); moved it to ${aside} and started a new one`,

@@ -1,13 +1,13 @@
 /** Builds the start-up snapshot for this version of Node, in the kernel's dist folder. */
 import { execFileSync } from 'node:child_process';
-import { existsSync, mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { loadTslab } from '../compiler/load-tslab.js';
 import { distUrl } from '../dist-url.js';
 import { isProvidedType, providedTypes, providePackages } from '../modules/provided-packages.js';
 import { stampFile } from '../util/file-changes.js';
-import { tempPathFor } from '../util/temp-files.js';
+import { removeTree, renameWithRetries, tempPathFor } from '../util/temp-files.js';
 import type { SnapshotInput } from './snapshot-contents.js';
 import { buildLockFolder, canUseSnapshot, snapshotFile, stampsFile } from './snapshot-files.js';
 
@@ -32,7 +32,7 @@ export { Box, votes, total, read };
  * @param packages the folders of provided packages, whose declarations are included
  * @throws Error if the platform does not support it, or the build fails
  */
-export function buildSnapshot(packages: readonly string[]): void {
+export async function buildSnapshot(packages: readonly string[]): Promise<void> {
   if (!canUseSnapshot)
     throw new Error('snapshots need process.execve, which is not available on this system.');
   providePackages(packages.map((folder) => resolve(folder)));
@@ -70,7 +70,7 @@ export function buildSnapshot(packages: readonly string[]): void {
     cell: { name: `${current.getCurrentDirectory()}/cell.ts`, text: CELL },
   };
   // Build in a temporary folder, so that a partial snapshot is never used.
-  const scratch = tempPathFor(join(dirname(snapshotFile), '.snapshot'));
+  const scratch = await tempPathFor(join(dirname(snapshotFile), '.snapshot'));
   mkdirSync(scratch);
   try {
     const [inputFile, blob, stamps] = ['given.json', 'blob', 'stamps.json'].map((name) =>
@@ -80,10 +80,10 @@ export function buildSnapshot(packages: readonly string[]): void {
     const entry = fileURLToPath(new URL('snapshot-entry.cjs', import.meta.url));
     execFileSync(process.execPath, ['--snapshot-blob', blob, '--build-snapshot', entry, inputFile]);
     writeFileSync(stamps, JSON.stringify(collectStamps(false)));
-    renameSync(blob, snapshotFile);
-    renameSync(stamps, stampsFile);
-    rmSync(buildLockFolder, { recursive: true, force: true });
+    renameWithRetries(blob, snapshotFile);
+    renameWithRetries(stamps, stampsFile);
+    await removeTree(buildLockFolder);
   } finally {
-    rmSync(scratch, { recursive: true, force: true, maxRetries: 3 });
+    await removeTree(scratch);
   }
 }

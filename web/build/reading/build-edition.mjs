@@ -4,7 +4,8 @@
  * downloads it only once.
  */
 import { spawnSync } from 'node:child_process';
-import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { escapeHtml } from '../../../export/dist/report/web-page/index.js';
 import { web } from '../paths.mjs';
@@ -26,7 +27,7 @@ export async function buildReadingEdition() {
   const converted = await convertPages();
   const chapters = converted.filter(({ file }) => file.endsWith('.ipynb'));
   const pages = [await createFrontPage(chapters), ...converted];
-  rmSync(out, { recursive: true, force: true });
+  await rm(out, { recursive: true, force: true, maxRetries: 3 });
   for (const page of pages) writeStub(page);
   const searched = pages.filter(({ file }) => /^(notebooks|docs)\/[^/]+$/.test(file));
   const input = {
