@@ -28,12 +28,12 @@ async function saidBy(kernel: Client): Promise<unknown[]> {
   return [...said, reply.data];
 }
 
-test('what a killed process left beside its place is removed, and nothing that is being written', () => {
+test('what a killed process left beside its place is removed, and nothing that is being written', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'quorumlab-beside-'));
   const { pid: gone } = spawnSync(process.execPath, ['--version']);
   const names = [`${gone}@${hostname()}`, `${process.ppid}@${hostname()}`, `${gone}@elsewhere`];
   for (const name of names) writeFileSync(join(folder, `a.${name}`), '');
-  const own = tempPathFor(join(folder, 'a'));
+  const own = await tempPathFor(join(folder, 'a'));
   writeFileSync(own, '');
   const left = [...names.slice(1).map((name) => `a.${name}`), basename(own)];
   expect(readdirSync(folder).sort()).toEqual(left.sort());
