@@ -17,6 +17,7 @@ import os
 import re
 import sys
 import tempfile
+import time
 from pathlib import Path
 
 import nbformat
@@ -103,7 +104,15 @@ def replace(path, content):
     with os.fdopen(handle, "w", encoding="utf-8", newline="\n") as file:
         file.write(content)
     os.chmod(beside, 0o644)
-    os.replace(beside, path)
+    # On Windows, virus scanners and OneDrive briefly lock a new file.
+    for delay in (0.01, 0.02, 0.04, 0.08, 0.16, 0.32, 0.64, 0):
+        try:
+            os.replace(beside, path)
+            return
+        except PermissionError:
+            time.sleep(delay)
+    os.remove(beside)
+    sys.exit(f"{path} cannot be replaced. Close any program that has it open, and try again.")
 
 
 # What a play brings along to be played without a kernel: the library's program and data of its day.

@@ -13,6 +13,7 @@ import {
 } from 'node:fs/promises';
 import { hostname } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
+import { setTimeout } from 'node:timers/promises';
 import { ArgumentError } from './errors.js';
 
 /**
@@ -27,8 +28,7 @@ import { ArgumentError } from './errors.js';
  */
 export async function writeFileAtomically(path: string, content: string | Uint8Array): Promise<void> {
   await explainFailure(path, async () => {
-    const target = await resolveLinks(path);
-    await makeFolder(dirname(target));
+    const target = await prepareTarget(path);
     const mode = await stat(target).then(
       (old) => old.mode & 0o777,
       () => undefined,
@@ -44,9 +44,10 @@ export async function writeFileAtomically(path: string, content: string | Uint8A
       } finally {
         await file.close();
       }
-      await rename(temporary, target);
+      await retryWhileLocked(() => rename(temporary, target));
     } catch (error) {
-      await rm(temporary, { force: true });
+      // A later write removes it, if this fails too.
+      await removeFile(temporary).catch(() => undefined);
       throw error;
     }
   });
@@ -59,11 +60,53 @@ export async function writeFileAtomically(path: string, content: string | Uint8A
  */
 export async function ensureWritable(path: string): Promise<void> {
   await explainFailure(path, async () => {
-    const target = await resolveLinks(path);
-    await makeFolder(dirname(target));
-    await access(dirname(target), constants.W_OK);
-    if (await isFolder(target)) throw Object.assign(new Error(), { code: 'EISDIR' });
+    await access(dirname(await prepareTarget(path)), constants.W_OK);
   });
+}
+
+/**
+ * Renames a file, replacing any at `to`.
+ *
+ * @throws ArgumentError if that fails
+ */
+export function moveFile(from: string, to: string): Promise<void> {
+  return explainFailure(to, () => retryWhileLocked(() => rename(from, to)));
+}
+
+/**
+ * Removes a file, if it exists.
+ *
+ * @throws ArgumentError if that fails
+ */
+export function removeFile(path: string): Promise<void> {
+  return explainFailure(path, () => retryWhileLocked(() => rm(path, { force: true })), 'removed');
+}
+
+/** How Windows and WSL report a file that another program has open. */
+const LOCK_CODES = ['EPERM', 'EACCES', 'EBUSY'];
+const RETRY_DELAYS_MS = [10, 20, 40, 80, 160, 320, 640];
+
+/** Retries for about a second, because virus scanners and OneDrive briefly lock a file that has changed. */
+async function retryWhileLocked(change: () => Promise<void>): Promise<void> {
+  for (let attempt = 0; ; attempt += 1) {
+    try {
+      return await change();
+    } catch (error) {
+      if (!LOCK_CODES.includes((error as NodeJS.ErrnoException).code ?? '')) throw error;
+      const delay = RETRY_DELAYS_MS[attempt];
+      if (delay === undefined) throw new Error(LOCKED, { cause: error });
+      await setTimeout(delay);
+    }
+  }
+}
+
+/** Creates a file's folder, and returns the path that a write must replace. */
+async function prepareTarget(path: string): Promise<string> {
+  const target = await resolveLinks(path);
+  await makeFolder(dirname(target));
+  // Windows would report a folder as a locked file.
+  if (await isFolder(target)) throw Object.assign(new Error(), { code: 'EISDIR' });
+  return target;
 }
 
 // A temporary file's name holds the process id and host name of its writer.
@@ -126,16 +169,19 @@ const isFolder = (path: string): Promise<boolean> =>
     () => false,
   );
 
-async function explainFailure(path: string, write: () => Promise<void>): Promise<void> {
+async function explainFailure(path: string, write: () => Promise<void>, verb = 'written'): Promise<void> {
   try {
     await write();
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException;
-    throw new ArgumentError(`'${path}' cannot be written: ${REASONS[code ?? ''] ?? message}`, {
+    throw new ArgumentError(`'${path}' cannot be ${verb}: ${REASONS[code ?? ''] ?? message}`, {
       cause: error,
     });
   }
 }
+
+const LOCKED =
+  'it is open in another program, or is protected. Close it there or check its permissions, and try again.';
 
 /** The problem and its fix, by error code. */
 const REASONS: Readonly<Record<string, string>> = {

@@ -1,4 +1,4 @@
-import { existsSync, renameSync, rmSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import type { Command } from 'commander';
 import { formatCount } from '../../figures/narration/format-heading.js';
@@ -6,7 +6,7 @@ import type { ClassOptions } from '../../grading/gradebook/grade-class.node.js';
 import type { Grader } from '../../grading/grader-pool.node.js';
 import { connectCaller } from '../../parallel/queue/caller.node.js';
 import { checkInteger } from '../../util/argument-checks.js';
-import { ensureWritable } from '../../util/atomic-write.node.js';
+import { ensureWritable, moveFile, removeFile } from '../../util/atomic-write.node.js';
 import { ArgumentError } from '../../util/errors.js';
 import { CommandError } from '../command-error.js';
 import { type ResultPaths, writeResults } from '../grading-results.js';
@@ -138,8 +138,8 @@ async function gradeCommand(folder: string, flags: GradeFlags): Promise<void> {
           gradeClass(from, { ...options, workers: REMOTE_CONCURRENCY, grader }),
         );
   await writeResults(await grading.finally(line.clear), { ...paths, ...(overrides && { overrides }) });
-  if (cache !== undefined && existsSync(journal)) renameSync(journal, cache);
-  else rmSync(journal, { force: true });
+  if (cache !== undefined && existsSync(journal)) await moveFile(journal, cache);
+  else await removeFile(journal);
 }
 
 /** Grades through a queue, and deletes the students' data from it afterwards, also on Ctrl-C. */

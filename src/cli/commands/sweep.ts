@@ -1,5 +1,4 @@
 import { existsSync } from 'node:fs';
-import { rm } from 'node:fs/promises';
 import { extname } from 'node:path';
 import { stderr, stdout } from 'node:process';
 import { type Grid, gridPoints, type Sweep } from '../../engines/simulate/sweep.js';
@@ -9,7 +8,7 @@ import { sweepInParallel } from '../../parallel/sample-in-parallel.node.js';
 import { formatPrecisionWarning } from '../../stats/sample-size.js';
 import { SWEEP_FORMATS, serializeSweep } from '../../sweep-files/serialize-sweep.js';
 import { formatParameter, type Provenance } from '../../sweep-files/tabulate-sweep.js';
-import { ensureWritable, writeFileAtomically } from '../../util/atomic-write.node.js';
+import { ensureWritable, removeFile, writeFileAtomically } from '../../util/atomic-write.node.js';
 import { ArgumentError } from '../../util/errors.js';
 import type { Target } from '../load-target.js';
 import { readVersion } from '../package-info.js';
@@ -111,7 +110,7 @@ async function sweepCommand(target: Target, flags: Flags, excluded: readonly str
     return;
   }
   for (const [path, content] of files) await writeFileAtomically(path, content);
-  await rm(`${out}.part`, { force: true });
+  await removeFile(`${out}.part`);
   stderr.write(`${files.map(([path]) => path).join(' and ')}: ${formatCount(sweep.points.length)} points\n`);
 }
 

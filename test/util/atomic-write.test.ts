@@ -1,0 +1,60 @@
+/** Writing files on the file systems of Windows and WSL, whose behaviour is imitated. */
+import { mkdtempSync, promises, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { syncBuiltinESMExports } from 'node:module';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { moveFile, removeFile, writeFileAtomically } from '../../src/util/atomic-write.node.js';
+
+let folder: string;
+let file: string;
+
+beforeEach(() => {
+  folder = mkdtempSync(join(tmpdir(), 'quorumlab-write-'));
+  file = join(folder, 'grades.csv');
+  writeFileSync(file, 'old');
+});
+
+afterEach(async () => {
+  vi.restoreAllMocks();
+  syncBuiltinESMExports();
+  await promises.rm(folder, { recursive: true });
+});
+
+const createError = (code: string): Error => Object.assign(new Error(code), { code });
+
+/** Makes the next calls of a function fail, one with each code. */
+function failFirst(name: 'rename' | 'rm', codes: readonly string[]): void {
+  const spy = vi.spyOn(promises, name);
+  for (const code of codes) spy.mockRejectedValueOnce(createError(code));
+  syncBuiltinESMExports();
+}
+
+test('a file that is briefly locked is replaced', async () => {
+  failFirst('rename', ['EPERM', 'EACCES', 'EBUSY']);
+  await writeFileAtomically(file, 'new');
+  expect(readFileSync(file, 'utf8')).toBe('new');
+});
+
+test('a file that is briefly locked is moved and removed', async () => {
+  failFirst('rename', ['EBUSY']);
+  failFirst('rm', ['EBUSY']);
+  await moveFile(file, join(folder, 'moved.csv'));
+  expect(readdirSync(folder)).toEqual(['moved.csv']);
+  await removeFile(join(folder, 'moved.csv'));
+  expect(readdirSync(folder)).toEqual([]);
+});
+
+test('a file that stays locked is kept, and the error says to close it', async () => {
+  failFirst('rename', Array(100).fill('EACCES'));
+  await expect(writeFileAtomically(file, 'new')).rejects.toThrow(
+    /grades\.csv' cannot be written: it is open in another program/,
+  );
+  expect(readFileSync(file, 'utf8')).toBe('old');
+  expect(readdirSync(folder)).toEqual(['grades.csv']);
+});
+
+test('a folder is not mistaken for a locked file', async () => {
+  failFirst('rename', Array(100).fill('EPERM'));
+  await expect(writeFileAtomically(folder, 'new')).rejects.toThrow('it is a folder');
+});
