@@ -12,7 +12,7 @@ import {
   stat,
 } from 'node:fs/promises';
 import { hostname } from 'node:os';
-import { dirname, join, resolve } from 'node:path';
+import { dirname, join, resolve, win32 } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { ArgumentError } from './errors.js';
 
@@ -38,7 +38,8 @@ export async function writeFileAtomically(path: string, content: string | Uint8A
     try {
       const file = await open(temporary, 'wx');
       try {
-        if (mode !== undefined) await file.chmod(mode);
+        // File systems without permissions, such as /mnt/c in WSL, give all files one mode and may refuse chmod.
+        if (mode !== undefined && mode !== ((await file.stat()).mode & 0o777)) await file.chmod(mode);
         await file.writeFile(content);
         await file.sync();
       } finally {
@@ -102,11 +103,23 @@ async function retryWhileLocked(change: () => Promise<void>): Promise<void> {
 
 /** Creates a file's folder, and returns the path that a write must replace. */
 async function prepareTarget(path: string): Promise<string> {
+  if (process.platform === 'win32') checkWindowsNames(path);
   const target = await resolveLinks(path);
   await makeFolder(dirname(target));
   // Windows would report a folder as a locked file.
   if (await isFolder(target)) throw Object.assign(new Error(), { code: 'EISDIR' });
   return target;
+}
+
+/** Windows reports these names as missing folders, or creates files that Explorer cannot open or delete. */
+function checkWindowsNames(path: string): void {
+  for (const name of path.slice(win32.parse(path).root.length).split(/[\\/]/)) {
+    const [character] = /[<>:"|?*]/.exec(name) ?? [];
+    if (character !== undefined)
+      throw new Error(`Windows does not allow ${character} in a name. Choose another one.`);
+    if (/^(con|prn|aux|nul|com[1-9]|lpt[1-9]) *(\.|$)/i.test(name))
+      throw new Error(`Windows reserves the name '${name}' for a device. Choose another one.`);
+  }
 }
 
 // A temporary file's name holds the process id and host name of its writer.

@@ -3,8 +3,13 @@ import { mkdtempSync, promises, readdirSync, readFileSync, writeFileSync } from 
 import { syncBuiltinESMExports } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { moveFile, removeFile, writeFileAtomically } from '../../src/util/atomic-write.node.js';
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
+import {
+  ensureWritable,
+  moveFile,
+  removeFile,
+  writeFileAtomically,
+} from '../../src/util/atomic-write.node.js';
 
 let folder: string;
 let file: string;
@@ -57,4 +62,25 @@ test('a file that stays locked is kept, and the error says to close it', async (
 test('a folder is not mistaken for a locked file', async () => {
   failFirst('rename', Array(100).fill('EPERM'));
   await expect(writeFileAtomically(folder, 'new')).rejects.toThrow('it is a folder');
+});
+
+test('a file is replaced on a file system that refuses chmod', async () => {
+  const handle = await promises.open(file);
+  await handle.close();
+  vi.spyOn(Object.getPrototypeOf(handle), 'chmod').mockRejectedValue(createError('EPERM'));
+  await writeFileAtomically(file, 'new');
+  expect(readFileSync(file, 'utf8')).toBe('new');
+});
+
+test('on Windows, a name that it does not allow is refused before anything is written', async () => {
+  const { platform } = process;
+  Object.defineProperty(process, 'platform', { value: 'win32' });
+  onTestFinished(() => void Object.defineProperty(process, 'platform', { value: platform }));
+  await expect(writeFileAtomically(join(folder, 'at 12:30.svg'), '')).rejects.toThrow('does not allow :');
+  await expect(ensureWritable(join(folder, 'why?', 'a.csv'))).rejects.toThrow('does not allow ?');
+  await expect(writeFileAtomically(join(folder, 'Aux.csv'), '')).rejects.toThrow(
+    "reserves the name 'Aux.csv'",
+  );
+  await writeFileAtomically(join(folder, 'console.csv'), '');
+  expect(readdirSync(folder).sort()).toEqual(['console.csv', 'grades.csv']);
 });

@@ -12,7 +12,7 @@ export function nameStudentPages({ students }: Pick<Gradebook, 'students'>): Map
   const taken = new Set<string>();
   return new Map(
     students.map(({ name }) => {
-      const safe = name.replace(/[\p{Cc}/\\:*?"<>|]|^\.|^(?=(con|prn|aux|nul|com\d|lpt\d)$)/giu, '_');
+      const safe = name.replace(/[\p{Cc}/\\:*?"<>|]|^\.|^(?=(con|prn|aux|nul|com\d|lpt\d) *(\.|$))/giu, '_');
       const base =
         new TextEncoder().encode(safe).length > 4 * MAX_NAME ? [...safe].slice(0, MAX_NAME).join('') : safe;
       let file = base;
