@@ -181,4 +181,6 @@ def main(arguments):
 
 
 if __name__ == "__main__":
+    # On Windows, redirected output has a legacy encoding that lacks most symbols.
+    sys.stdout.reconfigure(errors="backslashreplace")
     sys.exit(main(sys.argv[1:]))

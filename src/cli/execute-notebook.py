@@ -10,6 +10,7 @@ where a cell failed (then the cells after it have none); or {"noKernel": name}.
 import json
 import os
 import sys
+from pathlib import Path
 
 import nbformat
 from jupyter_client.kernelspec import NoSuchKernel
@@ -20,7 +21,9 @@ KERNEL = "quorumlab"
 
 
 def execute(path):
-    notebook = nbformat.read(path, as_version=4)
+    # Like the other commands, accept the byte order mark and the UTF-16 that Windows editors write.
+    data = Path(path).read_bytes()
+    notebook = nbformat.reads(data.decode(json.detect_encoding(data)), as_version=4)
     running = {"cell": 0}
 
     def on_cell_start(cell, cell_index):

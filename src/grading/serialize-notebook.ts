@@ -17,7 +17,8 @@ export interface Cell {
 export const getNbgrader = ({ metadata }: Cell): Fields | undefined =>
   (metadata as { readonly nbgrader?: Fields } | undefined)?.nbgrader;
 
-export const getSource = ({ source }: Cell): string => [source].flat().join('');
+/** Returns a cell's text with LF line ends. Editors on Windows may store CRLF. */
+export const getSource = ({ source }: Cell): string => [source].flat().join('').replaceAll('\r\n', '\n');
 
 /** The positions after which Python's `str.splitlines`, and therefore Jupyter, starts a new line. */
 // biome-ignore lint/suspicious/noControlCharactersInRegex: Python treats these as line breaks
@@ -30,7 +31,7 @@ const LINE_END = /(?<=[\n\v\f\x1c-\x1e\x85\u2028\u2029]|\r(?!\n))/;
 export function serializeNotebook(notebook: Notebook): string {
   const cells = notebook.cells.map((cell) => ({
     ...cell,
-    source: getSource(cell).split(LINE_END).filter(Boolean),
+    source: [cell.source].flat().join('').split(LINE_END).filter(Boolean),
   }));
   return `${JSON.stringify({ ...notebook, cells }, sortKeys, 1)}\n`;
 }

@@ -1,10 +1,29 @@
 /** Courses with the line ends, paths and file names of Windows. */
 import { expect, test } from 'vitest';
+import { createAssignmentSheet } from '../../src/grading/assignment-sheet.js';
 import type { Gradebook } from '../../src/grading/gradebook/gradebook.js';
 import { nameStudentPages } from '../../src/grading/gradebook/student-page.js';
+import { createStudentCopy } from '../../src/grading/student-copy.js';
 
 test("a student's page never starts with a device name", () => {
   const students = ['con.murphy', 'Aux', 'Connie'].map((name) => ({ name }));
   const pages = nameStudentPages({ students } as unknown as Gradebook);
   expect([...pages.values()]).toEqual(['_con.murphy.html', '_Aux.html', 'Connie.html']);
+});
+
+test('a notebook with CRLF line ends gives the same assignment sheet as one with LF', () => {
+  const createSheet = (end: string) => {
+    const cells = [
+      { cell_type: 'markdown', source: '# Paxos\n\nAn introduction.' },
+      { cell_type: 'code', source: 'const quorum = 2;\n[1, 2].forEach((n) => console.log(n));' },
+      {
+        cell_type: 'code',
+        source:
+          'const mine = () => {\n// BEGIN SOLUTION\n1;\n// END SOLUTION\n};\ncheck.acceptor(mine, quorum);',
+      },
+    ].map((cell) => ({ ...cell, source: cell.source.replaceAll('\n', end) }));
+    return createAssignmentSheet(createStudentCopy({ cells }));
+  };
+  expect(createSheet('\r\n')?.cells[0]?.source).toMatch(/^# Paxos: assignments\n/);
+  expect(createSheet('\r\n')).toEqual(createSheet('\n'));
 });
