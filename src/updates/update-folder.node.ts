@@ -3,6 +3,7 @@ import { statSync } from 'node:fs';
 import { basename, isAbsolute, join, relative, sep } from 'node:path';
 import { writeFileAtomically } from '../util/atomic-write.node.js';
 import { ArgumentError } from '../util/errors.js';
+import { isSameFile } from '../util/same-file.node.js';
 import { inspectCheckout } from './git-edits.node.js';
 import { type Notebook, tryParseJson, tryParseNotebook } from './notebook-json.js';
 import { describeUpdate } from './plan-update.js';
@@ -31,8 +32,10 @@ export async function updateFolder(
 ): Promise<number> {
   const files = await readRelease(from);
   const isFolder = statSync(from).isDirectory();
-  const within = relative(from, isFolder ? to : join(to, basename(from)));
-  if (!/\.zip$/i.test(from) && within.split(sep)[0] !== '..' && !isAbsolute(within))
+  const target = isFolder ? to : join(to, basename(from));
+  const within = relative(from, target);
+  const isInside = within.split(sep)[0] !== '..' && !isAbsolute(within);
+  if (!/\.zip$/i.test(from) && (isInside || isSameFile(from, target)))
     throw new ArgumentError(
       `The copies would overwrite or lie inside '${from}'. Choose another folder with --to.`,
     );

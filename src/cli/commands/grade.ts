@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs';
-import { basename, dirname, join, resolve } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import type { Command } from 'commander';
 import { formatCount } from '../../figures/narration/format-heading.js';
 import type { ClassOptions } from '../../grading/gradebook/grade-class.node.js';
@@ -8,6 +8,7 @@ import { connectCaller } from '../../parallel/queue/caller.node.js';
 import { checkInteger } from '../../util/argument-checks.js';
 import { ensureWritable, moveFile, removeFile } from '../../util/atomic-write.node.js';
 import { ArgumentError } from '../../util/errors.js';
+import { isSameFile } from '../../util/same-file.node.js';
 import { CommandError } from '../command-error.js';
 import { type ResultPaths, writeResults } from '../grading-results.js';
 import { getExitCode, listenForInterrupt } from '../interrupt-signal.js';
@@ -115,7 +116,7 @@ async function gradeCommand(folder: string, flags: GradeFlags): Promise<void> {
   const course = findCourse(from);
   const overrides = paths.overrides ?? (course && join(course, 'overrides.csv'));
   for (const input of [overrides, flags.students]) {
-    if (input !== undefined && outputs.some((output) => resolve(output) === resolve(input)))
+    if (input !== undefined && outputs.some((output) => isSameFile(output, input)))
       throw new ArgumentError(`The results would overwrite '${input}'. Choose another file for them.`);
   }
   // Fail on an unwritable path before grading starts.

@@ -1,4 +1,3 @@
-import { statSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { stderr } from 'node:process';
 import { GraderPool } from '../../grading/grader-pool.node.js';
@@ -11,6 +10,7 @@ import { verifyRelease } from '../../grading/release/verify-release.node.js';
 import type { Notebook } from '../../updates/notebook-json.js';
 import { stampRelease } from '../../updates/release-stamp.js';
 import { ArgumentError } from '../../util/errors.js';
+import { isSameFile } from '../../util/same-file.node.js';
 import { readNotebook } from '../notebook-runner.js';
 import { listNotebooks, noAssignments } from './list-notebooks.js';
 import { commitCopies, writeFolder, writeZip } from './write-release.js';
@@ -29,7 +29,7 @@ export async function releaseNotebooks(from: string, { to, git, ...options }: Re
   const grader = new GraderPool();
   try {
     for (const file of listNotebooks(from)) {
-      if (!isZip && isSameFolder(dirname(file), to))
+      if (!isZip && isSameFile(dirname(file), to))
         throw new ArgumentError(`${file} would be overwritten. Choose a different folder with --to.`);
       const release = await createRelease(file, readNotebook(file) as Notebook, options);
       if (release === null) continue;
@@ -42,9 +42,4 @@ export async function releaseNotebooks(from: string, { to, git, ...options }: Re
   }
   if (copies.size === 0) throw noAssignments(from);
   await (isZip ? writeZip : git ? commitCopies : writeFolder)(to, copies);
-}
-
-function isSameFolder(one: string, other: string): boolean {
-  const [a, b] = [one, other].map((path) => statSync(path, { throwIfNoEntry: false }));
-  return a !== undefined && b !== undefined && a.dev === b.dev && a.ino === b.ino;
 }
