@@ -1,5 +1,6 @@
 import { basename, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { quoteForShell } from '../util/shell-quote.node.js';
 import { addNbgraderMetadata } from './nbgrader-metadata.js';
 import { type Notebook, serializeNotebook } from './serialize-notebook.js';
 
@@ -63,7 +64,7 @@ Run all commands in Quorumlab's folder, \`${PACKAGE}\`.
 ## Hand out
 
 \`\`\`
-npx --no-install quorumlab course release ${course} --to ${join(course, 'students')}
+npx --no-install quorumlab course release ${quoteForShell(course)} --to ${quoteForShell(join(course, 'students'))}
 \`\`\`
 
 This writes the notebooks for students, without solutions or hidden checks.
@@ -71,7 +72,7 @@ This writes the notebooks for students, without solutions or hidden checks.
 ## Grade
 
 \`\`\`
-npx --no-install quorumlab grade ${course}
+npx --no-install quorumlab grade ${quoteForShell(course)}
 \`\`\`
 
 This writes to \`results\`. \`class.html\` shows how often each mistake was made, \`grades.csv\` has one row per student and
@@ -96,10 +97,10 @@ submissions. A notebook without one counts as on time.
 nbgrader keeps a gradebook, in which you can change points and write comments. The first command installs it.
 
 \`\`\`
-npm run nbgrader -- ${course} generate_assignment ${notebook}
-npm run nbgrader -- ${course} autograde ${notebook}
-npm run nbgrader -- ${course} generate_feedback ${notebook}
-npm run nbgrader -- ${course} export
+npm run nbgrader -- ${quoteForShell(course)} generate_assignment ${notebook}
+npm run nbgrader -- ${quoteForShell(course)} autograde ${notebook}
+npm run nbgrader -- ${quoteForShell(course)} generate_feedback ${notebook}
+npm run nbgrader -- ${quoteForShell(course)} export
 \`\`\`
 
 | Command | Effect |

@@ -1,6 +1,7 @@
 /** Courses with the line ends, paths and file names of Windows. */
 import { expect, test } from 'vitest';
 import { createAssignmentSheet } from '../../src/grading/assignment-sheet.js';
+import { createCourseFiles } from '../../src/grading/course-template.node.js';
 import type { Gradebook } from '../../src/grading/gradebook/gradebook.js';
 import { nameStudentPages } from '../../src/grading/gradebook/student-page.js';
 import { createStudentCopy } from '../../src/grading/student-copy.js';
@@ -26,4 +27,11 @@ test('a notebook with CRLF line ends gives the same assignment sheet as one with
   };
   expect(createSheet('\r\n')?.cells[0]?.source).toMatch(/^# Paxos: assignments\n/);
   expect(createSheet('\r\n')).toEqual(createSheet('\n'));
+});
+
+test("the commands in a course's README quote a path with a space", () => {
+  const readme = createCourseFiles('Zoë Müller/course', new Map()).get('README.md') ?? '';
+  expect(readme).toMatch(/quorumlab grade (['"]).*Zoë Müller.course\1\n/);
+  expect(readme).toMatch(/ --to (['"]).*students\1\n/);
+  expect(readme).toMatch(/nbgrader -- (['"]).*course\1 export\n/);
 });

@@ -10,6 +10,7 @@ import { SWEEP_FORMATS, serializeSweep } from '../../sweep-files/serialize-sweep
 import { formatParameter, type Provenance } from '../../sweep-files/tabulate-sweep.js';
 import { ensureWritable, removeFile, writeFileAtomically } from '../../util/atomic-write.node.js';
 import { ArgumentError } from '../../util/errors.js';
+import { quoteForShell } from '../../util/shell-quote.node.js';
 import type { Target } from '../load-target.js';
 import { readVersion } from '../package-info.js';
 import { type Flags, getParameterTexts, parseValueList, toFlag } from '../parameter-flags.js';
@@ -168,14 +169,11 @@ function chooseFormat(given: string | undefined, out: string | undefined): strin
 
 /** Reconstructs the command for the provenance, without options that cannot affect the result, such as --workers. */
 function formatCommand({ argument }: Target, texts: ReadonlyMap<string, string>, flags: Flags): string {
-  const parts = ['npx --no-install quorumlab sweep', shellQuote(argument)];
+  const parts = ['npx --no-install quorumlab sweep', quoteForShell(argument)];
   // Spaces in a list are insignificant, but a shell would split on them.
   for (const [name, text] of texts) parts.push(`${toFlag(name)} ${text.replace(/\s/g, '')}`);
   for (const name of ['trials', 'precision', 'seed', 'until', 'maxEvents', 'out', 'format']) {
-    if (flags[name] !== undefined) parts.push(`${toFlag(name)} ${shellQuote(flags[name] as string)}`);
+    if (flags[name] !== undefined) parts.push(`${toFlag(name)} ${quoteForShell(flags[name] as string)}`);
   }
   return parts.join(' ');
 }
-
-const shellQuote = (text: string): string =>
-  /^[\w./:,=@%+-]+$/.test(text) ? text : `'${text.replaceAll("'", `'\\''`)}'`;
