@@ -29,6 +29,8 @@ export interface RenderResponse {
   readonly file?: unknown;
   /** The error message, if rendering failed. */
   readonly problem?: string;
+  /** The error's `code`, if it has one. */
+  readonly code?: string | undefined;
 }
 
 /** Renders a self-contained SVG. The glyphs it uses are embedded under a font family named after the drawing. */
@@ -76,8 +78,10 @@ async function render<File>(kind: Operation, drawing: Drawing, ...others: unknow
     thread ??= startWorker();
     // Keep the process alive only while requests are pending.
     thread.ref();
-    waiting.set(id, ({ file, problem }) =>
-      problem === undefined ? resolve(file as File) : reject(new Error(problem)),
+    waiting.set(id, ({ file, problem, code }) =>
+      problem === undefined
+        ? resolve(file as File)
+        : reject(Object.assign(new Error(problem), code && { code })),
     );
     thread.postMessage(request);
   });

@@ -1,8 +1,9 @@
 import { readFileSync } from 'node:fs';
-import { NodeCompiler } from '@myriaddreamin/typst-ts-node-compiler';
+import type { NodeCompiler } from '@myriaddreamin/typst-ts-node-compiler';
 import type { Picture } from './clean-svg.js';
 import type { Drawing } from './figure-types.js';
 import { listFontFiles } from './fonts.js';
+import { loadTypst } from './load-typst.js';
 import { measureInMillimetres } from './print-size.js';
 
 /** One page, as large as the picture. */
@@ -19,7 +20,7 @@ function getCompiler(fontFiles: readonly string[]): NodeCompiler {
   const key = fontFiles.join();
   if (cached?.key !== key) {
     const fontBlobs = fontFiles.map((path) => readFileSync(path));
-    cached = { key, compiler: NodeCompiler.create({ fontArgs: [{ fontBlobs }] }) };
+    cached = { key, compiler: loadTypst().NodeCompiler.create({ fontArgs: [{ fontBlobs }] }) };
   }
   return cached.compiler;
 }

@@ -3,6 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { createRequire } from 'node:module';
 import { deserialize, serialize } from 'node:v8';
 import type { ResvgRenderOptions } from '@resvg/resvg-js';
+import { createAddonError } from './addon-error.js';
 
 export interface Raster {
   readonly png: Uint8Array;
@@ -11,12 +12,15 @@ export interface Raster {
 }
 
 const PROGRAM = `
+let Resvg;
 const { deserialize, serialize } = require('node:v8');
 require('node:stream/consumers').buffer(process.stdin).then((input) => {
   const { library, svg, options } = deserialize(input);
-  const renderer = new (require(library).Resvg)(svg, options);
+  ({ Resvg } = require(library));
+  const renderer = new Resvg(svg, options);
   return { outlined: renderer.toString(), png: renderer.render().asPng() };
-}).catch((error) => ({ problem: error.message })).then((result) => process.stdout.write(serialize(result)));
+}).catch((error) => ({ problem: error.message, isLoaded: Resvg !== undefined }))
+  .then((result) => process.stdout.write(serialize(result)));
 `;
 
 /**
@@ -33,7 +37,9 @@ export function rasterize(svg: string, options: ResvgRenderOptions, advice: stri
   if (!pid) throw new Error(`the PNG renderer could not start (${error?.message})`);
   if (status !== 0)
     throw new Error(`the PNG renderer crashed (${signal ?? `exit code ${status}`}). ${advice}`);
-  const result = deserialize(stdout) as Raster | { problem: string };
-  if ('problem' in result) throw new Error(result.problem);
-  return result;
+  const result = deserialize(stdout) as Raster | { problem: string; isLoaded: boolean };
+  if (!('problem' in result)) return result;
+  throw result.isLoaded
+    ? new Error(result.problem)
+    : createAddonError('PNG renderer (resvg)', result.problem);
 }

@@ -28,6 +28,7 @@ parentPort?.on('message', async ({ id, kind, drawing, rest }: RenderRequest) => 
     // The worker may be terminated before it would flush on exit.
     flushCompileCache();
   } catch (error) {
-    response({ problem: (error as Error | null)?.message ?? String(error) });
+    const { message = String(error), code } = (error ?? {}) as Partial<NodeJS.ErrnoException>;
+    response({ problem: message, code });
   }
 });

@@ -119,6 +119,11 @@ function reportError(error: unknown, target: Target | undefined): number {
     printError(error.message);
     return error.exitCode;
   }
+  // From quorumlab-export, which cannot use our error classes.
+  if (error instanceof Error && 'code' in error && error.code === 'ERR_QUORUMLAB_ADDON') {
+    printError(error.message);
+    return 1;
+  }
   const userError = formatUserError(error, target?.latest());
   if (error instanceof ArgumentError) {
     printError(userError ?? error.message);

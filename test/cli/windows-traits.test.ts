@@ -3,7 +3,7 @@ import { existsSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { folderWith } from '../support/temp-folder.js';
-import { called } from './run-cli.js';
+import { called, quorumlab } from './run-cli.js';
 
 const formatNotebook = (source: string): string =>
   JSON.stringify({
@@ -45,3 +45,42 @@ test('update does not write its copies over a release whose name differs only in
   const result = await called(['update', 'labs', '--to', 'Labs'], folder);
   expect(result.stderr).toContain("would overwrite or lie inside 'labs'");
 });
+
+/** Runs a command in which no renderer's addon loads, and which takes the system for Windows once one has failed. */
+function runWithoutRuntime(folder: string, args: readonly string[]) {
+  const preload = join(folder, 'no-runtime.cjs');
+  writeFileSync(
+    preload,
+    `const { dlopen } = process;
+    process.dlopen = (module, path, ...rest) => {
+      if (!/typst|resvg/.test(path)) return dlopen(module, path, ...rest);
+      Object.defineProperty(process, 'platform', { value: 'win32' });
+      throw new Error('The specified module could not be found.');
+    };`,
+  );
+  return quorumlab(args, { cwd: folder, env: { NODE_OPTIONS: `--require ${JSON.stringify(preload)}` } });
+}
+
+test('without the Visual C++ runtime, a PDF report says what to install, and a Word report works', async () => {
+  const folder = folderWith({ 'lab.ipynb': formatNotebook('') });
+  const pdf = await runWithoutRuntime(folder, ['report', 'lab.ipynb']);
+  expect(pdf.code).toBe(1);
+  expect(pdf.stderr).toMatch(/^quorumlab: The PDF renderer .* Visual C\+\+ Redistributable .*\n$/);
+  expect((await runWithoutRuntime(folder, ['report', 'lab.ipynb', '--out', 'lab.docx'])).code).toBe(0);
+});
+
+test.each(['pdf', 'png'])(
+  'if the %s addon does not load, export says so, after it has saved SVG',
+  async (format) => {
+    const folder = folderWith({});
+    await called(
+      ['sweep', 'two-generals', '--loss', '0,0.5', '--trials', '10', '--workers', '1', '--out', 'a.csv'],
+      folder,
+    );
+    const result = await runWithoutRuntime(folder, ['export', 'a.csv', '--formats', `svg,${format}`]);
+    expect(result.stdout).toMatch(/\.svg\n$/);
+    expect(result.stderr).toMatch(
+      /^quorumlab: The P.. renderer .* could not be loaded\. .* install again .*\n$/,
+    );
+  },
+);

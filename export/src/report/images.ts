@@ -65,7 +65,7 @@ export async function loadImage(request: ImageRequest, context: CellContext): Pr
 
 export function omitImage(name: string, error: unknown, warn: (message: string) => void): Text {
   const label = name ? ` '${abbreviate(name, 100)}'` : '';
-  warn(`the image${label} is left out: ${(error as Error).message}.`);
+  warn(`the image${label} is left out: ${(error as Error).message.replace(/\.$/, '')}.`);
   return createNote(`Image${label} left out`);
 }
 

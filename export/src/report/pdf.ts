@@ -1,8 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { NodeCompiler } from '@myriaddreamin/typst-ts-node-compiler';
+import type { NodeCompiler } from '@myriaddreamin/typst-ts-node-compiler';
 import { describeMissingGlyphs, findFallbackFonts } from '../font-fallback.js';
 import { faces } from '../fonts.js';
+import { loadTypst } from '../load-typst.js';
 import {
   COLORS,
   type Equation,
@@ -25,7 +26,7 @@ ${readFileSync(join(WORKSPACE, 'template.typ'), 'utf8')}
 `;
 
 export function writePdf(document: ReportDocument, warn: Warn): Uint8Array {
-  const compiler = NodeCompiler.create({
+  const compiler = loadTypst().NodeCompiler.create({
     workspace: WORKSPACE,
     fontArgs: [{ fontBlobs: faces.map(({ path }) => readFileSync(path)) }],
   });

@@ -6,7 +6,21 @@ import type { Connection } from './wire-format.js';
 // zeromq is tslab's dependency, so it is resolved from there.
 const fromTslab = createRequire(createRequire(import.meta.url).resolve('tslab/package.json'));
 
-export const zmq = fromTslab('zeromq') as typeof Zmq;
+export const zmq = loadZeromq();
+
+function loadZeromq(): typeof Zmq {
+  try {
+    return fromTslab('zeromq') as typeof Zmq;
+  } catch (cause) {
+    const advice =
+      process.platform === 'win32'
+        ? 'Install the Microsoft Visual C++ Redistributable from microsoft.com. If that does not help, reinstall the kernel.'
+        : 'Reinstall the kernel. If its binary does not fit this system, run `npm rebuild zeromq` where the kernel is installed, which needs CMake and a C++ compiler.';
+    throw new Error(`The kernel cannot start, because the native addon of zeromq did not load. ${advice}`, {
+      cause,
+    });
+  }
+}
 
 type Bindable = Zmq.XPublisher | Zmq.Router;
 
