@@ -50,7 +50,7 @@ function locateInStack(error: Error): Location | undefined {
     // A syntax error has its location alone on the first line.
     const found =
       /^(file:\S+):(\d+)$/.exec(line) ??
-      /(?:^\s+at |\()(?:async )?((?:file:|\/|[A-Z]:\\).+?):(\d+):\d+\)?$/.exec(line);
+      /(?:^\s+at |\()(?:async )?((?:file:|\/|[A-Za-z]:\\|\\\\).+?):(\d+):\d+\)?$/.exec(line);
     if (found === null) continue;
     const [, where = '', number = ''] = found;
     const url = where.startsWith('file:') ? where : pathToFileURL(where).href;

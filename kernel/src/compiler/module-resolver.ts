@@ -129,7 +129,7 @@ export function createResolver(
 
 /** Checks whether `specifier` is a path rather than a package name. */
 export function isRelative(specifier: string): boolean {
-  return /^(\.\.?(\/|$)|\/|[a-zA-Z]:[\\/])/.test(specifier);
+  return /^(\.\.?$|(\.{0,2}|[a-zA-Z]:)[\\/])/.test(specifier);
 }
 
 function getFailedLookups(found: Found): readonly string[] {

@@ -2,16 +2,17 @@
  * Tracks breakpoints and scripts. Clients set breakpoints on a cell's text, before or after it runs. Each run creates
  * a new V8 script, so they are set again in each.
  */
-import { pathToFileURL } from 'node:url';
+import { fileURLToPath } from 'node:url';
 import type { Position } from '../diagnostics/source-map.js';
 import { distUrl } from '../dist-url.js';
+import { createScriptPattern } from '../util/script-url-pattern.js';
 import { PREFIX } from './cell-source-path.js';
 import { type Inspector, wrapUserCode } from './inspector-session.js';
 import type { SourceText } from './main-thread-agent.js';
 import type { Breakpoint, Source } from './protocol-types.js';
 
 /** The debugger never steps through Node, the kernel or packages. */
-export const SKIPPED_SCRIPTS = ['^node:', `^${escapeRegExp(distUrl('.').href)}`, '/node_modules/'];
+export const SKIPPED_SCRIPTS = ['^node:', createScriptPattern(distUrl('.')).source, '/node_modules/'];
 const SKIPPED = new RegExp(SKIPPED_SCRIPTS.join('|'));
 /** The script in `module-loader.ts` that pauses before each module runs. */
 export const BEFORE_MODULE = 'quorumlab-before-module';
@@ -69,10 +70,9 @@ export class Breakpoints {
 
   /** Lists the IDs of the scripts compiled from `path`. */
   async #findScripts(path: string): Promise<string[]> {
-    const file = path.startsWith(PREFIX) ? undefined : pathToFileURL(path).href;
     const found: string[] = [];
     for (const [scriptId, url] of this.#scripts) {
-      const maybe = file === undefined ? !url.startsWith('file:') : url === file;
+      const maybe = url.startsWith('file:') ? fileURLToPath(url) === path : path.startsWith(PREFIX);
       if (maybe && (await this.source(scriptId))?.path === path) found.push(scriptId);
     }
     return found;
@@ -179,8 +179,4 @@ function findFirstFromLine(places: readonly (Position | null)[], line: number): 
       best = at;
   });
   return best;
-}
-
-function escapeRegExp(text: string): string {
-  return text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&');
 }

@@ -7,11 +7,12 @@
  */
 import { type Debugger, type InspectorNotification, Session } from 'node:inspector';
 import { distUrl } from '../dist-url.js';
+import { createScriptPattern } from '../util/script-url-pattern.js';
 import { CELL, CRITICAL, JOB, job, type Shared, STEP } from './shared-state.js';
 
-const KERNEL = distUrl('.').href;
-/** URL fragments of scripts that are not user code. */
-const INTERNAL = ['node:', KERNEL, '/node_modules/tslab/', '/node_modules/@tslab/'];
+const KERNEL = createScriptPattern(distUrl('.'));
+/** URL fragments of the other scripts that are not user code. */
+const INTERNAL = ['node:', '/node_modules/tslab/', '/node_modules/@tslab/'];
 /** The initial delay before pausing again. It doubles, because pausing slows down the kernel's own code. */
 const RETRY_MS = 10;
 /** How long to wait for a claimed job to leave its critical section. */
@@ -68,7 +69,7 @@ function claimJob(shared: Shared, cell: number, includeSteps: boolean): boolean 
 
 /** Scripts without a URL are evaluated code, and are judged by the frames that called them. */
 function isUserScript(url = ''): boolean {
-  return url !== '' && !INTERNAL.some((own) => url.includes(own));
+  return url !== '' && !KERNEL.test(url) && !INTERNAL.some((own) => url.includes(own));
 }
 
 /** Outside a job any code may be running, so this pauses the thread and examines its stack first. */
@@ -101,10 +102,9 @@ function terminateInUserFrame(
     const frames = params.callFrames.map((frame) => ({ ...frame, url: urls.get(frame.location.scriptId) }));
     const hasUserFrame = frames.some(({ url }) => isUserScript(url));
     const critical = frames.some(
-      ({ url, functionName }) =>
-        (url?.startsWith(KERNEL) && functionName === 'critical') ||
-        (!includeSteps &&
-          (url?.startsWith(MODULE_LOADER) || (url?.startsWith(KERNEL) && functionName === 'inStep'))),
+      ({ url = '', functionName }) =>
+        (KERNEL.test(url) && functionName === 'critical') ||
+        (!includeSteps && (url.startsWith(MODULE_LOADER) || (KERNEL.test(url) && functionName === 'inStep'))),
     );
     done = hasUserFrame && !critical && Atomics.load(shared, CELL) === cell;
     if (done) {

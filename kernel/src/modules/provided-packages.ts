@@ -74,7 +74,7 @@ export function preloadProvided(): void {
 
 /** Patches `sys` so that the compiler finds the packages in `folder`/node_modules. */
 export function mountProvided(sys: Ts.System, folder: string): void {
-  const nodeModules = `${toPosixPath(folder)}/node_modules`;
+  const nodeModules = toPosixPath(join(folder, 'node_modules'));
   const mounts = provided
     .filter(({ name }) => !isInstalled(name, folder))
     .map((one) => ({ from: `${nodeModules}/${one.name}`, to: one.folder }));
