@@ -2,10 +2,9 @@
  * Tracks breakpoints and scripts. Clients set breakpoints on a cell's text, before or after it runs. Each run creates
  * a new V8 script, so they are set again in each.
  */
-import { fileURLToPath } from 'node:url';
 import type { Position } from '../diagnostics/source-map.js';
 import { distUrl } from '../dist-url.js';
-import { createScriptPattern } from '../util/script-url-pattern.js';
+import { createScriptPattern, scriptUrlToPath } from '../util/script-urls.js';
 import { PREFIX } from './cell-source-path.js';
 import { type Inspector, wrapUserCode } from './inspector-session.js';
 import type { SourceText } from './main-thread-agent.js';
@@ -72,7 +71,7 @@ export class Breakpoints {
   async #findScripts(path: string): Promise<string[]> {
     const found: string[] = [];
     for (const [scriptId, url] of this.#scripts) {
-      const maybe = url.startsWith('file:') ? fileURLToPath(url) === path : path.startsWith(PREFIX);
+      const maybe = url.startsWith('file:') ? scriptUrlToPath(url) === path : path.startsWith(PREFIX);
       if (maybe && (await this.source(scriptId))?.path === path) found.push(scriptId);
     }
     return found;

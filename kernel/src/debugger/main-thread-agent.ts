@@ -2,7 +2,6 @@
  * The debugger's agent in the main thread, which has access to scripts and values. The I/O thread calls it through
  * V8's inspector, even while a cell is paused, so only `bundle` may be asynchronous.
  */
-import { fileURLToPath } from 'node:url';
 import type { Compiler } from '../compiler/cell-compiler.js';
 import { isInsideTry } from '../compiler/cell-syntax.js';
 import type { Tslab } from '../compiler/load-tslab.js';
@@ -14,6 +13,7 @@ import { currentOutput } from '../output/capture-streams.js';
 import { inspectText, toMimeBundle } from '../output/mime-bundle.js';
 import { inferRichBundle } from '../output/rich-display.js';
 import { evictOldest } from '../util/evict-oldest.js';
+import { scriptUrlToPath } from '../util/script-urls.js';
 import { cellPath } from './cell-source-path.js';
 import type { Source, Variable } from './protocol-types.js';
 import { ValueRegistry } from './value-preview.js';
@@ -171,5 +171,5 @@ export function createDebugAgent(tslab: Tslab, compiler: Compiler, scope: Scope)
 
 /** V8 names a file by its URL, and the compiler by its path. */
 function toScriptName(url: string): string {
-  return url.startsWith('file:') ? fileURLToPath(url) : url;
+  return url.startsWith('file:') ? scriptUrlToPath(url) : url;
 }

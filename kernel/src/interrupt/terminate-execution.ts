@@ -7,7 +7,7 @@
  */
 import { type Debugger, type InspectorNotification, Session } from 'node:inspector';
 import { distUrl } from '../dist-url.js';
-import { createScriptPattern } from '../util/script-url-pattern.js';
+import { createScriptPattern } from '../util/script-urls.js';
 import { CELL, CRITICAL, JOB, job, type Shared, STEP } from './shared-state.js';
 
 const KERNEL = createScriptPattern(distUrl('.'));

@@ -8,7 +8,7 @@ import { pathToFileURL } from 'node:url';
 import { compileFunction } from 'node:vm';
 import { expect, onTestFinished, test } from 'vitest';
 import { isRelative } from '../../src/compiler/module-resolver.js';
-import { createScriptPattern } from '../../src/util/script-url-pattern.js';
+import { createScriptPattern } from '../../src/util/script-urls.js';
 import { Debugger } from '../support/debug-client.js';
 import { Client } from '../support/kernel-client.js';
 import { evaluate } from './windows-traits.js';
@@ -28,6 +28,12 @@ test.each(['ZOEMUL~1', 'Zoë Müller', 'labs [2027] (new)', '100%'])(
     expect(urls.map((url) => pattern.test(url))).toEqual([true, false]);
   },
 );
+
+test("interrupts and the debugger recognize the inspector's spelling of a network path", () => {
+  const pattern = createScriptPattern(new URL('file://server/share/kernel/'));
+  expect(pattern.test('file:////server/share/kernel/start.cjs')).toBe(true);
+  expect(pattern.test('file:////server/share/work/votes.ts')).toBe(false);
+});
 
 test('a breakpoint can be set in a loaded module whose path has a short name', async () => {
   const cwd = realpathSync(mkdtempSync(join(tmpdir(), 'ZOEMUL~1')));
