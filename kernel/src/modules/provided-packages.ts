@@ -58,7 +58,8 @@ export function findProvidedName(specifier: string): string | undefined {
 export function requireProvided(specifier: string): unknown {
   const name = findProvidedName(specifier);
   const { folder } = provided.find((one) => one.name === name) as ProvidedPackage;
-  return createRequire(`${folder}/package.json`)(specifier);
+  // Node finds the enclosing package only in a path with the system's separators.
+  return createRequire(join(folder, 'package.json'))(specifier);
 }
 
 /** Loads the packages ahead of the first cell that imports them. */
