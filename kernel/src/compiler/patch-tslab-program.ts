@@ -2,6 +2,7 @@
  * Hooks into the TypeScript watch program that tslab creates. The program only provides types and emits the cell;
  * imported modules are compiled by `module-loader.ts`.
  */
+import { isAbsolute, relative } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type * as Ts from '@tslab/typescript-for-tslab';
 import { mountProvided } from '../modules/provided-packages.js';
@@ -67,6 +68,7 @@ export function patchProgram(ts: typeof Ts): { patches: Partial<typeof Ts>; prog
       ...others: unknown[]
     ) => {
       options = createCompilerOptions(ts, given, sys.getCurrentDirectory());
+      allowOtherDrives(ts, sys);
       mountProvided(sys, sys.getCurrentDirectory());
       // The other builders recompute the dependency graph of all files for each cell, which takes longer than
       // everything else.
@@ -154,6 +156,19 @@ export function patchProgram(ts: typeof Ts): { patches: Partial<typeof Ts>; prog
       lookedFor: (specifier, file) => resolver?.lookedFor(specifier, file) ?? [],
     },
   };
+}
+
+/**
+ * Reads files on other drives directly. tslab takes every path that it cannot reach with `..` for one of its own, so
+ * on Windows a notebook on D: would have no types from a kernel on C:.
+ */
+function allowOtherDrives(ts: typeof Ts, sys: Ts.System): void {
+  const cwd = sys.getCurrentDirectory();
+  const tslabSystem = { ...sys };
+  const chooseSystem = (path: string): Ts.System => (isAbsolute(relative(cwd, path)) ? ts.sys : tslabSystem);
+  sys.fileExists = (path) => chooseSystem(path).fileExists(path);
+  sys.directoryExists = (path) => chooseSystem(path).directoryExists(path);
+  sys.readFile = (path, encoding) => chooseSystem(path).readFile(path, encoding);
 }
 
 /** tslab reads the cell's symbols before the type checker has bound them. */

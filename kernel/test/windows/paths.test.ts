@@ -11,7 +11,7 @@ import { isRelative } from '../../src/compiler/module-resolver.js';
 import { createScriptPattern } from '../../src/util/script-urls.js';
 import { Debugger } from '../support/debug-client.js';
 import { Client } from '../support/kernel-client.js';
-import { evaluate } from './windows-traits.js';
+import { evaluate, NO_EXECVE, startKernelWith } from './windows-traits.js';
 
 test.each(['ZOEMUL~1', 'Zoë Müller', 'labs [2027] (new)', '100%'])(
   'interrupts and the debugger recognize the scripts of a kernel that is installed in %s',
@@ -57,6 +57,23 @@ test('a notebook in the root of a drive can import the library', async () => {
   const kernel = await Client.start({ cwd: parse(tmpdir()).root });
   onTestFinished(() => kernel.close());
   expect(await evaluate(kernel, "import { range } from 'quorumlab';\nrange(0, 2, 1).length")).toBe('3');
+});
+
+/** Between two drives, `relative` returns an absolute path. This makes the working directory a drive of its own. */
+const OWN_DRIVE = `
+  const path = process.getBuiltinModule('node:path');
+  const { relative } = path;
+  const isOnDrive = (file) => path.resolve(file).startsWith(process.cwd());
+  path.relative = (from, to) => (isOnDrive(from) === isOnDrive(to) ? relative(from, to) : path.resolve(to));`;
+
+test('a notebook on another drive than the kernel has the types of JavaScript, Node and the library', async () => {
+  const cwd = realpathSync(mkdtempSync(join(tmpdir(), 'quorumlab-drive-')));
+  onTestFinished(() => rm(cwd, { recursive: true, maxRetries: 10 }));
+  const kernel = await startKernelWith([OWN_DRIVE, NO_EXECVE], { cwd });
+  onTestFinished(() => kernel.close());
+  const code =
+    "import { range } from 'quorumlab';\nawait Promise.resolve(range(0, 2, 1).length + typeof process.pid)";
+  expect(await evaluate(kernel, code)).toBe("'3number'");
 });
 
 test('an import with backslashes names a file, not a package', () => {
