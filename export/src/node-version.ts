@@ -8,7 +8,8 @@ import { readFileSync } from 'node:fs';
 export function checkNode(version = process.versions.node): void {
   const manifest = readFileSync(new URL('../package.json', import.meta.url), 'utf8');
   const { name, engines } = JSON.parse(manifest) as { name: string; engines: { node: string } };
-  const oldest = engines.node.replace('>=', '');
+  // npm warns about the gaps in the range. They are not refused here, because programs do run on some of them.
+  const [oldest = '0'] = /[\d.]+/.exec(engines.node) ?? [];
   if (numberOf(version) >= numberOf(oldest)) return;
   throw new Error(`${name} needs Node.js ${oldest} or later; this is Node.js ${version}.`);
 }

@@ -29,6 +29,10 @@ probe('export/src/draws.ts', "import '../../src/figures/core/figure.js';\n");
 probe('src/engines/one.ts', "import { two } from './two.js';\n\nexport const one = () => two;\n");
 probe('src/engines/two.ts', "import { one } from './one.js';\n\nexport const two = () => one;\n");
 probe('src/figures/itself.ts', "import 'quorumlab';\n");
+const SHIPPED = ['src/cli', 'kernel/src', 'export/src', 'scripts/lib', 'web/build'];
+for (const folder of [...SHIPPED, 'kernel/test']) {
+  probe(`${folder}/remove.ts`, "import { rmSync } from 'node:fs';\n\nexport const remove = rmSync;\n");
+}
 
 beforeAll(() => {
   cpSync(join(repository, 'biome.json'), join(folder, 'biome.json'));
@@ -37,7 +41,7 @@ beforeAll(() => {
     writeFileSync(join(folder, path), text);
   }
   const biome = join(repository, 'node_modules', '@biomejs', 'biome', 'bin', 'biome');
-  const args = [biome, 'lint', '--reporter=json', '--max-diagnostics=none', 'src', 'kernel', 'export'];
+  const args = [biome, 'lint', '--reporter=json', '--max-diagnostics=none', '.'];
   const { stdout } = spawnSync(process.execPath, args, { cwd: folder, encoding: 'utf8' });
   const report = JSON.parse(stdout) as { diagnostics: { category: string; location: { path: unknown } }[] };
   violations = report.diagnostics.map(({ category, location }) => ({
@@ -57,6 +61,7 @@ test.each([
   ['kernel/src/shows.ts', 'noRestrictedImports'],
   ['kernel/src/package.ts', 'noRestrictedImports'],
   ['export/src/draws.ts', 'noRestrictedImports'],
+  ...SHIPPED.map((folder) => [`${folder}/remove.ts`, 'noRestrictedImports']),
   ['src/model/file.ts', 'noNodejsModules'],
   ['src/model/old-file.ts', 'noNodejsModules'],
   ['src/model/global.ts', 'noRestrictedGlobals'],
@@ -65,7 +70,7 @@ test.each([
   expect(broken(path)).toContain(rule);
 });
 
-test.each(['src/model/file.node.ts', 'src/cli/file.ts', 'kernel/src/contract.ts'])(
+test.each(['src/model/file.node.ts', 'src/cli/file.ts', 'kernel/src/contract.ts', 'kernel/test/remove.ts'])(
   '%s is allowed',
   (path) => {
     expect(broken(path)).toEqual([]);
