@@ -133,7 +133,10 @@ const requirementArguments = (requirements) => [
  */
 async function uvInstall(exec, { python, uvCache }, venv, wanted, env) {
   const args = ['-m', 'uv', 'pip', 'install', '--python', pythonOf(venv), ...wanted];
-  await exec(python, args, { env: { ...env, UV_CACHE_DIR: uvCache } });
+  // Except on Windows, the cache needs symbolic links. Without one, uv works in the system's temporary folder.
+  const cache =
+    process.platform === 'win32' || supportsSymlinks(venv) ? { UV_CACHE_DIR: uvCache } : { UV_NO_CACHE: '1' };
+  await exec(python, args, { env: { ...env, ...cache } });
 }
 
 /**
