@@ -4,9 +4,9 @@
   python scripts/notebooks.py check [NOTEBOOK ...]    run each and compare with the outputs it has
   python scripts/notebooks.py slides [NOTEBOOK ...]   only note where slides begin, for `nbconvert --to slides`
 
-A notebook's outputs come from seeds, so a second run must give the same ones to the byte; `check`
-exits 1 where they differ, and says in which cell. `write` notes where slides begin, too. Run it with the Python of
-the virtual environment.
+A notebook's outputs come from seeds, so a second run must give the same ones, with numbers equal to 12
+digits; `check` exits 1 where they differ, and says in which cell. `write` notes where slides begin, too. Run it
+with the Python of the virtual environment.
 """
 
 import asyncio
@@ -124,12 +124,24 @@ def compared(cell):
     return BROUGHT.sub("", json.dumps(cell.outputs, indent=1, sort_keys=True))
 
 
+# JavaScript leaves the last bits of `**` and `Math.exp` to the platform, so a cell's own formula can differ in them.
+LONG_FRACTION = re.compile(r"(\d+\.\d{13,}(?:e[-+]?\d+)?)")
+
+
+def is_equivalent(before, after):
+    """Whether two texts are equal, apart from the last digits of unrounded numbers."""
+    old, new = LONG_FRACTION.split(before), LONG_FRACTION.split(after)
+    return old[::2] == new[::2] and all(
+        math.isclose(float(a), float(b), rel_tol=1e-12) for a, b in zip(old[1::2], new[1::2])
+    )
+
+
 def differences(old, new):
     for number, (was, now) in enumerate(zip(old.cells, new.cells), start=1):
         if was.cell_type != "code":
             continue
         before, after = compared(was).splitlines(), compared(now).splitlines()
-        if (before, was.execution_count) == (after, now.execution_count):
+        if was.execution_count == now.execution_count and is_equivalent(compared(was), compared(now)):
             continue
         changed = [
             line[:MOST_SHOWN]
