@@ -157,7 +157,8 @@ function* runBatches<Result>(
     // Another job may have taken over the threads while this one was paused.
     if (pool && !pool.isCurrent()) pool = undefined;
     const isLong = performance.now() - started > WARM_UP_MS && planner.total - planner.done > 2 * size;
-    if (pool === undefined && isLong) pool = startPool();
+    // Only finished trials show whether the protocol modifies what it captures, however long `begin` took.
+    if (pool === undefined && isLong && planner.done > 0) pool = startPool();
     if (pool) exchangeBatches(pool);
     const [oldest = nextId] = inFlight.keys();
     // When no new batch is left, take over the one that the workers would reach last.
