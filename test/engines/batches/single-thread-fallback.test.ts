@@ -14,6 +14,7 @@ import {
 } from '../../../dist/index.js';
 import { sampleInParallel, sweepInParallel } from '../../../dist/parallel.node.js';
 import { buildClosure, REFUSED, removeGlobals, shapeChains } from './random-closures.js';
+import { waitForWorkers } from './wait-for-workers.js';
 
 let warnings: string[];
 const onWarning = (text: string) => void warnings.push(text);
@@ -26,29 +27,29 @@ afterEach(() => {
   removeGlobals();
 });
 
-/** Throws a die 30 times, so that workers have time to join. The last throw is high with probability 1 - threshold / 6. */
+/** Throws a die, which is high with probability 1 - threshold / 6. */
 const dice = (threshold: () => number) =>
   system({
     nodes: 1,
-    role: role<{ n: number }, never>({
-      start: () => [{ n: 0 }, toss('die', 6)],
-      toss: {
-        die: ({ n }, face) =>
-          n < 30 ? [{ n: n + 1 }, toss('die', 6)] : [{ n }, decide(face >= threshold())],
-      },
+    role: role<null, never>({
+      start: () => [null, toss('die', 6)],
+      toss: { die: (me, face) => [me, decide(face >= threshold())] },
     }),
     outcomes: { high: ({ nodes }: End) => nodes[0]?.decided === true },
   });
 
 test('one and two workers give equal counts for generated closures', () => {
+  const batches = waitForWorkers();
   fc.assert(
     fc.property(shapeChains, fc.integer({ min: 1, max: 5 }), (shapes, threshold) => {
       const protocol = dice(buildClosure(shapes, threshold));
-      const { warning = '', ...two } = sample(protocol, { trials: 60_000, workers: 2 });
-      expect(two).toEqual(sample(protocol, { trials: 60_000 }));
+      const before = batches.answered;
+      const { warning = '', ...two } = sample(protocol, { trials: 2_000, workers: 2 });
+      expect(two).toEqual(sample(protocol, { trials: 2_000 }));
       expect(two.high.rate).toBeCloseTo(1 - threshold / 6, 1);
       // The serializer must be right without the help of the audit.
       expect(warning).not.toContain('discarded');
+      if (warning === '') expect(batches.answered).toBeGreaterThan(before);
     }),
     { numRuns: 15 },
   );
@@ -74,6 +75,7 @@ test('every entry point falls back with one warning that names the variable', as
 });
 
 test('an assignment that fails only in strict mode discards the counts of the workers', async () => {
+  waitForWorkers();
   const protocol = dice(
     buildClosure(
       [
@@ -85,7 +87,7 @@ test('an assignment that fails only in strict mode discards the counts of the wo
       3,
     ),
   );
-  const options = { trials: 1_000_000, workers: 2 };
+  const options = { trials: 2_000, workers: 2 };
   const { high } = sample(protocol, { trials: options.trials });
   const warning = expect.stringMatching(
     /a worker threw an error that this thread could not reproduce .*'q'/s,
@@ -95,30 +97,36 @@ test('an assignment that fails only in strict mode discards the counts of the wo
 });
 
 test('a measure that writes through an alias sees every trial once, in order', () => {
+  waitForWorkers();
   const seen: number[] = [];
   const append = (list: number[], trial: number) => list.push(trial);
   measure(
     dice(() => 3),
     { n: ({ trial }) => append(seen, trial as number) },
-    { trials: 30_000, workers: 2 },
+    { trials: 2_000, workers: 2 },
   );
-  expect(seen).toEqual([...Array(30_000).keys()]);
+  expect(seen).toEqual([...Array(2_000).keys()]);
   expect(warnings).toEqual([expect.stringMatching(/'seen' .* was modified/)]);
 });
 
 test('a paused sample resumes with its own protocol after another has used the workers', () => {
-  const options = { trials: 1_000_000, workers: 2 };
+  const batches = waitForWorkers();
+  const options = { trials: 2_000, workers: 2 };
   const steps = sampleSteps(
     dice(() => 3),
     options,
   );
   let step = steps.next();
-  while (!step.done && step.value.done < 200_000) step = steps.next();
+  while (!step.done && step.value.done < 500) step = steps.next();
+  expect(step.done).toBe(false);
+  expect(batches.answered).toBeGreaterThan(0);
   sample(
     dice(() => 0),
     options,
   );
+  const before = batches.answered;
   while (!step.done) step = steps.next();
+  expect(batches.answered).toBeGreaterThan(before);
   expect(step.value).toEqual(
     sample(
       dice(() => 3),

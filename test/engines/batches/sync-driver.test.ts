@@ -4,18 +4,17 @@ import type { TrialRange } from '../../../dist/engines/batches/batch-planner.js'
 import { type BatchTask, runWithWorkers } from '../../../dist/engines/batches/sync-driver.js';
 import { broadcast, measure, paxosRound, role, sample, sweep, system } from '../../../dist/index.js';
 import { drain } from '../../../dist/util/drain-generator.js';
-import { PATIENCE } from '../../patience.js';
+import { waitForWorkers } from './wait-for-workers.js';
 
 const runRanges = <Result>(counter: BatchTask<Result>, ranges: TrialRange[], workers: number) =>
   runWithWorkers(counter, workers, (count) => count(ranges));
 
-/** Adds up the numbers of the trials, slowly enough for other threads to join in. */
-const slowSum: BatchTask<{ sum: number; order: number[] }> = {
+/** Adds up the numbers of the trials. */
+const trialSum: BatchTask<{ sum: number; order: number[] }> = {
   begin: () => {
-    const spin = (rounds: number): number => (rounds === 0 ? 0 : Math.sqrt(spin(rounds - 1)));
     return ({ point, from, trials }) => {
       let sum = 0;
-      for (let trial = from; trial < from + trials; trial++) sum += trial * (point + 1) + spin(2000);
+      for (let trial = from; trial < from + trials; trial++) sum += trial * (point + 1);
       return { sum, order: [from] };
     };
   },
@@ -24,20 +23,23 @@ const slowSum: BatchTask<{ sum: number; order: number[] }> = {
 };
 
 test('sums of every range, in the order of the trials', () => {
+  const batches = waitForWorkers();
   const ranges = [
     { point: 0, from: 0, trials: 30_000 },
     { point: 1, from: 10, trials: 1 },
     { point: 2, from: 0, trials: 3_000 },
   ];
-  const found = drain(runRanges(slowSum, ranges, 3)).result;
+  const found = drain(runRanges(trialSum, ranges, 3)).result;
   expect(found.map(({ sum }) => sum)).toEqual([(30_000 * 29_999) / 2, 20, (3 * 3_000 * 2_999) / 2]);
   for (const { order } of found) expect(order).toEqual(order.toSorted((a, b) => a - b));
+  expect(batches.answered).toBeGreaterThan(0);
 });
 
 test('the error of the first trial that fails, whoever has met it', () => {
+  waitForWorkers();
   const failing: BatchTask<number> = {
     begin: () => {
-      const count = slowSum.begin();
+      const count = trialSum.begin();
       return (range: TrialRange) => {
         const end = range.from + range.trials;
         if (end > 9_000) throw new RangeError(`trial ${Math.max(9_000, range.from) - (range.from % 1)}`);
@@ -57,9 +59,9 @@ test('where threads cannot have the protocol, one counts and says why', () => {
     one = () => this.#sums;
   })();
   const counter = {
-    ...slowSum,
+    ...trialSum,
     begin: () => {
-      const count = slowSum.begin();
+      const count = trialSum.begin();
       return (s: TrialRange) => ({ ...count(s), known: known.one() });
     },
   };
@@ -74,34 +76,34 @@ test.each([
   ['return 2', 'a worker got a different result'],
   ['throw 2', 'a worker threw an error that this thread could not reproduce'],
 ])('the audit catches what the serializer cannot see: %s', (inWorker, finding) => {
+  waitForWorkers();
   const warn = vi.spyOn(console, 'warn').mockImplementation(() => undefined);
   const source = `if (process.getBuiltinModule('worker_threads').isMainThread) return 1; ${inWorker}`;
   // The serializer does not follow a key that is held in a variable.
   const key = 'constructor';
   const counter: BatchTask<number> = {
-    begin: () => (range) =>
-      range.trials * Reflect.get(Object, key)(source)() + 0 * slowSum.begin()(range).sum,
+    begin: () => (range) => range.trials * Reflect.get(Object, key)(source)(),
     add: (a, b) => a + b,
     isEqual: Object.is,
   };
-  // The first attempt is endless, so that it lasts until a worker has answered, however slow the machine.
-  const sizes = [2 ** 50, 100];
-  const job = runWithWorkers(counter, 2, (count) => count([{ point: 0, from: 0, trials: sizes.shift()! }]));
-  const deadline = Date.now() + PATIENCE;
-  let step = job.next();
-  while (!step.done && Date.now() < deadline) step = job.next();
-  expect(step.value).toEqual({ result: [100], warning: expect.stringContaining(finding) });
+  expect(drain(runRanges(counter, [{ point: 0, from: 0, trials: 1_000 }], 2))).toEqual({
+    result: [1_000],
+    warning: expect.stringContaining(finding),
+  });
   warn.mockRestore();
 });
 
 test('measure', () => {
+  const batches = waitForWorkers();
   const costs = { messages: ({ messages }: { messages: readonly unknown[] }) => messages.length };
-  const options = { trials: 3_000, seed: 'a' };
+  const options = { trials: 1_000, seed: 'a' };
   const one = measure(paxosRound(), costs, options);
   expect(measure(paxosRound(), costs, { ...options, workers: 2 })).toEqual(one);
+  expect(batches.answered).toBeGreaterThan(0);
 });
 
 test("sample and sweep: a protocol of one's own, with and without precision", () => {
+  const batches = waitForWorkers();
   const least = 2;
   const own = ({ nodes, loss }: { nodes: number; loss: number }) =>
     system({
@@ -113,11 +115,12 @@ test("sample and sweep: a protocol of one's own, with and without precision", ()
       network: { loss },
       outcomes: { enough: ({ nodes }) => nodes.every(({ state }) => state.got >= least) },
     });
-  for (const options of [{ trials: 60_000 }, { precision: 0.003 }]) {
+  for (const options of [{ trials: 2_000 }, { precision: 0.015 }]) {
     const one = sample(own({ nodes: 4, loss: 0.3 }), options);
     expect(sample(own({ nodes: 4, loss: 0.3 }), { ...options, workers: 3 })).toEqual(one);
     const grid = { nodes: [3, 4], loss: [0, 0.3] };
     const swept = sweep(own, grid, { ...options, workers: 2 });
     expect(swept.points).toEqual(sweep(own, grid, options).points);
   }
+  expect(batches.answered).toBeGreaterThan(0);
 });

@@ -1,4 +1,3 @@
-import * as built from 'quorumlab';
 import { describe, expect, test } from 'vitest';
 import {
   type AnyRole,
@@ -20,7 +19,6 @@ import {
   together,
   toss,
 } from '../../../src/index.js';
-import raft, { properties as raftProperties } from '../models/raft.js';
 
 const limits = { steps: 5_000 };
 type Hi = { type: 'Hi' };
@@ -215,14 +213,4 @@ test('a search can be stopped, and reports what it tried', () => {
     stopped: 'interrupted',
     properties: [{ verdict: 'open' }],
   });
-});
-
-test('the result does not depend on the number of workers', () => {
-  // Workers load the built library.
-  const options = { properties: raftProperties, seed: 5, limits: { steps: 100_000 } };
-  const [alone, shared] = [1, 2].map((workers) =>
-    built.fuzz(raft({ bug: 'stale-truncate' }), { ...options, workers }),
-  );
-  expect(shared).toEqual(alone);
-  expect(alone?.properties.map(({ verdict }) => verdict)).toContain('violated');
 });

@@ -1,0 +1,16 @@
+/** Worker threads need the built library. */
+import { fuzz } from 'quorumlab';
+import { expect, test } from 'vitest';
+import { waitForWorkers } from '../batches/wait-for-workers.js';
+import twoPhaseCommit, { properties } from '../models/two-phase-commit.js';
+
+test('the result does not depend on the number of workers', () => {
+  const batches = waitForWorkers();
+  const options = { properties, seed: 5, limits: { steps: 30_000 } };
+  const [alone, shared] = [1, 2].map((workers) =>
+    fuzz(twoPhaseCommit({ bug: 'counts-twice' }), { ...options, workers }),
+  );
+  expect(shared).toEqual(alone);
+  expect(alone?.properties.map(({ verdict }) => verdict)).toContain('violated');
+  expect(batches.answered).toBeGreaterThan(0);
+});
