@@ -195,8 +195,8 @@ export default system({ nodes: caught instanceof ArgumentError ? 2 : 3, role: gr
 describe('which file is meant', () => {
   it('one beside the experiment of the same name, one with spaces, one without its ending', async () => {
     const folder = folderWith({ 'paxos.ts': asFunction, 'my protocols/hello world.ts': asFunction });
-    expect((await json(folder, 'sample ./paxos.ts --trials 1')).outcomes).toHaveProperty('met');
-    expect((await json(folder, 'sample ./paxos --trials 1')).outcomes).toHaveProperty('met');
+    expect((await json(folder, 'solve ./paxos.ts')).outcomes).toHaveProperty('met');
+    expect((await json(folder, 'solve ./paxos')).outcomes).toHaveProperty('met');
     expect((await json(folder, 'sample paxos --trials 1')).outcomes).toHaveProperty('success');
     const args = ['sample', 'my protocols/hello world.ts', '--json', '--trials', '1'];
     const { stdout } = await called(args, folder);

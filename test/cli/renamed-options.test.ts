@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { folderWith, GREETING } from '../support/temp-folder.js';
-import { called, quorumlab } from './run-cli.js';
+import { called } from './run-cli.js';
 
 async function runAsJson(line: string) {
   const { code, stdout, stderr } = await called([...line.split(' '), '--json']);
@@ -37,8 +37,8 @@ test("a file's parameter keeps a flag that is also the new spelling of an option
   const cwd = folderWith({
     'pool.ts': `${GREETING}export default ({ workers = 2 } = {}) => system({ nodes: workers, role: greeting, outcomes });`,
   });
-  const { stdout } = await quorumlab('explore ./pool.ts --workers 3 --threads 1 --json'.split(' '), { cwd });
+  const { stdout } = await called('explore ./pool.ts --workers 3 --threads 1 --json'.split(' '), cwd);
   expect(JSON.parse(stdout).parameters).toEqual({ workers: 3 });
-  const help = await quorumlab(['explore', './pool.ts', '--help'], { cwd });
+  const help = await called(['explore', './pool.ts', '--help'], cwd);
   expect(help.stdout).toMatch(/--threads <number> +number of search threads/);
 });

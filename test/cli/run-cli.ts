@@ -83,6 +83,8 @@ async function callNow(args: readonly string[], cwd: string): Promise<Ended> {
   } finally {
     process.chdir(before.folder);
     process.argv = before.argv;
+    // `export` sets this for its kernel. It would resize the figures of later tests.
+    delete process.env.QUORUMLAB_EXPORT_SIZE;
     globalThis.console = before.console;
     for (const spy of spies) spy.mockRestore();
   }

@@ -117,7 +117,7 @@ test('the two-phase commit example of docs/course.md is released, answered and g
   const bytes = new TextEncoder().encode(JSON.stringify(executed));
   expect(tallyPoints([{ file: 'renamed.ipynb', bytes }])[0]).toMatchObject({ points: '6 of 9' });
 
-  expect(await quorumlab(['grade', 'course', '--workers', '1'], { cwd: folder })).toMatchObject({ code: 0 });
+  expect(await called(['grade', 'course', '--workers', '1'], folder)).toMatchObject({ code: 0 });
   const grades = readFileSync(join(folder, 'course', 'results', 'grades.csv'), 'utf8');
   for (const row of [
     'careful,commit,A.1,4,4,right',
@@ -135,9 +135,7 @@ test.each([
   'nothing is released unless the solution earns full points and the stub none: %#',
   async (answer, message) => {
     const folder = createCourse(answer);
-    const { code, stderr } = await quorumlab(['course', 'release', 'course', '--to', 'students'], {
-      cwd: folder,
-    });
+    const { code, stderr } = await called(['course', 'release', 'course', '--to', 'students'], folder);
     expect([code, existsSync(join(folder, 'students'))]).toEqual([2, false]);
     expect(stderr).toMatch(message);
   },

@@ -121,7 +121,7 @@ const relayout = (size: { width: number; height: number }) =>
 new Figure({ ...${JSON.stringify(words('sized'))}, ...relayout({ width: 640, height: 400 }), relayout })`;
     const to = join(folder, 'sized');
     const flags = ['--to', to, '--formats', 'svg,png,csv', '--width', '68mm', '--dpi', '254'];
-    expect(await quorumlab(['export', notebook('sized.ipynb', cell), ...flags])).toMatchObject({
+    expect(await called(['export', notebook('sized.ipynb', cell), ...flags])).toMatchObject({
       code: 0,
       stderr: '',
     });

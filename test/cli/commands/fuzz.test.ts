@@ -1,13 +1,12 @@
 import { expect, it } from 'vitest';
 import { replay } from '../../../src/index.js';
 import alternatingBit from '../../engines/models/alternating-bit.js';
-import { quorumlab } from '../run-cli.js';
+import { called, quorumlab } from '../run-cli.js';
 
-const fuzzFile = (...flags: string[]) =>
-  quorumlab(['fuzz', './test/engines/models/alternating-bit.ts', ...flags]);
+const FUZZ = ['fuzz', './test/engines/models/alternating-bit.ts'];
 
 it('prints where a stuck run heals, and which handlers ran', async () => {
-  const { code, stdout } = await fuzzFile('--bug', 'no-second-ack', '--lose', '1', '--fail-fast');
+  const { code, stdout } = await quorumlab([...FUZZ, '--bug', 'no-second-ack', '--lose', '1', '--fail-fast']);
   expect(code).toBe(0);
   expect(stdout).toContain('Faults in each run: delays; up to 1 loss.');
   expect(stdout).toMatch(
@@ -18,7 +17,7 @@ it('prints where a stuck run heals, and which handlers ran', async () => {
 });
 
 it('prints moves that replay as JSON', async () => {
-  const { stdout } = await fuzzFile('--bug', 'bit-not-kept', '--property', 'in order', '--json');
+  const { stdout } = await called([...FUZZ, '--bug', 'bit-not-kept', '--property', 'in order', '--json']);
   const { end } = replay(alternatingBit({ bug: 'bit-not-kept' }), JSON.parse(stdout).properties[0].moves);
   expect(end.nodes[1]?.state).toMatchObject({ received: [0, 0] });
 });

@@ -39,7 +39,9 @@ test('a course has deadlines, and shows answers that are the same but for names 
     ),
     [submission('eve')]: notebook(acceptor.replace('<= me.promised', '< me.promised + 1')),
   });
-  expect(await called(['grade', 'course', '--canvas', 'canvas.csv'], folder)).toMatchObject({ code: 0 });
+  expect(await called(['grade', 'course', '--canvas', 'canvas.csv', '--workers', '1'], folder)).toMatchObject(
+    { code: 0 },
+  );
   const read = (path: string) => readFileSync(join(folder, path), 'utf8');
   expect(
     read('course/results/grades.csv'),
@@ -286,10 +288,10 @@ test('stopped half-way, it goes on, and ends with the same bytes', async () => {
   expect(before).toBeLessThan(12);
   expect(existsSync(join(folder, 'grades.csv'))).toBe(false);
 
-  expect(await called(['grade', 'all'], folder)).toMatchObject({ code: 0 });
+  expect(await called(['grade', 'all', '--workers', '1'], folder)).toMatchObject({ code: 0 });
   const resumed = readFileSync(join(folder, 'grades.csv'), 'utf8');
   expect(existsSync(journal)).toBe(false);
-  await called(['grade', 'all', '--out', 'again.csv'], folder);
+  await called(['grade', 'all', '--out', 'again.csv', '--workers', '2'], folder);
   expect(resumed).toBe(readFileSync(join(folder, 'again.csv'), 'utf8'));
 });
 

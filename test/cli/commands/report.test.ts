@@ -20,9 +20,7 @@ it('exports notebook 04 in all three formats, with every figure', async () => {
   const folder = folderWith({});
   const path = 'notebooks/04-two-generals.ipynb';
   for (const out of ['r.pdf', 'r.docx', 'r.html']) {
-    const ended = await quorumlab(['report', join(root, path), '--out', out, '--paper', 'Letter'], {
-      cwd: folder,
-    });
+    const ended = await called(['report', join(root, path), '--out', out, '--paper', 'Letter'], folder);
     expect(ended).toEqual({ code: 0, stdout: `${out}\n`, stderr: '' });
   }
   const figures = read(root, path).match(/"image\/svg\+xml":/g)!.length;
@@ -41,7 +39,11 @@ it('takes the title block from flags before metadata', async () => {
   const folder = folderWith({
     'a.ipynb': createNotebook([], { title: 'Lab', authors: [{ name: 'Ada' }, 'Alan'], date: 'May' }),
   });
-  await called(['report', 'a.ipynb', '--out', 'a.html'], folder);
+  expect(await quorumlab(['report', 'a.ipynb', '--out', 'a.html'], { cwd: folder })).toEqual({
+    code: 0,
+    stdout: 'a.html\n',
+    stderr: '',
+  });
   expect(read(folder, 'a.html')).toContain('<h1>Lab</h1><p>Ada, Alan</p><p>May</p>');
   await called(
     ['report', 'a.ipynb', '--out', 'a.html', '--title', '<T>', '--author', 'Bo', '--date', ''],
@@ -55,8 +57,7 @@ it('runs the notebook with --execute, and keeps the earlier report if a cell fai
     'good.ipynb': createNotebook([code('console.log(1111 * 1111)')]),
     'bad.ipynb': createNotebook([code('throw new Error("boom")')]),
   });
-  const run = (name: string) =>
-    quorumlab(['report', name, '--execute', '--no-code', '--out', 'r.html'], { cwd: folder });
+  const run = (name: string) => called(['report', name, '--execute', '--no-code', '--out', 'r.html'], folder);
   expect((await run('good.ipynb')).code).toBe(0);
   expect(await run('bad.ipynb')).toMatchObject({ code: 1, stderr: expect.stringMatching(/cell 1.*boom/) });
   expect(read(folder, 'r.html')).toContain('1234321');
@@ -73,7 +74,7 @@ it('draws a plot that the site saved without a picture', async () => {
       code('', { output_type: 'display_data', data: { 'application/vnd.plotly.v1+json': plot } }),
     ]),
   });
-  expect((await quorumlab(['report', 'a.ipynb', '--out', 'a.html'], { cwd: folder })).stderr).toBe('');
+  expect((await called(['report', 'a.ipynb', '--out', 'a.html'], folder)).stderr).toBe('');
   expect(read(folder, 'a.html')).toMatch(/image\/svg\+xml.*Mine\./);
 });
 

@@ -4,7 +4,7 @@ import { csvParse } from 'd3-dsv';
 import { expect, test } from 'vitest';
 import { recorded } from '../../../src/sweep-files/load-sweep.node.js';
 import { folderWith } from '../../support/temp-folder.js';
-import { quorumlab } from '../run-cli.js';
+import { called } from '../run-cli.js';
 
 const PROTOCOL = `import { role, system } from 'quorumlab';
 export default ({ rate = 3, count = 4, limit = Infinity } = {}) =>
@@ -12,7 +12,7 @@ export default ({ rate = 3, count = 4, limit = Infinity } = {}) =>
 const SWEEP = ['sweep', './own.ts', '--rate', '2,3', '--trials', '5', '--workers', '1'];
 
 test('the printed table keeps parameters and measures that are named like results', async () => {
-  const { stdout } = await quorumlab(SWEEP, { cwd: folderWith({ 'own.ts': PROTOCOL }) });
+  const { stdout } = await called(SWEEP, folderWith({ 'own.ts': PROTOCOL }));
   expect([...csvParse(stdout)]).toMatchObject([
     { 'rate (parameter)': '2', 'count (parameter)': '4', rate: '1', count: '5', 'rate mean': '8' },
     { 'rate (parameter)': '3', 'count (parameter)': '4', rate: '1', count: '5', 'rate mean': '12' },
@@ -23,8 +23,8 @@ test.each(['csv', 'json', 'parquet'])(
   'export plots each outcome and measure of a .%s file',
   async (format) => {
     const cwd = folderWith({ 'own.ts': PROTOCOL });
-    await quorumlab([...SWEEP, '--out', `own.${format}`], { cwd });
-    expect(await quorumlab(['export', `own.${format}`, '--formats', 'json'], { cwd })).toMatchObject({
+    await called([...SWEEP, '--out', `own.${format}`], cwd);
+    expect(await called(['export', `own.${format}`, '--formats', 'json'], cwd)).toMatchObject({
       code: 0,
       stderr: '',
     });
@@ -37,7 +37,7 @@ test.each(['csv', 'json', 'parquet'])(
 
 test('a sweep of measures alone is saved', async () => {
   const out = join(folderWith({}), 'gossip.csv');
-  await quorumlab(['sweep', 'examples/gossip.ts', '--loss', '0,1', '--trials', '5', '--out', out]);
+  await called(['sweep', 'examples/gossip.ts', '--loss', '0,1', '--trials', '5', '--out', out]);
   // With every message lost, only the first of 50 nodes knows the rumour.
   expect(recorded(out).points[1]?.sample.measured.reached).toMatchObject({ mean: 1 / 50, trials: 5 });
 });
