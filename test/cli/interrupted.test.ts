@@ -21,7 +21,9 @@ async function interrupted(args: string[], cwd: string) {
   return { code: signal === null ? code : 128 + constants.signals[signal], stdout };
 }
 
-const FOR_EVER = "{ console.log('round'); for (;;) {} }";
+/** The loop never returns to the event loop. It sleeps only to leave the processor to other tests. */
+const FOR_EVER =
+  "{ console.log('round'); for (;;) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 10); }";
 
 it.each([
   ['at the top of a file', 'sample ./mine.ts', `${GREETING}${FOR_EVER}`],
@@ -51,12 +53,12 @@ it.each([
   ["A service manager's signal", 'SIGTERM', 143],
 ] as const)('%s while a file is sampled prints what was counted', async (_, sent, exitCode) => {
   const slow = `import { paxosRound } from 'quorumlab';
-    let told = false;
+    let evaluated = 0;
     export default () => {
       const round = paxosRound();
       const success = (end) => {
-        if (!told) console.log('counting');
-        told = true;
+        // By now the first batches have been counted.
+        if (++evaluated === 200) console.log('counting');
         return round.outcomes.success(end);
       };
       return { ...round, outcomes: { success } };
@@ -65,7 +67,7 @@ it.each([
   const args = ['sample', './slow.ts', '--trials', '1000000000', '--json'];
   const onStart = (child: ChildProcess) => {
     onTestFinished(() => void child.kill('SIGKILL'));
-    child.stderr?.once('data', () => setTimeout(() => child.kill(sent), 1000));
+    child.stderr?.once('data', () => child.kill(sent));
   };
   const { code, stdout, stderr } = await quorumlab(args, { cwd: folder, onStart });
   const { trials, outcomes } = JSON.parse(stdout);

@@ -1,5 +1,6 @@
 import type { ChildProcess } from 'node:child_process';
 import { afterAll, expect, test } from 'vitest';
+import type { GradingJob } from '../../dist/grading/grade.js';
 import { GraderPool, type Report } from '../../dist/grading/grader-pool.node.js';
 import { gradeSources } from './grade-sources.js';
 
@@ -20,14 +21,20 @@ async function gradeWithSignals(signal: NodeJS.Signals, cell: number, times: num
   let left = times;
   internals.start = () => {
     const child = start();
+    if (left-- <= 0) return child;
+    // The loop keeps the process in that cell until the signal arrives.
+    const send = child.send.bind(child);
+    child.send = (job: GradingJob) =>
+      send({
+        ...job,
+        cells: job.cells.map((one, i) => (i === cell ? { ...one, source: `for (;;);\n${one.source}` } : one)),
+      });
     // Not `child.kill`, which the pool takes for its own shutdown.
     return child.on('message', (report: Report) => {
-      if (report.cell === cell && left-- > 0) process.kill(child.pid as number, signal);
+      if (report.cell === cell) process.kill(child.pid as number, signal);
     });
   };
-  // The loop keeps the process in that cell until the signal arrives, unless there is no signal left.
-  const cells = CELLS.map((source, i) => (i === cell ? `for (let i = 0; i < 9e6; i++);\n${source}` : source));
-  return gradeSources(cells, {}, own).finally(() => own.end());
+  return gradeSources(CELLS, {}, own).finally(() => own.end());
 }
 
 test.each(['SIGKILL', 'SIGINT'] as const)('a notebook is graded again after %s', async (signal) => {
