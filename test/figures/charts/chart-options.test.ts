@@ -33,6 +33,8 @@ import {
 import { axisOf, labelsOf, the, tracesOf } from '../inspect-figure.js';
 
 const swept = sweep(twoGenerals, { messages: [1, 2, 4], loss: range(0, 1, 0.25) }, { trials: 100, seed: 3 });
+/** Placing labels takes most of the time of a chart, and grows quickly with the number of curves. */
+const twoCurves = sweep(twoGenerals, { messages: [1, 4], loss: range(0, 1, 0.25) }, { trials: 100, seed: 3 });
 const rare = sweep(twoGenerals, { messages: 2, loss: [0, 0.001, 0.03] }, { trials: 1000 });
 const rows = [1, 2, 3].map((messages) => ({
   messages,
@@ -43,10 +45,10 @@ const listFontSizes = (svg: string): number[] =>
   [...svg.matchAll(/font-size:([\d.]+)px/g)].map(([, size]) => Number(size));
 
 describe.each<[string, (options: ChartOptions) => Figure]>([
-  ['lossCurve', (options) => lossCurve(swept, options)],
+  ['lossCurve', (options) => lossCurve(twoCurves, options)],
   ['curve', (options) => curve(rows, { x: 'messages', y: 'both', ...options })],
   ['heatMap', (options) => heatMap(swept, options)],
-  ['panels', (options) => panels([lossCurve(rare), lossCurve(swept, { showlegend: true })], options)],
+  ['panels', (options) => panels([lossCurve(rare), lossCurve(twoCurves, { showlegend: true })], options)],
 ])('%s', (_, draw) => {
   test('the picture has the title, font size, greyscale and layout', async () => {
     const layout = { annotations: [{ text: 'My note', xref: 'paper', yref: 'paper', x: 0.5, y: 0.5 }] };

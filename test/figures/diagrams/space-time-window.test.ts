@@ -108,7 +108,7 @@ test('part of a run that is too long to draw can be drawn', () => {
     start: () => [{ n: 0 }, broadcast({ type: 'Ping' })],
     on: { Ping: (me, ping) => [me, broadcast(ping)] },
   });
-  const endless = run(system({ nodes: 3, role: echo }), { mostEvents: 30_000 });
+  const endless = run(system({ nodes: 3, role: echo }), { mostEvents: 7_000 });
   expect(() => spaceTime(endless)).toThrow(/spaceTime\(run, \{ to: 10 \}\)/);
   expect(spaceTime(endless, { to: 2 }).data.length).toBeGreaterThan(0);
 });

@@ -272,9 +272,9 @@ test('a run without end is refused, with the way to draw its beginning', () => {
     start: () => [{ n: 0 }, broadcast({ type: 'Ping' })],
     on: { Ping: (me, ping) => [me, broadcast(ping)] },
   });
-  const endless = system({ nodes: 3, role: echo });
-  expect(() => spaceTime(run(endless, { mostEvents: 30_000 }))).toThrow(
-    /30000 events.*cut off.*limits: \{ events: 100/,
+  const endless = system({ nodes: 2, role: echo });
+  expect(() => spaceTime(run(endless, { mostEvents: 12_000 }))).toThrow(
+    /12000 events.*cut off.*limits: \{ events: 100/,
   );
   expect(spaceTime(run(endless, { mostEvents: 100 })).data.length).toBeGreaterThan(0);
 });

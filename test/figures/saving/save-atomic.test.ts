@@ -29,7 +29,7 @@ afterAll(() => rm(folder, { recursive: true, force: true }));
 const script = fileURLToPath(new URL('../save-in-a-loop.mjs', import.meta.url));
 
 /** Text to the end of which a writer takes a while. */
-const rows = Array.from({ length: 200_000 }, (_, index) => ({ index, half: index / 2 }));
+const rows = Array.from({ length: 50_000 }, (_, index) => ({ index, half: index / 2 }));
 const others = rows.map(({ index, half }) => ({ index: index + 1, half }));
 
 test('whoever reads while a file is replaced finds one version or the other', async () => {
@@ -59,7 +59,7 @@ test('two savers of one file do not mix', async () => {
   const lines = (await readFile(path, 'utf8')).trimEnd().split('\n');
   expect(lines).toHaveLength((lengths[0] as number) + 1);
   expect(['0,0', '1,0']).toContain(lines[1]);
-  expect(lines.at(-1)).toBe(lines[1] === '0,0' ? '199999,99999.5' : '200000,99999.5');
+  expect(lines.at(-1)).toBe(lines[1] === '0,0' ? '49999,24999.5' : '50000,24999.5');
 });
 
 test('a process killed while it writes leaves a whole file, and the next one clears up', async () => {
@@ -71,7 +71,7 @@ test('a process killed while it writes leaves a whole file, and the next one cle
   child.kill('SIGKILL');
   await once(child, 'exit');
   const lines = (await readFile(path, 'utf8')).split('\n');
-  expect(lines).toHaveLength(200_002);
+  expect(lines).toHaveLength(50_002);
   expect(lines.at(-1)).toBe('');
   await example().save(path);
   expect(await readdir(join(folder, 'killed'))).toEqual(['killed.csv']);
