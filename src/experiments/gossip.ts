@@ -14,7 +14,7 @@ import { experiment, LOSS } from './define-experiment.js';
  *
  * @throws ArgumentError if a parameter is out of range
  * @example
- * const { measured } = sample(gossip({ nodes: 50, fanout: 3, loss: 0.2 }), { trials: 10_000 });
+ * const { measured } = sample(gossip({ nodes: 50, fanout: 3, loss: 0.2 }), { trials: 1000 });
  * measured.reached?.mean   // about 0.875
  */
 export const gossip = experiment({

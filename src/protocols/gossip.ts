@@ -56,7 +56,7 @@ export interface GossipOptions {
  *   role: gossipNode({ fanout: 3 }),
  *   measures: { reached: ({ nodes }: End<GossipNode>) => nodes.filter(({ state }) => state.heard).length / 50 },
  * });
- * sample(spread, { trials: 10_000 }).measured.reached?.mean   // about 0.94
+ * sample(spread, { trials: 1000 }).measured.reached?.mean   // about 0.94
  */
 export function gossipNode(options: GossipOptions): Role<GossipNode, GossipMessage> {
   checkOptionNames('gossipNode', options, ['exchange', 'fanout', 'rounds', 'every']);

@@ -80,8 +80,10 @@ beforeAll(() => {
         ...(statement.importClause?.namedBindings.elements.map((each: Node) => each.name.text) ?? []),
       ]),
     );
-    const names = (kind: boolean) =>
-      publics.filter(({ type, name }) => type === kind && !own.has(name)).map(({ name }) => name);
+    // Importing every public name into every example would take most of the compiler's time.
+    const words = new Set(example.match(/\w+/g));
+    const used = publics.filter(({ name }) => words.has(name) && !own.has(name));
+    const names = (kind: boolean) => used.filter(({ type }) => type === kind).map(({ name }) => name);
     const imports =
       `import { ${names(false).join(', ')} } from 'quorumlab'; ` +
       `import type { ${names(true).join(', ')} } from 'quorumlab'; `;

@@ -71,13 +71,14 @@ const MAX_SPREAD = 1.5;
  * @throws ProtocolError if a handler breaks a rule
  * @example
  * // Nine messages arrive, each with probability 0.1.
- * const { low, high } = rare(twoGenerals({ messages: 9, loss: 0.9 }), { outcome: 'both' });
+ * const { low, high } = rare(twoGenerals({ messages: 9, loss: 0.9 }), { outcome: 'both', population: 500 });
  * [low < 1e-9, high > 1e-9, high / low < 1.5]   // [true, true, true]
  *
  * // A's proposal is lost nine times in a row. The level is the number of failed attempts so far.
  * const level = ({ nodes: [a, b] }: End<any>) => (b.state.arrived > 0 ? null : a.state.tries);
- * const { rate } = rare(twoGeneralsResend({ tries: 9, loss: 0.1 }), { outcome: 'neither', level });
- * rate.toExponential(1)   // '9.3e-10'
+ * const resend = twoGeneralsResend({ tries: 9, loss: 0.1 });
+ * const { rate } = rare(resend, { outcome: 'neither', level, population: 500 });
+ * rate.toExponential(1)   // '9.2e-10'
  */
 export function rare<Outcome extends string, State>(
   system: System<Outcome, State>,

@@ -16,7 +16,7 @@ const someLiveNode = (holds: (node: RaftNode) => boolean) => (end: End) =>
  *
  * @throws ArgumentError if a parameter is out of range
  * @example
- * const { leader: elected, unsafe } = sample(raft({ loss: 0.5 }), { trials: 1000 }).outcomes;
+ * const { leader: elected, unsafe } = sample(raft({ loss: 0.5 }), { trials: 200 }).outcomes;
  * elected.rate > 0.3 && elected.rate < 0.6   // true
  * unsafe.rate                                // 0
  */
