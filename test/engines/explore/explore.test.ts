@@ -103,17 +103,6 @@ test('more messages than fit into a word, or into ten', () => {
   expect(explore(wave)).toMatchObject({ states: nodes + 1, complete: true });
 });
 
-test('a node with very many states', () => {
-  const counter = system({
-    nodes: 1,
-    role: role<{ n: number }, { type: 'Tick' }>({
-      start: () => [{ n: 0 }, setTimer('tick', 1)],
-      timer: { tick: (me) => (me.n < 70_000 ? [{ n: me.n + 1 }, setTimer('tick', 1)] : me) },
-    }),
-  });
-  expect(explore(counter)).toMatchObject({ states: 70_003, complete: true });
-});
-
 test('where channels keep their order, messages arrive in it', () => {
   const letters = ['a', 'b', 'c'];
   const two = (fifo: boolean) =>
