@@ -48,19 +48,45 @@ class LongestFirst extends BaseSequencer {
 const long = [
   // These start kernels, servers, browsers or other programs.
   'kernel/test/**/*.test.ts',
+  'test/{browser,examples,notebooks,package,parallel,setup,site}/**/*.test.ts',
+  'test/cli/commands/*.test.ts',
+  'test/cli/{help,interrupted,manual,nbgrader,protocol-file,renamed-options,user-errors,watch}.test.ts',
   'test/grading/{differential/*,grader-pool}.test.ts',
-  'test/{browser,cli,examples,notebooks,package,parallel,setup,site}/**/*.test.ts',
-  // These render many figures in every format.
-  'test/figures/**/{save*,space-time-cuts,state-graph}.test.ts',
+  'test/updates/update-folder.test.ts',
+
+  // These render figures or reports.
   'export/test/**/*.test.ts',
-  // These compare with brute force, or try every answer that a student could give.
-  'test/assignments/*/{acceptor-handlers,fencing-tokens,design-a-consensus-protocol,marker-rule,consistency-property}.test.ts',
-  'test/data/**/*.test.ts',
-  'test/engines/explore/**/{against-plain-search,*reductions,liveness,layout-growth,minimize,mutants,plain-search,state-store,symmetry,parallel-search}.test.ts',
-  'test/engines/solve/{brute-force,markov-chain,symmetry,unknowns-brute-force}.test.ts',
-  'test/experiments/**/{byzantine,closed-forms,atomic-commit,judge-candidates,reference-paxos,*snapshot*,solved-lines}.test.ts',
-  'test/notebook/display-feedback.test.ts',
-  'test/protocols/**/{ben-or,chandy-lamport,failure-detector,leaders,oral-messages,paxos-node,two-phase-commit}.test.ts',
+  'test/figures/charts/chart-options.test.ts',
+  'test/figures/diagrams/{proofs,state-graph}.test.ts',
+  'test/figures/diagrams/space-time{,-cuts,-geometry,-steps}.test.ts',
+  'test/figures/saving/{save,save-atomic}.test.ts',
+  'test/notebook/{display-feedback,display-results}.test.ts',
+
+  // These take a second or more of CPU time each. Every part of the library keeps a quick file, of 3 s at most.
+  'test/adversaries/{bivalence,last-message}.test.ts',
+  'test/api/arguments.test.ts',
+  'test/assignments/{authoring,byzantine-lab,paxos-lab}/*.test.ts',
+  'test/assignments/*/{*answer-variants,consistency-property,design-a-consensus-protocol}.test.ts',
+  'test/assignments/*/{fencing-tokens,impossibility-challenges,marker-rule}.test.ts',
+  'test/data/*.test.ts',
+  'test/engines/batches/{closure-serializer,single-thread-fallback}.test.ts',
+  'test/engines/explore/{against-plain-search,many-local-states,mutants}.test.ts',
+  'test/engines/explore/{resume-from-moves,sparse-states}.test.ts',
+  'test/engines/explore/{diagnostics,oracles,workers}/*.test.ts',
+  'test/engines/explore/*/{layout-growth,*reductions,symmetry}.test.ts',
+  'test/engines/fuzz/{against-explore,planted-bugs,workers}.test.ts',
+  'test/engines/linearizability/{minimal-conflict,observed,per-key}.test.ts',
+  'test/engines/simulate/{against-reference,flips-and-random-crashes,heap-usage,precision}.test.ts',
+  'test/engines/simulate/{random-streams,rare,uncached-steps}.test.ts',
+  'test/engines/solve/{*brute-force,event-counts,markov-chain,solve-steps,symmetry,work-limit}.test.ts',
+  'test/engines/state-space/successors.test.ts',
+  'test/experiments/{closed-forms,declarations,solved-lines,snapshots/*}.test.ts',
+  'test/experiments/*/{byzantine,judge-candidates,leader-duel,reference-paxos}.test.ts',
+  'test/grading/{answers,class/accounting,grade-notebook,student-copy}.test.ts',
+  'test/play/hint-search.test.ts',
+  'test/protocols/{failure-detector,gossip,network-requirements,quorum-sizes}.test.ts',
+  'test/protocols/*/{ben-or,chandy-lamport,leaders,oral-messages,paxos-node,raft,two-phase-commit}.test.ts',
+  'test/sweep-files/round-trip.test.ts',
 ];
 
 /** `skip: false` is left out because it would override another tag of the same test. */
