@@ -41,13 +41,15 @@ const COURSE_HELPERS = new Set([
  * Writes the reference, replacing the folder's contents.
  *
  * @param {string} folder
- * @throws {Error} if the library does not compile, or a comment links to a missing name
+ * @throws {Error} if the library cannot be read, or a comment links to a missing name
  */
 export async function writeReference(folder) {
   const app = await Application.bootstrapWithPlugins({
     plugin: ['typedoc-plugin-markdown'],
     tsconfig: join(root, 'tsconfig.build.json'),
     compilerOptions: { allowJs: false, checkJs: false },
+    // `npm test` checks the types with tsc, which is much faster.
+    skipErrorChecking: true,
     outputs: [{ name: 'markdown', path: folder }],
     entryPoints: [join(root, 'src', '*', 'index.ts'), join(root, 'src', 'parallel.node.ts')],
     logLevel: 'Warn',
@@ -67,7 +69,7 @@ export async function writeReference(folder) {
     router = app.renderer.router;
   });
   const project = await app.convert();
-  if (project === undefined) throw new Error('The library does not compile.');
+  if (project === undefined) throw new Error('TypeDoc could not read the library. See its errors above.');
   app.validate(project);
   await app.generateOutputs(project);
   if (app.logger.hasErrors() || app.logger.hasWarnings())
