@@ -50,7 +50,7 @@ const long = [
   'kernel/test/**/*.test.ts',
   'test/{browser,examples,notebooks,package,parallel,setup,site}/**/*.test.ts',
   'test/cli/commands/*.test.ts',
-  'test/cli/{help,interrupted,manual,nbgrader,protocol-file,renamed-options,user-errors,watch}.test.ts',
+  'test/cli/!(format-exploration|invalid-arguments).test.ts',
   'test/grading/{differential/*,grader-pool}.test.ts',
   'test/updates/update-folder.test.ts',
 

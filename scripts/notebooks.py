@@ -141,7 +141,9 @@ def differences(old, new):
         if was.cell_type != "code":
             continue
         before, after = compared(was).splitlines(), compared(now).splitlines()
-        if was.execution_count == now.execution_count and is_equivalent(compared(was), compared(now)):
+        if len(before) == len(after):
+            after = [a if is_equivalent(a, b) else b for a, b in zip(before, after)]
+        if (before, was.execution_count) == (after, now.execution_count):
             continue
         changed = [
             line[:MOST_SHOWN]

@@ -6,10 +6,10 @@ import { chmodSync, existsSync, lstatSync, mkdirSync, realpathSync } from 'node:
 import { homedir, tmpdir } from 'node:os';
 import { isAbsolute, join, relative, sep } from 'node:path';
 import { UserError } from './errors.mjs';
-import { copyFile, remove } from './file-operations.mjs';
+import { copyFile, remove, replaceFile } from './file-operations.mjs';
 
 /** The key with which Jupyter signs trusted notebooks, and the database of their signatures. */
-export const TRUST_FILES = { key: 'notebook_secret', database: 'nbsignatures.db' };
+const TRUST_FILES = { key: 'notebook_secret', database: 'nbsignatures.db' };
 
 /** The candidates last between starts, so that a browser tab that is still open can save to the next server. */
 function listCandidates() {
@@ -23,7 +23,7 @@ function listCandidates() {
 }
 
 /**
- * Creates the folder, and moves into it the keys that an earlier release left in the clone.
+ * Creates the folder with a configuration for JUPYTER_CONFIG_PATH, and moves into it the keys that an earlier release left in the clone.
  * @param {{ root: string, jupyterData: string }} places
  * @param {string[]} [candidates] in order of preference
  * @returns {Promise<string>} the folder
@@ -37,6 +37,12 @@ export async function preparePrivateFolder({ root, jupyterData }, candidates = l
         'Set TMPDIR (TEMP on Windows) to a writable folder on a local disk, then run the same command again.',
     );
   }
+  // In a file, so that `jupyter trust` in JupyterLab's terminal uses them too.
+  const NotebookNotary = {
+    secret_file: join(folder, TRUST_FILES.key),
+    db_file: join(folder, TRUST_FILES.database),
+  };
+  await replaceFile(join(folder, 'jupyter_config.json'), JSON.stringify({ NotebookNotary }));
   const trustFiles = Object.values(TRUST_FILES).filter((name) => existsSync(join(jupyterData, name)));
   // The signatures are valid only with their own key, so another clone's pair is not replaced.
   if (!existsSync(join(folder, TRUST_FILES.key))) {

@@ -8,7 +8,7 @@ import { pythonOf } from './paths.mjs';
 import { checkPython } from './python-checks.mjs';
 import { setUp } from './setup.mjs';
 import { capture, foreground } from './subprocess.mjs';
-import { listPartsFor } from './test-selection.mjs';
+import { isNamedBy, listPartsFor } from './test-selection.mjs';
 
 /**
  * The type check covers the sources of every workspace.
@@ -34,14 +34,13 @@ export async function test(rest) {
   const isQuick = rest[0] === 'quick';
   const given = isQuick ? rest.slice(1) : rest;
   const args = isQuick ? ['--project=quick', ...given] : given;
-  const isSelection = given.some((word) => !word.startsWith('-'));
-  /** @type {import('./setup.mjs').Part[]} */
-  const parts = ['testRunner', 'quorumlab', ...(isSelection ? [] : CHECK_PARTS)];
   // Vitest itself says which files the arguments select, so it is installed first.
-  const files = await listTestFiles(await setUp(parts), args);
+  const files = await listTestFiles(await setUp(['testRunner', 'quorumlab']), args);
+  const isSelection = isNamedBy(files, given);
   const checksPython = !isSelection && !isQuick;
+  const parts = [...listPartsFor(files), ...(isSelection ? [] : CHECK_PARTS)];
   if (checksPython) parts.push('pythonTestTools');
-  const tools = await setUp([...parts, ...listPartsFor(files)]);
+  const tools = await setUp(parts);
 
   const checks = isSelection ? [] : await runChecks(tools, checksPython);
   // Tests that install packages from scratch are slow, so they run only when selected, and in CI.

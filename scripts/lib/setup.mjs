@@ -1,5 +1,5 @@
 /** Defines the steps of the set-up and runs them in dependency order. */
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { PACKAGE_NAMES } from './build-inputs.mjs';
 import { environment } from './child-environment.mjs';
@@ -91,10 +91,9 @@ export async function setUp(parts = WORKBOOK, { places = here, execute = capture
  * @param {import('./paths.mjs').Places} places
  * @param {() => Promise<void>} work
  */
-async function runUnderLock({ setup, logs, lock }, work) {
+async function runUnderLock({ logs, lock }, work) {
   try {
     mkdirSync(logs, { recursive: true });
-    writeFileSync(join(setup, '.gitignore'), '*\n');
     await withLock(lock, work, (pid) =>
       console.error(
         `Another set-up (process ${pid}) is running in this folder. Waiting for it to finish ...`,
@@ -116,7 +115,8 @@ async function runUnderLock({ setup, logs, lock }, work) {
 async function runStages(stages, places, execute) {
   // Another set-up may have done it while we waited.
   if (stages.flat().every((step) => step.isDone())) return;
-  console.error('Setting up the workbook (the first time takes about a minute).');
+  if (!existsSync(places.nodeModules))
+    console.error('Setting up the workbook (the first time takes about a minute).');
   for (const stage of stages) {
     // Let the other steps finish when one fails, so that their work is kept.
     const pending = stage.filter((step) => !step.isDone());

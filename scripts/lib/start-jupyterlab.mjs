@@ -6,7 +6,7 @@ import { join, relative } from 'node:path';
 import { createInterface } from 'node:readline';
 import { setTimeout as pause } from 'node:timers/promises';
 import { createLog, createLogFilter } from './jupyter-log.mjs';
-import { preparePrivateFolder, TRUST_FILES } from './private-folder.mjs';
+import { preparePrivateFolder } from './private-folder.mjs';
 import { signalCode, signals } from './subprocess.mjs';
 
 /** @typedef {{ browser: boolean, port: number | undefined, originals?: boolean }} Options */
@@ -19,6 +19,7 @@ import { signalCode, signals } from './subprocess.mjs';
  */
 const jupyterEnvironment = ({ jupyterState, jupyterData }, privateFolder) => ({
   JUPYTER_CONFIG_DIR: jupyterState,
+  JUPYTER_CONFIG_PATH: privateFolder,
   JUPYTER_DATA_DIR: jupyterData,
   JUPYTER_RUNTIME_DIR: process.env.JUPYTER_RUNTIME_DIR || privateFolder,
 });
@@ -26,13 +27,8 @@ const jupyterEnvironment = ({ jupyterState, jupyterData }, privateFolder) => ({
 /**
  * @param {import('./paths.mjs').Places} places
  * @param {Options} options
- * @param {string} privateFolder
  */
-export const jupyterArguments = (
-  { root, startNotebook, startOriginal },
-  { browser, port, originals },
-  privateFolder,
-) => [
+export const jupyterArguments = ({ root, startNotebook, startOriginal }, { browser, port, originals }) => [
   '-Xfaulthandler', // a crash in native code then prints a traceback too
   join(root, 'scripts', 'lab.py'),
   '--ServerApp.ip=127.0.0.1',
@@ -41,8 +37,6 @@ export const jupyterArguments = (
   // Try other ports only if none was requested.
   ...(port === undefined ? [] : [`--ServerApp.port=${port}`, '--ServerApp.port_retries=0']),
   ...(browser ? [] : ['--no-browser']),
-  `--NotebookNotary.secret_file=${join(privateFolder, TRUST_FILES.key)}`,
-  `--NotebookNotary.db_file=${join(privateFolder, TRUST_FILES.database)}`,
   '--ServerApp.answer_yes=True', // Ctrl-C stops at once instead of asking
   '--LabApp.news_url=None',
   '--LabApp.check_for_updates_class=jupyterlab.NeverCheckForUpdate',
@@ -61,7 +55,7 @@ export const jupyterArguments = (
 export async function start({ python, places, env }, options) {
   const privateFolder = await preparePrivateFolder(places);
   console.error('Starting JupyterLab ...');
-  const child = spawn(python, jupyterArguments(places, options, privateFolder), {
+  const child = spawn(python, jupyterArguments(places, options), {
     cwd: places.root,
     env: { ...env, ...jupyterEnvironment(places, privateFolder) },
     stdio: ['inherit', 'pipe', 'pipe'],

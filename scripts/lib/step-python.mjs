@@ -35,7 +35,7 @@ export function pythonStep(places, ownNode) {
       const hash = current();
       // Update a complete environment in place, because JupyterLab may be running in it and the user may have added
       // packages. Recreate an incomplete or moved one.
-      const inPlace = readStamp(venv)?.startsWith(computeStamp(venv, root));
+      const inPlace = foldCase(readStamp(venv) ?? '').startsWith(computeStamp(venv, root));
       await removeStamp(venv);
       if (!inPlace) {
         const base = await findPython();
@@ -148,8 +148,11 @@ async function uvInstall(exec, { python, uvCache }, venv, wanted, env) {
  */
 function computeStamp(venv, root, sources = '') {
   const python = pythonOf(venv);
-  if (!existsSync(python)) return 'no Python';
-  const paths = `${root}\n${realpathSync(python)}`;
-  // On Windows, terminals spell the same folder differently: c:\users and C:\Users.
-  return `${process.platform === 'win32' ? paths.toLowerCase() : paths}\n${sources}`;
+  return existsSync(python) ? foldCase(`${root}\n${realpathSync(python)}\n${sources}`) : 'no Python';
 }
+
+/**
+ * On Windows, terminals spell the same folder differently: c:\users and C:\Users.
+ * @param {string} text
+ */
+const foldCase = (text) => (process.platform === 'win32' ? text.toLowerCase() : text);

@@ -1,4 +1,6 @@
-/** What the set-up must provide for a selection of test files. */
+/** Whether `npm test` was given a selection of files, and what the set-up must provide for them. */
+import { relative, resolve, sep } from 'node:path';
+import { places } from './paths.mjs';
 import { WORKBOOK } from './setup.mjs';
 
 /** @typedef {import('./setup.mjs').Part} Part */
@@ -34,4 +36,18 @@ export function listPartsFor(files) {
     ...EXTRAS.flatMap(([pattern, extras]) => (pattern.test(path) ? extras : [])),
   ]);
   return [...new Set(parts)];
+}
+
+/**
+ * Whether these arguments name the files, as opposed to being options or their values. Vitest matches a filter
+ * anywhere in a file's path, and takes a line number after a colon.
+ * @param {readonly TestFile[]} files all files that Vitest selected
+ * @param {readonly string[]} args
+ */
+export function isNamedBy(files, args) {
+  const filters = args
+    .filter((word) => !word.startsWith('-'))
+    .map((word) => relative(places.root, resolve(places.root, word.replace(/:\d+$/, ''))))
+    .map((filter) => filter.replaceAll(sep, '/').toLowerCase());
+  return files.every(({ path }) => filters.some((filter) => path.toLowerCase().includes(filter)));
 }

@@ -1,7 +1,8 @@
 /** Makes a workspace importable by its name, from node_modules. */
-import { existsSync, mkdirSync, readFileSync, realpathSync, statSync, symlinkSync } from 'node:fs';
+import { randomUUID } from 'node:crypto';
+import { existsSync, lstatSync, mkdirSync, readFileSync, realpathSync, symlinkSync } from 'node:fs';
 import { dirname, join, posix, relative, sep } from 'node:path';
-import { remove, replaceFile, tryReadFile } from './file-operations.mjs';
+import { remove, renameWithRetries, replaceFile, tryReadFile } from './file-operations.mjs';
 
 /**
  * Creates a link, which is a junction on Windows. On a drive that has neither, writes a package that re-exports the
@@ -10,7 +11,7 @@ import { remove, replaceFile, tryReadFile } from './file-operations.mjs';
  * @param {string} workspace
  */
 export async function linkWorkspace(link, workspace) {
-  await remove(link);
+  await clear(link);
   mkdirSync(dirname(link), { recursive: true });
   try {
     symlinkSync(relative(dirname(link), workspace), link, 'junction');
@@ -18,10 +19,21 @@ export async function linkWorkspace(link, workspace) {
     // The check below also covers drives that accept a link and cannot follow it.
   }
   if (isLinked(link, workspace)) return;
-  await remove(link);
+  await clear(link);
   for (const [name, text] of Object.entries(describeForwardingPackage(link, workspace))) {
     await replaceFile(join(link, name), text);
   }
+}
+
+/**
+ * Removes a link, but only moves a folder aside. A file server can follow a link itself, so that it looks like a folder
+ * to us, and removing that would empty the workspace.
+ * @param {string} link
+ */
+async function clear(link) {
+  const found = lstatSync(link, { throwIfNoEntry: false });
+  if (found?.isDirectory()) await renameWithRetries(link, join(dirname(link), `.replaced-${randomUUID()}`));
+  else await remove(link);
 }
 
 /**
@@ -30,22 +42,10 @@ export async function linkWorkspace(link, workspace) {
  */
 export function isLinked(link, workspace) {
   if (!existsSync(link)) return false;
-  if (isSameFolder(link, workspace)) return true;
+  // Unlike a comparison of strings, `relative` ignores case on Windows.
+  if (lstatSync(link).isSymbolicLink()) return relative(realpathSync(link), realpathSync(workspace)) === '';
   const files = Object.entries(describeForwardingPackage(link, workspace));
   return files.every(([name, text]) => tryReadFile(join(link, name)) === text);
-}
-
-/**
- * A file server can follow a link itself, so that it looks like a folder to us. Removing that would empty the workspace.
- * @param {string} first
- * @param {string} second
- */
-function isSameFolder(first, second) {
-  // Unlike a comparison of strings, `relative` ignores case on Windows.
-  if (relative(realpathSync(first), realpathSync(second)) === '') return true;
-  const one = statSync(first, { bigint: true });
-  const other = statSync(second, { bigint: true });
-  return one.ino !== 0n && one.ino === other.ino && one.dev === other.dev;
 }
 
 /**

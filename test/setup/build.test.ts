@@ -1,5 +1,5 @@
-import { execFileSync } from 'node:child_process';
-import { appendFileSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { execFileSync, spawnSync } from 'node:child_process';
+import { appendFileSync, cpSync, readFileSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join, relative, resolve, sep } from 'node:path';
 import { build } from 'esbuild';
 import { describe, expect, test } from 'vitest';
@@ -89,4 +89,31 @@ test('an edit makes exactly the packages that depend on the file out of date', (
   expect(Object.fromEntries(Object.keys(expected).map((file) => [file, listAffected(file)]))).toEqual(
     expected,
   );
+});
+
+test('the build skips an unchanged package, rebuilds a changed one, and keeps the last good one', () => {
+  const copied = [
+    'package.json',
+    'package-lock.json',
+    'tsconfig.json',
+    'export/package.json',
+    'export/tsconfig.build.json',
+  ];
+  const clone = join(folderWith({ 'Zoë Müller/export/src/index.ts': '' }), 'Zoë Müller');
+  for (const path of [...copied, 'scripts']) cpSync(join(root, path), join(clone, path), { recursive: true });
+  symlinkSync(join(root, 'node_modules'), join(clone, 'node_modules'), 'junction');
+  const source = join(clone, 'export', 'src', 'index.ts');
+  const output = join(clone, 'export', 'dist', 'index.js');
+  const runBuild = () =>
+    spawnSync(process.execPath, [join(clone, 'scripts', 'build.mjs'), '--if-changed', 'quorumlab-export'])
+      .status;
+
+  writeFileSync(source, "export const version = 'first';");
+  expect(runBuild()).toBe(0);
+  writeFileSync(output, 'not rebuilt');
+  expect([runBuild(), readFileSync(output, 'utf8')]).toEqual([0, 'not rebuilt']);
+  writeFileSync(source, "export const version = 'second';");
+  expect([runBuild(), readFileSync(output, 'utf8')]).toEqual([0, expect.stringContaining('second')]);
+  writeFileSync(source, "export const version: number = 'third';");
+  expect([runBuild(), readFileSync(output, 'utf8')]).toEqual([1, expect.stringContaining('second')]);
 });

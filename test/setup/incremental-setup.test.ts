@@ -22,6 +22,7 @@ import {
 import { writeStamp } from '../../scripts/lib/build-stamp.mjs';
 import { commandsOf, type Places, pythonOf, resolvePaths, sitePackagesOf } from '../../scripts/lib/paths.mjs';
 import { setUp, WORKBOOK } from '../../scripts/lib/setup.mjs';
+import { refuseLinks } from './file-system-traits.ts';
 
 /** Runs the real set-up steps in a temporary folder, with fake pip, uv, npm and build commands. */
 let places: Places;
@@ -228,6 +229,33 @@ test("a contributor's tool is installed on first use, and causes no rebuild", as
   expect(readdirSync(places.nodeModules).sort()).toEqual(['typescript', 'vitest']);
   expect(await run([...WORKBOOK, 'testRunner'])).toEqual([]);
   expect(await run()).toEqual([]);
+});
+
+test.runIf(process.platform === 'linux')(
+  'on a drive without links, Python and uv are not left to make any',
+  async () => {
+    refuseLinks();
+    const caches: unknown[] = [];
+    await setUp(WORKBOOK, {
+      places,
+      execute: (file, args, options = {}) => {
+        if (nameOf(args) === 'venv') expect(readdirSync(places.venv)).toEqual(['lib64']);
+        if (nameOf(args) === 'uv') caches.push([options.env?.UV_NO_CACHE, options.env?.UV_CACHE_DIR]);
+        return execute(file, args, options);
+      },
+    });
+    expect(ran).toContain('venv');
+    expect(caches).toEqual([['1', undefined]]);
+  },
+);
+
+test('the JupyterLab extension asks for the version that requirements.txt pins', async () => {
+  await run();
+  const extension = join(places.venv, 'share', 'jupyter', 'labextensions', 'quorumlab-figures');
+  const { dependencies } = JSON.parse(readFileSync(join(extension, 'package.json'), 'utf8'));
+  const requirements = readFileSync(new URL('../../requirements.txt', import.meta.url), 'utf8');
+  const [, series] = /^jupyterlab==(\d+\.\d+)/m.exec(requirements)!;
+  expect(dependencies['@jupyterlab/notebook']).toBe(`~${series}.0`);
 });
 
 test('building the library needs neither Python nor the kernel', async () => {

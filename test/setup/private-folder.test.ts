@@ -24,7 +24,7 @@ test('the keys of an earlier release leave the clone, and its notebooks stay tru
 test('a second clone does not replace the key of the first', async () => {
   const folder = folderWith({ notebook_secret: 'first' });
   await preparePrivateFolder(resolvePaths(folderWith(OLD_KEYS)), [folder]);
-  expect(readdirSync(folder)).toEqual(['notebook_secret']);
+  expect(readdirSync(folder)).not.toContain('nbsignatures.db');
   expect(readFileSync(join(folder, 'notebook_secret'), 'utf8')).toBe('first');
 });
 

@@ -10,11 +10,7 @@ import { jupyterArguments, waitUntilListening } from '../../scripts/lib/start-ju
 import { redirectTabs } from '../../scripts/lib/student-copies.mjs';
 
 test('Jupyter listens on loopback, with its token, on the port asked for and no other', () => {
-  const args = jupyterArguments(
-    resolvePaths('/some where/quorumlab'),
-    { browser: false, port: 8899 },
-    '/private',
-  );
+  const args = jupyterArguments(resolvePaths('/some where/quorumlab'), { browser: false, port: 8899 });
   expect(args).toContain('--ServerApp.ip=127.0.0.1');
   expect(args).toContain('--ServerApp.port=8899');
   expect(args).toContain('--ServerApp.port_retries=0');
@@ -24,7 +20,7 @@ test('Jupyter listens on loopback, with its token, on the port asked for and no 
 
 test('a student gets the copies, and a contributor the originals', () => {
   const list = (originals: boolean) =>
-    jupyterArguments(resolvePaths('/clone'), { browser: true, port: undefined, originals }, '/private');
+    jupyterArguments(resolvePaths('/clone'), { browser: true, port: undefined, originals });
   expect(list(false)).toContain('--LabApp.default_url=/lab/tree/work/00-start-here.ipynb');
   expect(list(true)).toContain('--LabApp.default_url=/lab/tree/notebooks/00-start-here.ipynb');
 });

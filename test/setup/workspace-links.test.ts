@@ -1,0 +1,25 @@
+import { mkdirSync, readdirSync, realpathSync, symlinkSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { isLinked, linkWorkspace } from '../../scripts/lib/workspace-links.mjs';
+import { folderWith } from '../support/temp-folder.js';
+
+const WORKSPACE = { 'kernel/package.json': '{}' };
+
+test("a link to another clone's workspace is replaced, and that workspace is left alone", async () => {
+  const [original, copy] = [folderWith(WORKSPACE), folderWith(WORKSPACE)];
+  const link = join(copy, 'node_modules', 'kernel');
+  mkdirSync(join(copy, 'node_modules'));
+  symlinkSync(join(original, 'kernel'), link, 'junction');
+  expect(isLinked(link, join(copy, 'kernel'))).toBe(false);
+  await linkWorkspace(link, join(copy, 'kernel'));
+  expect(realpathSync(link)).toBe(join(copy, 'kernel'));
+  expect(readdirSync(join(original, 'kernel'))).toEqual(['package.json']);
+});
+
+test('what looks like a folder in place of the link is not emptied, since it may be the workspace', async () => {
+  const root = folderWith({ ...WORKSPACE, 'node_modules/kernel/unsaved.ts': '' });
+  await linkWorkspace(join(root, 'node_modules', 'kernel'), join(root, 'kernel'));
+  expect(isLinked(join(root, 'node_modules', 'kernel'), join(root, 'kernel'))).toBe(true);
+  expect(readdirSync(join(root, 'node_modules'), { recursive: true }).join()).toContain('unsaved.ts');
+});
