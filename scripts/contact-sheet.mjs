@@ -18,8 +18,11 @@ const executablePath =
     .split(delimiter)
     .map((directory) => join(directory, 'chromium'))
     .find(existsSync);
-if (path === undefined || executablePath === undefined) {
+if (path === undefined || !existsSync(path) || executablePath === undefined) {
   console.error('Usage: [QUORUMLAB_BROWSER=PATH] node scripts/contact-sheet.mjs NOTEBOOK [FOLDER]');
+  console.error(
+    'NOTEBOOK is the path of an .ipynb file. The sheets are drawn by Chromium, into FOLDER or out/.',
+  );
   process.exit(2);
 }
 

@@ -125,14 +125,15 @@ def compared(cell):
 
 
 # JavaScript leaves the last bits of `**` and `Math.exp` to the platform, so a cell's own formula can differ in them.
-LONG_FRACTION = re.compile(r"(\d+\.\d{13,}(?:e[-+]?\d+)?)")
+NUMBER = re.compile(r"(\d+(?:\.\d+)?(?:e[-+]\d+)?)")
 
 
 def is_equivalent(before, after):
-    """Whether two texts are equal, apart from the last digits of unrounded numbers."""
-    old, new = LONG_FRACTION.split(before), LONG_FRACTION.split(after)
+    """Whether two texts are equal, apart from the last bits of fractions."""
+    old, new = NUMBER.split(before), NUMBER.split(after)
     return old[::2] == new[::2] and all(
-        math.isclose(float(a), float(b), rel_tol=1e-12) for a, b in zip(old[1::2], new[1::2])
+        a == b or ("." in a + b and math.isclose(float(a), float(b), rel_tol=1e-12))
+        for a, b in zip(old[1::2], new[1::2])
     )
 
 
@@ -142,7 +143,7 @@ def differences(old, new):
             continue
         before, after = compared(was).splitlines(), compared(now).splitlines()
         if len(before) == len(after):
-            after = [a if is_equivalent(a, b) else b for a, b in zip(before, after)]
+            after = [a if a == b or is_equivalent(a, b) else b for a, b in zip(before, after)]
         if (before, was.execution_count) == (after, now.execution_count):
             continue
         changed = [

@@ -154,17 +154,18 @@ const CONSUMED_OPTIONS = {
  * @param {Record<string, string | undefined>} env
  */
 function refuseConsumedOptions(command, env) {
-  const { example, variables = [] } = CONSUMED_OPTIONS[command] ?? {};
+  const { variables = [] } = CONSUMED_OPTIONS[command] ?? {};
   // `browser` is also a setting of npm's own, which --no-browser empties.
   const isConsumed =
     variables.some((name) => env[`npm_config_${name}`] !== undefined) ||
     (command === 'start' && env.npm_config_browser === '');
-  if (!isConsumed) return;
-  throw usageError(
-    `npm did not pass the option on. Put two dashes before it, as in: npm ${example} ` +
-      '(PowerShell can drop them, so there type npm.cmd instead of npm).',
-  );
+  if (isConsumed) throw usageError(explainDashes(command));
 }
+
+/** @param {string} command */
+const explainDashes = (command) =>
+  `npm did not pass the option on. Put two dashes before it, as in: npm ${CONSUMED_OPTIONS[command]?.example} ` +
+  '(PowerShell can drop them, so there type npm.cmd instead of npm).';
 
 /**
  * @param {string[]} rest
@@ -191,6 +192,9 @@ function parseStart(rest) {
       if (!name || name.startsWith('-'))
         throw usageError('--reset needs a notebook, as in: npm start -- --reset 04');
       copies.reset = name;
+    } else if (!word.startsWith('-')) {
+      // From version 11, npm leaves no trace of an option that it consumed, other than its value.
+      throw usageError(`Unexpected "${word}". If it is the value of an option, ${explainDashes('start')}`);
     } else {
       throw usageError(
         `Unknown option "${word}". npm start takes --no-browser, --port N, --reset NAME, --originals and --help.`,

@@ -1,4 +1,4 @@
-/** Maps the output of a failed set-up step to advice for the user. */
+/** Maps the output of a failed set-up step or start to advice for the user. */
 
 const causes = [
   {
@@ -49,4 +49,15 @@ const causes = [
  */
 export function diagnose(output) {
   return causes.find(({ pattern }) => pattern.test(output))?.advice;
+}
+
+/**
+ * @param {string} output the end of JupyterLab's output
+ * @returns {string} advice for the user
+ */
+export function adviseOnFailedStart(output) {
+  if (/port \d+ is not available|no available port/.test(output)) {
+    return 'The port is in use, perhaps by an earlier npm start. Stop that, or choose another port: npm start -- --port N';
+  }
+  return 'If the installation is damaged, delete the folder .venv and run npm start again. Your notebooks in work/ are not affected.';
 }

@@ -1,12 +1,13 @@
 /** What becomes of JupyterLab's output: a few lines for the terminal, and all of it for a log file. */
-import { appendFileSync, mkdirSync, writeFileSync } from 'node:fs';
+import { appendFileSync, mkdirSync, statSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 
 /** How many of the last lines explain a crash. */
 const TAIL_LINES = 25;
+const MAX_BYTES = 1_000_000;
 
 /**
- * Starts a log file. The token is removed from everything that it keeps.
+ * Continues a log file. The token is removed from everything that it keeps.
  * @param {string} file
  * @returns {{ add: (line: string) => void, tail: readonly string[], isSaved: () => boolean }}
  */
@@ -23,7 +24,8 @@ export function createLog(file) {
   };
   save(() => {
     mkdirSync(dirname(file), { recursive: true });
-    writeFileSync(file, '');
+    // Another server of this clone may be writing to it, so it is emptied only when it has grown large.
+    if ((statSync(file, { throwIfNoEntry: false })?.size ?? 0) > MAX_BYTES) writeFileSync(file, '');
   });
   return {
     add(line) {

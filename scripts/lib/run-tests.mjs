@@ -67,6 +67,11 @@ async function listTestFiles({ node, places, env }, args) {
   const { code, output } = await capture(node, command, { cwd: places.root, env });
   if (code !== 0) throw new UserError(output.trimEnd());
   const files = [...output.matchAll(/^\[(\w+)\] (.+?)\r?$/gm)];
+  if (files.length === 0) {
+    throw new UserError(
+      `No test file matches: ${args.join(' ')}. Give a part of its path, such as test/model.`,
+    );
+  }
   return files.map(([, project = '', path = '']) => ({ project, path: path.replaceAll(sep, '/') }));
 }
 

@@ -5,6 +5,7 @@ import { connect } from 'node:net';
 import { join, relative } from 'node:path';
 import { createInterface } from 'node:readline';
 import { setTimeout as pause } from 'node:timers/promises';
+import { adviseOnFailedStart } from './diagnose-failure.mjs';
 import { createLog, createLogFilter } from './jupyter-log.mjs';
 import { preparePrivateFolder } from './private-folder.mjs';
 import { signalCode, signals } from './subprocess.mjs';
@@ -37,6 +38,7 @@ export const jupyterArguments = ({ root, startNotebook, startOriginal }, { brows
   // Try other ports only if none was requested.
   ...(port === undefined ? [] : [`--ServerApp.port=${port}`, '--ServerApp.port_retries=0']),
   ...(browser ? [] : ['--no-browser']),
+  '--MappingKernelManager.default_kernel_name=quorumlab',
   '--ServerApp.answer_yes=True', // Ctrl-C stops at once instead of asking
   '--LabApp.news_url=None',
   '--LabApp.check_for_updates_class=jupyterlab.NeverCheckForUpdate',
@@ -103,6 +105,7 @@ export async function start({ python, places, env }, options) {
   const summary = `JupyterLab ${isListening ? 'stopped unexpectedly' : 'failed to start'} (${ending})${where}.`;
   console.error(`\n${summary} ${log.tail.length > 0 ? 'Its output ends with:' : 'It printed nothing.'}`);
   for (const line of log.tail) console.error(`  | ${line}`);
+  if (!isListening) console.error(`\n${adviseOnFailedStart(log.tail.join('\n'))}`);
   return signal ? signalCode(signal) : Math.max(code ?? 1, 1);
 }
 

@@ -38,6 +38,7 @@ test.each([
   [['strat'], 'Unknown command "strat"'],
   [['toString'], 'Unknown command "toString"'],
   [['start', '--prot', '1'], 'Unknown option "--prot"'],
+  [['start', '8899'], 'Put two dashes before it'],
   [['start', '--port'], '--port needs a number'],
   [['start', '--port', '0'], 'from 1 to 65535, not "0"'],
   [['start', '--port', '99999'], 'not "99999"'],
