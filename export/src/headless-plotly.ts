@@ -18,6 +18,7 @@ export function getWindow(): Promise<DOMWindow> {
 }
 
 interface Plotly {
+  PlotSchema: { get(): { layout: object } };
   toImage(spec: object, options: object): Promise<string>;
   validate(data: object, layout: object): { code: string; container: string; msg: string }[] | undefined;
 }
@@ -79,8 +80,20 @@ async function plotlyFor(data: readonly PlotlyPart[], window: DOMWindow): Promis
   if (found !== undefined) return found;
   window.eval(await plotlySource(data));
   const { Plotly: plotly } = window as unknown as { Plotly: Plotly };
+  cacheSchema(plotly);
   loaded.set(file, plotly);
   return plotly;
+}
+
+/** `validate` rebuilds plotly's whole schema on every call, which takes half as long as drawing a simple figure. */
+function cacheSchema({ PlotSchema }: Plotly): void {
+  const { get: buildSchema } = PlotSchema;
+  let schema: ReturnType<typeof buildSchema> | undefined;
+  PlotSchema.get = () => {
+    schema ??= buildSchema();
+    // `validate` adds the layout attributes of the figure's trace types, which must not reach the next figure.
+    return { ...schema, layout: structuredClone(schema.layout) };
+  };
 }
 
 async function load(): Promise<DOMWindow> {

@@ -94,6 +94,12 @@ test('layout attributes that plotly ignores are reported', async () => {
   for (const key of ['title', 'yaxis.type', 'legnd']) expect(warnings).toContain(`key ${key} `);
 });
 
+test("a trace type's layout attributes are accepted only in figures that have such a trace", async () => {
+  const lines = createDrawing('', { piecolorway: ['red'] });
+  expect(await checkLayout({ ...lines, data: [{ type: 'pie', values: [1, 2] }] })).toEqual([]);
+  expect(await checkLayout(lines)).toEqual([expect.stringContaining('key piecolorway ')]);
+});
+
 test('a WebGL trace is refused, not left out', async () => {
   const drawing = { ...createDrawing(''), data: [{ type: 'scattergl', y: [1, 2] }] };
   await expect(svg(drawing, size)).rejects.toThrow("type 'scattergl'");
