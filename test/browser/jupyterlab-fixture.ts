@@ -5,7 +5,7 @@ import { join, resolve } from 'node:path';
 import type { Page } from 'playwright-core';
 import { waitUntilListening } from '../../scripts/lib/start-jupyterlab.mjs';
 import { PATIENCE } from '../patience.js';
-import { openBrowser } from './launch-browser.js';
+import { openBrowser, POLLING_MS } from './launch-browser.js';
 
 /* Runs a real JupyterLab in Chromium, for end-to-end tests of the workbook. */
 
@@ -15,9 +15,9 @@ const venv = join(root, '.venv', process.platform === 'win32' ? 'Scripts' : 'bin
 export interface Lab {
   /**
    * Opens a notebook from the served folder, and closes the previous one without prompting.
-   * @param options `kernel: 'same'` reuses the previous notebook's kernel, which saves a start
+   * @param options `kernel: 'shared'` uses one kernel for all such notebooks, which saves starting it and its renderer
    */
-  open(notebook: string, options?: { kernel?: 'same' | 'new' }): Promise<Page>;
+  open(notebook: string, options?: { kernel?: 'shared' | 'new' }): Promise<Page>;
   /** Returns the page, once JupyterLab has loaded in it. */
   start(): Promise<Page>;
   close(): Promise<void>;
@@ -41,6 +41,9 @@ export async function startLab(folder: string): Promise<Lab> {
       '--allow-root',
       `--ServerApp.root_dir=${folder}`,
       '--LabApp.news_url=None',
+      // As in `npm start`. Otherwise the server queries PyPI and probes for language servers.
+      '--LabApp.extension_manager=readonly',
+      '--LanguageServerManager.autodetect=False',
       // Lets tests open another notebook without reloading JupyterLab, which takes ten seconds.
       '--expose-app-in-browser',
     ],
@@ -59,10 +62,11 @@ export async function startLab(folder: string): Promise<Lab> {
   await waitUntilListening(address.href, server);
   const page = await browser.newPage({ viewport: { width: 1280, height: 900 } });
   page.setDefaultTimeout(PATIENCE);
-  let last: Kernel | undefined;
+  let shared: Kernel | undefined;
   return {
     async open(notebook, { kernel = 'new' } = {}) {
-      last = await open(page, address, notebook, kernel === 'same' ? last : undefined);
+      if (kernel === 'shared') shared = await open(page, address, notebook, shared);
+      else await open(page, address, notebook, undefined);
       return page;
     },
     async start() {
@@ -152,13 +156,17 @@ async function idleKernel(address: URL, notebook: string): Promise<Kernel> {
 export async function runAllCells(page: Page, codeCells: number): Promise<void> {
   await page.click('.lm-MenuBar-item:has-text("Run")');
   await page.click('.lm-Menu-item[data-command="runmenu:run-all"]');
-  const seen = await page.waitForFunction((count) => {
-    const dialog = document.querySelector('.jp-Dialog')?.textContent;
-    if (dialog) return dialog;
-    const prompts = [...document.querySelectorAll('.jp-CodeCell .jp-InputPrompt')];
-    const done = prompts.filter((prompt) => /\[\d+\]/.test(prompt.textContent ?? ''));
-    return done.length === count ? 'done' : false;
-  }, codeCells);
+  const seen = await page.waitForFunction(
+    (count) => {
+      const dialog = document.querySelector('.jp-Dialog')?.textContent;
+      if (dialog) return dialog;
+      const prompts = [...document.querySelectorAll('.jp-CodeCell .jp-InputPrompt')];
+      const done = prompts.filter((prompt) => /\[\d+\]/.test(prompt.textContent ?? ''));
+      return done.length === count ? 'done' : false;
+    },
+    codeCells,
+    { polling: POLLING_MS },
+  );
   const answer = await seen.jsonValue();
   if (answer !== 'done') throw new Error(`JupyterLab asks: ${answer}`);
 }

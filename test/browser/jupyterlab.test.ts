@@ -124,7 +124,7 @@ async function drag(page: Page, from: number, to: number): Promise<void> {
 
 test('a slider is moved in the page, the kernel computes, and the picture changes', async () => {
   const cells = [slider, 'round.set({ loss: 0.5 });', "round.send({ said: 'hello' });", 'round.get("loss")'];
-  const page = await lab.open(writeNotebook(folder, 'slider.ipynb', cells));
+  const page = await lab.open(writeNotebook(folder, 'slider.ipynb', cells), { kernel: 'shared' });
   const rate = (loss: number) =>
     sample(paxosRound({ nodes: 5, loss }), { trials: 10_000, seed: 7 }).success.rate;
   const output = page.locator('.jp-OutputArea output');
@@ -174,7 +174,7 @@ game`,
     "game.moves.map(({ move }) => move).join(' ')",
     'game.run.outcomes.consistency',
   ];
-  const page = await lab.open(writeNotebook(folder, 'play.ipynb', cells), { kernel: 'same' });
+  const page = await lab.open(writeNotebook(folder, 'play.ipynb', cells), { kernel: 'shared' });
   await photographed(page, 'play', async () => {
     await run(page, 0);
     await page.locator('.ql-play .choice .go').first().click();
@@ -293,7 +293,7 @@ test('what a student played is saved, and the export menu turns it into a report
     'sliders(twoGenerals, { messages: [2] })',
     String.raw`markdown('$\\nosuchcommand$')`,
   ]);
-  const page = await lab.open(file, { kernel: 'same' });
+  const page = await lab.open(file, { kernel: 'shared' });
   /** Saves, and returns one representation of the output of a cell. */
   const saved = async (cell: number, type: string): Promise<string> => {
     await page.evaluate('jupyterapp.shell.currentWidget.context.save()');
@@ -364,7 +364,7 @@ test("a mistake in a widget's module is told where the picture would be", async 
     made('c', "export default async () => ({ render({ el }) { el.textContent = 'a function, drawn'; } })"),
     made('d', 'export default {}'),
   ];
-  const page = await lab.open(writeNotebook(folder, 'mistakes.ipynb', cells), { kernel: 'same' });
+  const page = await lab.open(writeNotebook(folder, 'mistakes.ipynb', cells), { kernel: 'shared' });
   await photographed(page, 'widget-mistakes', async () => {
     for (const i of cells.keys()) await run(page, i);
     const failed = "This widget's module failed in the page: ";
@@ -383,7 +383,7 @@ test("a mistake in a widget's module is told where the picture would be", async 
 
 test('prompt() asks in the page: answered, the cell goes on; interrupted, it ends', async () => {
   const ask = "const name = prompt('Who proposes?'); name + ' proposes'";
-  const page = await lab.open(writeNotebook(folder, 'prompt.ipynb', [ask, '6 * 7']), { kernel: 'same' });
+  const page = await lab.open(writeNotebook(folder, 'prompt.ipynb', [ask, '6 * 7']), { kernel: 'shared' });
   const question = page.locator('.jp-Stdin');
   await photographed(page, 'prompt', async () => {
     await start(page, 0);
@@ -435,7 +435,7 @@ for (let done = 1; done <= 20; done++) {
 }`;
   const page = await lab.open(
     writeNotebook(folder, 'display.ipynb', [cell, 'place.update("from another cell")']),
-    { kernel: 'same' },
+    { kernel: 'shared' },
   );
   await photographed(page, 'display', async () => {
     await run(page, 0);
@@ -448,7 +448,7 @@ for (let done = 1; done <= 20; done++) {
 
 test('a cell that prints 200,000 lines leaves a page that answers', async () => {
   const cells = ["for (let i = 0; i < 200_000; i++) console.log('line', i);", '6 * 7'];
-  const page = await lab.open(writeNotebook(folder, 'lines.ipynb', cells), { kernel: 'same' });
+  const page = await lab.open(writeNotebook(folder, 'lines.ipynb', cells), { kernel: 'shared' });
   await photographed(page, 'lines', async () => {
     await run(page, 0);
     await outputs(page, 0).filter({ hasText: 'line 0\nline 1\n' }).waitFor();
@@ -490,7 +490,7 @@ test('the slider under a diagram goes through the run, a sentence a step', async
   const cell = `
 import { run, spaceTime, twoGenerals } from 'quorumlab';
 spaceTime(run(twoGenerals({ messages: 2, loss: 0 }), { lose: [2] }))`;
-  const page = await lab.open(writeNotebook(folder, 'steps.ipynb', [cell]), { kernel: 'same' });
+  const page = await lab.open(writeNotebook(folder, 'steps.ipynb', [cell]), { kernel: 'shared' });
   await photographed(page, 'steps', async () => {
     await run(page, 0);
     const sentence = page.locator('.jp-OutputArea .g-gtitle');
@@ -510,7 +510,7 @@ test('a figure shrinks to fit a narrow window, and downloads at print resolution
 import { Figure } from 'quorumlab';
 const data = [{ x: [0, 1, 2], y: [1, 3, 2], text: ['first', 'second', 'third'], hoverinfo: 'text' }];
 new Figure({ name: 'my-plot', data, layout: { width: 640, height: 400 }, alt: '', caption: '', rows: [] })`;
-  const page = await lab.open(writeNotebook(folder, 'narrow.ipynb', [cell, '']), { kernel: 'same' });
+  const page = await lab.open(writeNotebook(folder, 'narrow.ipynb', [cell, '']), { kernel: 'shared' });
   const measure = (selector: string) =>
     page
       .locator(selector)

@@ -1,7 +1,7 @@
 import { resolve } from 'node:path';
 import type { BrowserContext, Page } from 'playwright-core';
 import { serve } from '../../web/build/serve.mjs';
-import { openBrowser } from '../browser/launch-browser.ts';
+import { openBrowser, POLLING_MS } from '../browser/launch-browser.ts';
 import type { Output } from '../notebooks/load-notebooks.js';
 import { PATIENCE } from '../patience.ts';
 
@@ -51,6 +51,8 @@ export async function openSite({ isolated = false } = {}): Promise<Site> {
 export async function ready(page: Page): Promise<void> {
   await page.waitForFunction(
     "globalThis.jupyterapp?.shell?.currentWidget?.sessionContext?.session?.kernel?.status === 'idle'",
+    undefined,
+    { polling: POLLING_MS },
   );
 }
 
