@@ -7,7 +7,7 @@ import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { stampRelease } from '../../src/updates/release-stamp.js';
 import { choose, exportAs } from '../browser/notebook-helpers.js';
-import { notebooks, root } from '../notebooks/load-notebooks.js';
+import { type Cell, notebooks, root } from '../notebooks/load-notebooks.js';
 import { PATIENCE } from '../patience.ts';
 import { answerOldNotebook, OLD_ANSWER } from '../updates/sample-notebooks.js';
 import { differences } from './compare-outputs.js';
@@ -241,7 +241,12 @@ for (const path of ['sized.svg', 'sized.pdf']) await sized.save(path, { width: '
     // The compiler stays unavailable, as in a student's first seconds.
     await fresh.route('**/compiler.js', () => {});
     await fresh.route('**/worker.js', (route) => held.then(() => route.continue()));
-    await fresh.goto(`${site.url}/notebooks/index.html?path=notebooks/03-fault-tolerance.ipynb`);
+    // One cell stands in for the chapter, whose text and figures take seconds to render.
+    const path = 'notebooks/03-fault-tolerance.ipynb';
+    const notebook = JSON.parse(readFileSync(join(root, 'site', 'files', path), 'utf8'));
+    const cells = [{ ...notebook.cells.find(({ cell_type }: Cell) => cell_type === 'code'), outputs: [] }];
+    await fresh.route(`**/files/${path}*`, (route) => route.fulfill({ json: { ...notebook, cells } }));
+    await fresh.goto(`${site.url}/notebooks/index.html?path=${path}`);
     await fresh.waitForFunction('globalThis.jupyterapp?.shell.currentWidget?.context?.isReady');
     const outputs = fresh.evaluate(`(async () => {
       const { content } = jupyterapp.shell.currentWidget;
