@@ -1,4 +1,4 @@
-import * as library from '../../src/index.js';
+import * as library from '../../dist/index.js';
 import { toCommonJs } from '../../src/syntax/strip-types.node.js';
 import { splitStatements } from '../../src/syntax/typescript-statements.node.js';
 import { listVariables } from './cell-analysis.js';
@@ -10,7 +10,7 @@ type Values = Record<string, any>;
 const AsyncFunction = (async () => {}).constructor as FunctionConstructor;
 
 /**
- * Evaluates declarations from a notebook's cells against the library's source. Only the declarations that they depend on
+ * Evaluates declarations from a notebook's cells against the built library. Only the declarations that they depend on
  * are run, so figures and searches in the same cells cost nothing. Statements that declare nothing are skipped.
  *
  * @param notebook the start of a file name, such as '05' or '07b'

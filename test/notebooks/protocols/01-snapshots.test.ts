@@ -11,7 +11,7 @@ import {
   run,
   sometimes,
   uniform,
-} from '../../../src/index.js';
+} from '../../../dist/index.js';
 import { evaluateCells } from '../evaluate-cells.js';
 
 interface Branch {

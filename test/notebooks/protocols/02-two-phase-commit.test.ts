@@ -8,7 +8,7 @@ import {
   eventually,
   explore,
   fuzz,
-} from '../../../src/index.js';
+} from '../../../dist/index.js';
 import { evaluateCells } from '../evaluate-cells.js';
 
 const { transaction } = await evaluateCells('02', ['transaction']);

@@ -9,7 +9,7 @@ import {
   system,
   uniform,
   validity,
-} from '../../../src/index.js';
+} from '../../../dist/index.js';
 import { evaluateCells } from '../evaluate-cells.js';
 
 const { waitForAll, deadlineVote, withDeputy } = await evaluateCells('03', [

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { always, type End, explore, solve, sometimes } from '../../../src/index.js';
+import { always, type End, explore, solve, sometimes } from '../../../dist/index.js';
 import { evaluateCells } from '../evaluate-cells.js';
 
 const { chain, resending } = await evaluateCells('04', ['chain', 'resending']);

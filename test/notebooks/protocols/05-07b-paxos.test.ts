@@ -18,7 +18,7 @@ import {
   system,
   together,
   validity,
-} from '../../../src/index.js';
+} from '../../../dist/index.js';
 import { evaluateCells } from '../evaluate-cells.js';
 
 const bothDecide = sometimes(

@@ -15,7 +15,7 @@ import {
   stopping,
   system,
   validity,
-} from '../../../src/index.js';
+} from '../../../dist/index.js';
 import { evaluateCells } from '../evaluate-cells.js';
 
 const { floodSet, benOr, stalled } = await evaluateCells('08', ['floodSet', 'benOr', 'stalled']);

@@ -12,7 +12,7 @@ import {
   run,
   send,
   setTimer,
-} from '../../../src/index.js';
+} from '../../../dist/index.js';
 import { evaluateCells } from '../evaluate-cells.js';
 
 const { om, fewEnough } = await evaluateCells('09', ['om', 'fewEnough']);
