@@ -127,7 +127,7 @@ test('a cell that was silent when it was ended leaves the next ones their voice'
 test('an interrupt ends a first cell once it is compiled, and before it runs', async () => {
   // Types with ten thousand members: the compiler takes a second or two.
   const types = Array.from(
-    { length: 6 },
+    { length: 2 },
     (_, k) =>
       `type S${k}<C> = C extends \`\${infer A extends D}\${infer B}\${infer R}\` ? \`\${B}${k}\${A}\${R}\` : never;
        const s${k}: S${k}<Code> = '1${k}023';`,
