@@ -5,7 +5,7 @@ import { setTimeout as passed } from 'node:timers/promises';
 import { pathToFileURL } from 'node:url';
 import { type Job, Queue } from 'bullmq';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import { called, quorumlab, root } from '../cli/run-cli.js';
+import { called, type Ended, quorumlab, root } from '../cli/run-cli.js';
 import { startCommand, type Running as Worker } from '../cli/run-in-background.js';
 import { right } from '../grading/correct-answers.js';
 import { PATIENCE } from '../patience.js';
@@ -49,6 +49,11 @@ async function startWorker(flags: readonly string[] = [], file?: string): Promis
   workers.push(worker);
   await worker.prints(/Waiting for work/);
   return worker;
+}
+
+/** Ends the workers that the file started with, for a test whose jobs they must not take. */
+function endInitialWorkers(): Promise<Ended[]> {
+  return Promise.all(alive.map((worker) => worker.end('SIGINT')));
 }
 
 const partOf = async ({ pid }: Worker) =>
@@ -165,7 +170,7 @@ describe.skipIf(process.platform === 'win32')('a queue', () => {
     await expect(greeted({ queue: redis.address(), trials: 1e9 })).rejects.toThrow(
       /refused a job: it contains its own protocol code. Start the worker with --untrusted/,
     );
-    const ended = await Promise.all(alive.map((worker) => worker.end('SIGINT')));
+    const ended = await endInitialWorkers();
     expect(ended.map(({ stderr }) => stderr).join()).toContain('it contains its own protocol code');
     const boxed = await startWorker(['--untrusted']);
     expect(await greeted({ queue: redis.address() })).toEqual(await greeted({}));
@@ -204,6 +209,7 @@ describe.skipIf(process.platform === 'win32')('a queue', () => {
       'submitted/bob/a.ipynb': notebook('check.double((n: number) => n + 1);'),
     });
     const grade = () => called(['grade', '.', '--queue', redis.address()], folder);
+    await endInitialWorkers();
     const plain = await startWorker();
     expect((await grade()).stderr).toContain('Start the worker with --trust-code.');
     await plain.end('SIGINT');
@@ -222,6 +228,7 @@ describe.skipIf(process.platform === 'win32')('a queue', () => {
     const folder = folderWith({
       'greet.ts': `${GREETING} export default () => system({ nodes: 3, role: greeting, network: { loss: ${loss} }, outcomes });`,
     });
+    await endInitialWorkers();
     const worker = await startWorker(['--trust-code']);
     const options = { trials: 3_000_000, queue: redis.address(), onWarning() {} };
     expect(await sampleInParallel(join(folder, 'greet.ts'), {}, options)).toMatchObject({
@@ -237,14 +244,20 @@ describe.skipIf(process.platform === 'win32')('a queue', () => {
       cpSync(join(root, name), join(folder, name), { recursive: true });
     symlinkSync(join(root, 'node_modules'), join(folder, 'node_modules'));
     appendFileSync(join(folder, 'dist', 'index.js'), '// It may count otherwise.');
+    await endInitialWorkers();
     const other = await startWorker([], join(folder, 'dist', 'cli', 'main.js'));
-    const line = 'sweep paxos --loss 0.3 --trials 1000000'.split(' ');
-    const caller = startCommand([...line, '--queue', redis.address()]);
+    // Grading always uses the queue, whereas a short sweep would finish on the caller's own thread.
+    const cells = [{ cell_type: 'code', source: right.bothAttack, outputs: [] }];
+    const cwd = folderWith({ 'class/ada/a.ipynb': JSON.stringify({ cells, metadata: {}, nbformat: 4 }) });
+    const caller = startCommand(['grade', 'class', '--out', 'grades.csv', '--queue', redis.address()], {
+      cwd,
+    });
     workers.push(caller);
     await caller.prints(/No worker .* another version of quorumlab: \d.* Install the same version/);
     await other.prints(/Ignoring jobs .* another version of quorumlab/);
     await startWorker();
-    expect(await caller.ended).toMatchObject({ code: 0, stdout: (await called(line)).stdout });
+    expect(await caller.ended).toMatchObject({ code: 0 });
+    expect(readFileSync(join(cwd, 'grades.csv'), 'utf8')).toContain('ada,04-two-generals,4.1,2,2,right');
   });
 
   it('is named without its password, also where that is wrong', async () => {
