@@ -102,10 +102,13 @@ export async function start({ python, places, env }, options) {
   if (stopping || (code === 0 && isListening)) return 0;
   const ending = signal ? `signal ${signal}` : `exit code ${code}`;
   const where = log.isSaved() ? `; the full log is in ${relative(process.cwd(), logFile)}` : '';
-  const summary = `JupyterLab ${isListening ? 'stopped unexpectedly' : 'failed to start'} (${ending})${where}.`;
-  console.error(`\n${summary} ${log.tail.length > 0 ? 'Its output ends with:' : 'It printed nothing.'}`);
+  console.error(
+    `\nJupyterLab ${isListening ? 'stopped unexpectedly' : 'failed to start'} (${ending})${where}.`,
+  );
+  if (!isListening) console.error(adviseOnFailedStart(log.tail.join('\n')));
+  // Last, because a traceback ends with the cause.
+  console.error(log.tail.length > 0 ? 'Its output ends with:' : 'It printed nothing.');
   for (const line of log.tail) console.error(`  | ${line}`);
-  if (!isListening) console.error(`\n${adviseOnFailedStart(log.tail.join('\n'))}`);
   return signal ? signalCode(signal) : Math.max(code ?? 1, 1);
 }
 

@@ -121,7 +121,7 @@ test.each([
   expect(await exitCode).toBe(code);
   expect(output.join('\n')).toMatch(/JupyterLab failed to start .*\.setup.logs.jupyterlab\.log/);
   expect(output.join('\n')).toMatch(cause);
-  expect(output.at(-1)).toContain('delete the folder .venv');
+  expect(output.join('\n')).toContain('delete the folder .venv');
   expect(readLog()).toMatch(cause);
 });
 
@@ -132,7 +132,7 @@ taken = socket.create_server(("127.0.0.1", 0))
 sys.argv += [f"--ServerApp.port={taken.getsockname()[1]}", "--ServerApp.port_retries=0"]`;
   const { output, exitCode } = startServer(occupyPort);
   expect(await exitCode).toBe(1);
-  expect(output.at(-1)).toMatch(/port is in use.*--port N/);
+  expect(output.join('\n')).toMatch(/port is in use.*--port N/);
 });
 
 test('the cause is shown if Python cannot be started', async () => {
