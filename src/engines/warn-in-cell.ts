@@ -6,8 +6,8 @@ const printed = new Set<string>();
  * result's `warning` alone would go unseen. Outside a notebook, nothing is printed.
  */
 export function warnInCell(warning: string | null): string | null {
-  if (warning === null || !(Symbol.for('quorumlab.kernel') in globalThis) || printed.has(warning))
-    return warning;
+  const isInNotebook = Reflect.get(globalThis, Symbol.for('quorumlab.kernel')) !== undefined;
+  if (warning === null || !isInNotebook || printed.has(warning)) return warning;
   printed.add(warning);
   void Promise.resolve().then(() => printed.clear());
   console.warn(`Warning: ${warning}`);

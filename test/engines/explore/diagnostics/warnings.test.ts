@@ -155,6 +155,7 @@ describe('a vacuous search warns', () => {
       warn.mockRestore();
     });
     const search = () => explore(sound, { faults: { recover: 1 } });
+    vi.stubGlobal(Symbol.for('quorumlab.kernel'), undefined);
     const { warning } = search();
     expect(warn).not.toHaveBeenCalled();
     vi.stubGlobal(Symbol.for('quorumlab.kernel'), {});
