@@ -4,7 +4,7 @@ const causes = [
   {
     pattern: /ENOSPC|No space left on device|There is not enough space on the disk|disk quota exceeded/i,
     advice:
-      'The disk is full. The set-up needs about 1.5 GB: free some space, then run the same command again.',
+      'The disk is full. The set-up needs about 1.5 GB, and the tests 2 GB: free some space, then run the same command again.',
   },
   // This must precede the network errors, because a rejected certificate also matches those.
   {
