@@ -32,7 +32,7 @@ test.each(['ZOEMUL~1', 'Zoë Müller', 'labs [2027] (new)', '100%'])(
 test("interrupts and the debugger recognize the inspector's spelling of a network path", () => {
   const pattern = createScriptPattern(new URL('file://server/share/kernel/'));
   expect(pattern.test('file:////server/share/kernel/start.cjs')).toBe(true);
-  expect(pattern.test('file:////server/share/work/votes.ts')).toBe(false);
+  expect(pattern.test('file:////server/share/course/votes.ts')).toBe(false);
 });
 
 test('a breakpoint can be set in a loaded module whose path has a short name', async () => {
