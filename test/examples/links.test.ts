@@ -3,7 +3,7 @@ import { globSync } from 'node:fs';
 import { posix } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { createMovedNotice, MOVED_FILES, REDIRECTS } from '../../web/build/redirects.mjs';
-import { listReleasedLinks } from '../support/released-links.js';
+import { listReleasedLinks } from '../support/releases.js';
 import { isValidLink, listLinks, pages, readPage, repository } from './markdown-pages.js';
 
 /** Returns a page's links as links from the root of the repository. */

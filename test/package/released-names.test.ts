@@ -1,19 +1,22 @@
-/** Every public name of d3982ea still imports from where it did: from its entry, and from its path under dist/. */
+/** Every public name of every release still imports from where it did: from its entry, and from its path under dist/. */
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { build } from 'esbuild';
 import { afterAll, expect, test } from 'vitest';
+import { listReleaseFiles } from '../support/releases.js';
 import { repository } from './consumer-project.js';
 
 const readJson = (path: string) => JSON.parse(readFileSync(join(repository, path), 'utf8'));
-const entries: Record<string, string> = readJson('test/stored/d3982ea/public-names.json');
+const entries = listReleaseFiles('public-names.json').flatMap((file) =>
+  Object.entries<string>(JSON.parse(readFileSync(file, 'utf8'))),
+);
 const deprecated: Record<string, Record<string, string>> = readJson('scripts/lib/deprecated/paths.json');
 
 /** Each specifier with its names, and the entry that exports the same values. */
 const imports = [
-  ...Object.entries(entries).map(([specifier, names]) => ({ specifier, entry: specifier, names })),
+  ...entries.map(([specifier, names]) => ({ specifier, entry: specifier, names })),
   ...Object.entries(deprecated).flatMap(([path, namesByEntry]) =>
     Object.entries(namesByEntry).flatMap(([entry, names]) =>
       ['', '.js'].map((extension) => ({
@@ -49,7 +52,7 @@ function runNode(...args: string[]) {
 test('package.json exports exactly the released entry points, the dist/ paths and package.json itself', () => {
   const listed = Object.keys(readJson('package.json').exports).map((key) => `quorumlab${key.slice(1)}`);
   const others = ['quorumlab/dist/*', 'quorumlab/dist/*.js', 'quorumlab/package.json'];
-  expect(listed.sort()).toEqual([...Object.keys(entries), ...others].sort());
+  expect(listed.sort()).toEqual([...new Set(entries.map(([specifier]) => specifier)), ...others].sort());
 });
 
 test('in Node, every previously released import path exports the same values as its public entry point', () => {

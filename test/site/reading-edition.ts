@@ -10,7 +10,7 @@ import { site as folder, root } from '../../web/build/paths.mjs';
 import { followRedirect } from '../../web/build/redirects.mjs';
 import { getPageAddress } from '../../web/src/site/page-addresses.ts';
 import { PATIENCE } from '../patience.ts';
-import { listReleasedLinks } from '../support/released-links.js';
+import { listReleasedLinks } from '../support/releases.js';
 import type { Site } from './site-driver.js';
 
 const PHONE = { width: 390, height: 844 };

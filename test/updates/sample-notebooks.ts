@@ -1,7 +1,6 @@
-import { readFileSync } from 'node:fs';
-import { gunzipSync } from 'node:zlib';
 import { type Cell, getSource, type Notebook } from '../../src/jupyter/notebook.js';
 import { planUpdate, type UpdateRequest } from '../../src/updates/plan-update.js';
+import { readPackedFile } from '../support/releases.js';
 
 export const code = (id: string, source: string): Cell =>
   ({ cell_type: 'code', id, metadata: {}, source, outputs: [], execution_count: null }) as Cell;
@@ -33,9 +32,7 @@ export async function update(
 
 /** The notebooks of an earlier release, by name. */
 export const readOldNotebooks = (commit = 'd3982ea'): Record<string, Notebook> =>
-  JSON.parse(
-    String(gunzipSync(readFileSync(new URL(`../stored/${commit}/notebooks.json.gz`, import.meta.url)))),
-  );
+  readPackedFile(commit, 'notebooks.json.gz');
 
 export const OLD_ANSWER = '(1 - loss) ** messages';
 

@@ -1,8 +1,8 @@
 import { cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { gunzipSync } from 'node:zlib';
 import { csvParse } from 'd3-dsv';
 import { expect, test } from 'vitest';
+import { readPackedFile } from '../../support/releases.js';
 import { folderWith } from '../../support/temp-folder.js';
 import { called, root } from '../run-cli.js';
 
@@ -28,17 +28,19 @@ test('resuming a grading run that an earlier release (d3982ea) left unfinished r
   expect(await resume((text) => text.replace('"points":2', '"points":1'))).toBe(reworded);
 });
 
-test('a course from an earlier release (448cc3d1), with its overrides and cache, is regraded with the same points', async () => {
-  const packed = readFileSync(join(root, 'test', 'stored', '448cc3d1', 'course.json.gz'));
-  const course = folderWith(JSON.parse(gunzipSync(packed).toString()));
-  const read = (name: string): string => readFileSync(join(course, 'results', name), 'utf8');
-  // The wording of feedback may change.
-  const readResults = () => ({
-    grades: csvParse(read('grades.csv')).map(({ mistake: _, ...row }) => row),
-    totals: read('totals.csv'),
-  });
-  const before = readResults();
-  for (const name of ['grades.csv', 'totals.csv']) writeFileSync(join(course, 'results', name), '');
-  expect((await called(['grade', course, '--workers', '1'])).code).toBe(0);
-  expect(readResults()).toEqual(before);
-});
+test.each(['448cc3d1', '5e66c656'])(
+  'a course from an earlier release (%s), with its overrides and cache, is regraded with the same points',
+  async (release) => {
+    const course = folderWith(readPackedFile(release, 'course.json.gz'));
+    const read = (name: string): string => readFileSync(join(course, 'results', name), 'utf8');
+    // The wording of feedback may change.
+    const readResults = () => ({
+      grades: csvParse(read('grades.csv')).map(({ mistake: _, ...row }) => row),
+      totals: read('totals.csv'),
+    });
+    const before = readResults();
+    for (const name of ['grades.csv', 'totals.csv']) writeFileSync(join(course, 'results', name), '');
+    expect((await called(['grade', course, '--workers', '1'])).code).toBe(0);
+    expect(readResults()).toEqual(before);
+  },
+);
