@@ -3,6 +3,7 @@ import { cp } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import { dirname, join, resolve, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { formatJupyterJson } from './util/jupyter-json.mjs';
 import { removeTree, renameWithRetries, tempPathFor } from './util/temp-files.js';
 
 /** An interrupt can terminate a cell inside a Node callback; see scripts/lib/kernel-command.mjs. */
@@ -39,7 +40,7 @@ async function writeKernelspec(folder: string, displayName: string, argv: readon
   };
   mkdirSync(folder, { recursive: true });
   const temp = await tempPathFor(join(folder, 'kernel.json'));
-  writeFileSync(temp, `${JSON.stringify(spec, null, 2)}\n`);
+  writeFileSync(temp, formatJupyterJson(spec));
   renameWithRetries(temp, join(folder, 'kernel.json'));
 }
 

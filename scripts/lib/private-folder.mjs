@@ -5,6 +5,7 @@
 import { chmodSync, existsSync, lstatSync, mkdirSync, realpathSync } from 'node:fs';
 import { homedir, tmpdir } from 'node:os';
 import { isAbsolute, join, relative, sep } from 'node:path';
+import { formatJupyterJson } from '../../kernel/src/util/jupyter-json.mjs';
 import { UserError } from './errors.mjs';
 import { copyFile, remove, replaceFile } from './file-operations.mjs';
 
@@ -42,7 +43,7 @@ export async function preparePrivateFolder({ root, jupyterData }, candidates = l
     secret_file: join(folder, TRUST_FILES.key),
     db_file: join(folder, TRUST_FILES.database),
   };
-  await replaceFile(join(folder, 'jupyter_config.json'), JSON.stringify({ NotebookNotary }));
+  await replaceFile(join(folder, 'jupyter_config.json'), formatJupyterJson({ NotebookNotary }));
   const trustFiles = Object.values(TRUST_FILES).filter((name) => existsSync(join(jupyterData, name)));
   // The signatures are valid only with their own key, so another clone's pair is not replaced.
   if (!existsSync(join(folder, TRUST_FILES.key))) {

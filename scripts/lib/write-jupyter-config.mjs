@@ -2,6 +2,7 @@
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { formatJupyterJson } from '../../kernel/src/util/jupyter-json.mjs';
 import { replaceFile, tryReadFile } from './file-operations.mjs';
 import { kernelCommand } from './kernel-command.mjs';
 
@@ -32,7 +33,7 @@ function listJupyterFiles({ root, venv, state, jupyterState }, node) {
     extra_template_paths: [join(root, 'node_modules'), join(root, 'scripts', 'nbconvert')],
   };
   return {
-    [join(share, 'kernels', 'quorumlab', 'kernel.json')]: formatJson({
+    [join(share, 'kernels', 'quorumlab', 'kernel.json')]: formatJupyterJson({
       // Absolute paths: neither PATH nor the folder Jupyter was started in matters.
       argv: kernelCommand(node, root, '{connection_file}'),
       display_name: 'TypeScript (Quorumlab)',
@@ -49,16 +50,16 @@ function listJupyterFiles({ root, venv, state, jupyterState }, node) {
     }),
     ...listExtensionFiles(share),
     // Disables the news prompt and its network request.
-    [join(share, 'lab', 'settings', 'overrides.json')]: formatJson({
+    [join(share, 'lab', 'settings', 'overrides.json')]: formatJupyterJson({
       '@jupyterlab/apputils-extension:notification': { fetchNews: 'false', checkForUpdates: false },
     }),
     // The server would drop output beyond 1 MB per second. Our kernel truncates long output itself and saves the rest
     // in a file.
-    [join(venv, 'etc', 'jupyter', 'jupyter_server_config.d', 'quorumlab.json')]: formatJson({
+    [join(venv, 'etc', 'jupyter', 'jupyter_server_config.d', 'quorumlab.json')]: formatJupyterJson({
       ZMQChannelsWebsocketConnection: { iopub_data_rate_limit: 0, iopub_msg_rate_limit: 0 },
     }),
     // Self-contained slides, and static output instead of widget state for pages without a kernel.
-    [join(venv, 'etc', 'jupyter', 'jupyter_nbconvert_config.json')]: formatJson({
+    [join(venv, 'etc', 'jupyter', 'jupyter_nbconvert_config.json')]: formatJupyterJson({
       SlidesExporter: slides,
       ExecutePreprocessor: { store_widget_state: false },
     }),
@@ -69,7 +70,7 @@ function listJupyterFiles({ root, venv, state, jupyterState }, node) {
     ),
     // JupyterLab runs a CommonJS script at startup. Without this file, Node would find our package.json and treat the
     // script as an ES module.
-    [join(venv, 'package.json')]: formatJson({ type: 'commonjs' }),
+    [join(venv, 'package.json')]: formatJupyterJson({ type: 'commonjs' }),
   };
 }
 
@@ -111,9 +112,6 @@ function listExtensionFiles(share) {
   return {
     [join(folder, load)]: script,
     [join(folder, 'static', module)]: plugins,
-    [join(folder, 'package.json')]: JSON.stringify({ name, version: '0.1.0', dependencies, jupyterlab }),
+    [join(folder, 'package.json')]: formatJupyterJson({ name, version: '0.1.0', dependencies, jupyterlab }),
   };
 }
-
-/** @param {unknown} value */
-const formatJson = (value) => `${JSON.stringify(value, null, 2)}\n`;

@@ -5,12 +5,14 @@ import { join, resolve } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { countLine, reconcileCounts } from '../../scripts/lib/run-tests.mjs';
 
-const scripts = resolve(import.meta.dirname, '..', '..', 'scripts');
+const repository = resolve(import.meta.dirname, '..', '..');
 let root: string;
 beforeEach(() => {
   root = mkdtempSync(join(tmpdir(), 'quorumlab clone é '));
   writeFileSync(join(root, 'package.json'), '{"type":"module","engines":{"node":">=18.0.0"}}');
-  cpSync(scripts, join(root, 'scripts'), { recursive: true });
+  for (const path of ['scripts', 'kernel/src/util']) {
+    cpSync(join(repository, path), join(root, path), { recursive: true });
+  }
 });
 afterEach(() => rmSync(root, { recursive: true, force: true }));
 

@@ -4,6 +4,7 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { cp, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
+import { formatJupyterJson } from '../../kernel/src/util/jupyter-json.mjs';
 import { places, pythonOf, sitePackagesOf } from '../../scripts/lib/paths.mjs';
 import { bundle } from './bundle.mjs';
 import { putContents } from './copy-notebooks.mjs';
@@ -88,9 +89,9 @@ async function build() {
     const installed = join(places.venv, 'share', 'jupyter', 'labextensions', name);
     await cp(installed, join(extensions, name), { recursive: true });
   }
-  writeFileSync(join(made, 'jupyter-lite.json'), JSON.stringify(settings));
+  writeFileSync(join(made, 'jupyter-lite.json'), formatJupyterJson(settings));
   mkdirSync(join(made, 'lab'));
-  writeFileSync(join(made, 'lab', 'jupyter-lite.json'), JSON.stringify(labSettings));
+  writeFileSync(join(made, 'lab', 'jupyter-lite.json'), formatJupyterJson(labSettings));
   runJupyterLite(extensions);
   // Afterwards, because its front page replaces JupyterLite's.
   completeSettings(await buildReadingEdition());
@@ -111,7 +112,7 @@ function completeSettings(files) {
     (/** @type {{ name: string }} */ one) => !own(one),
   );
   data.federated_extensions = data.federated_extensions.filter(own);
-  writeFileSync(file, JSON.stringify(config));
+  writeFileSync(file, formatJupyterJson(config));
 }
 
 /** @param {string} extensions */

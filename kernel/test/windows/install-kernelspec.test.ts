@@ -50,6 +50,13 @@ test('reinstalling replaces the installed copy even if every rename fails at fir
   expect(existsSync(leftover)).toBe(false);
 });
 
+test('the kernelspec is ASCII, so that it means the same in every code page', () => {
+  const prefix = join(folder, 'ascii');
+  expect(install(prefix, 0)).toMatchObject({ status: 0, stderr: '' });
+  const file = join(prefix, 'share', 'jupyter', 'kernels', 'typescript', 'kernel.json');
+  expect(JSON.parse(readFileSync(file, 'latin1')).argv.join()).toContain('quorumlab Zoë ');
+});
+
 test('if a file stays locked, the installer prints advice instead of a stack trace', () => {
   const { status, stderr } = install(join(folder, 'locked'), 1000);
   expect(status).toBe(1);
