@@ -7,6 +7,8 @@ It overrides the server's nbconvert routes instead of nbconvert's exporters, so 
 import asyncio
 import base64
 import shutil
+from importlib.metadata import entry_points
+from logging import Logger
 from pathlib import Path
 from typing import Any
 
@@ -36,7 +38,7 @@ TEMPLATES = Environment(loader=PackageLoader("quorumlab_nbconvert"), autoescape=
 class ExportMenu(Configurable):
     hidden_formats = List(
         Unicode(),
-        default_value=["asciidoc", "latex", "rst", "webpdf", "qtpdf", "qtpng"],
+        default_value=["asciidoc", "latex", "rst", "webhtml", "webpdf", "qtpdf", "qtpng"],
         help="Formats that the menu omits. The defaults need Pandoc, Inkscape, Playwright or Qt.",
     ).tag(config=True)
 
@@ -45,14 +47,23 @@ def load_exporter(name: str) -> Any:
     return import_item(f"quorumlab_nbconvert.exporters.{EXPORTERS[name]}")
 
 
-def list_formats(hidden: list[str]) -> dict[str, dict[str, str]]:
-    from nbconvert.exporters import get_export_names, get_exporter
+def list_formats(hidden: list[str], log: Logger) -> dict[str, dict[str, str]]:
+    from nbconvert.exporters.base import ExporterDisabledError, get_exporter
 
-    exporters = {name: load_exporter(name) for name in EXPORTERS if name not in hidden}
-    for name in get_export_names():
-        if name not in [*exporters, *hidden, "report-pdf", "report-docx", "report-html"]:
-            exporters[name] = get_exporter(name)
-    return {name: {"output_mimetype": exporter.output_mimetype} for name, exporter in exporters.items()}
+    # Not nbconvert's get_export_names, which fails if any one exporter cannot be imported.
+    installed = sorted(entry_points(group="nbconvert.exporters").names - EXPORTERS.keys())
+    formats = {}
+    for name in [*EXPORTERS, *installed]:
+        if name in [*hidden, "report-pdf", "report-docx", "report-html"]:
+            continue
+        try:
+            exporter = load_exporter(name) if name in EXPORTERS else get_exporter(name)
+            formats[name] = {"output_mimetype": exporter.output_mimetype}
+        except ExporterDisabledError:
+            pass
+        except Exception as error:
+            log.warning("The export menu omits %s, because its exporter does not load: %r", name, error)
+    return formats
 
 
 def uses_stock_exporter(notebook: NotebookNode, name: str) -> bool:
@@ -72,7 +83,7 @@ class FormatsHandler(APIHandler):
     @authorized
     async def get(self) -> None:
         hidden = ExportMenu(config=self.config).hidden_formats
-        self.finish(await asyncio.to_thread(list_formats, hidden))
+        self.finish(await asyncio.to_thread(list_formats, hidden, self.log))
 
 
 class ExportHandler(NbconvertFileHandler):
