@@ -6,6 +6,7 @@ it. The notebooks are not changed. Run this with the Python of the virtual envir
 
 import argparse
 import asyncio
+import io
 import json
 import os
 import shutil
@@ -38,7 +39,8 @@ def install(folder: Path, with_export: bool) -> None:
     argv = ["node", tslab, "kernel", "--config-path", "{connection_file}"]
     spec = folder / "kernels" / "tslab" / "kernel.json"
     spec.parent.mkdir(parents=True)
-    spec.write_text(json.dumps({"argv": argv, "display_name": "tslab", "language": "typescript"}))
+    kernelspec = {"argv": argv, "display_name": "tslab", "language": "typescript"}
+    spec.write_text(json.dumps(kernelspec), encoding="utf-8")
     os.environ["JUPYTER_PATH"] = str(folder)
 
 
@@ -109,4 +111,7 @@ def main() -> int:
 
 
 if __name__ == "__main__":
+    # On Windows, redirected output has a legacy encoding that lacks most symbols.
+    if isinstance(sys.stdout, io.TextIOWrapper):
+        sys.stdout.reconfigure(errors="backslashreplace")
     sys.exit(main())

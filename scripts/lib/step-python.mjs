@@ -220,7 +220,7 @@ export async function checkPathLength(python, { root, setup }, execute = capture
   const longestRoot = MAX_PATH - LONGEST_ADDITION;
   if (root.length <= longestRoot) return;
   const probe = join(setup, 'x'.repeat(LONGEST_ADDITION));
-  const { code } = await execute(python, ['-c', 'import sys; open(sys.argv[1], "w").close()', probe]);
+  const { code } = await execute(python, ['-c', 'import sys; open(sys.argv[1], "wb").close()', probe]);
   await remove(probe);
   if (code === 0) return;
   throw new UserError(

@@ -9,6 +9,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { listFiles } from '../../scripts/lib/build-stamp.mjs';
 import { places as ours, resolvePaths } from '../../scripts/lib/paths.mjs';
 import { folderWith } from '../support/temp-folder.js';
+import { WINDOWS_CODE_PAGE } from '../support/windows-code-page.js';
 
 const moduleOf = (name: string) =>
   JSON.stringify(pathToFileURL(join(ours.root, 'scripts', 'lib', name)).href);
@@ -40,7 +41,7 @@ os.stat = stat
 /** Starts the server after running `fault`, which is Python code. */
 function startServer(fault: string, python = ours.python) {
   expect(existsSync(ours.python), 'npm test sets .venv up before it runs this test').toBe(true);
-  const home = folderWith({ 'jupyter_server_config.py': configuration });
+  const home = join(folderWith({ 'Zoë 𠮷田/jupyter_server_config.py': configuration }), 'Zoë 𠮷田');
   const launcher = readFileSync(join(ours.root, 'scripts', 'lab.py'), 'utf8');
   const places = resolvePaths(
     folderWith({
@@ -83,15 +84,21 @@ function startServer(fault: string, python = ours.python) {
   return { server, places, home, output, address, exitCode, readLog };
 }
 
-test("JupyterLab starts on a file system without POSIX permissions, ignores the user's configuration, and keeps its secrets outside the clone", async () => {
-  const { server, places, home, output, exitCode, readLog, ...started } = startServer(NO_PERMISSIONS);
+/** Starts the server as `startServer` does, and waits until it listens. */
+async function connect(fault: string) {
+  const started = startServer(fault);
   const address = await started.address;
-  if (!address) throw new Error(`JupyterLab has not started:\n${output.join('\n')}`);
+  if (!address) throw new Error(`JupyterLab has not started:\n${started.output.join('\n')}`);
+  const request = (path: string, init = {}) =>
+    fetch(`${address.origin}${path}?${address.searchParams}`, init);
+  return { ...started, address, request };
+}
+
+test("JupyterLab starts on a file system without POSIX permissions, ignores the user's configuration, and keeps its secrets outside the clone", async () => {
+  const { server, places, home, exitCode, readLog, address, request } = await connect(NO_PERMISSIONS);
   expect(address.href).toMatch(
     /^http:\/\/127\.0\.0\.1:\d+\/lab\/tree\/work\/00-start-here\.ipynb\?token=\w{20}/,
   );
-  const request = (path: string, init = {}) =>
-    fetch(`${address.origin}${path}?${address.searchParams}`, init);
   const put = (path: string, body: unknown) => request(path, { method: 'PUT', body: JSON.stringify(body) });
 
   expect((await fetch(`${address.origin}/api/contents`)).status).toBe(403);
@@ -113,6 +120,40 @@ test("JupyterLab starts on a file system without POSIX permissions, ignores the 
 
   server.kill('SIGINT');
   expect(await exitCode).toBe(0);
+});
+
+test("a notebook can be saved and opened if the home folder's name is not ASCII and Python's default encoding is not UTF-8", async () => {
+  const { request, readLog } = await connect(WINDOWS_CODE_PAGE);
+  const cells = [{ cell_type: 'markdown', id: 'name', metadata: {}, source: 'Łucja ✓' }];
+  const content = { nbformat: 4, nbformat_minor: 5, metadata: {}, cells };
+  const body = JSON.stringify({ type: 'notebook', content });
+  expect((await request('/api/contents/new.ipynb', { method: 'PUT', body })).status, readLog()).toBe(201);
+  expect(await (await request('/api/contents/new.ipynb')).json()).toMatchObject({ content });
+});
+
+test('the export menu omits formats that need other programs, are disabled or do not load, and keeps those of other packages', async () => {
+  const packages = folderWith({
+    'extra-1.dist-info/METADATA': 'Name: extra\nVersion: 1\n',
+    // nbconvert has its own webhtml from 7.18 on.
+    'extra-1.dist-info/entry_points.txt': `[nbconvert.exporters]
+webhtml = nbconvert.exporters:WebPDFExporter
+missing = not_installed:Exporter
+crashing = crashing:Exporter
+disabled = extra:Disabled
+extra = extra:Exporter`,
+    'crashing.py': 'raise OSError("no such library")',
+    'extra.py':
+      'from nbconvert import NotebookExporter as Exporter\nclass Disabled(Exporter): enabled = False',
+  });
+  const { request, readLog } = await connect(`import sys\nsys.path.append(${JSON.stringify(packages)})`);
+  const response = await request('/api/nbconvert');
+  expect(response.status, readLog()).toBe(200);
+  const neverShownByJupyterLab = ['custom', 'notebook', 'python'];
+  expect(
+    Object.keys((await response.json()) as object).filter((name) => !neverShownByJupyterLab.includes(name)),
+  ).toEqual(['pdf', 'word', 'html', 'markdown', 'slides', 'extra', 'script']);
+  await expect.poll(readLog).toMatch(/omits crashing.*no such library[\s\S]*omits missing.*not_installed/);
+  expect(readLog()).not.toContain('omits disabled');
 });
 
 test.each([

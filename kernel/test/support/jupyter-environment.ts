@@ -99,6 +99,8 @@ export class Jupyter {
       JUPYTER_DATA_DIR: join(this.folder, 'data'),
       JUPYTER_RUNTIME_DIR: join(this.folder, 'runtime'),
       IPYTHONDIR: join(this.folder, 'ipython'),
+      // The pipes to and from Python would otherwise have the system's code page on Windows.
+      PYTHONIOENCODING: 'utf-8',
     };
   }
 
