@@ -1,5 +1,6 @@
 import { transform } from 'sucrase';
 import { expect, test } from 'vitest';
+import { RETIRED } from '../../src/assignments/retired/retired-assignments.js';
 import { withStudentQuestions } from '../../src/assignments/shared/per-student-questions.js';
 import { listAssignments } from '../../src/grading/find-assignments.js';
 import type { CellGrade } from '../../src/grading/grade.js';
@@ -24,12 +25,16 @@ test('the fixtures contain a correct answer for every graded assignment, except 
   );
 });
 
-test.each(Object.keys(right))('a correct answer to %s earns full points', async (name) => {
-  const [grade, ...others] = await gradeSources(['const judged = judge({});', right[name] as string]);
-  expect(others).toEqual([]);
-  expect(grade).toMatchObject({ verdict: 'right', points: grade?.of });
-  expect(grade?.of).toBeGreaterThan(0);
-});
+// workbook-course.test.ts grades the answers to the notebooks' assignments.
+test.each(Object.keys(RETIRED))(
+  'a correct answer to the retired assignment %s earns full points',
+  async (name) => {
+    const [grade, ...others] = await gradeSources(['const judged = judge({});', right[name] as string]);
+    expect(others).toEqual([]);
+    expect(grade).toMatchObject({ verdict: 'right', points: grade?.of });
+    expect(grade?.of).toBeGreaterThan(0);
+  },
+);
 
 test.each(hostile)(
   'an answer that %s gets the verdict "%s" and %i points',

@@ -75,13 +75,6 @@ function runCells(cwd: string, sources: readonly string[], name = 'typescript'):
   return runNotebook(cwd, JSON.stringify({ nbformat: 4, nbformat_minor: 5, metadata, cells }));
 }
 
-async function expectWorkbookToRun(cwd: string): Promise<void> {
-  const notebook = readFileSync(join(repository, 'notebooks', '00-start-here.ipynb'), 'utf8');
-  const outputs = (await runNotebook(cwd, notebook)).flat();
-  expect(outputs.flatMap(({ evalue }) => evalue ?? [])).toEqual([]);
-  expect(readFileSync(join(cwd, 'out', 'start-here.svg'), 'utf8')).toMatch(/^<svg /);
-}
-
 describe('the kernel installed with pip', () => {
   beforeAll(async () => {
     await terminal.run(readCommands('docs/kernel.md', 'Install with pip'), clone, variables);
@@ -101,8 +94,13 @@ describe('the kernel installed with pip', () => {
     expect(figure).toMatchObject([{ data: { 'image/svg+xml': expect.anything() } }]);
   });
 
-  test('runs the introductory notebook inside a clone of the repository', () =>
-    expectWorkbookToRun(createFolder('clone', 'notebooks')));
+  test('runs the introductory notebook inside a clone of the repository', async () => {
+    const cwd = createFolder('clone', 'notebooks');
+    const notebook = readFileSync(join(repository, 'notebooks', '00-start-here.ipynb'), 'utf8');
+    const outputs = (await runNotebook(cwd, notebook)).flat();
+    expect(outputs.flatMap(({ evalue }) => evalue ?? [])).toEqual([]);
+    expect(readFileSync(join(cwd, 'out', 'start-here.svg'), 'utf8')).toMatch(/^<svg /);
+  });
 
   test('provides the quorumlab-kernel command', async () => {
     await expect(terminal.run(['quorumlab-kernel'], folder, variables)).rejects.toThrow(
@@ -136,11 +134,17 @@ describe('the kernel installed with npx', () => {
     ]);
   });
 
-  test('runs the introductory notebook in a project that links quorumlab from a clone of the repository', async () => {
+  test('runs a sweep and saves its plot in a project that links quorumlab from a clone of the repository', async () => {
     const linked = createFolder('linked');
     writeFileSync(join(linked, 'package.json'), '{}');
     await terminal.run(readCommands('docs/library.md', 'Link to a clone', clone), linked);
-    await expectWorkbookToRun(linked);
+    const outputs = await runCells(linked, [
+      "import { lossCurve, paxosRound, sweep } from 'quorumlab';",
+      'const rates = sweep(paxosRound, { loss: [0, 0.2] }, { trials: 100 });',
+      "await lossCurve(rates).save('loss.svg');",
+    ]);
+    expect(outputs.flat().flatMap(({ evalue }) => evalue ?? [])).toEqual([]);
+    expect(readFileSync(join(linked, 'loss.svg'), 'utf8')).toMatch(/^<svg /);
   });
 });
 

@@ -1,0 +1,31 @@
+import { expect, test } from 'vitest';
+import type { CourseGrade } from '../../dist/grading/grade-course.node.js';
+import { PATIENCE } from '../patience.js';
+import { setUpWorkbookCourse } from './workbook-course.js';
+
+const { expectFullPoints } = setUpWorkbookCourse();
+
+const getFeedback = (grades: readonly CourseGrade[], id: string): string | undefined =>
+  grades.find(({ assignment }) => assignment === id)?.html;
+
+/** Lab 1 takes about five minutes of CPU time in the sandbox on a slow machine, which may also be busy. */
+const LAB = { timeout: 6 * PATIENCE };
+
+test(
+  'the solution to lab 1 earns full points within the sandbox limits, and the feedback says which searches were exhaustive',
+  LAB,
+  async () => {
+    const grades = await expectFullPoints('whole', ['lab-1-paxos.ipynb']);
+    for (const id of ['L1.2', 'L1.4', 'L1.5']) expect(getFeedback(grades, id)).toContain('not exhaustive');
+    expect(getFeedback(grades, 'L1.2')).toContain('an exhaustive search');
+  },
+);
+
+test(
+  'the solution to lab 2 earns full points within the sandbox limits, and the feedback says what was only fuzzed',
+  LAB,
+  async () => {
+    const grades = await expectFullPoints('whole', ['lab-2-byzantine.ipynb']);
+    expect(getFeedback(grades, 'L2.4')).toContain('only fuzzed');
+  },
+);
