@@ -13,6 +13,7 @@ import { SEED } from './test/support/seed.ts';
 
 /** The slowest files. They start first, so that none is left running alone at the end. */
 const longest = [
+  'test/grading/workbook-labs',
   'test/notebooks/outputs',
   'test/browser/jupyterlab',
   'test/package/install-from-source',
@@ -39,14 +40,33 @@ class LongestFirst extends BaseSequencer {
   }
 }
 
-/** The tests that `npm test -- quick` skips. Projects run in name order, so these start first. */
+/** Each user's task from end to end, and the promises of compatibility. `npm test` runs these and the quick tests. */
+const main = [
+  // A real kernel, and a notebook in it.
+  'kernel/test/{compiler/cells,output/display,protocol/messages}.test.ts',
+  'test/notebooks/one-notebook.test.ts',
+
+  // A saved figure, a report and a graded submission.
+  'test/figures/saving/save.test.ts',
+  'test/cli/commands/{export,report,course}.test.ts',
+
+  // Released names, links, results and stored files.
+  'test/api/**/*.test.ts',
+  'test/cli/commands/grade-stored.test.ts',
+  'test/engines/regression/*.test.ts',
+  'test/examples/links.test.ts',
+  'test/package/released-names.test.ts',
+  'test/setup/layers.test.ts',
+];
+
+/** The tests that only `npm test -- all` runs, unless they are in `main`. Projects start in name order. */
 const long = [
   // These start kernels, servers, browsers or other programs.
   'kernel/test/**/*.test.ts',
   'test/{browser,examples,notebooks,package,parallel,setup,site}/**/*.test.ts',
   'test/cli/commands/*.test.ts',
   'test/cli/!(format-exploration|invalid-arguments).test.ts',
-  'test/grading/{differential/*,grader-pool,workbook-course}.test.ts',
+  'test/grading/{differential/*,grader-pool,workbook-*}.test.ts',
   'test/updates/{update-folder,answered-workbook}.test.ts',
 
   // These render figures or reports.
@@ -54,12 +74,11 @@ const long = [
   'test/figures/charts/chart-options.test.ts',
   'test/figures/diagrams/{proofs,state-graph}.test.ts',
   'test/figures/diagrams/space-time{,-cuts,-geometry,-steps}.test.ts',
-  'test/figures/saving/{save,save-atomic}.test.ts',
+  'test/figures/saving/save-atomic.test.ts',
   'test/notebook/{display-feedback,display-results}.test.ts',
 
   // These take a second or more of CPU time each. Every part of the library keeps a quick file, of 3 s at most.
   'test/adversaries/{bivalence,last-message}.test.ts',
-  'test/api/**/*.test.ts',
   'test/assignments/{authoring,byzantine-lab,paxos-lab}/*.test.ts',
   'test/assignments/*/{*answer-variants,consistency-property,design-a-consensus-protocol}.test.ts',
   'test/assignments/*/{fencing-tokens,impossibility-challenges,marker-rule}.test.ts',
@@ -75,7 +94,6 @@ const long = [
   'test/engines/fuzz/{against-explore,planted-bugs,tolerance,workers}.test.ts',
   'test/engines/fuzz/timed/{planted-bugs,timing,traitors}.test.ts',
   'test/engines/linearizability/{hard-keys,minimal-conflict,observed,per-key}.test.ts',
-  'test/engines/regression/*.test.ts',
   'test/engines/simulate/{against-reference,flips-and-random-crashes,heap-usage,precision}.test.ts',
   'test/engines/simulate/{random-streams,rare,uncached-steps}.test.ts',
   'test/engines/solve/{*brute-force,event-counts,markov-chain,solve-steps,symmetry,work-limit}.test.ts',
@@ -90,15 +108,8 @@ const long = [
   'test/sweep-files/round-trip.test.ts',
 ];
 
-/** Only browser tests are retried, because they also depend on the timing of JupyterLab, VS Code and Chromium. */
-const isRetried = (tag: string): boolean => tag === 'browser' && process.env.QUORUMLAB_TEST_RETRY === '1';
-
 /** `skip: false` is left out because it would override another tag of the same test. */
-const defineTag = (name: string, skip: boolean) => ({
-  name,
-  ...(skip && { skip }),
-  ...(isRetried(name) && { retry: 1 }),
-});
+const defineTag = (name: string, skip: boolean) => ({ name, ...(skip && { skip }) });
 
 export default defineConfig({
   // Modules that the build generates.
@@ -143,8 +154,9 @@ export default defineConfig({
     // Let Node load the built files directly, as it does for users.
     server: { deps: { external: [/\/dist\//] } },
     projects: [
-      { extends: true, test: { name: 'long', include: long } },
-      { extends: true, test: { name: 'quick', include: ['test/**/*.test.ts'], exclude: long } },
+      { extends: true, test: { name: 'long', include: long, exclude: main } },
+      { extends: true, test: { name: 'main', include: main } },
+      { extends: true, test: { name: 'quick', include: ['test/**/*.test.ts'], exclude: [...long, ...main] } },
     ],
   },
 });

@@ -49,7 +49,7 @@ export async function writeReference(folder) {
     plugin: ['typedoc-plugin-markdown'],
     tsconfig: join(root, 'tsconfig.build.json'),
     compilerOptions: { allowJs: false, checkJs: false },
-    // `npm test` checks the types with tsc, which is much faster.
+    // `npm test -- quick` checks the types with tsc, which is much faster.
     skipErrorChecking: true,
     outputs: [{ name: 'markdown', path: folder }],
     entryPoints: [join(root, 'src', '*', 'index.ts'), join(root, 'src', 'parallel.node.ts')],

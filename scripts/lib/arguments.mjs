@@ -5,7 +5,7 @@ import { UserError } from './errors.mjs';
 const overview = `Usage: npm start | npm test | npm run COMMAND
 
   npm start           open the workbook in JupyterLab
-  npm test            run all checks and tests
+  npm test            test that the workbook works (npm test -- all runs every test)
   npm run setup       install and build only
   npm run bench       run the benchmarks
   npm run notebooks   run the notebooks and save their outputs
@@ -40,15 +40,15 @@ in the URL that it prints. Press Ctrl-C to stop it. Its log is .setup/logs/jupyt
   --originals    open the originals in notebooks/, and leave work/ as it is (for contributors)
   --help         show this help`,
 
-  test: `Usage: npm test -- [filters and options for vitest]
+  test: `Usage: npm test -- [quick | all] [filters and options for vitest]
 
-Checks format, lint, import direction and types (biome, tsc, ruff, mypy), and runs the
-tests (vitest). Tests that need a missing program, such as a browser or Redis, are skipped and listed, and
-so are those that install packages from scratch; see test/README.md. With a filter, only the selected tests are
-prepared and run. Ends with a line "N passed, N failed". Examples:
+Runs the tests. Those that need a missing program, such as a browser or Redis, are skipped and listed; see
+test/README.md. A filter searches all tests, and only the selected ones are prepared and run. Ends with a line
+"N passed, N failed". Examples:
 
-  npm test                         all checks and tests
+  npm test                         the library, and each user's task from end to end
   npm test -- quick                format, lint, types and the fast tests of the library
+  npm test -- all                  every check and every test, as in CI (takes much longer)
   npm test -- test/engines         the test files whose path contains test/engines
   npm test -- -t "replays"         the tests whose name contains "replays"`,
 

@@ -1,4 +1,4 @@
-/** `npm test`: runs the format, lint and type checks and the tests, and prints one total. */
+/** `npm test`: runs a suite or a selection of the tests, with its checks, and prints one total. */
 import { mkdtempSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, sep } from 'node:path';
@@ -8,7 +8,7 @@ import { pythonOf } from './paths.mjs';
 import { checkPython } from './python-checks.mjs';
 import { setUp } from './setup.mjs';
 import { capture, foreground } from './subprocess.mjs';
-import { isNamedBy, listPartsFor } from './test-selection.mjs';
+import { listPartsFor, planRun } from './test-selection.mjs';
 
 /**
  * The type check covers the sources of every workspace.
@@ -19,7 +19,6 @@ const CHECK_PARTS = ['formatter', 'apiReference', 'siteLibraries'];
 export const REPORTER_OPTIONS = [
   '--reporter=default',
   '--reporter=./test/support/skip-reporter.ts',
-  '--reporter=./test/support/retry-reporter.ts',
   '--reporter=./scripts/lib/test-count-reporter.mjs',
 ];
 
@@ -28,26 +27,22 @@ export const REPORTER_OPTIONS = [
  */
 
 /**
- * @param {string[]} rest arguments for Vitest, optionally preceded by `quick`
+ * @param {string[]} rest arguments for Vitest, optionally preceded by `quick` or `all`
  * @returns {Promise<number>} 0 if nothing failed
  */
 export async function test(rest) {
-  const isQuick = rest[0] === 'quick';
-  const given = isQuick ? rest.slice(1) : rest;
-  const args = isQuick ? ['--project=quick', ...given] : given;
   // Vitest itself says which files the arguments select, so it is installed first.
-  const files = await listTestFiles(await setUp(['testRunner', 'quorumlab']), args);
-  const isSelection = isNamedBy(files, given);
-  const checksPython = !isSelection && !isQuick;
-  const parts = [...listPartsFor(files), ...(isSelection ? [] : CHECK_PARTS)];
-  if (checksPython) parts.push('pythonTestTools');
+  const runner = await setUp(['testRunner', 'quorumlab']);
+  const plan = await planRun(rest, (args) => listTestFiles(runner, args));
+  const parts = listPartsFor(plan.files);
+  if (plan.checksCode) parts.push(...CHECK_PARTS);
+  if (plan.checksPython) parts.push('pythonTestTools');
   const tools = await setUp(parts);
 
-  const checks = isSelection ? [] : await runChecks(tools, checksPython);
-  // Tests that install packages from scratch are slow, so they run only when selected, and in CI.
-  const env = { QUORUMLAB_TEST_INSTALL: isSelection ? '1' : '0', ...tools.env };
-  const tests = await runVitest({ ...tools, env }, args);
-  if (isSelection) console.log('Format, lint and types were not checked. To check them: npm test -- quick');
+  const checks = plan.checksCode ? await runChecks(tools, plan.checksPython) : [];
+  const env = { QUORUMLAB_TEST_INSTALL: plan.installsPackages ? '1' : '0', ...tools.env };
+  const tests = await runVitest({ ...tools, env }, plan.args);
+  if (plan.omissions) console.log(plan.omissions);
   const failed = checks.filter((passed) => !passed).length;
   const counts = {
     ...tests,

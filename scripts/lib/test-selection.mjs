@@ -1,10 +1,57 @@
-/** Whether `npm test` was given a selection of files, and what the set-up must provide for them. */
+/** Decides which tests and checks `npm test` runs, and what the set-up must provide for them. */
 import { relative, resolve, sep } from 'node:path';
 import { places } from './paths.mjs';
 import { WORKBOOK } from './setup.mjs';
 
 /** @typedef {import('./setup.mjs').Part} Part */
 /** @typedef {{ path: string, project: string }} TestFile `path` is relative to the clone, with forward slashes */
+
+/**
+ * @typedef {object} Plan
+ * @property {string[]} args for Vitest
+ * @property {readonly TestFile[]} files those that Vitest runs with these arguments
+ * @property {boolean} checksCode whether format, lint and types are checked
+ * @property {boolean} checksPython whether they are also checked in the Python files
+ * @property {boolean} installsPackages whether the tests that install packages from scratch run
+ * @property {string} [omissions] says what the run leaves out
+ */
+
+/** The projects of vitest.config.ts that run when no tests are selected. */
+const DEFAULT_PROJECTS = ['main', 'quick'];
+
+/** Vitest's options that select tests. Like a filter, they search every project. */
+const SELECTING_OPTION =
+  /^(-t|--(testNamePattern|test-name-pattern|tagsFilter|tags-filter|project|changed))\b/;
+
+/**
+ * @param {readonly string[]} words arguments for Vitest, optionally preceded by `quick` or `all`
+ * @param {(args: string[]) => Promise<TestFile[]>} listFiles asks Vitest which files some arguments select
+ * @returns {Promise<Plan>}
+ */
+export async function planRun(words, listFiles) {
+  const suite = ['quick', 'all'].find((name) => name === words[0]);
+  const given = words.slice(suite ? 1 : 0);
+  const args = suite === 'quick' ? ['--project=quick', ...given] : given;
+  const files = await listFiles(args);
+  const plan = { args, files, checksCode: false, checksPython: false, installsPackages: false };
+  if (isNamedBy(files, given)) {
+    const omissions = 'Format, lint and types were not checked. To check them: npm test -- quick';
+    return { ...plan, installsPackages: true, omissions };
+  }
+  if (suite === 'all') return { ...plan, checksCode: true, checksPython: true, installsPackages: true };
+  if (suite === 'quick' || given.some((word) => SELECTING_OPTION.test(word)))
+    return { ...plan, checksCode: true };
+
+  const included = files.filter(({ project }) => DEFAULT_PROJECTS.includes(project));
+  return {
+    ...plan,
+    args: [...DEFAULT_PROJECTS.map((project) => `--project=${project}`), ...given],
+    files: included,
+    omissions: `Left out ${files.length - included.length} of ${files.length} test files: JupyterLab and the site in a browser, most notebooks,
+the labs, the queue, the installation, and the slower tests of the library, the kernel and the export.
+Format, lint and types were not checked. To run everything: npm test -- all`,
+  };
+}
 
 /** @type {readonly Part[]} */
 const LIBRARY = ['quorumlab', 'quorumlab-export'];
@@ -44,7 +91,7 @@ export function listPartsFor(files) {
  * @param {readonly TestFile[]} files all files that Vitest selected
  * @param {readonly string[]} args
  */
-export function isNamedBy(files, args) {
+function isNamedBy(files, args) {
   const filters = args
     .filter((word) => !word.startsWith('-'))
     .map((word) => relative(places.root, resolve(places.root, word.replace(/:\d+$/, ''))))

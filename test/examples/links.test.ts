@@ -27,7 +27,7 @@ describe('the docs', () => {
     const filters = pages
       .flatMap((page) => [...readPage(page).matchAll(/npm test --((?:\s+[a-z][\w./-]*)+?) *(?:`|#|$)/gm)])
       .flatMap(([, words = '']) => words.trim().split(/\s+/))
-      .filter((filter) => filter !== 'quick');
+      .filter((filter) => filter !== 'quick' && filter !== 'all');
     expect(filters).toContain('test/model');
     expect(filters.filter((filter) => !files.some((file) => file.includes(filter)))).toEqual([]);
   });

@@ -1,24 +1,68 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { places } from '../../scripts/lib/paths.mjs';
-import { isNamedBy, listPartsFor } from '../../scripts/lib/test-selection.mjs';
+import { listPartsFor, planRun } from '../../scripts/lib/test-selection.mjs';
 
 const MODEL = { path: 'test/model/role.test.ts', project: 'quick' };
 const NOTEBOOK = { path: 'test/notebooks/protocols/01-snapshots.test.ts', project: 'long' };
+const REPORT = { path: 'test/cli/commands/report.test.ts', project: 'main' };
+const EVERY_FILE = [MODEL, REPORT, NOTEBOOK];
 
-test.each([
-  [['test/model']],
-  [['Role', '--bail', '1']],
-  [['./test/model/role.test.ts:12']],
-  [[join(places.root, 'test', 'model')]],
-])('the arguments %j select specific test files', (args) => {
-  expect(isNamedBy([MODEL], args)).toBe(true);
+test('by default, the quick and main tests run, and the run says what it leaves out', async () => {
+  expect(await planRun([], async () => EVERY_FILE)).toEqual({
+    args: ['--project=main', '--project=quick'],
+    files: [MODEL, REPORT],
+    checksCode: false,
+    checksPython: false,
+    installsPackages: false,
+    omissions: expect.stringMatching(/^Left out 1 of 3 test files.*npm test -- all$/s),
+  });
 });
 
-test.each([[[]], [['--maxWorkers', '1']], [['--reporter', 'verbose']], [['-t', 'role']]])(
-  'the arguments %j start a full run, which checks format, lint and types',
-  (args) => {
-    expect(isNamedBy([MODEL, NOTEBOOK], args)).toBe(false);
+test.each([[['--maxWorkers', '1']], [['--reporter', 'verbose']]])(
+  'the options %j are passed on, and do not change which tests run',
+  async (options) => {
+    expect(await planRun(options, async () => EVERY_FILE)).toMatchObject({
+      args: ['--project=main', '--project=quick', ...options],
+      files: [MODEL, REPORT],
+    });
+  },
+);
+
+test('`all` runs every test and every check, and is not taken for a part of a path', async () => {
+  expect(await planRun(['all'], async () => EVERY_FILE)).toEqual({
+    args: [],
+    files: EVERY_FILE,
+    checksCode: true,
+    checksPython: true,
+    installsPackages: true,
+  });
+});
+
+test('`quick` runs its project, and checks everything but the Python files', async () => {
+  expect(await planRun(['quick'], async () => [MODEL])).toMatchObject({
+    args: ['--project=quick'],
+    checksCode: true,
+    checksPython: false,
+  });
+});
+
+test.each([
+  [['test/notebooks']],
+  [['Snapshots', '--bail', '1']],
+  [['./test/notebooks/protocols/01-snapshots.test.ts:12']],
+  [[join(places.root, 'test', 'notebooks')]],
+])('the arguments %j select files from any project, without the checks', async (args) => {
+  for (const words of [args, ['all', ...args]]) {
+    const plan = await planRun(words, async () => [NOTEBOOK]);
+    expect(plan).toMatchObject({ args, files: [NOTEBOOK], checksCode: false, installsPackages: true });
+  }
+});
+
+test.each([[['-t', 'role']], [['--testNamePattern=role']], [['--project', 'long']]])(
+  'the options %j search every project',
+  async (args) => {
+    expect(await planRun(args, async () => EVERY_FILE)).toMatchObject({ args, files: EVERY_FILE });
   },
 );
 
