@@ -6,6 +6,7 @@ import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { Jupyter } from '../../kernel/test/support/jupyter-environment.js';
 import { right } from '../grading/correct-answers.js';
+import { WINDOWS_CODE_PAGE } from '../support/windows-code-page.js';
 import { readOldNotebooks } from '../updates/sample-notebooks.js';
 import { called, root } from './run-cli.js';
 
@@ -13,7 +14,8 @@ const jupyter = new Jupyter();
 const NAME = '04-two-generals';
 
 /** Runs all commands in one process, to load nbgrader only once, with the paths that `npm run nbgrader` supplies. */
-const RUN = `import os, sys
+const RUN = `${WINDOWS_CODE_PAGE}
+import os, sys
 sys.path.insert(0, sys.argv[1])
 os.environ['QUORUMLAB_NODE'] = sys.argv[2]
 from nbgrader.apps.nbgraderapp import NbGraderApp
@@ -32,7 +34,7 @@ const { bothAttack, acknowledge, plan } = right as { readonly [check: string]: s
 /** Assignments that are not listed keep their stubs. */
 const submissions: { readonly [student: string]: { readonly [check: string]: string | undefined } } = {
   late: { bothAttack, acknowledge, plan },
-  half: { plan },
+  Łucja: { plan },
   copying: { bothAttack },
   disputing: { bothAttack: 'check.bothAttack(() => 0.5);' },
   markdown: { bothAttack },
@@ -134,7 +136,7 @@ test('nbgrader gives the expected points to late, partial, broken and tampered s
     copying: 6,
     disputing: 0,
     markdown: 0,
-    half: 5,
+    Łucja: 5,
     broken: 5,
     cheating: 0,
   });

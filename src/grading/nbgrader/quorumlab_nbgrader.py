@@ -3,6 +3,7 @@
 Answers run in a box, as with `quorumlab grade`: nothing that a student has written runs in this process, or in a kernel.
 """
 
+import functools
 import json
 import math
 import os
@@ -16,7 +17,7 @@ from nbgrader.api import Gradebook
 from nbgrader.converters import Autograde, GenerateAssignment
 from nbgrader.converters.base import NbGraderException
 from nbgrader.nbgraderformat import MetadataValidator
-from nbgrader.plugins import LateSubmissionPlugin
+from nbgrader.plugins import LateSubmissionPlugin, export
 from nbgrader.preprocessors import ClearSolutions, Execute, NbGraderPreprocessor, SaveAutoGrades
 
 
@@ -31,6 +32,8 @@ def configure(c, node, folder):
     graded = Autograde(coursedir=None).autograde_preprocessors
     c.Autograde.autograde_preprocessors = [Checks if one is SaveAutoGrades else one for one in graded if one is not Execute]
     c.AssignLatePenalties.plugin_class = LatePoints
+    # nbgrader would write grades.csv in the system's code page, which on Windows lacks the letters of many names.
+    export.open = functools.partial(open, encoding="utf-8")
 
 
 class Grader:
