@@ -25,6 +25,16 @@ export const TOOLS = {
 };
 
 /**
+ * Dependencies that are not installed, by the package that declares them. MathJax needs its own only for speech, its
+ * menu and its command line, and tslab loads none of these.
+ * @type {Record<string, string[]>}
+ */
+export const UNUSED_DEPENDENCIES = {
+  'mathjax-full': ['speech-rule-engine', 'mj-context-menu', 'esm'],
+  tslab: ['rollup', '@rollup/plugin-commonjs', '@rollup/plugin-node-resolve', '@rollup/plugin-replace'],
+};
+
+/**
  * @param {string} root
  * @returns {Packages}
  */
@@ -68,7 +78,9 @@ export function selectPackages(packages, names, platform = detectPlatform()) {
     selected.add(path);
     const { link, resolved = '' } = packages[path] ?? {};
     const folder = link ? resolved : path;
-    for (const dependency of listDependencies(packages[folder] ?? {})) visit(folder, dependency);
+    for (const dependency of listDependencies(packages[folder] ?? {})) {
+      if (!UNUSED_DEPENDENCIES[name]?.includes(dependency)) visit(folder, dependency);
+    }
   };
   for (const name of names) visit('', name);
   return [...selected].sort();
