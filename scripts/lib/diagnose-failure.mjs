@@ -22,6 +22,12 @@ const causes = [
       'Check your network connection, set HTTPS_PROXY if you use a proxy, and run the same command again. ' +
       'Completed steps are kept.',
   },
+  {
+    pattern: /\bE40[137]\b/,
+    advice:
+      "The npm registry or a proxy refused access. Check the user name and the password or token in npm's settings, " +
+      'then run the same command again.',
+  },
   // This must precede the next, which pip's message also matches.
   {
     pattern: /No matching distribution found for nodejs[-_]wheel/i,
@@ -32,8 +38,8 @@ const causes = [
   {
     pattern: /Could not find a version that satisfies|No matching distribution found|ResolutionImpossible/i,
     advice:
-      'A pinned Python package was not found. Either the package index could not be reached (check the network, a proxy, ' +
-      'PIP_INDEX_URL), or it has nothing for this version of Python: 3.10 to 3.15 are known to work.',
+      'A pinned Python package was not found. Either the package index could not be reached (check the network, and the ' +
+      'index, password, proxy and offline settings of pip and uv), or it has nothing for this version of Python: 3.10 to 3.15 are known to work.',
   },
   {
     pattern: /\bEACCES\b|Permission denied|\bEPERM\b|Access is denied/i,

@@ -78,13 +78,25 @@ export async function setUp(parts = WORKBOOK, { places = here, execute = capture
     ...(npm ? [[...python, ...packages]] : [python, packages]),
     [buildStep(places, node, builds), ...environments],
   ];
-  if (!stages.flat().every((step) => step.isDone()))
-    await runUnderLock(places, () => runStages(stages, places, execute));
+  await runPendingSteps(stages, places, execute);
   if (needs('jupyter')) await writeJupyterFiles(places, node());
   // Make `node` on the PATH resolve to the chosen one. For the wheel, use the wrappers in .venv: the `npm` next to its
   // binary is a copy of what should be a symlink, and does not run.
   const folders = [...(node() === process.execPath ? [dirname(node())] : []), commandsOf(places.venv)];
   return { node: node(), python: places.python, places, env: environment(folders) };
+}
+
+/**
+ * Runs the steps that are not done, stage by stage.
+ * @param {Step[][]} stages
+ * @param {import('./paths.mjs').Places} places
+ * @param {typeof capture} [execute] for tests
+ * @throws {UserError} if a step fails
+ */
+export async function runPendingSteps(stages, places, execute = capture) {
+  if (stages.flat().every((step) => step.isDone())) return;
+  // uv's cache records the URLs of its downloads, which may hold a token, so it is removed after a failure too.
+  await runUnderLock(places, () => runStages(stages, places, execute).finally(() => remove(places.uvCache)));
 }
 
 /**
@@ -123,7 +135,6 @@ async function runStages(stages, places, execute) {
     const results = await Promise.allSettled(pending.map((step) => runStep(step, places, execute)));
     for (const result of results) if (result.status === 'rejected') throw result.reason;
   }
-  await remove(places.uvCache);
 }
 
 /**

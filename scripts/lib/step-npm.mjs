@@ -27,6 +27,7 @@ import {
   tryReadFile,
 } from './file-operations.mjs';
 import { getFolderName, getOwner, readInstalledVersion, readLockfile, selectPackages } from './lockfile.mjs';
+import { REDACTED } from './redact.mjs';
 
 /** @typedef {import('./lockfile.mjs').Packages} Packages */
 
@@ -49,6 +50,9 @@ const SETTINGS = [
   '--no-update-notifier',
   '--no-json',
   '--loglevel=error',
+  // These files would name the registry, whose URL may hold a secret.
+  '--omit-lockfile-registry-resolved',
+  '--logs-max=0',
 ];
 
 /**
@@ -82,11 +86,14 @@ export function npmStep(name, { root, setup }, listNames, command) {
       if (outermost.size > 0) {
         const staging = join(setup, name.toLowerCase().replaceAll(' ', '-'));
         const paths = wanted.filter((path) => outermost.has(getOutermost(path)));
-        await download(exec, command(), staging, describeDownload(packages, paths));
-        await moveCommands(staging, root);
-        for (const path of outermost)
-          await replaceFolder(join(staging, getStagedPath(path)), join(root, path));
-        await remove(staging);
+        try {
+          await download(exec, command(), staging, describeDownload(packages, paths));
+          await moveCommands(staging, root);
+          for (const path of outermost)
+            await replaceFolder(join(staging, getStagedPath(path)), join(root, path));
+        } finally {
+          await remove(staging);
+        }
       }
       for (const path of missing) {
         const { link, resolved = '' } = packages[path] ?? {};
@@ -185,19 +192,38 @@ async function download(exec, [node = '', npm = ''], staging, packages) {
   // npm's commands are symbolic links, except on Windows. Our scripts do not use them.
   const commands =
     process.platform === 'win32' || supportsSymlinks(staging) ? '--bin-links' : '--no-bin-links';
+  const registry = await readPublicRegistry(exec, node, npm);
+  // npm's cache records URLs, so a secret one gets a cache that is removed with the staging folder.
+  const cache = registry || process.env.npm_config_offline ? [] : [`--cache=${join(staging, 'cache')}`];
   const install = (/** @type {Packages} */ entries) => {
     writeFileSync(
       join(staging, 'package-lock.json'),
       JSON.stringify({ lockfileVersion: 3, packages: entries }),
     );
-    return exec(node, [npm, 'ci', commands, ...SETTINGS], { cwd: staging });
+    return exec(node, [npm, 'ci', commands, ...cache, ...SETTINGS], { cwd: staging });
   };
-  const registry = (await exec(node, [npm, 'config', 'get', 'registry'])).trim().split(/\s+/).at(-1);
   try {
-    await install(addTarballUrls(packages, String(registry)));
+    if (registry) return await install(addTarballUrls(packages, registry));
   } catch (error) {
+    // This registry may use other URLs.
     if (!(error instanceof CommandError) || !/\bE40\d\b/.test(error.output)) throw error;
-    await install(packages); // this registry uses other URLs, so let npm look them up
+  }
+  return install(packages); // npm looks up the URLs
+}
+
+/**
+ * @param {import('./setup.mjs').Exec} exec
+ * @param {string} node
+ * @param {string} npm
+ * @returns {Promise<string | undefined>} the registry's URL, unless it may hold a secret and so must not go into a file
+ */
+async function readPublicRegistry(exec, node, npm) {
+  try {
+    const output = await exec(node, [npm, 'config', 'get', 'registry', '--logs-max=0']);
+    return output.split(/\r?\n/).find((line) => /^https?:\/\//.test(line) && !line.includes(REDACTED));
+  } catch (error) {
+    if (error instanceof CommandError) return undefined; // from version 10 on, npm refuses to print a password
+    throw error;
   }
 }
 

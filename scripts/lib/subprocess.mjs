@@ -3,6 +3,7 @@ import { spawn } from 'node:child_process';
 import { createWriteStream } from 'node:fs';
 import { constants } from 'node:os';
 import { environment } from './child-environment.mjs';
+import { createRedactor } from './redact.mjs';
 
 /**
  * Runs a program and captures its output. A nonzero exit code does not throw.
@@ -10,7 +11,7 @@ import { environment } from './child-environment.mjs';
  * @param {string[]} args
  * @param {{ cwd?: string, env?: Record<string, string | undefined>, log?: string,
  *   onStart?: (pid: number) => void, onEnd?: (pid: number) => void }} [options]
- *   `log`: a file to which all output is appended
+ *   `log`: a file to which all output is appended. Passwords and tokens are then removed, also from the result.
  * @returns {Promise<{ code: number, output: string }>} `code` is 127 if the program could not be started
  */
 export function capture(file, args, { cwd, env = environment(), log, onStart, onEnd } = {}) {
@@ -18,17 +19,18 @@ export function capture(file, args, { cwd, env = environment(), log, onStart, on
     const child = spawn(file, args, { cwd, env, stdio: ['ignore', 'pipe', 'pipe'], windowsHide: true });
     const logStream = log ? createWriteStream(log, { flags: 'a' }) : undefined;
     logStream?.on('error', () => {}); // A log that cannot be written (a full disk) must not hide the failure itself.
-    logStream?.write(`$ ${[file, ...args].join(' ')}\n`);
+    const redact = log ? createRedactor(env) : (/** @type {string} */ text) => text;
+    logStream?.write(redact(`$ ${[file, ...args].join(' ')}\n`));
     if (child.pid !== undefined) onStart?.(child.pid);
     track(child);
     let output = '';
-    for (const stream of [child.stdout, child.stderr]) {
-      stream.setEncoding('utf8');
-      stream.on('data', (/** @type {string} */ text) => {
-        output = (output + text).slice(-200_000);
-        logStream?.write(text);
-      });
-    }
+    /** @param {string} lines */
+    const record = (lines) => {
+      const text = redact(lines);
+      output = (output + text).slice(-200_000);
+      logStream?.write(text);
+    };
+    for (const stream of [child.stdout, child.stderr]) readWholeLines(stream, record);
     /** @param {number} code */
     const finish = (code) => {
       untrack(child);
@@ -36,12 +38,27 @@ export function capture(file, args, { cwd, env = environment(), log, onStart, on
       logStream ? logStream.end(() => done({ code, output })) : done({ code, output });
     };
     child.on('error', (error) => {
-      output += String(error);
-      logStream?.write(`${error}\n`);
+      record(`${error}\n`);
       finish(127);
     });
     child.on('close', (code, signal) => finish(code ?? signalCode(signal)));
   });
+}
+
+/**
+ * Passes on a stream's text without splitting a line, in which a secret could otherwise go unnoticed.
+ * @param {import('node:stream').Readable} stream
+ * @param {(lines: string) => void} receive
+ */
+function readWholeLines(stream, receive) {
+  let unfinished = '';
+  stream.setEncoding('utf8');
+  stream.on('data', (/** @type {string} */ text) => {
+    const end = text.lastIndexOf('\n') + 1;
+    if (end > 0) receive(unfinished + text.slice(0, end));
+    unfinished = (end > 0 ? '' : unfinished) + text.slice(end);
+  });
+  stream.on('end', () => unfinished !== '' && receive(unfinished));
 }
 
 /** @type {NodeJS.Signals[]} */

@@ -8,7 +8,7 @@ import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { gzipSync } from 'node:zlib';
-import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
+import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { CommandError } from '../../scripts/lib/errors.mjs';
 import {
   type Entry,
@@ -17,13 +17,16 @@ import {
   readLockfile,
   selectPackages,
   TOOLS,
+  UNUSED_DEPENDENCIES,
 } from '../../scripts/lib/lockfile.mjs';
 import { findSystemNpm } from '../../scripts/lib/node-runtime.mjs';
 import { places, resolvePaths } from '../../scripts/lib/paths.mjs';
+import { runPendingSteps } from '../../scripts/lib/setup.mjs';
 import { npmStep } from '../../scripts/lib/step-npm.mjs';
 import { capture } from '../../scripts/lib/subprocess.mjs';
 import { folderWith } from '../support/temp-folder.js';
 import { refuseLinks, refuseRenames } from './file-system-traits.ts';
+import { findText, listen } from './mock-servers.ts';
 
 /** The registry's tarballs, by path, and the paths that were requested. */
 const tarballs = new Map<string, Buffer>();
@@ -173,6 +176,58 @@ test('a package that does not match its checksum is not installed', async () => 
   expect(existsSync(join(root, 'node_modules', 'parser'))).toBe(false);
 });
 
+const UUID = '3f2b8c1e-5d47-4a90-b6e3-0c9d7a1f4e52';
+
+describe.each([
+  ['a password', 'made-up-password', (host: string) => `http://student:made-up-password@${host}/`],
+  ['a token in its path', 'Zx81TokenQq7', (host: string) => `http://${host}/Zx81TokenQq7/`],
+  ['a UUID in its path', UUID, (host: string) => `http://${host}/${UUID}/npm/`],
+])('a registry whose URL has %s', (_, secret, locate) => {
+  /** Sets up a project from a registry that demands the secret, or else refuses everything and echoes the request. */
+  async function setUpFrom(isRefusing: boolean) {
+    const host = await listen(({ url = '', headers }, response) => {
+      const credentials = atob(headers.authorization?.split(' ')[1] ?? '');
+      if (isRefusing || !`${url} ${credentials}`.includes(secret)) {
+        const error = `refused ${url} ${credentials} ${headers.authorization}`;
+        return response.writeHead(403).end(JSON.stringify({ error }));
+      }
+      if (url.endsWith('.tgz')) return response.end(tarballs.get('/parser/-/parser-2.0.0.tgz'));
+      const dist = { tarball: `${locate(host)}parser/-/parser-2.0.0.tgz` };
+      return response.end(
+        JSON.stringify({ versions: { '2.0.0': { name: 'parser', version: '2.0.0', dist } } }),
+      );
+    });
+    const packages = { '': {}, 'node_modules/parser': PACKAGES['node_modules/parser'] };
+    const project = resolvePaths(folderWith({ 'package-lock.json': JSON.stringify({ packages }) }));
+    const env = { PATH: process.env.PATH, HOME: folderWith({}), npm_config_registry: locate(host) };
+    const step = npmStep(
+      'npm packages',
+      project,
+      () => ['parser'],
+      () => [process.execPath, findSystemNpm()!],
+    );
+    vi.spyOn(process.stderr, 'write').mockReturnValue(true);
+    vi.spyOn(console, 'error').mockReturnValue();
+    onTestFinished(() => void vi.restoreAllMocks());
+    const message = await runPendingSteps([[step]], project, (file, args, options) =>
+      capture(file, args, { ...options, env }),
+    ).then(() => '', String);
+    const spellings = [secret, btoa(`student:${secret}`)];
+    for (const text of spellings) expect(message).not.toContain(text);
+    expect(findText(project.root, spellings)).toEqual([]);
+    expect(findText(env.HOME, spellings)).toEqual([]);
+    return { message, isInstalled: step.isDone() };
+  }
+
+  test('works, and leaves the secret in no file', async () => {
+    expect(await setUpFrom(false)).toEqual({ message: '', isInstalled: true });
+  });
+
+  test('can refuse access without the secret being printed or logged', async () => {
+    expect((await setUpFrom(true)).message).toMatch(/refused \/.*refused access/s);
+  });
+});
+
 const ours = readLockfile(places.root);
 
 test.each([
@@ -193,6 +248,15 @@ test.each([
     expect(paths.filter((path) => /biome|vitest|playwright|typedoc|jspdf/.test(path))).toEqual([]);
   },
 );
+
+test('set-up leaves out the dependencies that are never loaded', () => {
+  const paths = selectPackages(ours, listWorkbookDependencies(ours));
+  for (const [name, unused] of Object.entries(UNUSED_DEPENDENCIES)) {
+    expect(Object.keys(ours[`node_modules/${name}`]!.dependencies!)).toEqual(expect.arrayContaining(unused));
+    expect(paths).toContain(`node_modules/${name}`);
+    for (const dependency of unused) expect(paths).not.toContain(`node_modules/${dependency}`);
+  }
+});
 
 test.each(['', 'kernel', 'export', 'docs', 'web'])(
   'the lockfile agrees with the package.json in "./%s"',
