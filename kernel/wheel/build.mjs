@@ -10,6 +10,7 @@ import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { findSystemNpm } from '../../scripts/lib/node-runtime.mjs';
 import { pythonOf } from '../../scripts/lib/paths.mjs';
+import { readInstallEnvironment } from '../../scripts/lib/pip-settings.mjs';
 
 const here = dirname(fileURLToPath(import.meta.url));
 const kernel = dirname(here);
@@ -48,12 +49,13 @@ try {
     '--ignore-scripts',
     '--no-audit',
     '--no-fund',
+    '--omit-lockfile-registry-resolved', // the lockfile goes into the wheel, and a registry's URL may hold a secret
     join(made, `${name}-${version}.tgz`),
   );
   execFileSync(
     python,
     ['-m', 'uv', 'build', '--quiet', '--wheel', '--no-create-gitignore', '--out-dir', resolve(folder), made],
-    { stdio: 'inherit' },
+    { stdio: 'inherit', env: await readInstallEnvironment(python) },
   );
 } finally {
   await rm(made, { recursive: true, force: true, maxRetries: 3 });

@@ -15,9 +15,9 @@ export function resolvePaths(root) {
     /** JupyterLab and related tools. */
     venv,
     python: pythonOf(venv),
-    /** The same, plus the packages that only tests need. */
+    /** The packages that only tests need. It also imports those of `venv`. */
     testVenv: join(root, '.venv-test'),
-    /** nbgrader, for teachers who want it. */
+    /** nbgrader, for teachers who want it. It also imports the packages of `venv`. */
     nbgraderVenv: join(root, '.venv-nbgrader'),
     /** The tools that build the site. */
     siteVenv: join(root, '.venv-site'),

@@ -1,18 +1,20 @@
 /**
- * The set-up steps that create virtual environments. .venv has JupyterLab, and Node if the system's is too old.
- * .venv-test, .venv-nbgrader and .venv-site are separate, so that a student's JupyterLab shows no grading tools.
+ * The set-up steps that create virtual environments. .venv has JupyterLab, and Node if the system's is too old. The
+ * others are separate, so that a student's JupyterLab shows no grading tools. .venv-test and .venv-nbgrader import the
+ * packages of .venv, and hold only those that it lacks.
  */
-import { existsSync, mkdirSync, realpathSync } from 'node:fs';
-import { join } from 'node:path';
-import { hashFiles, readStamp, removeStamp, writeStamp } from './build-stamp.mjs';
-import { UserError } from './errors.mjs';
-import { remove, supportsSymlinks } from './file-operations.mjs';
-import { pythonOf } from './paths.mjs';
-import { readInstallEnvironment } from './pip-settings.mjs';
+import { existsSync, mkdirSync, readdirSync, realpathSync, writeFileSync } from 'node:fs';
+import { join, relative } from 'node:path';
+import { hashFiles, listFiles, readStamp, removeStamp, writeStamp } from './build-stamp.mjs';
+import { CommandError, UserError } from './errors.mjs';
+import { copyFile, remove, supportsSymlinks, tryReadFile } from './file-operations.mjs';
+import { pythonOf, sitePackagesOf } from './paths.mjs';
+import { readInstallEnvironment, restrictToFirstIndex } from './pip-settings.mjs';
 import { capture } from './subprocess.mjs';
 
 const installer = 'scripts/python/requirements-setup.txt';
 const constraints = 'scripts/python/constraints.txt';
+const excludes = 'scripts/python/excludes.txt';
 const nbgrader = 'scripts/python/requirements-nbgrader.txt';
 
 /** Our package that lets papermill pass parameters to a TypeScript notebook. */
@@ -28,7 +30,8 @@ const exporters = 'export/python';
 export function pythonStep(places, ownNode) {
   const { root, venv, python } = places;
   const requirements = ['requirements.txt', ...(ownNode ? ['scripts/python/requirements-node.txt'] : [])];
-  const current = () => hashFiles(root, [installer, constraints, ...requirements, papermill, exporters]);
+  const current = () =>
+    hashFiles(root, [installer, constraints, excludes, ...requirements, papermill, exporters]);
   return {
     name: 'Python packages',
     isDone: () => readStamp(venv) === computeStamp(venv, root, current()),
@@ -43,17 +46,15 @@ export function pythonStep(places, ownNode) {
         await checkPathLength(base, places);
         await createVenv(exec, base, venv);
       }
-      const env = await readInstallEnvironment(python);
+      const env = await readInstallEnvironment(python, root);
+      // If uv has no wheel for this platform, pip installs the rest.
+      await succeeds(pipInstall(exec, python, env, ['--only-binary=:all:', '-r', installer]));
       const wanted = [...requirementArguments(requirements), `./${papermill}`, `./${exporters}`];
       const reinstall = ['papermill', 'nbconvert'].map((name) => `--reinstall-package=quorumlab-${name}`);
-      const pip = ['-m', 'pip', 'install', '--no-compile', '--prefer-binary', '--retries=2'];
-      try {
-        await exec(python, [...pip, '--only-binary=:all:', '-r', installer], { env });
-        await uvInstall(exec, places, venv, [...wanted, ...reinstall], env);
-      } catch {
-        // Fall back to the slower pip if uv does not support this platform or cannot reach the packages.
-        await exec(python, [...pip, ...wanted], { env });
-      }
+      await install(exec, places, venv, env, wanted, {
+        uvOptions: [...reinstall, '--excludes', excludes],
+        hasPip: true,
+      });
       writeStamp(venv, computeStamp(venv, root, hash));
     },
   };
@@ -61,43 +62,95 @@ export function pythonStep(places, ownNode) {
 
 /** @param {import('./paths.mjs').Places} places */
 export const testStep = (places) =>
-  venvStep(places, 'Python packages for tests', places.testVenv, [
-    'requirements.txt',
-    'scripts/python/requirements-test.txt',
-    nbgrader,
-  ]);
+  venvStep(places, 'Python packages for tests', places.testVenv, {
+    requirements: ['scripts/python/requirements-test.txt', nbgrader],
+    sharesPackages: true,
+  });
 
 /** @param {import('./paths.mjs').Places} places */
 export const nbgraderStep = (places) =>
-  venvStep(places, 'nbgrader', places.nbgraderVenv, ['requirements.txt', nbgrader], [exporters]);
+  venvStep(places, 'nbgrader', places.nbgraderVenv, {
+    requirements: [nbgrader],
+    sharesPackages: true,
+    // JupyterLab looks for its pages in the environment that runs it.
+    copies: [join('share', 'jupyter', 'lab')],
+  });
 
-/** @param {import('./paths.mjs').Places} places */
+/**
+ * This shares nothing, because JupyterLite builds a different site if it can import JupyterLab's server.
+ * @param {import('./paths.mjs').Places} places
+ */
 export const siteStep = (places) =>
-  venvStep(places, 'Python packages for the site', places.siteVenv, ['web/requirements.txt']);
+  venvStep(places, 'Python packages for the site', places.siteVenv, {
+    requirements: ['web/requirements.txt'],
+  });
 
 /**
  * Returns a step that creates an additional environment with the Python of .venv.
  * @param {import('./paths.mjs').Places} places
  * @param {string} name
  * @param {string} venv
- * @param {string[]} requirements
- * @param {string[]} [folders] packages of this repository
+ * @param {{ requirements?: string[], packages?: string[], sharesPackages?: boolean, copies?: string[] }} contents
+ *   `requirements` are files, `packages` are names with versions, and `copies` are folders of .venv
  * @returns {import('./setup.mjs').Step}
  */
-function venvStep(places, name, venv, requirements, folders = []) {
+export function venvStep(places, name, venv, contents) {
+  const { requirements = [], packages = [], sharesPackages = false, copies = [] } = contents;
   const { root, python } = places;
-  const current = () => computeStamp(venv, root, hashFiles(root, [constraints, ...requirements, ...folders]));
+  const listShared = () => (sharesPackages ? listPinnedPackages(places) : []);
+  const current = () => {
+    const hash = hashFiles(root, [constraints, ...requirements], [...packages, ...listShared()].join());
+    return computeStamp(venv, root, hash);
+  };
   return {
     name,
     isDone: () => readStamp(venv) === current(),
     async run(exec) {
+      const env = await readInstallEnvironment(python, root);
       await createVenv(exec, python, venv, ['--without-pip']);
       const stamp = current();
-      const wanted = [...requirementArguments(requirements), ...folders.map((folder) => `./${folder}`)];
-      await uvInstall(exec, places, venv, wanted, await readInstallEnvironment(python));
+      for (const file of copies.flatMap((folder) => listFiles(join(places.venv, folder))))
+        copyFile(file, join(venv, relative(places.venv, file)));
+      const uvOptions = sharesPackages ? sharePackages(places, venv, listShared()) : [];
+      await install(exec, places, venv, env, [...requirementArguments(requirements), ...packages], {
+        uvOptions,
+        hasPip: sharesPackages,
+      });
       writeStamp(venv, stamp);
     },
   };
+}
+
+/**
+ * Lists the packages that .venv has in their pinned versions. It may have others, which the user added or upgraded.
+ * @param {import('./paths.mjs').Places} places
+ * @returns {string[]} their names
+ */
+function listPinnedPackages({ root, venv }) {
+  const pins = new Set(tryReadFile(join(root, constraints))?.match(/^[\w-]+==\S+/gm));
+  const folder = sitePackagesOf(venv);
+  return (folder && existsSync(folder) ? readdirSync(folder).sort() : []).flatMap((entry) => {
+    const [, spelling = '', version] = /^(.+)-(.+)\.dist-info$/.exec(entry) ?? [];
+    const name = spelling.toLowerCase().replace(/[_.]/g, '-');
+    return pins.has(`${name}==${version}`) ? name : [];
+  });
+}
+
+/**
+ * Lets an environment import the packages of .venv, after its own. A .pth file needs no links.
+ * @param {import('./paths.mjs').Places} places
+ * @param {string} venv
+ * @param {string[]} names the packages that need not be installed again
+ * @returns {string[]} the options that tell uv so. Unlike pip, it does not follow .pth files.
+ */
+function sharePackages({ root, venv: source }, venv, names) {
+  const [shared = '', own = ''] = [sitePackagesOf(source), sitePackagesOf(venv)];
+  // A relative path is ASCII. Python may read this file in the locale's encoding.
+  writeFileSync(join(own, 'workbook.pth'), `${relative(own, shared)}\n`);
+  const list = join(venv, 'shared-packages.txt');
+  writeFileSync(list, names.join('\n'));
+  // uv splits this option at spaces, which the path of the clone may have.
+  return ['--excludes', relative(root, list)];
 }
 
 /**
@@ -110,34 +163,59 @@ function venvStep(places, name, venv, requirements, folders = []) {
 async function createVenv(exec, python, venv, options = []) {
   await removeStamp(venv);
   await remove(venv);
-  mkdirSync(venv);
+  mkdirSync(venv, { recursive: true });
   // On Linux, venv fails if it cannot create lib64 as a link to lib. It accepts an existing folder.
   if (process.platform === 'linux' && !supportsSymlinks(venv)) mkdirSync(join(venv, 'lib64'));
   await exec(python, ['-m', 'venv', ...options, venv]);
 }
 
 /** @param {string[]} requirements */
-const requirementArguments = (requirements) => [
-  ...requirements.flatMap((file) => ['-r', file]),
-  '-c',
-  constraints,
-];
+const requirementArguments = (requirements) =>
+  requirements.length > 0 ? [...requirements.flatMap((file) => ['-r', file]), '-c', constraints] : [];
 
 /**
- * Installs with a private uv cache that is deleted after the set-up. uv hard-links files from its cache, so with a
- * shared cache an edit to an installed file would affect other projects.
+ * Installs with uv, or with the slower pip if uv does not support this platform or cannot reach the packages.
  * @param {import('./setup.mjs').Exec} exec
  * @param {import('./paths.mjs').Places} places
  * @param {string} venv
- * @param {string[]} wanted
  * @param {Record<string, string | undefined>} env
+ * @param {string[]} wanted arguments for either installer
+ * @param {{ uvOptions: string[], hasPip: boolean }} options
  */
-async function uvInstall(exec, { python, uvCache }, venv, wanted, env) {
-  const args = ['-m', 'uv', 'pip', 'install', '--python', pythonOf(venv), ...wanted];
-  // Except on Windows, the cache needs symbolic links. Without one, uv works in the system's temporary folder.
-  const cache =
-    process.platform === 'win32' || supportsSymlinks(venv) ? { UV_CACHE_DIR: uvCache } : { UV_NO_CACHE: '1' };
-  await exec(python, args, { env: { ...env, ...cache } });
+async function install(exec, places, venv, env, wanted, { uvOptions, hasPip }) {
+  const python = pythonOf(venv);
+  // The cache is private, and deleted after the set-up. uv hard-links files from it, so with a shared cache an edit to an
+  // installed file would affect other projects. Except on Windows, a cache needs symbolic links.
+  const hasCache = process.platform === 'win32' || supportsSymlinks(venv);
+  const cache = hasCache ? { UV_CACHE_DIR: places.uvCache } : { UV_NO_CACHE: '1' };
+  const uv = ['-m', 'uv', 'pip', 'install', '--python', python, ...wanted, ...uvOptions];
+  if (await succeeds(exec(places.python, uv, { env: { ...env, ...cache } }))) return;
+  if (!hasPip) await exec(python, ['-m', 'ensurepip']);
+  await pipInstall(exec, python, env, wanted);
+}
+
+/**
+ * @param {import('./setup.mjs').Exec} exec
+ * @param {string} python
+ * @param {Record<string, string | undefined>} env
+ * @param {string[]} wanted
+ */
+async function pipInstall(exec, python, env, wanted) {
+  const args = ['-m', 'pip', 'install', '--no-compile', '--prefer-binary', ...wanted];
+  const restricted = restrictToFirstIndex(env);
+  if (restricted && (await succeeds(exec(python, args, { env: restricted })))) return;
+  await exec(python, args, { env });
+}
+
+/** @param {Promise<unknown>} command */
+async function succeeds(command) {
+  try {
+    await command;
+    return true;
+  } catch (error) {
+    if (error instanceof CommandError) return false;
+    throw error;
+  }
 }
 
 /**

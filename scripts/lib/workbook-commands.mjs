@@ -103,14 +103,15 @@ async function runNbgrader({ course, rest }) {
   const { nbgraderVenv: venv } = places;
   // nbgrader finds its helper programs on the PATH.
   const PATH = [commandsOf(venv), env.PATH ?? env.Path].join(delimiter);
-  // Makes the workbook's kernel visible.
+  // The kernel, and the templates, extensions and settings of the packages that this environment shares.
   const JUPYTER_PATH = join(places.venv, 'share', 'jupyter');
+  const JUPYTER_CONFIG_PATH = join(places.venv, 'etc', 'jupyter');
   // `lab` opens JupyterLab with nbgrader's manual grading pages.
   const program = rest[0] === 'lab' ? ['jupyterlab', ...rest.slice(1)] : ['nbgrader', ...rest];
   // The paths in a course's configuration are stale if the clone has moved.
   const plugin = { PYTHONPATH: join(places.root, 'dist', 'grading', 'nbgrader'), QUORUMLAB_NODE: node };
   return foreground(pythonOf(venv), ['-m', ...program], {
     cwd: course,
-    env: { ...env, ...plugin, PATH, JUPYTER_PATH },
+    env: { ...env, ...plugin, PATH, JUPYTER_PATH, JUPYTER_CONFIG_PATH },
   });
 }

@@ -19,7 +19,7 @@ import {
   isBuilt,
   PACKAGE_NAMES,
 } from '../../scripts/lib/build-inputs.mjs';
-import { writeStamp } from '../../scripts/lib/build-stamp.mjs';
+import { hashFiles, writeStamp } from '../../scripts/lib/build-stamp.mjs';
 import { commandsOf, type Places, pythonOf, resolvePaths, sitePackagesOf } from '../../scripts/lib/paths.mjs';
 import { setUp, WORKBOOK } from '../../scripts/lib/setup.mjs';
 import { refuseLinks } from './file-system-traits.ts';
@@ -78,6 +78,7 @@ async function execute(_file: string, args: string[], { cwd = places.root }: { c
 function nameOf(args: string[]): string {
   const test = args.some((word) => word.startsWith(places.testVenv)) ? ' test' : '';
   if (args.includes('venv')) return `venv${test}`;
+  if (args.includes('ensurepip')) return 'ensurepip';
   if (args.includes('uv')) return `uv${test}`;
   if (args.includes('pip')) return args.includes('scripts/python/requirements-setup.txt') ? 'pip uv' : 'pip';
   return ['config', 'ci'].find((word) => args.includes(word)) ?? 'build';
@@ -88,7 +89,8 @@ function work(name: string, args: string[], cwd: string, half: boolean): void {
     const venv = String(args.at(-1));
     put('python', '', commandsOf(venv));
     put('python.exe', '', commandsOf(venv));
-    mkdirSync(join(venv, 'lib', 'python3.12', 'site-packages'), { recursive: true });
+    mkdirSync(join(venv, 'lib', 'python3.12'), { recursive: true });
+    mkdirSync(sitePackagesOf(venv)!, { recursive: true });
   } else if (name === 'ci') {
     const { packages } = JSON.parse(readFileSync(join(cwd, 'package-lock.json'), 'utf8'));
     for (const path of Object.keys(packages))
@@ -219,6 +221,33 @@ test('installs the Python test tools only on request', async () => {
   expect(await run(['pythonTestTools'])).toEqual([]);
   rmSync(pythonOf(places.testVenv));
   expect(await run(['pythonTestTools'])).toEqual(['uv test', 'venv test']);
+});
+
+test.each(['pythonTestTools', 'nbgrader', 'siteGenerators'] as const)(
+  'falls back to pip for %s too',
+  async (part) => {
+    put('web/reading/package-lock.json', '{"packages":{}}');
+    await run();
+    failing = ['uv', 'uv test'];
+    expect(await run([part])).toContain('pip');
+    // The others use the pip of .venv.
+    expect(ran.includes('ensurepip')).toBe(part === 'siteGenerators');
+    expect(await run([part])).toEqual([]);
+  },
+);
+
+test('recreates a .venv-test that has its own copy of the packages, as earlier releases made it', async () => {
+  await run(['pythonTestTools']);
+  const requirements = ['constraints', '../../requirements', 'requirements-test', 'requirements-nbgrader'];
+  put('requirements.txt', 'jupyterlab==4.6.6');
+  const hash = hashFiles(
+    places.root,
+    requirements.map((name) => `scripts/python/${name}.txt`),
+  );
+  writeStamp(places.testVenv, `${places.root}\n${realpathSync(pythonOf(places.testVenv))}\n${hash}`);
+  put('jupyterlab/__init__.py', '', sitePackagesOf(places.testVenv));
+  expect(await run(['pythonTestTools'])).toContain('venv test');
+  expect(readdirSync(sitePackagesOf(places.testVenv)!)).toEqual(['workbook.pth']);
 });
 
 test('a development tool such as vitest is installed on first use, without triggering a rebuild', async () => {

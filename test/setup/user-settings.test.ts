@@ -64,7 +64,7 @@ test("passes pip's mirror, certificate and proxy settings to uv, and drops all o
     SSL_CERT_FILE: 'C:\\school.pem',
     UV_FIND_LINKS: folder,
     PIP_PROXY: 'http://proxy.test:3128',
-    ALL_PROXY: 'http://proxy.test:3128',
+    HTTPS_PROXY: 'http://proxy.test:3128',
   });
   for (const name of ['PIP_USER', 'PIP_TARGET', 'UV_EXCLUDE_NEWER']) expect(env).not.toHaveProperty(name);
 });
