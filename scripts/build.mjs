@@ -19,6 +19,7 @@ import {
 } from './lib/build-inputs.mjs';
 import { listFiles, writeStamp } from './lib/build-stamp.mjs';
 import { copyFile, remove, replaceFolder } from './lib/file-operations.mjs';
+import { writeNotices } from './lib/licence-notices.mjs';
 import { places } from './lib/paths.mjs';
 
 const { root } = places;
@@ -76,7 +77,10 @@ async function build(name) {
   try {
     compile(folder, staged);
     copyAssets(join(folder, 'src'), staged);
-    if (bundler) await (await import(pathToFileURL(join(root, bundler)).href)).bundle(staged);
+    const bundled = bundler
+      ? await (await import(pathToFileURL(join(root, bundler)).href)).bundle(staged)
+      : [];
+    writeNotices(staged, bundled);
     writeStamp(staged, inputs);
     await replaceFolder(staged, getOutputFolder(root, name));
   } finally {

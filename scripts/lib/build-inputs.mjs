@@ -6,7 +6,7 @@ import { tryReadFile } from './file-operations.mjs';
 import { listWorkbookDependencies, readInstalledVersion, readLockfile, selectPackages } from './lockfile.mjs';
 
 /**
- * `bundler` is a module whose `bundle(folder)` finishes the compiler's output.
+ * `bundler` is a module whose `bundle(folder)` finishes the compiler's output, and returns the files that it bundled.
  * @type {Record<PackageName, { folder: string, bundler?: string }>}
  */
 export const PACKAGES = {

@@ -6,6 +6,7 @@ import { bundleLayers } from './bundle.mjs';
 import { bundleSandbox } from './bundle-sandbox.mjs';
 import { writeForwardingModules } from './deprecated/forwarding-modules.mjs';
 import { copyFile, remove } from './file-operations.mjs';
+import { formatNoticeComment, listBundledFiles } from './licence-notices.mjs';
 import { places } from './paths.mjs';
 
 /** The grader's copy of the record of handed-out cells. */
@@ -79,52 +80,63 @@ const builtIns = {
   },
 };
 
-/** @param {string} dist the folder of the compiled modules */
+/**
+ * @param {string} dist the folder of the compiled modules
+ * @returns {Promise<string[]>} the files that were bundled
+ */
 export async function bundle(dist) {
-  await inlineStdlib(join(dist, 'stats', 'stdlib'));
+  const bundled = await inlineStdlib(join(dist, 'stats', 'stdlib'));
   for (const { page, text, files } of pages) {
-    await bundlePage(join(places.root, 'src', page), files, join(dist, text));
+    bundled.push(...(await bundlePage(join(places.root, 'src', page), files, join(dist, text))));
     await remove(join(dist, page));
   }
   await remove(join(dist, 'widgets', 'page'));
-  await bundleSandbox(join(dist, 'sandbox'));
+  bundled.push(...(await bundleSandbox(join(dist, 'sandbox'))));
   copyFile(HANDOUTS, join(dist, 'grading', 'handouts.txt'));
-  await bundleLayers(dist);
+  bundled.push(...(await bundleLayers(dist)));
   writeForwardingModules(dist);
+  return bundled;
 }
 
 /**
- * Writes a module that exports a page's bundled script and style sheet as strings.
+ * Writes a module that exports a page's bundled script and style sheet as strings. Each starts with its licence notices,
+ * because users hand on the pages that embed it.
  * @param {string} source
  * @param {Readonly<Record<string, string>>} files entry points by export name
  * @param {string} target
+ * @returns {Promise<string[]>} the files that were bundled
  */
 async function bundlePage(source, files, target) {
-  const texts = await Promise.all(
+  const bundles = await Promise.all(
     Object.entries(files).map(async ([name, file]) => {
       const options = /** @type {const} */ ({ bundle: true, minify: true, write: false, format: 'esm' });
-      const { outputFiles } = await build({
+      const { outputFiles, metafile } = await build({
         plugins: [omitClosedForms],
         ...options,
         entryPoints: [join(source, file)],
         alias: { 'csv-parse/sync': 'csv-parse/browser/esm/sync' },
         absWorkingDir: places.root,
+        metafile: true,
         charset: 'utf8',
         // Supported by the browsers of the last three years, and needs no transpiling.
         target: 'es2023',
       });
-      return `export const ${name} = ${JSON.stringify(outputFiles[0]?.text)};\n`;
+      const bundled = listBundledFiles(metafile, places.root);
+      const text = formatNoticeComment(bundled) + outputFiles[0]?.text;
+      return { bundled, code: `export const ${name} = ${JSON.stringify(text)};\n` };
     }),
   );
-  writeFileSync(target, texts.join(''));
+  writeFileSync(target, bundles.map(({ code }) => code).join(''));
+  return bundles.flatMap(({ bundled }) => bundled);
 }
 
 /**
  * Inlines the @stdlib functions, which would otherwise install 220 packages.
  * @param {string} folder
+ * @returns {Promise<string[]>} the files that were bundled
  */
 async function inlineStdlib(folder) {
-  await build({
+  const { metafile } = await build({
     entryPoints: readdirSync(folder)
       .filter((name) => name.endsWith('.js'))
       .map((name) => join(folder, name)),
@@ -135,7 +147,9 @@ async function inlineStdlib(folder) {
     bundle: true,
     format: 'esm',
     plugins: [builtIns],
-    // Writes the licences of the inlined code next to it.
-    legalComments: 'external',
+    // The notices file has them.
+    legalComments: 'none',
+    metafile: true,
   });
+  return listBundledFiles(metafile, folder);
 }

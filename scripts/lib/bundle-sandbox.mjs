@@ -3,6 +3,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { build } from 'esbuild';
 import { remove } from './file-operations.mjs';
+import { listBundledFiles } from './licence-notices.mjs';
 
 /** The checks stay outside the sandbox, because they contain the answers. */
 const OMITTED =
@@ -11,6 +12,7 @@ const OMITTED =
 /**
  * Replaces `guest/` with a module that exports its bundle as a string.
  * @param {string} folder the compiled `src/sandbox`
+ * @returns {Promise<string[]>} the files that were bundled
  */
 export async function bundleSandbox(folder) {
   const guest = join(folder, 'guest');
@@ -32,11 +34,13 @@ export async function bundleSandbox(folder) {
       });
     },
   };
-  const { outputFiles } = await build({
+  const { outputFiles, metafile } = await build({
     entryPoints: [join(guest, 'bootstrap.js')],
     bundle: true,
     minify: true,
     write: false,
+    metafile: true,
+    absWorkingDir: folder,
     format: 'iife',
     charset: 'utf8',
     target: 'es2023',
@@ -52,4 +56,5 @@ export async function bundleSandbox(folder) {
     join(folder, 'guest-bundle.js'),
     `export const code = ${JSON.stringify(outputFiles[0]?.text)};\n`,
   );
+  return listBundledFiles(metafile, folder);
 }

@@ -24,7 +24,10 @@ const BUNDLES = Object.keys(LAYERS).flatMap((layer) => {
 /** A placeholder for the relative path to `dist`, which is known only once a module is assigned to a file. */
 const DIST = '@dist/';
 
-/** @param {string} dist the compiled modules, which are replaced */
+/**
+ * @param {string} dist the compiled modules, which are replaced
+ * @returns {Promise<string[]>} the files that were bundled
+ */
 export async function bundleLayers(dist) {
   const modules = join(dist, 'modules');
   const names = listFiles(dist).flatMap((file) =>
@@ -55,7 +58,7 @@ export async function bundleLayers(dist) {
       },
     ],
   });
-  await library.write({
+  const { output } = await library.write({
     dir: dist,
     format: 'esm',
     entryFileNames: '[name].js',
@@ -70,6 +73,7 @@ export async function bundleLayers(dist) {
       })),
     },
   });
+  return output.flatMap((file) => (file.type === 'chunk' ? file.moduleIds : []));
 }
 
 /**

@@ -28,7 +28,7 @@ const FIGURE =
 beforeAll(async () => {
   // The commands write into the clone, so they get one of their own that shares the installed packages.
   const copied = ['package.json', '.npmrc', 'tsconfig.json', 'tsconfig.build.json', 'src', 'dist', 'data'];
-  for (const path of [...copied, 'package-lock.json', 'scripts', 'kernel', 'export']) {
+  for (const path of [...copied, 'LICENSE', 'package-lock.json', 'scripts', 'kernel', 'export']) {
     const filter = (file: string) => !file.endsWith('.blob');
     cpSync(join(repository, path), join(clone, path), { recursive: true, filter });
   }

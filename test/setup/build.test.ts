@@ -93,6 +93,7 @@ test('editing a file changes the build hash of exactly the packages that depend 
 
 test('the build skips an unchanged package, rebuilds a changed package, and keeps the previous output if compilation fails', () => {
   const copied = [
+    'LICENSE',
     'package.json',
     'package-lock.json',
     'tsconfig.json',
