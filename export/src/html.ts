@@ -1,3 +1,5 @@
+import { readFile } from 'node:fs/promises';
+import { createRequire } from 'node:module';
 import type { Picture } from './clean-svg.js';
 import type { Drawing, PlotlyPart } from './figure-types.js';
 import { faces, fontFamily } from './fonts.js';
@@ -56,6 +58,9 @@ figure { margin: 0 auto; max-width: ${page?.width ?? width}${page?.unit ?? 'px'}
 <noscript>${still}</noscript>
 <figcaption>${escapeText(drawing.caption)}</figcaption>
 </figure>
+<pre id="licences" hidden>This page includes plotly.js, under this licence:
+
+${escapeText(await readPlotlyLicence())}</pre>
 <script>${(await plotlySource(data)).replaceAll('</script', '<\\/script')}</script>
 <script>
 const frame = document.getElementById('frame');
@@ -67,6 +72,11 @@ Promise.all(fonts).finally(() => Plotly.newPlot('plot', ${[data, { ...layout, wi
 </body>
 </html>
 `;
+}
+
+/** Plotly's script only names its licence. Both builds have the same one. */
+function readPlotlyLicence(): Promise<string> {
+  return readFile(createRequire(import.meta.url).resolve('plotly.js-basic-dist-min/LICENSE'), 'utf8');
 }
 
 function escapeText(text: string): string {

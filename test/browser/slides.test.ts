@@ -1,7 +1,7 @@
 /** A notebook as slides and as a page, made by nbconvert, without a kernel and without the internet. */
 // @module-tag browser
 import { execFile } from 'node:child_process';
-import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
@@ -120,6 +120,21 @@ test('on a slide, the arrow keys step through a diagram and Space advances to th
   await page.keyboard.press('Space');
   expect(await page.evaluate('Reveal.getIndices().h')).toBe(index + 1);
   expect(errors).toEqual([]);
+});
+
+test('exported slides have the licence of every package that their template includes', async () => {
+  const template = readFileSync(join(root, 'scripts', 'nbconvert', 'slides', 'index.html.j2'), 'utf8');
+  const packages = Array.from(
+    template.matchAll(/include_\w+\('(?!static\/|slides\/)([^/]+)/g),
+    ([, name]) => name,
+  );
+  expect(packages).toContain('katex');
+  const page = await openExport(`${NOTEBOOK}.slides.html`);
+  const licences = await page.textContent('#licences');
+  for (const name of packages) {
+    expect(licences).toContain(readFileSync(join(root, 'node_modules', `${name}`, 'LICENSE'), 'utf8').trim());
+  }
+  await page.close();
 });
 
 test('the game in an exported HTML page works offline', async () => {

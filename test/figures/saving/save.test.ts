@@ -102,6 +102,16 @@ test('an HTML page is self-contained', async () => {
   expect(rest).toContain('10,000 trials a point, seed 7');
 });
 
+test('an HTML page has the copyright header and the licence of plotly', async () => {
+  const page = await readFile(await saved('.html'), 'utf8');
+  const licence = await readFile(
+    new URL('../../../node_modules/plotly.js-dist-min/LICENSE', import.meta.url),
+    'utf8',
+  );
+  expect(page.replaceAll('&#34;', '"')).toContain(licence);
+  expect(page).toMatch(/Copyright 2012-\d+, Plotly, Inc/);
+});
+
 test('an HTML page has the requested size in both the interactive and the static plot', async () => {
   const page = await readFile(
     await example().save(join(folder, 'b.html'), { width: 900, height: 500 }),
