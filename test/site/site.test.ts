@@ -11,6 +11,7 @@ import { type Cell, notebooks, root } from '../notebooks/load-notebooks.js';
 import { PATIENCE } from '../patience.ts';
 import { answerOldNotebook, OLD_ANSWER } from '../updates/sample-notebooks.js';
 import { differences } from './compare-outputs.js';
+import { describeLicencesPage } from './licences-page.js';
 import { describeReadingEdition } from './reading-edition.js';
 import { openSite, runAll, runCode, type Site } from './site-driver.js';
 
@@ -33,6 +34,7 @@ beforeAll(async () => {
 afterAll(() => site?.close());
 
 describeReadingEdition(() => site, isLong);
+describeLicencesPage(() => site);
 
 /** The student's notebook and its page, reused because loading JupyterLite takes as long as running a notebook. */
 const chapter = notebooks.find(({ file }) => file === '05-paxos-idea.ipynb')!;

@@ -6,6 +6,7 @@ import { parse } from 'acorn';
 import { build } from 'esbuild';
 import MagicString from 'magic-string';
 import subsetFont from 'subset-font';
+import { listBundledFiles, readBundledFiles } from '../../scripts/lib/licence-notices.mjs';
 import { COUNTER, instrumentLoops } from '../src/worker/interruptible-loops.ts';
 import { root, web } from './paths.mjs';
 import { COMPILER_STAND_INS, KERNEL_STAND_INS, NODE_STAND_INS } from './stand-ins.mjs';
@@ -115,15 +116,17 @@ function readTextFiles(folder, wanted) {
 /**
  * Writes the extension to `folder`, where JupyterLite's build looks for it.
  * @param {string} folder
+ * @returns {Promise<string[]>} the files that were bundled
  */
 export async function bundle(folder) {
   const out = join(folder, NAME);
   const unusedInKernel = new Set(Object.keys(KERNEL_STAND_INS));
   const unusedInCompiler = new Set(Object.keys(COMPILER_STAND_INS));
-  /** @type {import('esbuild').BuildOptions} */
+  /** @satisfies {import('esbuild').BuildOptions} */
   const options = {
     bundle: true,
     minify: true,
+    metafile: true,
     target: 'es2022',
     charset: 'utf8',
     logLevel: 'warning',
@@ -133,7 +136,7 @@ export async function bundle(folder) {
     inject: [join(root, NODE_STAND_INS, 'globals.ts')],
     define: { 'globalThis.process': 'process' },
   };
-  await Promise.all([
+  const results = await Promise.all([
     build({
       ...options,
       format: 'iife',
@@ -181,4 +184,10 @@ export async function bundle(folder) {
     jupyterlab: { extension: true, _build: { load: 'static/remoteEntry.js', extension: './extension' } },
   };
   writeFileSync(join(out, 'package.json'), JSON.stringify(about));
+  // esbuild sees neither the font's file nor the packages that the library's own build inlined.
+  return [
+    ...results.flatMap(({ metafile }) => listBundledFiles(metafile, web)),
+    font,
+    ...readBundledFiles(dist),
+  ];
 }

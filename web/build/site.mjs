@@ -10,8 +10,20 @@ import { bundle } from './bundle.mjs';
 import { putContents } from './copy-notebooks.mjs';
 import { made, site } from './paths.mjs';
 import { buildReadingEdition } from './reading/build-edition.mjs';
+import { LICENCES_PAGE } from './reading/licences-page.mjs';
 import { serve } from './serve.mjs';
 
+/** Each of JupyterLite's applications is in a folder below the site's root. */
+const licencesLink = {
+  text: 'Licences of This Site',
+  url: `../${LICENCES_PAGE.address}`,
+  newBrowserTab: true,
+};
+const settingsOverrides = {
+  '@jupyterlab/mainmenu-extension:plugin': {
+    menus: [{ id: 'jp-mainmenu-help', items: [{ command: 'help:open', args: licencesLink }] }],
+  },
+};
 const settings = {
   'jupyter-lite-schema-version': 0,
   'jupyter-config-data': {
@@ -20,6 +32,7 @@ const settings = {
     exposeAppInBrowser: true,
     // JupyterLab's own icon is 50 kB.
     faviconUrl: './notebooks/favicon.ico',
+    settingsOverrides,
     disabledExtensions: [
       // This extension requests icons that only a Jupyter server has.
       '@jupyter-notebook/notebook-extension:tab-icon',
@@ -32,6 +45,7 @@ const settings = {
 const labSettings = {
   'jupyter-config-data': {
     settingsOverrides: {
+      ...settingsOverrides,
       '@jupyterlab/docmanager-extension:plugin': { defaultViewers: { markdown: 'Markdown Preview' } },
     },
   },
@@ -83,8 +97,8 @@ async function build() {
   for (const old of [made, site]) await rm(old, { recursive: true, force: true, maxRetries: 3 });
   const extensions = join(made, 'extensions');
   putContents(join(made, 'files'));
-  await bundle(extensions);
-  // The front end for `widget`.
+  const bundled = await bundle(extensions);
+  // The front end for `widget`. reading/licences-page.mjs names the Python packages that these come from.
   for (const name of ['@jupyter-widgets', 'anywidget']) {
     const installed = join(places.venv, 'share', 'jupyter', 'labextensions', name);
     await cp(installed, join(extensions, name), { recursive: true });
@@ -94,7 +108,7 @@ async function build() {
   writeFileSync(join(made, 'lab', 'jupyter-lite.json'), formatJupyterJson(labSettings));
   runJupyterLite(extensions);
   // Afterwards, because its front page replaces JupyterLite's.
-  completeSettings(await buildReadingEdition());
+  completeSettings(await buildReadingEdition(bundled));
 }
 
 /**

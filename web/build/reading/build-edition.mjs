@@ -13,6 +13,7 @@ import { web } from '../paths.mjs';
 import { createRedirectPage, createRedirectScript, MOVED_FILES } from '../redirects.mjs';
 import { convertPages, writeToSite } from './convert-pages.mjs';
 import { createFrontPage } from './front-page.mjs';
+import { LICENCES_PAGE, renderLicences } from './licences-page.mjs';
 import { createNavigation } from './navigation.mjs';
 
 /** @typedef {import('./convert-pages.mjs').Page} Page */
@@ -24,13 +25,16 @@ const out = join(project, 'out');
 const BASE = '/__base__/';
 const SLOT = '<div class="content-slot"></div>';
 
-/** @returns {Promise<string[]>} the files of the repository that have a page, or a redirect */
-export async function buildReadingEdition() {
+/**
+ * @param {readonly string[]} bundled the files that went into the site's other bundles
+ * @returns {Promise<string[]>} the files of the repository that have a page, or a redirect
+ */
+export async function buildReadingEdition(bundled) {
   const converted = await convertPages();
   const chapters = converted.filter(({ file }) => file.endsWith('.ipynb'));
   const pages = [await createFrontPage(chapters), ...converted];
   await rm(out, { recursive: true, force: true, maxRetries: 3 });
-  for (const page of pages) writeStub(page);
+  for (const page of [...pages, LICENCES_PAGE]) writeStub(page);
   const searched = pages.filter(({ file }) => /^(notebooks|docs)\/[^/]+$/.test(file));
   const input = {
     base: BASE,
@@ -41,6 +45,8 @@ export async function buildReadingEdition() {
   };
   writeFileSync(join(out, 'input.json'), JSON.stringify(input));
   runVitePress();
+  const bundledByVitePress = JSON.parse(readFileSync(join(out, 'bundled-files.json'), 'utf8'));
+  pages.push({ ...LICENCES_PAGE, html: renderLicences([...bundled, ...bundledByVitePress]) });
   for (const page of pages) writeToSite(page.address, fillPage(page));
   for (const file of MOVED_FILES) writeToSite(getPageAddress(file), createRedirectPage(file));
   copyAssets();
@@ -83,11 +89,12 @@ function fillPage({ file, address, html }) {
   if (!frame.includes(SLOT)) throw new Error(`VitePress left no place for the content of ${address}.`);
   const toRoot = '../'.repeat(address.split('/').length - 1) || './';
   const findBase = `<script>__VP_SITE_DATA__.base=decodeURI(new URL('${toRoot}',location).pathname)</script>`;
+  const footer = `<p class="aside site-footer"><a href="${toRoot}${LICENCES_PAGE.address}">Licences</a></p>`;
   return frame
     .replaceAll(BASE, toRoot)
     .replace('</head>', () => `${createRedirectScript(file)}</head>`)
     .replace('</body>', `${findBase}</body>`)
-    .replace(SLOT, () => SLOT.replace('></', () => `>${html}</`));
+    .replace(SLOT, () => SLOT.replace('></', () => `>${html}${footer}</`));
 }
 
 function copyAssets() {

@@ -1,5 +1,6 @@
 /** The frame of the reading edition. web/build/reading writes the input and completes the output. */
-import { readFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { resolve } from 'node:path';
 
 const { base, navigation, searchText } = JSON.parse(readFileSync('out/input.json', 'utf8'));
 
@@ -24,6 +25,28 @@ const relocateSearchIndex = {
       : null,
 };
 
+/** Only Algolia's search needs this style sheet, and its package has no licence text. */
+const omitDocSearch = {
+  name: 'omit-docsearch',
+  enforce: 'pre',
+  resolveId: (id) => (id === '@docsearch/css' ? '\0omitted' : null),
+  load: (id) => (id === '\0omitted' ? '' : null),
+};
+
+/** Records the files that went into the browser's bundle, for the licences page. */
+const listBundledFiles = {
+  name: 'list-bundled-files',
+  apply: (_config, { isSsrBuild }) => !isSsrBuild,
+  generateBundle(_options, bundle) {
+    const ids = Object.values(bundle).flatMap((file) => file.moduleIds ?? file.originalFileNames);
+    // A null character marks a module that a plugin generated, and a query selects a part of a file.
+    const files = ids
+      .filter((id) => !id.startsWith('\0'))
+      .map((id) => resolve('out/pages', id.split('?')[0]));
+    writeFileSync('out/bundled-files.json', JSON.stringify(files));
+  },
+};
+
 export default {
   title: 'Quorumlab',
   base,
@@ -41,7 +64,7 @@ export default {
   router: { prefetchLinks: false },
   // The content arrives highlighted, and starting the default highlighter takes seconds.
   markdown: { highlight: (code) => code },
-  vite: { plugins: [relocateSearchIndex] },
+  vite: { plugins: [relocateSearchIndex, omitDocSearch, listBundledFiles] },
   themeConfig: {
     ...navigation,
     logo: icon,

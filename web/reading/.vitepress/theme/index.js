@@ -1,6 +1,9 @@
 import { withBase } from 'vitepress';
-import DefaultTheme from 'vitepress/theme';
+// The theme's own copy of Inter comes without the font's licence.
+import DefaultTheme from 'vitepress/theme-without-fonts';
 import { enableStepSliders } from '../../../src/site/step-sliders.ts';
+import '@fontsource-variable/inter/wght.css';
+import '@fontsource-variable/inter/wght-italic.css';
 import './content.css';
 import './front-page.css';
 
