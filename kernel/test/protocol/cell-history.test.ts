@@ -1,4 +1,5 @@
-/** The cell history survives restarts and damage to its file. */
+/** The cell history survives restarts, locks and damage to its file. */
+import { once } from 'node:events';
 import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -50,6 +51,8 @@ test('after a restart, the error for an undefined name quotes its earlier declar
     '  Another cell declares it: const counts = { yes: 2 };',
     '  Run that cell first, or run all cells above this one (in JupyterLab: Run > Run All Above Selected Cell).',
   ]);
+  // If the two wrote at the same moment, a request makes the other one try again.
+  await other.ask('history_request', { raw: true, output: false, hist_access_type: 'tail', n: 1 });
   const asked = await kernel.ask('history_request', {
     raw: true,
     output: false,
@@ -110,4 +113,105 @@ test('keeps the history in memory if no file can be written', () => {
     expect(ask(history, { hist_access_type: 'tail', n: 1 })).toEqual([[1, 1, '"kept"']]);
     expect(log).toContain('history will not be saved');
   }
+});
+
+/** Locks the history file as another program would. With `excludesReaders`, it cannot even be read. */
+function lock(excludesReaders = false): DatabaseSync {
+  const holder = new DatabaseSync(join(folder, 'history.sqlite'));
+  if (excludesReaders) holder.exec('PRAGMA locking_mode = EXCLUSIVE');
+  holder.exec('BEGIN EXCLUSIVE');
+  return holder;
+}
+
+function readSavedCells(): unknown[] {
+  const database = new DatabaseSync(join(folder, 'history.sqlite'));
+  const rows = database.prepare('SELECT session, line, source FROM cells ORDER BY id').all();
+  database.close();
+  return rows.map(Object.values);
+}
+
+const listBacklogs = () => readdirSync(folder).filter((name) => name.includes('unsaved'));
+
+test('answers from both the file and the unsaved cells during a lock, and saves them with the next cell', () => {
+  session(['"a"', '"b"']);
+  const history = session(['"c"']);
+  const holder = lock();
+  const [, log] = captureLog(() => {
+    history.add(2, '"a"');
+    history.add(3, '"d"');
+  });
+  expect(log.match(/will be added to it later/g)).toHaveLength(1);
+  const all = [
+    [1, 1, '"a"'],
+    [1, 2, '"b"'],
+    [2, 1, '"c"'],
+    [2, 2, '"a"'],
+    [2, 3, '"d"'],
+  ];
+  expect(ask(history, { hist_access_type: 'tail', n: 3 })).toEqual(all.slice(2));
+  expect(ask(history, { hist_access_type: 'tail', n: 0 })).toEqual([]);
+  expect(ask(history, { hist_access_type: 'range', session: 0, stop: 3 })).toEqual(all.slice(2, 4));
+  expect(ask(history, { hist_access_type: 'range', session: -1 })).toEqual(all.slice(0, 2));
+  expect(ask(history, { hist_access_type: 'search', pattern: '*', unique: true })).toEqual(all.slice(1));
+  expect(history.search('d')).toEqual(['"d"']);
+  holder.close();
+  history.add(4, '"e"');
+  expect(readSavedCells()).toEqual([...all, [2, 4, '"e"']]);
+  expect(listBacklogs()).toEqual([]);
+});
+
+test('reads earlier sessions from a file that was locked before the start', () => {
+  session(['"old"']);
+  const holder = lock();
+  const [history] = captureLog(() => session(['"new"']));
+  const all = [
+    [1, 1, '"old"'],
+    [2, 1, '"new"'],
+  ];
+  expect(ask(history, { hist_access_type: 'tail', n: 10 })).toEqual(all);
+  holder.close();
+  expect(ask(history, { hist_access_type: 'tail', n: 10 })).toEqual(all);
+  expect(readSavedCells()).toEqual(all);
+});
+
+test('keeps its own cells while the file cannot even be read', () => {
+  const holder = lock(true);
+  const [history] = captureLog(() => session(['"one"']));
+  expect(ask(history, { hist_access_type: 'tail', n: 10 })).toEqual([[1, 1, '"one"']]);
+  holder.close();
+  history.add(2, '"two"');
+  expect(readSavedCells()).toEqual([
+    [1, 1, '"one"'],
+    [1, 2, '"two"'],
+  ]);
+});
+
+test('leaves the unsaved cells of a running kernel to that kernel', () => {
+  const first = session(['"saved"']);
+  const holder = lock();
+  captureLog(() => first.add(2, '"waiting"'));
+  holder.close();
+  session(['"other"']);
+  first.add(3, '"last"');
+  expect(readSavedCells().filter((row) => String(row).includes('waiting'))).toEqual([[1, 2, '"waiting"']]);
+});
+
+test('a kernel that is killed during a lock leaves its cells to the next, which saves its own when it shuts down', async () => {
+  const start = () => Client.start({ env: { QUORUMLAB_STATE: folder } });
+  const holder = lock();
+  const first = await start();
+  expect((await first.run('1 + 1')).reply.status).toBe('ok');
+  await first.close();
+  const second = await start();
+  await second.run('2 + 2');
+  holder.close();
+  const exited = once(second.process, 'exit');
+  await second.ask('shutdown_request', { restart: false });
+  await exited;
+  await second.close();
+  expect(readSavedCells()).toEqual([
+    [1, 1, '1 + 1'],
+    [2, 1, '2 + 2'],
+  ]);
+  expect(listBacklogs()).toEqual([]);
 });
