@@ -6,6 +6,7 @@
  * would leave the renderer half loaded or its queue blocked.
  */
 import { Worker } from 'node:worker_threads';
+import { chooseResourceLimits, explainProblem } from './address-limit.js';
 import type { Drawing, Output } from './figure-types.js';
 import type { LivePlot } from './html.js';
 import { checkNode } from './node-version.js';
@@ -81,7 +82,7 @@ async function render<File>(kind: Operation, drawing: Drawing, ...others: unknow
     waiting.set(id, ({ file, problem, code }) =>
       problem === undefined
         ? resolve(file as File)
-        : reject(Object.assign(new Error(problem), code && { code })),
+        : reject(Object.assign(new Error(explainProblem(problem)), code && { code })),
     );
     thread.postMessage(request);
   });
@@ -93,6 +94,7 @@ function startWorker(): Worker {
   // The kernel spares threads with this name when it interrupts a cell (see `contract.d.ts` of quorumlab).
   const worker = new Worker(new URL(`data:text/javascript,${encodeURIComponent(program)}`), {
     name: 'outlives its cell',
+    resourceLimits: chooseResourceLimits(),
   });
   const settle = ({ id, ...response }: RenderResponse): void => {
     waiting.get(id)?.(response);

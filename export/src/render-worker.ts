@@ -1,9 +1,11 @@
 /** The worker thread that renders for `index.ts`. */
 import { enableCompileCache, flushCompileCache } from 'node:module';
 import { parentPort } from 'node:worker_threads';
+import { limitWasmMemories } from './address-limit.js';
 import type { Drawing } from './figure-types.js';
 import type { RenderRequest, RenderResponse } from './index.js';
 
+limitWasmMemories();
 // The renderer is megabytes of code, so cache its compiled form between runs.
 enableCompileCache();
 const { runOperation } = await import('./render-formats.js');

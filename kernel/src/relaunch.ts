@@ -5,6 +5,7 @@
 import { spawn } from 'node:child_process';
 import { constants } from 'node:os';
 import { canUseSnapshot, listSnapshotArguments } from './snapshot/snapshot-files.js';
+import { listAddressLimitOptions } from './util/address-limit.js';
 import { watchParent } from './util/watch-parent.js';
 
 /** Node aborts on a corrupt async stack after a callback is terminated, unless it tracks contexts as Node 24 does. */
@@ -21,7 +22,7 @@ export function hasNodeOptions(): boolean {
 /** Replaces this process with the kernel. Where that is impossible, as on Windows, runs the kernel as a child. */
 export function relaunchWithNodeOptions(): void {
   const [node, ...command] = process.argv as [string, ...string[]];
-  const options = [...process.execArgv, ...OPTIONS];
+  const options = [...process.execArgv, ...OPTIONS, ...listAddressLimitOptions()];
   if (canUseSnapshot)
     process.execve?.(node, [node, ...options, ...listSnapshotArguments(), ...command], process.env);
   else runAsChild(node, [...options, ...command]);

@@ -1,6 +1,13 @@
 #!/usr/bin/env node
 import module from 'node:module';
 import { stderr, stdout } from 'node:process';
+import { FEW_ARENAS, hasAddressLimit, SMALL_WASM_OPTION } from '../util/address-space.js';
+
+// Under `ulimit -v`, start again with settings that reserve less. Node 20 and early releases of 22 cannot.
+if (hasAddressLimit() && !process.execArgv.includes(SMALL_WASM_OPTION)) {
+  const args = [process.execPath, ...process.execArgv, SMALL_WASM_OPTION, ...process.argv.slice(1)];
+  process.execve?.(process.execPath, args, { ...FEW_ARENAS, ...process.env });
+}
 
 // The reader may close the pipe early (`| head`). That is not an error, and output files must still be completed.
 stdout.on('error', (error: NodeJS.ErrnoException) => {

@@ -2,7 +2,7 @@ import { stderr } from 'node:process';
 import { styleText } from 'node:util';
 import { Command, CommanderError } from 'commander';
 import { ArgumentError } from '../util/errors.js';
-import { CommandError } from './command-error.js';
+import { CommandError, EXIT_INCOMPLETE } from './command-error.js';
 import { addCourse } from './commands/course.js';
 import { addDefeat } from './commands/defeat.js';
 import { exploreCommandSpec } from './commands/explore.js';
@@ -121,6 +121,11 @@ function reportError(error: unknown, target: Target | undefined): number {
   if (error instanceof CommandError) {
     printError(error.message);
     return error.exitCode;
+  }
+  // By name, because it may come from another thread.
+  if (error instanceof Error && error.name === 'AddressSpaceError') {
+    printError(error.message);
+    return EXIT_INCOMPLETE;
   }
   // From quorumlab-export, which cannot use our error classes.
   if (error instanceof Error && 'code' in error && error.code === 'ERR_QUORUMLAB_ADDON') {

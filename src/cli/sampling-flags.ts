@@ -20,7 +20,7 @@ export function addSamplingFlags(command: Command, trials: string, defaultTrials
     .option('--precision <p>', 'sample until every confidence interval is within rate ± p, such as 0.001')
     .option(
       '--workers <number>',
-      'number of worker threads; does not affect the result (default: one per core)',
+      'number of worker threads; does not affect the result (default: one per core, as far as memory allows)',
     )
     .option(QUEUE_FLAG[0], `run the trials on remote workers: ${QUEUE_FLAG[1]}`);
 }

@@ -9,7 +9,7 @@ export type { CourseGrade };
 
 /** Options for {@link gradeCourse}. */
 export interface CourseOptions extends Pick<GradingOptions, 'ownCases' | 'pictures'> {
-  /** The number of grading processes. Default: one per core. */
+  /** The number of grading processes. Default: one per core, as far as memory allows. */
   readonly workers?: number;
   /** Replaces the local processes. `workers` is then the number of notebooks graded concurrently. */
   readonly grader?: Grader;
@@ -60,6 +60,7 @@ export async function gradeCourse(folder: string, options: CourseOptions = {}): 
     ...options,
     deadlines,
     ownCases,
+    onShortage: onWarning,
   });
   for (const { path, status, reason } of files)
     if (status === 'not graded') onWarning(`${path} was not graded. ${reason}`);

@@ -1,6 +1,15 @@
 import { type ChildProcess, fork } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { CPU_LIMITS, type CpuLimits, HOST_STACK_KB, WATCHDOG_SIGNALS } from '../sandbox/limits.js';
+import {
+  AddressSpaceError,
+  FEW_ARENAS,
+  formatMegabytes,
+  getAddressLimit,
+  hasAddressLimit,
+  MB,
+  SMALL_WASM_OPTION,
+} from '../util/address-space.js';
 import { findAssignments } from './find-assignments.js';
 import { type CellGrade, flagAnswer, type GradingJob } from './grade.js';
 
@@ -24,6 +33,8 @@ const MAX_INTERRUPTS = 2;
 /** The real time that a process has to start, in which it sends no heartbeats. */
 const MAX_START_MS = 600_000;
 const TICK_MS = 1_000;
+/** Node, the watchdog thread and the largest heap. With less, a grade could depend on the limit. */
+const MIN_ADDRESS_SPACE = 3072 * MB;
 
 /**
  * Grades in child processes, so that no submission can crash the process that holds the results. The children have an
@@ -150,12 +161,15 @@ function runJob(
 }
 
 function forkGrader(limits: CpuLimits): ChildProcess {
+  if (getAddressLimit() < MIN_ADDRESS_SPACE)
+    throw new AddressSpaceError(`A grading process, which needs ${formatMegabytes(MIN_ADDRESS_SPACE)},`);
   const permissions = process.allowedNodeEnvironmentFlags.has('--permission')
     ? ['--permission', '--allow-fs-read=*', '--allow-worker', '--disable-warning=SecurityWarning']
     : [];
+  const reservations = hasAddressLimit() ? [SMALL_WASM_OPTION] : [];
   const child = fork(CHILD, [JSON.stringify(limits)], {
-    execArgv: [...permissions, '--max-old-space-size=1024', `--stack-size=${HOST_STACK_KB}`],
-    env: {},
+    execArgv: [...permissions, ...reservations, '--max-old-space-size=1024', `--stack-size=${HOST_STACK_KB}`],
+    env: hasAddressLimit() ? FEW_ARENAS : {},
     // The last pipe is for the signals of watchdog-thread.node.ts.
     stdio: ['ignore', 'ignore', 'inherit', 'ipc', 'pipe'],
   });

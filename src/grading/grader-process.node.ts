@@ -2,6 +2,7 @@
 import { syncBuiltinESMExports } from 'node:module';
 import threads from 'node:worker_threads';
 import { activity } from '../sandbox/quickjs-sandbox.node.js';
+import { limitThreadReservation } from '../util/address-space.js';
 import type { GradingJob } from './grade.js';
 import type { Report } from './grader-pool.node.js';
 import { runNotebook } from './runner/run-notebook.node.js';
@@ -11,7 +12,10 @@ const report = (message: Report): Promise<void> =>
   new Promise((resolve) => process.send?.(message, () => resolve()));
 
 const workerData: WatchdogData = { buffer: activity.buffer, limits: JSON.parse(process.argv[2] as string) };
-const watchdog = new threads.Worker(new URL('./watchdog-thread.node.js', import.meta.url), { workerData });
+const watchdog = new threads.Worker(new URL('./watchdog-thread.node.js', import.meta.url), {
+  workerData,
+  ...limitThreadReservation(),
+});
 watchdog.unref();
 
 // A thread can be started with more permissions than its process has, so the watchdog must be the last one.

@@ -1,7 +1,6 @@
 /** Drives the batch planner for `quorumlab/parallel`: in a thread pool or on a queue, with checkpoints and cancellation. */
 
 import { once } from 'node:events';
-import { availableParallelism } from 'node:os';
 import { setImmediate } from 'node:timers/promises';
 import Tinypool from 'tinypool';
 import { type Batch, BatchPlanner, type TrialRange } from '../engines/batches/batch-planner.js';
@@ -9,7 +8,7 @@ import { workerExecArgv } from '../engines/batches/worker-exec-argv.node.js';
 import {
   areCountsEqual,
   createUnreproducedError,
-  MAX_WORKERS,
+  type FallbackPolicy,
   WorkerAudit,
 } from '../engines/batches/worker-policy.js';
 import {
@@ -20,14 +19,16 @@ import {
   type SampleOptions,
 } from '../engines/simulate/sample.js';
 import { isFileSource, type Source } from '../loader/load-protocol.node.js';
+import { limitThreadReservation } from '../util/address-space.js';
 import { runMuted } from '../util/mute-console.js';
+import { chooseWorkerCount, countStartableThreads } from '../util/worker-count.js';
 import type { BatchReply, BatchRequest, ParameterValues } from './batch-worker.node.js';
 import type { Checkpoint } from './checkpoint.node.js';
 import { deserializeError } from './serialize-error.js';
 
 /** The options that `sampleInParallel` and `sweepInParallel` accept in addition to those of `sample`. */
 export interface ParallelOptions {
-  /** The number of threads. Default: one per core, or a single thread for a short job. */
+  /** The number of threads. Default: one per core, as far as memory allows, or a single thread for a short job. */
   readonly workers?: number | undefined;
   /** Called after each batch with the number of finished trials and the total. */
   readonly onProgress?: ((done: number, of: number) => void) | undefined;
@@ -82,6 +83,7 @@ export interface Workload {
 
 /** How a job is executed. None of this affects the counts. */
 interface Execution extends Pick<StoppableOptions, 'workers' | 'onProgress' | 'signal'> {
+  readonly policy: FallbackPolicy;
   readonly checkpoint?: Checkpoint | undefined;
   /** Replaces the local thread pool. */
   readonly remote?: BatchRunner | undefined;
@@ -112,27 +114,29 @@ async function runBatches(
   { simulate, source, parameters }: Workload,
   ranges: readonly TrialRange[],
   options: SampleOptions,
-  { workers: requested, onProgress, signal, checkpoint, remote }: Execution,
+  { workers: requested, policy, onProgress, signal, checkpoint, remote }: Execution,
 ): Promise<Counts[]> {
   const workers = source === undefined ? 1 : requested;
+  const maxThreads = policy.recordCount(chooseWorkerCount('simulation', workers));
   const planner = new BatchPlanner(ranges, addCounts, (point) => checkpoint?.batches.get(point) ?? []);
   if (planner.done > 0) onProgress?.(planner.done, planner.total);
 
   let pool: Tinypool | undefined;
-  const usePool = (threads: number): BatchRunner => {
+  const usePool = (): BatchRunner => {
     pool ??= new Tinypool({
       filename: new URL('./batch-worker.node.js', import.meta.url).href,
       minThreads: 1,
-      maxThreads: threads,
+      maxThreads,
       // A protocol file that reads the arguments must see the caller's.
       argv: process.argv.slice(2),
       ...workerExecArgv(),
+      ...limitThreadReservation(),
     });
     return (request) => (pool as Tinypool).run(request);
   };
   // A handler in a user's file may never return. On this thread, it would block the abort signal.
   const needsIsolation = signal !== undefined && source !== undefined && isFileSource(source);
-  const serialRunner = needsIsolation ? usePool(workers ?? availableParallelism()) : undefined;
+  const serialRunner = needsIsolation && countStartableThreads('simulation') > 0 ? usePool() : undefined;
 
   const audit = new WorkerAudit();
   const accept = (reply: BatchReply, range: TrialRange): Counts => {
@@ -180,18 +184,18 @@ async function runBatches(
   };
   const runAll = async (): Promise<void> => {
     // Timing is needed to choose the number of threads, and to keep batches short if the job can be interrupted.
-    if ((workers ?? 1) === 1 || signal || checkpoint || remote) await calibrate();
+    if (workers === undefined || maxThreads === 1 || signal || checkpoint || remote) await calibrate();
     const { msPerTrial } = planner;
     const remaining = planner.total - planner.done;
     if (isClosed || signal?.aborted || remaining === 0) return;
     const isLong = remaining * msPerTrial > MIN_PARALLEL_MS;
-    const threads = workers ?? (isLong ? Math.min(availableParallelism(), MAX_WORKERS) : 1);
+    const threads = workers !== undefined || isLong ? maxThreads : 1;
     const lanes = remote === undefined ? threads : MAX_REMOTE_BATCHES;
     // Without timing, use more batches per lane.
     const share = remaining / ((msPerTrial > 0 ? 4 : 32) * lanes);
     const minimum = remote === undefined ? 1 : MIN_REMOTE_BATCH_MS / msPerTrial;
     const size = Math.min(MAX_BATCH_TRIALS, MAX_BATCH_MS / msPerTrial, Math.max(minimum, share));
-    const runner = remote ?? (threads === 1 ? serialRunner : usePool(threads));
+    const runner = remote ?? (threads === 1 ? serialRunner : usePool());
     const runLane = async (): Promise<void> => {
       for (let batch = nextBatch(size); batch !== undefined; batch = nextBatch(size))
         await runBatch(batch, runner);

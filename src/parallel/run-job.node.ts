@@ -2,7 +2,7 @@
 
 import { serializeClosure } from '../engines/batches/serializer/closure-serializer.node.js';
 import { SerializationError } from '../engines/batches/serializer/serialization-error.js';
-import { FallbackPolicy, type JobResult, MAX_WORKERS } from '../engines/batches/worker-policy.js';
+import { FallbackPolicy, type JobResult } from '../engines/batches/worker-policy.js';
 import { refuseGenerators } from '../engines/refuse-generators.js';
 import { reportSilencedOutput } from '../engines/silence-search.js';
 import { type Counts, createRangeSimulator, type SampleOptions } from '../engines/simulate/sample.js';
@@ -14,6 +14,7 @@ import { isSystem, type System } from '../model/system.js';
 import { checkInteger, checkString } from '../util/argument-checks.js';
 import { ArgumentError } from '../util/errors.js';
 import { countSilencedCalls, runMuted } from '../util/mute-console.js';
+import { MAX_WORKERS } from '../util/worker-count.js';
 import { type BatchRunner, type StoppableOptions, simulatePoints } from './async-driver.node.js';
 import type { ParameterValues } from './batch-worker.node.js';
 import { Checkpoint } from './checkpoint.node.js';
@@ -86,9 +87,11 @@ export async function runJob(
         );
   await checkpoint?.verify(simulate, signal);
 
+  const policy = new FallbackPolicy(onWarning);
   const run = (source: Source | undefined, remote?: BatchRunner): Promise<Counts[]> =>
     simulatePoints({ simulate, source, parameters: givenAt }, options, {
       workers,
+      policy,
       onProgress,
       signal,
       checkpoint,
@@ -104,7 +107,6 @@ export async function runJob(
     }
   };
 
-  const policy = new FallbackPolicy(onWarning);
   const { findChange } = target;
   if (findChange !== undefined) policy.recordCopy({ findChange });
   if (target.source instanceof SerializationError && workers !== 1) policy.recordCopy(target.source.message);
@@ -127,9 +129,9 @@ export async function runJob(
   const silenced = countSilencedCalls();
   try {
     const result = await tryWorkers();
-    if (result !== undefined) return { result, warning: undefined };
+    if (result !== undefined) return { result, warning: policy.allWarnings };
     checkpoint?.rollBack();
-    return { result: await run(undefined), warning: policy.warning };
+    return { result: await run(undefined), warning: policy.allWarnings };
   } finally {
     // This thread repeats some trials of each worker, so it notices a handler that prints.
     if (countSilencedCalls() > silenced) reportSilencedOutput();

@@ -8,12 +8,14 @@ import {
   type QuickJSContext,
   type QuickJSHandle,
 } from 'quickjs-emscripten-core';
+import { reserveWasmMemory } from '../util/address-space.js';
 import { code as GUEST_CODE } from './guest-bundle.js';
 import { MAX_MEMORY_MB, MAX_STACK_BYTES } from './limits.js';
 
 const PAGE_BYTES = 2 ** 16;
 /** The 16 MB that the engine starts with hold its stack and the library. */
 const INITIAL_PAGES = 256;
+const MAX_PAGES = INITIAL_PAGES + (MAX_MEMORY_MB * 2 ** 20) / PAGE_BYTES;
 
 interface Memory {
   readonly buffer: ArrayBuffer;
@@ -36,7 +38,7 @@ export class BoundedMemory extends wasm.Memory {
   isExhausted = false;
 
   constructor() {
-    super({ initial: INITIAL_PAGES, maximum: INITIAL_PAGES + (MAX_MEMORY_MB * 2 ** 20) / PAGE_BYTES });
+    super({ initial: INITIAL_PAGES, maximum: MAX_PAGES });
   }
 
   override grow(pages: number): number {
@@ -75,7 +77,7 @@ export async function createInstance(respond: (kind: string, text: string) => st
   engine ??= new wasm.Module(
     readFileSync(createRequire(import.meta.url).resolve('@jitl/quickjs-wasmfile-release-sync/wasm')),
   );
-  const memory = new BoundedMemory();
+  const memory = reserveWasmMemory('the sandbox', MAX_PAGES * PAGE_BYTES, () => new BoundedMemory());
   const module = await newQuickJSWASMModuleFromVariant(
     newVariant(variant as never, { wasmModule: engine as never, wasmMemory: memory as never }),
   );

@@ -5,6 +5,7 @@ import { MessageChannel, type MessagePort, receiveMessageOnPort, Worker } from '
 import { distUrl } from '../dist-url.js';
 import { CELL, INPUT, input, type Shared, shared } from '../interrupt/shared-state.js';
 import { log } from '../output/capture-streams.js';
+import { limitThreadReservation } from '../util/address-limit.js';
 import type { Content, Extra, Header, Message } from './wire-format.js';
 
 /** The I/O thread's `workerData`. */
@@ -65,6 +66,7 @@ export class IoThread {
       workerData: { connectionFile, shared, session, answers: port2 } satisfies IoData,
       transferList: [port2],
       name: 'io',
+      ...limitThreadReservation(),
     });
     this.ready = new Promise((resolve, reject) => {
       this.#worker.on('error', (error) => {

@@ -7,6 +7,7 @@ import type { Property } from '../../engines/state-space/properties.js';
 import type { Judgement } from '../../experiments/consensus/judge-candidates.js';
 import type { SpaceTimeOptions } from '../../figures/diagrams/space-time/options.js';
 import type { System } from '../../model/system.js';
+import { AddressSpaceError } from '../../util/address-space.js';
 import { formatValue } from '../../util/argument-checks.js';
 import { ArgumentError, ProtocolError } from '../../util/errors.js';
 import { formatThrown, isThenable } from '../../util/user-values.js';
@@ -107,6 +108,8 @@ export function catchFinding<Result>(check: () => Result): Result | Finding {
   try {
     return check();
   } catch (error) {
+    // A limit of this machine is no verdict on the answer.
+    if (error instanceof AddressSpaceError) throw error;
     if (isNotStarted(error)) return { verdict: 'not started', message: NOT_STARTED };
     const isExplained =
       error instanceof ProtocolError || error instanceof ArgumentError || error instanceof AnswerError;
@@ -129,7 +132,8 @@ export function catchFinding<Result>(check: () => Result): Result | Finding {
 export function passes(check: () => boolean): boolean {
   try {
     return check();
-  } catch {
+  } catch (error) {
+    if (error instanceof AddressSpaceError) throw error;
     return false;
   }
 }

@@ -70,7 +70,10 @@ export function addGrade(program: Command): void {
       '--feedback <folder>',
       'write an HTML page for each student, with the run that demonstrates each mistake',
     )
-    .option('--workers <number>', 'number of grading processes (default: one per core)')
+    .option(
+      '--workers <number>',
+      'number of grading processes (default: one per core, as far as memory allows)',
+    )
     .option(QUEUE_FLAG[0], `grade on remote workers: ${QUEUE_FLAG[1]}`)
     .addHelpText(
       'after',
@@ -163,6 +166,7 @@ async function gradeCommand(folder: string, flags: GradeFlags): Promise<void> {
     notebooks: flags.notebook,
     needsWorksheet: moodle !== undefined,
     pictures: (feedback ?? moodleFeedback ?? canvasFeedback) !== undefined,
+    onShortage: line.warn,
     onProgress: (done, of) => line.draw(`${formatCount(done)} of ${formatCount(of)} notebooks`),
   };
   const grading =

@@ -1,13 +1,14 @@
 import { once } from 'node:events';
-import { availableParallelism } from 'node:os';
 
 import type { Command } from 'commander';
 import { formatCount } from '../../figures/core/format-text.js';
 import type { GradingJob } from '../../grading/grade.js';
 import { createBatchThreads, TRUSTED_BATCH_WORKER } from '../../parallel/queue/batch-threads.node.js';
 import { serveQueue } from '../../parallel/queue/worker.node.js';
+import { AddressSpaceError } from '../../util/address-space.js';
 import { checkInteger } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';
+import { chooseWorkerCount, countStartableThreads, MAX_WORKERS } from '../../util/worker-count.js';
 import { listenForInterrupt } from '../interrupt-signal.js';
 import { parseNumber } from '../parameter-flags.js';
 import { createProgressLine } from '../progress-line.js';
@@ -28,7 +29,10 @@ export function addWorker(program: Command): void {
     .command('worker')
     .description('run sample, sweep and grade jobs from a queue, until interrupted')
     .requiredOption(...QUEUE_FLAG)
-    .option('--workers <number>', 'number of jobs to run at once (default: one per core)')
+    .option(
+      '--workers <number>',
+      'number of jobs to run at once (default: one per core, as far as memory allows)',
+    )
     .option('--untrusted', 'run protocols from files in a sandbox, which is slower')
     .option(
       '--trust-code',
@@ -51,10 +55,12 @@ Examples:
 async function workerCommand({ queue, workers, untrusted, trustCode }: Flags): Promise<void> {
   if (untrusted && trustCode)
     throw new ArgumentError('--untrusted and --trust-code cannot be combined. Choose one of them.');
-  const atOnce =
+  const requested =
     workers === undefined
-      ? availableParallelism()
-      : checkInteger('--workers', parseNumber('workers', workers), 1, 256);
+      ? undefined
+      : checkInteger('--workers', parseNumber('workers', workers), 1, MAX_WORKERS);
+  if (countStartableThreads('queue') === 0) throw new AddressSpaceError('A worker');
+  const { count: atOnce, warning } = chooseWorkerCount('queue', requested);
   const counter = createBatchThreads(
     atOnce,
     trustCode ? TRUSTED_BATCH_WORKER : untrusted ? SANDBOXED_BATCH : null,
@@ -71,6 +77,7 @@ async function workerCommand({ queue, workers, untrusted, trustCode }: Flags): P
   const line = createProgressLine();
   let done = 0;
   const { warn } = line;
+  if (warning !== undefined) warn(warning);
   const { signal, release } = listenForInterrupt();
   const { close } = await serveQueue(queue, {
     atOnce,

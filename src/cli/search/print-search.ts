@@ -1,6 +1,8 @@
 import { stdout } from 'node:process';
 import { Worker } from 'node:worker_threads';
 import { deserializeError } from '../../parallel/serialize-error.js';
+import { limitThreadReservation } from '../../util/address-space.js';
+import { countStartableThreads } from '../../util/worker-count.js';
 import { CommandError, EXIT_INCOMPLETE } from '../command-error.js';
 import { getExitCode } from '../interrupt-signal.js';
 import type { Target } from '../load-target.js';
@@ -16,7 +18,8 @@ const INTERRUPT_TIMEOUT_MS = 5_000;
 export async function printSearch(target: Target, request: SearchRequest): Promise<void> {
   // Built in this thread too, to reject invalid parameters early and to locate errors in its handlers.
   target.protocol(request.given);
-  const search = target.isFile ? searchInWorker : searchInMainThread;
+  const search =
+    target.isFile && countStartableThreads('simulation') > 0 ? searchInWorker : searchInMainThread;
   const { text, stopped, open } = await searchUntilInterrupted(request, search);
   stdout.write(text);
   if (stopped !== '') throw new CommandError(stopped, getExitCode('SIGINT'));
@@ -76,7 +79,10 @@ const searchInMainThread: Search = (request, stopFlag, onProgress) =>
 const searchInWorker: Search = (request, stopFlag, onProgress) =>
   new Promise((done, fail) => {
     const workerData: SearchTask = { ...request, stopFlag };
-    const worker = new Worker(new URL('./search-thread.js', import.meta.url), { workerData });
+    const worker = new Worker(new URL('./search-thread.js', import.meta.url), {
+      workerData,
+      ...limitThreadReservation(),
+    });
     worker.on('error', fail);
     worker.on('message', (message: SearchMessage) => {
       if ('progress' in message) onProgress(message.progress);

@@ -1,12 +1,12 @@
 /** Drives the batch planner for `sample`, `sweep` and `measure`. The calling thread simulates too, and never waits for a worker. */
 import { checkInteger } from '../../util/argument-checks.js';
+import { MAX_WORKERS } from '../../util/worker-count.js';
 import { type Batch, BatchPlanner, type TrialRange } from './batch-planner.js';
 import { loadWorkerPool } from './load-worker-pool.js';
 import {
   createUnreproducedError,
   FallbackPolicy,
   type JobResult,
-  MAX_WORKERS,
   splitHead,
   WorkerAudit,
 } from './worker-policy.js';
@@ -57,17 +57,19 @@ export function* runWithWorkers<Result, Output>(
   const copy = threads?.serializeTask(task.begin);
   if (copy !== undefined) policy.recordCopy(copy);
   if (threads !== undefined && typeof copy === 'object') {
-    const startPool = (): Pool<Result> | null =>
-      policy.permitWorkers() ? threads.startPool(copy.program, workers - 1) : null;
+    const startPool = (): Pool<Result> | null => {
+      const count = policy.recordCount(threads.fitThreads(workers));
+      return count > 1 && policy.permitWorkers() ? threads.startPool(copy.program, count - 1) : null;
+    };
     try {
       const result = yield* job((ranges) => runBatches(task, ranges, startPool));
-      if (policy.acceptResult()) return { result, warning: policy.warning };
+      if (policy.acceptResult()) return { result, warning: policy.allWarnings };
     } catch (error) {
       policy.recoverFrom(error);
     }
   }
   const result = yield* job((ranges) => runBatches(task, ranges, () => null));
-  return { result, warning: policy.warning };
+  return { result, warning: policy.allWarnings };
 }
 
 /**

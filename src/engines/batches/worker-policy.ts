@@ -5,15 +5,14 @@
 
 import { areHistogramsEqual } from '../../stats/histogram.js';
 import { runMuted } from '../../util/mute-console.js';
+import type { WorkerCount } from '../../util/worker-count.js';
 import type { Counts } from '../simulate/count-outcomes.js';
 import type { TrialRange } from './batch-planner.js';
 import { SerializationError } from './serializer/serialization-error.js';
 
-export const MAX_WORKERS = 256;
-
 export interface JobResult<Result> {
   readonly result: Result;
-  /** Why the job fell back to one thread, if it did. */
+  /** Why the job fell back to one thread, or why the requested workers do not fit. */
   readonly warning: string | undefined;
 }
 
@@ -28,12 +27,27 @@ class WorkerMismatch extends Error {}
 export class FallbackPolicy {
   /** Why the job runs on one thread. Undefined as long as it need not. */
   warning: string | undefined;
+  private shortage: string | undefined;
   private readonly warn: (text: string) => void;
   private findChange: () => string | undefined = () => undefined;
   private hasStartedWorkers = false;
 
   constructor(warn: (text: string) => void = (text) => console.warn(text)) {
     this.warn = warn;
+  }
+
+  /** The warnings for the job's result. */
+  get allWarnings(): string | undefined {
+    return [this.shortage, this.warning].filter(Boolean).join(' ') || undefined;
+  }
+
+  /** Returns the chosen number of workers. Warns once if the requested number does not fit. */
+  recordCount({ count, warning }: WorkerCount): number {
+    if (warning !== undefined && this.shortage === undefined) {
+      this.shortage = warning;
+      this.warn(warning);
+    }
+    return count;
   }
 
   /** @param copy the serialized protocol, or the reason why it cannot be serialized */

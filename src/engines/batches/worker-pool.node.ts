@@ -1,4 +1,6 @@
 import { MessageChannel, type MessagePort, receiveMessageOnPort, Worker } from 'node:worker_threads';
+import { limitThreadReservation } from '../../util/address-space.js';
+import { chooseWorkerCount, type WorkerCount } from '../../util/worker-count.js';
 import type { TrialRange } from './batch-planner.js';
 import { type SerializedClosure, serializeClosure } from './serializer/closure-serializer.node.js';
 import { listWorkerNames } from './serializer/library-names.node.js';
@@ -57,6 +59,10 @@ export function serializeTask<Range = TrialRange>(
   }
 }
 
+/** Decides how many of the requested threads to use, including the calling one. */
+export const fitThreads = (requested: number): WorkerCount =>
+  chooseWorkerCount('simulation', requested, 1 + ports.length);
+
 /** Loads a serialized task into `size` workers. */
 export function startPool<Batch, Result>(program: string, size: number): WorkerPool<Batch, Result> {
   while (ports.length < size) ports.push(startThread());
@@ -89,6 +95,7 @@ function startThread(): MessagePort {
     workerData: port2,
     transferList: [port2],
     ...workerExecArgv(),
+    ...limitThreadReservation(),
   });
   worker.unref();
   port1.unref();

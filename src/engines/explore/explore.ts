@@ -1,10 +1,12 @@
 import { formatKeyOrderWarning } from '../../model/key-order-check.js';
 import { checkSystem, type End, type Parameters, type System } from '../../model/system.js';
+import { checkHeapCanGrow } from '../../util/address-space.js';
 import { checkInteger, checkOptionNames } from '../../util/argument-checks.js';
 import { drain } from '../../util/drain-generator.js';
 import { ArgumentError, ProtocolError } from '../../util/errors.js';
 import { resolveAliases } from '../../util/option-aliases.js';
 import { attachDisplay } from '../../util/result-display.js';
+import { chooseWorkerCount } from '../../util/worker-count.js';
 import { describeGrowth } from '../describe-state-growth.js';
 import { refuseGenerators } from '../refuse-generators.js';
 import { listWitnesses, silenceSteps } from '../silence-search.js';
@@ -248,10 +250,14 @@ function* runSearch<Outcome extends string>(
   let search: Search | ParallelSearch = sequential;
   let stopped = findStopReason(search, limits);
   // Start the workers last, so that they cannot leak if the setup throws.
-  const pool = new SearchWorkers(isSingleThreaded || before.length > 0 ? 1 : workers);
+  const threads = chooseWorkerCount('explore', isSingleThreaded || before.length > 0 ? 1 : workers, 1);
+  // At once, because the process may not live to return a result.
+  if (threads.warning !== undefined) console.warn(threads.warning);
+  const pool = new SearchWorkers(threads.count);
   let mustRepeat = false;
   try {
     while (stopped === null && !search.complete) {
+      checkHeapCanGrow('explore');
       const count = Math.min(chunk, Math.max(64, limits.states - search.states));
       if (search instanceof Search) search = pool.join(search);
       if (search instanceof Search) advanceWithTrace(search, count, before);

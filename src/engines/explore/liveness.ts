@@ -1,3 +1,4 @@
+import { checkHeapCanGrow } from '../../util/address-space.js';
 import { type FairEdge, findFairCycle } from '../state-space/fair-cycles.js';
 import type { FaultRules } from '../state-space/fault-rules.js';
 import type { Behaviour } from '../state-space/local-transitions.js';
@@ -49,6 +50,7 @@ export function findLasso(
   };
   /** Returns null for a state outside the constraint. */
   const expand = (from: number): Expanded | null => {
+    if (from % HEAP_CHECK_INTERVAL === HEAP_CHECK_INTERVAL - 1) checkHeapCanGrow('explore');
     codec.decode(states, from, state);
     if (constraint && (state.exceedsCopies(constraint.copies) || !isWithin(state))) return null;
     const edges: Edge[] = [];
@@ -89,6 +91,9 @@ export function findLasso(
   if (found === null) return isTruncated ? 'holds within' : 'holds';
   return { moves: space.decodePath([...findPath(found.start), ...found.cycle]), cycle: found.cycle.length };
 }
+
+/** The number of expanded states between two checks of the address space. */
+const HEAP_CHECK_INTERVAL = 4096;
 
 type Edge = FairEdge & EncodedMove;
 

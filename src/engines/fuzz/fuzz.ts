@@ -161,7 +161,7 @@ function* runSearch<Outcome extends string>(
   }
   if (stopped === undefined || !policy.acceptResult()) {
     const alone = yield* runSearch(system, { ...options, workers: 1 });
-    return attachDisplay('fuzz', { ...alone, warning: [policy.warning, alone.warning].join(' ').trim() });
+    return attachDisplay('fuzz', { ...alone, warning: [policy.allWarnings, alone.warning].join(' ').trim() });
   }
   for (const monitor of monitors) monitor.verify();
   const properties = problem.properties.map((_, i) => buildVerdict(problem, faults, search, i));
@@ -171,6 +171,7 @@ function* runSearch<Outcome extends string>(
   const notices = [...search.notices.keys()].sort().map((topic) => search.notices.get(topic) as Notice);
   const handlerFailure = notices.find(({ topic }) => topic.startsWith(HANDLER_FAILURE))?.text;
   const warning = [
+    policy.allWarnings ?? null,
     ...findVacuity({
       system,
       rules,

@@ -27,14 +27,16 @@ export class Lookahead {
   private nextBatch = 0;
   private nextRequest = 0;
 
-  /** Starts the workers. Returns null in a web page, or if the policy does not permit them. */
+  /** Starts the workers. Returns null in a web page, if none fits, or if the policy does not permit them. */
   static start(problem: Problem, workers: number, policy: FallbackPolicy): Lookahead | null {
     const threads = loadWorkerPool();
     if (threads === undefined) return null;
+    const count = policy.recordCount(threads.fitThreads(workers));
+    if (count === 1) return null;
     const copy = threads.serializeTask(() => createBatchRunner(problem));
     policy.recordCopy(copy);
     if (typeof copy === 'string' || !policy.permitWorkers()) return null;
-    return new Lookahead(problem, threads.startPool(copy.program, workers - 1));
+    return new Lookahead(problem, threads.startPool(copy.program, count - 1));
   }
 
   private constructor(problem: Problem, pool: Pool) {

@@ -12,7 +12,7 @@ import {
   isRecord,
 } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';
-import { MAX_WORKERS } from '../batches/worker-policy.js';
+import { MAX_WORKERS } from '../../util/worker-count.js';
 import { refuseGenerators } from '../refuse-generators.js';
 import { type Seed, trialStreams } from '../simulate/random-streams.js';
 import {

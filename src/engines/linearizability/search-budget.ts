@@ -1,3 +1,4 @@
+import { MB, measureFreeAddressSpace } from '../../util/address-space.js';
 import { ArgumentError } from '../../util/errors.js';
 
 /** Thrown when a search reaches a limit without a verdict. */
@@ -13,7 +14,6 @@ export class SearchLimitError extends ArgumentError {
   }
 }
 
-const MB = 2 ** 20;
 const MAX_BYTES = 1024 * MB;
 /** V8's heap limit includes the young generation, which cannot hold what a search keeps. */
 const YOUNG_GENERATION = 192 * MB;
@@ -22,7 +22,11 @@ const YOUNG_GENERATION = 192 * MB;
 function chooseMemoryLimit(): number {
   const heap = globalThis.process?.getBuiltinModule?.('node:v8')?.getHeapStatistics().heap_size_limit;
   if (heap === undefined) return MAX_BYTES;
-  return Math.min(MAX_BYTES, Math.max(0.4 * (heap - YOUNG_GENERATION), 0.05 * heap));
+  return Math.min(
+    MAX_BYTES,
+    Math.max(0.4 * (heap - YOUNG_GENERATION), 0.05 * heap),
+    0.3 * measureFreeAddressSpace(),
+  );
 }
 
 /** A constant, because the search of an observed system is copied to workers. */

@@ -3,6 +3,7 @@ import { formatKeyOrderWarning } from '../../model/key-order-check.js';
 import { type Local, type LocalStep, localStep } from '../../model/local-step.js';
 import { checkSystem, type System } from '../../model/system.js';
 import type { Value } from '../../model/value.js';
+import { AddressSpaceError, canHeapGrow } from '../../util/address-space.js';
 import { checkInteger } from '../../util/argument-checks.js';
 import { ArgumentError, ProtocolError } from '../../util/errors.js';
 import { echoHandlers } from '../../util/mute-console.js';
@@ -229,7 +230,7 @@ class Trace implements TrialObserver {
       arrived.arrived = time;
     }
     if (before.up === (event.event === 'recover')) return;
-    if (++this.taken % HEAP_CHECK_INTERVAL === 0 && isMemoryNearlyFull()) this.throwOutOfMemory(time);
+    if (++this.taken % HEAP_CHECK_INTERVAL === 0) this.checkMemory(time);
     if (arrived !== undefined) arrived.receivedBy = this.events.length;
     this.sentBy = [];
     let step: LocalStep;
@@ -249,7 +250,10 @@ class Trace implements TrialObserver {
   }
 
   /** Throws a catchable error before V8 aborts the process. */
-  private throwOutOfMemory(time: number): never {
+  private checkMemory(time: number): void {
+    if (!canHeapGrow())
+      throw new AddressSpaceError('The record of this run', 'shorten the run with until or limits.events');
+    if (!isMemoryNearlyFull()) return;
     const count = this.events.length.toLocaleString('en-US');
     throw new ArgumentError(
       `Memory is nearly full: this run has recorded ${count} events, up to ${Math.floor(time)} ms. Shorten it with until or limits.events, ` +

@@ -1,3 +1,4 @@
+import { checkHeapCanGrow } from '../../util/address-space.js';
 import { add, evaluate, multiply, ONE, type Polynomial, ZERO } from './algebra/polynomial.js';
 import { type RationalFunction, ratioOf } from './algebra/rational-function.js';
 import { type Rational, toNumber } from './algebra/rational-number.js';
@@ -106,6 +107,7 @@ export function* propagate(
     if (states + ends.size >= limits.states) stopped = 'states';
     else if (isDecided()) stopped = 'remainder';
     else if (states % PROGRESS_INTERVAL === PROGRESS_INTERVAL - 1) {
+      checkHeapCanGrow('solve');
       const request = yield { states: states + ends.size, waiting: frontier.size, undecided: open };
       if (request === 'stop') stopped = 'interrupted';
     }

@@ -1,5 +1,4 @@
 import { existsSync } from 'node:fs';
-import { availableParallelism } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { formatList } from '../../util/format-text.js';
 import { readCourseChecks } from '../course-checks.node.js';
@@ -30,6 +29,8 @@ import { withholdZeros } from './withhold-zeros.node.js';
 
 export interface ClassOptions {
   readonly workers?: number | undefined;
+  /** Receives, before grading starts, the warning that `workers` may not fit. Default: it joins the other warnings. */
+  readonly onShortage?: Warn;
   readonly grader?: Grader | undefined;
   readonly journal?: string | undefined;
   /** The journal of an earlier, complete run. */
@@ -141,7 +142,8 @@ export async function gradeClass(folder: string, options: ClassOptions): Promise
         )
         .map(({ name }) => name),
     pictures: options.pictures ?? false,
-    workers: options.workers ?? availableParallelism(),
+    workers: options.workers,
+    onShortage: options.onShortage ?? warn,
     grader: options.grader,
     journal,
     onProgress: options.onProgress,

@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto';
 import { type FileCell, parseNotebookCells } from '../../jupyter/parse-ipynb.js';
+import { chooseWorkerCount } from '../../util/worker-count.js';
 import type { CourseChecks } from '../find-assignments.js';
 import { gradeNotebook, pickBestGrades } from '../grade-notebook.node.js';
 import { fingerprintGrader } from '../grader-fingerprint.node.js';
@@ -22,7 +23,8 @@ export interface GradeFilesOptions {
   /** Lists the members of the group that handed in a file. */
   readonly listMembers: (file: Submission) => readonly string[];
   readonly pictures: boolean;
-  readonly workers: number;
+  readonly workers: number | undefined;
+  readonly onShortage: (warning: string) => void;
   readonly grader: Grader | undefined;
   readonly journal: Journal;
   readonly onProgress: ((done: number, of: number) => void) | undefined;
@@ -31,11 +33,14 @@ export interface GradeFilesOptions {
 /** Grades notebooks concurrently, reusing the journal's results. */
 export async function gradeFiles(
   files: readonly Submission[],
-  { workers, grader, journal, listMembers, onProgress, ...options }: GradeFilesOptions,
+  { workers, onShortage, grader, journal, listMembers, onProgress, ...options }: GradeFilesOptions,
 ): Promise<Map<Submission, FileResult>> {
   const { course, handouts, ownCases, pictures } = options;
   const fingerprint = fingerprintGrader({ handouts, course });
   const pool = new GraderPool();
+  const { count, warning } = chooseWorkerCount('grading', workers && Math.min(workers, files.length));
+  // Another grader does its work elsewhere.
+  if (warning !== undefined && grader === undefined) onShortage(warning);
 
   async function gradeFile(file: Submission): Promise<FileResult> {
     let bytes: Uint8Array;
@@ -67,7 +72,7 @@ export async function gradeFiles(
     }
   };
   try {
-    await Promise.all(Array.from({ length: Math.min(workers, files.length) }, work));
+    await Promise.all(Array.from({ length: Math.min(count, files.length) }, work));
   } finally {
     pool.end();
   }

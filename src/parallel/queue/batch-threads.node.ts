@@ -1,5 +1,6 @@
 import Tinypool from 'tinypool';
 import { workerExecArgv } from '../../engines/batches/worker-exec-argv.node.js';
+import { limitThreadReservation } from '../../util/address-space.js';
 import { ArgumentError } from '../../util/errors.js';
 import type { BatchReply, BatchRequest } from '../batch-worker.node.js';
 
@@ -19,7 +20,13 @@ export function createBatchThreads(threads: number, foreign: URL | null): BatchT
     // Idle threads are kept, so that they can reuse their step caches.
     const pool =
       pools.get(href) ??
-      new Tinypool({ filename: href, minThreads: threads, maxThreads: threads, ...workerExecArgv() });
+      new Tinypool({
+        filename: href,
+        minThreads: threads,
+        maxThreads: threads,
+        ...workerExecArgv(),
+        ...limitThreadReservation(),
+      });
     pools.set(href, pool);
     return pool;
   };

@@ -1,3 +1,9 @@
+import {
+  AddressSpaceError,
+  hasAddressLimit,
+  measureFreeAddressSpace,
+  reserveWasmMemory,
+} from '../../../util/address-space.js';
 import type { Layout } from './bit-layout.js';
 import { loadModule } from './wasm-loader.js';
 
@@ -76,6 +82,7 @@ export const CHUNK = 512;
 
 const PAGE = 1 << 16;
 const ALL_PAGES = 1 << 16;
+const MIN_PAGES = 1 << 8;
 /** A small memory kept for reuse, since allocating one takes longer than a small search. */
 const spare: WasmMemory[] = [];
 const MAX_SPARE_BYTES = 1 << 20;
@@ -113,7 +120,7 @@ export class WasmInstance {
     this.memory =
       sharing?.memory ??
       (sharing === undefined && WasmInstance.maxPages === ALL_PAGES ? spare.pop() : undefined) ??
-      new Memory({ initial: 6, maximum: WasmInstance.maxPages, shared: sharing !== undefined });
+      createMemory(sharing !== undefined);
     const module = loadModule(this.size, sharing !== undefined);
     const { exports } = new Instance(module, { js: calls, env: { memory: this.memory } });
     this.loop = exports as LoopExports;
@@ -218,10 +225,22 @@ export class WasmInstance {
     try {
       this.memory.grow(pages);
     } catch (error) {
+      if (hasAddressLimit())
+        throw new AddressSpaceError('The transition table of explore', 'use a smaller model');
       throw new RangeError(
         'explore ran out of memory for its transition tables, because the nodes have too many local states or messages. Use a smaller model, or set `within`.',
         { cause: error },
       );
     }
   }
+}
+
+/** The page limit that `ulimit -v` allows. It is fixed at the first search, because finished ones linger as garbage. */
+let affordablePages: number | undefined;
+
+/** A memory reserves its maximum at once. A search needs two while it widens its fields, and room for the heap. */
+function createMemory(shared: boolean): WasmMemory {
+  affordablePages ??= Math.max(MIN_PAGES, Math.floor(measureFreeAddressSpace() / 6 / PAGE));
+  const maximum = Math.min(WasmInstance.maxPages, affordablePages);
+  return reserveWasmMemory('explore', maximum * PAGE, () => new Memory({ initial: 6, maximum, shared }));
 }

@@ -1,3 +1,5 @@
+import { checkHeapCanGrow } from '../../../util/address-space.js';
+
 /** Sequences are stored in blocks of 2^16, so that growing never copies more than one block. */
 const BLOCK_BITS = 16;
 const IN_BLOCK = (1 << BLOCK_BITS) - 1;
@@ -133,8 +135,11 @@ export function resize(words: Int32Array, length: number): Int32Array<ArrayBuffe
 
 /** Positions in an array must fit a signed 32-bit integer. */
 const MAX_LENGTH = 2 ** 31;
+/** From this length, an array could take the address space that the heap needs. */
+const CHECKED_LENGTH = 2 ** 20;
 
 function allocate(length: number): Int32Array<ArrayBuffer> {
+  if (length >= CHECKED_LENGTH) checkHeapCanGrow('explore', 4 * length);
   try {
     if (length <= MAX_LENGTH) return new Int32Array(length);
   } catch (error) {

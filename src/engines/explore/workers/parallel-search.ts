@@ -1,3 +1,4 @@
+import { AddressSpaceError } from '../../../util/address-space.js';
 import type { Search } from '../breadth-first-search.js';
 import { PackedStates } from '../packed-states/packed-states.js';
 import { TransitionTables } from '../packed-states/transition-tables.js';
@@ -228,7 +229,7 @@ export class ParallelSearch {
 /** The worker threads. They start up while the main thread searches, and then join it. */
 export class SearchWorkers {
   private readonly minStates: number;
-  private readonly threads: Threads | undefined;
+  private threads: Threads | undefined;
 
   /**
    * @param count the number of threads, including the main one
@@ -247,14 +248,21 @@ export class SearchWorkers {
   join(search: Search): Search | ParallelSearch {
     const { threads } = this;
     if (!threads || search.states < this.minStates || search.complete || !threads.areReady()) return search;
-    return search.visited instanceof PackedStates
-      ? new ParallelSearch(search, search.visited, threads)
-      : search;
+    if (!(search.visited instanceof PackedStates)) return search;
+    try {
+      return new ParallelSearch(search, search.visited, threads);
+    } catch (error) {
+      if (!(error instanceof AddressSpaceError || error instanceof SingleThreadRequired)) throw error;
+      // There is no room for a shared copy of the states.
+      this.end();
+      return search;
+    }
   }
 
   end(): void {
     abandoned.unregister(this);
     this.threads?.end();
+    this.threads = undefined;
   }
 }
 

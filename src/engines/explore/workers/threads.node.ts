@@ -1,3 +1,4 @@
+import { limitThreadReservation } from '../../../util/address-space.js';
 import { ArgumentError } from '../../../util/errors.js';
 import { workerExecArgv } from '../../batches/worker-exec-argv.node.js';
 import type { WasmMemory } from '../packed-states/wasm-instance.js';
@@ -48,6 +49,7 @@ export function startThreads(count: number): Threads {
       workerData: { control, port: port2 },
       transferList: [port2],
       ...workerExecArgv(),
+      ...limitThreadReservation(),
     });
     worker.once('exit', () => {
       exited += 1;
