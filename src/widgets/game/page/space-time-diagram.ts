@@ -1,3 +1,4 @@
+import { formatQuantity } from '../../../figures/core/format-text.js';
 import type { Stage, StageArrow, StageEvent } from '../../../play/stage-view-model.js';
 import { KeyedElements, setAttributes, setText, svg } from '../../page/dom.js';
 import { colour, type Lanes } from './node-lanes.js';
@@ -20,10 +21,11 @@ interface Scales {
 
 export function createDiagram({ root, lanes }: Lanes) {
   const picture = svg('svg', 'lines');
-  picture.setAttribute('aria-hidden', 'true');
+  picture.setAttribute('role', 'img');
   const [lives, past] = [svg('g'), svg('g')];
   const [arrows, points] = [svg('g'), svg('g')];
   past.append(arrows, points);
+  past.setAttribute('aria-hidden', 'true');
   picture.append(lives, past);
   const life = lanes.map(() => lives.appendChild(svg('path', 'life')));
 
@@ -58,6 +60,7 @@ export function createDiagram({ root, lanes }: Lanes) {
         y: (node) => middles[node] as number,
       };
       setAttributes(picture, { width: root.offsetWidth, height: root.offsetHeight });
+      setAttributes(picture, { 'aria-label': describeDiagram(stage) });
       picture.style.clipPath = `inset(0 ${root.offsetWidth - now - 10}px 0 ${room.offsetLeft}px)`;
       for (const [node, path] of life.entries()) {
         setAttributes(path, { d: `M${room.offsetLeft} ${places.y(node)}H${now + 10}` });
@@ -89,6 +92,15 @@ export function createDiagram({ root, lanes }: Lanes) {
       shown = made;
     },
   };
+}
+
+function describeDiagram({ nodes, moves, arrows }: Stage): string {
+  const inTransit = arrows.filter(({ ended }) => ended === null).length;
+  const lost = arrows.filter(({ ended, lost }) => ended !== null && lost).length;
+  return [
+    `Space-time diagram of ${formatQuantity(nodes.length, 'node')} after ${formatQuantity(moves.length, 'move')}.`,
+    `Messages: ${arrows.length - inTransit - lost} delivered, ${lost} lost, ${inTransit} in transit.`,
+  ].join(' ');
 }
 
 function drawArrow(

@@ -33,7 +33,7 @@ function render({ model, el }: RenderContext<GeneralsState>): void {
         const does = tree.bit === 1 ? 'attacks' : 'retreats';
         figure.append(
           html('figcaption', does, `Lieutenant ${lieutenant} ${does}`),
-          drawTree(tree, plan.traitors),
+          drawTree(tree, plan.traitors, `Tree of the orders that lieutenant ${lieutenant} received`),
         );
         return figure;
       }),
@@ -64,10 +64,11 @@ function render({ model, el }: RenderContext<GeneralsState>): void {
   draw();
 }
 
-function drawTree(tree: HeardOrder, traitors: readonly number[]): SVGSVGElement {
+function drawTree(tree: HeardOrder, traitors: readonly number[], name: string): SVGSVGElement {
   const { top, width, height } = layOutTree(tree);
   const picture = svg('svg');
-  setAttributes(picture, { width, height });
+  // A group, because an image cannot contain buttons.
+  setAttributes(picture, { width, height, role: 'group', 'aria-label': name });
   const draw = (one: TreeNode): void => {
     for (const part of one.children) {
       setAttributes(picture.appendChild(svg('path')), { d: `M${one.x} ${one.y}L${part.x} ${part.y}` });
@@ -90,12 +91,16 @@ function drawNode({ x, y, order, bit }: TreeNode, traitors: readonly number[]): 
     });
   else setAttributes(mark.appendChild(svg('circle')), { cx: x, cy: y, r: HALF });
   const value = mark.appendChild(svg('text'));
-  setAttributes(value, { x, y: y + 5 });
+  setAttributes(value, { x, y: y + 5, 'aria-hidden': 'true' });
   setText(value, String(bit));
-  if (order === null) return mark;
+  mark.setAttribute('role', 'img');
+  if (order === null) {
+    mark.setAttribute('aria-label', `The majority is ${bit}`);
+    return mark;
+  }
   const by = order.path.at(-1) as number;
   const name = mark.appendChild(svg('text', 'by'));
-  setAttributes(name, { x, y: y + HALF + 17 });
+  setAttributes(name, { x, y: y + HALF + 17, 'aria-hidden': 'true' });
   setText(name, String(by));
   const title = mark.appendChild(svg('title'));
   const [first, ...relayed] = order.path;

@@ -28,7 +28,6 @@ function render({ model, el }: RenderContext<SlidersState>): void {
   setAttributes(picture, {
     viewBox: `0 0 ${LEFT + PLOT_WIDTH + 24} ${TOP + PLOT_HEIGHT + 44}`,
     role: 'img',
-    'aria-label': 'Probability against message loss',
   });
   for (const share of [0, 0.25, 0.5, 0.75, 1]) {
     const [across, up] = [picture.appendChild(svg('text', 'across')), picture.appendChild(svg('text', 'up'))];
@@ -43,6 +42,7 @@ function render({ model, el }: RenderContext<SlidersState>): void {
   const title = picture.appendChild(svg('text', 'across'));
   setAttributes(title, { x: x(0.5), y: y(0) + 40 });
   setText(title, 'messages lost');
+  for (const label of picture.querySelectorAll('text')) label.setAttribute('aria-hidden', 'true');
   const at = picture.appendChild(svg('path', 'at'));
   const drawn = outcomes.map((_, i) => ({
     before: picture.appendChild(svg('path', `curve before thread-${i % 6}`)),
@@ -60,7 +60,13 @@ function render({ model, el }: RenderContext<SlidersState>): void {
     const [label, input, value] = [html('label'), html('input'), html('output')];
     const start = of.indexOf(values[name] as number);
     setAttributes(input, { type: 'range', min: 0, max: of.length - 1, step: 1, value: Math.max(0, start) });
-    const show = (): void => setText(value, format(values[name] as number));
+    // The input announces the value itself, which would otherwise be part of its name too.
+    value.setAttribute('aria-hidden', 'true');
+    const show = (): void => {
+      const text = format(values[name] as number);
+      setText(value, text);
+      setAttributes(input, { 'aria-valuetext': text });
+    };
     input.addEventListener('input', () => {
       values = { ...values, [name]: of[Number(input.value)] as number };
       model.set('values', values);
@@ -97,6 +103,9 @@ function render({ model, el }: RenderContext<SlidersState>): void {
       setText(part, `${name} ${percent(share)}`);
     }
     key = next;
+    setAttributes(picture, {
+      'aria-label': `Line chart of the probability of ${outcomes.join(', ')} against message loss${words ? `, for ${words}` : ''}.`,
+    });
     setAttributes(at, { d: `M${x(loss)} ${y(0)}V${y(1)}` });
     setText(where, `${percent(loss)} lost${words ? `, ${words}` : ''}:`);
   }
