@@ -1,4 +1,5 @@
 /** JupyterLab plugins for `npm start` and the site. They run as they are, without a build. */
+import { createFigurePlugin } from './figure-plugin.js';
 
 /** @typedef {any} Lab An object of JupyterLab, whose types are not installed. */
 
@@ -35,6 +36,7 @@ export async function createNotebookPlugins(name, getSharedModule) {
         };
       },
     },
+    await createFigurePlugin(name, getSharedModule),
   ];
 }
 

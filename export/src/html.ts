@@ -4,6 +4,7 @@ import type { Picture } from './clean-svg.js';
 import type { Drawing, PlotlyPart } from './figure-types.js';
 import { faces, fontFamily } from './fonts.js';
 import { plotlySource } from './headless-plotly.js';
+import { findSlider, removeSlider, STEP_SLIDER_CSS } from './live-figure.js';
 import { embedFonts, fontRules } from './render-svg.js';
 
 /** The interactive plot. Unlike the static picture, it may have a slider. */
@@ -29,15 +30,18 @@ const usual = String.fromCharCode(...Array.from({ length: 0x17f - 0x20 }, (_, in
 export async function renderHtml(
   drawing: Drawing,
   picture: Picture,
-  { data, layout, config }: LivePlot,
+  { data, layout: liveLayout, config }: LivePlot,
 ): Promise<string> {
   const { characters, width, height, page } = picture;
   const still = await embedFonts(picture);
   const shown = new Map(faces.map((face) => [face, new Set([...usual, ...(characters.get(face) ?? [])])]));
   const upright = [...shown].filter(([face]) => !face.italic && face.weight !== 600);
   const rules = await fontRules(new Map([...characters, ...upright]));
-  // A slider makes the interactive plot taller than the static one.
+  const slider = findSlider(liveLayout);
+  const layout = slider ? removeSlider(liveLayout) : liveLayout;
+  // The interactive plot may be taller than the static one, to make room for its toolbar.
   const more = Number(layout.height) - Number(drawing.layout.height) || 0;
+  const plot = [data, { ...layout, width, height: height + more }, config];
   return `<!DOCTYPE html>
 <html lang="en">
 <head>
@@ -45,7 +49,7 @@ export async function renderHtml(
 <meta http-equiv="Content-Security-Policy" content="${policy}">
 <meta name="viewport" content="width=device-width">
 <title>${escapeText(drawing.name)}</title>
-<style>${rules}
+<style>${rules}${STEP_SLIDER_CSS}
 body { margin: 1rem; background: #fff; color: #222; font: 16px/1.4 '${fontFamily}', sans-serif; }
 figure { margin: 0 auto; max-width: ${page?.width ?? width}${page?.unit ?? 'px'}; }
 #frame { overflow: hidden; }
@@ -54,7 +58,7 @@ figure { margin: 0 auto; max-width: ${page?.width ?? width}${page?.unit ?? 'px'}
 </head>
 <body>
 <figure>
-<div id="frame"><div id="plot" role="img" aria-label="${escapeText(drawing.alt)}"></div></div>
+<div id="frame"><div id="plot"></div></div>
 <noscript>${still}</noscript>
 <figcaption>${escapeText(drawing.caption)}</figcaption>
 </figure>
@@ -62,12 +66,18 @@ figure { margin: 0 auto; max-width: ${page?.width ?? width}${page?.unit ?? 'px'}
 
 ${escapeText(await readPlotlyLicence())}</pre>
 <script>${(await plotlySource(data)).replaceAll('</script', '<\\/script')}</script>
-<script>
+<script type="module">
+${await readFile(new URL('./live-figure.js', import.meta.url), 'utf8')}
+const name = ${escapeJson(drawing.alt || drawing.caption || drawing.name)};
+const slider = ${escapeJson(slider ?? null)};
 const frame = document.getElementById('frame');
 frame.style.aspectRatio = '${width} / ${height + more}';
 const fit = () => { frame.firstChild.style.transform = 'scale(' + frame.getBoundingClientRect().width / ${width} + ')'; };
-const fonts = [...document.fonts].map((font) => font.load());
-Promise.all(fonts).finally(() => Plotly.newPlot('plot', ${[data, { ...layout, width, height: height + more }, config].map(escapeJson).join(', ')}).then(() => new ResizeObserver(fit).observe(frame)));
+await Promise.allSettled([...document.fonts].map((font) => font.load()));
+const plot = await Plotly.newPlot('plot', ${plot.map(escapeJson).join(', ')});
+makePlotAccessible(plot, name);
+if (slider) frame.after(createStepSlider(slider, name, (step) => showStep(Plotly, plot, step)));
+new ResizeObserver(fit).observe(frame);
 </script>
 </body>
 </html>

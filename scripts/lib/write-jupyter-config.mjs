@@ -85,12 +85,13 @@ function listExtensionFiles(share) {
   const read = (/** @type {string} */ file) => readFileSync(new URL(`../${file}`, import.meta.url), 'utf8');
   // Browsers cache an extension's files indefinitely, so each name includes a hash.
   const hash = (/** @type {string} */ text) => createHash('sha256').update(text).digest('hex').slice(0, 16);
-  const plugins = read('notebook-plugins.js');
-  const module = `plugins.${hash(plugins)}.js`;
+  // The modules keep their relative paths, so that they can import each other.
+  const paths = ['notebook-plugins.js', 'figure-plugin.js', '../export/src/live-figure.js'];
+  const modules = `${hash(paths.map(read).join())}/scripts`;
   // JupyterLab expects a module federation container.
   const script = `${read('fit-figures.js')}
 {
-  const url = new URL('${module}', document.currentScript.src);
+  const url = new URL('${modules}/notebook-plugins.js', document.currentScript.src);
   let shared;
   const getSharedModule = async (name) => (await Object.values(shared[name])[0].get())();
   (globalThis._JUPYTERLAB ??= {})['${name}'] = {
@@ -110,8 +111,8 @@ function listExtensionFiles(share) {
     '@jupyterlab/rendermime': JUPYTERLAB_RANGE,
   };
   return {
+    ...Object.fromEntries(paths.map((path) => [join(folder, 'static', modules, path), read(path)])),
     [join(folder, load)]: script,
-    [join(folder, 'static', module)]: plugins,
     [join(folder, 'package.json')]: formatJupyterJson({ name, version: '0.1.0', dependencies, jupyterlab }),
   };
 }

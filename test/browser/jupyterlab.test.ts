@@ -536,9 +536,9 @@ spaceTime(run(twoGenerals({ messages: 2, loss: 0 }), { lose: [2] }))`;
   const page = await lab.open(writeNotebook(folder, 'steps.ipynb', [cell]), { kernel: 'shared' });
   await withScreenshot(page, 'steps', async () => {
     await run(page, 0);
-    const sentence = page.locator('.jp-OutputArea .g-gtitle');
+    const sentence = page.locator('.jp-OutputArea .step-slider output');
     await sentence.filter({ hasText: 'Move the slider' }).waitFor();
-    const rail = await page.locator('.jp-OutputArea .slider-rail-touch-rect').boundingBox();
+    const rail = await page.locator('.jp-OutputArea .step-slider input').boundingBox();
     if (!rail) throw new Error('no slider is seen');
     await page.mouse.click(rail.x + 1, rail.y + rail.height / 2);
     await sentence.filter({ hasText: '1. Node 0 starts and sends Propose(number 1) to node 1.' }).waitFor();

@@ -3,7 +3,7 @@
 /**
  * Globals defined by the scripts loaded before this one.
  * @typedef {{ initialize(options: object): void }} Slides
- * @typedef {{ createStepSlider(picture: HTMLElement, row: number | null): HTMLElement, listRowTops(picture: HTMLElement): number[] }} Plots
+ * @typedef {{ createSlideSlider(picture: HTMLElement, row: number | null): HTMLElement | '', listRowTops(picture: HTMLElement): number[] }} Plots
  * @type {Plots & { Reveal: Slides, renderMathInElement(element: Element, options: object): void }}
  */
 const page = /** @type {any} */ (globalThis);
@@ -203,7 +203,7 @@ class Deck {
           Object.assign(document.createElement('p'), { textContent: `Part ${row + 1} of ${tops.length}.` }),
         );
       if (copy.dataset.plot !== undefined)
-        text.append(page.createStepSlider(copy, tops.length > 1 ? row : null));
+        text.append(page.createSlideSlider(copy, tops.length > 1 ? row : null));
       const frame = createDiv('frame');
       frame.append(copy);
       const figure = document.createElement('figure');

@@ -1,12 +1,12 @@
 /* Reads the plot behind a diagram, to show its rows separately and to step through it. */
 
 /**
- * @typedef {{ label: string, method: string, args: Record<string, unknown>[] }} Step
+ * @typedef {import('../../../export/src/live-figure.js').Step} Step
  * @typedef {{ data: object[], layout: Layout }} Plot
  * @typedef {{ name?: string, yshift: number }} Annotation
  * @typedef {{ height: number, margin: { t: number } }} Still
- * @typedef {{ font: object, annotations?: Annotation[], sliders: { steps: Step[] }[], meta: { still: Still } }} Layout
- * @type {{ Plotly: { react(element: Element, plot: object): Promise<void>, update(element: Element, traces: object, layout: object): void } }}
+ * @typedef {{ font: object, annotations?: Annotation[], meta: { still: Still } }} Layout
+ * @type {{ Plotly: { react(element: Element, plot: object): Promise<void> } }}
  */
 const { Plotly } = /** @type {any} */ (globalThis);
 
@@ -24,45 +24,36 @@ function listRowTops(picture) {
 }
 
 /** @param {Step} step opens the curtains of the rows before its own */
-const findRow = ({ args: [changes = {}] }) =>
-  Object.entries(changes).filter(([key, value]) => /^annotations.*visible$/.test(key) && !value).length;
+const findRow = ({ args = [] }) =>
+  Object.entries(args[0] ?? {}).filter(([key, value]) => /^annotations.*visible$/.test(key) && !value).length;
 
 /**
  * The first move of the slider draws the plot over its static picture.
  * @param {HTMLElement} picture
  * @param {number | null} row the row whose steps to offer, or null for all steps
  */
-function createStepSlider(picture, row) {
+function createSlideSlider(picture, row) {
+  /** @type {typeof import('../../../export/src/live-figure.js')} */
+  const { createStepSlider, findSlider, showStep } = /** @type {any} */ (globalThis).liveFigure;
   /** @type {Plot} */
   const plot = JSON.parse(picture.dataset.plot ?? '');
-  const all = plot.layout.sliders[0]?.steps ?? [];
+  const all = findSlider(plot.layout)?.steps;
+  if (all === undefined) return '';
   const steps = all.filter((step) => row === null || findRow(step) === row || step === all.at(-1));
-  const last = String(steps.length - 1);
-  const slider = Object.assign(document.createElement('input'), { type: 'range', max: last, value: last });
-  const label = document.createElement('label');
-  label.append('Step through', slider);
-  const output = document.createElement('output');
-  const controls = Object.assign(document.createElement('div'), { className: 'step-slider' });
-  controls.toggleAttribute('data-prevent-swipe');
-  controls.append(label, output);
+  const name = picture.querySelector('img')?.alt ?? '';
 
   /** @type {Promise<Element> | undefined} */
   let drawing;
-  slider.addEventListener('input', async () => {
+  const controls = createStepSlider({ steps, active: steps.length - 1 }, name, async (step) => {
     drawing ??= drawPlot(picture, plot);
-    const element = await drawing;
-    const step = /** @type {Step} */ (steps[slider.valueAsNumber]);
-    const [traces = {}, layout = {}] = step.method === 'update' ? step.args : [{}, ...step.args];
-    const { 'title.text': sentence = step.label, ...changes } = layout;
-    Plotly.update(element, traces, changes);
-    const markup = String(sentence).replaceAll('<br>', ' ');
-    output.textContent = new DOMParser().parseFromString(markup, 'text/html').body.textContent;
+    await showStep(Plotly, await drawing, step);
   });
+  controls.toggleAttribute('data-prevent-swipe');
   // While the slider has the focus, it gets the arrow keys. Space and a presenter's remote still change the slide.
-  slider.addEventListener('keydown', (event) => {
+  controls.addEventListener('keydown', (event) => {
     if (![' ', 'PageDown', 'PageUp', 'Escape'].includes(event.key)) return;
     event.preventDefault();
-    slider.blur();
+    controls.querySelector('input')?.blur();
   });
   return controls;
 }
@@ -97,4 +88,4 @@ async function loadFont(picture) {
   return `${face.family}, sans-serif`;
 }
 
-Object.assign(globalThis, { createStepSlider, listRowTops });
+Object.assign(globalThis, { createSlideSlider, listRowTops });

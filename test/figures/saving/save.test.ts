@@ -87,7 +87,9 @@ test('a PDF is a single column-wide vector page with embedded fonts', async () =
 
 test('an HTML page is self-contained', async () => {
   const page = await readFile(await saved('.html'), 'utf8');
-  const scripts = [...page.matchAll(/<script>(.*?)<\/script>/gs)].map((match) => match[1] ?? '');
+  const scripts = [...page.matchAll(/<script(?: type="module")?>(.*?)<\/script>/gs)].map(
+    (match) => match[1] ?? '',
+  );
   expect(scripts).toHaveLength(2);
   // Two strings in the figure contain a closing script tag, which must not end the script.
   expect(scripts[1]).toContain("Plotly.newPlot('plot'");
@@ -98,7 +100,7 @@ test('an HTML page is self-contained', async () => {
     /https?:|src="|<link|@import|url\((?!data:|#)/,
   );
   expect(rest).toContain("default-src 'none'");
-  expect(rest).toContain('aria-label="Line chart of &#34;success&#34; &#38; &#60;failure&#62;.');
+  expect(scripts[1]).toContain('name = "Line chart of \\"success\\" & \\u003cfailure>.');
   expect(rest).toContain('10,000 trials a point, seed 7');
 });
 

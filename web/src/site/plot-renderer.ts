@@ -16,8 +16,12 @@ export async function createPlotRenderer(): Promise<object> {
     '@lumino/widgets',
   );
   class Plot extends Widget {
+    /** For scripts/figure-plugin.js, which finds it in the same place in plotly's own renderer. */
+    static Plotly: typeof Plotly | null = null;
+
     async renderModel({ data }: { readonly data: Record<string, object> }): Promise<void> {
-      await (await loadPlotly()).react(this.node, { ...data[PLOT] });
+      Plot.Plotly = await loadPlotly();
+      await Plot.Plotly.react(this.node, { ...data[PLOT] });
     }
   }
   return { safe: true, mimeTypes: [PLOT], createRenderer: () => new Plot() };

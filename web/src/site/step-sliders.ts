@@ -1,12 +1,6 @@
 /** Steps through a diagram of the reading edition. The first move draws the plot over its static picture. */
 import type Plotly from 'plotly.js-basic-dist-min';
-
-type LayoutChanges = { readonly 'title.text'?: string };
-
-type Step = { readonly label: string } & (
-  | { readonly method: 'relayout'; readonly args: readonly [LayoutChanges] }
-  | { readonly method: 'update'; readonly args: readonly [traces: object, LayoutChanges] }
-);
+import { describeStep, type Step, showStep } from '../../../export/src/live-figure.js';
 
 interface Specification {
   readonly data: readonly object[];
@@ -18,8 +12,10 @@ interface Specification {
   };
 }
 
-/** Shows a step, and returns the sentence that describes it. */
-type ShowStep = (index: number) => string;
+type Description = ReturnType<typeof describeStep>;
+
+/** Shows a step, and returns its description. */
+type ShowStep = (index: number) => Description;
 
 export function enableStepSliders(plotlyAddress: string): void {
   const plots = new WeakMap<Element, Promise<ShowStep>>();
@@ -27,14 +23,18 @@ export function enableStepSliders(plotlyAddress: string): void {
     if (!(slider instanceof HTMLInputElement) || slider.dataset.plot === undefined) return;
     const figure = slider.closest('figure') as HTMLElement;
     const output = figure.querySelector('output') as HTMLElement;
+    const describe = ({ text, valueText = text }: { text: string; valueText?: string }): void => {
+      output.textContent = text;
+      slider.setAttribute('aria-valuetext', valueText);
+    };
     try {
       const plot = plots.get(figure) ?? drawPlot(figure, slider.dataset.plot, plotlyAddress);
       plots.set(figure, plot);
-      output.textContent ||= 'Loading…';
-      output.textContent = (await plot)(slider.valueAsNumber);
+      if (output.textContent === '') describe({ text: 'Loading…' });
+      describe((await plot)(slider.valueAsNumber));
     } catch {
       plots.delete(figure);
-      output.textContent = 'The diagram could not be loaded. Check your connection, and reload the page.';
+      describe({ text: 'The diagram could not be loaded. Check your connection, and reload the page.' });
     }
   });
 }
@@ -58,14 +58,9 @@ async function drawPlot(figure: HTMLElement, address: string, plotlyAddress: str
     plot.style.transform = `scale(${picture.getBoundingClientRect().width / layout.width})`;
   }).observe(picture.parentElement as HTMLElement);
 
+  const [{ steps }] = layout.sliders;
   return (index) => {
-    const step = layout.sliders[0].steps[index] as Step;
-    const [traces, all] = step.method === 'update' ? step.args : [{}, step.args[0]];
-    // The sentence goes below the slider, where it stays legible on a phone.
-    const { 'title.text': sentence = step.label, ...changes } = all;
-    void plotly.update(plot, traces, changes);
-    return (
-      new DOMParser().parseFromString(sentence.replaceAll('<br>', ' '), 'text/html').body.textContent ?? ''
-    );
+    void showStep(plotly, plot, steps[index] as Step);
+    return describeStep(steps, index);
   };
 }

@@ -1,5 +1,6 @@
 /** Writes blocks as HTML for a page whose style sheet chooses the sizes and adapts the colours to its theme. */
 import { imageSize } from 'image-size';
+import { describeStep, findSlider } from '../../live-figure.js';
 import { findFigureNumber } from '../captions.js';
 import { isPlot, isWidget } from '../convert-outputs.js';
 import {
@@ -15,7 +16,7 @@ import { isAnchor } from '../from-html.js';
 import { writeText } from '../html.js';
 import { escapeHtml } from '../html-tree.js';
 import { writeMathml } from '../math/mathml.js';
-import { asArray, asObject, type JsonObject } from '../parse-notebook.js';
+import { asObject, type JsonObject } from '../parse-notebook.js';
 import { RESULT_LABEL } from './fold-guesses.js';
 
 /** Stores an image or a plot's data, and returns its address. `format` is the file's extension. */
@@ -117,15 +118,16 @@ function measureLabelUnit(image: Image): number {
 
 /** A diagram's slider as a form control, which a keyboard can move. The page's script loads the plot on first use. */
 function writeStepSlider(specification: JsonObject, { saveFile }: Context): string {
-  const { steps, active } = asObject(asArray(asObject(specification.layout).sliders)[0]);
-  const count = asArray(steps).length;
-  if (count === 0) return '';
+  const slider = findSlider(asObject(specification.layout));
+  if (slider === undefined) return '';
+  const { steps, active } = slider;
   const address = saveFile({
     format: 'json',
     bytes: new TextEncoder().encode(JSON.stringify(specification)),
   });
-  const input = `<input type="range" max="${count - 1}" value="${Number(active)}" autocomplete="off" data-plot="${escapeHtml(address)}">`;
-  return `<div class="steps"><label>Step through ${input}</label><output></output></div>`;
+  const valueText = escapeHtml(describeStep(steps, active).valueText);
+  const input = `<input type="range" max="${steps.length - 1}" value="${Number(active)}" aria-valuetext="${valueText}" autocomplete="off" data-plot="${escapeHtml(address)}">`;
+  return `<div class="steps"><label>Step through ${input}</label><output aria-live="off"></output></div>`;
 }
 
 function writeTable({ rows, hasHeader }: Table, context: Context): string {

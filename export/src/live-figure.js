@@ -1,0 +1,212 @@
+/**
+ * Makes a plot in a page usable with a keyboard and a screen reader. Plotly draws its slider as SVG that only a mouse
+ * can move, so a native range input takes its place.
+ *
+ * JupyterLab, the slides, the reading edition and saved HTML figures share this module. Some of them load it as it is,
+ * without a build, so it imports nothing.
+ */
+
+/**
+ * @typedef {{ label?: string, method?: string, args?: readonly unknown[] }} Step A position of plotly's slider.
+ * @typedef {{ steps: readonly Step[], active: number }} Slider
+ * @typedef {Readonly<Record<string, any>>} Layout
+ * @typedef {HTMLElement & { on(event: string, listener: () => void): void }} Plot An element that plotly has drawn in.
+ */
+
+/** The functions of plotly that a step may call. */
+const STEP_METHODS = ['relayout', 'restyle', 'update'];
+/** The layout attribute in which a diagram's step has its sentence. */
+const SENTENCE = 'title.text';
+const NAVIGATION_KEYS = /^(Arrow|Home$|End$)/;
+
+export const STEP_SLIDER_CSS = `
+.step-slider { box-sizing: border-box; padding: 4px; }
+.step-slider label { display: flex; gap: 12px; align-items: center; white-space: nowrap; }
+.step-slider input { flex: 1; min-width: 0; height: 24px; accent-color: #0072b2; }
+.step-slider output { display: block; min-height: 2lh; }`;
+
+/**
+ * Returns the slider of a layout, unless it has several, or steps that `showStep` cannot show.
+ * @param {Layout | undefined} layout
+ * @returns {Slider | undefined}
+ */
+export function findSlider(layout) {
+  if (layout?.sliders?.length !== 1) return undefined;
+  const { steps, active = 0 } = layout.sliders[0] ?? {};
+  if (!Array.isArray(steps) || steps.length === 0) return undefined;
+  const isSupported = steps.every(
+    (step) => STEP_METHODS.includes(step?.method ?? 'restyle') && Array.isArray(step?.args),
+  );
+  return isSupported
+    ? { steps, active: Number.isInteger(active) && active in steps ? active : 0 }
+    : undefined;
+}
+
+/**
+ * Returns a layout without plotly's slider, its sentence and the space for them.
+ * @param {Layout} layout
+ * @returns {Layout}
+ */
+export function removeSlider({ sliders: _, ...layout }) {
+  // `still` has the values of the static picture.
+  const { height, margin, title = layout.title } = layout.meta?.still ?? {};
+  if (!height || !margin) return layout;
+  // Keeps the space that a diagram adds for the toolbar.
+  const extraTop = layout.margin.t - margin.t || 0;
+  return {
+    ...layout,
+    height: height + extraTop,
+    margin: { ...layout.margin, b: margin.b },
+    title: title ?? {},
+  };
+}
+
+/**
+ * Returns the text that is shown below the slider, and the value that a screen reader announces.
+ * @param {readonly Step[]} steps
+ * @param {number} index
+ */
+export function describeStep(steps, index) {
+  const step = /** @type {Step} */ (steps[index]);
+  const label = toPlainText(step.label ?? '');
+  const sentence = toPlainText(splitStep(step).sentence ?? '');
+  if (sentence === '') {
+    const position = `step ${index + 1} of ${steps.length}`;
+    return { text: label, valueText: label === '' ? position : `${label}, ${position}` };
+  }
+  // The sentence of the last position is an instruction, not a value.
+  return { text: sentence, valueText: label === 'all' ? 'All steps' : sentence };
+}
+
+/**
+ * Applies a step to a plot. Its sentence is left to the page, where it stays legible when the plot is scaled down.
+ * @param {any} Plotly
+ * @param {Element} plot
+ * @param {Step} step
+ * @returns {Promise<unknown>}
+ */
+export function showStep(Plotly, plot, step) {
+  return Plotly[step.method ?? 'restyle'](plot, ...splitStep(step).args);
+}
+
+/**
+ * Creates a labelled range input, with a description of the current step below it.
+ * @param {Slider} slider
+ * @param {string} figureName
+ * @param {(step: Step) => void} onStep
+ */
+export function createStepSlider({ steps, active }, figureName, onStep) {
+  const input = Object.assign(document.createElement('input'), {
+    type: 'range',
+    max: String(steps.length - 1),
+    value: String(active),
+  });
+  // Tells the sliders of a page apart.
+  input.setAttribute('aria-description', figureName);
+  const label = document.createElement('label');
+  label.append('Step through', input);
+  const output = document.createElement('output');
+  // A screen reader already announces the input's value.
+  output.setAttribute('aria-live', 'off');
+  const describe = () => {
+    const { text, valueText } = describeStep(steps, input.valueAsNumber);
+    output.textContent = text;
+    input.setAttribute('aria-valuetext', valueText);
+  };
+  describe();
+  input.addEventListener('input', () => {
+    describe();
+    onStep(/** @type {Step} */ (steps[input.valueAsNumber]));
+  });
+  // JupyterLab would select another cell. Its other shortcuts, such as Shift+Enter, keep working.
+  input.addEventListener('keydown', (event) => {
+    if (NAVIGATION_KEYS.test(event.key)) event.stopPropagation();
+  });
+  const controls = Object.assign(document.createElement('div'), { className: 'step-slider' });
+  controls.append(label, output);
+  return controls;
+}
+
+/**
+ * Presents a drawn plot as one image with a name, and its toolbar as one tab stop.
+ * @param {Plot} plot
+ * @param {string} name
+ */
+export function makePlotAccessible(plot, name) {
+  const update = () => {
+    // The toolbar lies between plotly's SVG layers, and must stay outside the image.
+    const [picture, ...overlays] = plot.querySelectorAll('.main-svg');
+    if (picture === undefined) return;
+    picture.setAttribute('role', 'img');
+    picture.setAttribute('aria-label', name);
+    for (const part of [...picture.children, ...overlays]) part.setAttribute('aria-hidden', 'true');
+    plot.querySelector('.modebar')?.setAttribute('aria-label', 'Figure tools');
+    const buttons = listButtons(plot);
+    const current = buttons.find(({ tabIndex }) => tabIndex === 0);
+    setTabStop(buttons, current);
+  };
+  update();
+  // Plotly may replace these elements when it draws again.
+  plot.on('plotly_afterplot', update);
+  plot.addEventListener('keydown', (event) => handleToolbarKey(event, listButtons(plot)));
+}
+
+/**
+ * Implements the keys of WAI-ARIA's toolbar pattern.
+ * @param {KeyboardEvent} event
+ * @param {HTMLElement[]} buttons
+ */
+function handleToolbarKey(event, buttons) {
+  const index = buttons.indexOf(/** @type {HTMLElement} */ (event.target));
+  if (index < 0 || event.altKey || event.ctrlKey || event.metaKey || event.shiftKey) return;
+  // JupyterLab would edit the cell instead of pressing the button.
+  if (event.key === 'Enter' || event.key === ' ') event.stopPropagation();
+  const next = { ArrowLeft: index - 1, ArrowRight: index + 1, Home: 0, End: -1 }[event.key];
+  if (next === undefined) return;
+  event.preventDefault();
+  event.stopPropagation();
+  const button = buttons.at(next % buttons.length);
+  setTabStop(buttons, button);
+  button?.focus();
+}
+
+/** @param {Plot} plot */
+function listButtons(plot) {
+  return /** @type {HTMLElement[]} */ ([...plot.querySelectorAll('.modebar-btn')]);
+}
+
+/**
+ * @param {HTMLElement[]} buttons
+ * @param {HTMLElement | undefined} stop
+ */
+function setTabStop(buttons, stop = buttons[0]) {
+  for (const button of buttons) button.tabIndex = button === stop ? 0 : -1;
+}
+
+/**
+ * Separates a step's sentence from its other arguments.
+ * @param {Step} step
+ * @returns {{ sentence?: unknown, args: readonly unknown[] }}
+ */
+function splitStep({ method = 'restyle', args = [] }) {
+  const index = method === 'update' ? 1 : 0;
+  const changes = args[index];
+  if (method === 'restyle' || typeof changes !== 'object' || changes === null) return { args };
+  const { [SENTENCE]: sentence, ...others } = /** @type {Layout} */ (changes);
+  return { sentence, args: args.map((argument, i) => (i === index ? others : argument)) };
+}
+
+/**
+ * Converts plotly's markup. It needs no DOM, because the reading edition calls it while it is built.
+ * @param {unknown} markup
+ */
+function toPlainText(markup) {
+  return String(markup)
+    .replaceAll('<br>', ' ')
+    .replace(/<\/?[a-z][^<>]*>/gi, '')
+    .replaceAll('&lt;', '<')
+    .replaceAll('&gt;', '>')
+    .replaceAll('&quot;', '"')
+    .replaceAll('&amp;', '&')
+    .trim();
+}

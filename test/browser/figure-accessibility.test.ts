@@ -1,0 +1,280 @@
+/** Live figures with a keyboard and a screen reader: real key presses, and Chromium's own accessibility tree. */
+// @module-tag browser
+import { execFile } from 'node:child_process';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { promisify } from 'node:util';
+import type { Browser, Locator, Page } from 'playwright-core';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { livePlot } from '../../src/figures/core/to-plotly.js';
+import {
+  challenge,
+  curve,
+  generals,
+  orderTree,
+  paxosRound,
+  playGenerals,
+  run,
+  sliders,
+  spaceTime,
+  twoGenerals,
+} from '../../src/index.js';
+import { displaySymbol } from '../../src/jupyter/display.js';
+import { python, root } from '../notebooks/load-notebooks.js';
+import { PATIENCE } from '../patience.js';
+import { type Lab, startLab } from './jupyterlab-fixture.js';
+import { openBrowser } from './launch-browser.js';
+import { cellAt } from './notebook-helpers.js';
+
+const PLOT = 'application/vnd.plotly.v1+json';
+const PIXEL =
+  'iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNkYPhfDwAChwGA60e6kgAAAABJRU5ErkJggg==';
+
+const diagram = spaceTime(run(twoGenerals({ messages: 2, loss: 0 }), { lose: [2] }), {
+  names: ['<A>', 'B & C'],
+});
+const FIRST_STEP = '1. <A> starts and sends Propose(number 1) to B & C.';
+const tree = orderTree(run(generals({ nodes: 4, depth: 1, order: 1 })), { lieutenant: 1 });
+const chart = curve(
+  [
+    { nodes: 3, quorum: 2 },
+    { nodes: 77, quorum: 39 },
+  ],
+  { x: 'nodes', y: 'quorum' },
+);
+
+let folder: string;
+beforeAll(() => {
+  mkdirSync(join(root, 'artifacts'), { recursive: true });
+  folder = mkdtempSync(join(root, 'artifacts', 'accessibility-'));
+});
+afterAll(() => rmSync(folder, { recursive: true, force: true }));
+
+/** Writes a notebook with one stored output in each cell. */
+function writeOutputs(file: string, bundles: readonly object[], source = ''): string {
+  const cells = bundles.map((data, i) => ({
+    cell_type: 'code',
+    id: `cell-${i}`,
+    source,
+    metadata: {},
+    execution_count: null,
+    outputs: [{ output_type: 'display_data', metadata: {}, data }],
+  }));
+  const metadata = { kernelspec: { name: 'quorumlab', display_name: 'TypeScript (Quorumlab)' } };
+  writeFileSync(join(folder, file), JSON.stringify({ cells, metadata, nbformat: 4, nbformat_minor: 5 }));
+  return file;
+}
+
+/** What a screen reader finds in the first element that matches `selector`, as lines of `role: name`. */
+async function readTree(page: Page, selector: string): Promise<string[]> {
+  const session = await page.context().newCDPSession(page);
+  const expression = `document.querySelector(${JSON.stringify(selector)})`;
+  const { result } = await session.send('Runtime.evaluate', { expression });
+  const { nodes } = await session.send('Accessibility.queryAXTree', { objectId: result.objectId! });
+  await session.detach();
+  return nodes
+    .filter(({ ignored, name, role }) => !ignored && name?.value && role?.value !== 'InlineTextBox')
+    .map(({ role, name }) => `${role?.value}: ${name?.value}`);
+}
+
+const withoutButtons = (lines: string[]) => lines.filter((line) => !line.startsWith('button'));
+const isFocused = (element: Locator) => element.evaluate((one) => one === document.activeElement);
+const findRing = (figure: Locator) => figure.locator('.shapelayer path[style*="rgb(208, 0, 0)"]');
+
+/** Steps to the start of `diagram` and back with the keyboard, from its focused slider. */
+async function expectSteps(page: Page, figure: Locator): Promise<void> {
+  const slider = figure.getByRole('slider', { name: 'Step through', exact: true });
+  expect(await isFocused(slider)).toBe(true);
+  expect(await slider.getAttribute('aria-valuetext')).toBe('All steps');
+  await page.keyboard.press('Home');
+  expect(await slider.getAttribute('aria-valuetext')).toBe(FIRST_STEP);
+  expect(await figure.locator('output').textContent()).toBe(FIRST_STEP);
+  await findRing(figure).waitFor();
+  for (const [key, step] of Object.entries({ ArrowRight: 2, ArrowUp: 3, ArrowDown: 2, ArrowLeft: 1 })) {
+    await page.keyboard.press(key);
+    expect(await slider.getAttribute('aria-valuetext')).toMatch(new RegExp(`^${step}\\. `));
+  }
+  await page.keyboard.press('End');
+  await findRing(figure).waitFor({ state: 'detached' });
+  expect(await isFocused(slider)).toBe(true);
+  // Plotly's own slider is not drawn as well.
+  expect(await figure.locator('.slider-rail-rect').count()).toBe(0);
+}
+
+describe('in JupyterLab', () => {
+  const bundles = [
+    { [PLOT]: livePlot(chart), 'text/plain': chart.alt },
+    // JupyterLab stores a PNG with each plot that it has drawn.
+    { [PLOT]: livePlot(diagram), 'text/plain': diagram.alt, 'image/png': PIXEL },
+    { [PLOT]: livePlot(tree), 'text/plain': tree.alt },
+    { [PLOT]: { data: [{ y: [1, 2] }], layout: {} }, 'text/plain': 'Only in the plain text.' },
+    { [PLOT]: { data: [{ y: [1, 2] }], layout: { title: { text: 'Another library' } } } },
+  ];
+  let lab: Lab;
+  let page: Page;
+  const treeOf = (cell: number) =>
+    readTree(page, `.jp-Cell[data-windowed-list-index="${cell}"] .jp-OutputArea-output`);
+  const scrollTo = async (cell: number): Promise<Locator> => {
+    await cellAt(page, cell).scrollIntoViewIfNeeded();
+    return cellAt(page, cell);
+  };
+
+  beforeAll(async () => {
+    lab = await startLab(folder);
+    page = await lab.open(writeOutputs('stored.ipynb', bundles));
+    await page.locator('.main-svg[role=img]').nth(3).waitFor({ state: 'attached' });
+  });
+  afterAll(() => lab?.close());
+
+  test('a stored figure is one image with its alternative text, without tick labels', async () => {
+    await scrollTo(0);
+    expect(withoutButtons(await treeOf(0))).toEqual([`image: ${chart.alt}`, 'toolbar: Figure tools']);
+    await scrollTo(1);
+    expect(await treeOf(1)).toEqual(
+      expect.arrayContaining([`image: ${diagram.alt}`, 'slider: Step through']),
+    );
+    await scrollTo(3);
+    expect(await treeOf(3)).toContain('image: Only in the plain text.');
+  });
+
+  test('a plot without any description keeps its text', async () => {
+    await (await scrollTo(4)).getByText('Another library').waitFor();
+    expect(await treeOf(4)).toContain('StaticText: Another library');
+  });
+
+  test('the toolbar is one tab stop, in which the arrow keys reach every button and Enter presses it', async () => {
+    const cell = await scrollTo(0);
+    const buttons = await cell.locator('.modebar-btn').all();
+    expect(buttons.length).toBeGreaterThan(5);
+    await buttons[0]!.focus();
+    for (const button of [...buttons.slice(1), buttons[0]!]) {
+      await page.keyboard.press('ArrowRight');
+      expect(await isFocused(button)).toBe(true);
+    }
+    const readTicks = () => cell.locator('.xtick').allTextContents();
+    const before = await readTicks();
+    await cell.getByRole('button', { name: 'Zoom in' }).press('Enter');
+    await expect.poll(readTicks).not.toEqual(before);
+    await page.keyboard.press('Home');
+    await page.keyboard.press('Tab');
+    expect(await cell.locator('.modebar-btn:focus').count()).toBe(0);
+  });
+
+  test('Tab reaches a step slider, whose keys do not select another cell', async () => {
+    const cell = await scrollTo(1);
+    await cell.locator('.modebar-btn').first().focus();
+    await page.keyboard.press('Tab');
+    await expectSteps(page, cell);
+    expect(await cell.getAttribute('class')).toContain('jp-mod-active');
+  });
+
+  test('the slider of an order tree names its steps and hides the later votes', async () => {
+    const cell = await scrollTo(2);
+    const countTraces = () => cell.locator('.scatterlayer .trace').count();
+    const all = await countTraces();
+    await cell.getByRole('slider').press('Home');
+    expect(await cell.getByRole('slider').getAttribute('aria-valuetext')).toBe('received, step 1 of 2');
+    await expect.poll(countTraces).toBe(all - 1);
+  });
+
+  test("a saved notebook keeps plotly's slider, for front ends without the extension", async () => {
+    await cellAt(page, 1).getByRole('slider').press('Home');
+    await page.evaluate("jupyterapp.commands.execute('docmanager:save').then(() => {})");
+    const { cells, metadata } = JSON.parse(readFileSync(join(folder, 'stored.ipynb'), 'utf8'));
+    // Only JupyterLab writes this.
+    expect(metadata).toHaveProperty('language_info');
+    expect(cells[1].outputs[0].data[PLOT]).toEqual(livePlot(diagram));
+    expect(cells[1].outputs[0].data[PLOT].layout.sliders).toHaveLength(1);
+  });
+
+  test('a figure that replaces another in its output brings its own name and slider', async () => {
+    await page.evaluate(
+      `jupyterapp.shell.currentWidget.content.widgets[0].model.outputs.get(0).setData(${JSON.stringify({ data: bundles[2] })})`,
+    );
+    const cell = await scrollTo(0);
+    await cell.getByRole('slider').waitFor();
+    const images = (await treeOf(0)).filter((line) => line.startsWith('image'));
+    expect(images).toEqual([`image: ${tree.alt}`]);
+  });
+});
+
+describe('in a page without a kernel', () => {
+  let browser: Browser;
+  let page: Page;
+  beforeAll(async () => {
+    browser = await openBrowser();
+    page = await browser.newPage();
+    page.setDefaultTimeout(PATIENCE);
+  });
+  afterAll(() => browser?.close());
+
+  async function showWidget(widget: { [displaySymbol](): unknown }): Promise<void> {
+    const bundle = (await widget[displaySymbol]()) as Record<string, string>;
+    await page.goto('about:blank');
+    await page.setContent(`<body>${bundle['text/html']}</body>`);
+    await page.locator('.ql-page').waitFor();
+  }
+
+  test('a saved HTML figure has a name and two tab stops: its toolbar and its slider', async () => {
+    await page.goto(pathToFileURL(await diagram.save(join(folder, 'diagram.html'))).href);
+    await page.getByRole('slider').waitFor();
+    expect(withoutButtons(await readTree(page, '#plot'))).toEqual([
+      `image: ${diagram.alt}`,
+      'toolbar: Figure tools',
+    ]);
+    await page.keyboard.press('Tab');
+    await page.keyboard.press('Tab');
+    await expectSteps(page, page.locator('figure'));
+  });
+
+  test('a diagram on a slide has a name, and its slider announces each step', async () => {
+    const bundle = {
+      [PLOT]: livePlot(diagram),
+      'image/svg+xml': await diagram.svg(),
+      'text/plain': diagram.alt,
+    };
+    const notebook = join(folder, writeOutputs('talk.ipynb', [bundle]));
+    await promisify(execFile)(join(dirname(python), 'jupyter-nbconvert'), ['--to', 'slides', notebook]);
+    await page.goto(pathToFileURL(join(folder, 'talk.slides.html')).href);
+    await page.waitForFunction('globalThis.Reveal?.isReady()');
+    await page.getByRole('slider').focus();
+    await expectSteps(page, page.locator('figure'));
+    expect(await readTree(page, '.picture')).toEqual([`image: ${diagram.alt}`]);
+  });
+
+  test('sliders() announces values instead of indices, and names its chart', async () => {
+    await showWidget(sliders(paxosRound, { nodes: [3, 5] }, { outcomes: ['success'] }));
+    const nodes = page.getByRole('slider', { name: 'nodes', exact: true });
+    expect(await nodes.getAttribute('aria-valuetext')).toBe('3');
+    expect(await page.getByRole('slider', { name: 'loss' }).getAttribute('aria-valuetext')).toBe('20%');
+    await nodes.press('ArrowRight');
+    expect(await nodes.getAttribute('aria-valuetext')).toBe('5');
+    expect(await readTree(page, '.ql-sliders svg')).toEqual([
+      'image: Line chart of the probability of success against message loss, for 5 nodes.',
+    ]);
+  });
+
+  test('the trees of playGenerals() are named, and so is each order in them', async () => {
+    await showWidget(playGenerals({ nodes: 3, depth: 1, traitors: [0] }));
+    expect((await readTree(page, '.trees svg')).sort()).toEqual([
+      'button: 0 said 1',
+      'group: Tree of the orders that lieutenant 1 received',
+      'image: 2 says that 0 said 1',
+      'image: The majority is 1',
+    ]);
+  });
+
+  test("a game's diagram has a name that follows the moves", async () => {
+    await showWidget(challenge('lone attack'));
+    const readName = async () => (await readTree(page, 'svg.lines')).join('\n');
+    await page.locator('.asks').click();
+    await page.locator('.said').getByText('the shortest way').waitFor();
+    expect(await readName()).toBe(
+      'image: Space-time diagram of 2 nodes after 0 moves. Messages: 0 delivered, 0 lost, 0 in transit.',
+    );
+    // A starts, two of the three messages arrive, and the last is lost.
+    for (let move = 0; move < 4; move++) await page.keyboard.press('ArrowRight');
+    await expect.poll(readName).toMatch(/after 4 moves\. Messages: 2 delivered, 1 lost, 0 in transit\.$/);
+  });
+});
