@@ -1,6 +1,8 @@
 /** The entry point of the main thread's bundle. */
 const { enableCompileCache } = require('node:module');
 
+// Set by `relaunch.ts`. A kernel that a cell starts must not inherit it.
+delete process.env.QUORUMLAB_RELAUNCHED;
 const snapshot = process.execArgv.indexOf('--snapshot-blob');
 if (snapshot >= 0) {
   // Child processes inherit execArgv, and must not start from the snapshot.

@@ -15,7 +15,7 @@ async function startKernel(env: Record<string, string> = {}): Promise<{ kernel: 
 test('the launcher process starts the kernel with the required Node options, and exits when the kernel shuts down', async () => {
   const { kernel } = await startKernel();
   expect(await evaluate(kernel, "process.execArgv.join(' ')")).toMatch(
-    /--no-force-async-hooks-checks.*--min-semi-space-size/,
+    /--no-force-async-hooks-checks.*--max-semi-space-size/,
   );
   const exit = once(kernel.process, 'exit');
   await kernel.ask('shutdown_request', {}, 'control');

@@ -1,0 +1,33 @@
+/** The settings that keep the kernel's memory small. None of them limits it, and each yields to the user's own. */
+import { setFlagsFromString } from 'node:v8';
+
+/** Checks whether the user has given a V8 option, in the kernelspec or in `NODE_OPTIONS`. */
+function isGiven(option: string): boolean {
+  const given = [...process.execArgv, process.env.NODE_OPTIONS].join(' ');
+  // V8 accepts underscores for dashes.
+  return given.replaceAll('_', '-').includes(option);
+}
+
+/**
+ * Lists the options that Node needs at its start. Every thread has a young generation of three semi-spaces, which V8
+ * would let grow to 64 MB each.
+ */
+export function listHeapOptions(): string[] {
+  return isGiven('-semi-space-size') ? [] : ['--max-semi-space-size=16'];
+}
+
+/** Adds the allocator's settings to an environment. By default, glibc keeps the freed memory of each thread apart. */
+export function addAllocatorSettings(env: NodeJS.ProcessEnv): NodeJS.ProcessEnv {
+  return process.platform === 'linux' ? { MALLOC_ARENA_MAX: '2', ...env } : env;
+}
+
+/**
+ * Makes V8 collect garbage once a heap has grown by 70%, where it may wait until it has quadrupled. A lower
+ * percentage or a smaller semi-space saves a little more memory, but slows `fuzz` by more than a tenth.
+ *
+ * Call this after the kernel's modules have loaded. Unlike the size of the semi-space, the option is part of V8's cache
+ * key, so on the command line it would invalidate the compiled code of Node and of the snapshot.
+ */
+export function limitHeapGrowth(): void {
+  if (!isGiven('--heap-growing-percent')) setFlagsFromString('--heap-growing-percent=70');
+}
