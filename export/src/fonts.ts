@@ -1,7 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import * as fontkit from 'fontkit';
-import subsetFont from 'subset-font';
 
 /** The bundled family, used unless the layout names another. */
 export const fontFamily = 'Source Sans 3';
@@ -115,6 +114,8 @@ const SUBSET_OPTIONS = { keepFeatures: ['kern', 'liga', 'mark', 'ccmp'], noHinti
 /** Creates a WOFF2 font with only the glyphs for `characters`. The result is deterministic. */
 export async function subset(one: Face, characters: Iterable<string>): Promise<Uint8Array> {
   const text = [...new Set(characters)].sort().join('');
+  // Only SVG and HTML files need the subsetter.
+  const { default: subsetFont } = await import('subset-font');
   return subsetFont(readFace(one), text, {
     targetFormat: 'woff2',
     // Other scripts need more features, such as the joining forms of Arabic.

@@ -3,12 +3,13 @@
  * on every machine, unless it needs a system font.
  *
  * Rendering runs in a worker thread. Interrupting a notebook cell can stop the main thread anywhere, which
- * would leave the renderer half loaded or its queue blocked.
+ * would leave the renderer half loaded or its queue blocked. The thread ends when it is idle, which frees its memory.
  */
 import { Worker } from 'node:worker_threads';
 import { chooseResourceLimits, explainProblem } from './address-limit.js';
 import type { Drawing, Output } from './figure-types.js';
 import type { LivePlot } from './html.js';
+import { loadTypst } from './load-typst.js';
 import { checkNode } from './node-version.js';
 import type { Operation } from './render-formats.js';
 
@@ -57,9 +58,14 @@ export const checkPicture = (drawing: Drawing, size: Output): Promise<readonly s
 /** Returns a warning for each layout attribute that plotly ignores. */
 export const checkLayout = (drawing: Drawing): Promise<readonly string[]> => render('checkLayout', drawing);
 
+interface PendingRequest {
+  readonly request: RenderRequest;
+  readonly respond: (response: Omit<RenderResponse, 'id'>) => void;
+}
+
 let thread: Worker | undefined;
 let lastId = 0;
-const waiting = new Map<number, (response: Omit<RenderResponse, 'id'>) => void>();
+const pending = new Map<number, PendingRequest>();
 
 async function render<File>(kind: Operation, drawing: Drawing, ...others: unknown[]): Promise<File> {
   // A sandbox such as the grader's forbids workers, but does not interrupt cells either.
@@ -67,6 +73,8 @@ async function render<File>(kind: Operation, drawing: Drawing, ...others: unknow
     const { runOperation } = await import('./render-formats.js');
     return (await runOperation(kind, drawing, others)) as File;
   }
+  // Node unloads an addon with the last thread that has loaded it, which would crash the addon's own threads.
+  if (kind === 'pdf') loadTypst();
   return new Promise((resolve, reject) => {
     const { name, data, layout, alt, caption } = drawing;
     const id = ++lastId;
@@ -76,16 +84,20 @@ async function render<File>(kind: Operation, drawing: Drawing, ...others: unknow
       drawing: JSON.stringify({ name, data, layout, alt, caption }),
       rest: JSON.stringify(others),
     };
-    thread ??= startWorker();
-    // Keep the process alive only while requests are pending.
-    thread.ref();
-    waiting.set(id, ({ file, problem, code }) =>
+    const respond: PendingRequest['respond'] = ({ file, problem, code }) =>
       problem === undefined
         ? resolve(file as File)
-        : reject(Object.assign(new Error(explainProblem(problem)), code && { code })),
-    );
-    thread.postMessage(request);
+        : reject(Object.assign(new Error(problem), code && { code }));
+    send(request);
+    pending.set(id, { request, respond });
   });
+}
+
+function send(request: RenderRequest): void {
+  thread ??= startWorker();
+  // Keep the process alive only while requests are pending.
+  thread.ref();
+  thread.postMessage(request);
 }
 
 function startWorker(): Worker {
@@ -97,14 +109,23 @@ function startWorker(): Worker {
     resourceLimits: chooseResourceLimits(),
   });
   const settle = ({ id, ...response }: RenderResponse): void => {
-    waiting.get(id)?.(response);
-    waiting.delete(id);
-    if (waiting.size === 0) worker.unref();
+    pending.get(id)?.respond(response);
+    pending.delete(id);
+    if (pending.size === 0) worker.unref();
   };
+  let failure: string | undefined;
   worker.on('message', settle);
   worker.on('error', ({ message }) => {
+    failure = message;
+  });
+  // Node delivers all of a worker's messages before this event.
+  worker.on('exit', (code) => {
     thread = undefined;
-    for (const id of waiting.keys()) settle({ id, problem: message });
+    for (const [id, { request }] of pending) {
+      // The worker ended because it was idle, and never saw this request.
+      if (code === 0) send(request);
+      else settle({ id, problem: failure ?? `The rendering thread exited with code ${code}. Try again.` });
+    }
   });
   return worker;
 }

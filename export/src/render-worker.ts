@@ -23,7 +23,15 @@ function parseDrawing(text: string): Drawing {
   return drawing;
 }
 
+/** A new thread takes about a second to load the renderer, so this one waits for a reader who is adjusting a figure. */
+const IDLE_MS = 30_000;
+let activeRequests = 0;
+/** It runs in this thread, so that the memory is freed even while a long search blocks the main thread. */
+let idleTimer: NodeJS.Timeout | undefined;
+
 parentPort?.on('message', async ({ id, kind, drawing, rest }: RenderRequest) => {
+  clearTimeout(idleTimer);
+  activeRequests += 1;
   const response = (how: Omit<RenderResponse, 'id'>): void => parentPort?.postMessage({ id, ...how });
   try {
     response({ file: await runOperation(kind, parseDrawing(drawing), JSON.parse(rest) as unknown[]) });
@@ -33,4 +41,7 @@ parentPort?.on('message', async ({ id, kind, drawing, rest }: RenderRequest) => 
     const { message = String(error), code } = (error ?? {}) as Partial<NodeJS.ErrnoException>;
     response({ problem: message, code });
   }
+  activeRequests -= 1;
+  // In a worker, this ends only the thread.
+  if (activeRequests === 0) idleTimer = setTimeout(() => process.exit(0), IDLE_MS);
 });

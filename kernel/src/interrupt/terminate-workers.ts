@@ -15,10 +15,11 @@ const interrupts = new WeakMap<CellOutput, number>();
 export function guardWorkers(): void {
   threads.Worker = class extends threads.Worker {
     constructor(file: string | URL, options?: WorkerOptions) {
-      const cell = owningCell();
+      // A persistent worker belongs to no cell.
+      const cell = options?.name === PERSISTENT_WORKER_NAME ? undefined : owningCell();
       if (cell && interrupted.has(cell)) throw new InterruptedError();
       super(file, options);
-      if (!cell || options?.name === PERSISTENT_WORKER_NAME) return;
+      if (!cell) return;
       const known = started.get(cell) ?? new Set();
       started.set(cell, known.add(this));
       this.once('exit', () => known.delete(this));
