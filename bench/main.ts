@@ -5,6 +5,7 @@ import { benchPython } from '../scripts/bench-venv.mjs';
 import { benchGeneralsSampling } from './byzantine/sampling.ts';
 import { benchByzantine } from './byzantine.ts';
 import { benchExplore, benchLarge, benchModels, benchUnbounded } from './explore.ts';
+import { benchFootprint } from './footprint.ts';
 import { benchFuzz } from './fuzz.ts';
 import { benchGrade } from './grade.ts';
 import { benchGrowing } from './growing.ts';
@@ -31,11 +32,16 @@ const topics: Record<string, () => Promise<void>> = {
   kernel: async () => await benchKernel(await benchPython('kernel', ['ipykernel==7.4.0', 'deno==2.9.8'])),
 };
 
-/** Topics that run only when named, because they need minutes, much memory or a built site. */
+/** Topics that run only when named, because they need minutes, much memory, Linux or a built site. */
 const onDemand: typeof topics = {
   'explore-large': async () => benchLarge(),
   'explore-models': async () => benchModels(),
   byzantine: async () => benchByzantine(),
+  footprint: async () => {
+    if (process.platform !== 'linux')
+      return console.error('The footprint benchmark reads /proc, so it needs Linux.');
+    await benchFootprint(await benchPython('footprint', ['ipykernel==7.4.0', 'matplotlib==3.11.2']));
+  },
   fuzz: async () => benchFuzz(),
   handlers: async () => benchHandlers(),
   grade: async () => benchGrade(),

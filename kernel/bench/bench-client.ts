@@ -140,6 +140,10 @@ export class Client {
     if (!Number.isFinite(this.firstIdleAt)) throw new TimedOut();
   }
 
+  get pid(): number {
+    return this.#process.pid as number;
+  }
+
   get alive(): boolean {
     return this.#process.exitCode === null && this.#process.signalCode === null && !this.#dead;
   }

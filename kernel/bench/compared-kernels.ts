@@ -90,20 +90,8 @@ const readOutput = (command: string, ...args: string[]): string =>
  */
 export function peers(pythonPath: string, scratch: string): ComparedKernel[] {
   const deno = join(dirname(pythonPath), process.platform === 'win32' ? 'deno.exe' : 'deno');
-  const pythonVersion = readOutput(
-    pythonPath,
-    '-c',
-    "import platform; from importlib.metadata import version; print(version('ipykernel'), 'on Python', platform.python_version())",
-  );
   return [
-    {
-      name: 'ours',
-      version: `${versionIn('.')} on Node ${process.version}`,
-      command: (file) => kernelCommand(process.execPath, repo, file),
-      interrupt: 'message',
-      env: { QUORUMLAB_STATE: join(scratch, 'ours') },
-      cells: typescript,
-    },
+    describeOurKernel(scratch),
     {
       name: 'tslab',
       version: `${versionIn('node_modules/tslab')} on Node ${process.version}`,
@@ -126,13 +114,33 @@ export function peers(pythonPath: string, scratch: string): ComparedKernel[] {
       env: { DENO_DIR: join(scratch, 'deno'), DENO_NO_UPDATE_CHECK: '1' },
       cells: typescript,
     },
-    {
-      name: 'ipykernel',
-      version: pythonVersion,
-      command: (file) => [pythonPath, '-m', 'ipykernel_launcher', '-f', file],
-      interrupt: 'signal',
-      env: { IPYTHONDIR: join(scratch, 'ipython') },
-      cells: python,
-    },
+    describeIpykernel(pythonPath, scratch),
   ];
+}
+
+export function describeOurKernel(scratch: string): ComparedKernel {
+  return {
+    name: 'ours',
+    version: `${versionIn('.')} on Node ${process.version}`,
+    command: (file) => kernelCommand(process.execPath, repo, file),
+    interrupt: 'message',
+    env: { QUORUMLAB_STATE: join(scratch, 'ours') },
+    cells: typescript,
+  };
+}
+
+export function describeIpykernel(pythonPath: string, scratch: string): ComparedKernel {
+  const pythonVersion = readOutput(
+    pythonPath,
+    '-c',
+    "import platform; from importlib.metadata import version; print(version('ipykernel'), 'on Python', platform.python_version())",
+  );
+  return {
+    name: 'ipykernel',
+    version: pythonVersion,
+    command: (file) => [pythonPath, '-m', 'ipykernel_launcher', '-f', file],
+    interrupt: 'signal',
+    env: { IPYTHONDIR: join(scratch, 'ipython') },
+    cells: python,
+  };
 }
