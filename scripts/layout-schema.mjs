@@ -2,7 +2,7 @@
 // Extracts from plotly's schema the layout attributes that work in cells and in files. Run it after upgrading plotly,
 // followed by `npm run format`.
 import { writeFileSync } from 'node:fs';
-import { getWindow, plotlySource } from '../export/dist/headless-plotly.js';
+import { loadPlotly } from '../export/dist/headless-plotly.js';
 
 const SUPPORTED = `title font width height margin showlegend legend xaxis yaxis annotations shapes colorway
   paper_bgcolor plot_bgcolor separators hovermode hoverlabel dragmode`.split(/\s+/);
@@ -26,9 +26,8 @@ function summarize(attribute) {
 }
 
 export async function extractSchema() {
-  const window = await getWindow();
-  window.eval(await plotlySource([]));
-  const attributes = JSON.parse(JSON.stringify(window.Plotly.PlotSchema.get().layout.layoutAttributes));
+  const plotly = await loadPlotly([]);
+  const attributes = JSON.parse(JSON.stringify(plotly.PlotSchema.get().layout.layoutAttributes));
   return Object.fromEntries(SUPPORTED.map((key) => [key, summarize(attributes[key])]));
 }
 

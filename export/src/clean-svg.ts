@@ -2,8 +2,8 @@ import { assignFonts } from './assign-fonts.js';
 import { checkLegends } from './check-legends.js';
 import type { Drawing, Output, Size } from './figure-types.js';
 import { type Face, fontFamily } from './fonts.js';
-import { getWindow } from './headless-plotly.js';
 import { listHiddenShapes, visibleBox } from './svg-bounding-boxes.js';
+import { document, parseSvg, serializeSvg } from './svg-dom.js';
 import { type Box, union } from './svg-geometry.js';
 import { listUnsupported } from './unsupported-features.js';
 
@@ -28,13 +28,9 @@ export interface Picture extends Output {
  * Plotly's random clip path ids are replaced by ids based on the figure's name, so that two figures can share
  * a page. Each text names the font family it was measured in.
  */
-export async function cleanSvg(plotted: string, drawing: Drawing, size: Output): Promise<Picture> {
+export function cleanSvg(plotted: string, drawing: Drawing, size: Output): Picture {
   const { name, alt, caption } = drawing;
-  const window = await getWindow();
-  // Not a separate document, because jsdom would keep each one in memory.
-  const holder = window.document.createElement('div');
-  holder.innerHTML = plotted;
-  const root = holder.firstElementChild as Element;
+  const root = parseSvg(plotted);
   const { characters, warnings } = assignFonts(root);
   const legendFaults = checkLegends(root);
   warnings.push(...listUnsupported(drawing, root), ...legendFaults);
@@ -57,10 +53,10 @@ export async function cleanSvg(plotted: string, drawing: Drawing, size: Output):
   for (const [key, value] of Object.entries(own)) root.setAttribute(key, String(value));
   root.setAttribute('style', 'max-width:100%;height:auto');
   root.setAttribute('font-family', `'${fontFamily}'`);
-  const description = window.document.createElementNS(root.namespaceURI, 'desc');
+  const description = document.createElementNS(root.namespaceURI, 'desc');
   description.textContent = caption;
   root.prepend(description);
-  const svg = new window.XMLSerializer().serializeToString(root);
+  const svg = serializeSvg(root);
   return { ...size, name, width, height, svg, characters, warnings, legendFaults };
 }
 

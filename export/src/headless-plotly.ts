@@ -1,24 +1,50 @@
 import { readFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
-import type { DOMWindow } from 'jsdom';
+import { constants, createContext, runInContext } from 'node:vm';
 import type { Drawing, PlotlyPart, Size } from './figure-types.js';
-import { textLength } from './measure-svg-text.js';
-import { ownBox, pictureBox } from './svg-bounding-boxes.js';
-import { type Box, lengthOf, pathPoints, pointAlong } from './svg-geometry.js';
+import { browserGlobals } from './svg-dom.js';
 
-let page: Promise<DOMWindow> | undefined;
+/** Plotly runs in a context of its own, so that the process gets no browser globals. */
+const window = createContext(constants.DONT_CONTEXTIFY) as { JSON: JSON; Plotly: Plotly };
+const ignore = (): void => {};
+Object.assign(window, browserGlobals, {
+  window,
+  self: window,
+  navigator: { userAgent: '' },
+  location: new URL('about:blank'),
+  URL: class extends URL {
+    static override createObjectURL = (): string => 'blob:none';
+  },
+  Blob,
+  TextDecoder,
+  TextEncoder,
+  atob,
+  btoa,
+  performance,
+  setTimeout: schedule,
+  clearTimeout,
+  requestAnimationFrame: schedule,
+  cancelAnimationFrame: clearTimeout,
+  addEventListener: ignore,
+  removeEventListener: ignore,
+});
+Object.defineProperty(browserGlobals.document, 'defaultView', { value: window });
 
-/** The shared jsdom window in which plotly runs. It is created on first use, which takes most of a second. */
-export function getWindow(): Promise<DOMWindow> {
-  page ??= load().catch((error: unknown) => {
-    page = undefined;
-    throw error;
-  });
-  return page;
+function schedule(callback: () => void, delay?: number): NodeJS.Timeout {
+  return setTimeout(() => {
+    try {
+      callback();
+    } catch {
+      // An animation may outlive its plot. As in a browser, its failure must not end the program.
+    }
+  }, delay);
 }
 
+/** Plotly recognizes plain objects by their prototype, so they must be created in its context. */
+const parseInWindow = (json: string): object => window.JSON.parse(json);
+
 interface Plotly {
-  PlotSchema: { get(): { layout: object } };
+  PlotSchema: { get(): { layout: { layoutAttributes: object } } };
   toImage(spec: object, options: object): Promise<string>;
   validate(data: object, layout: object): { code: string; container: string; msg: string }[] | undefined;
 }
@@ -34,9 +60,8 @@ export function drawWithPlotly(data: readonly PlotlyPart[], layout: PlotlyPart, 
     layout: { ...layout, ...size, autosize: false, legend: unscrolled(layout.legend) },
   });
   const drawn = queue.then(async () => {
-    const window = await getWindow();
-    const plotly = await plotlyFor(data, window);
-    return plotly.toImage(window.JSON.parse(spec) as object, { format: 'svg', imageDataOnly: true, ...size });
+    const plotly = await loadPlotly(data);
+    return plotly.toImage(parseInWindow(spec), { format: 'svg', imageDataOnly: true, ...size });
   });
   queue = drawn.catch(() => undefined);
   return drawn;
@@ -44,9 +69,8 @@ export function drawWithPlotly(data: readonly PlotlyPart[], layout: PlotlyPart, 
 
 /** A warning for each attribute of a layout that plotly would silently ignore: unknown names and invalid values. */
 export async function checkLayout({ data, layout }: Drawing): Promise<string[]> {
-  const window = await getWindow();
-  const plotly = await plotlyFor(data, window);
-  const copy = (value: object): object => window.JSON.parse(JSON.stringify(value));
+  const plotly = await loadPlotly(data);
+  const copy = (value: object): object => parseInWindow(JSON.stringify(value));
   return [...(plotly.validate(copy(data), copy(layout)) ?? [])]
     .filter(
       ({ code, container }) =>
@@ -74,12 +98,13 @@ export function plotlySource(data: readonly PlotlyPart[]): Promise<string> {
   return readFile(createRequire(import.meta.url).resolve(fileFor(data)), 'utf8');
 }
 
-async function plotlyFor(data: readonly PlotlyPart[], window: DOMWindow): Promise<Plotly> {
+/** Loads the smallest plotly bundle that supports these traces. */
+export async function loadPlotly(data: readonly PlotlyPart[]): Promise<Plotly> {
   const file = fileFor(data);
   const found = loaded.get(file);
   if (found !== undefined) return found;
-  window.eval(await plotlySource(data));
-  const { Plotly: plotly } = window as unknown as { Plotly: Plotly };
+  runInContext(await plotlySource(data), window, file);
+  const { Plotly: plotly } = window;
   cacheSchema(plotly);
   loaded.set(file, plotly);
   return plotly;
@@ -94,44 +119,4 @@ function cacheSchema({ PlotSchema }: Plotly): void {
     // `validate` adds the layout attributes of the figure's trace types, which must not reach the next figure.
     return { ...schema, layout: structuredClone(schema.layout) };
   };
-}
-
-async function load(): Promise<DOMWindow> {
-  const { JSDOM, VirtualConsole } = await import('jsdom');
-  const { window } = new JSDOM('<!DOCTYPE html><html><body></body></html>', {
-    runScripts: 'outside-only',
-    pretendToBeVisual: true,
-    virtualConsole: new VirtualConsole(),
-  });
-  addGeometryApis(window);
-  return window;
-}
-
-/** Adds the geometry APIs that plotly needs and jsdom lacks. */
-function addGeometryApis(window: DOMWindow): void {
-  const { SVGElement, Element, HTMLCanvasElement, URL } = window;
-  URL.createObjectURL = () => 'blob:none';
-  HTMLCanvasElement.prototype.getContext = () => null;
-  Element.prototype.getBoundingClientRect = function (this: Element) {
-    return rectangle(this instanceof SVGElement ? pictureBox(this) : undefined);
-  };
-  Object.assign(SVGElement.prototype, {
-    getBBox(this: SVGElement) {
-      return rectangle(ownBox(this));
-    },
-    getComputedTextLength(this: SVGElement) {
-      return textLength(this);
-    },
-    getTotalLength(this: SVGElement) {
-      return lengthOf(pathPoints(this.getAttribute('d') ?? ''));
-    },
-    getPointAtLength(this: SVGElement, along: number) {
-      return pointAlong(pathPoints(this.getAttribute('d') ?? ''), along);
-    },
-  });
-}
-
-function rectangle({ left, top, right, bottom }: Box = { left: 0, top: 0, right: 0, bottom: 0 }): DOMRect {
-  const sides = { left, top, right, bottom, x: left, y: top, width: right - left, height: bottom - top };
-  return { ...sides, toJSON: () => sides };
 }

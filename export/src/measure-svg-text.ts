@@ -3,7 +3,7 @@ import { advance, type Face, fontFamily, lineHeights } from './fonts.js';
 import { type Box, union } from './svg-geometry.js';
 
 /**
- * Measures SVG text from font metrics. jsdom has no layout engine, and plotly needs the sizes of labels and
+ * Measures SVG text from font metrics. linkedom has no layout engine, and plotly needs the sizes of labels and
  * legends.
  */
 

@@ -36,7 +36,7 @@ async function draw(drawing: Drawing, size: Output): Promise<Picture> {
   return cleanSvg(plotted, drawing, size);
 }
 
-/** Errors from the jsdom window are not instances of this realm's Error. */
+/** Errors from plotly's context are not instances of this realm's Error. */
 function isErrorLike(error: unknown): error is { message: string } {
   return typeof (error as { message?: unknown } | null)?.message === 'string';
 }

@@ -1,7 +1,7 @@
 import { example } from '../../test/figures/example-figure.js';
 import type { Drawing, Size } from '../src/figure-types.js';
-import { getWindow } from '../src/headless-plotly.js';
 import { svg } from '../src/render-formats.js';
+import { parseSvg } from '../src/svg-dom.js';
 
 export { example };
 
@@ -12,8 +12,5 @@ export function drawn(drawing: Drawing, size = drawing.layout as unknown as Size
 
 /** Parses an SVG and returns its root element. */
 export async function elements(text: string): Promise<Element> {
-  const window = await getWindow();
-  const holder = window.document.createElement('div');
-  holder.innerHTML = text;
-  return holder.firstElementChild as Element;
+  return parseSvg(text);
 }

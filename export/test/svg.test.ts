@@ -40,6 +40,25 @@ test('a box plot loads the full plotly bundle without changing later line charts
   expect(await drawn(example({ name: 'lines' }))).toBe(lines);
 });
 
+test('a pattern that fills a bar stays in the file', async () => {
+  const bars = example({ data: [{ type: 'bar', y: [1, 2], marker: { pattern: { shape: '/' } } }] });
+  const svg = await drawn(bars);
+  const id = /fill:url\(#([^)]+)\)/.exec(svg)?.[1];
+  expect(svg).toContain(`<pattern id="${id}"`);
+});
+
+test('special characters and links are written as XML, and plotly styles as a browser writes them', async () => {
+  const text = 'R&D &lt;x&gt; "q" <a href="https://example.org/?a=1&b=2">link</a> end';
+  const data = [{ y: [1, 2], mode: 'lines', line: { width: 1.23456789, dash: '4px,2px' } }];
+  const svg = await drawn(example({ data, alt: 'one\ntwo' }, { annotations: [{ text }] }));
+  expect(svg).toContain('>R&amp;D &lt;x&gt; "q" <a ');
+  expect(svg).toMatch(
+    /<a xmlns:(\w+)="http:\/\/www.w3.org\/1999\/xlink"[^>]* \1:href="https:\/\/example.org\/\?a=1&amp;b=2"/,
+  );
+  expect(svg).toContain('aria-label="one&#xA;two"');
+  expect(svg).toContain('stroke-dasharray:4px, 2px;stroke-width:1.23457px');
+});
+
 test('element ids are deterministic', async () => {
   const svg = await drawn(example());
   const ids = [...svg.matchAll(/ id="([^"]*)"/g)].map((match) => match[1] ?? '');

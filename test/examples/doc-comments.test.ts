@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
-import { JSDOM } from 'jsdom';
+import { parseHTML } from 'linkedom';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import {
   collectDiagnostics,
@@ -170,7 +170,7 @@ test.each(values.map((one) => [one.name, one] as const))(
 test("the module in widget()'s example renders the initial state and every change", async () => {
   const example = exampleOf(values.find(({ name }) => name === 'widget') as Public) as string;
   const esm = /`([^`]+)`/.exec(example)?.[1] as string;
-  const { document } = new JSDOM('<main>').window;
+  const { document } = parseHTML('<main>');
   vi.stubGlobal('document', document);
   try {
     const module = await import(`data:text/javascript,${encodeURIComponent(esm)}`);

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { JSDOM } from 'jsdom';
+import { parseHTML } from 'linkedom';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { assignment } from '../../src/assignments/authoring/assignment.js';
 import { verify } from '../../src/assignments/authoring/verify.js';
@@ -16,7 +16,7 @@ import { toDisplayable } from '../../src/notebook/display-feedback.js';
 async function display(feedback: Feedback): Promise<{ body: HTMLElement; text: string }> {
   const bundle = await toDisplayable(feedback)[displaySymbol]();
   return {
-    body: new JSDOM(bundle['text/html'] as string).window.document.body,
+    body: parseHTML(`<html><body>${bundle['text/html']}</body></html>`).document.body,
     text: bundle['text/plain'] as string,
   };
 }

@@ -1,4 +1,4 @@
-import { JSDOM } from 'jsdom';
+import { parseHTML } from 'linkedom';
 import { describe, expect, test } from 'vitest';
 import type { Feedback, Verdict } from '../../src/assignments/shared/feedback.js';
 import { todo } from '../../src/assignments/shared/feedback.js';
@@ -24,7 +24,7 @@ const createFeedback = (verdict: Verdict, message: string, more: Partial<Feedbac
 
 const bundleOf = async (found: Feedback): Promise<MimeBundle> => await toDisplayable(found)[displaySymbol]();
 
-const page = (bundle: MimeBundle) => new JSDOM(bundle['text/html'] as string).window.document;
+const page = (bundle: MimeBundle) => parseHTML(`<html><body>${bundle['text/html']}</body></html>`).document;
 
 describe('the feedback display', () => {
   test.each<[Verdict, string, string]>([

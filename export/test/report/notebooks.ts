@@ -1,7 +1,7 @@
 /** Builds small notebooks and opens their reports. */
 import { Resvg } from '@resvg/resvg-js';
 import { strFromU8, unzipSync } from 'fflate';
-import { JSDOM } from 'jsdom';
+import { DOMParser } from 'linkedom';
 import { createReport, type FileReportOptions } from '../../src/report/index.js';
 
 export const SVG = '<svg xmlns="http://www.w3.org/2000/svg" width="40" height="20"><circle r="9"/></svg>';
@@ -14,7 +14,7 @@ export const stream = (text: string) => ({ output_type: 'stream', name: 'stdout'
 export const plot = (meta: object) =>
   display({ 'image/svg+xml': SVG, 'application/vnd.plotly.v1+json': { layout: { meta } } });
 
-const parser = new new JSDOM().window.DOMParser();
+const parser = new DOMParser() as unknown as globalThis.DOMParser;
 
 export async function openReport(cells: readonly unknown[], options: Partial<FileReportOptions> = {}) {
   const { content, warnings } = await createReport({ cells }, { format: 'html', ...options });
