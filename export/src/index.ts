@@ -87,7 +87,7 @@ async function render<File>(kind: Operation, drawing: Drawing, ...others: unknow
     const respond: PendingRequest['respond'] = ({ file, problem, code }) =>
       problem === undefined
         ? resolve(file as File)
-        : reject(Object.assign(new Error(problem), code && { code }));
+        : reject(Object.assign(new Error(explainProblem(problem)), code && { code }));
     send(request);
     pending.set(id, { request, respond });
   });
@@ -121,10 +121,12 @@ function startWorker(): Worker {
   // Node delivers all of a worker's messages before this event.
   worker.on('exit', (code) => {
     thread = undefined;
-    for (const [id, { request }] of pending) {
-      // The worker ended because it was idle, and never saw this request.
-      if (code === 0) send(request);
-      else settle({ id, problem: failure ?? `The rendering thread exited with code ${code}. Try again.` });
+    try {
+      if (code !== 0) throw new Error(failure ?? `The rendering thread exited with code ${code}. Try again.`);
+      // The worker ended because it was idle, and never saw these requests.
+      for (const { request } of pending.values()) send(request);
+    } catch (error) {
+      for (const id of pending.keys()) settle({ id, problem: (error as Error).message });
     }
   });
   return worker;

@@ -40,6 +40,8 @@ if (command === 'install') {
     fail(`Could not build the snapshot, so the kernel will start more slowly: ${(error as Error).message}`);
   }
 } else {
+  const problem = (await import('./util/address-limit.js')).findAddressLimitProblem();
+  if (problem !== undefined) fail(problem);
   const { isRelaunched, relaunchWithNodeOptions } = await import('./relaunch.js');
   if (isRelaunched()) createRequire(import.meta.url)('./start.cjs');
   else relaunchWithNodeOptions();

@@ -20,7 +20,12 @@ export function isRelaunched(): boolean {
 /** Replaces this process with the kernel. Where that is impossible, as on Windows, runs the kernel as a child. */
 export function relaunchWithNodeOptions(): void {
   const [node, ...command] = process.argv as [string, ...string[]];
-  const options = [...process.execArgv, ...ASYNC_CONTEXT_OPTIONS, ...listHeapOptions()];
+  const options = [
+    ...process.execArgv,
+    ...ASYNC_CONTEXT_OPTIONS,
+    ...listHeapOptions(),
+    ...listAddressLimitOptions(),
+  ];
   const env = { ...addAllocatorSettings(process.env), QUORUMLAB_RELAUNCHED: '1' };
   if (canUseSnapshot) process.execve?.(node, [node, ...options, ...listSnapshotArguments(), ...command], env);
   else runAsChild(node, [...options, ...command], env);
