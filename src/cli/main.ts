@@ -18,8 +18,11 @@ stdout.on('error', (error: NodeJS.ErrnoException) => {
 module.enableCompileCache?.();
 
 // No top-level await: if a user's file never finishes loading, Node would blame this one.
-import('./program.js')
-  .then(({ quorumlab }) => quorumlab(process.argv.slice(2)))
+Promise.all([import('./program.js'), import('../util/nondeterminism.js')])
+  .then(([{ quorumlab }, { keepSourcesWrapped }]) => {
+    keepSourcesWrapped();
+    return quorumlab(process.argv.slice(2));
+  })
   .then((code) => {
     // Exit explicitly, because a user's file may have left a timer or a server running.
     stdout.write('', () => stderr.write('', () => process.exit(code)));

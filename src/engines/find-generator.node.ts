@@ -1,11 +1,15 @@
-import { findUnwatchedSource, getSourceKind, type SourceKind, unwrapSource } from '../util/nondeterminism.js';
+import { getSourceKind, runUnwatched, type SourceKind } from '../util/nondeterminism.js';
 import { withScopes } from './batches/serializer/captured-variables.node.js';
 import {
   analyseSource,
   type CapturedFunctions,
   listCapturedFunctions,
   MAX_FUNCTIONS,
+  readMember,
 } from './captured-functions.node.js';
+import { type Alias, AliasSearch } from './find-alias.node.js';
+
+export { countAnalyses } from './captured-functions.node.js';
 
 export interface FoundGenerator {
   /** The position of the handler that refers to it. */
@@ -18,20 +22,34 @@ export interface FoundGenerator {
 /** Helpers that lead to no assignment to an outer variable, and to no variable of a cell, which a later cell could redefine. */
 const harmless = new WeakSet<object>();
 
-/** Searches the handlers, and the functions that they refer to, for an unwatched source of nondeterminism. */
-export function findGenerator(handlers: readonly object[]): FoundGenerator | undefined {
-  return withScopes((getScopes) => {
+/**
+ * Searches the handlers, and the functions that they refer to, for an unwatched source of nondeterminism. The sources must be wrapped.
+ *
+ * @param start the role's own `start`, which leads to what its wrappers add, such as the lies of a traitor
+ */
+export function findGenerator(handlers: readonly object[], start: object): FoundGenerator | undefined {
+  return withScopes((getScopes, readHidden) => {
     // Handlers share most of their helpers, and asking V8 is the slowest step.
     const captured = new Map<object, CapturedFunctions>();
     const listCaptured = (owner: object): CapturedFunctions => {
-      if (!captured.has(owner)) captured.set(owner, listCapturedFunctions(owner, getScopes));
+      if (!captured.has(owner)) {
+        const all = listCapturedFunctions(owner, getScopes);
+        const exemption = [...all.functions].find(([helper]) => isExemption(helper))?.[1].name;
+        captured.set(
+          owner,
+          exemption === undefined ? all : listCapturedFunctions(owner, getScopes, exemption),
+        );
+      }
       return captured.get(owner) as CapturedFunctions;
     };
+    const aliases = new AliasSearch(listCaptured, readHidden);
     for (const [index, handler] of handlers.entries()) {
-      const found = searchHandler(handler, listCaptured);
+      const alias = aliases.find(handler);
+      const found = alias === undefined ? searchHandler(handler, listCaptured) : describeAlias(alias);
       if (found !== undefined) return { index, ...found };
     }
-    return undefined;
+    const alias = aliases.find(start);
+    return alias && { index: 0, ...describeAlias(alias) };
   });
 }
 
@@ -58,9 +76,8 @@ function searchHandler(
     const { functions, usesCellScope } = listCaptured(current);
     readsCells ||= usesCellScope;
     for (const [helper, { name, isMethod }] of functions) {
-      // A watched source is noticed when it is called.
-      if (helpers.has(helper) || harmless.has(helper) || unwrapSource(helper) !== helper) continue;
-      const known = describeKnownSource(helper, name);
+      if (helpers.has(helper) || harmless.has(helper)) continue;
+      const known = describeSeedrandom(helper, name);
       if (known !== undefined) return known;
       helpers.add(helper);
       waiting.push({ current: helper, isMethod });
@@ -76,11 +93,15 @@ function searchHandler(
   return { kind: 'random', description: `a random number generator whose state, \`${seed}\`, is outside it` };
 }
 
-function describeKnownSource(helper: object, name: string): Source | undefined {
-  const path = findUnwatchedSource(helper);
-  // A saved Date may only be there to format a given time.
-  if (path !== undefined && path !== 'Date')
-    return { kind: getSourceKind(path), description: `\`${name}\`, which is ${path.replace('node:', '')}` };
+/** It is recognized by its name, because it may belong to another copy of the library. */
+const isExemption = (helper: object): boolean => readMember(helper, 'name')[0] === runUnwatched.name;
+
+const describeAlias = ({ name, path }: Alias): Source => ({
+  kind: getSourceKind(path),
+  description: `\`${name}\`, which is ${path.replace('node:', '')}`,
+});
+
+function describeSeedrandom(helper: object, name: string): Source | undefined {
   const isSeedrandom = ['int32', 'quick', 'double'].every((method) => Object.hasOwn(helper, method));
   if (!isSeedrandom) return undefined;
   return {

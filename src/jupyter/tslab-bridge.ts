@@ -2,7 +2,7 @@
  * Rich output on plain tslab. Its public `display` sends one MIME type at a time, to whichever cell is running, so this
  * module calls the function behind it. It is written for tslab 1.0.22.
  */
-import { restoreConsole } from '../util/mute-console.js';
+import { restoreGlobals } from '../util/mute-console.js';
 import type { KernelBridge, MimeBundle } from './kernel-contract.js';
 
 type WriteDisplayData = (content: object, update: boolean) => void;
@@ -114,8 +114,8 @@ function delayCellEnd(server: TslabServer): (rendering: Promise<void>) => void {
   for (const { prototype } of [Router, Publisher]) {
     const { send } = prototype;
     function sendOrHold(this: Socket, ...message: Parameters<Socket['send']>): Promise<void> {
-      // No cell is running now, so a console that is still replaced is that of an interrupted search.
-      if (endsCell(message[0])) restoreConsole();
+      // No cell is running now, so globals that are still replaced are those of an interrupted search.
+      if (endsCell(message[0])) restoreGlobals();
       if (pending.size === 0 || !endsCell(message[0])) return send.apply(this, message);
       return new Promise((resolve) => held.push(() => resolve(send.apply(this, message))));
     }

@@ -30,8 +30,12 @@ const ADVICE: { readonly [Kind in SourceKind]: string } = {
     "Call node.setTimer('retry', 10), and continue in the handler timer: { retry(me, node) { … } }. In the pure style, return this action.",
 };
 
+const EXEMPTION =
+  'If a call only touches this source, and its result is always the same, wrap it in runUnwatched(() => …).';
+
 /** @param what what the handler does, such as "called Math.random()" */
-export const describeNondeterminism = (what: string, kind: SourceKind): string => `${what}. ${ADVICE[kind]}`;
+export const describeNondeterminism = (what: string, kind: SourceKind): string =>
+  `${what}. ${ADVICE[kind]} ${EXEMPTION}`;
 
 export function createSourceError(node: number, handler: string, { path, origin }: SourceUse): ProtocolError {
   const call = path === 'Date' ? 'new Date()' : `${path.replace('node:', '')}()`;

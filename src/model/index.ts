@@ -5,6 +5,7 @@
  */
 
 export { ArgumentError, ProtocolError } from '../util/errors.js';
+export { runUnwatched } from '../util/nondeterminism.js';
 export {
   type Action,
   broadcast,

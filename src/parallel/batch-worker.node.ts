@@ -10,6 +10,7 @@ import {
 import { loadProtocol, type Source } from '../loader/load-protocol.node.js';
 import type { Delay } from '../model/network.js';
 import type { System } from '../model/system.js';
+import { keepSourcesWrapped } from '../util/nondeterminism.js';
 import { type SerializedError, serializeError } from './serialize-error.js';
 
 /** The parameter values of an experiment, including its message delay. The experiment validates them. */
@@ -50,6 +51,7 @@ interface PreviousBatch {
 const previous: PreviousBatch = {};
 
 export default async function runBatch(request: BatchRequest): Promise<BatchReply> {
+  keepSourcesWrapped();
   const { source, given, options } = request;
   try {
     const point = JSON.stringify([source, given, options.until, options.maxEvents, options.maxCells]);

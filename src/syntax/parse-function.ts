@@ -1,4 +1,4 @@
-import { parse } from 'acorn';
+import { type Options, parse } from 'acorn';
 import type { SyntaxNode } from './free-variables.js';
 
 /** The source of a function or class as an expression, in parentheses, and its syntax tree. */
@@ -11,12 +11,17 @@ export interface ParsedFunction {
  * Parses what `Function.prototype.toString` returns. A method, `name(a) { … }`, becomes a function expression.
  *
  * @param sourceType 'module' rejects what strict mode does not allow
+ * @param options further options of the parser
  * @returns undefined for native code, and for a function that is valid only in its context, as with `super`
  */
-export function parseFunction(source: string, sourceType: 'module' | 'script'): ParsedFunction | undefined {
+export function parseFunction(
+  source: string,
+  sourceType: 'module' | 'script',
+  options: Partial<Options> = {},
+): ParsedFunction | undefined {
   const parseExpression = (text: string): ParsedFunction | undefined => {
     try {
-      const [statement] = parse(text, { ecmaVersion: 'latest', sourceType }).body;
+      const [statement] = parse(text, { ecmaVersion: 'latest', sourceType, ...options }).body;
       return { text, tree: (statement as unknown as SyntaxNode).expression as SyntaxNode };
     } catch {
       return undefined;

@@ -1,4 +1,5 @@
-import { randomUUID } from 'node:crypto';
+// A named import would be an alias, for which engines refuse every handler that can reach it.
+import crypto from 'node:crypto';
 import {
   access,
   constants,
@@ -34,7 +35,10 @@ export async function writeFileAtomically(path: string, content: string | Uint8A
       () => undefined,
     );
     await removeLeftovers(dirname(target));
-    const temporary = join(dirname(target), `${TEMP_PREFIX}${process.pid}-${randomUUID()}${TEMP_SUFFIX}`);
+    const temporary = join(
+      dirname(target),
+      `${TEMP_PREFIX}${process.pid}-${crypto.randomUUID()}${TEMP_SUFFIX}`,
+    );
     try {
       const file = await open(temporary, 'wx');
       try {

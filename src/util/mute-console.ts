@@ -3,9 +3,10 @@
  * console only in a single run that the user asked for. Other code, such as a property, prints as usual.
  *
  * This temporarily replaces the global console, which works in Node, in browsers and in notebook cells (they share the
- * library's global object).
+ * library's global object). Every handler runs in one of these scopes, so they also wrap the sources of nondeterminism.
  */
 import { escapeControls, formatPrinted } from './format-printed.js';
+import { restoreSources, wrapSources } from './nondeterminism.js';
 
 interface Scope {
   /** The real console. */
@@ -65,21 +66,39 @@ function runInScope<Result>(work: () => Result, mode: Mode): Result {
     recording: typeof mode === 'string' ? null : mode,
     isInFastPath: false,
   };
-  // Swapping the console takes longer than most handlers, so only the outermost scope does it. A read-only console
-  // stays in place and prints.
-  if (outer === undefined) Reflect.set(globalThis, 'console', consoleProxy);
   try {
-    return work();
+    // Swapping globals takes longer than most handlers, so only the outermost scope does it.
+    return outer === undefined ? runWithGlobals(work, console) : work();
   } finally {
-    if (outer === undefined) Reflect.set(globalThis, 'console', console);
     current = before;
   }
 }
 
-/** Ends the scopes of an interrupted cell, in a kernel that does not restore the console itself. */
-export function restoreConsole(): void {
+let isCleanUpScheduled = false;
+
+function runWithGlobals<Result>(work: () => Result, console: unknown): Result {
+  // A timeout of `node:vm` and Ctrl-C in the REPL skip `finally` blocks. Scopes are synchronous, so one that is still open
+  // in a microtask has ended that way.
+  if (!isCleanUpScheduled) void Promise.resolve().then(restoreGlobals);
+  isCleanUpScheduled = true;
+  const mark = wrapSources();
+  // A read-only console stays in place and prints.
+  Reflect.set(globalThis, 'console', consoleProxy);
+  try {
+    return work();
+  } finally {
+    Reflect.set(globalThis, 'console', console);
+    restoreSources(mark);
+  }
+}
+
+/** Ends the scopes of code that was terminated. No engine may be running. */
+export function restoreGlobals(): void {
   const scope = getScope();
   if (scope !== undefined) Reflect.set(globalThis, 'console', scope.console);
+  restoreSources(0);
+  current = undefined;
+  isCleanUpScheduled = false;
 }
 
 /** Runs `work` without any console output. Handlers' output is still recorded with their steps. */

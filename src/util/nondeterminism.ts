@@ -2,10 +2,13 @@
  * Notices when code reads a clock or draws a random number. Engines cache the result of a handler, so one draw would stand for
  * all, and calling the handler twice does not reveal a draw that seldom changes the result.
  *
- * Loading this module wraps the built-in sources for good, so that an alias such as `const { random } = Math` is watched too. A
- * wrapper only takes note and then calls the original. It never throws, because an interrupted cell skips `finally` blocks and
- * could leave it throwing.
+ * The built-in sources are wrapped while an engine runs, and restored afterwards. An alias from outside that time, such as
+ * `const { random } = Math`, bypasses the wrapper. So our own programs keep the wrappers, and elsewhere the engines search for
+ * aliases before they start (`engines/refuse-generators.ts`).
+ *
+ * A wrapper only takes note and then calls the original. It never throws, so one that outlives its engine does no harm.
  */
+import { ArgumentError } from './errors.js';
 
 export type SourceKind = 'random' | 'clock' | 'timer';
 
@@ -18,8 +21,9 @@ const SOURCES: { readonly [path: string]: SourceKind } = {
   'node:crypto.randomFillSync': 'random',
   'node:crypto.randomInt': 'random',
   'node:crypto.randomUUID': 'random',
-  // A wrapper takes over the members of the original, so the members come first.
   'Date.now': 'clock',
+  // Keeps `date.constructor === Date` true.
+  'Date.prototype.constructor': 'clock',
   Date: 'clock',
   'performance.now': 'clock',
   'process.hrtime.bigint': 'clock',
@@ -49,36 +53,20 @@ interface Watch {
   /** Set while {@link watchSources} waits for the first call. */
   isTracing: boolean;
   first: SourceUse | null;
-  /** The function that each wrapper calls. */
-  readonly originals: WeakMap<object, object>;
-  /** The path of each original. */
-  readonly paths: WeakMap<object, string>;
 }
 
-/** Shared by all copies of the library in a thread, so that a function is wrapped once. */
-const WATCH = Symbol.for('quorumlab.nondeterminism');
-const globals = globalThis as { [WATCH]?: Watch };
-const isFirstCopy = globals[WATCH] === undefined;
-if (isFirstCopy) {
-  const value: Watch = {
-    count: 0,
-    isTracing: false,
-    first: null,
-    originals: new WeakMap(),
-    paths: new WeakMap(),
-  };
-  Object.defineProperty(globals, WATCH, { value });
-}
-const watch = globals[WATCH] as Watch;
-if (isFirstCopy) wrapSources();
+const watch: Watch = { count: 0, isTracing: false, first: null };
 
 /** Returns a number that changes with every call of a watched function. */
 export const countSourceUses = (): number => watch.count;
 
-/** Runs `work`. If it called a watched function, passes the first such call to `report`, even if `work` has thrown. */
+/**
+ * Runs `work`. If it called a watched function, passes the first such call to `report`, even if `work` has thrown. The sources
+ * must be wrapped.
+ */
 export function watchSources<Result>(work: () => Result, report: (use: SourceUse) => void): Result {
-  // Libraries such as seedrandom replace it.
-  if (!watch.originals.has(Math.random)) wrapSource('Math.random');
+  // A callback may have replaced it since the engine started, as seedrandom does.
+  if (Math.random !== RANDOM.last?.wrapper) wrapSource(RANDOM, Math as unknown as Owner);
   const { isTracing, first } = watch;
   watch.isTracing = true;
   watch.first = null;
@@ -92,12 +80,37 @@ export function watchSources<Result>(work: () => Result, report: (use: SourceUse
   }
 }
 
-/** Runs library code that a handler may call, and whose result does not depend on the sources that it uses. */
+/**
+ * Runs `work` and returns its result, without refusing a handler for the clocks, timers and random numbers that `work` uses.
+ * Use it for a call that only touches them: Luxon reads the clock when it parses a date, and Ed25519 code may draw random
+ * numbers when it signs.
+ *
+ * You promise that the result does not depend on them. Engines still call the handler twice and compare the results, but that
+ * misses a rare difference and a clock that has not advanced.
+ *
+ * @throws ArgumentError if `work` is not a function
+ * @example
+ * // Like many libraries, this reads the clock for a default that it may not need.
+ * const yearOf = (date: { year?: number }) => ({ year: new Date().getFullYear(), ...date }).year;
+ * const historian = machine<{}, never>({
+ *   state: () => ({}),
+ *   start: (me, node) => node.decide(runUnwatched(() => yearOf({ year: 1982 }))),
+ * });
+ * run(system({ nodes: 1, role: historian })).end.nodes[0].decided   // 1982
+ */
 export function runUnwatched<Result>(work: () => Result): Result {
-  const { count } = watch;
-  return watchSources(work, () => {
-    watch.count = count;
-  });
+  if (typeof work !== 'function')
+    throw new ArgumentError(
+      `runUnwatched takes a function, but was given a value of type ${typeof work}. Write runUnwatched(() => …).`,
+    );
+  const watches = [watch, ...listWatches(globalThis.setTimeout)];
+  const saved = watches.map((one) => ({ ...one }));
+  for (const one of watches) one.isTracing = false;
+  try {
+    return work();
+  } finally {
+    for (const [i, one] of watches.entries()) Object.assign(one, saved[i]);
+  }
 }
 
 /** Records a call of a watched function. The sandbox reports its calls this way; an unknown path is ignored. */
@@ -113,43 +126,164 @@ export function noteSourceUse(path: string): void {
 
 export const getSourceKind = (path: string): SourceKind => SOURCES[path] as SourceKind;
 
+// The wrappers. Every `run` swaps them in and out, so the look-ups are cached.
+
+type Owner = { [key: string]: unknown };
+
+/** A function that was found in a slot, and its wrapper. They are the same if it cannot be replaced. */
+interface Replacement {
+  readonly owner: Owner;
+  /** The owner, or the prototype from which it inherits the function: adding and deleting a property would be slow. */
+  readonly holder: Owner;
+  readonly key: string;
+  readonly original: unknown;
+  readonly wrapper: unknown;
+}
+
+/** The place of a watched function. */
+interface Slot {
+  readonly path: string;
+  readonly key: string;
+  last: Replacement | undefined;
+}
+
+const globals = globalThis as unknown as { readonly [name: string]: Owner | undefined };
+let nodeCrypto: unknown;
+
+/** The objects that have the watched functions, by the start of their paths. A program may replace them, as fake timers do. */
+const OWNERS: { readonly [prefix: string]: () => unknown } = {
+  'Math.': () => Math,
+  'crypto.': () => globals.crypto,
+  'node:crypto.': () => (nodeCrypto ??= globalThis.process?.getBuiltinModule?.('node:crypto')),
+  'Date.': () => Date,
+  'Date.prototype.': () => Date.prototype,
+  'performance.': () => globals.performance,
+  'process.hrtime.': () => globals.process?.hrtime,
+  'process.': () => globals.process,
+  'Temporal.Now.': () => globals.Temporal?.Now,
+  '': () => globalThis,
+};
+
+const GROUPS = Object.entries(OWNERS).map(([prefix, getOwner]) => ({
+  getOwner,
+  slots: Object.keys(SOURCES).flatMap((path): Slot[] => {
+    const key = path.slice(path.lastIndexOf('.') + 1);
+    return path === prefix + key
+      ? [{ path: key === 'constructor' ? 'Date' : path, key, last: undefined }]
+      : [];
+  }),
+}));
+const RANDOM = GROUPS[0]?.slots[0] as Slot;
+
+const wrappers = new WeakMap<object, object>();
+const originals = new WeakMap<object, object>();
+/** The path of each original. The program may replace these two before an engine sees them, and keep an alias. */
+const paths = new WeakMap<object, string>([
+  [Math.random, 'Math.random'],
+  [Date.now, 'Date.now'],
+]);
+
 /** Returns the function that a wrapper stands for, and any other value as it is. */
-export const unwrapSource = (value: unknown): unknown => watch.originals.get(value as object) ?? value;
+export const unwrapSource = (value: unknown): unknown => originals.get(value as object) ?? value;
 
-/** Returns the path of a watched function that is not wrapped, because it was saved before this module was loaded. */
-export const findUnwatchedSource = (value: object): string | undefined => watch.paths.get(value);
+/** Returns the path of a built-in source, if `value` is one and not its wrapper. The sources must be wrapped. */
+export const findUnwatchedSource = (value: object): string | undefined => paths.get(value);
 
-function wrapSources(): void {
-  for (const path of Object.keys(SOURCES)) wrapSource(path);
+/** What {@link restoreSources} has yet to undo, oldest first. */
+const replacements: Replacement[] = [];
+
+/**
+ * Wraps the sources that exist here, can be replaced and are not wrapped yet.
+ *
+ * @returns the mark with which {@link restoreSources} undoes just this call
+ */
+export function wrapSources(): number {
+  const mark = replacements.length;
+  for (const { getOwner, slots } of GROUPS) {
+    const owner = getOwner() as Owner | undefined;
+    if (owner !== undefined) for (const slot of slots) wrapSource(slot, owner);
+  }
+  return mark;
+}
+
+/** Restores the sources that were wrapped since `mark`, except those that the program has replaced in the meantime. */
+export function restoreSources(mark: number): void {
+  while (replacements.length > mark) {
+    const { holder, key, original, wrapper } = replacements[replacements.length - 1] as Replacement;
+    if (holder[key] === wrapper) assign(holder, key, original);
+    replacements.pop();
+  }
+}
+
+let isKept = false;
+
+/** Wraps the sources for good, so that aliases are watched too. Only for a thread that is ours, before it loads a user's code. */
+export function keepSourcesWrapped(): void {
+  if (isKept) return;
+  isKept = true;
+  replacements.length = wrapSources();
   // Named imports, such as `import { randomInt } from 'node:crypto'`, follow the module only on request.
   globalThis.process?.getBuiltinModule?.('node:module')?.syncBuiltinESMExports?.();
 }
 
-/** Does nothing if the function does not exist here, or cannot be replaced. */
-function wrapSource(path: string): void {
-  const keys = path.split('.');
-  const key = keys.pop() as string;
-  const owner = keys.reduce<object | undefined>(readMember, globalThis);
-  const original: unknown = owner && Reflect.get(owner, key);
-  if (owner === undefined || typeof original !== 'function') return;
-
-  const isDate = path === 'Date';
-  function wrapper(this: unknown, ...args: unknown[]): unknown {
-    // Only `new Date(…)` with arguments does not read the clock.
-    if (!isDate || new.target === undefined || args.length === 0) noteSourceUse(path);
-    const target = original as () => unknown;
-    return new.target ? Reflect.construct(target, args, new.target) : Reflect.apply(target, this, args);
+function wrapSource(slot: Slot, owner: Owner): void {
+  const found = owner[slot.key];
+  let { last } = slot;
+  if (found === last?.wrapper || typeof found !== 'function') return;
+  if (found !== last?.original || owner !== last.owner) {
+    if (originals.has(found)) return;
+    last = planReplacement(slot, owner, found);
+    slot.last = last;
   }
-  for (const member of Reflect.ownKeys(original))
-    Reflect.defineProperty(wrapper, member, Object.getOwnPropertyDescriptor(original, member) as object);
-  Object.setPrototypeOf(wrapper, Object.getPrototypeOf(original));
-  if (!Reflect.set(owner, key, wrapper)) return;
-  if (isDate) Reflect.set(original.prototype, 'constructor', wrapper);
-  watch.originals.set(wrapper, original);
-  watch.paths.set(original, path);
+  replacements.push(last);
+  if (assign(last.holder, last.key, last.wrapper)) return;
+  replacements.pop();
+  slot.last = { ...last, wrapper: found };
 }
 
-function readMember(owner: object | undefined, key: string): object | undefined {
-  if (key.startsWith('node:')) return globalThis.process?.getBuiltinModule?.(key);
-  return owner && Reflect.get(owner, key);
+function planReplacement({ key, path }: Slot, owner: Owner, original: object): Replacement {
+  paths.set(original, path);
+  let holder: Owner | null = owner;
+  while (holder !== null && !Object.hasOwn(holder, key)) holder = Object.getPrototypeOf(holder);
+  // With a frozen prototype, dates would no longer have `Date` as their constructor.
+  const isFixed = path === 'Date' && Object.isFrozen(Reflect.get(original, 'prototype'));
+  const wrapper = isFixed ? original : (wrappers.get(original) ?? createWrapper(original, path));
+  return { owner, holder: holder ?? owner, key, original, wrapper };
 }
+
+/** Returns false if the property is read-only, as it is under `node --frozen-intrinsics`. */
+function assign(holder: Owner, key: string, value: unknown): boolean {
+  try {
+    holder[key] = value;
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+/** A wrapper lists the watches that it reports to, so that an exemption also holds in the engines of another copy of the library. */
+const WATCHES = Symbol.for('quorumlab.watches');
+
+const listWatches = (source: unknown): readonly Watch[] =>
+  (source as { readonly [WATCHES]?: readonly Watch[] } | undefined)?.[WATCHES] ?? [];
+
+function createWrapper(original: object, path: string): object {
+  const wrapper = new Proxy(original as () => unknown, {
+    apply(target, receiver, args) {
+      noteSourceUse(path);
+      return Reflect.apply(target, receiver, args);
+    },
+    construct(target, args, newTarget) {
+      // Only `new Date(…)` with arguments does not read the clock.
+      if (path !== 'Date' || args.length === 0) noteSourceUse(path);
+      return Reflect.construct(target, args, newTarget === wrapper ? target : newTarget);
+    },
+    get: (target, key) => (key === WATCHES ? [watch, ...listWatches(target)] : Reflect.get(target, key)),
+  }) as object;
+  wrappers.set(original, wrapper);
+  originals.set(wrapper, original);
+  return wrapper;
+}
+
+// Our kernels, in Jupyter and on the site, run nothing but cells.
+if (Symbol.for('quorumlab.kernel') in globalThis) keepSourcesWrapped();

@@ -1,4 +1,4 @@
-/** Only the built library inspects closures, and an alias must be saved before it loads, so this runs a program of its own. */
+/** Only the built library inspects closures, so this runs a program of its own. */
 import { execFileSync } from 'node:child_process';
 import { expect, test } from 'vitest';
 import { root } from '../cli/run-cli.js';
@@ -115,5 +115,127 @@ test('every engine rejects a handler that uses an external random generator or c
     'a hash that counts its calls': ['accepted'],
     'a variable that hides a generator': ['accepted'],
     'the adversaries': ['ProtocolError', 'ProtocolError', 'ProtocolError'],
+  });
+});
+
+const ALIASES = `
+  import assert from 'node:assert';
+  import crypto, { createHash, randomInt } from 'node:crypto';
+  import { stderr } from 'node:process';
+  import { setImmediate as soon } from 'node:timers';
+  import { inspect } from 'node:util';
+  import { ed25519 } from '@noble/curves/ed25519.js';
+  import { DateTime } from 'luxon';
+  import * as library from 'quorumlab';
+  import { generals, lying, machine, run, runUnwatched, runUnwatched as exempt, system } from 'quorumlab';
+
+  const { random } = Math;
+  const { now } = Date;
+  const Day = Date;
+  const math = Math;
+  const bound = performance.now.bind(performance);
+  const jitter = (scale) => scale * random();
+  const boundHelper = jitter.bind(null, 2);
+  const config = { quorum: 2, chance: Math.random };
+  const policies = { fixed: () => 0, drawn: Math.random };
+  const table = new Map([['a', () => random()]]);
+  class Backoff { constructor(source) { this.source = source; } next() { return this.source(); } }
+  class Sealed { #source = Math.random; next() { return this.#source(); } }
+  class Stamp extends Date {}
+  const [backoff, sealed, lazy] = [new Backoff(Math.random), new Sealed(), { get next() { return random(); } }];
+  const log = console.error.bind(console);
+  const pad = (text) => text + ''.repeat(randomInt(1, 2));
+  const uses = {
+    'a variable': () => random(),
+    'a clock': () => now(),
+    'a named import': () => randomInt(6),
+    'a timer': () => soon(() => {}),
+    'a constructor': () => new Day(),
+    'a subclass': () => new Stamp(),
+    'a bound function': () => bound(),
+    'a bound helper': () => boundHelper(),
+    'an argument': () => (({ chance }) => chance())(config),
+    'a computed member': () => policies[Object.keys(policies)[1]](),
+    'a map': () => table.get('a')(),
+    'a field': () => backoff.next(),
+    'a private field': () => sealed.next(),
+    'a getter': () => lazy.next,
+    'beside an exemption': () => runUnwatched(() => pad('a')) + jitter(1),
+    'an alias of the owner': () => math.random(),
+
+    'a fixed date': () => new Day(0).getTime(),
+    'another member': () => (({ quorum }) => quorum)(config),
+    'a branch that is not taken': () => config.quorum > 2 && crypto.randomInt(6) + math.random(),
+    'functions of Node': () => { assert.ok(inspect({})); log(); stderr.write(''); return createHash('sha1').update('a').digest('hex'); },
+    'an exempt alias': () => runUnwatched(() => pad('a')),
+    'a renamed exemption': () => exempt(() => pad('a')),
+    'a nested engine': () => run(system({ nodes: 1, role: { start: () => ({}) } })).finished,
+    'an exempt date': () => library.runUnwatched(() => DateTime.fromISO('2024-03-01').weekday),
+    'an exempt signature': () => runUnwatched(() => ed25519.sign(new Uint8Array(1), new Uint8Array(32))[0]),
+  };
+  // The result is almost always the same, so calling the handler twice would not help.
+  const createSystem = (use) => system({
+    nodes: 1,
+    role: machine({ state: () => ({}), start(me) { me.isRare = use() === 0.5; } }),
+    outcomes: { done: () => true },
+  });
+  const attempt = (work) => {
+    try {
+      work();
+      return 'accepted';
+    } catch (error) {
+      return error.message.split('. ')[0].replace(/^Node .*?: /, '');
+    }
+  };
+  const findings = {};
+  // Without a pause, so that all these roles count as one source.
+  for (const [name, use] of Object.entries(uses).reverse()) findings[name] = attempt(() => run(createSystem(use)));
+  findings['the lies of a traitor'] = attempt(() =>
+    run(generals({ nodes: 3, depth: 1, traitors: { 2: (general) => lying(general, () => (random() === 0.5 ? 1 : 0)) } })));
+
+  const { defeat, everyRun, explore, fuzz, measure, possibleMoves, rare, replay, sample, solve, sweep } = library;
+  const engines = [
+    everyRun, explore, fuzz, possibleMoves, rare, sample, solve,
+    (one) => defeat(one, 'done'), (one) => replay(one, []), (one) => sweep(() => one, { loss: [0] }),
+    (one) => measure(one, () => 1), (one) => sample(one, { workers: 2 }),
+  ];
+  findings['every engine'] = [...new Set(engines.map((engine) => attempt(() => engine(createSystem(uses['a field'])))))];
+  console.log(JSON.stringify(findings));
+`;
+
+test('in a plain script, engines reject an alias of a built-in source wherever it is kept, unless it is exempt or unused', () => {
+  const output = execFileSync(process.execPath, ['--input-type=module', '--eval', ALIASES], {
+    cwd: root,
+    encoding: 'utf8',
+    stdio: 'pipe',
+  });
+  expect(JSON.parse(output)).toEqual({
+    'a variable': 'uses `random`, which is Math.random',
+    'a clock': 'uses `now`, which is Date.now',
+    'a named import': 'uses `randomInt`, which is crypto.randomInt',
+    'a timer': 'uses `soon`, which is setImmediate',
+    'a constructor': 'uses `Day`, which is Date',
+    'a subclass': 'uses `Stamp`, which is Date',
+    'a bound function': 'uses `bound`, which is performance.now',
+    'a bound helper': 'uses `random`, which is Math.random',
+    'an argument': 'uses `chance`, which is Math.random',
+    'a computed member': 'uses `policies[…]`, which is Math.random',
+    'a map': 'uses `random`, which is Math.random',
+    'a field': 'uses `source`, which is Math.random',
+    'a private field': 'uses `#source`, which is Math.random',
+    'a getter': 'uses `random`, which is Math.random',
+    'beside an exemption': 'uses `random`, which is Math.random',
+    'an alias of the owner': 'called Math.random()',
+    'the lies of a traitor': 'uses `random`, which is Math.random',
+    'every engine': ['uses `source`, which is Math.random'],
+    'a fixed date': 'accepted',
+    'another member': 'accepted',
+    'a branch that is not taken': 'accepted',
+    'functions of Node': 'accepted',
+    'an exempt alias': 'accepted',
+    'a renamed exemption': 'accepted',
+    'a nested engine': 'accepted',
+    'an exempt date': 'accepted',
+    'an exempt signature': 'accepted',
   });
 });

@@ -96,3 +96,10 @@ test('2,000 calls into the sandbox with large arguments exceed neither the step 
   for (let i = 0; i < 2_000; i++) step(Object.freeze({ text, missing: undefined }));
   expect(sandbox.limit).toBeNull();
 });
+
+test('a handler in the sandbox may use an alias of Math.random only inside runUnwatched', async () => {
+  const { value: create } = await evaluate(`((random) => (isExempt) =>
+    role({ start: () => (isExempt ? runUnwatched(random) : random(), {}) }))(Math.random)`);
+  expect(() => run(system({ nodes: 1, role: create(false) }))).toThrow('called Math.random().');
+  expect(run(system({ nodes: 1, role: create(true) })).finished).toBe(true);
+});

@@ -8,7 +8,7 @@ beforeAll(async () => {
   // Saved before the library loads.
   await kernel.run('const earlyRandom = Math.random; const { log } = console;');
   await kernel.run(`
-    import { broadcast, machine, role, run, sample, send, show, system, toEveryone } from 'quorumlab';
+    import { broadcast, machine, role, run, runUnwatched, sample, send, show, system, toEveryone } from 'quorumlab';
     import type { Action, Context, Self, Step } from 'quorumlab';
     type State = { ballot: number };
     type Message =
@@ -82,7 +82,13 @@ test('printing from a handler does not trigger the check that forbids handlers t
   expect(await runCell(code)).toMatch(/\ntrue\n$/);
 });
 
+test('a handler may use an alias inside runUnwatched, even one from before the import', async () => {
+  const code = 'console.log(runStart(() => void runUnwatched(() => earlyRandom() + Date.now())))';
+  expect(await runCell(code)).toBe('true\n');
+});
+
 test.each([
+  ['const { now } = Date; runStart(() => void now())', /Node 0, start: called Date\.now\(\)/],
   ['runStart(() => void Math.random())', /Node 0, start: called Math\.random\(\)/],
   ['runStart(() => void earlyRandom())', /Node 0, start: uses `earlyRandom`, which is Math\.random/],
   [

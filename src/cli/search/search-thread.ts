@@ -1,5 +1,6 @@
 import { parentPort, workerData } from 'node:worker_threads';
 import { type SerializedError, serializeError } from '../../parallel/serialize-error.js';
+import { keepSourcesWrapped } from '../../util/nondeterminism.js';
 import { runSearch } from './run-search.js';
 import type { SearchOutput, SearchProgress, SearchRequest } from './search-request.js';
 
@@ -18,6 +19,7 @@ export type SearchMessage =
 const post = (message: SearchMessage): void => parentPort?.postMessage(message);
 const { stopFlag, ...request } = workerData as SearchTask;
 
+keepSourcesWrapped();
 try {
   const output = await runSearch(request, (progress) => {
     post({ progress });

@@ -7,7 +7,7 @@
 import './globals.js';
 
 import { type SignatureWatcher, watchSignatures } from '../../model/signature-log.js';
-import { type SourceUse, watchSources } from '../../util/nondeterminism.js';
+import { keepSourcesWrapped, type SourceUse, watchSources } from '../../util/nondeterminism.js';
 import { bindImports, pollCell, startCell } from './cells.js';
 import { markMissingBuiltIns } from './globals.js';
 import { callHost } from './host.js';
@@ -21,6 +21,8 @@ import {
   serializeError,
   stringify,
 } from './serialize.js';
+
+keepSourcesWrapped();
 
 const { apply, construct, ownKeys } = Reflect;
 const { getPrototypeOf, keys, values, prototype: OBJECT } = Object;

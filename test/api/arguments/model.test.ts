@@ -19,6 +19,10 @@ testRefusals('model', {
   ],
   ArgumentError: 'an error',
   ProtocolError: 'an error',
+  runUnwatched: [
+    [() => call.runUnwatched(), /runUnwatched.*undefined/],
+    [() => call.runUnwatched(5), /runUnwatched takes a function.*number/],
+  ],
   constant: [
     [() => call.constant(), /constant delay.*undefined/],
     [() => call.constant(-1), /-1/],

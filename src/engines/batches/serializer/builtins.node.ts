@@ -36,9 +36,13 @@ export function inspectBuiltins(): Builtins {
   const patched = new Map<string, string>();
   const compare = (ours: object, pristine: object, keys: Iterable<string>, prefix: string): void => {
     for (const key of keys) {
-      const current = Object.getOwnPropertyDescriptor(ours, key);
-      const value: unknown = current?.value;
       const original = Object.getOwnPropertyDescriptor(pristine, key);
+      // `node --frozen-intrinsics` makes the same values read-only, and puts those of prototypes behind accessors.
+      const current =
+        original?.writable && Object.isFrozen(ours)
+          ? { value: Reflect.get(ours, key), writable: true }
+          : Object.getOwnPropertyDescriptor(ours, key);
+      const value: unknown = current?.value;
       if (original === undefined || summarize(current) !== summarize(original)) {
         patched.set(key, prefix + key);
       } else if (isObject(value) && value !== Math.random && !names.has(value)) {

@@ -18,15 +18,24 @@ interface Scope {
 
 interface Remote {
   readonly name: string;
-  readonly value: { readonly objectId: string };
+  /** A primitive has no id, and an accessor no value. */
+  readonly value?: { readonly objectId?: string };
 }
+
+/** Lists the objects in a value's private fields, such as `#next`, and in its internal slots, such as `[[TargetFunction]]`. */
+export type ReadHidden = (
+  one: object,
+  isWanted: (name: string) => boolean,
+) => [name: string, value: unknown][];
 
 /**
  * Reads captured variables through V8's inspector, which is the only way to reach them and has no side effects.
  *
  * @param use receives a function that returns the scopes of a function
  */
-export function withScopes<Answer>(use: (scopesOf: (one: object) => Scopes) => Answer): Answer {
+export function withScopes<Answer>(
+  use: (scopesOf: (one: object) => Scopes, readHidden: ReadHidden) => Answer,
+): Answer {
   const session = new Session();
   session.connect();
   // A session in the same thread replies synchronously.
@@ -38,27 +47,33 @@ export function withScopes<Answer>(use: (scopesOf: (one: object) => Scopes) => A
     });
     return answer as { readonly [part: string]: unknown };
   };
-  const propertiesOf = (objectId: string) =>
-    post('Runtime.getProperties', { objectId, ownProperties: true }) as {
-      readonly internalProperties: readonly Remote[];
-    };
-  const held: { one?: object; scopes: ArrayLike<Scope> } = { scopes: [] };
+  const held: { one?: object; found?: unknown } = {};
+  const readHidden: ReadHidden = (one, isWanted) => {
+    held.one = one;
+    const { result } = post('Runtime.evaluate', { expression: `globalThis['${HELD}'].one` });
+    const { objectId } = result as { readonly objectId: string };
+    const { internalProperties = [], privateProperties = [] } = post('Runtime.getProperties', {
+      objectId,
+      ownProperties: true,
+    }) as { readonly [list: string]: readonly Remote[] };
+    return [...internalProperties, ...privateProperties].flatMap(({ name, value }) => {
+      if (value?.objectId === undefined || !isWanted(name)) return [];
+      const functionDeclaration = `function () { globalThis['${HELD}'].found = this; }`;
+      post('Runtime.callFunctionOn', { objectId: value.objectId, functionDeclaration });
+      return [[name, held.found]];
+    });
+  };
+  const scopesOf = (one: object): Scopes => {
+    const scopes = readHidden(one, (name) => name === '[[Scopes]]')[0]?.[1] ?? [];
+    return Array.from(scopes as ArrayLike<Scope>).flatMap(({ description, object }) => {
+      if (description.startsWith('With'))
+        throw new SerializationError("a function is defined inside a 'with' statement");
+      return description.startsWith('Global') ? [] : [{ description, object }];
+    });
+  };
   Object.defineProperty(globalThis, HELD, { value: held, configurable: true });
   try {
-    return use((one) => {
-      held.one = one;
-      const { result } = post('Runtime.evaluate', { expression: `globalThis['${HELD}'].one` });
-      const { objectId } = result as Remote['value'];
-      const scopes = propertiesOf(objectId).internalProperties.find(({ name }) => name === '[[Scopes]]');
-      if (scopes === undefined) return [];
-      const functionDeclaration = `function () { globalThis['${HELD}'].scopes = this; }`;
-      post('Runtime.callFunctionOn', { objectId: scopes.value.objectId, functionDeclaration });
-      return Array.from(held.scopes).flatMap(({ description, object }) => {
-        if (description.startsWith('With'))
-          throw new SerializationError("a function is defined inside a 'with' statement");
-        return description.startsWith('Global') ? [] : [{ description, object }];
-      });
-    });
+    return use(scopesOf, readHidden);
   } finally {
     Reflect.deleteProperty(globalThis, HELD);
     session.disconnect();
