@@ -4,7 +4,7 @@
  */
 import { existsSync, statSync } from 'node:fs';
 import { homedir } from 'node:os';
-import { fileURLToPath } from 'node:url';
+import { fileURLToPath, pathToFileURL } from 'node:url';
 import { environment } from './child-environment.mjs';
 import { UserError } from './errors.mjs';
 import { places } from './paths.mjs';
@@ -22,7 +22,7 @@ import { parseFlag, readUvFiles, readUvVariables } from './uv-settings.mjs';
  * @property {boolean} hasNoIndex only `links` are used
  * @property {boolean} isOffline only local files are used
  * @property {string} strategy uv's `index-strategy`
- * @property {boolean} prefersExtraIndexes they are uv's, which asks the next index only for what they lack
+ * @property {boolean} prefersExtraIndexes the extra indexes come from uv's settings, so they take precedence
  * @property {string[]} trustedHosts
  * @property {string} keyring
  * @property {string} certificate
@@ -80,7 +80,7 @@ export function buildInstallEnvironment(list, user, uvFiles = []) {
   const ours = { ...formatForPip(forPip), ...formatForUv(forUv) };
   const added = Object.entries(ours).filter(([, value]) => value !== undefined);
   // The lower-case spelling of a proxy variable would take precedence over ours.
-  const isReplaced = (/** @type {string} */ name) => added.some(([ours]) => ours === name.toUpperCase());
+  const isReplaced = (/** @type {string} */ name) => added.some(([own]) => own === name.toUpperCase());
   const kept = Object.entries(user).filter(
     ([name]) => KEPT_VARIABLES.test(name) || !(/^(PIP|UV)_/i.test(name) || isReplaced(name)),
   );
@@ -123,7 +123,7 @@ function convertPipOptions(options) {
   return {
     index: options['index-url'],
     extraIndexes: options['extra-index-url']?.split(/\s+/),
-    links: options['find-links']?.split(/\s+/).map(expandHome),
+    links: options['find-links']?.split(/\s+/).map(expandLink),
     hasNoIndex: parseFlag(options['no-index']),
     trustedHosts: options['trusted-host']?.split(/\s+/),
     keyring: options['keyring-provider'],
@@ -240,6 +240,12 @@ function existsLocally(place) {
 
 /** @param {string} path */
 const expandHome = (path) => path.replace(/^~(?=[/\\]|$)/, () => homedir());
+
+/**
+ * Turns a path in the home folder into a URL, because pip splits its list at spaces, which that folder's name may have.
+ * @param {string} place
+ */
+const expandLink = (place) => (place.startsWith('~') ? pathToFileURL(expandHome(place)).href : place);
 
 /**
  * uv accepts only whole numbers.

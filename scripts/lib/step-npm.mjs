@@ -55,6 +55,9 @@ const SETTINGS = [
   '--logs-max=0',
 ];
 
+/** Stands in for the registry while npm is offline. */
+const NO_REGISTRY = 'https://offline.invalid/';
+
 /**
  * @param {string} name
  * @param {{ root: string, setup: string }} places `root` is the folder of the lockfile
@@ -192,23 +195,24 @@ async function download(exec, [node = '', npm = ''], staging, packages) {
   // npm's commands are symbolic links, except on Windows. Our scripts do not use them.
   const commands =
     process.platform === 'win32' || supportsSymlinks(staging) ? '--bin-links' : '--no-bin-links';
-  const registry = await readPublicRegistry(exec, node, npm);
-  // npm's cache records URLs, so a secret one gets a cache that is removed with the staging folder.
-  const cache = registry || process.env.npm_config_offline ? [] : [`--cache=${join(staging, 'cache')}`];
-  const install = (/** @type {Packages} */ entries) => {
+  const install = (/** @type {Packages} */ entries, /** @type {string[]} */ ...options) => {
     writeFileSync(
       join(staging, 'package-lock.json'),
       JSON.stringify({ lockfileVersion: 3, packages: entries }),
     );
-    return exec(node, [npm, 'ci', commands, ...cache, ...SETTINGS], { cwd: staging });
+    return exec(node, [npm, 'ci', commands, ...options, ...SETTINGS], { cwd: staging });
   };
+  const registry = await readPublicRegistry(exec, node, npm);
   try {
     if (registry) return await install(addTarballUrls(packages, registry));
+    // npm finds a cached package by its checksum, so any URL will do.
+    return await install(addTarballUrls(packages, NO_REGISTRY), '--offline', `--registry=${NO_REGISTRY}`);
   } catch (error) {
-    // This registry may use other URLs.
-    if (!(error instanceof CommandError) || !/\bE40\d\b/.test(error.output)) throw error;
+    // The registry may use other URLs, or the cache may lack a package.
+    if (!(error instanceof CommandError) || !/\b(E40\d|ENOTCACHED)\b/.test(error.output)) throw error;
   }
-  return install(packages); // npm looks up the URLs
+  // npm looks up the URLs. Its cache records them, so secret ones get a cache that is removed with the staging folder.
+  return registry ? install(packages) : install(packages, `--cache=${join(staging, 'cache')}`);
 }
 
 /**

@@ -50,16 +50,30 @@ export async function readUvFiles(python, folder, user) {
   const settings = [];
   for (const file of listFiles(folder, user)) {
     const { code, output } = await capture(python, ['-c', READ_TOML, file], { env: user });
-    if (code !== 0)
-      throw new UserError(
-        `Cannot read uv's settings in ${file}: ${output.trim()}\nCorrect the file, then run the same command again.`,
-      );
+    if (code !== 0) throw createFileError(file, output.trim());
     const document = JSON.parse(output);
     const table = file.endsWith('pyproject.toml') ? (document.tool?.uv ?? {}) : document;
-    settings.push(...[table, table.pip ?? {}].map((part) => convertTable(part, dirname(file), user)));
+    try {
+      settings.push(...[table, table.pip ?? {}].map((part) => convertTable(part, dirname(file), user)));
+    } catch (error) {
+      if (!(error instanceof TypeError)) throw error;
+      throw createFileError(
+        file,
+        'a setting has the wrong type. An index needs [[index]] and a url, and a list needs square brackets.',
+      );
+    }
   }
   return settings;
 }
+
+/**
+ * @param {string} file
+ * @param {string} reason
+ */
+const createFileError = (file, reason) =>
+  new UserError(
+    `Cannot read uv's settings in ${file}: ${reason}\nCorrect the file, then run the same command again.`,
+  );
 
 /**
  * Lists the system's, the user's and the project's file, as uv finds them.
@@ -179,6 +193,7 @@ function addCredentials(url, name, user) {
   const prefix = `UV_INDEX_${name.toUpperCase().replace(/[^A-Z\d]/g, '_')}`;
   const credentials = [user[`${prefix}_USERNAME`] ?? '', user[`${prefix}_PASSWORD`] ?? ''];
   if (credentials.join('') === '') return url;
-  const text = credentials.map(encodeURIComponent).join(':');
+  // After a colon, pip would send an empty password instead of asking the keyring.
+  const text = credentials.map(encodeURIComponent).join(':').replace(/:$/, '');
   return url.replace(/^(https?:\/\/)([^/]*@)?/, (_, scheme) => `${scheme}${text}@`);
 }

@@ -228,6 +228,26 @@ describe.each([
   });
 });
 
+test("a mirror whose path resembles a token need not be reachable if npm's cache has the packages", async () => {
+  const cache = { npm_config_cache: folderWith({}) };
+  await install(createProject(), [], cache);
+  const host = await listen((_, response) => response.writeHead(503).end());
+  const project = resolvePaths(createProject());
+  const env = {
+    PATH: process.env.PATH,
+    HOME: folderWith({}),
+    npm_config_registry: `http://${host}/npm-remote-mirror/`,
+    npm_config_fetch_retries: '0',
+    ...cache,
+  };
+  const step = npmStep('npm packages', project, listWorkbookDependencies, () => [
+    process.execPath,
+    findSystemNpm()!,
+  ]);
+  await runPendingSteps([[step]], project, (file, args, options) => capture(file, args, { ...options, env }));
+  expect(await importFrom(project.root, 'reader')).toBe('reader@1.0.0 parser@1.0.0');
+});
+
 const ours = readLockfile(places.root);
 
 test.each([

@@ -1,5 +1,5 @@
 /** The Python steps of the set-up, with the real pip and uv and with indexes of this test's own. */
-import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { strToU8, zipSync } from 'fflate';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
@@ -127,7 +127,36 @@ test.each<[Record<string, string>, string]>([
   }
 });
 
+test("pip finds the packages in ~/wheels if the home folder's name has a space", async () => {
+  const spaced = join(home, 'Zoë Müller');
+  cpSync(join(home, 'wheels'), join(spaced, 'wheels'), { recursive: true });
+  configure({ pip: 'no-index = yes\nfind-links = ~/wheels', HOME: spaced, USERPROFILE: spaced });
+  const env = await readInstallEnvironment(places.python, home);
+  const { code, output } = await capture(places.python, ['-m', 'pip', 'download', 'tiny'], {
+    cwd: home,
+    env,
+  });
+  expect(code, output).toBe(0);
+});
+
+test("pip takes the password from the keyring if only the user name of uv's index is set", async () => {
+  writeFileSync(join(home, 'keyring'), `#!/bin/sh\necho '${PASSWORD}'`, { mode: 0o755 });
+  await configureWithServers({
+    UV_DEFAULT_INDEX: 'campus=http://<private>/',
+    UV_INDEX_CAMPUS_USERNAME: 'student',
+    UV_KEYRING_PROVIDER: 'subprocess',
+    PATH: home,
+  });
+  const env = await readInstallEnvironment(places.python, home);
+  const { code, output } = await capture(places.python, ['-m', 'pip', 'download', 'tiny'], {
+    cwd: home,
+    env,
+  });
+  expect(code, output).toBe(0);
+});
+
 test.each([
+  [{ uv: '[index]\nurl = "http://mirror.test/"' }, /Cannot read uv's settings in .*uv\.toml.*wrong type/],
   [{ pip: 'index-url = http://mirror.test/\nmade-up-token' }, /Cannot read pip's settings.*pip\.conf/s],
   [
     { uv: 'index-url = http://me:made-up-token@mirror.test/' },
