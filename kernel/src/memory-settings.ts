@@ -13,7 +13,7 @@ function isGiven(option: string): boolean {
  * would let grow to 64 MB each.
  */
 export function listHeapOptions(): string[] {
-  return isGiven('-semi-space-size') ? [] : ['--max-semi-space-size=16'];
+  return isGiven('-semi-space-size') ? [] : ['--max-semi-space-size=8'];
 }
 
 /** Adds the allocator's settings to an environment. By default, glibc keeps the freed memory of each thread apart. */
@@ -23,7 +23,7 @@ export function addAllocatorSettings(env: NodeJS.ProcessEnv): NodeJS.ProcessEnv 
 
 /**
  * Makes V8 collect garbage once a heap has grown by 70%, where it may wait until it has quadrupled. A lower
- * percentage or a smaller semi-space saves a little more memory, but slows `fuzz` by more than a tenth.
+ * percentage saves a little more memory, but 50 already slows `fuzz` by a fifth.
  *
  * Call this after the kernel's modules have loaded. Unlike the size of the semi-space, the option is part of V8's cache
  * key, so on the command line it would invalidate the compiled code of Node and of the snapshot.

@@ -38,8 +38,8 @@ test("the heap stays small without a lower limit, unless the user's options say 
   const usual = await measureHeap(await startKernel());
   const ownGrowth = await measureHeap(await startKernel({}, ['--heap-growing-percent=500']));
   const ownSemiSpace = await measureHeap(await startKernel({ NODE_OPTIONS: '--max_semi_space_size=64' }));
-  expect(usual.young).toBeLessThanOrEqual(2 * 16);
-  expect(ownSemiSpace.young).toBeGreaterThan(2 * 16);
+  expect(usual.young).toBeLessThanOrEqual(2 * 8);
+  expect(ownSemiSpace.young).toBeGreaterThan(2 * 8);
   expect(usual.growth).toBeLessThan(ownGrowth.growth / 2);
   // The limit includes the young generation, which is at most three semi-spaces of 64 MB.
   expect(usual.limit).toBeGreaterThan(getHeapStatistics().heap_size_limit / 2 ** 20 - 3 * 64);
