@@ -1,6 +1,6 @@
 /** Under a limit on memory or address space, work succeeds with the usual result, or the error names the limit. */
 import { execFile } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
@@ -128,11 +128,15 @@ describe.runIf(process.platform === 'linux')('under ulimit -v', () => {
   });
 
   test('grading gives the usual grades in 4 GB, and refuses to start in 2 GB', async () => {
-    const grade = (name: string, gigabytes?: number) =>
-      runCommand(
-        ['grade', 'test/stored/d3982ea/course/submitted', '--workers', '1', '--out', join(folder, name)],
+    const grade = (name: string, gigabytes?: number) => {
+      // Grading writes into the course's folder.
+      const course = mkdtempSync(join(folder, 'course-'));
+      cpSync(join(root, 'test/stored/d3982ea/course'), course, { recursive: true });
+      return runCommand(
+        ['grade', join(course, 'submitted'), '--workers', '1', '--out', join(folder, name)],
         gigabytes,
       );
+    };
     const [, limited, refused] = await Promise.all([
       grade('free.csv'),
       grade('limited.csv', 4),
