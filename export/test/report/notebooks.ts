@@ -16,9 +16,16 @@ export const plot = (meta: object) =>
 
 const parser = new DOMParser() as unknown as globalThis.DOMParser;
 
+/** linkedom accepts any text, but Word refuses malformed XML. So does resvg, which skips elements that it does not know. */
+export function checkWellFormed(xml: string): void {
+  const svg = SVG.replace('</svg>', () => `${xml.replace(/^<\?xml.*?\?>/, '')}</svg>`);
+  new Resvg(svg, { font: { loadSystemFonts: false } });
+}
+
 export async function openReport(cells: readonly unknown[], options: Partial<FileReportOptions> = {}) {
   const { content, warnings } = await createReport({ cells }, { format: 'html', ...options });
   const source = typeof content === 'string' ? content : strFromU8(unzipSync(content)['word/document.xml']!);
+  if (typeof content !== 'string') checkWellFormed(source);
   const document = parser.parseFromString(source, typeof content === 'string' ? 'text/html' : 'text/xml');
   const texts = (tag: string): string[] =>
     [...document.getElementsByTagName(tag)].map((element) => element.textContent ?? '');

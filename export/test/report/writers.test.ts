@@ -6,7 +6,7 @@ import { createReport } from '../../src/report/index.js';
 import { quote } from '../../src/report/math/typst.js';
 import { parseNotebook } from '../../src/report/parse-notebook.js';
 import { writeTypst } from '../../src/report/typst.js';
-import { code, display, markdown, openReport, PNG, plot, SVG, stream } from './notebooks.js';
+import { checkWellFormed, code, display, markdown, openReport, PNG, plot, SVG, stream } from './notebooks.js';
 
 const typst = NodeCompiler.create();
 const createPdf = (cells: readonly unknown[]) => createReport({ cells }, { format: 'pdf' });
@@ -105,6 +105,11 @@ it('omits a damaged image from a PDF with a warning, and keeps the other images'
 it('reports a character that no font has', async () => {
   expect((await createPdf([markdown('\u{10fffd}')])).warnings).toEqual([expect.stringContaining('U+10FFFD')]);
 });
+
+it.each(['<a><b></a>', '<a>R&D</a>', '<a>\u0001</a>', '<w:a/>'])(
+  'would notice the malformed XML %j in a Word file',
+  (xml) => expect(() => checkWellFormed(xml)).toThrow(),
+);
 
 it('keeps a vector figure with its caption in Word, and replaces characters that are invalid in XML', async () => {
   const { source, text } = await openReport([code('', plot({ caption: 'a\0b\ud800' }))], { format: 'docx' });
