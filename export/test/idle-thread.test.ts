@@ -24,7 +24,7 @@ import { pdf } from ${JSON.stringify(new URL('../dist/index.js', import.meta.url
 const ended = new Int32Array(new SharedArrayBuffer(4));
 setEnvironmentData('ended', ended);
 const workers = [];
-process.on('worker', (worker) => workers.push(worker));
+process.on('worker', (worker) => workers.push({ worker, exited: once(worker, 'exit') }));
 const drawing = { name: 'line', data: [{ y: [1, 2] }], layout: {}, alt: 'A line.', caption: 'A line.' };
 const render = async () => Buffer.from(await pdf(drawing, { width: 300, height: 200 }));
 
@@ -32,8 +32,8 @@ const first = await render();
 // While the main thread is blocked, it cannot learn that the worker has ended, and sends it the next request.
 Atomics.wait(ended, 0, 0);
 const raced = await render();
-workers[1].ref();
-await once(workers[1], 'exit');
+workers[1].worker.ref();
+await workers[1].exited;
 const later = await render();
 console.log(JSON.stringify({ threads: workers.length, same: [raced.equals(first), later.equals(first)] }));`;
 
