@@ -37,8 +37,8 @@ class InlineStyle {
   setProperty(property: string, value: unknown): void {
     const declarations = this.#read();
     const text = String(value ?? '').trim();
-    // A browser ignores what plotly computes from a missing number.
-    if (/^(undefined|NaN)(px)?$/.test(text)) return;
+    // A browser ignores what plotly computes from a missing number, and a value that would add a declaration.
+    if (/^(undefined|NaN)(px)?$/.test(text) || text.includes(';')) return;
     if (text !== '') declarations.set(property, normalizeValue(property, text));
     else if (!declarations.delete(property)) return;
     this.#text = [...declarations].map(([name, declared]) => `${name}: ${declared};`).join(' ');

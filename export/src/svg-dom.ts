@@ -50,8 +50,11 @@ const ENTITIES: Readonly<Record<string, string>> = {
   '\r': '&#xD;',
 };
 
+/** XML cannot hold these characters, not even as entities. */
+const FORBIDDEN = /[^\t\n\r\x20-\ufffd]/g;
+
 const escapeXml = (text: string, special: RegExp): string =>
-  text.replace(special, (character) => ENTITIES[character] ?? character);
+  text.replace(FORBIDDEN, '\ufffd').replace(special, (character) => ENTITIES[character] ?? character);
 
 /** Serializes an SVG as a browser's `XMLSerializer` does. linkedom has none, and its `outerHTML` is not valid XML. */
 export function serializeSvg(root: Element): string {

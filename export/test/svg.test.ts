@@ -4,6 +4,7 @@ import { promisify } from 'node:util';
 import * as fontkit from 'fontkit';
 import { expect, test } from 'vitest';
 import { drawn, elements, example } from './render-helpers.js';
+import { checkWellFormed } from './report/notebooks.js';
 
 const run = promisify(execFile);
 
@@ -57,6 +58,17 @@ test('special characters and links are written as XML, and plotly styles as a br
   );
   expect(svg).toContain('aria-label="one&#xA;two"');
   expect(svg).toContain('stroke-dasharray:4px, 2px;stroke-width:1.23457px');
+});
+
+test('a control character, which XML forbids, is replaced', async () => {
+  const text = 'a\0b\u001bc&#1;';
+  const svg = await drawn(example({ alt: text, caption: text }, { annotations: [{ text }] }));
+  checkWellFormed(svg);
+  expect(svg).toContain('<desc>a\ufffdb\ufffdc&amp;#1;</desc>');
+});
+
+test("a font's name cannot add a style", async () => {
+  expect(await drawn(example({}, { font: { family: 'serif;display:none' } }))).not.toContain('display:none');
 });
 
 test('element ids are deterministic', async () => {
