@@ -92,6 +92,8 @@ export class History {
 
   /** Returns the most recent cells that contain `text`, newest first. */
   search(text: string): string[] {
+    // This also opens the file, if no cell has been recorded yet.
+    this.#save();
     try {
       return this.#last('instr(source, ?) > 0', MAX_MATCHES, text)
         .map(({ source }) => source)

@@ -115,6 +115,11 @@ test('keeps the history in memory if no file can be written', () => {
   }
 });
 
+test('searches earlier sessions before it has recorded a cell', () => {
+  session(['"old"']);
+  expect(session([]).search('old')).toEqual(['"old"']);
+});
+
 /** Locks the history file as another program would. With `excludesReaders`, it cannot even be read. */
 function lock(excludesReaders = false): DatabaseSync {
   const holder = new DatabaseSync(join(folder, 'history.sqlite'));
