@@ -90,12 +90,16 @@ function measureAvailableMemory(total: number): number {
 
 /** The bytes of files that this process's control group has cached, in version 2 or 1 of cgroups. */
 function measureContainerCache(limit: number): number {
-  const group = /^0::(.*)$/m.exec(readSystemFile('/proc/self/cgroup'))?.[1] ?? '';
-  const statistics =
-    readSystemFile(`/sys/fs/cgroup${group}/memory.stat`) ||
-    readSystemFile('/sys/fs/cgroup/memory/memory.stat');
-  const sizes = [...statistics.matchAll(/^(?:in)?active_file (\d+)$/gm)].map(([, bytes]) => Number(bytes));
-  const cached = sizes.reduce((sum, bytes) => sum + bytes, 0);
+  const groups = readSystemFile('/proc/self/cgroup');
+  const version1 = /^\d+:memory:(.*)$/m.exec(groups)?.[1];
+  // In version 1, only the totals include subgroups.
+  const [root, group, pattern] =
+    version1 === undefined
+      ? ['/sys/fs/cgroup', /^0::(.*)$/m.exec(groups)?.[1] ?? '', /^(?:in)?active_file (\d+)$/gm]
+      : ['/sys/fs/cgroup/memory', version1, /^total_(?:in)?active_file (\d+)$/gm];
+  // A container may see its own group as the root.
+  const statistics = readSystemFile(`${root}${group}/memory.stat`) || readSystemFile(`${root}/memory.stat`);
+  const cached = [...statistics.matchAll(pattern)].reduce((sum, [, bytes]) => sum + Number(bytes), 0);
   // More than the limit must belong to another group.
   return cached <= limit ? cached : 0;
 }

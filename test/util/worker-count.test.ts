@@ -59,6 +59,22 @@ test("counts a container's cached files as available", () => {
   expect(countByDefault({ container: 4096, available: 10, cached: 3500 })).toBe(16);
 });
 
+test.each([
+  ['2', '0::/job', '/sys/fs/cgroup/job', ''],
+  ['1, as under Slurm', '4:memory:/job\n0::/', '/sys/fs/cgroup/memory/job', 'total_'],
+  ['1, as in Docker', '4:memory:/docker/abc\n0::/', '/sys/fs/cgroup/memory', 'total_'],
+])('finds the cached files of its own group in cgroups version %s', (_, groups, folder, prefix) => {
+  simulateMachine({ container: 4096, available: 10 });
+  const files: Record<string, string> = {
+    '/proc/self/cgroup': groups,
+    '/sys/fs/cgroup/memory/memory.stat': 'active_file 0\ntotal_active_file 0\n',
+    [`${folder}/memory.stat`]: `inactive_file ${1024 * MB}\n${prefix}active_file ${1024 * MB}\n${prefix && `total_inactive_file ${1024 * MB}\n`}`,
+  };
+  vi.mocked(fs.readFileSync).mockImplementation((path) => files[String(path)] ?? '');
+  // 2 GB, less the caller's reserve, in threads of 128 MB.
+  expect(chooseWorkerCount('simulation', undefined).count).toBe(15);
+});
+
 test('starts fewer grading processes than threads, and always one', () => {
   simulateMachine({ container: 1024 });
   expect(chooseWorkerCount('grading', undefined).count).toBeLessThan(
