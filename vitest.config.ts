@@ -50,12 +50,12 @@ const main = [
   'test/figures/saving/save.test.ts',
   'test/cli/commands/{export,report,course}.test.ts',
 
-  // Released names, links, results and stored files.
+  // Released names, links, results and stored files, and the host's globals.
   'test/api/**/*.test.ts',
   'test/cli/commands/grade-stored.test.ts',
   'test/engines/regression/*.test.ts',
   'test/examples/links.test.ts',
-  'test/package/released-names.test.ts',
+  'test/package/{host-globals,released-names}.test.ts',
   'test/setup/layers.test.ts',
 ];
 
