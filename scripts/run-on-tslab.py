@@ -24,6 +24,12 @@ PLOT = "application/vnd.plotly.v1+json"
 PAUSE_AFTER_ERROR = 0.5
 
 
+def list_hoisted_dependencies(package: Path) -> set[str]:
+    """Returns the dependencies that are not in the package's own node_modules."""
+    dependencies = json.loads((package / "package.json").read_text(encoding="utf-8"))["dependencies"]
+    return {name for name in dependencies if not (package / "node_modules" / name).exists()}
+
+
 def install(folder: Path, with_export: bool) -> None:
     """Lays out `folder` as npm would, and registers tslab as a kernel."""
     modules = folder / "node_modules"
@@ -31,11 +37,14 @@ def install(folder: Path, with_export: bool) -> None:
     for part in ("dist", "data"):
         shutil.copytree(ROOT / part, modules / "quorumlab" / part)
     shutil.copy(ROOT / "package.json", modules / "quorumlab")
-    dependencies = json.loads((ROOT / "package.json").read_text(encoding="utf-8"))["dependencies"]
-    for name in [*dependencies, *(["quorumlab-export"] if with_export else [])]:
+    # Also a copy. tslab watches the node_modules that it is in, and fails with "Unexpected pending
+    # rebuildTimer" if another program adds or removes something there.
+    shutil.copytree(ROOT / "node_modules" / "tslab", modules / "tslab")
+    linked = list_hoisted_dependencies(modules / "quorumlab") | list_hoisted_dependencies(modules / "tslab")
+    for name in [*linked, *(["quorumlab-export"] if with_export else [])]:
         (modules / name).parent.mkdir(exist_ok=True)
         (modules / name).symlink_to(ROOT / "node_modules" / name, target_is_directory=True)
-    tslab = str(ROOT / "node_modules" / "tslab" / "bin" / "tslab")
+    tslab = str(modules / "tslab" / "bin" / "tslab")
     argv = ["node", tslab, "kernel", "--config-path", "{connection_file}"]
     spec = folder / "kernels" / "tslab" / "kernel.json"
     spec.parent.mkdir(parents=True)

@@ -11,14 +11,10 @@ const scratch = mkdtempSync(join(tmpdir(), 'quorumlab-tslab-'));
 afterAll(() => rmSync(scratch, { recursive: true, force: true }));
 
 async function runOnTslab(...args: string[]): Promise<string> {
-  const runOnce = () =>
-    promisify(execFile)(python, [join(root, 'scripts', 'run-on-tslab.py'), ...args]).catch(
-      (error: { stdout: string; stderr: string }) => error,
-    );
-  const first = await runOnce();
-  // tslab's compiler can fail if another test writes to a folder that it watches.
-  const wasDisturbed = `${first.stdout}${first.stderr}`.includes('Unexpected pending rebuildTimer');
-  const { stdout, stderr } = wasDisturbed ? await runOnce() : first;
+  const script = join(root, 'scripts', 'run-on-tslab.py');
+  const { stdout, stderr } = await promisify(execFile)(python, [script, ...args]).catch(
+    (error: { stdout: string; stderr: string }) => error,
+  );
   return stdout || stderr;
 }
 
