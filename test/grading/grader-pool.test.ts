@@ -1,5 +1,5 @@
 import type { ChildProcess } from 'node:child_process';
-import { afterAll, expect, test } from 'vitest';
+import { afterAll, expect, onTestFinished, test, vi } from 'vitest';
 import type { GradingJob } from '../../dist/grading/grade.js';
 import { GraderPool, type Report } from '../../dist/grading/grader-pool.node.js';
 import { CPU_LIMITS } from '../../dist/sandbox/limits.js';
@@ -21,15 +21,23 @@ const define = (name: string, work: string): string =>
 /** Short enough to wait for, and long enough that a process on a very busy machine does not seem to hang. */
 const SHORT_IDLE = { ...CPU_LIMITS, idleMs: 20_000 };
 
+/** Calls `listener` with each process that a pool starts, before the pool listens to it. */
+function onEachProcess(own: GraderPool, listener: (child: ChildProcess) => void): void {
+  const internals = own as unknown as { start: () => ChildProcess };
+  const start = internals.start.bind(own);
+  internals.start = () => {
+    const child = start();
+    listener(child);
+    return child;
+  };
+}
+
 /** Signals the pool's processes when they start a cell, a number of times. */
 async function gradeWithSignals(signal: NodeJS.Signals, cell: number, times: number) {
   const own = new GraderPool(signal === 'SIGSTOP' ? SHORT_IDLE : CPU_LIMITS);
-  const internals = own as unknown as { start: () => ChildProcess };
-  const start = internals.start.bind(own);
   let left = times;
-  internals.start = () => {
-    const child = start();
-    if (left-- <= 0) return child;
+  onEachProcess(own, (child) => {
+    if (left-- <= 0) return;
     // The loop keeps the process in that cell until the signal arrives.
     const send = child.send.bind(child);
     child.send = (job: GradingJob) =>
@@ -38,10 +46,10 @@ async function gradeWithSignals(signal: NodeJS.Signals, cell: number, times: num
         cells: job.cells.map((one, i) => (i === cell ? { ...one, source: `for (;;);\n${one.source}` } : one)),
       });
     // Not `child.kill`, which the pool takes for its own shutdown.
-    return child.on('message', (report: Report) => {
+    child.on('message', (report: Report) => {
       if (report.cell === cell) process.kill(child.pid as number, signal);
     });
-  };
+  });
   return gradeSources(CELLS, {}, own).finally(() => own.end());
 }
 
@@ -107,7 +115,17 @@ test("CPU time spent in a teacher's check counts as neither a stall nor a hang, 
     'const start = process.cpuUsage(); while (process.cpuUsage(start).user < 4e5);',
   );
   const program = `module.exports.default = [{ ${slow}, ${define('endless', 'for (;;);')} }];`;
-  const own = new GraderPool({ ...CPU_LIMITS, stallMs: 300, totalMs: 5_000, idleMs: 4_000 });
+  const own = new GraderPool({ ...CPU_LIMITS, stallMs: 300, totalMs: 5_000, idleMs: 1_500 });
+  // The pool's clock advances by a second with each heartbeat, so a busy machine cannot make the process seem to hang.
+  vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
+  onTestFinished(() => void vi.useRealTimers());
+  let heartbeats = 0;
+  onEachProcess(own, (child) =>
+    child.stdio[4]?.on('data', () => {
+      heartbeats++;
+      vi.advanceTimersByTime(1_000);
+    }),
+  );
   const grading = gradeSources(
     ['check.slow(1);', 'check.endless(1);'],
     { course: { program, points: {} } },
@@ -117,4 +135,6 @@ test("CPU time spent in a teacher's check counts as neither a stall nor a hang, 
     { verdict: 'right' },
     { verdict: 'by hand', message: expect.stringContaining('CPU time') },
   ]);
+  // More than the two that take the clock past the idle limit.
+  expect(heartbeats).toBeGreaterThan(2);
 });
