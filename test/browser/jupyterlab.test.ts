@@ -3,11 +3,12 @@
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync, strFromU8, unzipSync } from 'fflate';
-import type { Page } from 'playwright-core';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import type { Locator, Page } from 'playwright-core';
+import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { sample } from '../../src/engines/simulate/sample.js';
 import { paxosRound } from '../../src/experiments/paxos/paxos.js';
 import { folder as committed, notebooks, root, runInBrowser } from '../notebooks/load-notebooks.js';
+import { PATIENCE } from '../patience.js';
 import { type Lab, openDocument, runAllCells, startLab } from './jupyterlab-fixture.js';
 import {
   cellAt,
@@ -19,6 +20,7 @@ import {
   outputsOf,
   prompt,
   run,
+  save,
   start,
   withoutOutputs,
   writeNotebook,
@@ -82,10 +84,8 @@ test.each(runInBrowser)(
     );
     await expectLegiblePlots(page);
 
-    await page.keyboard.press('Control+s');
-    await expect
-      .poll(() => outputsOf(join(folder, name)), { interval: 1000 })
-      .toEqual(outputsOf(join(committed, name)));
+    await save(page);
+    expect(outputsOf(join(folder, name))).toEqual(outputsOf(join(committed, name)));
   },
 );
 
@@ -131,13 +131,17 @@ round.on('loss', (loss) => {
 round.onMessage((content) => console.log('the page', content));
 round`;
 
+/** Returns an element's box once it is uncovered and at rest. Raw mouse events do not wait for that. */
+async function measureAtRest(element: Locator) {
+  await element.hover({ trial: true });
+  const box = await element.boundingBox();
+  if (!box) throw new Error(`${element} is not visible.`);
+  return box;
+}
+
 /** Drags the slider's thumb, as a reader does. */
 async function drag(page: Page, from: number, to: number): Promise<void> {
-  const input = page.locator('.jp-OutputArea input[type=range]');
-  // Unlike the raw mouse events below, this waits until the slider is uncovered and at rest.
-  await input.hover();
-  const box = await input.boundingBox();
-  if (!box) throw new Error('no slider is seen');
+  const box = await measureAtRest(page.locator('.jp-OutputArea input[type=range]'));
   // The middle of the thumb stays inside, by half of its width.
   const at = (value: number) => box.x + 8 + value * (box.width - 16);
   await page.mouse.move(at(from), box.y + box.height / 2);
@@ -175,11 +179,7 @@ test('moving a slider recomputes in the kernel and updates the widget', async ()
   });
 
   // After a reload, the widget shows its current state and still responds.
-  await page.keyboard.press('Control+s');
-  await page
-    .locator('.jp-mod-dirty')
-    .waitFor({ state: 'detached' })
-    .catch(() => {});
+  await save(page);
   await page.reload();
   await withScreenshot(page, 'widget-reloaded', async () => {
     await expect.poll(() => output.textContent()).toBe(`loss 0.5, success ${rate(0.5)}`);
@@ -199,13 +199,19 @@ game`,
     'game.run.outcomes.consistency',
   ];
   const page = await lab.open(writeNotebook(folder, 'play.ipynb', cells), { kernel: 'shared' });
+  /** The kernel writes the caption of the stored output. */
+  const readCaption = () =>
+    page.evaluate("jupyterapp.shell.currentWidget.model.toJSON().cells[0].outputs[0].data['text/plain']");
   await withScreenshot(page, 'play', async () => {
     await run(page, 0);
     await page.locator('.ql-play .choice .go').first().click();
     await page.locator('.ql-play .lose:visible').first().click();
     await page.locator('.ql-play .said').filter({ hasText: 'is lost' }).waitFor();
+    await expect.poll(readCaption).toContain('Moves played: 2');
     // Keys must not reach JupyterLab, where x would cut the cell.
     await page.keyboard.press('ArrowLeft');
+    // JupyterLab holds a widget's update back until the kernel has handled the previous one, so a cell could overtake it.
+    await expect.poll(readCaption).toContain('Moves played: 1');
     await run(page, 1);
     expect(await outputs(page, 1).textContent()).toBe("'start'");
     await page.locator('.ql-play .asks').click();
@@ -253,7 +259,7 @@ test('cells are queued while the kernel starts, and widgets work after a slow st
   }
   release();
   await ended(page, 2);
-  await page.unrouteAll();
+  await page.unrouteAll({ behavior: 'wait' });
   expect(await prompt(page, 2).textContent()).toBe('[3]:');
 
   const game = page.locator('.ql-play:visible').first();
@@ -272,7 +278,7 @@ test('cells are queued while the kernel starts, and widgets work after a slow st
     .poll(() => page.evaluate('JSON.stringify(jupyterapp.shell.currentWidget.model.toJSON().cells[0])'))
     .toContain('image/svg+xml');
 
-  await page.evaluate('jupyterapp.shell.currentWidget.context.save()');
+  await save(page);
   await page.evaluate('jupyterapp.shell.currentWidget.sessionContext.shutdown()');
   const win = async (): Promise<void> => {
     await game.locator('.said', { hasText: 'General A starts' }).waitFor();
@@ -336,7 +342,7 @@ test("a student's widget state is saved, and the export menu includes it in repo
   const page = await lab.open(file, { kernel: 'shared' });
   /** Saves, and returns one representation of the output of a cell. */
   const saved = async (cell: number, type: string): Promise<string> => {
-    await page.evaluate('jupyterapp.shell.currentWidget.context.save()');
+    await save(page);
     const { cells } = JSON.parse(readFileSync(join(folder, file), 'utf8'));
     return cells[cell].outputs[0].data[type]?.join('') ?? '';
   };
@@ -538,12 +544,15 @@ spaceTime(run(twoGenerals({ messages: 2, loss: 0 }), { lose: [2] }))`;
     await run(page, 0);
     const sentence = page.locator('.jp-OutputArea .step-slider output');
     await sentence.filter({ hasText: 'Move the slider' }).waitFor();
-    const rail = await page.locator('.jp-OutputArea .step-slider input').boundingBox();
-    if (!rail) throw new Error('no slider is seen');
-    await page.mouse.click(rail.x + 1, rail.y + rail.height / 2);
+    const rail = page.locator('.jp-OutputArea .step-slider input');
+    const clickRail = async (share: number): Promise<void> => {
+      const box = await measureAtRest(rail);
+      await page.mouse.click(box.x + 1 + share * (box.width - 2), box.y + box.height / 2);
+    };
+    await clickRail(0);
     await sentence.filter({ hasText: '1. Node 0 starts and sends Propose(number 1) to node 1.' }).waitFor();
     // The slider has five positions: four steps, and the whole run.
-    await page.mouse.click(rail.x + 0.75 * rail.width, rail.y + rail.height / 2);
+    await clickRail(0.75);
     await sentence.filter({ hasText: '4. The message Acknowledge(number 2)' }).waitFor();
   });
 });
@@ -564,12 +573,16 @@ new Figure({ name: 'my-plot', data, layout: { width: 640, height: 400 }, alt: ''
   await withScreenshot(page, 'narrow', async () => {
     for (const width of [820, 700]) {
       await page.setViewportSize({ width, height: 900 });
-      await expect.poll(async () => (await measure('.svg-container')).right).toBeLessThan(width);
-      const paper = await measure('.svg-container');
-      const area = await measure('.jp-OutputArea');
-      expect(paper.width / paper.height).toBeCloseTo(640 / 400);
-      expect(area.height - paper.height).toBeLessThan(30);
+      // JupyterLab lays out its panels over several frames, and the figure follows each of them.
+      await vi.waitFor(async () => {
+        const paper = await measure('.svg-container');
+        const area = await measure('.jp-OutputArea');
+        expect(paper.right).toBeLessThan(width);
+        expect(paper.width / paper.height).toBeCloseTo(640 / 400);
+        expect(area.height - paper.height).toBeLessThan(30);
+      }, PATIENCE);
     }
+    await measureAtRest(page.locator('.svg-container'));
     const point = await measure('.scatterlayer .point:last-child');
     await page.mouse.move(point.x + point.width / 2, point.y + point.height / 2);
     await page.locator('.hoverlayer').getByText('third').waitFor();

@@ -85,6 +85,11 @@ export async function ended(page: Page, index: number): Promise<void> {
     .waitFor();
 }
 
+/** Saves the notebook, and waits until the server has written it. */
+export async function save(page: Page): Promise<void> {
+  await page.evaluate('jupyterapp.shell.currentWidget.context.save()');
+}
+
 /** Chooses a command from the menu bar. */
 export async function choose(page: Page, menu: string, command: string): Promise<void> {
   await page.click(`.lm-MenuBar-item:has-text("${menu}")`);

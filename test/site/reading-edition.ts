@@ -55,6 +55,8 @@ export function describeReadingEdition(getSite: () => Site, isLong: boolean): vo
 
     const waitForApp = () => page.waitForFunction("document.querySelector('#app').__vue_app__");
     async function visit(address: string, viewport = DESKTOP, colorScheme: 'light' | 'dark' = 'light') {
+      // The previous page would go on loading its pictures and widgets, which would count as the next one's.
+      await page.goto('about:blank');
       await page.setViewportSize(viewport);
       await page.emulateMedia({ colorScheme });
       requested = [];

@@ -156,6 +156,11 @@ describe('a student', () => {
 });
 
 describe('in a notebook on the site', () => {
+  beforeAll(async () => {
+    // The student's tests may not have been selected.
+    page ??= await site.open(chapter.file);
+  });
+
   test('running the notebook reproduces its committed outputs', async () => {
     expect(differences(chapter.cells, await runAll(page))).toEqual([]);
   });
