@@ -11,7 +11,7 @@ import { delimiter, dirname, join } from 'node:path';
 import { json } from 'node:stream/consumers';
 import { promisify } from 'node:util';
 import type { Page } from 'playwright-core';
-import { expect, onTestFinished, test, vi } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { Client, repo } from '../../kernel/test/support/kernel-client.js';
 import { PATIENCE } from '../patience.ts';
 import { requireProgram } from '../support/external-programs.ts';
@@ -32,23 +32,23 @@ test('the debugger stops at a breakpoint, steps into another cell, shows variabl
   const { keyboard } = page;
   const line = (text: string) => page.locator('.notebookOverlay .view-line', { hasText: text });
   const press = (name: string) => page.locator('.debug-toolbar').getByRole('button', { name }).click();
-  /** Uses the menu next to the cell's run button, and reopens it if a focus change closes it. */
-  const debug = (text: string) =>
-    vi.waitFor(async () => {
-      const attempt = { timeout: 10_000 };
-      await keyboard.press('Escape');
-      await line(text).click(attempt);
-      await page
-        .locator('.code-cell-row', { hasText: text })
-        .locator('.run-button-container .codicon-chevron-down')
-        .click(attempt);
-      await page.getByRole('menuitem', { name: 'Debug TypeScript Cell' }).hover(attempt);
-      await keyboard.press('Enter');
-    }, PATIENCE);
+  /** Uses the menu next to the cell's run button. */
+  const debug = async (text: string): Promise<void> => {
+    await keyboard.press('Escape');
+    await line(text).click();
+    await page
+      .locator('.code-cell-row', { hasText: text })
+      .locator('.run-button-container .codicon-chevron-down')
+      .click();
+    // A menu that has just opened ignores clicks.
+    await page.getByRole('menuitem', { name: 'Debug TypeScript Cell' }).hover();
+    await keyboard.press('Enter');
+  };
   const waitForPauseAt = (place: RegExp) =>
     page.locator('.debug-call-stack .stack-frame').first().filter({ hasText: place }).waitFor();
 
-  await page.getByText('Kernel of the test').first().waitFor();
+  // The editor shows its cells and its kernel before it takes the focus, which would close a menu.
+  await page.getByText('The notebook is ready').first().waitFor();
   await debug('function quorum');
   await page.getByRole('dialog').getByText('run any cell, and try again.').waitFor();
   await page.getByRole('button', { name: 'Cancel' }).click();

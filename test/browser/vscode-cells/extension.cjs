@@ -30,4 +30,5 @@ exports.activate = async () => {
     id: 'test',
     extension: 'test.cells',
   });
+  vscode.window.setStatusBarMessage('The notebook is ready');
 };
