@@ -1,11 +1,10 @@
 import { existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { strFromU8, unzipSync } from 'fflate';
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { todo } from '../../../src/assignments/shared/feedback.js';
 import { check } from '../../../src/notebook/check-assignments.js';
 import { right } from '../../grading/correct-answers.js';
-import { PATIENCE } from '../../patience.js';
 import { folderWith } from '../../support/temp-folder.js';
 import { called, quorumlab } from '../run-cli.js';
 
@@ -303,15 +302,18 @@ test('a killed grading run resumes and produces identical output', async () => {
   const students = Object.fromEntries(
     Array.from({ length: 12 }, (_, i) => [`all/student ${i}/a.ipynb`, notebook(`// ${i}\n${attack}`)]),
   );
-  const folder = folderWith(students);
+  // The run kills itself, because on a busy machine it could finish before this process looked at its journal.
+  const killer = `import { existsSync, readFileSync } from 'node:fs';
+    setInterval(() => {
+      const text = existsSync('grades.csv.unfinished') ? readFileSync('grades.csv.unfinished', 'utf8') : '';
+      if (text.split('\\n').length > 2) process.kill(process.pid, 'SIGKILL');
+    }, 1).unref();`;
+  const folder = folderWith({ ...students, 'killer.mjs': killer });
   const journal = join(folder, 'grades.csv.unfinished');
-  const lines = () => (existsSync(journal) ? readFileSync(journal, 'utf8').split('\n').length - 1 : 0);
+  const lines = () => readFileSync(journal, 'utf8').split('\n').length - 1;
   const stopped = await quorumlab(['grade', 'all', '--workers', '1'], {
     cwd: folder,
-    onStart: (child) =>
-      void vi
-        .waitUntil(() => lines() >= 2, { timeout: PATIENCE, interval: 5 })
-        .then(() => child.kill('SIGKILL')),
+    env: { NODE_OPTIONS: '--import=./killer.mjs' },
   });
   expect(stopped.code).toBeNull();
   const before = lines();
