@@ -30,7 +30,12 @@ function listJupyterFiles({ root, venv, state, jupyterState }, node) {
   const slides = {
     template_name: 'slides',
     extra_template_basedirs: [join(root, 'scripts', 'nbconvert')],
-    extra_template_paths: [join(root, 'node_modules'), join(root, 'scripts', 'nbconvert')],
+    // Not through the link to the export package, which some drives cannot have.
+    extra_template_paths: [
+      join(root, 'node_modules'),
+      join(root, 'scripts', 'nbconvert'),
+      join(root, 'export', 'src'),
+    ],
   };
   return {
     [join(share, 'kernels', 'quorumlab', 'kernel.json')]: formatJupyterJson({

@@ -125,7 +125,7 @@ test('on a slide, the arrow keys step through a diagram and Space advances to th
 test('exported slides have the licence of every package that their template includes', async () => {
   const template = readFileSync(join(root, 'scripts', 'nbconvert', 'slides', 'index.html.j2'), 'utf8');
   const packages = Array.from(
-    template.matchAll(/include_\w+\('(?!static\/|slides\/)([^/]+)/g),
+    template.matchAll(/include_\w+\('(?!static\/|slides\/)([^/']+)\//g),
     ([, name]) => name,
   );
   expect(packages).toContain('katex');
