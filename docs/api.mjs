@@ -146,7 +146,7 @@ function formatIndex(project, getUrl) {
     '# API reference',
     '',
     'Start with the core names, which are enough to [write and check a protocol](../protocol.md). Import them from',
-    '`quorumlab`, which re-exports every [entry](../library.md#entries) except `quorumlab/play` and `quorumlab/parallel`.',
+    '`quorumlab`, which re-exports every [entry](../library.md#entry-points) except `quorumlab/play` and `quorumlab/parallel`.',
     '`npm run docs` generates these pages from the doc comments.',
     '',
     '## Core names',

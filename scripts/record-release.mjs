@@ -8,7 +8,7 @@ import { createRequire } from 'node:module';
 import { join, posix, relative } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { remove } from './lib/file-operations.mjs';
-import { readAnchors, readLinks } from './lib/markdown-links.mjs';
+import { findFigureAnchors, readAnchors, readLinks } from './lib/markdown-links.mjs';
 import { places } from './lib/paths.mjs';
 
 /** The project's own compiler has no programming interface. */
@@ -68,13 +68,30 @@ function listAnchors() {
   for (const file of files) {
     if (PAGE.test(file)) for (const linked of listLinkedFiles(file)) files.add(linked);
   }
-  return Object.fromEntries(
-    [...files].sort().map((file) => {
-      const anchors = PAGE.test(file) ? [...readAnchors(join(checkout, file))] : [];
-      // The API reference's numbered anchors change whenever a name is added.
-      return [file, anchors.filter((anchor) => !(file.startsWith('docs/api/') && /-\d+$/.test(anchor)))];
-    }),
-  );
+  return Object.fromEntries([...files].sort().map((file) => [file, listStableAnchors(file)]));
+}
+
+/** @param {string} file */
+function listStableAnchors(file) {
+  // The site replaces a moved page with a redirect.
+  if (!PAGE.test(file) || file in readJson('docs/redirects.json')) return [];
+  const anchors = [...readAnchors(join(checkout, file))];
+  // The API reference's numbered anchors change whenever a name is added.
+  if (file.startsWith('docs/api/')) return anchors.filter((anchor) => !/-\d+$/.test(anchor));
+  const undrawn = file.endsWith('.ipynb') ? listUndrawnFigures(file) : [];
+  return anchors.filter((anchor) => !undrawn.includes(anchor));
+}
+
+/**
+ * A lab's figure may need the student's answer. The site then has no picture for its caption, and so no anchor.
+ * @param {string} notebook
+ */
+function listUndrawnFigures(notebook) {
+  /** @type {{ source: string | string[], outputs?: unknown[] }[]} */
+  const cells = readJson(notebook).cells;
+  return cells
+    .filter((_, i) => cells[i - 1]?.outputs?.length === 0)
+    .flatMap(({ source }) => findFigureAnchors([source].flat().join('')));
 }
 
 /** @param {string} page */

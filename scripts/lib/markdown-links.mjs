@@ -29,6 +29,16 @@ export function readLinks(path) {
 }
 
 /**
+ * Returns the anchors that the site gives to the numbered captions in some Markdown.
+ * @param {string} text
+ */
+export const findFigureAnchors = (text) =>
+  Array.from(
+    text.matchAll(/^\*\*Figure (\w+)\.(\w+)\./gm),
+    ([, chapter, number]) => `figure-${chapter}-${number}`,
+  );
+
+/**
  * Returns a page's explicit anchors, and those of its headings and numbered figures.
  * @param {string} path
  * @returns {ReadonlySet<string>}
@@ -43,6 +53,5 @@ export function readAnchors(path) {
       .replace(/[^\p{L}\p{N}_\- ]/gu, '')
       .replaceAll(' ', '-'),
   );
-  const figures = findAll(/^\*\*Figure (\w+\.\w+)\./gm).map((number) => `figure-${number.replace('.', '-')}`);
-  return new Set([...headings, ...figures, ...findAll(/<a id="([^"]+)"/g)]);
+  return new Set([...headings, ...findFigureAnchors(text), ...findAll(/<a id="([^"]+)"/g)]);
 }
