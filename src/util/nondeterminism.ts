@@ -191,6 +191,7 @@ export const findUnwatchedSource = (value: object): string | undefined => paths.
 
 /** What {@link restoreSources} has yet to undo, oldest first. */
 const replacements: Replacement[] = [];
+let isKept = false;
 
 /**
  * Wraps the sources that exist here, can be replaced and are not wrapped yet.
@@ -199,6 +200,8 @@ const replacements: Replacement[] = [];
  */
 export function wrapSources(): number {
   const mark = replacements.length;
+  // Looking again is needless, and the sandbox would count a look at its missing `crypto` as the cell's use of it.
+  if (isKept) return mark;
   for (const { getOwner, slots } of GROUPS) {
     const owner = getOwner() as Owner | undefined;
     if (owner !== undefined) for (const slot of slots) wrapSource(slot, owner);
@@ -215,13 +218,11 @@ export function restoreSources(mark: number): void {
   }
 }
 
-let isKept = false;
-
 /** Wraps the sources for good, so that aliases are watched too. Only for a thread that is ours, before it loads a user's code. */
 export function keepSourcesWrapped(): void {
   if (isKept) return;
-  isKept = true;
   replacements.length = wrapSources();
+  isKept = true;
   // Named imports, such as `import { randomInt } from 'node:crypto'`, follow the module only on request.
   globalThis.process?.getBuiltinModule?.('node:module')?.syncBuiltinESMExports?.();
 }
