@@ -22,6 +22,10 @@ interface SourceAnalysis {
   readonly names: ReadonlySet<unknown>;
   /** The names of the members that it reads or destructures, with the `#` of a private one. */
   readonly members: ReadonlySet<string>;
+  /** The names of the members that it reads from `super`. */
+  readonly superMembers: readonly string[];
+  /** The events that it names in a call such as `bus.emit('drop')`. */
+  readonly events: readonly string[];
   /** The names that it calls or constructs without arguments. */
   readonly bareCalls: ReadonlySet<unknown>;
   readonly usesThis: boolean;
@@ -32,6 +36,8 @@ const NATIVE_CODE: SourceAnalysis = {
   variables: new Map(),
   names: new Set(),
   members: new Set(),
+  superMembers: [],
+  events: [],
   bareCalls: new Set(),
   usesThis: true,
   writes: { generated: [], reset: [] },
@@ -67,20 +73,26 @@ function parseAndAnalyse(source: string, skipped: string | undefined): SourceAna
   const parents = mapParents(tree);
   const nodes = [...parents.keys()];
   const used = nodes.filter((node) => node.type === 'Identifier' && parents.get(node)?.key !== node);
-  const members = nodes.flatMap((node) => {
+  const readMemberName = (node: SyntaxNode): string | [] => {
     const isDestructured = parents.get(node)?.type === 'ObjectPattern';
     const member = (isDestructured ? node.key : node.property) as SyntaxNode | undefined;
     if (member?.type === 'PrivateIdentifier') return `#${member.name}`;
     const name = node.computed ? member?.value : member?.name;
     return typeof name === 'string' ? name : [];
-  });
+  };
+  const onSuper = nodes.filter((node) => (node.object as SyntaxNode | undefined)?.type === 'Super');
+  const events = nodes
+    .filter((node) => getCalleeName(node) === 'emit')
+    .map((node) => (node.arguments as SyntaxNode[])[0]?.value);
   const bareCalls = nodes.filter((node) => (node.arguments as unknown[] | undefined)?.length === 0);
   return {
     variables: findFreeVariables(tree),
     names: new Set(used.map(({ name }) => name)),
-    members: new Set(members),
+    members: new Set(nodes.flatMap(readMemberName)),
+    superMembers: onSuper.flatMap(readMemberName),
+    events: events.filter((event) => typeof event === 'string'),
     bareCalls: new Set(bareCalls.map(getCalleeName)),
-    usesThis: nodes.some(({ type }) => type === 'ThisExpression'),
+    usesThis: nodes.some(({ type }) => type === 'ThisExpression' || type === 'Super'),
     writes: analyseOuterWrites(tree),
   };
 }

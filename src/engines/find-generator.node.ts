@@ -15,12 +15,17 @@ export interface FoundGenerator {
   /** The position of the handler that refers to it. */
   readonly index: number;
   readonly kind: SourceKind;
-  /** Such as "`random`, which is Math.random". */
+  /** Completes "uses …", as in "`random`, which is Math.random". It may go on for more sentences. */
   readonly description: string;
 }
 
 /** Helpers that lead to no assignment to an outer variable, and to no variable of a cell, which a later cell could redefine. */
 const harmless = new WeakSet<object>();
+
+let reads = 0;
+
+/** Returns the number of times that a search has read a function's variables, which is most of its cost. */
+export const countReads = (): number => reads;
 
 /**
  * Searches the handlers, and the functions that they refer to, for an unwatched source of nondeterminism. The sources must be wrapped.
@@ -33,6 +38,7 @@ export function findGenerator(handlers: readonly object[], start: object): Found
     const captured = new Map<object, CapturedFunctions>();
     const listCaptured = (owner: object): CapturedFunctions => {
       if (!captured.has(owner)) {
+        reads++;
         const all = listCapturedFunctions(owner, getScopes);
         const exemption = [...all.functions].find(([helper]) => isExemption(helper))?.[1].name;
         captured.set(
@@ -96,10 +102,20 @@ function searchHandler(
 /** It is recognized by its name, because it may belong to another copy of the library. */
 const isExemption = (helper: object): boolean => readMember(helper, 'name')[0] === runUnwatched.name;
 
-const describeAlias = ({ name, path }: Alias): Source => ({
-  kind: getSourceKind(path),
-  description: `\`${name}\`, which is ${path.replace('node:', '')}`,
-});
+function describeAlias({ name, path, helper }: Alias): Source {
+  const kind = getSourceKind(path);
+  const source = path.replace('node:', '');
+  const route = helper === undefined ? '' : ` through \`${helper}\``;
+  const reach = `The handler can reach it${route}, and is refused even if the call never happens`;
+  if (/^(Math|Date)\b/.test(path) && Object.isFrozen(Math))
+    return { kind, description: `${source}, which cannot be watched under --frozen-intrinsics. ${reach}` };
+
+  const alias = name === source ? `an alias of ${source}` : `\`${name}\`, which is ${source}`;
+  const call = path === 'Date' ? 'new Date()' : `${kind === 'timer' ? 'globalThis.' : ''}${source}()`;
+  const module = path.startsWith('node:') ? ", with import crypto from 'node:crypto'" : '';
+  const remedy = `To have only a real call refused, write ${call} in full${module}`;
+  return { kind, description: `${alias}. ${reach}, because an alias cannot be watched. ${remedy}` };
+}
 
 function describeSeedrandom(helper: object, name: string): Source | undefined {
   const isSeedrandom = ['int32', 'quick', 'double'].every((method) => Object.hasOwn(helper, method));

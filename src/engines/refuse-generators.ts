@@ -12,13 +12,13 @@ import { tryInNode } from './try-in-node.js';
 
 /**
  * A sweep or a check builds many systems from the same code, and inspecting each would take longer than running it. So the
- * inspections end after this many in a row that found no new code.
+ * inspections for one call site end once they have covered this many roles and this many functions without finding new code.
  */
-const MAX_INSPECTIONS = 20;
+const BUDGET = { roles: 20, reads: 300 };
 
-/** The roles inspected since the program last waited, and how many had each source. A later cell may redefine a helper. */
+/** The roles inspected since the program last waited, and the budget spent on each call site and source. A later cell may redefine a helper. */
 let inspected = new WeakSet<AnyRole>();
-const inspections = new Map<string, number>();
+const inspections = new Map<string, typeof BUDGET>();
 
 let finder: typeof FindGenerator | null | undefined;
 
@@ -27,24 +27,31 @@ export function refuseGenerators({ roles }: System): void {
   if (finder === undefined)
     finder = tryInNode((load) => load('./find-generator.node.js') as typeof FindGenerator) ?? null;
   if (finder === null) return;
-  const { countAnalyses, findGenerator } = finder;
+  const { countAnalyses, countReads, findGenerator } = finder;
 
+  let callSite: string | undefined;
   for (const [node, role] of roles.entries()) {
     if (inspected.has(role)) continue;
     const handlers = listUserHandlers(role);
     const functions = handlers.map(({ handler }) => handler);
-    const source = functions.map(String).join();
-    const count = inspections.get(source) ?? 0;
-    const analyses = countAnalyses();
+    // Handlers with the same text may capture other helpers, above all when another line of the program passes them.
+    callSite ??= String(new Error().stack);
+    const key = callSite + functions.map(String).join();
+    const spent = inspections.get(key) ?? { roles: 0, reads: 0 };
+    if (spent.roles >= BUDGET.roles && spent.reads >= BUDGET.reads) {
+      inspected.add(role);
+      continue;
+    }
+    const [analyses, reads] = [countAnalyses(), countReads()];
     // Inside a scope the sources are wrapped, so only true aliases are still the originals.
-    const inspect = () => runMuted(() => findGenerator(functions, role.start));
-    const found = count < MAX_INSPECTIONS && tryInNode(inspect);
+    const found = tryInNode(() => runMuted(() => findGenerator(functions, role.start)));
     if (found) {
       const { name } = handlers[found.index] as NamedHandler;
       throw new ProtocolError(node, name, describeNondeterminism(`uses ${found.description}`, found.kind));
     }
     if (inspections.size === 0) queueMicrotask(forgetInspections);
-    inspections.set(source, countAnalyses() === analyses ? count + 1 : 1);
+    if (countAnalyses() !== analyses) spent.roles = spent.reads = 0;
+    inspections.set(key, { roles: spent.roles + 1, reads: spent.reads + countReads() - reads });
     inspected.add(role);
   }
 }

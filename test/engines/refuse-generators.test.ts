@@ -121,6 +121,7 @@ test('every engine rejects a handler that uses an external random generator or c
 const ALIASES = `
   import assert from 'node:assert';
   import crypto, { createHash, randomInt } from 'node:crypto';
+  import { EventEmitter } from 'node:events';
   import { stderr } from 'node:process';
   import { setImmediate as soon } from 'node:timers';
   import { inspect } from 'node:util';
@@ -143,6 +144,14 @@ const ALIASES = `
   class Sealed { #source = Math.random; next() { return this.#source(); } }
   class Stamp extends Date {}
   const [backoff, sealed, lazy] = [new Backoff(Math.random), new Sealed(), { get next() { return random(); } }];
+  class Link { drop() { return randomInt(6); } get delay() { return random(); } }
+  class Wan extends Link { drop() { return super.drop(); } get delay() { return super.delay; } }
+  class Satellite extends Wan { drop() { return 0; } lose() { return super.drop(); } }
+  class Cable extends Link { drop() { return 0; } }
+  class Fibre extends Cable { drop() { return super.drop(); } }
+  const [wan, satellite, fibre] = [new Wan(), new Satellite(), new Fibre()];
+  const bus = new EventEmitter().on('draw', () => random()).on('greet', () => {});
+  const draws = (function* () { for (;;) yield random(); })();
   const log = console.error.bind(console);
   const pad = (text) => text + ''.repeat(randomInt(1, 2));
   const uses = {
@@ -160,9 +169,16 @@ const ALIASES = `
     'a field': () => backoff.next(),
     'a private field': () => sealed.next(),
     'a getter': () => lazy.next,
+    'a method of super': () => wan.drop(),
+    'a getter of super': () => wan.delay,
+    'super twice': () => satellite.lose(),
+    'a listener': () => bus.emit('draw'),
+    'a generator object': () => draws.next().value,
     'beside an exemption': () => runUnwatched(() => pad('a')) + jitter(1),
     'an alias of the owner': () => math.random(),
 
+    'an overridden method': () => fibre.drop(),
+    'a listener of another event': () => bus.emit('greet'),
     'a fixed date': () => new Day(0).getTime(),
     'another member': () => (({ quorum }) => quorum)(config),
     'a branch that is not taken': () => config.quorum > 2 && crypto.randomInt(6) + math.random(),
@@ -224,10 +240,17 @@ test('in a plain script, engines reject an alias of a built-in source wherever i
     'a field': 'uses `source`, which is Math.random',
     'a private field': 'uses `#source`, which is Math.random',
     'a getter': 'uses `random`, which is Math.random',
+    'a method of super': 'uses `randomInt`, which is crypto.randomInt',
+    'a getter of super': 'uses `random`, which is Math.random',
+    'super twice': 'uses `randomInt`, which is crypto.randomInt',
+    'a listener': 'uses `random`, which is Math.random',
+    'a generator object': 'uses `random`, which is Math.random',
     'beside an exemption': 'uses `random`, which is Math.random',
     'an alias of the owner': 'called Math.random()',
     'the lies of a traitor': 'uses `random`, which is Math.random',
     'every engine': ['uses `source`, which is Math.random'],
+    'an overridden method': 'accepted',
+    'a listener of another event': 'accepted',
     'a fixed date': 'accepted',
     'another member': 'accepted',
     'a branch that is not taken': 'accepted',
@@ -238,4 +261,47 @@ test('in a plain script, engines reject an alias of a built-in source wherever i
     'an exempt date': 'accepted',
     'an exempt signature': 'accepted',
   });
+});
+
+/** Runs a script in which `attempt(drop)` solves a system whose handler calls `drop`, and returns the refusals. */
+function listRefusals(script: string, ...flags: string[]): string {
+  const program = `
+    import { randomInt } from 'node:crypto';
+    import { machine, solve, system } from 'quorumlab';
+    function attempt(drop) {
+      const role = machine({ state: () => ({}), start(me, node) { node.decide(drop()); } });
+      try {
+        solve(system({ nodes: 1, role, outcomes: { done: () => true } }));
+      } catch (error) {
+        console.log(error.message);
+      }
+    }
+    ${script}`;
+  const args = [...flags, '--input-type=module', '--eval', program];
+  return execFileSync(process.execPath, args, { cwd: root, encoding: 'utf8', stdio: 'pipe' });
+}
+
+test('a new helper is searched after a loop over many roles with the same handlers', () => {
+  const refusals = listRefusals(`
+    for (let i = 0; i < 300; i++) attempt(() => false);
+    attempt(() => randomInt(1e9) === 0);`);
+  expect(refusals).toContain('uses `randomInt`');
+});
+
+test('a new helper is searched in a loop over a few dozen small roles', () => {
+  const refusals = listRefusals(`
+    for (let i = 0; i <= 50; i++) attempt(i < 50 ? () => false : () => randomInt(1e9) === 0);`);
+  expect(refusals).toContain('uses `randomInt`');
+});
+
+test('the refusal of an alias names the helper, and says what to write instead', () => {
+  const refusal = listRefusals('attempt(() => false && randomInt(6));');
+  expect(refusal).toContain('can reach it through `drop`, and is refused even if the call never happens');
+  expect(refusal).toContain("write crypto.randomInt() in full, with import crypto from 'node:crypto'.");
+});
+
+test('with frozen intrinsics, the refusal names the flag and does not blame an alias', () => {
+  const refusal = listRefusals('attempt(() => new Date() < 0);', '--frozen-intrinsics');
+  expect(refusal).toContain('uses Date, which cannot be watched under --frozen-intrinsics.');
+  expect(refusal).not.toContain('alias');
 });
