@@ -6,7 +6,6 @@ import { drain } from '../../util/drain-generator.js';
 import { ArgumentError, ProtocolError } from '../../util/errors.js';
 import { resolveAliases } from '../../util/option-aliases.js';
 import { attachDisplay } from '../../util/result-display.js';
-import { chooseWorkerCount } from '../../util/worker-count.js';
 import { describeGrowth } from '../describe-state-growth.js';
 import { refuseGenerators } from '../refuse-generators.js';
 import { listWitnesses, silenceSteps } from '../silence-search.js';
@@ -250,10 +249,7 @@ function* runSearch<Outcome extends string>(
   let search: Search | ParallelSearch = sequential;
   let stopped = findStopReason(search, limits);
   // Start the workers last, so that they cannot leak if the setup throws.
-  const threads = chooseWorkerCount('explore', isSingleThreaded || before.length > 0 ? 1 : workers, 1);
-  // At once, because the process may not live to return a result.
-  if (threads.warning !== undefined) console.warn(threads.warning);
-  const pool = new SearchWorkers(threads.count);
+  const pool = new SearchWorkers(isSingleThreaded || before.length > 0 ? 1 : workers);
   let mustRepeat = false;
   try {
     while (stopped === null && !search.complete) {

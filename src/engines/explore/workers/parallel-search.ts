@@ -1,4 +1,5 @@
 import { AddressSpaceError } from '../../../util/address-space.js';
+import { chooseWorkerCount } from '../../../util/worker-count.js';
 import type { Search } from '../breadth-first-search.js';
 import { PackedStates } from '../packed-states/packed-states.js';
 import { TransitionTables } from '../packed-states/transition-tables.js';
@@ -232,10 +233,13 @@ export class SearchWorkers {
   private threads: Threads | undefined;
 
   /**
-   * @param count the number of threads, including the main one
+   * @param requested the number of threads, including the main one
    * @param minStates the number of states from which they join
    */
-  constructor(count: number, minStates: number = MIN_STATES) {
+  constructor(requested: number, minStates: number = MIN_STATES) {
+    const { count, warning } = chooseWorkerCount('explore', requested, 1);
+    // At once, because the process may not live to return a result.
+    if (warning !== undefined) console.warn(warning);
     this.minStates = minStates;
     this.threads = count > 1 ? startThreads(count) : undefined;
     if (this.threads) abandoned.register(this, this.threads, this);
