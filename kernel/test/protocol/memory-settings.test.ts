@@ -14,35 +14,54 @@ async function startKernel(env: Record<string, string> = {}, options: string[] =
   return kernel;
 }
 
-/** Allocates objects that live long enough to be promoted, and returns the largest sizes that the heap reached, in MB. */
-async function measureHeap(kernel: Client): Promise<{ young: number; growth: number; limit: number }> {
+/**
+ * Allocates objects that survive for a while, and measures the heap in MB. The young generation's size is a median,
+ * because V8 lets it exceed its maximum during a full collection.
+ */
+async function measureHeap(kernel: Client): Promise<{ young: number; limit: number }> {
   const printed = await evaluate(
     kernel,
     `import { getHeapSpaceStatistics, getHeapStatistics } from 'node:v8';
-    const sizeOf = (name: string) => getHeapSpaceStatistics().find((space) => space.space_name === name)!.space_size;
     const recent: number[][][] = [];
-    const start = sizeOf('old_space');
-    let [young, old] = [0, 0];
+    const sizes: number[] = [];
     for (let batch = 0; batch < 1500; batch++) {
       recent[batch % 50] = Array.from({ length: 100 }, () => new Array(500).fill(batch));
-      young = Math.max(young, sizeOf('new_space'));
-      old = Math.max(old, sizeOf('old_space'));
+      sizes.push(getHeapSpaceStatistics().find((space) => space.space_name === 'new_space')!.space_size);
     }
-    const limit = getHeapStatistics().heap_size_limit;
-    JSON.stringify({ young: young / 2 ** 20, growth: (old - start) / 2 ** 20, limit: limit / 2 ** 20 })`,
+    const young = sizes.sort((a, b) => a - b)[sizes.length / 2]!;
+    JSON.stringify({ young: young / 2 ** 20, limit: getHeapStatistics().heap_size_limit / 2 ** 20 })`,
   );
   return JSON.parse(printed.slice(1, -1));
 }
 
-test("the heap stays small without a lower limit, unless the user's options say otherwise", async () => {
+test("the young generation stays small without a lower heap limit, unless the user's options say otherwise", async () => {
   const usual = await measureHeap(await startKernel());
-  const ownGrowth = await measureHeap(await startKernel({}, ['--heap-growing-percent=500']));
-  const ownSemiSpace = await measureHeap(await startKernel({ NODE_OPTIONS: '--max_semi_space_size=64' }));
+  const own = await measureHeap(await startKernel({ NODE_OPTIONS: '--max_semi_space_size=64' }));
   expect(usual.young).toBeLessThanOrEqual(2 * 8);
-  expect(ownSemiSpace.young).toBeGreaterThan(2 * 8);
-  expect(usual.growth).toBeLessThan(ownGrowth.growth / 2);
+  expect(own.young).toBeGreaterThan(2 * 8);
   // The limit includes the young generation, which is at most three semi-spaces of 64 MB.
   expect(usual.limit).toBeGreaterThan(getHeapStatistics().heap_size_limit / 2 ** 20 - 3 * 64);
+});
+
+/**
+ * Checks the option through V8's hash of its options, which changes only if one gets a new value. How far the heap really
+ * grows also depends on the machine's load.
+ */
+async function hasHeapGrowth(percent: number, options: string[] = []): Promise<boolean> {
+  const printed = await evaluate(
+    await startKernel({}, options),
+    `import { cachedDataVersionTag, setFlagsFromString } from 'node:v8';
+    const before = cachedDataVersionTag();
+    setFlagsFromString('--heap-growing-percent=${percent}');
+    cachedDataVersionTag() === before`,
+  );
+  return printed === 'true';
+}
+
+test("garbage is collected once the heap has grown by 70%, unless the user's options say otherwise", async () => {
+  expect(await hasHeapGrowth(70)).toBe(true);
+  expect(await hasHeapGrowth(500)).toBe(false);
+  expect(await hasHeapGrowth(500, ['--heap-growing-percent=500'])).toBe(true);
 });
 
 test.runIf(process.platform === 'linux')('glibc gets two arenas, unless the user has chosen', async () => {
