@@ -106,7 +106,8 @@ function startWorker(): Worker {
   // The kernel spares threads with this name when it interrupts a cell (see `contract.d.ts` of quorumlab).
   const worker = new Worker(new URL(`data:text/javascript,${encodeURIComponent(program)}`), {
     name: 'outlives its cell',
-    resourceLimits: chooseResourceLimits(),
+    // Rendering is brief, so a large young generation would cost memory and save little time.
+    resourceLimits: { maxYoungGenerationSizeMb: 6, ...chooseResourceLimits() },
   });
   const settle = ({ id, ...response }: RenderResponse): void => {
     pending.get(id)?.respond(response);

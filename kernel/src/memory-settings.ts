@@ -9,11 +9,11 @@ function isGiven(option: string): boolean {
 }
 
 /**
- * Lists the options that Node needs at its start. Every thread has a young generation of three semi-spaces, which V8
- * would let grow to 64 MB each.
+ * Lists the options that Node needs at its start. The young generation has three semi-spaces, which V8 would let grow
+ * to 64 MB each. With smaller ones than these, more objects are promoted, and `fuzz` is about a fifth slower.
  */
 export function listHeapOptions(): string[] {
-  return isGiven('-semi-space-size') ? [] : ['--max-semi-space-size=8'];
+  return isGiven('-semi-space-size') ? [] : ['--max-semi-space-size=32'];
 }
 
 /** Adds the allocator's settings to an environment. By default, glibc keeps the freed memory of each thread apart. */
@@ -22,12 +22,13 @@ export function addAllocatorSettings(env: NodeJS.ProcessEnv): NodeJS.ProcessEnv 
 }
 
 /**
- * Makes V8 collect garbage once a heap has grown by 70%, where it may wait until it has quadrupled. A lower
- * percentage saves a little more memory, but 50 already slows `fuzz` by a fifth.
+ * Makes V8 collect garbage once a heap has grown by 40%, where it may wait until it has quadrupled. It also lets each new
+ * thread choose the size of its young generation, which the main thread's option would override.
  *
- * Call this after the kernel's modules have loaded. Unlike the size of the semi-space, the option is part of V8's cache
+ * Call this after the kernel's modules have loaded. Unlike the size of the semi-space, the growth is part of V8's cache
  * key, so on the command line it would invalidate the compiled code of Node and of the snapshot.
  */
-export function limitHeapGrowth(): void {
-  if (!isGiven('--heap-growing-percent')) setFlagsFromString('--heap-growing-percent=70');
+export function applyHeapSettings(): void {
+  if (!isGiven('--heap-growing-percent')) setFlagsFromString('--heap-growing-percent=40');
+  setFlagsFromString('--max-semi-space-size=0');
 }

@@ -6,7 +6,7 @@ import { guardModuleLoading } from './interrupt/atomic-module-load.js';
 import { guardProcessExit } from './interrupt/guard-process-exit.js';
 import { guardTimers } from './interrupt/interruptible-timers.js';
 import { guardWorkers } from './interrupt/terminate-workers.js';
-import { limitHeapGrowth } from './memory-settings.js';
+import { applyHeapSettings } from './memory-settings.js';
 import { providePackages } from './modules/provided-packages.js';
 import { captureChildOutput } from './output/capture-child-output.js';
 import { captureStreams } from './output/capture-streams.js';
@@ -56,7 +56,7 @@ process.on('uncaughtException', onUncaught);
 process.on('unhandledRejection', (reason) => handler.reportUncaught('Unhandled rejection', reason));
 // A later cell may await a rejected promise, and Node would print a warning.
 process.on('rejectionHandled', () => {});
-server.start().then(limitHeapGrowth, (error: Error) => {
+server.start().then(applyHeapSettings, (error: Error) => {
   fail(
     `The kernel could not bind its sockets (${error.message}). Restart it, so that Jupyter picks other ports.`,
   );

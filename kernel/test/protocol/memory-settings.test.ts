@@ -34,11 +34,12 @@ async function measureHeap(kernel: Client): Promise<{ young: number; limit: numb
   return JSON.parse(printed.slice(1, -1));
 }
 
-test("the young generation stays small without a lower heap limit, unless the user's options say otherwise", async () => {
+test("the young generation is bounded without a lower heap limit, unless the user's options say otherwise", async () => {
   const usual = await measureHeap(await startKernel());
-  const own = await measureHeap(await startKernel({ NODE_OPTIONS: '--max_semi_space_size=64' }));
-  expect(usual.young).toBeLessThanOrEqual(2 * 8);
-  expect(own.young).toBeGreaterThan(2 * 8);
+  const own = await measureHeap(await startKernel({ NODE_OPTIONS: '--max_semi_space_size=4' }));
+  expect(usual.young).toBeLessThanOrEqual(2 * 32);
+  expect(own.young).toBeLessThanOrEqual(2 * 4);
+  expect(usual.young).toBeGreaterThan(2 * 4);
   // The limit includes the young generation, which is at most three semi-spaces of 64 MB.
   expect(usual.limit).toBeGreaterThan(getHeapStatistics().heap_size_limit / 2 ** 20 - 3 * 64);
 });
@@ -58,10 +59,22 @@ async function hasHeapGrowth(percent: number, options: string[] = []): Promise<b
   return printed === 'true';
 }
 
-test("garbage is collected once the heap has grown by 70%, unless the user's options say otherwise", async () => {
-  expect(await hasHeapGrowth(70)).toBe(true);
+test("garbage is collected once the heap has grown by 40%, unless the user's options say otherwise", async () => {
+  expect(await hasHeapGrowth(40)).toBe(true);
   expect(await hasHeapGrowth(500)).toBe(false);
-  expect(await hasHeapGrowth(500, ['--heap-growing-percent=500'])).toBe(true);
+  expect(await hasHeapGrowth(500, ['--heap-growing-percent=400'])).toBe(true);
+});
+
+test('a thread can choose a smaller young generation than the main thread has', async () => {
+  const printed = await evaluate(
+    await startKernel(),
+    `import { once } from 'node:events';
+    import { Worker } from 'node:worker_threads';
+    const program = "require('node:worker_threads').parentPort.postMessage(require('node:v8').getHeapStatistics().heap_size_limit)";
+    const resourceLimits = { maxYoungGenerationSizeMb: 12, maxOldGenerationSizeMb: 100 };
+    (await once(new Worker(program, { eval: true, resourceLimits }), 'message'))[0] / 2 ** 20`,
+  );
+  expect(Number(printed)).toBe(112);
 });
 
 test.runIf(process.platform === 'linux')('glibc gets two arenas, unless the user has chosen', async () => {
