@@ -1,4 +1,4 @@
-/** The settings that keep the kernel's memory small. None of them limits it, and each yields to the user's own. */
+/** The settings that keep the kernel's memory small. None of them limits it, and the user's own options take precedence. */
 import { setFlagsFromString } from 'node:v8';
 
 /** Checks whether the user has given a V8 option, in the kernelspec or in `NODE_OPTIONS`. */
@@ -23,7 +23,7 @@ export function addAllocatorSettings(env: NodeJS.ProcessEnv): NodeJS.ProcessEnv 
 
 /**
  * Makes V8 collect garbage once a heap has grown by 40%, where it may wait until it has quadrupled. It also lets each new
- * thread choose the size of its young generation, which the main thread's option would override.
+ * thread choose the size of its young generation: the option, ours or the user's, is only for the main thread.
  *
  * Call this after the kernel's modules have loaded. Unlike the size of the semi-space, the growth is part of V8's cache
  * key, so on the command line it would invalidate the compiled code of Node and of the snapshot.

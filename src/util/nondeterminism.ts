@@ -200,7 +200,7 @@ let isKept = false;
  */
 export function wrapSources(): number {
   const mark = replacements.length;
-  // Looking again is needless, and the sandbox would count a look at its missing `crypto` as the cell's use of it.
+  // Kept sources are wrapped only once. The sandbox would count a look at its missing `crypto` as the cell's use of it.
   if (isKept) return mark;
   for (const { getOwner, slots } of GROUPS) {
     const owner = getOwner() as Owner | undefined;
