@@ -8,7 +8,13 @@ import {
 import { checkProperties, evaluatePredicate, type Property } from '../engines/state-space/properties.js';
 import { resolveNodeNames } from '../figures/core/check-arguments.js';
 import { checkSystem, type End, type System } from '../model/system.js';
-import { checkArray, checkInteger, checkOptionNames, checkString } from '../util/argument-checks.js';
+import {
+  checkArray,
+  checkBoolean,
+  checkInteger,
+  checkOptionNames,
+  checkString,
+} from '../util/argument-checks.js';
 import { ArgumentError } from '../util/errors.js';
 import { isUnknown } from './record-handler-results.js';
 
@@ -28,9 +34,11 @@ export interface GameOptions {
   readonly shows?: { readonly [name: string]: string };
   /** A sentence that states the player's goal. */
   readonly goal?: string;
+  /** Whether the player can ask for the shortest path to the goal. Default: true. */
+  readonly hints?: boolean;
 }
 
-export const GAME_OPTIONS = ['faults', 'properties', 'atRest', 'lasting', 'names', 'shows', 'goal'];
+export const GAME_OPTIONS = ['faults', 'properties', 'atRest', 'lasting', 'names', 'shows', 'goal', 'hints'];
 
 /** A system with validated {@link GameOptions}. */
 export interface Game {
@@ -46,7 +54,8 @@ export interface Game {
   readonly names: readonly string[];
   readonly shows: { readonly [name: string]: string } | null;
   readonly goal: string;
-  /** The label of the hint button. Empty if nothing ends the game. */
+  readonly hints: boolean;
+  /** The label of the hint button. Empty if there are no hints, or nothing ends the game. */
   readonly asks: string;
   /** Whether the handlers are complete. A saved game may hold only part of their behaviour. */
   readonly isAll: boolean;
@@ -61,7 +70,8 @@ export function gameOf(system: System, options: GameOptions): Game {
   checkSystem('play()', system);
   refuseGenerators(system);
   checkOptionNames('play()', options, GAME_OPTIONS);
-  const { faults = { lose: 'any' }, shows = null, goal = '' } = options;
+  const { faults = { lose: 'any' }, shows = null, goal = '', hints = true } = options;
+  checkBoolean('hints of play()', hints);
   if (goal !== '') checkString('goal of play()', goal);
   for (const [name, part] of Object.entries(shows ?? {})) checkString(`${name} of \`shows\``, part);
   const [properties, atRest] = [options.properties ?? [], options.atRest ?? []].map((those) =>
@@ -76,6 +86,7 @@ export function gameOf(system: System, options: GameOptions): Game {
   const lasting =
     options.lasting === undefined ? null : checkInteger('lasting of play()', options.lasting, 1, 1_000);
   const rules = resolveFaults(faults, system);
+  const hintLabel = lasting === null ? chooseHintLabel([...properties, ...atRest]) : 'Can it continue?';
   return {
     given: system,
     faults,
@@ -87,7 +98,8 @@ export function gameOf(system: System, options: GameOptions): Game {
     names: resolveNodeNames(system.nodes, options.names),
     shows,
     goal,
-    asks: lasting === null ? chooseHintLabel([...properties, ...atRest]) : 'Can it continue?',
+    hints,
+    asks: hints ? hintLabel : '',
     isAll: true,
   };
 }

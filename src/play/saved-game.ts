@@ -22,6 +22,8 @@ export interface SavedGame {
   readonly lasting: number | null;
   readonly shows: Game['shows'];
   readonly moves: readonly Move[];
+  /** Present only if the hints were turned off. */
+  readonly hints?: false;
   /** Absent unless the game is a challenge, and in the games of earlier releases. */
   readonly challenge?: ChallengeInfo;
 }
@@ -65,6 +67,7 @@ export function saveGame(game: Game, moves: readonly Move[]): SavedGame {
     moves,
     properties: game.properties.map(saveProperty),
     atRest: game.atRest.map(saveProperty),
+    ...(!game.hints && { hints: false }),
   };
 }
 
@@ -105,10 +108,11 @@ export function restoreGame(saved: SavedGame): { readonly game: Game; readonly l
       if (holds === null) return [];
       return BUILT_IN[holds as keyof typeof BUILT_IN] ?? { name, kind, holds: compilePredicate(holds) };
     });
-  const { system, faults, names, goal, lasting, shows } = saved;
+  const { system, faults, names, goal, lasting, shows, hints = true } = saved;
   const game = gameOf(restoreSystem(system), {
     faults,
     names,
+    hints,
     properties: restoreProperties(saved.properties),
     atRest: restoreProperties(saved.atRest),
     ...(goal && { goal }),

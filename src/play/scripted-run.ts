@@ -1,4 +1,10 @@
 import type { Run } from '../engines/simulate/run.js';
+import {
+  applyFaults,
+  type ExploreFaults,
+  type FaultRules,
+  resolveFaults,
+} from '../engines/state-space/fault-rules.js';
 import { initialLocals } from '../engines/state-space/initial-local-states.js';
 import type { Move } from '../engines/state-space/moves.js';
 import { Replay, replay } from '../engines/state-space/replay.js';
@@ -15,11 +21,13 @@ import { runMuted } from '../util/mute-console.js';
 export interface ScriptedRunOptions {
   /** The names by which the script refers to the nodes. Default: 'node 0', 'node 1', … */
   readonly names?: readonly string[];
+  /** The faults that the script may use, as in `explore`. Default: any loss, crash or restart, and no Byzantine node. */
+  readonly faults?: ExploreFaults;
 }
 
 const MESSAGE_LINE = /^(.+?)\s*(->|\s-x\s)\s*(.+?)\s*:\s*(.+)$/;
-const NODE_LINE = /^(.+?)\s+(starts|crashes|recovers|times out)(?:\s*:\s*(.+))?$/;
-const NODE_MOVES = { starts: 'start', crashes: 'crash', recovers: 'recover' } as const;
+const NODE_LINE = /^(.+?)\s+(starts|crashes|crashes before starting|recovers|times out)(?:\s*:\s*(.+))?$/;
+const FAULT_NOUNS = { lose: 'loss', crash: 'crash', recover: 'restart' } as const;
 
 /**
  * Returns the run in which the events of a script happen in order, and nothing else does. A node starts when the script
@@ -28,6 +36,8 @@ const NODE_MOVES = { starts: 'start', crashes: 'crash', recovers: 'recover' } as
  * - `'A -> B, C: Vote'` delivers a message to each receiver; `'B, C -> A: Vote'` one from each sender.
  * - `'A -x B: Vote'` loses it. If several are in transit, add the first values, as diagrams print them: `Vote 2`.
  * - `'A starts'`, `'A crashes'`, `'A recovers'` and `'A times out'`, or `'A times out: retry'` to name the timer.
+ * - `'A crashes before starting'` is the one line that does not start its node.
+ * - A Byzantine node of `faults` sends one of its messages whenever a line delivers it.
  *
  * @throws ArgumentError if a line is malformed, ambiguous or impossible; the error names it, and lists what is in transit
  * @throws ProtocolError if a handler breaks a rule
@@ -42,13 +52,15 @@ export function scriptedRun<Outcome extends string>(
   options: ScriptedRunOptions = {},
 ): Run<Outcome> {
   checkSystem('scriptedRun()', system);
-  checkOptionNames('scriptedRun()', options, ['names']);
+  checkOptionNames('scriptedRun()', options, ['names', 'faults']);
   const lines = checkArray('The script of scriptedRun()', script).map((line, i) =>
     checkString(`Line ${i + 1} of the script`, line).trim(),
   );
   const names = resolveNodeNames(system.nodes, options.names);
+  const { faults } = options;
+  const rules = faults === undefined ? undefined : resolveFaults(faults, system, 'scriptedRun()');
   const moves = runMuted(() => {
-    const reader = new ScriptReader(system, names);
+    const reader = new ScriptReader(rules ? applyFaults(system, rules) : system, names, rules);
     for (const [i, line] of lines.entries()) {
       try {
         reader.read(line);
@@ -59,7 +71,7 @@ export function scriptedRun<Outcome extends string>(
     }
     return reader.moves;
   });
-  return replay(system, moves);
+  return replay(system, moves, { faults: faults ?? {} });
 }
 
 /** Turns lines into moves. It follows the run, because a line names a message without giving its content. */
@@ -67,11 +79,13 @@ class ScriptReader {
   readonly moves: Move[] = [];
   private readonly execution: Replay;
   private readonly names: readonly string[];
+  private readonly rules: FaultRules | undefined;
   private readonly mentioned = new Set<number>();
 
-  constructor(system: System, names: readonly string[]) {
+  constructor(system: System, names: readonly string[], rules: FaultRules | undefined) {
     this.execution = new Replay(system, initialLocals(system));
     this.names = names;
+    this.rules = rules;
   }
 
   read(line: string): void {
@@ -92,12 +106,13 @@ class ScriptReader {
       );
     }
     for (const node of this.findNodes(subjects)) {
-      if (verb === 'starts' && this.mentioned.has(node)) {
+      const isEarlyCrash = verb === 'crashes before starting';
+      if ((verb === 'starts' || isEarlyCrash) && this.mentioned.has(node)) {
         throw new ArgumentError(`An earlier line has already started ${this.names[node]}.`);
       }
-      this.ensureStarted(node);
+      if (!isEarlyCrash) this.ensureStarted(node);
       if (verb === 'times out') this.fireTimer(node, timer);
-      else if (verb !== 'starts') this.make({ move: NODE_MOVES[verb as keyof typeof NODE_MOVES], node });
+      else if (verb !== 'starts') this.make({ move: verb === 'recovers' ? 'recover' : 'crash', node });
     }
   }
 
@@ -117,7 +132,8 @@ class ScriptReader {
 
   private ensureStarted(node: number): void {
     this.mentioned.add(node);
-    if (!this.execution.position().locals[node]?.started) this.make({ move: 'start', node });
+    const local = this.execution.position().locals[node];
+    if (local?.up && !local.started) this.make({ move: 'start', node });
   }
 
   private transfer(move: 'deliver' | 'lose', from: number, to: number, label: string): void {
@@ -127,9 +143,13 @@ class ScriptReader {
       .position()
       .messages.filter((one) => one.from === from && one.to === to)
       .map(({ message }) => message);
-    const matches = inTransit.filter((message) => listLabels(message).includes(label));
+    const lies = this.rules?.byzantine.get(from);
+    const matches = (lies ?? inTransit).filter((message) => listLabels(message).includes(label));
     const route = `from ${this.names[from]} to ${this.names[to]}`;
     const [message] = matches;
+    if (lies !== undefined && (message === undefined || from === to)) {
+      throw new ArgumentError(`${this.names[from]} can send only ${formatMessages(lies)}, to another node.`);
+    }
     if (message === undefined) {
       const others = inTransit.length === 0 ? 'Nothing is' : `Only ${formatMessages(inTransit)} is`;
       throw new ArgumentError(
@@ -139,6 +159,7 @@ class ScriptReader {
     if (new Set(matches.map((one) => JSON.stringify(one))).size > 1) {
       throw new ArgumentError(`Several messages ${route} match. Write ${formatMessages(matches)}.`);
     }
+    if (lies !== undefined) this.make({ move: 'lie', from, to, message });
     this.make({ move, from, to, message });
   }
 
@@ -156,7 +177,20 @@ class ScriptReader {
     this.make({ move: 'timer', node, name: timer.name });
   }
 
+  private checkBudget(move: Move, rules: FaultRules): void {
+    const kind = move.move;
+    if (kind !== 'lose' && kind !== 'crash' && kind !== 'recover') return;
+    const used = this.moves.filter((earlier) => earlier.move === kind).length;
+    if (used >= rules[kind]) {
+      throw new ArgumentError(`The model allows no ${used > 0 ? 'further ' : ''}${FAULT_NOUNS[kind]}.`);
+    }
+    if (move.move === 'crash' && !rules.crashing.includes(move.node)) {
+      throw new ArgumentError(`The model does not allow ${this.names[move.node]} to crash.`);
+    }
+  }
+
   private make(move: Move): void {
+    if (this.rules !== undefined) this.checkBudget(move, this.rules);
     this.execution.make(move, this.moves.length);
     this.moves.push(move);
   }

@@ -9,6 +9,7 @@ import { wayOn } from '../../play/hint-search.js';
 import { linkOf, movesOf } from '../../play/move-link.js';
 import { type ChallengeInfo, type SavedGame, saveGame } from '../../play/saved-game.js';
 import { stageOf } from '../../play/stage-view-model.js';
+import { writeScript } from '../../play/write-script.js';
 import { checkChoice, checkOptionNames } from '../../util/argument-checks.js';
 import { silenceHandlers } from '../../util/mute-console.js';
 import { embedState } from '../standalone-html.js';
@@ -31,6 +32,8 @@ export interface Play<Outcome extends string = string> extends Displayable {
   readonly moves: readonly Move[];
   /** The run that the moves produce, for `spaceTime`, `explain` and other functions. */
   readonly run: Run<Outcome>;
+  /** The moves as lines for `scriptedRun`. It throws for a duplication or a toss, which a script cannot express. */
+  readonly script: readonly string[];
   /** The moves as a short string. `play(system, { from: link })` resumes the game. */
   readonly link: string;
   /** The game as self-contained HTML, which works in any page without a kernel. */
@@ -116,6 +119,9 @@ function createPlay<Outcome extends string>(
     },
     get run() {
       return replayMoves(page.get('moves'));
+    },
+    get script() {
+      return writeScript(system, page.get('moves'), game);
     },
     get link() {
       return linkOf(game, page.get('moves'));

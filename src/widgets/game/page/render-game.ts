@@ -65,7 +65,8 @@ export function renderGame(
   hintButton.hidden = model.get('asks') === '';
   controls.append(undo, redo, history.root, hintButton);
   const keys = html('p', 'keys');
-  for (const [key, action] of KEYS) keys.append(html('kbd', '', key), ` ${action} \u2003`);
+  for (const [key, action] of KEYS)
+    if (key !== 'w' || !hintButton.hidden) keys.append(html('kbd', '', key), ` ${action} \u2003`);
   // States and texts vary in length, so they are below the controls, which then stay under the pointer.
   root.append(goal, note, controls, stage, story, previewLine, result, keys);
   el.replaceChildren(root);
