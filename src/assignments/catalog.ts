@@ -2,11 +2,13 @@ import { checkNumber } from '../util/argument-checks.js';
 import { ArgumentError } from '../util/errors.js';
 import { isAssignment, isWrittenAnswer } from './authoring/assignment.js';
 import type { AnyAssignment, WrittenAnswer } from './authoring/definition.js';
-import { runChecks } from './authoring/run-checks.js';
+import { drawCase, runChecksOnCase } from './authoring/individual-cases.js';
 import { MAX_POINTS } from './authoring/validate-definition.js';
 import { BUILT_IN, BUILT_IN_WRITTEN } from './built-in-assignments.js';
 import { getLatestNumber, listMeanings, upgradeId } from './editions/editions.js';
-import type { Feedback } from './shared/feedback.js';
+import { defineHomework } from './problems/homework.js';
+import type { Problem } from './problems/problem.js';
+import type { Feedback, Task } from './shared/feedback.js';
 import { CHALLENGE_ASSIGNMENTS, selectChallenge } from './shared/impossibility-challenges.js';
 
 /** A course's own assignments and changed points, as plain data. */
@@ -15,6 +17,10 @@ export interface CourseChecks {
   readonly program: string;
   /** The maximum points of assignments, by id or number, where the course changes them. */
   readonly points: { readonly [id: string]: number };
+  /** The generated homework, by name, each with one student's problem. That is null where no student is meant. */
+  readonly problems?: { readonly [homework: string]: Problem | null };
+  /** One student's cases, by the name of their check. */
+  readonly cases?: { readonly [check: string]: Task };
 }
 
 /** An assignment, with the points that it has in a course. */
@@ -39,11 +45,15 @@ export const isBuiltIn = (name: string): boolean => builtInByName.has(name) || n
 export const findBuiltIn = (name: string, first?: unknown): AnyAssignment | undefined =>
   name === 'survives' ? selectChallenge(first) : builtInByName.get(name);
 
-/** Runs a course's program, which is trusted code, and returns the values that its files export. */
-export function runProgram(program: string, library: object): unknown[] {
+/** Runs a course's program, which is trusted code, and returns the values that its files export and its homework. */
+export function runProgram({ program, problems = {} }: CourseChecks, library: object): unknown[] {
   const module: { exports: { default?: readonly object[] } } = { exports: {} };
   new Function('module', 'require', program)(module, () => library);
-  return [...new Set((module.exports.default ?? []).flatMap((file) => Object.values(file).flat()))];
+  const exported = new Set((module.exports.default ?? []).flatMap((file) => Object.values(file).flat()));
+  return [
+    ...exported,
+    ...Object.entries(problems).flatMap(([name, problem]) => defineHomework(name, problem)),
+  ];
 }
 
 /** The built-in assignments and those of one course. Looking one up never runs a check. */
@@ -89,9 +99,15 @@ export class Catalog {
   }
 
   /** Runs `check.NAME(...given)` for a name that `find` knows. */
-  run(name: string, given: readonly unknown[]): Feedback {
+  run(name: string, given: readonly unknown[], ownCase?: Task): Feedback {
     const { definition } = this.findAssignment(name, given[0]) as AnyAssignment;
-    return runChecks(definition, given, this.describe(definition).of);
+    return runChecksOnCase(definition, given, this.describe(definition).of, ownCase);
+  }
+
+  /** Draws a case of one of the course's own assignments, if it has cases. */
+  drawCase(name: string, seed?: string): Task | undefined {
+    const found = this.own.get(name);
+    return found && drawCase(found.definition, seed);
   }
 
   private findAssignment(name: string, first: unknown): AnyAssignment | undefined {

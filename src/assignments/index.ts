@@ -13,6 +13,14 @@ export type {
   WrittenAnswer,
 } from './authoring/definition.js';
 export { type VerifyOptions, verify } from './authoring/verify.js';
+export {
+  type FaultIdea,
+  type ProblemFamily,
+  type ProtocolFeature,
+  type ProtocolVariant,
+  problemFamily,
+} from './problems/family.js';
 export type { AcceptorHandlers } from './retired/acceptor-handlers.js';
 export { type Feedback, type Finding, todo } from './shared/feedback.js';
+export type { Picker } from './shared/per-student-questions.js';
 export type { Plan } from './two-generals/design-an-attack-plan.js';

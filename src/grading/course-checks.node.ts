@@ -6,6 +6,7 @@ import { formatThrown } from '../util/user-values.js';
 import { type CourseChecks, listAssignments } from './find-assignments.js';
 import { bundleAssignments, toProgram } from './release/bundle-assignments.node.js';
 import { readCourseJson } from './settings/course-json.node.js';
+import { readHomework } from './settings/homework-settings.node.js';
 
 /**
  * Reads a course's own assignments, with their hidden checks, and the points that its course.json changes. This runs the
@@ -16,7 +17,12 @@ import { readCourseJson } from './settings/course-json.node.js';
 export async function readCourseChecks(folder: string): Promise<CourseChecks> {
   const { points = {} } = readCourseJson(folder);
   checkRecord('`points` in course.json', points, 'an object such as { "plan": 5 }');
-  const course = { program: await toProgram(await bundleAssignments(folder)), points } as CourseChecks;
+  const homework = readHomework(folder).map(({ name }) => [name, null]);
+  const course = {
+    program: await toProgram(await bundleAssignments(folder)),
+    points,
+    ...(homework.length > 0 && { problems: Object.fromEntries(homework) }),
+  } as CourseChecks;
   try {
     listAssignments(course);
   } catch (error) {

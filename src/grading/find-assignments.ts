@@ -6,6 +6,8 @@ import {
   readAssignments,
   type TextCell,
 } from '../assignments/editions/read-assignments.js';
+import { findFamily } from '../assignments/problems/families/index.js';
+import type { ProblemFamily } from '../assignments/problems/family.js';
 import * as library from '../index.js';
 import { type DisplayableFeedback, toDisplayable } from '../notebook/display-feedback.js';
 
@@ -22,7 +24,7 @@ export const NO_COURSE: CourseChecks = { program: '', points: {} };
 /** Returns the check that a cell calls as `check.NAME`. Its feedback has the course's points. */
 export function findCheck(name: string, course = NO_COURSE): Check | undefined {
   const catalog = getCatalog(course);
-  return catalog.find(name) && ((...given) => toDisplayable(catalog.run(name, given)));
+  return catalog.find(name) && ((...given) => toDisplayable(catalog.run(name, given, course.cases?.[name])));
 }
 
 /** Returns the assignment that `check.NAME(first, …)` calls. */
@@ -49,15 +51,33 @@ export function readNumbers(cells: readonly TextCell[], course = NO_COURSE): Not
   return readAssignments(cells, (id) => own.includes(id));
 }
 
+/** Draws a case for each of these checks that has cases. Without a seed, they are the teacher's sample cases. */
+export const drawCases = (
+  names: readonly string[],
+  course: CourseChecks,
+  seed?: string,
+): NonNullable<CourseChecks['cases']> =>
+  Object.fromEntries(
+    names.flatMap((name) => {
+      const drawn = getCatalog(course).drawCase(name, seed);
+      return drawn === undefined ? [] : [[name, drawn]];
+    }),
+  );
+
+/** Finds a built-in family of problems, or one of the course's own. */
+export const findCourseFamily = (name: string, course: CourseChecks): ProblemFamily =>
+  findFamily(name, runProgram(course, library));
+
 /** Jobs carry their own copy of the course, so catalogs are cached by content. */
 const catalogs = new Map<string, Catalog>();
 const MAX_CATALOGS = 16;
 
-function getCatalog({ program, points }: CourseChecks): Catalog {
-  const key = JSON.stringify(points) + program;
+function getCatalog(course: CourseChecks): Catalog {
+  const { program, points, problems } = course;
+  const key = JSON.stringify([points, problems]) + program;
   let catalog = catalogs.get(key);
   if (catalog === undefined) {
-    catalog = new Catalog(runProgram(program, library), points);
+    catalog = new Catalog(runProgram(course, library), points);
     if (catalogs.size >= MAX_CATALOGS) catalogs.clear();
     catalogs.set(key, catalog);
   }

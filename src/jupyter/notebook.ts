@@ -5,6 +5,7 @@ import type { Fields } from '../util/argument-checks.js';
 export interface Notebook {
   readonly cells: readonly Cell[];
   readonly metadata?: Fields;
+  readonly nbformat?: number;
   readonly nbformat_minor?: number;
 }
 
@@ -15,6 +16,7 @@ export interface Cell {
   readonly metadata?: object;
   readonly attachments?: object;
   readonly outputs?: readonly unknown[];
+  readonly execution_count?: number | null;
 }
 
 export type IdentifiedCell = Cell & { readonly id: string };

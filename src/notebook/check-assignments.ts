@@ -1,6 +1,6 @@
 import { definedAssignments } from '../assignments/authoring/assignment.js';
 import type { AnyAssignment } from '../assignments/authoring/definition.js';
-import { runChecks } from '../assignments/authoring/run-checks.js';
+import { drawCase, runChecksOnCase } from '../assignments/authoring/individual-cases.js';
 import { BUILT_IN } from '../assignments/built-in-assignments.js';
 import { type CourseChecks, findBuiltIn, runProgram } from '../assignments/catalog.js';
 import { upgradeId } from '../assignments/editions/editions.js';
@@ -25,10 +25,17 @@ type Checks = {
 /** The points that the notebook's course has changed, by id. */
 let coursePoints = new Map<string, number>();
 
+let loadedCourse: CourseChecks = { program: '', points: {} };
+
+export const getLoadedCourse = (): CourseChecks => loadedCourse;
+
 function createCheck(name: string): (...given: unknown[]) => DisplayableFeedback {
   return (...given) => {
     const { definition } = findBuiltIn(name, given[0]) ?? findDefined(name);
-    const feedback = toDisplayable(runChecks(definition, given, coursePoints.get(definition.id)));
+    const ownCase = loadedCourse.cases?.[name] ?? drawCase(definition);
+    const feedback = toDisplayable(
+      runChecksOnCase(definition, given, coursePoints.get(definition.id), ownCase),
+    );
     // Shown at once, so that the verdict appears and is saved even if the call is not the cell's last line.
     getKernel()?.displayOnce?.(feedback);
     return feedback;
@@ -80,9 +87,15 @@ export const check: Checks = Object.freeze(
  */
 export function loadChecks(library: object, course: CourseChecks): void {
   checkRecord('The first argument of loadChecks()', library, "the module 'quorumlab'");
-  const { program, points } = checkOptionNames('loadChecks()', course, ['program', 'points']);
+  const { program, points } = checkOptionNames('loadChecks()', course, [
+    'program',
+    'points',
+    'problems',
+    'cases',
+  ]);
   if (typeof program !== 'string') throw invalidArgument('`program` of loadChecks()', 'a string', program);
   checkRecord('`points` of loadChecks()', points, 'an object with points by assignment');
-  runProgram(program, library);
+  runProgram(course, library);
+  loadedCourse = course;
   coursePoints = new Map(Object.entries(course.points).map(([id, of]) => [upgradeId(id), of]));
 }

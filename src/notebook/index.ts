@@ -30,6 +30,7 @@ export { type GuessedOptions, guessed } from './compare-guess.js';
 export { counterexample } from './counterexample.js';
 export { type EventList, type EventListOptions, eventList } from './event-list.js';
 export { type ExplainOptions, type Explanation, explain } from './explain-run.js';
+export { type PracticeProblem, playHomework, practiceProblem } from './generated-problems.js';
 export { myPoints } from './my-points.js';
 export { decisions } from './node-decisions.js';
 export { withProgress } from './progress-bar.js';

@@ -1,4 +1,5 @@
 import type { Feedback, Finding } from '../shared/feedback.js';
+import type { Picker } from '../shared/per-student-questions.js';
 
 /**
  * Tests an answer. It returns `true` for a pass, `false` or an explanation for a failure, or a {@link Finding}, such as
@@ -36,6 +37,11 @@ export interface AssignmentDefinition<Answer = never, More extends unknown[] = n
   readonly checks: Check<Answer, More> | Checks<Answer, More>;
   /** Checks that only the grader runs. `course release` removes them. Default: none. */
   readonly hidden?: Check<Answer, More> | Checks<Answer, More>;
+  /**
+   * Draws a student's own case: plain data, with a `text` that states it. Each check gets the case after the answer.
+   * Students can read their case, so it must not hold the answer. `course release` removes this function. Default: none.
+   */
+  readonly cases?: (pick: Picker) => More[0] & { readonly text: string };
   /** Default: none. */
   readonly mistakes?: readonly KnownMistake<Answer>[];
   /** Hints that open one by one below the feedback, as plain text. Default: none. */

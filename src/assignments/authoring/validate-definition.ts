@@ -14,13 +14,14 @@ export const ID_PATTERN = '[A-Za-z0-9_$]+(?:[.-][A-Za-z0-9_$]+)*';
 
 /** Validates the options of `assignment()`. */
 export function validateAssignment(definition: unknown): void {
-  const allowed = ['name', 'id', 'points', 'checks', 'hidden', 'mistakes', 'hints', 'withheld'];
+  const allowed = ['name', 'id', 'points', 'checks', 'hidden', 'cases', 'mistakes', 'hints', 'withheld'];
   const {
     name,
     id = name,
     points,
     checks,
     hidden,
+    cases,
     mistakes = [],
     hints = [],
   } = checkOptionNames('assignment()', definition, allowed);
@@ -35,6 +36,7 @@ export function validateAssignment(definition: unknown): void {
   const where = `of the assignment '${name}'`;
   validateId(`\`id\` ${where}`, id);
   const total = checkNumber(`\`points\` ${where}`, points, 0, MAX_POINTS);
+  if (cases !== undefined) checkFunction(`\`cases\` ${where}`, cases, "from `pick` to a student's case");
   const visible = readPartialPoints(`\`checks\` ${where}`, checks);
   if (visible.length === 0) throw new ArgumentError(`\`checks\` ${where} is empty. Add at least one check.`);
   const all = [...visible, ...(hidden === undefined ? [] : readPartialPoints(`\`hidden\` ${where}`, hidden))];

@@ -1,4 +1,5 @@
 import { drawFrom, trialStreams } from '../../engines/simulate/random-streams.js';
+import { invalidArgument } from '../../util/argument-checks.js';
 
 /** The student whose answer the grader is checking. */
 export interface GradedStudent {
@@ -34,6 +35,19 @@ export function createRandom(seed: string): () => number {
   const stream = { s0: 0, s1: 0, s2: 0, c: 1 };
   trialStreams(seed)(0, stream);
   return () => drawFrom(stream);
+}
+
+/** Picks one of the options at random. */
+export type Picker = <const Option>(options: readonly Option[]) => Option;
+
+/** Returns a picker whose choices depend only on the seed. */
+export function createPicker(seed: string): Picker {
+  const random = createRandom(seed);
+  return <Option>(options: readonly Option[]): Option => {
+    if (!Array.isArray(options) || options.length === 0)
+      throw invalidArgument('The argument of pick()', 'an array with at least one option', options);
+    return options[Math.floor(options.length * random())];
+  };
 }
 
 /** Returns the fixed questions, followed during grading by some drawn for the student. */

@@ -16,15 +16,15 @@ const listEntries = (folder: string): string[] =>
  *
  * @throws ArgumentError if there is none, or two have the same name
  */
-export function listNotebooks(path: string): string[] {
+export function listNotebooks(path: string, { mayBeEmpty = false } = {}): string[] {
   if (!isFolder(path)) return [path];
   const source = join(path, 'source');
-  if (existsSync(join(path, 'course.json')) && isFolder(source)) return listNotebooks(source);
+  if (existsSync(join(path, 'course.json')) && isFolder(source)) return listNotebooks(source, { mayBeEmpty });
   const isSource = basename(resolve(path)) === 'source';
   const files = listEntries(path)
     .flatMap((entry) => (isSource && isFolder(entry) ? listEntries(entry) : [entry]))
     .filter((file) => /\.ipynb$/i.test(file));
-  if (files.length === 0)
+  if (files.length === 0 && !mayBeEmpty)
     throw new ArgumentError(
       `There is no notebook in '${path}'. Name an .ipynb file, or a folder that contains one.`,
     );

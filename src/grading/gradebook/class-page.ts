@@ -111,8 +111,9 @@ function renderMistakes(grades: readonly CourseGrade[]): string {
 const MAX_SIDE_BY_SIDE = 3;
 
 /** Renders similar answers side by side. */
-function renderSimilarAnswers(grades: readonly CourseGrade[]): string {
-  const groups = findSimilarAnswers(grades);
+function renderSimilarAnswers(grades: Gradebook['grades']): string {
+  // Right repairs of one generated protocol are identical, which is no sign of copying.
+  const groups = findSimilarAnswers(grades.filter(({ review }) => !review?.isIndividual));
   if (groups.length === 0) return '';
   const sections = groups.map((group) => {
     const assignment = formatAssignment(group[0] as CourseGrade);

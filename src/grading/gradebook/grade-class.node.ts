@@ -7,6 +7,7 @@ import { readCourseChecks } from '../course-checks.node.js';
 import { NO_COURSE } from '../find-assignments.js';
 import type { Grader } from '../grader-pool.node.js';
 import { recordHandout } from '../handout-cells.node.js';
+import { createCopyMatcher } from '../individual/match-copies.node.js';
 import { locateMarkRecord, MarkRecord } from '../marking/mark-record.node.js';
 import { adoptHandoutPoints } from '../release/adopt-points.js';
 import { checkPointsNames } from '../settings/assignment-names.js';
@@ -150,6 +151,7 @@ export async function gradeClass(folder: string, options: ClassOptions): Promise
           uploads.some(({ group, files }) => group !== undefined && files.includes(file)),
         )
         .map(({ name }) => name),
+    matchCopy: createCopyMatcher(home, course, survey, warn),
     pictures: options.pictures ?? false,
     workers: options.workers,
     onShortage: options.onShortage ?? warn,

@@ -5,6 +5,7 @@ import type { CourseChecks } from '../find-assignments.js';
 import { gradeNotebook, pickBestGrades } from '../grade-notebook.node.js';
 import { fingerprintGrader } from '../grader-fingerprint.node.js';
 import { type Grader, GraderPool } from '../grader-pool.node.js';
+import type { CopyMatcher } from '../individual/match-copies.node.js';
 import { reviewAnswers } from '../marking/review-answers.node.js';
 import type { Submission } from '../submissions/find-submissions.node.js';
 import { describeFailure } from '../submissions/list-files.node.js';
@@ -22,6 +23,7 @@ export interface GradeFilesOptions {
   readonly ownCases: boolean;
   /** Lists the members of the group that handed in a file. */
   readonly listMembers: (file: Submission) => readonly string[];
+  readonly matchCopy: CopyMatcher;
   readonly pictures: boolean;
   readonly workers: number | undefined;
   readonly onShortage: (warning: string) => void;
@@ -33,7 +35,7 @@ export interface GradeFilesOptions {
 /** Grades notebooks concurrently, reusing the journal's results. */
 export async function gradeFiles(
   files: readonly Submission[],
-  { workers, onShortage, grader, journal, listMembers, onProgress, ...options }: GradeFilesOptions,
+  { workers, onShortage, grader, journal, listMembers, matchCopy, onProgress, ...options }: GradeFilesOptions,
 ): Promise<Map<Submission, FileResult>> {
   const { course, handouts, ownCases, pictures } = options;
   const fingerprint = fingerprintGrader({ handouts, course });
@@ -52,15 +54,17 @@ export async function gradeFiles(
       return describeFailure(error);
     }
     const student = chooseSeed(file.origin?.name ?? '', listMembers(file), cells);
+    const own = matchCopy(file, cells);
     const key = createHash('sha256')
       .update(JSON.stringify([fingerprint, student, pictures, ownCases]))
+      .update(own.course === course ? '' : JSON.stringify(own.course))
       .update(bytes)
       .digest('hex');
     const grades =
       journal.find(key) ??
-      pickBestGrades(await gradeNotebook(cells, grader ?? pool, { student, ...options }));
+      pickBestGrades(await gradeNotebook(cells, grader ?? pool, { student, ...options, course: own.course }));
     if (!grades.some(({ retry }) => retry)) journal.record(key, grades);
-    return reviewAnswers(grades, file, cells, course);
+    return reviewAnswers(grades.map(own.flagForeign), own.file, cells, course).map(own.addRubric);
   }
 
   const results = new Map<Submission, FileResult>();

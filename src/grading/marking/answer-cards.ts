@@ -1,5 +1,7 @@
 /** The part of the class page where the teacher marks: each answer beside its rubric and its fields. */
+
 import { getLastingName } from '../../assignments/editions/editions.js';
+import { INDIVIDUAL_RUBRIC } from '../../assignments/problems/homework.js';
 import { escapeMarkup, formatQuantity } from '../../figures/core/format-text.js';
 import { groupBy } from '../../util/collections.js';
 import {
@@ -70,8 +72,11 @@ export class AnswerCards {
           ? `<div class="question answer">${review.questionHtml ?? renderCells(review.question ?? [])}</div>\n`
           : '';
         // An answer in a file that could not be graded has no rubric of its own.
-        const rubric = all.find((grade) => grade.review?.rubric)?.review?.rubric;
-        const cards = all.map((grade) => this.renderAnswer(grade, { ...(grade.review as Review), rubric }));
+        const other = all.find((grade) => grade.review?.rubric)?.review;
+        const rubric = other?.isIndividual ? INDIVIDUAL_RUBRIC : other?.rubric;
+        const cards = all.map((grade) =>
+          this.renderAnswer(grade, { ...(grade.review as Review), rubric: grade.review?.rubric ?? rubric }),
+        );
         return renderGroup(
           `${name} (${formatQuantity(all[0]?.of ?? 0, 'point')})`,
           question + cards.join('\n'),

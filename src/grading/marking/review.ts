@@ -34,6 +34,8 @@ export interface Mark {
 export interface Review {
   /** Only a written answer has one. */
   readonly rubric?: string | undefined;
+  /** Set if the task, and so the rubric, is this student's own. */
+  readonly isIndividual?: true;
   /** The question of a written answer. */
   readonly question?: readonly ShownCell[];
   /** `question`, once `renderAnswers` has typeset it. */

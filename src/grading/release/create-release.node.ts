@@ -1,13 +1,14 @@
 import { readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { isBuiltIn } from '../../assignments/catalog.js';
-import { type Cell, getSource, type Notebook } from '../../jupyter/notebook.js';
+import { getSource, type Notebook } from '../../jupyter/notebook.js';
 import { decodeTextFile, parseNotebookCells } from '../../jupyter/parse-ipynb.js';
 import { ArgumentError } from '../../util/errors.js';
 import { createAssignmentSheet } from '../assignment-sheet.js';
 import { findCourseFolder, readCourseChecks } from '../course-checks.node.js';
 import {
   type CourseChecks,
+  drawCases,
   findCheckCalls,
   listAssignments,
   NO_COURSE,
@@ -19,6 +20,7 @@ import { addImports, createStudentCopy } from '../student-copy.js';
 import { adoptHandoutPoints } from './adopt-points.js';
 import { applyPoints, findChecked, findWritten } from './apply-points.js';
 import { bundleAssignments, toProgram } from './bundle-assignments.node.js';
+import { addChecksCell, CHECKS_CELL } from './checks-cell.js';
 import { extractVisibleChecks } from './extract-visible-checks.js';
 import { keepSolutions, replaceBlocks } from './remove-secrets.js';
 
@@ -38,14 +40,12 @@ export interface Release {
   readonly solved: Notebook;
   /** All checks, as the grader runs them. */
   readonly course: CourseChecks;
-  /** The checks that `notebook` contains. */
+  /** The checks that `notebook` contains. If they have `cases`, those are samples, and each student needs a copy. */
   readonly visible: CourseChecks;
   readonly warnings: readonly string[];
 }
 
 export const getNotebookName = (file: string): string => basename(file).replace(/\.ipynb$/i, '');
-
-const CHECKS_CELL = 'quorumlab-checks';
 
 /**
  * Creates the release of a teacher's notebook, with the checks and points of the course that its file is in.
@@ -93,7 +93,9 @@ export async function createRelease(
       .filter(({ id }) => setsPoints(course, id) && checked.some((one) => one.id === id))
       .map(({ id, of }) => [id, of]),
   );
-  const visible = { program, points };
+  const cases = drawCases(names, course);
+  const sample = Object.keys(cases).length > 0 && { cases };
+  const visible = { program, points, ...sample };
   const notebook = addChecksCell(applyPoints(copy, name, course), visible);
   const solved = keepSolutions(mapCode(prepared, (code) => addImports(code, false)));
   requireAllAssignments(file, solved, full, course);
@@ -101,7 +103,7 @@ export async function createRelease(
     notebook,
     source,
     solved: (sheets && createAssignmentSheet(solved, course)) || solved,
-    course,
+    course: { ...course, ...sample },
     visible,
     warnings,
   };
@@ -179,26 +181,4 @@ function requireAllAssignments(file: string, solved: Notebook, copy: Notebook, c
   throw new ArgumentError(
     `${file}: assignment ${lost} would be removed with its solution. Move the call of its check, or its answer's heading, out of the solution block.`,
   );
-}
-
-/** Adds the cell that loads the checks. They are a string, so that the notebook's compiler does not type-check them. */
-function addChecksCell(notebook: Notebook, visible: CourseChecks): Notebook {
-  if (visible.program === '' && Object.keys(visible.points).length === 0) return notebook;
-  // A hint may quote the call of a check, which must not count as an answer.
-  const literal = JSON.stringify(visible).replaceAll(/\bcheck(?=\s*\.)/g, '\\u0063heck');
-  const cell = {
-    cell_type: 'code',
-    id: CHECKS_CELL,
-    metadata: { deletable: false, editable: false, jupyter: { source_hidden: true } },
-    source: [
-      "// Run this cell first: it loads your course's checks and points.",
-      "import * as quorumlab from 'quorumlab';",
-      `quorumlab.loadChecks(quorumlab, ${literal});`,
-    ].join('\n'),
-    outputs: [],
-    execution_count: null,
-  };
-  const first = notebook.cells.findIndex(({ cell_type }) => cell_type === 'code');
-  const isEmpty = getSource(notebook.cells[first] as Cell).trim() === '';
-  return { ...notebook, cells: notebook.cells.toSpliced(first, isEmpty ? 1 : 0, cell) };
 }

@@ -106,10 +106,19 @@ function findDefinitions(body: readonly SyntaxNode[]) {
     });
 }
 
+/** What takes the place of each option that students must not see. */
+const STAND_INS = new Map([
+  ['hidden', 'withheld: true'],
+  ['cases', 'cases() {}'],
+]);
+
 const removeHiddenOptions = (bundle: string): string =>
   findDefinitions(parseModule(bundle))
-    .flatMap(({ options }) => getProperties(options).filter(({ key }) => getName(key) === 'hidden'))
-    .reduceRight((text, { start, end }) => `${text.slice(0, start)}withheld: true${text.slice(end)}`, bundle);
+    .flatMap(({ options }) => getProperties(options).filter(({ key }) => STAND_INS.has(getName(key))))
+    .reduceRight(
+      (text, { key, start, end }) => text.slice(0, start) + STAND_INS.get(getName(key)) + text.slice(end),
+      bundle,
+    );
 
 function splitStatement(statement: SyntaxNode, source: string): Part[] {
   const slice = ({ start, end }: SyntaxNode): string => source.slice(start, end);

@@ -7,7 +7,7 @@ import type { Deadlines } from './deadlines.js';
 import { isTimeZone, parseDeadline } from './parse-time.node.js';
 import { collectProblem, throwProblems, type Warn } from './read-text.node.js';
 
-/** The contents of a course's `course.json`, apart from `points`, which belongs to the course's checks. */
+/** The contents of a course's `course.json`, apart from `points` and `problems`, which belong to the course's checks. */
 export interface CourseSettings {
   /** Null if no notebook has a deadline. */
   readonly deadlines: Deadlines | null;
@@ -19,7 +19,7 @@ export interface CourseSettings {
   readonly students: readonly string[];
 }
 
-const KEYS = ['due', 'late', 'timeZone', 'students', 'points', 'ownCases'];
+const KEYS = ['due', 'late', 'timeZone', 'students', 'points', 'ownCases', 'problems'];
 const LATE_KEYS = ['freeDays', 'lostPerDay'];
 
 /**

@@ -2,9 +2,12 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { Numbering } from '../../assignments/editions/released-editions.js';
+import type { Notebook } from '../../jupyter/notebook.js';
 import { type FileCell, parseNotebookCells } from '../../jupyter/parse-ipynb.js';
 import { ArgumentError } from '../../util/errors.js';
 import { type Assignment, type CourseChecks, findAssignments, readNumbers } from '../find-assignments.js';
+import { createHomeworkNotebook } from '../individual/homework-notebook.js';
+import type { IssuedCopy } from '../individual/issue-store.node.js';
 import { readReleasedNotebook } from '../release/create-release.node.js';
 import { findWrittenAnswers } from '../written-answers.js';
 
@@ -26,18 +29,28 @@ export interface Handout {
 /** The workbook's notebooks. They exist only in a clone. */
 const WORKBOOK = fileURLToPath(new URL('../../../notebooks', import.meta.url));
 
-/** Reads the notebooks with assignments in a course's `source` folder. */
+/** Reads the notebooks with assignments in a course's `source` folder, and adds its generated homework. */
 export async function readCourseHandouts(folder: string, course: CourseChecks): Promise<Handout[]> {
   const handouts: Handout[] = [];
   for (const { path, ...handout } of readHandouts(join(folder, 'source'), course)) {
     const hasSolutions = handout.cells.some(({ source }) => source.includes('BEGIN SOLUTION'));
     // A notebook that cannot be released any more must not stop grading: its cells only help to show a student's own.
     const copy = hasSolutions ? await readReleasedNotebook(path).catch(() => null) : null;
-    handouts.push(
-      copy ? { ...handout, released: parseNotebookCells(Buffer.from(JSON.stringify(copy))) } : handout,
-    );
+    handouts.push(copy ? { ...handout, released: toFileCells(copy) } : handout);
   }
-  return handouts;
+  return [
+    ...handouts,
+    ...Object.keys(course.problems ?? {}).map((name) => createHomeworkHandout(name, course)),
+  ];
+}
+
+export const toFileCells = (notebook: Notebook): FileCell[] =>
+  parseNotebookCells(Buffer.from(JSON.stringify(notebook)));
+
+/** Without `copy`, the handout has only what all copies have in common. */
+export function createHomeworkHandout(name: string, course: CourseChecks, copy?: IssuedCopy): Handout {
+  const cells = toFileCells(createHomeworkNotebook(name, course, copy));
+  return { name, assignments: listNotebookAssignments(cells, course), cells, released: cells };
 }
 
 export const readWorkbookHandouts = (course: CourseChecks): Handout[] => readHandouts(WORKBOOK, course);

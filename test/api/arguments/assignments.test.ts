@@ -17,6 +17,13 @@ testRefusals('assignments', {
     [() => call.writtenAnswer({ id: 'A 1' }), /`id` .* 'A 1'/],
     [() => call.writtenAnswer({ id: 'A.1', points: 1, rubric: 3 }), /`rubric` .* 3/],
   ],
+  problemFamily: [
+    [() => call.problemFamily({ name: 3 }), /`name` .* 3/],
+    [
+      () => call.problemFamily({ name: 'vote', title: 'voting', variant: () => 1, ideas: [] }),
+      /`ideas` .* is empty/,
+    ],
+  ],
   verify: [
     [() => call.verify(3, {}), /3/],
     [() => call.verify(talk, { properties: [] }), /one property/],

@@ -1,0 +1,48 @@
+/** The three assignments of a generated homework: break the protocol, repair it, and explain its fault. */
+import { assignment, writtenAnswer } from '../authoring/assignment.js';
+import type { AnyAssignment, WrittenAnswer } from '../authoring/definition.js';
+import { NO_CASE } from '../authoring/individual-cases.js';
+import { checkBreak, checkRepair } from './check-answers.js';
+import type { Problem } from './problem.js';
+
+/** Stands in for a student's rubric where the grader cannot tell which problem an answer is for. */
+export const INDIVIDUAL_RUBRIC =
+  'It depends on the problem: see "key" in the file of this student, in the folder `issued` of the course.';
+
+/** Returns the ids of a homework's parts and the names of its checks: `week-3.a` and `week3Break` for `week-3`. */
+export function nameParts(
+  homework: string,
+): Record<'breakId' | 'repairId' | 'explanationId' | 'breakCheck' | 'repairCheck', string> {
+  const stem = homework.replace(/-(.)/g, (_, letter: string) => letter.toUpperCase());
+  return {
+    breakId: `${homework}.a`,
+    repairId: `${homework}.b`,
+    explanationId: `${homework}.c`,
+    breakCheck: `${stem}Break`,
+    repairCheck: `${stem}Repair`,
+  };
+}
+
+/** @param problem the student's own, or null where the student is not known */
+export function defineHomework(name: string, problem: Problem | null): (AnyAssignment | WrittenAnswer)[] {
+  const { breakId, repairId, explanationId, breakCheck, repairCheck } = nameParts(name);
+  return [
+    assignment<unknown>({
+      name: breakCheck,
+      id: breakId,
+      points: 4,
+      checks: (script) => (problem ? checkBreak(problem, script) : NO_CASE),
+    }),
+    assignment<unknown>({
+      name: repairCheck,
+      id: repairId,
+      points: 4,
+      checks: (roles) => (problem ? checkRepair(problem, roles, { showsRuns: false }) : NO_CASE),
+    }),
+    writtenAnswer({
+      id: explanationId,
+      points: 2,
+      rubric: INDIVIDUAL_RUBRIC,
+    }),
+  ];
+}

@@ -1,0 +1,52 @@
+/** The wording of a generated problem, which practice, homework and exams share. */
+import { formatList } from '../../util/format-text.js';
+import { listNames, type Problem, type SolvedProblem } from './problem.js';
+
+export const GOAL = 'Violate agreement: have two different values decided.';
+
+export const EXPLANATION_TASK =
+  'In two sentences, say which rule the protocol breaks, and how your run exploits that.';
+
+export const REPAIR_TASK =
+  'Change the protocol so that no run violates agreement. Keep the names of the roles, messages and timers, and send no additional messages.';
+
+export const describeProblem = (problem: Problem): string =>
+  `This variant of ${problem.title} has one fault. Its other differences from the textbook are harmless.`;
+
+export const describeModel = (problem: Problem): string =>
+  `The nodes are ${formatList(listNames(problem))}, with ids from 0 in that order. Messages may be lost, delayed and reordered, but the network does not duplicate them. A running timer may fire at any moment. ${problem.model}`;
+
+/** Lists what a repair must keep. */
+export function listRequirements({ features, progress }: Problem): string[] {
+  if (progress === undefined) return [...features];
+  const { deciders, silent = [] } = progress;
+  const silence = silent.length === 0 ? '' : `, and with no message from ${formatList(silent)}`;
+  return [
+    ...features,
+    `Progress: in every run without faults${silence}, ${formatList(deciders)} must decide.`,
+  ];
+}
+
+/** Shows the one block of lines in which two texts differ, with some context, in the notation of `diff`. */
+export function formatDifference(before: string, after: string): string {
+  const removed = before.split('\n');
+  const added = after.split('\n');
+  const above: string[] = [];
+  const below: string[] = [];
+  while (removed.length > 0 && removed[0] === added[0]) {
+    above.push(`  ${removed.shift()}`);
+    added.shift();
+  }
+  while (removed.length > 0 && removed.at(-1) === added.at(-1)) {
+    below.unshift(`  ${removed.pop()}`);
+    added.pop();
+  }
+  const changes = [...removed.map((line) => `- ${line}`), ...added.map((line) => `+ ${line}`)];
+  return [...above.slice(-3), ...changes, ...below.slice(0, 2)].join('\n');
+}
+
+/** Lists the two halves of a right explanation. */
+export const listCriteria = ({ key }: SolvedProblem): string[] => [
+  `Half of the points for the fault, in any words: ${key.fault}`,
+  `Half for its effect, tied to the student's own run, which may differ from this: ${key.effect}`,
+];

@@ -1,0 +1,25 @@
+/** The worker thread of issue-problems.node.ts. */
+import { generateProblem } from '../../assignments/problems/generate.js';
+import type { SolvedProblem } from '../../assignments/problems/problem.js';
+import { ArgumentError } from '../../util/errors.js';
+import { type CourseChecks, findCourseFamily } from '../find-assignments.js';
+
+export interface GeneratorJob {
+  readonly course: CourseChecks;
+  readonly family: string;
+  readonly seed: string;
+}
+
+/** Returns a family's mistake as its message, because an error loses its class between threads. */
+export default async function runJob({
+  course,
+  family,
+  seed,
+}: GeneratorJob): Promise<SolvedProblem | string> {
+  try {
+    return await generateProblem(findCourseFamily(family, course), seed);
+  } catch (error) {
+    if (error instanceof ArgumentError) return error.message;
+    throw error;
+  }
+}

@@ -1,0 +1,92 @@
+import { Tinypool } from 'tinypool';
+import type { SolvedProblem } from '../../assignments/problems/problem.js';
+import { limitThreadReservation } from '../../util/address-space.js';
+import { ArgumentError } from '../../util/errors.js';
+import { chooseWorkerCount } from '../../util/worker-count.js';
+import { readCourseChecks } from '../course-checks.node.js';
+import { findCourseFamily } from '../find-assignments.js';
+import type { Warn } from '../settings/read-text.node.js';
+import type { GeneratorJob } from './generator-thread.node.js';
+import { type IssuedCopy, IssueStore } from './issue-store.node.js';
+import type { Recipient } from './recipients.node.js';
+
+export interface IssuedProblem extends IssuedCopy {
+  readonly solved: SolvedProblem;
+}
+
+export interface IssueOptions {
+  /** The name of the homework or the exam. */
+  readonly name: string;
+  readonly family: string;
+  readonly recipients: readonly Recipient[];
+  /** Called after each new problem. */
+  readonly onProgress: (done: number, of: number) => void;
+  readonly warn: Warn;
+}
+
+/** A small family has too few problems for a large class. */
+const MAX_REDRAWS = 5;
+
+const identify = ({ problem }: SolvedProblem): string => problem.model + problem.source;
+
+/**
+ * Returns each recipient's problem, and generates those that the course has not stored yet. Each is stored as soon as it
+ * is verified, so an interrupted call loses nothing.
+ *
+ * @throws ArgumentError if the family is unknown, has a mistake, or is not that of the stored problems
+ */
+export async function issueProblems(
+  folder: string,
+  { name, family, recipients, onProgress, warn }: IssueOptions,
+): Promise<IssuedProblem[]> {
+  const course = await readCourseChecks(folder);
+  findCourseFamily(family, course);
+  const store = await IssueStore.open(folder, name);
+  if (store.copies.some((copy) => copy.family !== family)) {
+    throw new ArgumentError(
+      `${name} has already been issued, but not from the family '${family}'. Choose a new name or, if no student has it yet, delete ${store.folder}.`,
+    );
+  }
+  const taken = new Set(store.copies.flatMap(({ solved }) => (solved ? identify(solved) : [])));
+  const copies = store.reserve(recipients);
+  const { count } = chooseWorkerCount('grading', undefined);
+  const pool = new Tinypool({
+    filename: new URL('./generator-thread.node.js', import.meta.url).href,
+    minThreads: 0,
+    maxThreads: count,
+    idleTimeout: 60_000,
+    ...limitThreadReservation(),
+  });
+
+  async function drawUnused(label: string, redraws = 0): Promise<SolvedProblem> {
+    const job: GeneratorJob = { course, family, seed: store.deriveSeed(label, `problem ${redraws}`) };
+    const solved: SolvedProblem | string = await pool.run(job);
+    if (typeof solved === 'string') throw new ArgumentError(solved);
+    if (taken.has(identify(solved)) && redraws < MAX_REDRAWS) return drawUnused(label, redraws + 1);
+    taken.add(identify(solved));
+    return solved;
+  }
+
+  const issued: IssuedProblem[] = [];
+  const waiting = copies.entries();
+  let done = copies.filter(({ solved }) => solved).length;
+  const work = async (): Promise<void> => {
+    for (const [i, copy] of waiting) {
+      const complete = { ...copy, family, solved: copy.solved ?? (await drawUnused(copy.label)) };
+      await store.save(complete);
+      issued[i] = complete;
+      if (copy.solved === undefined) onProgress(++done, copies.length);
+    }
+  };
+  try {
+    await Promise.all(Array.from({ length: count }, work));
+  } finally {
+    await pool.destroy();
+  }
+  const distinct = new Set(issued.map(({ solved }) => identify(solved))).size;
+  if (distinct < issued.length)
+    warn(
+      `The ${issued.length} copies of ${name} have only ${distinct} different problems. Give the family more variants, ideas or vocabularies.`,
+    );
+  return issued;
+}

@@ -1,0 +1,153 @@
+/**
+ * A course's folder `issued`: its secret, and one file for each individual copy of each notebook or exam. What is stored
+ * there is never drawn again, so neither a changed family nor a new version of the library changes a student's task.
+ */
+import crypto from 'node:crypto';
+import { existsSync, readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import type { CourseChecks } from '../../assignments/catalog.js';
+import type { SolvedProblem } from '../../assignments/problems/problem.js';
+import { writeFileAtomically } from '../../util/atomic-write.node.js';
+import { ArgumentError } from '../../util/errors.js';
+import { readText } from '../settings/read-text.node.js';
+import { isSamePerson, type Recipient } from './recipients.node.js';
+
+const FORMAT = 1;
+
+/** What one recipient was given. */
+export interface IssuedCopy {
+  /** The recipient's name as a file name, unique among the copies. */
+  readonly label: string;
+  readonly recipient: Recipient;
+  /** Identifies the copy in a submission. It reveals nothing of the secret. */
+  readonly code: string;
+  /** The name of the problem's family. */
+  readonly family?: string;
+  readonly solved?: SolvedProblem;
+  readonly cases?: NonNullable<CourseChecks['cases']>;
+}
+
+/**
+ * Reads the stored copies of a notebook or an exam.
+ *
+ * @throws ArgumentError if a file is damaged, or from a newer version
+ */
+export function readIssuedCopies(course: string, name: string): IssuedCopy[] {
+  const folder = join(course, 'issued', name);
+  const files = existsSync(folder) ? readdirSync(folder).filter((file) => /^[^.].*\.json$/.test(file)) : [];
+  return files.sort().map((file) => readCopy(join(folder, file)));
+}
+
+function readCopy(path: string): IssuedCopy {
+  const text = readText(path);
+  let stored: (Partial<IssuedCopy> & { readonly format?: number }) | null = null;
+  try {
+    stored = JSON.parse(text);
+  } catch {
+    // Reported below.
+  }
+  const { format = 0, ...copy } = stored ?? {};
+  if (format > FORMAT)
+    throw new ArgumentError(`${path} was written by a newer version of Quorumlab. Update this one.`);
+  const hasTask = copy.cases !== undefined || (copy.solved?.problem && copy.solved.key);
+  if (format === FORMAT && copy.label && copy.code && copy.recipient?.name && hasTask)
+    return copy as IssuedCopy;
+  throw new ArgumentError(
+    `${path} is not the record of an issued copy, or is damaged. Restore it from a backup.`,
+  );
+}
+
+/** Issues the copies of one notebook or exam. */
+export class IssueStore {
+  /** The stored copies, and those that `reserve` has added. */
+  readonly copies: IssuedCopy[];
+  readonly folder: string;
+  private readonly name: string;
+  private readonly secret: string;
+
+  private constructor(course: string, name: string, secret: string) {
+    this.copies = readIssuedCopies(course, name);
+    this.folder = join(course, 'issued', name);
+    this.name = name;
+    this.secret = secret;
+  }
+
+  /** Creates the course's secret, if it has none yet. */
+  static async open(course: string, name: string): Promise<IssueStore> {
+    const path = join(course, 'issued', 'secret.txt');
+    if (!existsSync(path)) {
+      await writeFileAtomically(
+        join(course, 'issued', '.gitignore'),
+        "# The secret, the keys and students' names.\n*\n",
+      );
+      await writeFileAtomically(path, `${crypto.randomBytes(32).toString('hex')}\n`);
+    }
+    const secret = readText(path).trim();
+    if (secret === '')
+      throw new ArgumentError(
+        `${path} is empty. Restore it, or delete it to get a new secret for future copies.`,
+      );
+    return new IssueStore(course, name, secret);
+  }
+
+  /**
+   * Returns the copy of each recipient: the stored one, or a new one without a task.
+   *
+   * @throws ArgumentError if the roster has changed so that it is unclear whose a stored copy is
+   */
+  reserve(recipients: readonly Recipient[]): IssuedCopy[] {
+    const claimed = new Set<string>();
+    return recipients.map((recipient) => {
+      const [found, another] = this.copies.filter((copy) => isSamePerson(copy.recipient, recipient));
+      if (found !== undefined && (another !== undefined || claimed.has(found.label))) {
+        throw new ArgumentError(
+          `It is unclear which ${recipient.name} has the copy ${this.locate(found)}. Give the student the same email address in the roster and in that file's "recipient".`,
+        );
+      }
+      const copy = found ?? this.createCopy(recipient);
+      claimed.add(copy.label);
+      // A group's members may have changed.
+      return { ...copy, recipient };
+    });
+  }
+
+  /** Returns a seed that nobody can predict without the secret. */
+  deriveSeed(label: string, purpose: string): string {
+    return crypto
+      .createHmac('sha256', this.secret)
+      .update(JSON.stringify([this.name, label, purpose]))
+      .digest('hex');
+  }
+
+  save(copy: IssuedCopy): Promise<void> {
+    return writeFileAtomically(this.locate(copy), `${JSON.stringify({ format: FORMAT, ...copy })}\n`);
+  }
+
+  private locate({ label }: IssuedCopy): string {
+    return join(this.folder, `${label}.json`);
+  }
+
+  private createCopy(recipient: Recipient): IssuedCopy {
+    const isTaken = (label: string): boolean =>
+      this.copies.some((copy) => copy.label.toLowerCase() === label.toLowerCase());
+    const plain = toFileName(recipient.name);
+    let label = isTaken(plain) && recipient.email ? `${plain} (${toFileName(recipient.email)})` : plain;
+    for (let count = 2; isTaken(label); count++) label = `${plain} (${count})`;
+    // Random, so that a copy of a deleted homework is not mistaken for a copy of its replacement.
+    const copy = { label, recipient, code: crypto.randomBytes(8).toString('hex') };
+    this.copies.push(copy);
+    return copy;
+  }
+}
+
+const MAX_NAME_LENGTH = 50;
+
+/** Removes what Windows does not allow in a name, and what would make a hidden file or a path of it. */
+function toFileName(name: string): string {
+  const allowed = name.normalize('NFC').replace(/[<>:"/\\|?*\p{Cc}\s]+/gu, ' ');
+  const trimmed = [...allowed]
+    .slice(0, MAX_NAME_LENGTH)
+    .join('')
+    .replace(/^[. ]+|[. ]+$/g, '');
+  return /^(con|prn|aux|nul|com\d|lpt\d|) *(\.|$)/i.test(trimmed) ? `_${trimmed}` : trimmed;
+}
