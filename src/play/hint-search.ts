@@ -51,9 +51,10 @@ export function* searchForHint(
   // Dead events and losses can be skipped, unless in-flight messages matter: for `atRest`, for the number of moves, or
   // because they block a FIFO channel.
   const isReduced = atRest.length === 0 && lasting === null && !system.network.fifo;
-  const closure = isReduced ? computeClosure(system, game.rules) : '';
-  const behaviour = typeof closure === 'string' ? new Behaviour(system) : closure.behaviour;
-  const isDead = typeof closure === 'string' ? undefined : findDeadEvents(closure).isDead;
+  const analysis = isReduced ? computeClosure(system, game.rules) : undefined;
+  const closure = analysis && 'behaviour' in analysis ? analysis : undefined;
+  const behaviour = closure?.behaviour ?? new Behaviour(system);
+  const isDead = closure && findDeadEvents(closure).isDead;
   // Event numbers decide which of several shortest paths is found, and Byzantine messages get theirs first.
   listByzantineMessages(behaviour, rules);
   const space = new StateSpace(behaviour, isReduced ? { ...rules, lose: 0 } : rules, {

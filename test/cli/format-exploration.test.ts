@@ -142,7 +142,7 @@ test('says when a reduction has no effect, and calls a path shortest only if par
   });
   const reduce = { dropDead: true, partialOrder: true };
   expect(formatExploration(explore(inOrder, { reduce }), {}, 0, reduce)).toMatch(
-    /\nSkipped by reductions, which cannot change a verdict:\n {2}nothing: dropDead and partialOrder have no effect with FIFO channels\n$/,
+    /\nSkipped by reductions, which cannot change a verdict:\n {2}nothing: dropDead and partialOrder have no effect with FIFO channels\n\nWarning: The search could not apply/,
   );
   const found = explore(paxosRound({ nodes: 3 }), { properties: [decides('v0')], reduce });
   expect(formatExploration(found, {}, 0, reduce)).toMatch(

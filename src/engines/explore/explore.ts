@@ -111,8 +111,8 @@ export interface ExploreProgress {
 export interface Exploration<Outcome extends string = string> extends ExploreProgress {
   /**
    * Explains why the verdicts may mean less than they seem to, and what to do about it: for example, a message that
-   * no role handles, a fault that cannot happen, or a handler that depends on the order of object keys. Absent if
-   * there is no such reason.
+   * no role handles, a fault that cannot happen, or a handler that depends on the order of object keys. Also reports
+   * a requested reduction that could not be applied. Absent if there is nothing to report.
    */
   readonly warning?: string;
   readonly system: string;
@@ -258,6 +258,7 @@ function* runSearch<Outcome extends string>(
     reductions,
     reductionOf,
     isSingleThreaded,
+    warning: reductionWarning = null,
   } = planReductions(faultRules, reduce, system, stateProperties, constraint);
   // If the reductions remove losses, no budget is needed for them.
   const rules = { ...remainingRules, lose: Math.min(remainingRules.lose, reducedRules.lose) };
@@ -332,6 +333,7 @@ function* runSearch<Outcome extends string>(
     }),
     ...monitors.map((monitor) => monitor.findWarning()),
     formatKeyOrderWarning(activity.keyOrder),
+    reductionWarning,
   ]
     .filter((text) => text !== null)
     .map(warnInCell)

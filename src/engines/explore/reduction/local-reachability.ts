@@ -1,10 +1,13 @@
 import type { System } from '../../../model/system.js';
 import { ArgumentError, ProtocolError } from '../../../util/errors.js';
+import { describeGrowth } from '../../describe-state-growth.js';
 import type { FaultRules } from '../../state-space/fault-rules.js';
 import {
   Behaviour,
   CRASH,
+  isMessage,
   type LocalTransition,
+  type PendingEvent,
   RECOVER,
   START,
 } from '../../state-space/local-transitions.js';
@@ -42,13 +45,29 @@ export const getOnlyTransition = (result: StepResult): LocalTransition | undefin
 /** The closure may be infinite, as with a growing counter. */
 const MAX_STEPS = 50_000;
 
+/** Why there is no closure. */
+export interface AbandonedClosure {
+  readonly reason: string;
+  /** Describes a number in a node's state that seems to grow without bound. */
+  readonly growth: string | null;
+}
+
 /**
- * Computes the closure as a fixed point.
- *
- * @returns the closure, or an explanation if it exceeds the step limit
+ * Computes the closure. At first, a timer may fire in any local state. If that exceeds the step limit, as it does when
+ * a timer increments a counter, a second attempt fires a timer only where it may be running.
  */
-export function computeClosure(system: System, rules: FaultRules): Closure | string {
+export function computeClosure(system: System, rules: FaultRules): Closure | AbandonedClosure {
   const behaviour = new Behaviour(system);
+  const closure = findFixedPoint(behaviour, rules, false);
+  const hasTimers = behaviour.timers.some(({ length }) => length > 0);
+  return 'reason' in closure && hasTimers ? findFixedPoint(new Behaviour(system), rules, true) : closure;
+}
+
+function findFixedPoint(
+  behaviour: Behaviour,
+  rules: FaultRules,
+  tracksTimers: boolean,
+): Closure | AbandonedClosure {
   const lies = listByzantineMessages(behaviour, rules);
   const results: Map<number, StepResult>[][] = behaviour.locals.map(() => []);
   const events = behaviour.locals.map((_, node) => {
@@ -59,6 +78,9 @@ export function computeClosure(system: System, rules: FaultRules): Closure | str
     ];
     return [START, ...faults];
   });
+  const running: Set<number>[][] = behaviour.locals.map(() => []);
+  const isTimer = (event: number): boolean =>
+    event >= 0 && !isMessage(behaviour.pendingEvents[event] as PendingEvent);
   let known = 0;
   let steps = 0;
   for (let before = -1; before < steps; ) {
@@ -70,16 +92,20 @@ export function computeClosure(system: System, rules: FaultRules): Closure | str
     for (const [node, locals] of behaviour.locals.entries()) {
       const own = events[node] as number[];
       const rows = results[node] as Map<number, StepResult>[];
+      const timers = running[node] as Set<number>[];
       for (let local = 1; local < locals.length; local++) {
         rows[local] ??= new Map();
         const row = rows[local] as Map<number, StepResult>;
-        // Rows are filled from the left, so missing entries are at the end.
-        for (let i = row.size; i < own.length; i++) {
+        // Unless timers are skipped, rows are filled from the left, so missing entries are at the end.
+        for (let i = tracksTimers ? 0 : row.size; i < own.length; i++) {
           const event = own[i] as number;
+          if (row.has(event) || (tracksTimers && isTimer(event) && !timers[local]?.has(event))) continue;
           const result = attempt(() => behaviour.changes(node, local, event));
           row.set(event, result);
+          if (tracksTimers) propagateTimers(rows, timers, { from: local, event });
           steps += Math.max(1, listTransitions(result).length);
-          if (steps > MAX_STEPS) return describeLimit(behaviour);
+          if (steps > MAX_STEPS)
+            return { reason: describeLimit(behaviour), growth: describeGrowth(behaviour.locals) };
         }
       }
     }
@@ -87,6 +113,24 @@ export function computeClosure(system: System, rules: FaultRules): Closure | str
   const resultOf = (node: number, local: number, event: number): StepResult =>
     results[node]?.[local]?.get(event) ?? null;
   return { behaviour, events, resultOf, lies };
+}
+
+/** Updates the timers that may be running in each local state of a node, after a step has been added to `rows`. */
+function propagateTimers(
+  rows: readonly ReadonlyMap<number, StepResult>[],
+  running: Set<number>[],
+  added: IncomingStep,
+): void {
+  const queue = [added];
+  for (const { from, event } of queue) {
+    for (const { next, runs, stops } of listTransitions(rows[from]?.get(event) ?? null)) {
+      const kept = [...(running[from] ?? [])].filter((timer) => timer !== event && !stops.includes(timer));
+      const known = running[next] ?? new Set();
+      running[next] = new Set([...known, ...kept, ...runs]);
+      if (running[next].size === known.size) continue;
+      for (const later of rows[next]?.keys() ?? []) queue.push({ from: next, event: later });
+    }
+  }
 }
 
 /** A handler may fail on a combination of state and event that no run reaches. */

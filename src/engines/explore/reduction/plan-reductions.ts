@@ -7,7 +7,7 @@ import type { Behaviour, PendingEvent } from '../../state-space/local-transition
 import type { Property } from '../../state-space/properties.js';
 import type { Constraint } from '../constraint.js';
 import { findDeadEvents } from './dead-events.js';
-import { type Closure, computeClosure } from './local-reachability.js';
+import { type AbandonedClosure, type Closure, computeClosure } from './local-reachability.js';
 import { findCommutingDeliveries } from './partial-order.js';
 
 export interface ReduceOptions {
@@ -45,6 +45,8 @@ export interface ReductionPlan {
   readonly rules: FaultRules;
   /** Descriptions for the user. */
   readonly reductions: readonly string[];
+  /** Present if a requested reduction could not be applied. */
+  readonly warning?: string;
   readonly reductionOf: ((behaviour: Behaviour) => Reduction) | undefined;
   /** Whether the search must run on one thread, because it depends on the order in which events are found. */
   readonly isSingleThreaded: boolean;
@@ -101,10 +103,15 @@ export function planReductions(
   const isSingleThreaded = partialOrder || symmetry || system.network.fifo || isConstrained;
   const unreduced = { rules, reductionOf: undefined, isSingleThreaded };
   if (!dropDead && !partialOrder) return { ...unreduced, reductions: symmetryNotes };
+  const requested = [dropDead && '`reduce.dropDead`', partialOrder && '`reduce.partialOrder`']
+    .filter(Boolean)
+    .join(' and ');
+  const notApplied = `The search could not apply ${requested}`;
   if (system.network.fifo) {
     return {
       ...unreduced,
       reductions: ['nothing: dropDead and partialOrder have no effect with FIFO channels'],
+      warning: `${notApplied}, because the channels are FIFO. The verdicts are not affected. Remove ${requested}, or use a network without \`fifo\`.`,
     };
   }
   // With a limit on copies a loss matters: it may bring a state back within the constraint.
@@ -112,11 +119,12 @@ export function planReductions(
   const remaining = losses ? { ...rules, lose: 0 } : rules;
   const notes = losses ? ['losses: a lost message is equivalent to one that never arrives'] : [];
   const closure = computeClosure(system, rules);
-  if (typeof closure === 'string') {
+  if ('reason' in closure) {
     return {
       ...unreduced,
       rules: remaining,
-      reductions: [...notes, `nothing else: ${closure}`, ...symmetryNotes],
+      reductions: [...notes, `nothing else: ${closure.reason}`, ...symmetryNotes],
+      warning: `${notApplied}, so it may need far more states to reach the same verdicts. ${explainAbandoned(closure)}`,
     };
   }
   const dead = dropDead ? findDeadEvents(closure) : undefined;
@@ -131,6 +139,14 @@ export function planReductions(
     isPersistent: commuting && translateTest(commuting.isPersistent, closure, behaviour),
   });
   return { rules: remaining, reductions: [...notes, ...symmetryNotes], reductionOf, isSingleThreaded };
+}
+
+function explainAbandoned({ growth }: AbandonedClosure): string {
+  const analysis =
+    'The analysis of the nodes assumes that any message or restart may occur any number of times';
+  return growth === null
+    ? `${analysis}, and found too many local states. Store less in each node, or use fewer nodes.`
+    : `${analysis}, and found that ${growth} Bound that value in its handler, as in \`if (me.round >= 3) return;\`.`;
 }
 
 const describeGroup = (group: readonly number[]): string =>

@@ -70,7 +70,8 @@ test('handler coverage lists the handlers that the reference search calls, with 
       .filter((name) => name.includes(' '));
     expect(new Set(names), `seed ${seed}`).toEqual(called);
     const reduced = explore(system, { faults, reduce: { dropDead: true, partialOrder: true } });
-    expect([reduced.coverage, reduced.warning], `seed ${seed}`).toEqual([coverage, warning]);
+    const otherWarnings = reduced.warning?.replace(/ ?The search could not apply .*/, '') || undefined;
+    expect([reduced.coverage, otherWarnings], `seed ${seed}`).toEqual([coverage, warning]);
   }
 });
 
