@@ -20,7 +20,8 @@ interface NamedCheck {
 
 /**
  * Runs an assignment's checks in order, and scores the result. After the first failure, only checks that earn partial
- * credit still run. Handlers are silent meanwhile.
+ * credit still run. A check that cannot finish is no failure, since a later one may find a counterexample.
+ * Handlers are silent meanwhile.
  *
  * @param of the maximum, if a course has changed it
  * @throws ArgumentError if a check returns something invalid, which is its author's mistake
@@ -38,16 +39,19 @@ export function runChecks(
 
 function scoreChecks(definition: Definition, given: readonly unknown[], of: number): Feedback {
   const passed: (NamedCheck & { readonly finding: Finding })[] = [];
-  let failed: (typeof passed)[number] | undefined;
-  const unfinished: NamedCheck[] = [];
+  const open: typeof passed = [];
+  let refuted: (typeof passed)[number] | undefined;
   for (const check of [...listChecks(definition.checks, false), ...listChecks(definition.hidden, true)]) {
-    if (failed !== undefined && check.points === 0) continue;
+    if (refuted !== undefined && check.points === 0) continue;
     const result = catchFinding(() => ignoreRejection(check.run(...given)));
     const finding = toFinding(result, check.name, definition.name);
     if (finding.verdict === 'right') passed.push({ ...check, finding });
-    else if (failed === undefined) failed = { ...check, finding };
-    else if (finding.verdict === 'not checked') unfinished.push(check);
+    else if (finding.verdict === 'not checked') open.push({ ...check, finding });
+    // A share of the points presumes that the earlier checks have passed.
+    else refuted ??= open.length > 0 && finding.share ? open[0] : { ...check, finding };
   }
+  const failed = refuted ?? open[0];
+  const unfinished = open.filter((check) => check !== failed && (check.points > 0 || check.finding.share));
   const { id, hints = [] } = definition;
   const assignment = getLatestNumber(id);
   if (failed === undefined) {
@@ -67,7 +71,7 @@ function scoreChecks(definition: Definition, given: readonly unknown[], of: numb
     sentences.push(`The credit for ${describeCredit(unfinished)} could not be determined.`);
   return {
     ...failure,
-    // The answer may deserve more points, even though it has failed an earlier check.
+    // The answer may deserve more points, even though it has failed another check.
     ...(unfinished.length > 0 && { verdict: 'not checked' }),
     id,
     assignment,

@@ -219,3 +219,21 @@ test('points stay open if a check that earns partial credit cannot finish, even 
     message: expect.stringMatching(/too small.*'first'.*'third' could not be determined/),
   });
 });
+
+test.each([
+  [0, true, 'not checked', 'Too large.'],
+  [0, 'It disagrees.', 'wrong', 'It disagrees.'],
+  [2, 'It disagrees.', 'not checked', "It disagrees. The credit for 'search' could not be determined."],
+  [0, { verdict: 'wrong', message: 'Half of it.', share: 0.5 }, 'not checked', 'Too large.'],
+] as const)(
+  'after an unfinished check for %i points, a check that returns %j gives "%s"',
+  (points, result, verdict, message) => {
+    const run = () => ({ verdict: 'not checked', message: 'Too large.' }) as const;
+    const continued = assignment<null>({
+      name: 'continued',
+      points: 4,
+      checks: { search: points > 0 ? { points, run } : run, sample: () => result },
+    });
+    expect(continued(null)).toMatchObject({ verdict, message, points: 0 });
+  },
+);
