@@ -38,9 +38,7 @@ const challenges: { readonly [theorem in 'last-message' | 'bivalence' | 'coverin
     refute: (protocol) => {
       // Long enough to show that the run never decides, and short enough to draw.
       const found = bivalence(protocol, { nodes: 3, steps: 24 });
-      if (found.assumption !== 'deterministic') return found;
-      const why = `${found.why} Random runs with up to one crash show no violation.`;
-      return sampleViolation(protocol) ?? fuzzAgreement(protocol) ?? { ...found, why };
+      return found.assumption === 'deterministic' ? testRandomized(protocol, found) : found;
     },
   },
   covering: {
@@ -60,10 +58,13 @@ const MIXED_INPUTS = [
 ];
 
 /**
- * Samples runs of a randomized protocol, to which the theorem does not apply, and returns the first violation or
- * unfinished run, or null.
+ * Samples runs of a randomized protocol, to which the theorem does not apply.
+ *
+ * @param outside the adversary's result, which stands if every run decides without a violation
  */
-function sampleViolation(protocol: Roles): Refutation | null {
+function testRandomized(protocol: Roles, outside: Refutation): Refutation {
+  let runs = 0;
+  let undecided = 0;
   for (const inputs of [[0, 0, 0], [1, 1, 1], ...MIXED_INPUTS]) {
     for (const down of [null, 0, 1, 2]) {
       const faults = { crash: down === null ? [] : [{ node: down, at: 0 }] };
@@ -74,14 +75,19 @@ function sampleViolation(protocol: Roles): Refutation | null {
         const broken = findViolation(one, inputs);
         if (broken !== null)
           return createRefutation({ verdict: 'defeated', ...broken, steps: trial + 1, run: one });
-        if (findWaiting(one) >= 0) {
-          const why = `It tosses a coin, and a run is still undecided after ${one.events.length.toLocaleString('en')} events.`;
-          return createRefutation({ verdict: 'open', why, steps: trial + 1 });
-        }
+        runs += 1;
+        if (findWaiting(one) >= 0) undecided += 1;
       }
     }
   }
-  return null;
+  const disagreement = fuzzAgreement(protocol);
+  if (disagreement !== null) return disagreement;
+  if (undecided > 0) {
+    const why = `It tosses a coin, and ${undecided} of ${runs} random runs are still undecided after ${MAX_EVENTS.toLocaleString('en')} events.`;
+    return createRefutation({ verdict: 'open', why, steps: runs });
+  }
+  const sampled = `No violation occurred in ${runs} random runs of three nodes, with at most one down from the start, or in a short search for disagreement. These tests miss bugs that need a rare schedule, a later crash or more nodes.`;
+  return { ...outside, why: `${outside.why} ${sampled}` };
 }
 
 /** Searches schedules that random delays rarely produce. Returns a violation of agreement, or null. */
@@ -183,7 +189,7 @@ function toFinding(
     case 'outside':
       return {
         verdict: 'right',
-        message: `${why} The theorem assumes: ${assumption}. Your protocol gives up that assumption, so the theorem does not apply. That alone does not prove it correct.`,
+        message: `The theorem does not apply to your protocol. The check has not established that the protocol is correct. The theorem assumes: ${assumption}. ${why}`,
       };
     case 'open':
       return { verdict: 'not checked', message: `${why} Write a protocol that finishes in fewer steps.` };

@@ -64,6 +64,15 @@ describe("survives(), which tests a student's protocol against an impossibility 
     expect(check('bivalence', patient).verdict).toBe('not checked');
   });
 
+  test('finds a violation that follows an unfinished run', () => {
+    const contrary = role<{ bit: number }, never, number>({
+      start: ({ input }) => [{ bit: input }, toss('die', 2)],
+      toss: { die: (me) => [me, me.bit === 0 ? setTimer('again', 1) : decide(0)] },
+      timer: { again: (me) => [me, toss('die', 2)] },
+    });
+    expect(check('bivalence', contrary).message).toMatch(/inputs are 1, 1, 1.*violates validity/);
+  });
+
   test('rejects a randomized protocol that disagrees only if a message is very slow', () => {
     const impatient = role<{ lowest: number }, { type: 'Vote'; bit: number }, number>({
       start: ({ input }) => [{ lowest: input }, broadcast({ type: 'Vote', bit: input }), toss('die', 2)],
@@ -81,6 +90,7 @@ describe("survives(), which tests a student's protocol against an impossibility 
     const found = check('bivalence', benOrNode({ tolerates: 1 }));
     expect(found.verdict).toBe('right');
     expect(found.message).toContain('The theorem assumes: deterministic.');
+    expect(found.message).toMatch(/not established that the protocol is correct.* 160 random runs/);
   });
 
   test.each([
