@@ -129,10 +129,16 @@ async function writePlatformFiles(
   { moodle, moodleFeedback, canvas, canvasFeedback }: ResultPaths,
   warn: Warn,
 ): Promise<void> {
-  if (moodle !== undefined) {
-    const { fillWorksheet } = await import('../grading/gradebook/fill-worksheet.node.js');
-    await writeFileAtomically(moodle, fillWorksheet(gradebook, warn));
-  }
+  // Loaded on demand, like the rest of the grader, so that other commands start quickly.
+  const { fillWorksheet } = await import('../grading/gradebook/fill-worksheet.node.js');
+  const { packCanvasFeedback, packMoodleFeedback } = await import(
+    '../grading/gradebook/feedback-archives.node.js'
+  );
+  // Either of Moodle's files may be refused, and then neither is written.
+  const files = new Map<string, string | Uint8Array>();
+  if (moodle !== undefined) files.set(moodle, fillWorksheet(gradebook, warn));
+  if (moodleFeedback !== undefined) files.set(moodleFeedback, packMoodleFeedback(gradebook, warn));
+  for (const [path, content] of files) await writeFileAtomically(path, content);
   if (canvas !== undefined) {
     await writeFileAtomically(canvas, formatCanvasCsv(gradebook));
     const { grades, handouts } = gradebook;
@@ -141,13 +147,6 @@ async function writePlatformFiles(
         `${canvas} has empty cells for totals that are not final. Canvas's import erases a grade that you entered there by hand, so read its list of changes.`,
       );
   }
-  if (moodleFeedback === undefined && canvasFeedback === undefined) return;
-  // Loaded on demand, like the rest of the grader, so that other commands start quickly.
-  const { packCanvasFeedback, packMoodleFeedback } = await import(
-    '../grading/gradebook/feedback-archives.node.js'
-  );
-  if (moodleFeedback !== undefined)
-    await writeFileAtomically(moodleFeedback, packMoodleFeedback(gradebook, warn));
   if (canvasFeedback !== undefined)
     await writeFileAtomically(canvasFeedback, packCanvasFeedback(gradebook, warn));
 }
@@ -183,8 +182,8 @@ function reportPending(
     print(
       `Answers that need manual grading: ${formatCount(byHand.length)}. ${report ? `Mark them in ${report}.` : 'Add --report <file> to mark them.'}`,
     );
-  for (const { file, lateUnknown } of untimed)
-    print(`The late penalty of ${file} awaits you. ${lateUnknown}`);
+  for (const { file, student, lateUnknown } of untimed)
+    print(`The late penalty of ${file ?? student} awaits you. ${lateUnknown}`);
   if (unmarked.length + untimed.length === 0) return;
   const action = report ? `Save your marks from ${report}, or complete` : 'Complete';
   print(`Their totals are left open. ${action} these rows in ${overrides}, and grade again:`);

@@ -18,7 +18,7 @@ export interface CourseOptions extends Pick<GradingOptions, 'ownCases' | 'pictur
   readonly journal?: string;
   /** Default: none, whatever `course.json` says. */
   readonly deadlines?: Deadlines | null;
-  /** The path of a roster. Default: `students` in `course.json`. */
+  /** The path of a roster, which adds to `students` in `course.json`. */
   readonly students?: string;
   /** The names of the notebooks to grade. Default: all that anybody handed in. */
   readonly notebooks?: readonly string[];

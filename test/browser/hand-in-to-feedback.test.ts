@@ -2,10 +2,10 @@
 /* Two students' way from a lab's report to the marks and feedback in Moodle. They leave the stages with checks unanswered. */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { csvParse } from 'd3-dsv';
-import { strFromU8, unzipSync } from 'fflate';
+import { csvParseRows } from 'd3-dsv';
 import { expect, onTestFinished, test } from 'vitest';
 import { called, root } from '../cli/run-cli.js';
+import { inferAssignment, uploadFeedback, uploadWorksheet } from '../grading/class/moodle-double.js';
 import { PATIENCE } from '../patience.js';
 import { folderWith } from '../support/temp-folder.js';
 import { downloadOverrides, enterMark, findCard, findPoints, openPage } from './class-page.js';
@@ -56,7 +56,9 @@ test('a lab is submitted, marked, resubmitted and marked again, and the Moodle e
     await openPage(page, join(folder, 'course/results/class.html'));
     return told;
   };
-  const listGrades = () => csvParse(read('filled.csv')).map((row) => row.Grade);
+  const [header = [], ...rows] = csvParseRows(WORKSHEET);
+  const moodle = inferAssignment(header, rows);
+  const listGrades = () => uploadWorksheet(moodle, read('filled.csv')).map((grade) => String(grade ?? ''));
   const saveMarks = () => downloadOverrides(page, join(folder, 'course/overrides.csv'));
 
   await run('course', 'new', 'course', '--from', LAB);
@@ -107,17 +109,17 @@ test('a lab is submitted, marked, resubmitted and marked again, and the Moodle e
   expect(listGrades()).toEqual(['3.5', '3']);
   expect(await page.getByText('No answer awaits you.').count()).toBe(1);
 
-  const archive = unzipSync(readFileSync(join(folder, 'feedback.zip')));
-  const readFeedback = async (path: string): Promise<string> => {
+  const pages = uploadFeedback(moodle, readFileSync(join(folder, 'feedback.zip')));
+  const readFeedback = async (student: string): Promise<string> => {
     await page.goto('about:blank');
-    await page.setContent(strFromU8(archive[`${path}_assignsubmission_file/feedback.html`] as Uint8Array));
+    await page.setContent(pages[moodle.participants.findIndex(({ name }) => name === student)] ?? '');
     expect(await page.locator('.answer math').count()).toBe(1);
     return (await page.locator('body').textContent()) ?? '';
   };
-  expect(await readFeedback('Ada Lovelace_11')).toMatch(
+  expect(await readFeedback('Ada Lovelace')).toMatch(
     /3\.5 of 25 points\..*Quote a value\..*retries dominate/s,
   );
-  const feedback = await readFeedback('Bob Kahn_12');
+  const feedback = await readFeedback('Bob Kahn');
   expect(feedback).toMatch(/3 of 25 points\..*Much better\..*Each phase/s);
   expect(feedback).not.toMatch(/Try again|No idea|Ada/);
 });

@@ -28,6 +28,11 @@ interface GradeFlags extends Partial<ResultPaths> {
 
 const collect = (value: string, earlier: readonly string[] = []): string[] => [...earlier, value];
 
+function refuseSecondOverrides(file: string, earlier: string | undefined): string {
+  if (earlier === undefined || isSameFile(file, earlier)) return file;
+  throw new ArgumentError(`--overrides takes one file. Put the rows of '${earlier}' and '${file}' together.`);
+}
+
 export function addGrade(program: Command): void {
   program
     .command('grade')
@@ -44,10 +49,14 @@ export function addGrade(program: Command): void {
     .option('--totals <file>', 'write a .csv file with one row per student, for Moodle and other platforms')
     .option(
       '--students <file>',
-      "read the roster from a .csv file, with email addresses, groups, or the times in Moodle's grading worksheet; can be repeated",
+      "read the roster from a .csv file, with email addresses, groups, or the times in Moodle's grading worksheet; adds to those in course.json, and can be repeated",
       collect,
     )
-    .option('--overrides <file>', 'read your points, comments and extensions from a .csv file')
+    .option(
+      '--overrides <file>',
+      'read your points, comments and extensions from a .csv file',
+      refuseSecondOverrides,
+    )
     .option('--canvas <file>', 'write the totals as a .csv file for Canvas')
     .option(
       '--moodle <file>',
@@ -140,6 +149,11 @@ async function gradeCommand(folder: string, flags: GradeFlags): Promise<void> {
   const outputs = [out, totals, canvas, moodle, moodleFeedback, canvasFeedback, files, report].filter(
     (file) => file !== undefined,
   );
+  const repeated = outputs.find((file, i) => outputs.slice(0, i).some((other) => isSameFile(file, other)));
+  if (repeated !== undefined)
+    throw new ArgumentError(
+      `Two results would be written to '${repeated}'. Choose another file for one of them.`,
+    );
   // Loaded on demand: no other command needs the sandbox.
   const { findCourse, gradeClass } = await import('../../grading/gradebook/grade-class.node.js');
   const { readCourseSettings } = await import('../../grading/settings/course-settings.node.js');
@@ -148,7 +162,8 @@ async function gradeCommand(folder: string, flags: GradeFlags): Promise<void> {
   for (const input of [
     overrides,
     from,
-    ...(flags.students ?? readCourseSettings(dirname(resolve(from))).students),
+    ...(flags.students ?? []),
+    ...readCourseSettings(dirname(resolve(from))).students,
   ]) {
     if (input !== undefined && outputs.some((output) => isSameFile(output, input)))
       throw new ArgumentError(`The results would overwrite '${input}'. Choose another file for them.`);

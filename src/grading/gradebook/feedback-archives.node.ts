@@ -3,48 +3,127 @@
  * Assignment#infer_comment_context_from_filename.
  */
 import { strToU8, zipSync } from 'fflate';
+import { groupBy } from '../../util/collections.js';
+import { ArgumentError } from '../../util/errors.js';
 import type { Warn } from '../settings/read-text.node.js';
 import { isNotebookName, isZipName } from '../submissions/file-names.js';
 import type { Submission } from '../submissions/find-submissions.node.js';
+import { hasMemberId } from '../submissions/groups.node.js';
 import type { Student, Upload } from '../submissions/identify-students.node.js';
+import type { MoodleAssignment } from '../submissions/moodle-assignments.node.js';
 import type { Gradebook } from './gradebook.js';
 import { renderStudentPage } from './student-page.js';
 
 type Entries = Map<string, Uint8Array>;
 
-/** Packs a page for each student and Moodle assignment. Moodle ignores the ids of other assignments. */
+/** A student to whom Moodle shows the folder with an id. */
+interface Recipient {
+  readonly id: string;
+  readonly student: Student;
+  /** The name of the group, if the id is a group's. */
+  readonly group: string | undefined;
+  readonly notebooks: readonly string[];
+}
+
+/**
+ * Packs a page for each student or group, under the id that it has in Moodle's download.
+ *
+ * @throws ArgumentError if the pages are for both a group assignment and an individual one
+ */
 export function packMoodleFeedback(gradebook: Gradebook, warn: Warn): Uint8Array {
-  const { students, moodle } = gradebook;
   // Before version 4.1, Moodle wrote and required an underscore after the folder's name.
   const isOld = gradebook.files.some(({ path }) => path.includes('_assignsubmission_file_'));
-  const pages = new Map<string, { student: Student; notebooks: readonly string[] }>();
-  for (const student of students) {
-    // The id of a group, or of an upload that may be a group's, could be that of another student.
-    const isKnown = student.entry !== undefined || gradebook.roster === undefined;
-    for (const { origin, group, notebooks } of student.uploads)
-      if (origin.platform === 'Moodle' && origin.id && group === undefined && isKnown)
-        pages.set(origin.id, { student, notebooks });
-  }
-  for (const { participants, mainNotebooks } of moodle) {
-    for (const { row, student, uploads } of participants)
-      pages.set(row.id, {
-        student,
-        notebooks: [...mainNotebooks, ...uploads.flatMap((one) => one.notebooks)],
-      });
-  }
   const entries: Entries = new Map();
   const served = new Set<Student>();
-  for (const [id, { student, notebooks }] of pages) {
-    const page = renderPageFor(gradebook, student, notebooks);
-    if (page === undefined) continue;
+  const withheld: Student[] = [];
+  for (const [id, same] of groupBy(chooseRecipients(gradebook), ({ id }) => id)) {
+    const [{ student, group }] = same as [Recipient];
+    const members = [...new Set(same.map((one) => one.student))];
+    const page = renderSharedPage(
+      gradebook,
+      members,
+      same.flatMap(({ notebooks }) => notebooks),
+      group,
+    );
+    if (page === undefined) {
+      withheld.push(...members);
+      continue;
+    }
     // Moodle takes the id from after the first underscore.
-    const name = student.name.replace(/[\p{Cc}_/\\:*?"<>|]|^[.~]/gu, ' ').trim() || 'Participant';
+    const name = (group ?? student.name).replace(/[\p{Cc}_/\\:*?"<>|]|^[.~]/gu, ' ').trim() || 'Participant';
     entries.set(`${name}_${id}_assignsubmission_file${isOld ? '_' : ''}/feedback.html`, strToU8(page));
-    served.add(student);
+    for (const member of members) served.add(member);
   }
-  const advice = "Give the assignment's grading worksheet with --students, which has their ids";
-  warnOfOmitted(gradebook, served, `Moodle's feedback has no page for these students. ${advice}`, warn);
+  // A page for another assignment does not make up for it.
+  for (const member of withheld) served.delete(member);
+  const reason =
+    "It needs an id, which the default group lacks, and the same page for all members of a group. Give the assignment's worksheet with --students if you have not, or send them their pages from --feedback";
+  warnOfOmitted(gradebook, served, `Moodle's feedback has no page for these students. ${reason}`, warn);
   return zip(entries);
+}
+
+/**
+ * Moodle reads every id as a group's in a group assignment, and as a student's in any other. The two kinds overlap, so an
+ * archive with both could show a page to the wrong people. The worksheets then say which assignment is meant.
+ */
+function chooseRecipients({ students, moodle, roster, grades }: Gradebook): Recipient[] {
+  const graded = new Set(grades.map(({ notebook }) => notebook));
+  const isGraded = ({ notebooks }: Recipient): boolean =>
+    notebooks.length === 0 || notebooks.some((name) => graded.has(name));
+  // An upload that matches nobody may have either kind of id.
+  const downloaded = students.flatMap((student) =>
+    student.uploads
+      .filter(({ group }) => student.entry !== undefined || (roster === undefined && group === undefined))
+      .flatMap((upload) => addressUpload(upload, student, students)),
+  );
+  const address = (some: readonly MoodleAssignment[]): Recipient[] =>
+    some.flatMap((assignment) => addressParticipants(assignment, students));
+  const listed = address(moodle);
+  const choices = [
+    [...downloaded, ...listed],
+    listed,
+    address(moodle.filter(({ worksheet }) => worksheet.isRequested)),
+  ].map((some) => some.filter(isGraded));
+  const chosen = choices.find((some) => new Set(some.map(({ group }) => group === undefined)).size === 1);
+  if (chosen !== undefined || choices.flat().length === 0) return chosen ?? [];
+  throw new ArgumentError(
+    '--moodle-feedback cannot hold pages for both groups and single students, because Moodle would confuse their ids. Choose one assignment with --notebook, and name its worksheet with --students.',
+  );
+}
+
+function addressUpload(
+  upload: Upload<Submission>,
+  student: Student,
+  students: readonly Student[],
+): Recipient[] {
+  const { origin, group, notebooks } = upload;
+  if (origin.platform !== 'Moodle' || !origin.id) return [];
+  const owners = students.filter(
+    ({ uploads, entry }) => uploads.includes(upload) && entry && hasMemberId(origin, entry),
+  );
+  if (owners.length === 0) return [{ id: origin.id, student, group, notebooks }];
+  return owners.includes(student) ? [{ id: origin.id, student, group: undefined, notebooks }] : [];
+}
+
+/** The ids of a worksheet also reach students who handed in nothing, but only in an assignment that goes by students' ids. */
+function addressParticipants(
+  { participants, mainNotebooks }: MoodleAssignment,
+  students: readonly Student[],
+): Recipient[] {
+  const downloaded = participants.flatMap(({ student, uploads }) =>
+    uploads.flatMap((upload) => addressUpload(upload, student, students)),
+  );
+  const mayBeForGroups = participants.some(
+    ({ row, student }) => row.group !== undefined || (student.entry?.groups.length ?? 0) > 0,
+  );
+  if (downloaded.length === 0 ? mayBeForGroups : downloaded.some(({ group }) => group !== undefined))
+    return downloaded.map((one) => ({ ...one, notebooks: [...mainNotebooks, ...one.notebooks] }));
+  return participants.map(({ row, student, uploads }) => ({
+    id: row.id,
+    student,
+    group: undefined,
+    notebooks: [...mainNotebooks, ...uploads.flatMap((one) => one.notebooks)],
+  }));
 }
 
 /** Packs a page for each Canvas submission, under the name of one of its files, as Canvas requires. */
@@ -54,10 +133,8 @@ export function packCanvasFeedback(gradebook: Gradebook, warn: Warn): Uint8Array
   for (const upload of new Set(gradebook.students.flatMap(({ uploads }) => uploads))) {
     const members = gradebook.students.filter(({ uploads }) => uploads.includes(upload));
     for (const [name, notebooks] of listCanvasFiles(upload)) {
-      // Canvas shows the file to the whole group, so it must have nothing that is for one member.
-      const pages = new Set(members.map((one) => renderPageFor(gradebook, one, notebooks, upload.group)));
-      const [page] = pages;
-      if (page === undefined || pages.size > 1) continue;
+      const page = renderSharedPage(gradebook, members, notebooks, upload.group);
+      if (page === undefined) continue;
       entries.set(name, wrapPage(page, name));
       for (const member of members) served.add(member);
     }
@@ -86,6 +163,19 @@ function listCanvasFiles({ origin, files, notebooks }: Upload<Submission>): Map<
     found.set(name, [...(found.get(name) ?? []), ...own]);
   }
   return found;
+}
+
+/** A platform shows one file to a whole group, so there is none if it would have anything that is for one member. */
+function renderSharedPage(
+  gradebook: Gradebook,
+  members: readonly Student[],
+  notebooks: readonly string[],
+  group: string | undefined,
+): string | undefined {
+  const [page, ...others] = new Set(
+    members.map((member) => renderPageFor(gradebook, member, notebooks, group)),
+  );
+  return others.length === 0 ? page : undefined;
 }
 
 /**

@@ -1,10 +1,12 @@
 /* What the upload accepts follows Moodle's mod/assign/feedback/offline. */
+import { DateTime } from 'luxon';
 import { ArgumentError } from '../../util/errors.js';
 import { formatList } from '../../util/format-text.js';
 import { escapeFormula } from '../settings/override-rows.js';
-import type { Warn } from '../settings/read-text.node.js';
+import { collectProblem, type Warn } from '../settings/read-text.node.js';
+import { parseLocalizedTime } from '../settings/translate-time.node.js';
 import type { MoodleAssignment } from '../submissions/moodle-assignments.node.js';
-import { readMaximum, type Worksheet } from '../submissions/moodle-worksheet.node.js';
+import { readMaximum, type Worksheet, type WorksheetRow } from '../submissions/moodle-worksheet.node.js';
 import { findPossible, type Gradebook, roundPoints, sumFinal, sumPossible } from './gradebook.js';
 import { formatRows } from './gradebook-csv.js';
 
@@ -19,7 +21,8 @@ export function checkWorksheets(worksheets: readonly Worksheet[]): void {
       "--moodle fills in Moodle's grading worksheet. Download it from the assignment's submissions, and name it with --students.",
     );
   }
-  for (const worksheet of worksheets) {
+  const requested = worksheets.filter(({ isRequested }) => isRequested);
+  for (const worksheet of requested.length > 0 ? requested : worksheets) {
     if (readMaximum(worksheet) === undefined) {
       throw new ArgumentError(
         `'${worksheet.path}' has no maximum grade. Set the assignment's grade type in Moodle to points, and download the worksheet again.`,
@@ -44,7 +47,7 @@ export function fillWorksheet(gradebook: Gradebook, warn: Warn): string {
   const { path, header, columns, rows } = assignment.worksheet;
   const maximum = readMaximum(assignment.worksheet) as number;
   const notebooks = chooseNotebooks(gradebook, assignment, maximum);
-  const replaced: string[] = [];
+  const changes: Change[] = [];
   const filled = rows.map((row) => {
     const student = assignment.participants.find((one) => one.row === row)?.student.name;
     const own = gradebook.grades.filter((one) => one.student === student && notebooks.includes(one.notebook));
@@ -55,31 +58,95 @@ export function fillWorksheet(gradebook: Gradebook, warn: Warn): string {
         `The ${possible} points of ${formatList(notebooks)} are scaled to the maximum of ${maximum} in ${path}.`,
       );
     const before = row.cells[columns.grade] ?? '';
-    if (grade !== null && before !== '' && Number(before.replace(',', '.')) !== grade)
-      replaced.push(`${student} (${before})`);
+    const graded = formatGradedTime(row.cells[columns.graded] ?? '', assignment.timeZone);
+    if (
+      student !== undefined &&
+      grade !== null &&
+      (before === '' || Number(before.replace(',', '.')) !== grade)
+    )
+      changes.push({ student, row, before, graded });
     const decimalMark = row.cells[columns.maximum]?.includes(',') ? ',' : '.';
     // Moodle refuses a row with fewer cells than the header.
     return header.map((_, column) => {
       if (column === columns.grade) return grade === null ? '' : String(grade).replace('.', decimalMark);
       const cell = row.cells[column] ?? '';
+      if (column === columns.graded) return graded ?? cell;
       // Students write the cells before the comments, and Moodle does not read those back.
       return column < columns.graded && cell !== '-' ? escapeFormula(cell) : cell;
     });
   });
-  if (replaced.length > 0)
-    warn(
-      `The filled worksheet changes the grades that these students have in Moodle: ${replaced.join('; ')}.`,
-    );
+  reportChanges(changes, assignment, warn);
   return formatRows([header, ...filled]);
+}
+
+/** A row whose grade differs from Moodle's. */
+interface Change {
+  readonly student: string;
+  readonly row: WorksheetRow;
+  /** Moodle's grade, or ''. */
+  readonly before: string;
+  /** The time of that grade as it is written back. Undefined if it could not be read. */
+  readonly graded: string | undefined;
+}
+
+const NEVER_GRADED = '-';
+
+/**
+ * Rewrites the time of the last grade in ISO 8601. Moodle writes it in the teacher's language and zone, but reads only
+ * English, in the server's zone, and skips a row that then seems outdated. Returns undefined if it cannot be read.
+ */
+function formatGradedTime(text: string, timeZone: string | undefined): string | undefined {
+  if (text === NEVER_GRADED) return text;
+  const time = collectProblem([], () => parseLocalizedTime(text, 'The time', timeZone));
+  const options = { suppressMilliseconds: true, includeOffset: timeZone !== undefined };
+  return (time && DateTime.fromJSDate(time, { zone: timeZone ?? 'utc' }).toISO(options)) ?? undefined;
+}
+
+/** Says which of Moodle's grades the upload replaces, and which rows Moodle will or may skip. */
+function reportChanges(
+  changes: readonly Change[],
+  { worksheet, timeZone }: MoodleAssignment,
+  warn: Warn,
+): void {
+  const { path, header, columns } = worksheet;
+  const list = (text: string, some: readonly Change[]): void => {
+    const names = some.map(({ student, before }) => (before === '' ? student : `${student} (${before})`));
+    if (names.length > 0) warn(`${text}: ${names.join('; ')}.`);
+  };
+  const unlocked = changes.filter(({ row }) => !row.isLocked);
+  list(
+    'The filled worksheet changes the grades that these students have in Moodle',
+    unlocked.filter(({ before }) => before !== ''),
+  );
+  const unlock = "Unlock the grade or remove its override in Moodle's gradebook before you upload";
+  list(
+    `Moodle will skip these students, whose grade cannot be changed. ${unlock}`,
+    changes.filter(({ row }) => row.isLocked),
+  );
+  if (changes.some(({ row }) => row.isLocked === undefined))
+    warn(
+      `The column "${header[columns.changeable]}" of ${path} is not understood. Moodle will skip each row where it says no. ${unlock}.`,
+    );
+  const allow = 'allow updating records that have been modified more recently when you upload';
+  list(
+    `Moodle may skip these students, because the time of their last grade in ${path} is not understood. Download the worksheet in English, or ${allow}`,
+    unlocked.filter(({ graded }) => graded === undefined),
+  );
+  if (timeZone === undefined && unlocked.some(({ graded = NEVER_GRADED }) => graded !== NEVER_GRADED))
+    warn(
+      `Moodle may skip corrected grades if its server is in another time zone than your profile. Set "timeZone" in course.json to that of your profile, or ${allow}.`,
+    );
 }
 
 function chooseAssignment({ moodle, grades }: Gradebook): MoodleAssignment {
   const isGraded = (notebook: string): boolean => grades.some((grade) => grade.notebook === notebook);
-  const main = moodle.filter(({ mainNotebooks }) => mainNotebooks.some(isGraded));
-  const candidates = moodle.length === 1 ? moodle : main;
+  const requested = moodle.filter(({ worksheet }) => worksheet.isRequested);
+  const offered = requested.length > 0 ? requested : moodle;
+  const candidates =
+    offered.length === 1 ? offered : offered.filter(({ mainNotebooks }) => mainNotebooks.some(isGraded));
   if (candidates.length === 1) return candidates[0] as MoodleAssignment;
   throw new ArgumentError(
-    `--moodle fills in one worksheet, but ${candidates.length} of them are for the notebooks that were graded. Choose a notebook with --notebook, or give only its worksheet.`,
+    `--moodle fills in one worksheet, but ${candidates.length} of them are for the notebooks that were graded. Choose a notebook with --notebook, or name only its worksheet with --students.`,
   );
 }
 

@@ -3,6 +3,7 @@ import { dirname, join, resolve } from 'node:path';
 import { formatAssignment } from '../../assignments/editions/editions.js';
 import { groupBy } from '../../util/collections.js';
 import { formatList } from '../../util/format-text.js';
+import { isSameFile } from '../../util/same-file.node.js';
 import { readCourseChecks } from '../course-checks.node.js';
 import { NO_COURSE } from '../find-assignments.js';
 import type { Grader } from '../grader-pool.node.js';
@@ -40,9 +41,10 @@ export interface ClassOptions {
   /** The journal of an earlier, complete run. */
   readonly cache?: string | undefined;
   readonly pictures?: boolean | undefined;
-  /** These three default to the settings in `course.json`. */
+  /** These two default to the settings in `course.json`. */
   readonly deadlines?: Deadlines | null | undefined;
   readonly ownCases?: boolean | undefined;
+  /** Rosters and worksheets, in addition to those in `course.json`. */
   readonly students?: string | readonly string[] | undefined;
   /** The names of the notebooks to grade. Default: all that anybody handed in. */
   readonly notebooks?: readonly string[] | undefined;
@@ -79,14 +81,11 @@ export async function gradeClass(folder: string, options: ClassOptions): Promise
   const warn: Warn = (message) => void warnings.add(message);
   const home = findCourse(folder);
   const settings = readCourseSettings(dirname(resolve(folder)), warn);
-  const {
-    deadlines = settings.deadlines,
-    ownCases = settings.ownCases,
-    students = settings.students,
-  } = options;
+  const { deadlines = settings.deadlines, ownCases = settings.ownCases, students = [] } = options;
   const { timeZone } = settings;
-  const rosterPaths = [students].flat();
-  const roster = rosterPaths.length === 0 ? undefined : readRoster(rosterPaths);
+  const rosterPaths = [settings.students, students].flat();
+  const roster =
+    rosterPaths.length === 0 ? undefined : readRoster(settings.students, [students].flat(), warn);
   if (options.needsWorksheet) checkWorksheets(roster?.worksheets ?? []);
 
   const defined = home === undefined ? NO_COURSE : await readCourseChecks(home);
@@ -122,6 +121,8 @@ export async function gradeClass(folder: string, options: ClassOptions): Promise
     warn,
   );
   const path = options.overrides ?? (usual !== undefined && existsSync(usual) ? usual : undefined);
+  if (path !== undefined && usual !== undefined && existsSync(usual) && !isSameFile(path, usual))
+    warn(`${path} is used instead of ${usual}, whose marks and extensions do not count in this run.`);
   const { selection } = found;
   const isSelected = (notebook: string): boolean => selection?.includes(notebook) ?? true;
   const overrides =
@@ -146,11 +147,11 @@ export async function gradeClass(folder: string, options: ClassOptions): Promise
     handouts: handouts.map(recordHandout),
     ownCases,
     listMembers: (file) =>
-      survey.students
-        .filter(({ uploads }) =>
-          uploads.some(({ group, files }) => group !== undefined && files.includes(file)),
-        )
-        .map(({ name }) => name),
+      survey.students.flatMap(({ name, uploads }) =>
+        uploads.flatMap(({ group, files }) =>
+          group !== undefined && files.includes(file) ? [name, group] : [],
+        ),
+      ),
     matchCopy: createCopyMatcher(home, course, survey, warn),
     pictures: options.pictures ?? false,
     workers: options.workers,
@@ -159,7 +160,8 @@ export async function gradeClass(folder: string, options: ClassOptions): Promise
     journal,
     onProgress: options.onProgress,
   });
-  const moodle = roster?.worksheets.map((worksheet) => linkWorksheet(worksheet, survey.students, warn)) ?? [];
+  const moodle =
+    roster?.worksheets.map((worksheet) => linkWorksheet(worksheet, survey.students, timeZone, warn)) ?? [];
   const downloads = countDownloads(survey.files);
   const rules = { deadlines, timeZone, moodle, downloads, isSelected, overrides, warn };
   const judge = new LatenessJudge(rules);

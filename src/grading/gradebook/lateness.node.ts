@@ -3,10 +3,12 @@ import { countDaysLate, DAY_MS, type Deadlines } from '../settings/deadlines.js'
 import type { Override } from '../settings/override-rows.js';
 import { parseTime } from '../settings/parse-time.node.js';
 import { collectProblem, type Warn } from '../settings/read-text.node.js';
-import { translateTime } from '../settings/translate-time.node.js';
+import { parseLocalizedTime } from '../settings/translate-time.node.js';
 import { findTimestamp, type Submission } from '../submissions/find-submissions.node.js';
 import type { MoodleAssignment, Participant } from '../submissions/moodle-assignments.node.js';
+import type { WorksheetRow } from '../submissions/moodle-worksheet.node.js';
 import type { CourseGrade } from './gradebook.js';
+import { type Deadline, readMoodleDeadlines } from './moodle-deadlines.node.js';
 
 export type Lateness = Pick<CourseGrade, 'late' | 'lateUnknown'>;
 
@@ -44,6 +46,8 @@ export function countDownloads(files: readonly Submission[]): LatenessRules['dow
 export class LatenessJudge {
   private readonly rules: LatenessRules;
   private readonly listings: readonly Listing[];
+  /** For each notebook, the deadlines in its worksheets. */
+  private readonly moodleDeadlines: Map<string, ReadonlyMap<WorksheetRow, Deadline>>;
   private readonly untimed = new Set<string>();
   private readonly unzoned = new Set<string>();
   private readonly unpenalized = new Map([
@@ -54,7 +58,8 @@ export class LatenessJudge {
   /** The clock's time, or that of the latest submission if the clock is behind. */
   private now = Date.now();
 
-  constructor(rules: LatenessRules) {
+  constructor(rules: LatenessRules, moodleDeadlines: LatenessJudge['moodleDeadlines'] = new Map()) {
+    this.moodleDeadlines = moodleDeadlines;
     this.rules = rules;
     this.listings = rules.moodle.flatMap((assignment) =>
       assignment.participants.map((participant) => ({ ...participant, assignment })),
@@ -84,23 +89,28 @@ export class LatenessJudge {
     if (daysLate !== undefined)
       return { late: this.isOnTimeVersion(student, file, notebook, own, overrides) ? 0 : daysLate };
     const problems: string[] = [];
-    const until = this.findDeadline(student, notebook, overrides, problems) ?? due;
+    const deadline = { due, until: due, ...this.findDeadline(student, notebook, overrides) };
     // A platform's record outranks a timestamp, which the student may have uploaded.
     const late = listings.some(({ row }) => row.submitted !== undefined)
-      ? this.judgeByWorksheet(file, listings, { due, until }, problems)
-      : this.judgeByTimestamp(file, notebook, own, { due, until }, problems);
+      ? this.judgeByWorksheet(file, listings, deadline, problems)
+      : this.judgeByTimestamp(file, notebook, own, deadline, problems);
     if (problems.length === 0) return { late };
     if (deadlines.lostPerDay > 0) return { late, lateUnknown: problems.join(' ') };
     this.rules.warn(`${file.path} has no late penalty, and its days late are unknown. ${problems.join(' ')}`);
     return {};
   }
 
-  /** Whether a student's deadline is still ahead, or may be. Call it once the submissions have been judged. */
+  /** Whether a student's deadline is still ahead. Call it once the submissions have been judged. */
   isAhead(student: string, notebook: string, overrides: readonly Override[]): boolean {
-    const problems: string[] = [];
-    const deadline = this.findDeadline(student, notebook, overrides, problems);
-    for (const problem of problems) this.rules.warn(problem);
-    return problems.length > 0 || (deadline !== undefined && deadline.getTime() > this.now);
+    const deadline = this.findDeadline(student, notebook, overrides);
+    return deadline !== undefined && deadline.until.getTime() > this.now;
+  }
+
+  /** Explains why a deadline that is not certainly ahead may be. Returns undefined if it has passed. */
+  explainOpenDeadline(student: string, notebook: string, overrides: readonly Override[]): string | undefined {
+    if (findDecision(overrides, notebook, 'daysLate') !== undefined) return undefined;
+    const doubt = this.findDeadline(student, notebook, overrides)?.doubt;
+    return (doubt?.latest?.getTime() ?? Infinity) > this.now ? doubt?.reason : undefined;
   }
 
   private findListings(student: string, file: Submission): Listing[] {
@@ -120,7 +130,7 @@ export class LatenessJudge {
     const others = own.filter((one) => one !== file && one.handouts.some(({ name }) => name === notebook));
     if (others.length === 0) return false;
     // Another judge, so that nothing that the teacher has settled is reported as an assumption.
-    const quiet = new LatenessJudge({ ...this.rules, warn: () => {} });
+    const quiet = new LatenessJudge({ ...this.rules, warn: () => {} }, new Map(this.moodleDeadlines));
     const extensions = overrides.map((row) => ({ ...row, daysLate: undefined }));
     const isOnTime = (version: Submission): boolean => {
       const { late, lateUnknown } = quiet.judge(student, version, notebook, own, extensions);
@@ -172,16 +182,28 @@ export class LatenessJudge {
     student: string,
     notebook: string,
     overrides: readonly Override[],
-    problems: string[],
-  ): Date | undefined {
-    const due = this.rules.deadlines?.due.get(notebook);
+  ): Deadline | undefined {
+    const { deadlines, moodle, warn } = this.rules;
+    const due = deadlines?.due.get(notebook);
     const extension = findDecision(overrides, notebook, 'extension');
-    if (extension instanceof Date) return extension;
-    if (extension !== undefined) return due && new Date(due.getTime() + extension * DAY_MS);
-    return this.listings
-      .filter((one) => one.student.name === student && one.assignment.mainNotebooks.includes(notebook))
-      .flatMap((one) => this.readTime(one, 'extension', problems) ?? [])
-      .reduce((latest, time) => (latest !== undefined && latest > time ? latest : time), due);
+    if (extension instanceof Date) return { until: extension };
+    if (extension !== undefined) return due && { until: new Date(due.getTime() + extension * DAY_MS) };
+    const byRow =
+      this.moodleDeadlines.get(notebook) ??
+      new Map(
+        moodle
+          .filter(({ mainNotebooks }) => mainNotebooks.includes(notebook))
+          .flatMap((assignment) => [...readMoodleDeadlines(assignment, due, warn)]),
+      );
+    this.moodleDeadlines.set(notebook, byRow);
+    const own = this.listings
+      .filter((one) => one.student.name === student)
+      .flatMap(({ row }) => byRow.get(row) ?? []);
+    if (own.length === 0) return due && { until: due };
+    return {
+      until: new Date(Math.max(due?.getTime() ?? 0, ...own.map(({ until }) => until.getTime()))),
+      doubt: own.find(({ doubt }) => doubt)?.doubt,
+    };
   }
 
   /** Returns the days late, or the least that they can be if it adds to `problems`. */
@@ -189,9 +211,10 @@ export class LatenessJudge {
     file: Submission,
     notebook: string,
     own: readonly Submission[],
-    { due, until }: Record<'due' | 'until', Date>,
+    deadline: Deadline & { readonly due: Date },
     problems: string[],
   ): number {
+    const { due, until } = deadline;
     const stamp = findTimestamp(file, own);
     const context = { ...this.rules, warn: (): void => void this.unzoned.add(stamp?.path ?? '') };
     const time =
@@ -202,7 +225,7 @@ export class LatenessJudge {
     if (time !== undefined && (!file.isLate || time > due)) {
       // One student's upload must not bring the deadline forward for the class.
       if (file.origin?.platform === undefined) this.now = Math.max(this.now, time.getTime());
-      return countDaysLate(until, time);
+      return countLeastDaysLate(deadline, time, problems);
     }
     if (file.isLate) {
       problems.push('Canvas marks this submission as late, but does not say by how much.');
@@ -222,13 +245,17 @@ export class LatenessJudge {
   private judgeByWorksheet(
     file: Submission,
     listings: readonly Listing[],
-    { due, until }: Record<'due' | 'until', Date>,
+    deadline: Deadline & { readonly due: Date },
     problems: string[],
   ): number {
+    const { due, until } = deadline;
     const { deadlines, timeZone, isSelected } = this.rules;
     const listing = listings.find(({ row }) => row.submitted !== undefined) as Listing;
     const { path } = listing.assignment.worksheet;
-    const time = this.readTime(listing, 'submitted', problems);
+    const { line, submitted = '' } = listing.row;
+    const time = collectProblem(problems, () =>
+      parseLocalizedTime(submitted, `The time in line ${line} of ${path}`, timeZone),
+    );
     if (time === undefined) return 0;
     this.now = Math.max(this.now, time.getTime());
     const late = countDaysLate(until, time);
@@ -257,23 +284,11 @@ export class LatenessJudge {
         `The times in ${path} have no zone. Set "timeZone" in course.json to that of your Moodle profile.`,
       );
     } else {
-      if (listing.row.isLate ? time <= due : late > 0) this.disputed.add(file.path);
-      return late;
+      const least = countLeastDaysLate(deadline, time, problems);
+      if (least === late && (listing.row.isLate ? time <= due : late > 0)) this.disputed.add(file.path);
+      return least;
     }
     return 0;
-  }
-
-  private readTime(
-    { row, assignment }: Listing,
-    field: 'submitted' | 'extension',
-    problems: string[],
-  ): Date | undefined {
-    const text = row[field];
-    if (text === undefined) return undefined;
-    const what = `The ${field === 'submitted' ? 'time' : field} in line ${row.line} of ${assignment.worksheet.path}`;
-    // The caller checks whether a missing zone matters.
-    const context = { timeZone: this.rules.timeZone, warn: (): void => {} };
-    return collectProblem(problems, () => parseTime(translateTime(text), what, context));
   }
 
   reportAssumptions(): void {
@@ -301,6 +316,15 @@ export class LatenessJudge {
       'Moodle and course.json disagree on whether these are late, and course.json counts. Compare their deadlines and time zones',
     );
   }
+}
+
+/** Counts the days late under the latest possible deadline, and adds to `problems` if the earliest gives another number. */
+function countLeastDaysLate({ until, doubt }: Deadline, time: Date, problems: string[]): number {
+  const most = countDaysLate(until, time);
+  if (doubt === undefined) return most;
+  const least = Math.min(most, countDaysLate(doubt.latest ?? time, time));
+  if (least < most) problems.push(doubt.reason);
+  return least;
 }
 
 /** A row about the notebook outranks one about all notebooks. */

@@ -38,12 +38,16 @@ export function withholdZeros(grades: readonly GradebookRow[], options: Withhold
     const unlikely = isUntouched(notebook) ? own.filter(({ ungraded }) => ungraded) : [];
     if (zeros.length + unlikely.length === 0) continue;
     const decisions = selectOverrides(overrides, students.find(({ name }) => name === student) as Student);
+    const doubt = judge.explainOpenDeadline(student, notebook, decisions);
     if (isUnassigned(notebook) || judge.isAhead(student, notebook, decisions)) {
       for (const zero of zeros) replaced.set(zero, { ...zero, notDue: true });
       for (const grade of unlikely) {
         const { ungraded: _, review: __, lateUnknown: ___, ...rest } = grade;
         replaced.set(grade, { ...rest, notDue: true });
       }
+    } else if (doubt !== undefined) {
+      warn(`The deadline of ${student} is unknown, so ${notebook} has no total. ${doubt}`);
+      for (const zero of zeros) replaced.set(zero, { ...zero, lateUnknown: doubt });
     } else if (
       isInMoodleOnly(student, notebook) &&
       own.every(({ file, verdict }) => file === undefined || verdict === 'not started')

@@ -4,7 +4,8 @@ import { groupBy } from '../../util/collections.js';
 import { ArgumentError } from '../../util/errors.js';
 import { formatList } from '../../util/format-text.js';
 import { readCourseSettings } from '../settings/course-settings.node.js';
-import { type RosterEntry, readRoster } from '../submissions/roster.node.js';
+import { readRoster } from '../submissions/roster.node.js';
+import type { RosterEntry } from '../submissions/roster-entries.js';
 import { isSimilarName } from '../submissions/student-names.js';
 
 export interface Person {

@@ -7,6 +7,7 @@ import type { Submission } from '../submissions/find-submissions.node.js';
 import type { Handout } from '../submissions/handouts.node.js';
 import { hasAssignment } from '../submissions/identify-notebook.js';
 import type { Student } from '../submissions/identify-students.node.js';
+import { spellMoodleGroup } from '../submissions/platform-names.js';
 import { compactName, isSimilarName, normalizeName } from '../submissions/student-names.js';
 import { hasMoved, numberAssignments } from '../submissions/workbook-editions.js';
 import { checkAssignmentName, refuseName } from './assignment-names.js';
@@ -155,6 +156,7 @@ function findStudent(text: string, students: readonly Student[]): string {
       entry?.name,
       entry?.email,
       entry?.login,
+      ...(entry?.identifiers ?? []),
       ...uploads.flatMap(({ origin }) => [origin.name, origin.label]),
     ].filter((one) => one !== undefined);
   // The results escape names that look like formulas.
@@ -162,11 +164,14 @@ function findStudent(text: string, students: readonly Student[]): string {
   const groups = new Set(students.flatMap(({ uploads }) => uploads.flatMap(({ group }) => group ?? [])));
   const [group, another] = groups.has(wanted)
     ? [wanted]
-    : [...groups].filter((name) => compactName(name) === compactName(wanted));
+    : [...groups].filter((name) =>
+        [name, spellMoodleGroup(name)].map(compactName).includes(compactName(wanted)),
+      );
   if (group !== undefined && another === undefined && !students.some(({ name }) => name === wanted))
     return group;
   const tests: ((student: Student) => boolean)[] = [
     ({ name }) => name === wanted,
+    ({ formerNames = [] }) => formerNames.includes(wanted),
     (student) => listNames(student).some((name) => normalizeName(name) === normalizeName(wanted)),
     (student) => listNames(student).some((name) => isSimilarName(name, wanted)),
   ];

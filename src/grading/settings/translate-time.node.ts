@@ -1,4 +1,5 @@
 import { splitWords } from '../submissions/student-names.js';
+import { parseTime } from './parse-time.node.js';
 
 /** Languages that write Gregorian dates with the name of the month. */
 const LANGUAGES =
@@ -16,10 +17,32 @@ const NUMBERED_DATE =
   /^(\d{4})\s*[年년]\s*(\d\d?)\s*[月월]\s*(\d\d?)\s*[日일][\s,(（]*(.曜日?|.요일|(星期|週|周).|[月火水木金土日])?[\s,)）]*$/u;
 
 /**
+ * Parses a time as Moodle writes it, in the teacher's language. Without `timeZone` it is read as UTC, and the caller must
+ * check whether that matters.
+ *
+ * @param what the start of a sentence that names the value
+ * @throws ArgumentError if the time is not understood or is ambiguous
+ */
+export const parseLocalizedTime = (text: string, what: string, timeZone: string | undefined): Date =>
+  parseTime(translateTime(text), what, { timeZone, warn: () => {} });
+
+/** Removes the words that introduce a time, such as `Extension granted until:` or `Prazo prolongado até`. */
+export function stripIntroduction(note: string): string {
+  const text = note.replace(/^\P{Nd}*[:：]\s*/u, '');
+  if (text !== note) return text;
+  const firstDigit = text.search(/\d/);
+  const starts = [...text.slice(0, firstDigit).matchAll(/\S+/g)].map(({ index }) => index);
+  return (
+    [...starts, firstDigit].map((start) => text.slice(start)).find((rest) => translateTime(rest) !== rest) ??
+    text
+  );
+}
+
+/**
  * Rewrites a time such as `Freitag, 5. Februar 2027, 09:30` as `2027-2-5 09:30`. A text with any word that is not understood
  * is returned unchanged, because that word could mean "in the afternoon".
  */
-export function translateTime(text: string): string {
+function translateTime(text: string): string {
   const clock = CLOCK.exec(text);
   if (clock === null) return text;
   const [, before, hour, minute, second = '', after] = clock;

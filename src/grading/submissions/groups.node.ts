@@ -4,7 +4,9 @@
  */
 import { groupBy } from '../../util/collections.js';
 import type { Origin } from './find-origins.js';
-import { findById, findByName, type Roster, type RosterEntry } from './roster.node.js';
+import { spellMoodleGroup } from './platform-names.js';
+import { findById, findByName, type Roster } from './roster.node.js';
+import type { RosterEntry } from './roster-entries.js';
 import { compactName, isSimilarName, listNameKeys, normalizeName } from './student-names.js';
 
 export interface Group {
@@ -48,7 +50,9 @@ export function findGroup(
 
   const includesUploader = (members: readonly RosterEntry[]): boolean =>
     origin.platform !== 'Canvas' || uploader === undefined || members.includes(uploader);
-  const exact = named.filter(({ name }) => isSame(name, origin.name));
+  const exact = named.filter(({ name }) =>
+    listSpellings(name, origin).some((one) => isSame(one, origin.name)),
+  );
   const candidates = (exact.length > 0 ? exact : named).filter(({ members }) => includesUploader(members));
   const [group] = candidates;
   if (group !== undefined && candidates.every(({ members }) => isSameList(members, group.members))) {
@@ -96,11 +100,21 @@ function listGroups({ entries }: Roster): KnownGroup[] {
   }));
 }
 
-/** Before version 4.1, Moodle wrote a copy for each member, named as in `Team Red-Ada Lovelace`. */
-function isNamedAfter({ name: upload, platform }: Origin, { name, members }: KnownGroup): boolean {
-  const copies = platform === 'Moodle' ? members.map((member) => `${name}-${member.name}`) : [];
-  return [name, ...copies].some((one) => compactName(one) === compactName(upload));
-}
+const listSpellings = (group: string, { platform }: Origin): string[] =>
+  platform === 'Moodle' ? [group, spellMoodleGroup(group)] : [group];
+
+const isNamedAfter = (origin: Origin, { name, members }: KnownGroup): boolean =>
+  listSpellings(name, origin).some((one) => compactName(one) === compactName(origin.name)) ||
+  members.some((member) => isMemberCopy(origin, name, member));
+
+/** Older versions of Moodle wrote a copy for each member, named as in `Team Red-Ada Lovelace`, with the member's id. */
+const isMemberCopy = ({ platform, name }: Origin, group: string, member: RosterEntry): boolean =>
+  platform === 'Moodle' && compactName(`${group}-${member.name}`) === compactName(name);
+
+/** Whether a group's upload has a member's Moodle id: as that member's copy, or because the member handed it in alone. */
+export const hasMemberId = (origin: Origin, member: RosterEntry): boolean =>
+  member.groups.some(({ name }) => isMemberCopy(origin, name, member)) ||
+  member.identifiers.some((identifier) => compactName(identifier) === compactName(origin.label));
 
 const isSame = (one: string, other: string): boolean => normalizeName(one) === normalizeName(other);
 

@@ -3,7 +3,8 @@ import { formatList } from '../../util/format-text.js';
 import type { Warn } from '../settings/read-text.node.js';
 import type { Origin } from './find-origins.js';
 import { findGroup, type Group } from './groups.node.js';
-import { findById, findByName, findInFileName, type Roster, type RosterEntry } from './roster.node.js';
+import { findById, findByName, findInFileName, isNamedByIdentifier, type Roster } from './roster.node.js';
+import { mayBeSameStudent, type RosterEntry } from './roster-entries.js';
 import { listNameKeys, normalizeName } from './student-names.js';
 
 /** The files of one origin. They are certainly one student's or one group's. */
@@ -21,6 +22,8 @@ export interface Upload<File> {
 export interface Student<File = unknown> {
   /** Unique in the class. */
   readonly name: string;
+  /** The names that earlier releases gave the student, which stored overrides may use. */
+  readonly formerNames?: readonly string[];
   /** Empty for a student on the roster who handed in nothing. */
   readonly uploads: readonly Upload<File>[];
   readonly entry?: RosterEntry | undefined;
@@ -47,7 +50,14 @@ export function identifyStudents<File>(
   listNotebooks: NotebookLister<File>,
   warn: Warn,
 ): Student<File>[] {
-  const isRelevant = (upload: Upload<File>): boolean => listNotebooks(upload).length > 0;
+  // Under blind marking, every upload may be every student's.
+  const cache = new Map<Upload<File>, readonly string[]>();
+  const listCached: NotebookLister<File> = (upload) => {
+    const notebooks = cache.get(upload) ?? listNotebooks(upload);
+    cache.set(upload, notebooks);
+    return notebooks;
+  };
+  const isRelevant = (upload: Upload<File>): boolean => listCached(upload).length > 0;
   const groups = new Map<Upload<File>, Group>();
   const uploads = found.map((upload) => {
     const group = findGroup(upload, found, roster);
@@ -66,7 +76,7 @@ export function identifyStudents<File>(
   }
   const { listed, ambiguous, unlisted, candidates } = matchRoster(uploads, groups, roster, isRelevant, warn);
   const collectNotebooks = (some: readonly Upload<File>[]): string[] => [
-    ...new Set(some.flatMap(listNotebooks)),
+    ...new Set(some.flatMap(listCached)),
   ];
   const inUnknownGroups = collectNotebooks(unknown);
   const unclaimed = [...inUnknownGroups, ...collectNotebooks(roster === undefined ? [] : unlisted)];
@@ -101,7 +111,7 @@ export function identifyStudents<File>(
       entry,
       mayHaveSubmitted: mayHaveSubmitted(entry),
     });
-  return makeNamesUnique(students);
+  return nameStudents(students);
 }
 
 function matchRoster<File>(
@@ -115,8 +125,10 @@ function matchRoster<File>(
   const ambiguous: Upload<File>[] = [];
   /** The ambiguous uploads that may be each student's. */
   const candidates = new Map<RosterEntry, Upload<File>[]>();
-  const addCandidates = (entry: RosterEntry, some: readonly Upload<File>[]): void =>
-    void candidates.set(entry, [...(candidates.get(entry) ?? []), ...some]);
+  const addCandidates = (entry: RosterEntry, some: readonly Upload<File>[]): void => {
+    if (!candidates.has(entry)) candidates.set(entry, []);
+    candidates.get(entry)?.push(...some);
+  };
   if (roster === undefined) return { listed, ambiguous, unlisted: uploads, candidates };
   const fix = `Add each of these names to its student's row in ${roster.path}, in any column.`;
   const matches = uploads.flatMap((upload) => {
@@ -162,6 +174,23 @@ function matchRoster<File>(
       );
     ambiguous.push(...separate);
     addCandidates(entry, separate);
+  }
+  const unjoined = new Set<RosterEntry>();
+  for (const { entry: owner, uploads: own } of listed) {
+    const others = roster.entries.filter((entry) => owner && mayBeSameStudent(entry, owner));
+    if (others.length === 0 || !own.some(isRelevant)) continue;
+    for (const entry of others) {
+      addCandidates(entry, own);
+      unjoined.add(owner?.moodleIds.length ? owner : entry);
+    }
+  }
+  if (unjoined.size > 0) {
+    const names = [...unjoined].map(({ name, isAnonymous, identifiers }) =>
+      isAnonymous ? name : `${identifiers[0]} (${name})`,
+    );
+    warn(
+      `These rows of a worksheet may be students who have another row in ${roster.path}, so those students get no 0 for missing work: ${names.join('; ')}. Download the worksheet with names and email addresses, or add each identifier to its student's row in a roster, in any column.`,
+    );
   }
   const unlisted = matches.filter(({ entries }) => entries.length === 0).map(({ upload }) => upload);
   return { listed, ambiguous, unlisted, candidates };
@@ -242,6 +271,34 @@ function chooseName(uploads: readonly Upload<unknown>[], entry?: RosterEntry): s
     ({ origin, group }) => !origin.isAnonymous && !origin.isLoose && group === undefined,
   );
   return named?.origin.name ?? entry?.name ?? (uploads[0] as Upload<unknown>).origin.name;
+}
+
+/** Gives the students their final names. An upload that only the worksheet shows to be anonymous is named after its row. */
+function nameStudents<File>(students: readonly Student<File>[]): Student<File>[] {
+  const byFolder = makeNamesUnique(students);
+  const renamed = students.map((student, i): Student<File> => {
+    const { entry, uploads } = student;
+    if (entry === undefined) return student;
+    const name = chooseName(
+      uploads.filter(({ origin }) => !isNamedByIdentifier(origin, entry)),
+      entry,
+    );
+    // Earlier releases took rows without a common address for namesakes.
+    const suffixes = entry.isJoinedWithoutAddress
+      ? [
+          entry.email,
+          entry.login,
+          entry.canvasId,
+          ...entry.tables.slice(1).map((_, copy) => copy + 2),
+        ].filter(Boolean)
+      : [];
+    return {
+      ...student,
+      name,
+      formerNames: [byFolder[i]?.name ?? name, ...suffixes.map((suffix) => `${name} (${suffix})`)],
+    };
+  });
+  return makeNamesUnique(renamed);
 }
 
 function makeNamesUnique<File>(students: readonly Student<File>[]): Student<File>[] {

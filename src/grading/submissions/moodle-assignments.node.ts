@@ -4,11 +4,14 @@ import type { Warn } from '../settings/read-text.node.js';
 import type { Submission } from './find-submissions.node.js';
 import type { Student, Upload } from './identify-students.node.js';
 import type { Worksheet, WorksheetRow } from './moodle-worksheet.node.js';
+import { spellMoodleGroup } from './platform-names.js';
 import { compactName } from './student-names.js';
 
 /** A worksheet, with the students and notebooks that it is about. */
 export interface MoodleAssignment {
   readonly worksheet: Worksheet;
+  /** The zone of the worksheet's times, from `course.json`. */
+  readonly timeZone: string | undefined;
   readonly participants: readonly Participant[];
   /** The notebooks that were handed in to it. */
   readonly notebooks: readonly string[];
@@ -26,12 +29,13 @@ export interface Participant {
 export function linkWorksheet(
   worksheet: Worksheet,
   students: readonly Student<Submission>[],
+  timeZone: string | undefined,
   warn: Warn,
 ): MoodleAssignment {
   const participants = worksheet.rows.flatMap((row): Participant[] => {
     const student = students.find(({ entry }) => entry?.moodleIds.includes(row.id));
     if (student === undefined) return [];
-    const cells = row.cells.map(compactName);
+    const cells = [...row.cells, spellMoodleGroup(row.group ?? '')].map(compactName);
     const uploads = student.uploads.filter(
       ({ origin, group }) =>
         origin.platform === 'Moodle' &&
@@ -54,6 +58,7 @@ export function linkWorksheet(
   const most = Math.max(...[...counts.values()].map(({ length }) => length));
   return {
     worksheet,
+    timeZone,
     participants,
     notebooks: [...counts.keys()],
     mainNotebooks: [...counts].filter(([, { length }]) => 2 * length > most).map(([notebook]) => notebook),

@@ -33,6 +33,15 @@ const CANVAS_QUIZ = /^(?![\w-]*?_\d+_[\w-]*?_question_\d+_\d+_)([\p{L}\w-]*?)(\d
 /** Moodle's word for a student under blind marking, in its most used languages. */
 const PARTICIPANT = /^(participante?|teilnehmer.{0,3}|partecipante|deelnemer|deltaker|deltagare|uczestnik)$/i;
 
+const ENTITIES: Readonly<Record<string, string>> = { '&': '&amp;', '<': '&lt;', '>': '&gt;' };
+
+/** Spells a group's name as Moodle's download does: escaped for HTML, and then without what a file name must not have. */
+export const spellMoodleGroup = (name: string): string =>
+  name
+    .replace(/[&<>]/g, (character) => ENTITIES[character] as string)
+    .replaceAll('_', ' ')
+    .replace(/[\p{Cc}&"`|':\\/]/gu, '');
+
 export function parsePlatformName(text: string): PlatformName | null {
   const moodle = MOODLE.exec(text);
   if (moodle !== null) {

@@ -1,26 +1,12 @@
-import { groupBy } from '../../util/collections.js';
 import { ArgumentError } from '../../util/errors.js';
 import { formatList } from '../../util/format-text.js';
+import { isSameFile } from '../../util/same-file.node.js';
 import { type Row, readTable } from '../settings/read-table.node.js';
+import type { Warn } from '../settings/read-text.node.js';
 import type { Origin } from './find-origins.js';
-import { findWorksheets, type Worksheet } from './moodle-worksheet.node.js';
+import { findWorksheets, type Worksheet, type WorksheetRow } from './moodle-worksheet.node.js';
+import { dropReplacedRows, joinEntries, type RosterEntry } from './roster-entries.js';
 import { compactName, listNameKeys, normalizeName, splitWords } from './student-names.js';
-
-/** A student on the roster. */
-export interface RosterEntry {
-  readonly name: string;
-  readonly email: string | undefined;
-  readonly canvasId: string | undefined;
-  readonly login: string | undefined;
-  /** The student's id in the assignment of each Moodle worksheet. */
-  readonly moodleIds: readonly string[];
-  /** The student's groups, each with a key for the column that names it. */
-  readonly groups: readonly { readonly name: string; readonly column: string }[];
-  /** Every cell of the student's row, and every two adjacent cells, normalized. */
-  readonly aliases: ReadonlySet<string>;
-  /** The keys of the student's names, for other spellings. */
-  readonly keys: ReadonlySet<string>;
-}
 
 export interface Roster {
   /** Its file or files, for messages. */
@@ -53,14 +39,28 @@ const isHeader = (cells: readonly string[]): boolean =>
 /**
  * Reads a class list from one or more files: Moodle's and Canvas's exports, or any table with names or email addresses.
  *
+ * @param listed the files in `course.json`
+ * @param requested the files that were named for this run, which add to them
  * @throws ArgumentError if a file has no students
  */
-export function readRoster(paths: readonly string[]): Roster {
-  const worksheets: Worksheet[] = [];
-  const entries = paths.flatMap((path) => {
+export function readRoster(
+  listed: readonly string[],
+  requested: readonly string[] = [],
+  warn: Warn = () => {},
+): Roster {
+  const paths = [...listed, ...requested].filter(
+    (path, i, all) => !all.slice(i + 1).some((later) => isSameFile(path, later)),
+  );
+  const files = paths.map((path) => {
     const table = readTable(path);
-    const found = findWorksheets(path, table);
-    worksheets.push(...found);
+    return { path, table, found: findWorksheets(path, table, requested.includes(path)) };
+  });
+  const worksheets = dropReplacedRows(
+    files.flatMap(({ found }) => found),
+    warn,
+  );
+  const current = new Set(worksheets.flatMap(({ rows }) => rows));
+  const entries = files.flatMap(({ path, table, found }) => {
     const [first] = found;
     if (first === undefined) return readEntries(path, table);
     // The teacher may have added a student who is not in Moodle.
@@ -68,35 +68,65 @@ export function readRoster(paths: readonly string[]): Roster {
     const added = table.filter(({ line, cells }) => !lines.has(line) && cells.some(findEmail));
     const titles = first.header.map(simplifyTitle);
     return [
-      ...found.flatMap(readWorksheetEntries),
-      ...added.map(({ cells }) => createEntry(cells, titles, cells.map(findEmail).find(Boolean), path)),
+      ...found.flatMap((worksheet) => readWorksheetEntries(worksheet, current)),
+      ...added.map(({ cells }) =>
+        createEntry(cells, titles, cells.map(findEmail).find(Boolean), nameTable(first)),
+      ),
     ];
   });
-  // A student has a row for each group, or for each of several worksheets. Only some files may have the Canvas id.
-  const findKey = ({ canvasId, email }: RosterEntry): string | undefined =>
-    canvasId ??
-    (email && (entries.find((one) => one.email === email && one.canvasId)?.canvasId ?? email.toLowerCase()));
-  const byPerson = groupBy(entries, (one) => findKey(one) ?? one);
-  return { path: formatList(paths), entries: [...byPerson.values()].map(mergeEntries), worksheets };
+  return { path: formatList(paths), entries: joinEntries(entries), worksheets };
 }
 
-/** The order of a worksheet's columns stands in for titles in an unknown language. */
-function readWorksheetEntries({ path, header, columns, rows }: Worksheet): RosterEntry[] {
+/** One file may hold several worksheets. */
+const nameTable = ({ path, rows }: Worksheet): string => `${path} ${rows[0]?.line}`;
+
+/** Without its notes, a status is one of: no submission, draft, submitted and reopened. */
+const STATUS_COUNT = 4;
+
+/**
+ * The order of a worksheet's columns stands in for titles in an unknown language.
+ *
+ * @param current the rows that no other worksheet replaces. The others still identify students, but not their groups.
+ */
+function readWorksheetEntries(worksheet: Worksheet, current: ReadonlySet<WorksheetRow>): RosterEntry[] {
+  const { header, columns, rows } = worksheet;
   const known = header.map(simplifyTitle);
   const table = rows.map(({ cells }) => cells);
   const emailColumn = findEmailColumn(table, known);
   const hasAddresses = table.some((cells) => findEmail(cells[emailColumn] ?? ''));
+  const hasNames =
+    hasAddresses ||
+    (columns.status === -1
+      ? new Set(table.map((cells) => cells[1]?.split(' - ')[0])).size > STATUS_COUNT
+      : columns.status > 1);
   // Under blind marking, the identifier is the only name.
-  const nameColumn = known.some((title) => FULL_NAME.test(title)) ? -1 : Number(hasAddresses);
+  const nameColumn = known.some((title) => FULL_NAME.test(title)) ? -1 : Number(hasNames);
   const titles = known.map((title, i) => {
     if (i === nameColumn) return 'name';
-    const mayBeGroup = i > Math.max(1, emailColumn, columns.status) && i < columns.grade;
-    return mayBeGroup && !known.includes('status') ? 'group' : title;
+    const mayBeGroup = i > Math.max(1, emailColumn, columns.status, columns.due + 1) && i < columns.grade;
+    return i === columns.group || (mayBeGroup && columns.group === -1 && !known.includes('identifier'))
+      ? 'group'
+      : title;
   });
-  return rows.map(({ id }, i) => {
-    const cells = table[i] as string[];
-    const email = findEmail(cells[emailColumn] ?? '');
-    return { ...createEntry(cells, titles, email, `${path} ${rows[0]?.line}`), moodleIds: [id] };
+  return rows.map((row) => {
+    const { id, cells } = row;
+    const entry = createEntry(cells, titles, findEmail(cells[emailColumn] ?? ''), nameTable(worksheet));
+    const identifier = cells[columns.id] as string;
+    // A student submits with one group, so a comma is part of its name, unless the teacher has added a folder's name.
+    const groups = entry.groups.filter(
+      ({ name }) => cells.includes(name) || name.includes('_assignsubmission_'),
+    );
+    return {
+      ...entry,
+      moodleIds: [id],
+      identifiers: [
+        identifier,
+        identifier.replace(/\s*\d+$/, ` ${id}`),
+        `${entry.name}_${id}_assignsubmission_file`,
+      ].map(normalizeName),
+      isAnonymous: entry.name === identifier,
+      groups: current.has(row) ? groups : [],
+    };
   });
 }
 
@@ -168,21 +198,18 @@ function createEntry(
     ),
     login,
     moodleIds: [],
+    identifiers: [],
+    isAnonymous: false,
+    tables: [source],
     groups,
     aliases: new Set([...cells, ...names, email ?? ''].filter(Boolean).map(normalizeName)),
     keys: new Set([...names, ...(email?.split('@').slice(0, 1) ?? [])].flatMap(listNameKeys)),
   };
 }
 
-const mergeEntries = (same: readonly RosterEntry[]): RosterEntry => ({
-  ...(same[0] as RosterEntry),
-  email: same.find(({ email }) => email)?.email,
-  canvasId: same.find(({ canvasId }) => canvasId)?.canvasId,
-  moodleIds: same.flatMap(({ moodleIds }) => moodleIds),
-  groups: same.flatMap(({ groups }) => groups),
-  aliases: new Set(same.flatMap(({ aliases }) => [...aliases])),
-  keys: new Set(same.flatMap(({ keys }) => [...keys])),
-});
+/** Whether an upload is named after a student's identifier, as under blind marking in any language. */
+export const isNamedByIdentifier = ({ name, id }: Origin, { identifiers }: RosterEntry): boolean =>
+  identifiers.some((identifier) => compactName(identifier) === compactName(`${name}${id}`));
 
 /** Finds the students that a name may refer to: by any cell of their rows, or else by another spelling. */
 export function findByName({ entries }: Roster, name: string): RosterEntry[] {
@@ -205,8 +232,9 @@ export function findById(roster: Roster, origin: Origin): RosterEntry | undefine
   // Moodle numbers groups and students separately, so a group can have the id of a student.
   const mayHaveName = (entry: RosterEntry): boolean =>
     isAnonymous ||
-    entry.name.endsWith(id) ||
-    splitWords(entry.name).some((word) => splitWords(name).includes(word)) ||
+    isNamedByIdentifier(origin, entry) ||
+    (entry.name.endsWith(id) && entry.groups.length === 0) ||
+    splitWords(entry.name).some((word) => word !== id && splitWords(name).includes(word)) ||
     findByName(roster, name).includes(entry);
   // In a quiz, a digit at the end of the name runs into the id.
   const hasCanvasId = ({ canvasId, name: own }: RosterEntry): boolean =>

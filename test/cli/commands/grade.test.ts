@@ -1,9 +1,9 @@
 import { existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { strFromU8, unzipSync } from 'fflate';
 import { expect, test } from 'vitest';
 import { todo } from '../../../src/assignments/shared/feedback.js';
 import { check } from '../../../src/notebook/check-assignments.js';
+import { uploadFeedback, uploadWorksheet } from '../../grading/class/moodle-double.js';
 import { right } from '../../grading/correct-answers.js';
 import { folderWith } from '../../support/temp-folder.js';
 import { called, quorumlab } from '../run-cli.js';
@@ -250,10 +250,27 @@ test('grading a group submission produces a filled-in Moodle worksheet and a fee
     await called([...args, '--moodle', 'filled.csv', '--moodle-feedback', 'pages.zip'], folder),
   ).toMatchObject({ code: 0, stderr: '' });
   expect(readFileSync(join(folder, 'filled.csv'), 'utf8')).toBe(worksheet('1.5'));
-  const pages = unzipSync(readFileSync(join(folder, 'pages.zip')));
-  expect(strFromU8(pages['Ann Able_7_assignsubmission_file/feedback.html'] as Uint8Array)).toContain(
-    '1.5 of 3 points.',
-  );
+  const participants = ['Ann Able', 'Wei Chen'].map((name, i) => ({
+    id: 7 + i,
+    name,
+    group: { id: 31, name: 'Red' },
+  }));
+  expect(
+    uploadWorksheet({ participants, maximum: 3 }, readFileSync(join(folder, 'filled.csv'), 'utf8')),
+  ).toEqual([1.5, 1.5]);
+  for (const page of uploadFeedback({ participants }, readFileSync(join(folder, 'pages.zip'))))
+    expect(page).toContain('1.5 of 3 points.');
+});
+
+test.each([
+  ['--students other.csv --moodle listed.csv', 'would overwrite'],
+  ['--totals both.csv --moodle both.csv', "Two results would be written to 'both.csv'"],
+  ['--overrides a.csv --overrides b.csv', '--overrides takes one file'],
+])('options that would displace a file are refused: %s', async (flags, message) => {
+  const folder = folderWith({ 'course.json': '{"students":"listed.csv"}', 'submitted/ada/a.ipynb': whole });
+  const { code, stderr } = await called(['grade', '.', ...flags.split(' ')], folder);
+  expect(stderr).toContain(message);
+  expect(code).not.toBe(0);
 });
 
 test('students with the same name are graded on the same per-student inputs', async () => {

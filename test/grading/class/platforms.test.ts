@@ -1,5 +1,5 @@
 /* The round trip with Moodle and Canvas: groups, quizzes, worksheets and feedback. */
-import { csvParse, csvParseRows } from 'd3-dsv';
+import { csvParseRows } from 'd3-dsv';
 import { strFromU8, unzipSync } from 'fflate';
 import { describe, expect, test } from 'vitest';
 import {
@@ -10,6 +10,7 @@ import { fillWorksheet } from '../../../src/grading/gradebook/fill-worksheet.nod
 import { collapseGroups, type Gradebook } from '../../../src/grading/gradebook/gradebook.js';
 import { formatCanvasCsv } from '../../../src/grading/gradebook/gradebook-csv.js';
 import { flagged, generals, grade, HEADER, moodle, paxos, solved, wrong } from './grade-class.js';
+import { inferAssignment, type Participant, uploadFeedback, uploadWorksheet } from './moodle-double.js';
 import { type Files, notebook, zip } from './support.js';
 
 const DEADLINE = {
@@ -51,11 +52,20 @@ const listCanvas = (gradebook: Gradebook): string[] =>
     .slice(2)
     .map((row) => [row[1], ...row.slice(5)].join());
 
+/** Fills in the worksheet, and returns the grades that Moodle takes from it. */
 function fill(gradebook: Gradebook) {
   const warnings: string[] = [];
   const text = fillWorksheet(gradebook, (warning) => warnings.push(warning));
-  return { text, grades: csvParse(text).map((row) => row.Grade), warningText: warnings.join('\n') };
+  const [header = [], ...rows] = csvParseRows(text);
+  const grades = uploadWorksheet(inferAssignment(header, rows), text).map((grade) => String(grade ?? ''));
+  return { text, grades, warningText: warnings.join('\n') };
 }
+
+const readFeedback = (gradebook: Gradebook, ...participants: Participant[]): string[] =>
+  uploadFeedback(
+    { participants },
+    packMoodleFeedback(gradebook, () => {}),
+  );
 
 function unpack(pack: typeof packMoodleFeedback, gradebook: Gradebook) {
   const warnings: string[] = [];
@@ -386,9 +396,8 @@ describe("Moodle's grading worksheet", () => {
     expect(both.totals).toEqual(['Ann Able,Ann@x.org,5,1.8,6.8']);
     expect(() => fill(both)).toThrow('Choose a notebook with --notebook');
     expect(fill(await grade(submitted, weeks, { notebooks: ['paxos'] })).grades).toEqual(['1.8']);
-    const { pages } = unpack(packMoodleFeedback, both);
-    expect(pages[`${moodle('Ann Able', 501)}/feedback.html`]).toContain('5 of 5 points.');
-    expect(pages[`${moodle('Ann Able', 601)}/feedback.html`]).toContain('1.8 of 2 points.');
+    expect(readFeedback(both, { id: 501, name: 'Ann Able' })[0]).toContain('5 of 5 points.');
+    expect(readFeedback(both, { id: 601, name: 'Ann Able' })[0]).toContain('1.8 of 2 points.');
     const { 'roster1.csv': _, ...second } = weeks;
     await expect(grade(ANN, second).then(fill)).rejects.toThrow(
       'Give the worksheet that belongs to the download',
@@ -401,10 +410,8 @@ describe("Moodle's grading worksheet", () => {
     const week = { 'week 1.zip': zip({ [`${moodle('Red', 32)}/a.ipynb`]: solved }) };
     const gradebook = await grade(week, others);
     expect(fill(gradebook).grades).toEqual(['3', '3']);
-    expect(Object.keys(unpack(packMoodleFeedback, gradebook).pages)).toEqual([
-      `${moodle('Ann Able', 31)}/feedback.html`,
-      `${moodle('Bo Baker', 32)}/feedback.html`,
-    ]);
+    const members = lines.map((line) => ({ ...line, group: { id: 32, name: 'Red' } }));
+    for (const page of readFeedback(gradebook, ...members)) expect(page).toContain('3 of 5 points.');
     const weeks = { ...week, 'week 2.zip': zip({ [`${moodle('Red', 32)}/a.ipynb`]: paxos }) };
     expect((await grade(weeks, others)).grades[0]?.lateUnknown).toContain('--notebook');
     expect(fill(await grade(weeks, others, { notebooks: ['generals'] })).grades).toEqual(['3', '3']);
@@ -522,12 +529,14 @@ describe("a notebook in a later week's download", () => {
 });
 
 describe('feedback', () => {
-  test("for Moodle is omitted, with a warning, if the submission has a group's id instead of a student's", async () => {
+  test('for Moodle is omitted, with a warning, for a group whose members are unknown', async () => {
     const submitted = {
       [`${moodle('Ann Able', 501)}_/a.ipynb`]: solved,
       [`${moodle('Team Red', 31)}_/a.ipynb`]: paxos,
     };
-    const { pages, warnings } = unpack(packMoodleFeedback, await grade(submitted));
+    const gradebook = await grade(submitted);
+    expect(readFeedback(gradebook, { id: 501, name: 'Ann Able' })[0]).toContain('<h1>Ann Able');
+    const { pages, warnings } = unpack(packMoodleFeedback, gradebook);
     expect(Object.keys(pages)).toEqual([`${moodle('Ann Able', 501)}_/feedback.html`]);
     expect(warnings).toEqual([expect.stringContaining('Team Red')]);
   });
