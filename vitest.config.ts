@@ -82,7 +82,7 @@ const long = [
 
   // These take a second or more of CPU time each. Every part of the library keeps a quick file, of 3 s at most.
   'test/adversaries/{bivalence,last-message}.test.ts',
-  'test/assignments/{authoring,byzantine-lab,mutation,paxos-lab}/*.test.ts',
+  'test/assignments/{authoring,byzantine-lab,mutation,paxos-lab,problems}/*.test.ts',
   'test/assignments/*/{*answer-variants,consistency-property,design-a-consensus-protocol}.test.ts',
   'test/assignments/*/{fencing-tokens,impossibility-challenges,marker-rule}.test.ts',
   'test/assignments/paxos-algorithm/repair-acceptor.test.ts',

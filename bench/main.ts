@@ -14,6 +14,7 @@ import { benchHandlers } from './handlers.ts';
 import { benchByzantineLab } from './labs/byzantine-lab.ts';
 import { benchPaxosLab } from './labs/paxos-lab.ts';
 import { benchLinearize } from './linearize.ts';
+import { benchProblems } from './problems.ts';
 import { benchReport } from './report.ts';
 import { benchSample } from './sample.ts';
 import { benchSite } from './site.ts';
@@ -51,6 +52,7 @@ const onDemand: typeof topics = {
     benchPaxosLab();
     benchByzantineLab();
   },
+  problems: async () => await benchProblems(),
   site: async () => benchSite(),
 };
 

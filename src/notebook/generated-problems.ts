@@ -13,6 +13,7 @@ import {
   type Problem,
   type ProblemKey,
   type Roles,
+  runScript,
 } from '../assignments/problems/problem.js';
 import {
   describeModel,
@@ -24,6 +25,7 @@ import {
   REPAIR_TASK,
 } from '../assignments/problems/problem-text.js';
 import type { Finding } from '../assignments/shared/feedback.js';
+import type { Run } from '../engines/simulate/run.js';
 import { consistency } from '../engines/state-space/properties.js';
 import { type Displayable, displaySymbol, markdown } from '../jupyter/display.js';
 import { getKernel } from '../jupyter/kernel-bridge.js';
@@ -39,14 +41,16 @@ export interface PracticeProblem extends Displayable {
   readonly number: number;
   /** The protocol as TypeScript, to be copied into a cell and repaired. */
   readonly source: string;
+  /** The names of the nodes, for scripts and diagrams. */
+  readonly names: readonly string[];
   /** Starts a game of the protocol. The `script` of a won game is a break. */
   play(): Play;
   /** Checks that a script, in the notation of `scriptedRun`, makes the protocol violate agreement. */
   checkBreak(script: readonly string[]): DisplayableFeedback;
   /** Checks the repaired roles, such as `{ leader, acceptor }`, and shows a counterexample if there is one. */
   checkRepair(roles: Roles): DisplayableFeedback;
-  /** Reveals a shortest break, a repair and the explanation. */
-  solution(): ProblemKey & Displayable;
+  /** Reveals a break, a repair and the explanation. `run` is the break, for `spaceTime`. */
+  solution(): ProblemKey & Displayable & { readonly run: Run };
 }
 
 const RANDOM_NUMBERS = 100_000;
@@ -75,10 +79,15 @@ export async function practiceProblem(
   return {
     number,
     source: problem.source,
+    names: listNames(problem),
     play: () => playProblem(problem, { hints: true }),
     checkBreak: (script) => showFinding('break', () => checkBreak(problem, script)),
     checkRepair: (roles) => showFinding('repair', () => checkRepair(problem, roles, { showsRuns: true })),
-    solution: () => ({ ...key, ...markdown(formatSolution(problem, key)) }),
+    solution: () => ({
+      ...key,
+      run: runScript(problem, loadRoles(problem), key.script),
+      ...markdown(formatSolution(problem, key)),
+    }),
     [displaySymbol]: markdown(formatStatement(problem, number))[displaySymbol],
   };
 }
@@ -137,7 +146,7 @@ ${listRequirements(problem)
 const formatSolution = (
   problem: Problem,
   key: ProblemKey,
-): string => `**(a)** A shortest break has ${key.moves} moves:
+): string => `**(a)** One break, in ${key.moves} moves:
 
 ~~~text
 ${key.script.join('\n')}

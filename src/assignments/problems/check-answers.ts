@@ -27,7 +27,7 @@ import {
 } from './problem.js';
 
 /** Many times what an intended repair needs, since a student's may keep more state. */
-export const MAX_STATES = 5_000_000;
+const MAX_STATES = 5_000_000;
 const MAX_SCRIPT_LENGTH = 20_000;
 
 /** Checks that a script keeps to the model, and makes the given protocol violate agreement. */
@@ -66,10 +66,8 @@ export function checkRepair(
   // Safety comes first, because a feature that the unchanged protocol lacks would point at its fault.
   const safety = search(checkSafety);
   if (safety.verdict !== 'right' && safety.verdict !== 'not checked') return safety;
-  for (const test of problem.tests) {
-    const failure = testFeature(problem, roles, test);
-    if (failure !== undefined) return failure;
-  }
+  const missing = findMissingFeature(problem, roles);
+  if (missing !== undefined) return missing;
   if (safety.verdict !== 'right') return safety;
   const progress = search(checkProgress);
   if (progress.verdict !== 'right') return progress;
@@ -83,7 +81,8 @@ function readRoles(problem: Problem, answer: unknown): Roles {
   throw new AnswerError(`Pass the repaired roles in one object, with the braces: { ${names.join(', ')} }.`);
 }
 
-const SEARCH = { reduce: { dropDead: true, partialOrder: true }, limits: { states: MAX_STATES } };
+/** Partial-order reduction costs more than it saves on systems of this size. */
+const SEARCH = { reduce: { dropDead: true }, limits: { states: MAX_STATES } };
 
 function checkSafety(problem: Problem, roles: Roles): Finding {
   const isValid = (decided: Value): boolean => problem.values.some((value) => deepEqual(value, decided));
@@ -92,13 +91,21 @@ function checkSafety(problem: Problem, roles: Roles): Finding {
     always('validity', (at) => decisionsIn(at).every(isValid)),
     ...problem.values.map((value) => decides(value)),
   ];
-  return verify(createSystem(problem, roles), {
-    ...SEARCH,
+  const system = createSystem(problem, roles);
+  const options = {
     names: listNames(problem),
-    properties: properties.map((property) => ({ ...property, sees: 'decisions' as const })),
+    properties,
     // For safety, a lost message is one that has not arrived yet.
     faults: problem.faults ?? {},
-  });
+  };
+  const finding = verify(system, { ...SEARCH, ...options });
+  if (finding.verdict !== 'not checked' || problem.faults?.byzantine === undefined) return finding;
+  // A traitor repeats itself without end, so a repair that answers each repetition has infinitely many states.
+  const bounded = verify(system, { ...SEARCH, ...options, limits: { states: MAX_STATES, copies: 1 } });
+  if (bounded.run) return bounded;
+  const bound =
+    'The full search did not finish, so it was repeated with at most one copy of each message in transit.';
+  return bounded.verdict === 'right' ? { ...bounded, message: `${bounded.message} ${bound}` } : finding;
 }
 
 function checkProgress(problem: Problem, roles: Roles): Finding {
@@ -117,6 +124,14 @@ function withholdRun({ run, witness: _, names: __, ...finding }: Finding): Findi
     ...finding,
     message: `Some run of your protocol violates ${finding.property}. It is not shown, because it could answer part (a).`,
   };
+}
+
+export function findMissingFeature(problem: Problem, roles: Roles): Finding | undefined {
+  for (const test of problem.tests) {
+    const failure = testFeature(problem, roles, test);
+    if (failure !== undefined) return failure;
+  }
+  return undefined;
 }
 
 /** An added message fails too. Otherwise one protocol with every option would repair all variants. */

@@ -20,6 +20,8 @@ export interface FaultIdea {
   readonly effect: string;
   /** Alternative ways to plant it. An edit fits a variant whose source has the correct text exactly once. */
   readonly edits: readonly (readonly [correct: string, faulty: string])[];
+  /** Rules out variants in which the fault cannot show, which saves searching them. Default: all are tried. */
+  readonly suits?: (variant: ProtocolVariant) => boolean;
   /** The texts of features that are not tested under this fault, because a right repair may change them. Default: none. */
   readonly waives?: readonly string[];
 }
@@ -58,7 +60,7 @@ export interface ProblemFamily {
   /** Draws a correct variant. It must make every random choice with `pick`. */
   readonly variant: (pick: Picker) => ProtocolVariant;
   readonly ideas: readonly FaultIdea[];
-  /** The difficulty: the fewest and most deliveries, timeouts, crashes and restarts that a shortest break may have. */
+  /** The difficulty: the fewest and most deliveries, timeouts, crashes and restarts that the key's break may have. */
   readonly moves: readonly [fewest: number, most: number];
   /** Lists of words that replace those of the first list, by position, everywhere in a problem. Default: none. */
   readonly vocabularies?: readonly (readonly string[])[];
@@ -119,7 +121,7 @@ function validateIdea(what: string, idea: unknown): void {
     effect,
     edits,
     waives = [],
-  } = checkOptionNames(what, idea, ['fault', 'effect', 'edits', 'waives']);
+  } = checkOptionNames(what, idea, ['fault', 'effect', 'edits', 'suits', 'waives']);
   checkString(`\`fault\` of ${what}`, fault);
   checkString(`\`effect\` of ${what}`, effect);
   checkArray(`\`waives\` of ${what}`, waives);

@@ -7,18 +7,12 @@ import { consistency, decisionsIn } from '../../engines/state-space/properties.j
 import { Replay } from '../../engines/state-space/replay.js';
 import { getMessageType } from '../../figures/narration/message-labels.js';
 import type { System } from '../../model/system.js';
+import { deepEqual, type Value } from '../../model/value.js';
 import { writeScript } from '../../play/write-script.js';
 import { ArgumentError } from '../../util/errors.js';
 import { formatThrown } from '../../util/user-values.js';
 import { createPicker, type Picker } from '../shared/per-student-questions.js';
-import {
-  attemptScript,
-  checkBreak,
-  checkRepair,
-  listDecisions,
-  MAX_STATES,
-  summarizeSend,
-} from './check-answers.js';
+import { attemptScript, checkBreak, checkRepair, listDecisions, summarizeSend } from './check-answers.js';
 import {
   type FaultIdea,
   type ProblemFamily,
@@ -37,6 +31,8 @@ import {
 } from './problem.js';
 
 const MAX_DRAWS = 2_000;
+/** Well below the limit for a repair, so that a student's attempts get a verdict, and get it soon. */
+const MAX_BREAK_STATES = 2_000_000;
 
 /** A correct variant, and its source with a fault, in the words of one vocabulary. */
 interface Candidate {
@@ -70,7 +66,7 @@ async function plantFault(family: ProblemFamily, idea: FaultIdea, pick: Picker):
   for (let draws = 0; draws < MAX_DRAWS; draws++) {
     const variant = validateVariant(family.variant(pick));
     const fitting = idea.edits.filter(([correct]) => variant.source.split(correct).length === 2);
-    if (fitting.length === 0) continue;
+    if (fitting.length === 0 || idea.suits?.(variant) === false) continue;
     const [correct, replacement] = pick(fitting);
     const faulty = variant.source.split(correct).join(replacement);
     const identity = JSON.stringify([faulty, variant.nodes, variant.faults]);
@@ -84,7 +80,7 @@ async function plantFault(family: ProblemFamily, idea: FaultIdea, pick: Picker):
   }
   const reasons =
     [...new Set(rejections.values())].join('; or ') ||
-    'no source has the correct text of an edit exactly once';
+    'no source that it `suits` has the correct text of an edit exactly once';
   throw new ArgumentError(
     `No variant suits the idea "${idea.fault}": ${reasons}. Change its \`edits\`, or the family's \`moves\`.`,
   );
@@ -103,6 +99,9 @@ export async function compileSource(source: string): Promise<string> {
   return transform(source, { transforms: ['typescript', 'imports'], disableESTransforms: true }).code;
 }
 
+/** A script implies the starts, and the sending of a traitor's message. */
+const isCounted = ({ move }: Move): boolean => move !== 'start' && move !== 'lie';
+
 /** Returns the verified problem, or why the candidate makes none. */
 async function solveCandidate(
   family: ProblemFamily,
@@ -110,28 +109,20 @@ async function solveCandidate(
 ): Promise<SolvedProblem | string> {
   const program = await compileSource(faulty);
   const broken = loadRoles({ ...variant, program });
+  const system = createSystem(variant, broken);
+  const { faults = {} } = variant;
+  const options = { faults, reduce: { dropDead: true }, limits: { states: MAX_BREAK_STATES } };
+  const [found] = explore(system, { properties: [consistency], ...options }).properties;
+  if (found?.verdict === 'holds') return 'the edit does not violate agreement';
+  const shortest = found?.moves;
+  if (!shortest) return `no break is found in ${MAX_BREAK_STATES.toLocaleString('en')} states`;
+  const moves = shortest.filter(isCounted).length;
+  if (moves < family.moves[0] || moves > family.moves[1]) return `the break has ${moves} moves`;
+
   const repaired = loadRoles({ ...variant, program: await compileSource(variant.source) });
   const tests = variant.features
     .filter(({ text }) => !idea.waives?.includes(text))
     .flatMap((feature) => createTest(variant, feature, broken, repaired) ?? []);
-
-  const system = createSystem(variant, broken);
-  const { faults = {} } = variant;
-  const search = (partialOrder: boolean) =>
-    explore(system, {
-      properties: [consistency],
-      faults,
-      reduce: { dropDead: true, partialOrder },
-      limits: { states: MAX_STATES },
-    }).properties[0];
-  // The search with partial-order reduction is much faster, but its break may not be a shortest one.
-  const quick = search(true);
-  if (quick?.verdict === 'holds') return 'the edit does not violate agreement';
-  const shortest = quick?.moves && search(false)?.moves;
-  if (!shortest) return 'the search reaches its limit of states';
-  const moves = shortest.filter(({ move }) => move !== 'start' && move !== 'lie').length;
-  if (moves < family.moves[0] || moves > family.moves[1]) return `the shortest break has ${moves} moves`;
-
   const grouped = groupMoves(applyFaults(system, resolveFaults(faults, system)), shortest);
   const script = writeScript(system, grouped, { names: listNames(variant), faults });
   const features = [...new Set(variant.features.map(({ text }) => text))];
@@ -185,7 +176,7 @@ function groupMoves(system: System, moves: readonly Move[]): Move[] {
   const waiting = [...moves];
   const ordered: Move[] = [];
   while (waiting.length > 0) {
-    const last = ordered.at(-1);
+    const last = ordered.findLast(isCounted);
     const next = waiting
       .filter((move, i) => waiting.findIndex((other) => getActor(other) === getActor(move)) === i)
       .sort((a, b) => rankAfter(last, b) - rankAfter(last, a))
@@ -195,11 +186,14 @@ function groupMoves(system: System, moves: readonly Move[]): Move[] {
   return ordered;
 }
 
-/** Prefers moves that need no line, then the rest of a broadcast or of its replies, and then the same exchange. */
+/** Prefers moves that need no line, then the rest of a broadcast or of its replies, and then the same round. */
 function rankAfter(last: Move | undefined, move: Move): number {
-  if (move.move === 'start' || move.move === 'lie') return 4;
-  if (move.move !== 'deliver' || last?.move !== 'deliver') return 0;
+  if (!isCounted(move)) return 4;
+  if (move.move !== 'deliver') return 0;
+  if (last?.move !== 'deliver' || getRound(move.message) !== getRound(last.message)) return 1;
   const isSameType = getMessageType(move.message) === getMessageType(last.message);
-  if (isSameType && (move.from === last.from || move.to === last.to)) return 3;
-  return Number(move.to === last.from) + Number(move.from === last.to);
+  const isBroadcast = move.from === last.from && deepEqual(move.message, last.message);
+  return isBroadcast || (isSameType && move.to === last.to) ? 3 : 2;
 }
+
+const getRound = (message: Value): unknown => (message as { readonly round?: unknown }).round;

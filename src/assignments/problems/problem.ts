@@ -32,7 +32,7 @@ export interface ProblemKey {
   readonly effect: string;
   /** The source without the fault. */
   readonly repair: string;
-  /** A shortest break. */
+  /** A break. It is a shortest one if starts, and the sending of a traitor's messages, count as steps. */
   readonly script: readonly string[];
   /** Its deliveries, timeouts, crashes and restarts. */
   readonly moves: number;

@@ -143,6 +143,6 @@ const formatRubric = (solved: SolvedProblem): string =>
     'One repair:',
     formatDifference(solved.problem.source, solved.key.repair),
     '',
-    'A shortest break:',
+    'One break:',
     ...solved.key.script,
   ].join('\n');

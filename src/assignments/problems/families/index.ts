@@ -2,10 +2,11 @@ import { formatValue } from '../../../util/argument-checks.js';
 import { ArgumentError } from '../../../util/errors.js';
 import { formatList } from '../../../util/format-text.js';
 import { isProblemFamily, type ProblemFamily } from '../family.js';
+import { broadcastFamily } from './consistent-broadcast.js';
 import { paxosFamily } from './paxos.js';
 import { commitFamily } from './two-phase-commit.js';
 
-export const BUILT_IN_FAMILIES: readonly ProblemFamily[] = [paxosFamily, commitFamily];
+export const BUILT_IN_FAMILIES: readonly ProblemFamily[] = [paxosFamily, commitFamily, broadcastFamily];
 
 /**
  * Finds a family by name.

@@ -296,6 +296,12 @@ const ADOPTING = `const highestRound = me.highest?.round ?? 0;
 const REPORTING = "node.send(from, { type: 'Last', round, accepted: me.accepted });";
 const PROMISING = `me.promised = round;\n      ${REPORTING}`;
 
+const hasRestart = ({ faults }: ProtocolVariant): boolean => faults?.crash !== undefined;
+const hasResend = ({ source }: ProtocolVariant): boolean => source.includes("'resend'");
+/** A break with three rounds is short enough only with three acceptors. */
+const hasThirdRound = ({ source, nodes }: ProtocolVariant): boolean =>
+  source.includes("'retry'") && nodes.length === 5;
+
 const IDEAS: FaultIdea[] = [
   {
     fault: 'An info-quorum and an accept-quorum need not intersect.',
@@ -328,40 +334,51 @@ const IDEAS: FaultIdea[] = [
       ],
       ["{ type: 'Reject', round });\n        return;\n", "{ type: 'Reject', round });\n"],
     ],
+    suits: ({ source }) => !source.includes('if (node.id === 0) propose('),
   },
   {
     fault: 'Accepting a proposal does not raise the promise.',
     effect: 'A delayed older proposal can overwrite the chosen one, and a later leader adopts it.',
     edits: [['me.promised = round;\n      me.accepted =', 'me.accepted =']],
+    suits: hasThirdRound,
   },
   {
     fault: 'The promise does not survive a restart.',
     effect: 'The restarted acceptor accepts an old round that it had promised to refuse.',
     edits: [["stable: ['promised', 'accepted']", "stable: ['accepted']"]],
+    suits: hasRestart,
   },
   {
     fault: 'The accepted proposal does not survive a restart.',
     effect: 'The only acceptor in both quorums reports nothing, so the later leader uses its own value.',
     edits: [["stable: ['promised', 'accepted']", "stable: ['promised']"]],
+    suits: hasRestart,
   },
   {
     fault: 'An acceptor keeps its first proposal, although it acknowledges later ones.',
     effect: 'It reports an outdated proposal instead of the chosen one, and a later leader adopts that.',
     edits: [['me.accepted = { round, value };', 'if (me.accepted === null) me.accepted = { round, value };']],
+    suits: hasThirdRound,
   },
   {
     fault: 'An acceptor forgets its proposal once it has reported it.',
     effect: 'The next request finds no trace of the chosen value, so its leader uses its own.',
     edits: [[REPORTING, `${REPORTING}\n      me.accepted = null;`]],
+    suits: (variant) => hasResend(variant) || hasThirdRound(variant),
   },
   {
-    fault: 'The leader selects a report by its arrival, not by its round.',
-    effect: 'The report of the chosen value loses to an older or empty one.',
+    fault: 'The leader lets each report replace the one before.',
+    effect: 'An empty or older report erases that of the chosen value, so the leader proposes another.',
+    edits: [[ADOPTING, 'me.highest = accepted;']],
+  },
+  {
+    fault: 'The leader selects a reported proposal by its arrival, not by its round.',
+    effect: 'The report of the chosen value loses to an older one.',
     edits: [
-      [ADOPTING, 'me.highest = accepted;'],
       [ADOPTING, 'if (accepted !== null) me.highest = accepted;'],
       [ADOPTING, 'if (me.highest === null) me.highest = accepted;'],
     ],
+    suits: hasThirdRound,
   },
   {
     fault: 'The leader counts one acceptor twice.',
@@ -372,6 +389,7 @@ const IDEAS: FaultIdea[] = [
         'me.heard = [...me.heard, from].sort();\n\n      const',
       ],
     ],
+    suits: hasResend,
   },
   {
     fault: 'The leader counts replies to its earlier round.',
@@ -383,6 +401,7 @@ const IDEAS: FaultIdea[] = [
       ],
       ["me.phase !== 'proposing' || round !== me.round", "me.phase !== 'proposing'"],
     ],
+    suits: hasThirdRound,
   },
   {
     fault: 'Both leaders use the same round.',

@@ -237,6 +237,8 @@ const PRESUMING = "node.send(from, { type: 'Decision', value: me.decision ?? 'ab
 const WITHDRAWING = "if (!me.voted) finish(me, node, 'abort');\n      ";
 const INQUIRY = 'Inquire(me, message, from, node) {\n      ';
 
+const restartsCoordinator = ({ model }: ProtocolVariant): boolean => model.startsWith('The coordinator');
+
 const IDEAS: FaultIdea[] = [
   {
     fault: 'A participant that has voted Yes decides alone.',
@@ -250,21 +252,58 @@ const IDEAS: FaultIdea[] = [
     fault: 'A vote does not survive a restart.',
     effect: 'The restarted participant aborts, although its Yes lets the coordinator commit.',
     edits: [["stable: ['voted', 'decision']", "stable: ['decision']"]],
+    suits: (variant) => !restartsCoordinator(variant),
   },
   {
     fault: "The coordinator's decision does not survive a restart.",
     effect: 'It aborts a transaction that it has already committed.',
     edits: [["stable: ['decision']", "stable: ['votes']"]],
+    suits: restartsCoordinator,
   },
   {
-    fault: 'A restarted coordinator without a decision commits.',
-    effect: 'It has not seen every vote, and a participant may have aborted.',
-    edits: [["announce(me, node, me.decision ?? 'abort')", "announce(me, node, me.decision ?? 'commit')"]],
+    fault: 'A restarted coordinator ignores its stored decision.',
+    effect: 'It aborts a transaction that it has already committed.',
+    edits: [["announce(me, node, me.decision ?? 'abort')", "announce(me, node, 'abort')"]],
+    suits: restartsCoordinator,
+  },
+  {
+    fault: 'A restarted coordinator announces abort without recording it.',
+    effect: 'A participant aborts, but delayed votes still make the coordinator commit.',
+    edits: [
+      [
+        "announce(me, node, me.decision ?? 'abort')",
+        "node.broadcast({ type: 'Decision', value: me.decision ?? 'abort' })",
+      ],
+    ],
+    suits: restartsCoordinator,
+  },
+  {
+    fault: 'The coordinator aborts on Inquire, even if it has committed.',
+    effect: 'An uncertain participant asks after the last vote, and the coordinator reverses its decision.',
+    edits: [
+      [`${INQUIRY}if (me.decision === null) announce`, `${INQUIRY}if (me.decision !== 'abort') announce`],
+    ],
+  },
+  {
+    fault: 'A participant does not record a vote that it sends unasked.',
+    effect: 'It can still abort alone, although its Yes lets the coordinator commit.',
+    edits: [
+      [
+        'me.decision === null) vote(me, node);',
+        "me.decision === null) {\n        node.send(COORDINATOR, { type: 'Yes' });\n      }",
+      ],
+    ],
+  },
+  {
+    fault: 'A participant that has voted Yes aborts when another asks it.',
+    effect: 'Neither of them knows the outcome, and the coordinator can still commit with their votes.',
+    edits: [[WITHDRAWING, "if (me.decision === null) finish(me, node, 'abort');\n      "]],
   },
   {
     fault: 'The coordinator counts one vote twice.',
     effect: 'It commits without the vote of a participant that has aborted.',
     edits: [['      if (me.votes.includes(from)) return;\n', '']],
+    suits: ({ source }) => /resend|workDone/.test(source),
   },
   {
     fault: 'The coordinator takes silence for consent.',

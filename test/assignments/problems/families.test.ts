@@ -1,0 +1,47 @@
+import { describe, expect, test } from 'vitest';
+import { BUILT_IN_FAMILIES } from '../../../dist/assignments/problems/families/index.js';
+import { generateProblem } from '../../../dist/assignments/problems/generate.js';
+import { createPicker } from '../../../dist/assignments/shared/per-student-questions.js';
+import { isBreak, judgeSource, writeTextbook } from './copied-answers.js';
+
+describe.each(BUILT_IN_FAMILIES)('$name', (family) => {
+  const pick = createPicker('variants');
+  const variants = Array.from({ length: 500 }, () => family.variant(pick));
+
+  test('each edit fits some variant, and keeps its source within 80 columns', () => {
+    for (const { edits, suits = () => true } of family.ideas) {
+      for (const [correct, faulty] of edits) {
+        const fitting = variants.filter((one) => suits(one) && one.source.split(correct).length === 2);
+        expect(fitting.length, correct).toBeGreaterThan(0);
+        expect(fitting[0]?.source.replace(correct, faulty)).not.toMatch(/.{81}/);
+      }
+    }
+  });
+
+  test('no word of another vocabulary already has a meaning in a source', () => {
+    const [own = [], ...others] = family.vocabularies ?? [];
+    const used = new Set(variants.flatMap(({ source }) => source.match(/\w+/g) ?? []));
+    expect(others.flat().filter((word) => used.has(word) && !own.includes(word))).toEqual([]);
+  });
+
+  test.each(family.ideas)('plants the fault: $fault', async (idea) => {
+    const { problem, key } = await generateProblem({ ...family, ideas: [idea] }, idea.fault);
+    expect(isBreak(problem, key.script)).toBe(true);
+    expect(isBreak(problem, key.script.slice(0, -1))).toBe(false);
+    expect(problem.tests.filter(({ script }) => isBreak(problem, script))).toEqual([]);
+    expect(key.moves).toBeGreaterThanOrEqual(family.moves[0]);
+    expect(key.moves).toBeLessThanOrEqual(family.moves[1]);
+  });
+
+  test('a protocol that is unchanged, never decides, always decides the same or is the textbook is no repair', async () => {
+    const { problem } = await generateProblem(family, 'cheats');
+    const decide = (call: string) => problem.source.replaceAll('node.decide(value);', call);
+    const sources = [
+      problem.source,
+      decide(''),
+      decide(`node.decide('${problem.values[0]}');`),
+      writeTextbook(family, problem),
+    ];
+    for (const source of sources) expect((await judgeSource(problem, source)).verdict).toBe('wrong');
+  });
+});

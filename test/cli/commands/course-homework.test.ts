@@ -1,0 +1,156 @@
+/** Individual copies, from `course release` to the grades. */
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { gradeCourse } from '../../../dist/parallel.node.js';
+import { createFolder, type Files, notebook } from '../../grading/class/support.js';
+import { quorumlab, root } from '../run-cli.js';
+
+const ROSTER =
+  'Name,Email,Group\nAda,ada@example.org,Team 1\nBob,bob@example.org,Team 1\nEve,eve@example.org,Team 2\n';
+
+function createCourse(problems: object, files: Files = {}) {
+  const cwd = createFolder({
+    'course.json': JSON.stringify({ students: 'roster.csv', problems }),
+    'roster.csv': ROSTER,
+    ...files,
+  });
+  const read = (path: string) => readFileSync(join(cwd, path), 'utf8');
+  return {
+    cwd,
+    read,
+    release: () => quorumlab(['course', 'release', '.', '--to', 'out'], { cwd }),
+    readIssued: (label: string) => JSON.parse(read(`issued/hw/${label}.json`)),
+    submit(student: string, label: string, edit: (source: string) => string) {
+      const copy = JSON.parse(read(`out/${label}/hw.ipynb`));
+      for (const cell of copy.cells) cell.source = edit(cell.source.join(''));
+      mkdirSync(join(cwd, 'submitted', student), { recursive: true });
+      writeFileSync(join(cwd, 'submitted', student, 'hw.ipynb'), JSON.stringify(copy));
+    },
+    async grade() {
+      const warnings: string[] = [];
+      const grades = await gradeCourse(join(cwd, 'submitted'), {
+        workers: 1,
+        onWarning: (text) => warnings.push(text),
+      });
+      const list = (name: string) =>
+        grades.filter(({ student }) => student === name).map(({ verdict, points }) => `${verdict} ${points}`);
+      return { list, warnings: warnings.join('\n') };
+    },
+  };
+}
+
+type Course = ReturnType<typeof createCourse>;
+
+function solve(course: Course, label: string) {
+  const { problem, key } = course.readIssued(label).solved;
+  return (source: string) =>
+    source.includes('check.hwRepair')
+      ? source.replace(problem.source, key.repair)
+      : source
+          .replace(/\/\/ Your lines.*/, JSON.stringify(key.script).slice(1, -1))
+          .replace('*Write your answer here.*', 'A rule is broken.');
+}
+
+function readExample(page: string, marker: string): string {
+  const blocks = readFileSync(join(root, 'docs', page), 'utf8').split(/^```.*$/m);
+  return blocks.find((block) => block.includes(marker)) ?? '';
+}
+
+test('each student gets a problem without its key, and is graded and marked against their own', async () => {
+  const course = createCourse({ hw: 'commit' });
+  expect(await course.release()).toMatchObject({ code: 0, stderr: '' });
+  const issued = ['Ada', 'Bob', 'Eve'].map((name) => course.readIssued(name).solved);
+  expect(new Set(issued.map(({ problem }) => problem.model + problem.source)).size).toBe(3);
+  for (const secret of [course.read('issued/secret.txt').trim(), issued[0].key.fault, issued[0].key.effect])
+    expect(course.read('out/Ada/hw.ipynb')).not.toContain(secret);
+
+  course.submit('Ada', 'Ada', solve(course, 'Ada'));
+  course.submit('Bob', 'Bob', (source) => source);
+  course.submit('Eve', 'Ada', solve(course, 'Ada'));
+  const { list, warnings } = await course.grade();
+  expect(list('Ada')).toEqual(['right 4', 'right 4', 'by hand 0']);
+  expect(list('Bob')).toEqual(['not started 0', 'wrong 0', 'not started 0']);
+  expect(list('Eve')).toEqual(['by hand 0', 'by hand 0', 'by hand 0']);
+  expect(warnings).toMatch(/Eve\/hw.ipynb is the copy that was issued to Ada/);
+
+  // Two students may have the same fault, so these rubrics are made to differ.
+  for (const name of ['Ada', 'Eve']) {
+    const copy = course.readIssued(name);
+    copy.solved.key.fault = `The fault of ${name}.`;
+    writeFileSync(join(course.cwd, `issued/hw/${name}.json`), JSON.stringify(copy));
+  }
+  course.submit('Eve', 'Eve', solve(course, 'Eve'));
+  await quorumlab(['grade', '.', '--workers', '1'], { cwd: course.cwd });
+  expect(course.read('results/class.html').match(/The fault of \w+/g)).toEqual([
+    'The fault of Ada',
+    'The fault of Eve',
+  ]);
+  for (const page of readdirSync(join(course.cwd, 'results/students')))
+    expect(course.read(`results/students/${page}`)).not.toContain('The fault of');
+});
+
+test("a group shares a problem of the manual's family, which a later release keeps", async () => {
+  const family = readExample('problems.md', 'problemFamily({');
+  const course = createCourse(
+    { hw: { family: 'election', groups: true } },
+    { 'assignments/election.ts': family },
+  );
+  expect((await course.release()).code).toBe(0);
+  const before = course.read('out/Team 1/hw.ipynb');
+  expect(before).not.toMatch(/Half of the votes|restart erases/);
+
+  writeFileSync(join(course.cwd, 'assignments/election.ts'), family.replaceAll('VOTERS', 'ELECTORS'));
+  writeFileSync(join(course.cwd, 'roster.csv'), `${ROSTER}../Zoë <b>,zoe@example.org,\n`);
+  for (const path of ['issued/secret.txt', 'out']) rmSync(join(course.cwd, path), { recursive: true });
+  expect((await course.release()).code).toBe(0);
+  expect(course.read('out/Team 1/hw.ipynb')).toBe(before);
+  expect(course.read('out/Zoë b/hw.ipynb')).toContain('ELECTORS');
+
+  course.submit('Team 1', 'Team 1', solve(course, 'Team 1'));
+  const { list } = await course.grade();
+  for (const member of ['Ada', 'Bob']) expect(list(member)).toEqual(['right 4', 'right 4', 'by hand 0']);
+
+  rmSync(join(course.cwd, 'issued/hw/Team 1.json'));
+  expect((await course.grade()).list('Ada')).toEqual(['by hand 0', 'by hand 0', 'by hand 0']);
+});
+
+test("a teacher's assignment is graded on the stored case, whatever case the submission names", async () => {
+  const definition = readExample('assignments.md', 'cases(pick)').replace(/^smallestQuorum\(.*/m, '');
+  const { createPicker } = await import('../../../dist/assignments/shared/per-student-questions.js');
+  const majority = (nodes: number) => Math.floor(nodes / 2) + 1;
+  const sample = 10 + createPicker('smallestQuorum sample')([...Array(90).keys()]);
+  const answer = `const size = /* BEGIN SOLUTION */ ${majority(sample)} /* END SOLUTION */;\ncheck.smallestQuorum(size);`;
+  const course = createCourse(
+    {},
+    {
+      'assignments/quorum.ts': definition,
+      'source/hw/hw.ipynb': notebook(["import '../../assignments/quorum';", answer]),
+    },
+  );
+  expect(await course.release()).toMatchObject({ code: 0, stderr: '' });
+  expect(course.read('out/Ada/hw.ipynb')).not.toContain('10,99');
+
+  const nodes = Number(/Your case:\*\* The cluster has (\d+)/.exec(course.read('out/Ada/hw.ipynb'))?.[1]);
+  course.submit('Ada', 'Ada', (source) => source.replace('todo()', `${majority(nodes)}`));
+  course.submit('Bob', 'Bob', (source) =>
+    source
+      .replace('todo()', '2')
+      .replace('(size);', '(size, { nodes: 3 });')
+      .replace(/"nodes":\d+/, '"nodes":3'),
+  );
+  const { list } = await course.grade();
+  expect([list('Ada'), list('Bob')]).toEqual([['right 2'], ['wrong 0']]);
+});
+
+test.each<[string, object, Files, RegExp]>([
+  ['an unknown family', { hw: 'raft' }, {}, /no family .* 'raft'/],
+  ['a name with a space', { 'week 1': 'commit' }, {}, /joined by hyphens/],
+  ['no roster', {}, { 'course.json': '{ "problems": { "hw": "commit" } }' }, /need a roster/],
+  ['namesakes without addresses', { hw: 'commit' }, { 'roster.csv': 'Name\nAda\nAda\n' }, /may both be Ada/],
+  ['a damaged record', { hw: 'commit' }, { 'issued/hw/Ada.json': '{ "format"' }, /Ada.json .* damaged/],
+])('a release with %s is refused', async (_, problems, files, error) => {
+  const course = createCourse(problems, files);
+  expect((await course.release()).stderr).toMatch(error);
+  expect(existsSync(join(course.cwd, 'out'))).toBe(false);
+});
