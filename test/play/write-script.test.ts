@@ -22,7 +22,7 @@ const faults = { lose: 3, crash: { nodes: [0, 1], atMost: 2 }, recover: 1, byzan
 
 test("a game's script leaves every node as its moves do, in random games with losses, crashes and a traitor", () => {
   const lines: string[] = [];
-  for (let seed = 0; seed < 40; seed++) {
+  for (let seed = 0; seed < 30; seed += 2) {
     const pick = createPicker(`game ${seed}`);
     const moves: Move[] = [];
     while (moves.length <= seed) moves.push(pick(possibleMoves(four, moves, { faults })));

@@ -20,10 +20,10 @@ export const describeModel = (problem: Problem): string =>
 export function listRequirements({ features, progress }: Problem): string[] {
   if (progress === undefined) return [...features];
   const { deciders, silent = [] } = progress;
-  const silence = silent.length === 0 ? '' : `, and with no message from ${formatList(silent)}`;
+  const silence = silent.length === 0 ? '' : ` in which nothing is heard from ${formatList(silent)}`;
   return [
     ...features,
-    `Progress: in every run without faults${silence}, ${formatList(deciders)} must decide.`,
+    `Progress: ${formatList(deciders)} must decide in every run without loss or crashes${silence}.`,
   ];
 }
 

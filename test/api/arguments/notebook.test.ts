@@ -9,7 +9,10 @@ testRefusals('notebook', {
     [() => call.loadChecks(3), /3/],
     [() => call.loadChecks({}, { program: 3 }), /`program` .* 3/],
   ],
-  playHomework: [[() => call.playHomework('week-9'), /'week-9' is not loaded/]],
+  playHomework: [
+    [() => call.playHomework(3), /homework 3 is not loaded/],
+    [() => call.playHomework('week-9'), /'week-9' is not loaded/],
+  ],
   practiceProblem: [
     [() => call.practiceProblem('raft'), /named 'raft'. The families are 'paxos'/],
     [() => call.practiceProblem('paxos', 1.5), /number .* 1\.5/],

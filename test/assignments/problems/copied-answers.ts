@@ -34,7 +34,11 @@ export function writeTextbook(family: ProblemFamily, { nodes, source }: Problem)
     paxos: () =>
       createPaxosVariant({ quorums: `majority of ${nodes.length - 2}`, setting, fragile: 'A' } as never),
     commit: () =>
-      createCommitVariant({ participants: 'ABC'.slice(0, nodes.length - 1), fragile: 'A' } as never),
+      createCommitVariant({
+        participants: 'ABC'.slice(0, nodes.length - 1),
+        fragile: 'A',
+        impatient: /node\.id === (\w)/.exec(source)?.[1],
+      } as never),
     broadcast: () => createBroadcastVariant({} as never),
   }[family.name as 'paxos'];
   return replaceWords(create().source, family.vocabularies?.[0] ?? [], findVocabulary(family, source));

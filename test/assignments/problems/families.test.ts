@@ -1,21 +1,50 @@
+import { spawnSync } from 'node:child_process';
+import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { BUILT_IN_FAMILIES } from '../../../dist/assignments/problems/families/index.js';
-import { generateProblem } from '../../../dist/assignments/problems/generate.js';
+import { generateProblem, replaceWords } from '../../../dist/assignments/problems/generate.js';
 import { createPicker } from '../../../dist/assignments/shared/per-student-questions.js';
+import { root } from '../../cli/run-cli.js';
+import { folderWith } from '../../support/temp-folder.js';
 import { isBreak, judgeSource, writeTextbook } from './copied-answers.js';
+
+/** The kernel refuses a cell with a type error. */
+function listTypeErrors(sources: readonly string[]): string {
+  const paths = { quorumlab: [join(root, 'dist/model/index.d.ts')] };
+  const compilerOptions = {
+    strict: true,
+    noEmit: true,
+    skipLibCheck: true,
+    lib: ['es2023'],
+    types: [],
+    paths,
+  };
+  const files = Object.fromEntries(sources.map((source, i) => [`source-${i}.ts`, source]));
+  const cwd = folderWith({ ...files, 'tsconfig.json': JSON.stringify({ compilerOptions }) });
+  const { stdout, stderr } = spawnSync(process.execPath, [join(root, 'node_modules/typescript/bin/tsc')], {
+    cwd,
+    encoding: 'utf8',
+  });
+  return stdout + stderr;
+}
 
 describe.each(BUILT_IN_FAMILIES)('$name', (family) => {
   const pick = createPicker('variants');
   const variants = Array.from({ length: 500 }, () => family.variant(pick));
 
-  test('each edit fits some variant, and keeps its source within 80 columns', () => {
+  test('each edit fits some variant, and leaves a source that type-checks and keeps within 80 columns', () => {
+    const sources: string[] = [];
     for (const { edits, suits = () => true } of family.ideas) {
       for (const [correct, faulty] of edits) {
         const fitting = variants.filter((one) => suits(one) && one.source.split(correct).length === 2);
         expect(fitting.length, correct).toBeGreaterThan(0);
-        expect(fitting[0]?.source.replace(correct, faulty)).not.toMatch(/.{81}/);
+        sources.push(...fitting.slice(0, 6).map(({ source }) => source.replace(correct, faulty)));
       }
     }
+    const [own = [], ...others] = family.vocabularies ?? [];
+    const renamed = sources.map((source, i) => replaceWords(source, own, others[i % 6] ?? own));
+    expect(renamed.join('\n').match(/.{81}/g)).toBeNull();
+    expect(listTypeErrors(renamed)).toBe('');
   });
 
   test('no word of another vocabulary already has a meaning in a source', () => {

@@ -23,7 +23,12 @@ function fixFamily(family: ProblemFamily, variant: ProtocolVariant, fault: RegEx
   return { ...family, variant: () => variant, ideas, vocabularies: [], moves: [1, 30] };
 }
 
-const commitVariant = createCommitVariant({ participants: 'AB', fragile: 'A', warns: true } as never);
+const commitVariant = createCommitVariant({
+  participants: 'AB',
+  fragile: 'A',
+  impatient: 'A',
+  warns: true,
+} as never);
 const families = {
   retry: fixFamily(
     paxosFamily,

@@ -13,6 +13,8 @@ export interface CommitChoices {
   readonly participants: 'AB' | 'ABC';
   /** The node that may restart. */
   readonly fragile: 'coordinator' | 'A' | 'B';
+  /** The participant that may give up before it votes. */
+  readonly impatient: 'A' | 'B';
   /** An uncertain participant asks the others too. */
   readonly cooperates: boolean;
   /** A participant that gives up says so at once. */
@@ -26,6 +28,7 @@ export interface CommitChoices {
 }
 
 function writeSource(choices: CommitChoices): string {
+  const letters = [...choices.participants].join(', ');
   const ids = [...choices.participants].map((_, index) => index + 1).join(', ');
   const template = `
 import { machine, type Context } from 'quorumlab';
@@ -42,7 +45,8 @@ type Participant = { voted: boolean; decision: Choice | null };
 type Node = Context<Message>;
 
 const COORDINATOR = 0;
-const PARTICIPANTS = [${ids}];
+const [${letters}] = [${ids}];
+const PARTICIPANTS = [${letters}];
 
 function announce(me: Coordinator, node: Node, value: Choice) {
   me.decision = value;
@@ -130,7 +134,7 @@ const participant = machine<Participant, Message>({
   state: () => ({ voted: false, decision: null }),
   stable: ['voted', 'decision'],
   start(me, node) {
-    node.setTimer('giveUp', 15);
+    if (node.id === ${choices.impatient}) node.setTimer('giveUp', 15);
 #if volunteers
     node.setTimer('workDone', 5);
 #end
@@ -180,6 +184,9 @@ function listFeatures(choices: CommitChoices): ProtocolFeature[] {
   const ask = `coordinator -> ${all}: Prepare`;
   const answer = `${all} -> coordinator: Yes`;
   const tell = `coordinator -> ${all}: Decision`;
+  const { impatient } = choices;
+  const giveUp = `${impatient} times out: giveUp`;
+  const veto = `${impatient} -> coordinator: No`;
   const uncertain = ['coordinator -> A: Prepare', 'A times out: uncertain'];
   const inquiry = ['A -> coordinator: Inquire', 'coordinator -> A: Decision'];
   const lostDecision = [ask, answer, `coordinator -x ${all}: Decision`];
@@ -189,8 +196,8 @@ function listFeatures(choices: CommitChoices): ProtocolFeature[] {
 
   add('If all vote Yes in time, all commit.', ask, answer, tell);
   add('An undecided coordinator aborts at its deadline.', 'coordinator times out: deadline', tell);
-  const refusal = ['A times out: giveUp', 'coordinator -> A: Prepare', 'A -> coordinator: No'];
-  add('A participant can give up before it votes, and then answers No.', ...refusal, tell);
+  const refusal = [giveUp, `coordinator -> ${impatient}: Prepare`, veto];
+  add(`Participant ${impatient} can give up before it votes, and then answers No.`, ...refusal, tell);
   const askAgain = [...lostDecision, 'A times out: uncertain', ...inquiry];
   add('Sending Inquire makes up for a lost Decision.', ...askAgain);
 
@@ -215,7 +222,7 @@ function listFeatures(choices: CommitChoices): ProtocolFeature[] {
     add(text, ask, answer, 'coordinator -> B: Decision', 'A times out: uncertain', ...askPeer);
   }
   if (choices.warns) {
-    add('A participant that gives up sends No at once.', 'A times out: giveUp', 'A -> coordinator: No');
+    add('A participant that gives up sends No at once.', giveUp, veto);
   }
   if (choices.hurries) {
     add('An undecided coordinator aborts when it receives Inquire.', ...uncertain, ...inquiry);
@@ -255,15 +262,12 @@ const IDEAS: FaultIdea[] = [
     suits: (variant) => !restartsCoordinator(variant),
   },
   {
-    fault: "The coordinator's decision does not survive a restart.",
+    fault: 'A restarted coordinator does not keep to its earlier decision.',
     effect: 'It aborts a transaction that it has already committed.',
-    edits: [["stable: ['decision']", "stable: ['votes']"]],
-    suits: restartsCoordinator,
-  },
-  {
-    fault: 'A restarted coordinator ignores its stored decision.',
-    effect: 'It aborts a transaction that it has already committed.',
-    edits: [["announce(me, node, me.decision ?? 'abort')", "announce(me, node, 'abort')"]],
+    edits: [
+      ["stable: ['decision']", "stable: ['votes']"],
+      ["announce(me, node, me.decision ?? 'abort')", "announce(me, node, 'abort')"],
+    ],
     suits: restartsCoordinator,
   },
   {
@@ -295,11 +299,6 @@ const IDEAS: FaultIdea[] = [
     ],
   },
   {
-    fault: 'A participant that has voted Yes aborts when another asks it.',
-    effect: 'Neither of them knows the outcome, and the coordinator can still commit with their votes.',
-    edits: [[WITHDRAWING, "if (me.decision === null) finish(me, node, 'abort');\n      "]],
-  },
-  {
     fault: 'The coordinator counts one vote twice.',
     effect: 'It commits without the vote of a participant that has aborted.',
     edits: [['      if (me.votes.includes(from)) return;\n', '']],
@@ -310,8 +309,9 @@ const IDEAS: FaultIdea[] = [
     effect: 'It commits without the vote of a participant that has aborted.',
     edits: [
       ['me.votes.length === PARTICIPANTS.length', 'me.votes.length > PARTICIPANTS.length / 2'],
-      [DEADLINE, DEADLINE.replace("'abort'", "me.votes.length > 0 ? 'commit' : 'abort'")],
+      [DEADLINE, DEADLINE.replace("'abort'", "me.votes.length > 1 ? 'commit' : 'abort'")],
     ],
+    suits: ({ nodes }) => nodes.length === 4,
   },
   {
     fault: 'The coordinator revises its decision.',
@@ -349,6 +349,7 @@ function choose(pick: Picker): CommitChoices {
     const choices = {
       participants: pick(['AB', 'ABC']),
       fragile: pick(['coordinator', 'coordinator', 'A', 'B']),
+      impatient: pick(['A', 'B']),
       cooperates: pick([false, true]),
       warns: pick([false, true]),
       hurries: pick([false, true]),
