@@ -108,6 +108,8 @@ export const CURRENT_EDITION: Edition = {
     'stale-certificate': '9d.2',
   },
 
+  '10-practice': {},
+
   'lab-1-paxos': {
     paxosBasic: 'L1.1',
     paxosSafety: 'L1.2',
