@@ -27,11 +27,14 @@ const PREAMBLE = `#let colors = (shade: rgb("${COLORS.shade}"), rule: rgb("${COL
 ${readFileSync(join(WORKSPACE, 'template.typ'), 'utf8')}
 `;
 
-export function writePdf(document: ReportDocument, warn: Warn): Uint8Array {
-  const compiler = loadTypst().NodeCompiler.create({
+export const createCompiler = (): NodeCompiler =>
+  loadTypst().NodeCompiler.create({
     workspace: WORKSPACE,
     fontArgs: [{ fontBlobs: faces.map(({ path }) => readFileSync(path)) }],
   });
+
+export function writePdf(document: ReportDocument, warn: Warn): Uint8Array {
+  const compiler = createCompiler();
   const characters = new Set<string>();
   const onText = (text: string): void => {
     for (const character of text) characters.add(character);
@@ -77,8 +80,12 @@ export function writePdf(document: ReportDocument, warn: Warn): Uint8Array {
   return pdf;
 }
 
-function compile(compiler: NodeCompiler, code: string): Uint8Array {
-  const compilation = compiler.compile({ mainFileContent: PREAMBLE + code });
+export function compile(
+  compiler: NodeCompiler,
+  code: string,
+  inputs: Record<string, string> = {},
+): Uint8Array {
+  const compilation = compiler.compile({ mainFileContent: PREAMBLE + code, inputs });
   const { result } = compilation;
   if (!result) throw new Error(compilation.takeError()?.shortDiagnostics[0]?.message ?? 'Typst failed');
   // A fixed time: the same notebook and date give the same bytes.

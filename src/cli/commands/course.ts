@@ -11,7 +11,7 @@ const OWN_CASES = 'give each student an individual case, by name, in assignments
 export function addCourse(program: Command): void {
   const course = program
     .command('course')
-    .description('create a course, or release notebooks to students')
+    .description('create a course, release notebooks to students, or write an exam')
     .helpCommand(false);
   course
     .command('new')
@@ -45,4 +45,24 @@ Examples:
     .action(async (from, flags) =>
       (await import('../course/release-notebooks.js')).releaseNotebooks(from, flags),
     );
+  course
+    .command('exam')
+    .description('write an exam as PDF files, with a generated problem for each student, and a key')
+    .argument('<course>', 'the folder of a course')
+    .requiredOption('--family <name>', "paxos, commit, broadcast, or one of the course's own families")
+    .requiredOption('--to <folder>', 'the folder for the sheets')
+    .option('--name <name>', 'the name of the exam; a new name draws new problems', 'exam')
+    .option('--variants <count>', 'write this many variants instead of one sheet per student of the roster')
+    .option('--paper <size>', 'a4 or letter', (size) => size.toLowerCase(), 'a4')
+    .addHelpText(
+      'after',
+      `
+The problems and the key are stored in the course, under issued/exams. The same command resumes after an interrupt,
+and writes the same sheets again.
+
+Examples:
+  quorumlab course exam ../agreement --family paxos --name final --to print
+  quorumlab course exam ../agreement --family commit --variants 4 --to print`,
+    )
+    .action(async (folder, flags) => (await import('../course/write-exam.js')).writeExam(folder, flags));
 }

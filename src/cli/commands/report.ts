@@ -4,11 +4,10 @@ import { basename, dirname, extname, isAbsolute, join, relative, resolve, sep } 
 import { stderr, stdout } from 'node:process';
 import type { Command } from 'commander';
 import { figureFromPlotly } from '../../figures/core/from-plotly.js';
-import { AddressSpaceError, hasAddressSpace, MB } from '../../util/address-space.js';
 import { ensureWritable, writeFileAtomically } from '../../util/atomic-write.node.js';
 import { ArgumentError } from '../../util/errors.js';
-import { loadOptional } from '../../util/optional-dependency.node.js';
 import { CommandError } from '../command-error.js';
+import { loadTypesetter } from '../load-typesetter.js';
 import { executeNotebook, type Notebook, readNotebook } from '../notebook-runner.js';
 import { readVersion } from '../package-info.js';
 
@@ -50,9 +49,6 @@ interface ReportFlags {
   readonly resourcePath?: string;
 }
 
-/** The address space that the typesetter and its libraries take. */
-const REPORT_BYTES = 640 * MB;
-
 /** The part of `quorumlab-export/report` used here. The library builds without that package. */
 interface Reporter {
   createReport(
@@ -85,13 +81,7 @@ async function reportCommand(path: string, flags: ReportFlags): Promise<void> {
   if (!existsSync(resourcePath) || !statSync(resourcePath).isDirectory()) {
     throw new ArgumentError(`--resource-path must be a folder, but '${resourcePath}' is not one.`);
   }
-  if (!hasAddressSpace(REPORT_BYTES)) throw new AddressSpaceError('Writing a report');
-  const reporter = await loadOptional<Reporter>('quorumlab-export/report');
-  if (!reporter) {
-    throw new ArgumentError(
-      `'${out}' was not written: reports need the package quorumlab-export. Install it with npm install /path/to/clone/export.`,
-    );
-  }
+  const reporter = await loadTypesetter<Reporter>('quorumlab-export/report', out, 'report');
   await ensureWritable(out);
 
   const { notebook, failed } = execute ? await executeNotebook(path) : { notebook: stored, failed: null };

@@ -1,0 +1,167 @@
+/** The contents of an exam's sheets and of its key, as plain data. `quorumlab-export` lays them out. */
+import { describeDecisions, listDecisions } from '../../../assignments/problems/check-answers.js';
+import {
+  listNames,
+  listRoleNames,
+  loadRoles,
+  type Problem,
+  runScript,
+  type SolvedProblem,
+} from '../../../assignments/problems/problem.js';
+import {
+  describeModel,
+  describeProblem,
+  EXPLANATION_TASK,
+  GOAL,
+  listCriteria,
+  listRequirements,
+  REPAIR_TASK,
+} from '../../../assignments/problems/problem-text.js';
+import { spaceTime } from '../../../figures/diagrams/space-time/space-time.js';
+import { isRecord } from '../../../util/argument-checks.js';
+import { formatList } from '../../../util/format-text.js';
+import { describeNotation, type PseudocodeLine, writePseudocode } from './pseudocode.js';
+
+export interface NumberedLine extends PseudocodeLine {
+  /** Its number on the sheet, or null for a line that a repair adds. */
+  readonly number: number | null;
+  readonly change: '' | '+' | '−';
+}
+
+interface Section {
+  readonly heading: string;
+  readonly text: string;
+  readonly items: readonly string[];
+}
+
+interface Pages {
+  /** The student or the variant. */
+  readonly owner: string;
+  readonly title: string;
+  readonly listing: readonly NumberedLine[];
+  readonly tasks: readonly [run: Section, repair: Section, explanation: Section];
+}
+
+export interface ExamSheet extends Pages {
+  readonly introduction: string;
+  readonly model: string;
+  readonly notation: readonly string[];
+  readonly lanes: readonly string[];
+}
+
+export interface ExamKey extends Pages {
+  readonly svg: string;
+  readonly alt: string;
+  readonly script: readonly string[];
+}
+
+const BREAK = '(a) Break it (4 points)';
+const REPAIR = '(b) Repair it (4 points)';
+const EXPLAIN = '(c) Explain it (2 points)';
+
+const RESTART_RULE =
+  'A crash stops the timers, and resets all fields that are not listed as stable. A restart runs “on restart”, or “on start” if there is none.';
+
+const numberLines = (source: string): NumberedLine[] =>
+  writePseudocode(source).map((line, i) => ({ ...line, number: i + 1, change: '' }));
+
+/** Takes the problem without its key, so that a sheet cannot reveal it. */
+export function createSheet(owner: string, problem: Problem): ExamSheet {
+  const listing = numberLines(problem.source);
+  const events = problem.faults?.crash ? 'timeout, crash, restart and decision' : 'timeout and decision';
+  return {
+    owner,
+    title: `Break and repair ${problem.title}`,
+    introduction: `${describeProblem(problem)} Break it, repair it, and explain the fault. There are 10 points in all.`,
+    model: `${describeModel(problem)} ${describeRoles(problem)}`,
+    listing,
+    notation: [...describeNotation(listing), ...(problem.faults?.recover ? [RESTART_RULE] : [])],
+    lanes: listNames(problem),
+    tasks: [
+      {
+        heading: BREAK,
+        text: `${GOAL} Draw the run on the last page, with an arrow for each message that arrives, labelled with its type and values. A message that you do not draw is lost. Mark each ${events} on the line of its node.`,
+        items: [],
+      },
+      {
+        heading: REPAIR,
+        text: `${REPAIR_TASK} Give the numbers of the lines that you change, and write the new lines. The repair must have these features:`,
+        items: listRequirements(problem),
+      },
+      { heading: EXPLAIN, text: EXPLANATION_TASK, items: [] },
+    ],
+  };
+}
+
+function describeRoles(problem: Problem): string {
+  const parts = listRoleNames(problem).map((role) => {
+    const nodes = problem.nodes.filter((node) => node.role === role);
+    return `${role} for ${formatList(listNames({ nodes }))}`;
+  });
+  return `The roles are: ${parts.join('; ')}.`;
+}
+
+export async function createKey(owner: string, solved: SolvedProblem): Promise<ExamKey> {
+  const { problem, key } = solved;
+  const run = runScript(problem, loadRoles(problem), key.script);
+  const hasRounds = run.messages.some(
+    ({ message }) => isRecord(message) && typeof message.round === 'number',
+  );
+  const figure = spaceTime(run, {
+    names: listNames(problem),
+    title: '',
+    greyscale: true,
+    undelivered: 'hide',
+    // One round after another has fewer crossing arrows.
+    ...(hasRounds && { orderBy: 'round' }),
+  });
+  return {
+    owner,
+    title: `Key for ${owner}`,
+    svg: await figure.svg(),
+    alt: figure.alt,
+    script: key.script,
+    listing: compareSources(problem.source, key.repair),
+    tasks: [
+      {
+        heading: BREAK,
+        text: `Accept any run that follows the sheet's protocol and model, and decides two different values. In this shortest one, ${describeDecisions(problem, listDecisions(run))}.`,
+        items: [],
+      },
+      {
+        heading: REPAIR,
+        text: 'Accept any change that restores agreement and keeps the features on the sheet. This one is verified; it removes the lines marked − and adds those marked +.',
+        items: [],
+      },
+      { heading: EXPLAIN, text: '', items: listCriteria(solved) },
+    ],
+  };
+}
+
+const CONTEXT_LINES = 2;
+
+/** Returns the block of pseudocode that a repair changes, with some context. */
+export function compareSources(faulty: string, repaired: string): NumberedLine[] {
+  const removed = numberLines(faulty);
+  const added = numberLines(repaired);
+  const isSameAt = (index: number): boolean => {
+    const [before, after] = [removed.at(index), added.at(index)];
+    return before !== undefined && before.text === after?.text && before.depth === after.depth;
+  };
+  const above: NumberedLine[] = [];
+  const below: NumberedLine[] = [];
+  while (isSameAt(0)) {
+    above.push(removed.shift() as NumberedLine);
+    added.shift();
+  }
+  while (isSameAt(-1)) {
+    below.unshift(removed.pop() as NumberedLine);
+    added.pop();
+  }
+  return [
+    ...above.slice(-CONTEXT_LINES),
+    ...removed.map((line): NumberedLine => ({ ...line, change: '−' })),
+    ...added.map((line): NumberedLine => ({ ...line, number: null, change: '+' })),
+    ...below.slice(0, CONTEXT_LINES),
+  ];
+}

@@ -1,0 +1,55 @@
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { folderWith } from '../../support/temp-folder.js';
+import { called } from '../run-cli.js';
+
+const COURSE = {
+  'course/course.json': JSON.stringify({ students: 'roster.csv', problems: { 'week-1': 'commit' } }),
+  // As Typst markup or code, this name would not compile.
+  'course/roster.csv': 'Name,Email\n"Ada ""#panic() $ [",ada@example.edu\n',
+  'course/source/lab/lab.ipynb': '{}',
+};
+
+const runExam = (folder: string, flags: string) =>
+  called(`course exam course --family commit --to print ${flags}`.split(' '), folder);
+
+test('course exam writes repeatable sheets, a file for printing, and a key outside their folder', {
+  timeout: 300_000,
+}, async () => {
+  const folder = folderWith({ ...COURSE, 'course/issued/secret.txt': 'seed' });
+  const read = (path: string): string => readFileSync(join(folder, path), 'latin1');
+  const countPages = (path: string) => read(path).match(/\/MediaBox/g)?.length;
+
+  expect(await runExam(folder, '--variants 2 --paper letter')).toMatchObject({ code: 0, stderr: '' });
+  expect(readdirSync(join(folder, 'print')).sort()).toEqual(['exam', 'exam-all-sheets.pdf']);
+  expect(readdirSync(join(folder, 'print/exam')).sort()).toEqual(['Variant 1.pdf', 'Variant 2.pdf']);
+  const sheet = read('print/exam/Variant 1.pdf');
+  expect(sheet).toMatch(/\/MediaBox\s*\[0 0 612 792\]/);
+  expect(countPages('print/exam/Variant 1.pdf')).toBe(3);
+  // A blank page makes the second sheet start on a new leaf.
+  expect(countPages('print/exam-all-sheets.pdf')).toBe(3 + 1 + 3);
+
+  expect((await runExam(folder, '--variants 1 --paper letter --to again')).code).toBe(0);
+  expect(read('again/exam/Variant 1.pdf') === sheet).toBe(true);
+
+  expect(await runExam(folder, '--to class')).toMatchObject({ code: 0, stderr: '' });
+  expect(readdirSync(join(folder, 'class/exam'))).toEqual(['Ada #panic() $ [.pdf']);
+  // The key still has the runs of the two variants.
+  expect(read('course/issued/exams/exam/KEY-do-not-hand-out.pdf').match(/\/S\s*\/Figure/g)).toHaveLength(3);
+});
+
+test.each([
+  ['--name Week-1', "a homework or a notebook named 'Week-1'"],
+  ['--name lab', "a homework or a notebook named 'lab'"],
+  ['--name ../final', '--name'],
+  ['--variants 0', '--variants'],
+  ['--variants 1.5', '--variants'],
+  ['--paper a5', '--paper'],
+  ['--family raft', "no family of problems named 'raft'"],
+  ['--to .', 'would also contain the key'],
+])('course exam refuses %s, and issues nothing', async (flags, message) => {
+  const folder = folderWith(COURSE);
+  expect(await runExam(folder, flags)).toMatchObject({ code: 2, stderr: expect.stringContaining(message) });
+  expect(existsSync(join(folder, 'course/issued'))).toBe(false);
+});
