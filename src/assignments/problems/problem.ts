@@ -13,7 +13,7 @@ export interface Problem extends Omit<ProtocolVariant, 'features'> {
   readonly title: string;
   /** The source as CommonJS, so that a check needs no compiler. */
   readonly program: string;
-  /** The texts of the features, including those that are waived, whose absence would give the fault away. */
+  /** The texts of the features, including those that are waived, so that the statement does not point at the fault. */
   readonly features: readonly string[];
   readonly tests: readonly FeatureTest[];
 }

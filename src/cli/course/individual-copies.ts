@@ -65,7 +65,7 @@ export async function createCaseCopies(
   const recipients = listRecipients(folder);
   const store = await IssueStore.open(folder, name);
   const copies: Copies = [];
-  for (const reserved of store.reserve(recipients)) {
+  for (const reserved of store.reserve(recipients, (text) => void stderr.write(`warning: ${text}\n`))) {
     const missing = Object.keys(visible.cases ?? {}).filter((check) => reserved.cases?.[check] === undefined);
     const cases = {
       ...reserved.cases,

@@ -8,7 +8,7 @@ import { readCourseChecks } from '../course-checks.node.js';
 import { NO_COURSE } from '../find-assignments.js';
 import type { Grader } from '../grader-pool.node.js';
 import { recordHandout } from '../handout-cells.node.js';
-import { createCopyMatcher } from '../individual/match-copies.node.js';
+import { allowForTeammates, createCopyMatcher } from '../individual/match-copies.node.js';
 import { locateMarkRecord, MarkRecord } from '../marking/mark-record.node.js';
 import { adoptHandoutPoints } from '../release/adopt-points.js';
 import { checkPointsNames } from '../settings/assignment-names.js';
@@ -130,7 +130,10 @@ export async function gradeClass(folder: string, options: ClassOptions): Promise
   const record = new MarkRecord(recordPath);
   const isGraded = ({ name, isIrrelevant }: Student): boolean =>
     !isIrrelevant || overrides.some(({ student, points }) => student === name && points !== undefined);
-  const survey = { ...found, students: found.students.filter(isGraded) };
+  const survey = {
+    ...found,
+    students: allowForTeammates(home, course, found.students.filter(isGraded), warn),
+  };
 
   const isWanted = (file: Submission): boolean =>
     file.handouts.length === 0 ||

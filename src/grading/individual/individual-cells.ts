@@ -4,9 +4,11 @@ import { type Cell, getSource, type Notebook } from '../../jupyter/notebook.js';
 import { findCheckCalls } from '../find-assignments.js';
 import type { IssuedCopy } from './issue-store.node.js';
 
-/** Character references keep a name as text in Markdown, HTML and mathematics alike. */
+/** Character references keep a name as text in Markdown. MathJax would still pair dollar signs within one element. */
 const escapeText = (text: string): string =>
-  text.replace(/[\\`*_~$<>&[\]|\r\n]/g, (character) => `&#${character.charCodeAt(0)};`);
+  text
+    .replace(/[\\`*_~$<>&[\]|\r\n]/g, (character) => `&#${character.charCodeAt(0)};`)
+    .replaceAll('&#36;', '<span>&#36;</span>');
 
 const createCell = (id: string, source: string): Cell => ({
   cell_type: 'markdown',

@@ -48,7 +48,7 @@ export async function issueProblems(
     );
   }
   const taken = new Set(store.copies.flatMap(({ solved }) => (solved ? identify(solved) : [])));
-  const copies = store.reserve(recipients);
+  const copies = store.reserve(recipients, warn);
   const { count } = chooseWorkerCount('grading', undefined);
   const pool = new Tinypool({
     filename: new URL('./generator-thread.node.js', import.meta.url).href,
@@ -73,9 +73,10 @@ export async function issueProblems(
   const work = async (): Promise<void> => {
     for (const [i, copy] of waiting) {
       const complete = { ...copy, family, solved: copy.solved ?? (await drawUnused(copy.label)) };
-      await store.save(complete);
       issued[i] = complete;
-      if (copy.solved === undefined) onProgress(++done, copies.length);
+      if (copy.solved !== undefined) continue;
+      await store.save(complete);
+      onProgress(++done, copies.length);
     }
   };
   try {

@@ -9,7 +9,8 @@ import type { CourseChecks } from '../../assignments/catalog.js';
 import type { SolvedProblem } from '../../assignments/problems/problem.js';
 import { writeFileAtomically } from '../../util/atomic-write.node.js';
 import { ArgumentError } from '../../util/errors.js';
-import { readText } from '../settings/read-text.node.js';
+import { formatList } from '../../util/format-text.js';
+import { readText, type Warn } from '../settings/read-text.node.js';
 import { isSamePerson, type Recipient } from './recipients.node.js';
 
 const FORMAT = 1;
@@ -95,9 +96,10 @@ export class IssueStore {
    *
    * @throws ArgumentError if the roster has changed so that it is unclear whose a stored copy is
    */
-  reserve(recipients: readonly Recipient[]): IssuedCopy[] {
+  reserve(recipients: readonly Recipient[], warn: Warn): IssuedCopy[] {
     const claimed = new Set<string>();
-    return recipients.map((recipient) => {
+    const stored = [...this.copies];
+    const reserved = recipients.map((recipient) => {
       const [found, another] = this.copies.filter((copy) => isSamePerson(copy.recipient, recipient));
       if (found !== undefined && (another !== undefined || claimed.has(found.label))) {
         throw new ArgumentError(
@@ -106,9 +108,20 @@ export class IssueStore {
       }
       const copy = found ?? this.createCopy(recipient);
       claimed.add(copy.label);
-      // A group's members may have changed.
-      return { ...copy, recipient };
+      if (listMembers(copy.recipient) !== listMembers(recipient))
+        warn(
+          `The members of ${copy.label} have changed since ${this.name} was issued. Its copy stays that of ${listMembers(copy.recipient)}.`,
+        );
+      return copy;
     });
+    const added = reserved.filter((copy) => !stored.includes(copy)).map(({ label }) => label);
+    const left = stored.map(({ label }) => label).filter((label) => !claimed.has(label));
+    if (added.length > 0 && left.length > 0) {
+      warn(
+        `${this.name} has new copies for ${formatList(added)}, and nobody now has those of ${formatList(left)}. If only a name or an address has changed, delete the new file in ${this.folder}, and correct "recipient" in the old one.`,
+      );
+    }
+    return reserved;
   }
 
   /** Returns a seed that nobody can predict without the secret. */
@@ -139,6 +152,9 @@ export class IssueStore {
     return copy;
   }
 }
+
+const listMembers = ({ members = [] }: Recipient): string =>
+  formatList(members.map(({ name }) => name).sort());
 
 const MAX_NAME_LENGTH = 50;
 

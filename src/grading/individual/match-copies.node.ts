@@ -3,6 +3,7 @@ import { nameParts } from '../../assignments/problems/homework.js';
 import type { SolvedProblem } from '../../assignments/problems/problem.js';
 import { formatDifference, listCriteria } from '../../assignments/problems/problem-text.js';
 import type { FileCell } from '../../jupyter/parse-ipynb.js';
+import { formatList } from '../../util/format-text.js';
 import { type CourseChecks, findAssignment } from '../find-assignments.js';
 import { type CellGrade, flagAnswer, toSuggestion } from '../grade.js';
 import type { Attempt } from '../gradebook/gradebook.js';
@@ -58,10 +59,8 @@ export function createCopyMatcher(
     const isIndividual = copies.length > 0 || Object.hasOwn(course.problems ?? {}, handout.name);
     if (!isIndividual) return { handout, copy: undefined };
     const owners = students.filter(({ uploads }) => uploads.some(({ files }) => files.includes(file)));
-    const own = copies.filter(({ recipient }) =>
-      [recipient, ...(recipient.members ?? [])].some((one) =>
-        owners.some((owner) => isSamePerson(one, owner.entry ?? owner)),
-      ),
+    const own = copies.filter(
+      (copy) => owners.length > 0 && owners.every((owner) => isIssuedTo(copy, owner)),
     );
     const isNamed = ({ code }: IssuedCopy): boolean => codes.includes(code);
     const certain = codes.length === 0 && own.length === 1 ? own[0] : own.find(isNamed);
@@ -71,7 +70,7 @@ export function createCopyMatcher(
     warn(
       copy === undefined
         ? `${file.path} is none of the copies in the course's folder issued/${handout.name}, so its answers are left to you. If files of that folder were deleted, restore them.`
-        : `${file.path} is the copy that was issued to ${copy.label}, so its answers are left to you. If that is who handed it in, accept the suggested points.`,
+        : `${file.path} is the copy that was issued to ${copy.label}, so its answers are left to you. If the work counts for all who handed it in, accept the suggested points.`,
     );
     return { handout, copy, doubt: 'This notebook does not seem to be the copy that was issued to you.' };
   }
@@ -82,6 +81,39 @@ export function createCopyMatcher(
       course,
       file.handouts.map((handout) => match(handout, file, cells)),
     );
+}
+
+const isIssuedTo = ({ recipient }: IssuedCopy, student: Student): boolean =>
+  [recipient, ...(recipient.members ?? [])].some((one) => isSamePerson(one, student.entry ?? student));
+
+/** Keeps a student's missing homework from being a final 0 if another member of the group has handed it in alone. */
+export function allowForTeammates(
+  folder: string | undefined,
+  course: CourseChecks,
+  students: readonly Student<Submission>[],
+  warn: Warn,
+): Student<Submission>[] {
+  const open: { readonly student: Student; readonly homework: string }[] = [];
+  for (const homework of Object.keys(course.problems ?? {})) {
+    const copies = folder === undefined ? [] : readIssuedCopies(folder, homework);
+    for (const copy of copies.filter(({ recipient }) => recipient.members)) {
+      const members = students.filter((student) => isIssuedTo(copy, student));
+      const without = members.filter(
+        ({ uploads }) => !uploads.some(({ notebooks }) => notebooks.includes(homework)),
+      );
+      if (without.length === 0 || without.length === members.length) continue;
+      open.push(...without.map((student) => ({ student, homework })));
+      warn(
+        `${homework} of ${copy.label} was not handed in for ${formatList(without.map(({ name }) => name))}, whose grades stay open. Move it into a folder named after the group, or copy it into their folders.`,
+      );
+    }
+  }
+  return students.map((student) => {
+    const names = open.filter((one) => one.student === student).map(({ homework }) => homework);
+    const mayHaveSubmitted = (notebook: string): boolean =>
+      names.includes(notebook) || student.mayHaveSubmitted?.(notebook) === true;
+    return names.length === 0 ? student : { ...student, mayHaveSubmitted };
+  });
 }
 
 /** A student may have joined several notebooks into one file. */

@@ -76,6 +76,13 @@ test.each<[string, string, keyof typeof families, string | RegExp, string]>([
   ],
   ['an acceptor that refuses its own round', 'wrong', 'retry', 'round < me.promised', 'round <= me.promised'],
   ['a leader that never retries', 'wrong', 'retry', 'if (me.round > 1) return;', 'return;'],
+  [
+    'a larger quorum for one leader',
+    'wrong',
+    'retry',
+    '!isAcceptQuorum(me.heard)',
+    'me.heard.length < 3 - node.id',
+  ],
   ['majorities in both phases', 'right', 'quorums', 'length >= 2', 'length >= 3'],
   [
     'a participant that asks after every restart',

@@ -35,7 +35,7 @@ function createCourse(problems: object, files: Files = {}) {
       });
       const list = (name: string) =>
         grades.filter(({ student }) => student === name).map(({ verdict, points }) => `${verdict} ${points}`);
-      return { list, warnings: warnings.join('\n') };
+      return { grades, list, warnings: warnings.join('\n') };
     },
   };
 }
@@ -107,6 +107,11 @@ test("a group shares a problem of the manual's family, which a later release kee
   expect(course.read('out/Team 1/hw.ipynb')).toBe(before);
   expect(course.read('out/Zoë b/hw.ipynb')).toContain('ELECTORS');
 
+  course.submit('Ada', 'Team 1', solve(course, 'Team 1'));
+  const alone = await course.grade();
+  expect(alone.grades.filter(({ student, unmatched }) => student === 'Bob' && unmatched)).toHaveLength(3);
+  rmSync(join(course.cwd, 'submitted/Ada'), { recursive: true });
+
   course.submit('Team 1', 'Team 1', solve(course, 'Team 1'));
   const { list } = await course.grade();
   for (const member of ['Ada', 'Bob']) expect(list(member)).toEqual(['right 4', 'right 4', 'by hand 0']);
@@ -141,6 +146,15 @@ test("a teacher's assignment is graded on the stored case, whatever case the sub
   );
   const { list } = await course.grade();
   expect([list('Ada'), list('Bob')]).toEqual([['right 2'], ['wrong 0']]);
+
+  rmSync(join(course.cwd, 'submitted'), { recursive: true });
+  course.submit('Team 1', 'Ada', (source) => source.replace('todo()', `${majority(nodes)}`));
+  expect((await course.grade()).list('Bob')).toEqual(['by hand 0']);
+
+  writeFileSync(join(course.cwd, 'roster.csv'), ROSTER.replace('eve@', 'eva@'));
+  expect((await course.release()).stderr).toMatch(
+    /new copies for Eve \(eva@example.org\), and nobody now has those of Eve/,
+  );
 });
 
 test.each<[string, object, Files, RegExp]>([

@@ -187,9 +187,8 @@ function listFeatures(choices: BroadcastChoices): ProtocolFeature[] {
     );
     if (choices.restarts) {
       const restart = [`${witness} crashes`, `${witness} recovers`];
-      const text = `After a restart, ${witness} repeats its Echo, or can still send its first.`;
+      const text = `After a restart, ${witness} repeats its Echo.`;
       add(text, inform(all), `${witness} -x X, Y: Echo`, ...restart, count(all));
-      add(text, ...restart, inform(all), count(all));
     }
     if (choices.defaults && value === fallback)
       add(

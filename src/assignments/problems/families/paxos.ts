@@ -252,11 +252,18 @@ function listFeatures(choices: PaxosChoices): ProtocolFeature[] {
   add('Each leader can decide alone.', ...firstRound);
   add('Each leader can decide alone.', ...fullRound('leader 2'));
   add('Leader 2 can complete a round after leader 1.', ...firstRound, ...fullRound('leader 2'));
-  for (const quorum of info[1].split(' ')) {
-    add(KEEP_INFO_QUORUMS, ...collect('leader 2', quorum), ...propose('leader 2'));
-  }
-  for (const quorum of accept[1].split(' ')) {
-    add(KEEP_ACCEPT_QUORUMS, ...collect('leader 2'), ...propose('leader 2', quorum));
+  // In every round, because a larger quorum in just one of them hides most faults.
+  const retry = [`leader 1 -x ${all}: ${firstRequest}`, 'leader 1 times out'];
+  const rounds = [
+    { leader: 'leader 1', before: [], skips: choices.skips },
+    { leader: 'leader 2', before: [], skips: false },
+    ...(choices.setting === 'retries' ? [{ leader: 'leader 1', before: retry, skips: false }] : []),
+  ];
+  for (const { leader, before, skips } of rounds) {
+    for (const quorum of skips ? [] : info[1].split(' '))
+      add(KEEP_INFO_QUORUMS, ...before, ...collect(leader, quorum), ...propose(leader));
+    for (const quorum of accept[1].split(' '))
+      add(KEEP_ACCEPT_QUORUMS, ...before, ...(skips ? [] : collect(leader)), ...propose(leader, quorum));
   }
   if (choices.announces) {
     add('A leader that decides tells the other.', ...firstRound, 'leader 1 -> leader 2: Success');
@@ -276,8 +283,12 @@ function listFeatures(choices: PaxosChoices): ProtocolFeature[] {
     add('An acceptor still answers after a restart.', ...restart, ...fullRound('leader 2'));
   }
   if (choices.setting === 'retries') {
-    const retry = [`leader 1 -x ${all}: ${firstRequest}`, 'leader 1 times out', ...fullRound('leader 1')];
-    add('The retry of leader 1 can complete after leader 2.', ...fullRound('leader 2'), ...retry);
+    add(
+      'The retry of leader 1 can complete after leader 2.',
+      ...fullRound('leader 2'),
+      ...retry,
+      ...fullRound('leader 1'),
+    );
   }
   if (choices.setting === 'resends') {
     const loss = [`leader 2 -> ${all}: Collect`, `${all} -x leader 2: Last`, 'leader 2 times out'];
@@ -455,6 +466,7 @@ function choose(pick: Picker): PaxosChoices {
 export function createPaxosVariant(choices: PaxosChoices): ProtocolVariant {
   const letters = [...QUORUM_SYSTEMS[choices.quorums].acceptors];
   const restart = { crash: { nodes: [2 + letters.indexOf(choices.fragile)], atMost: 1 }, recover: 1 };
+  // Progress is checked for the leader without a timer, whose search is the smaller one.
   const [steady, rival] = choices.setting === 'resends' ? ['leader 1', 'leader 2'] : ['leader 2', 'leader 1'];
   return {
     source: writeSource(choices),

@@ -187,8 +187,14 @@ function listFeatures(choices: CommitChoices): ProtocolFeature[] {
   const { impatient } = choices;
   const giveUp = `${impatient} times out: giveUp`;
   const veto = `${impatient} -> coordinator: No`;
-  const uncertain = ['coordinator -> A: Prepare', 'A times out: uncertain'];
-  const inquiry = ['A -> coordinator: Inquire', 'coordinator -> A: Decision'];
+  const hesitate = (name: string): string[] => [
+    `coordinator -> ${name}: Prepare`,
+    `${name} times out: uncertain`,
+  ];
+  const inquire = (name: string, other = 'coordinator'): string[] => [
+    `${name} -> ${other}: Inquire`,
+    `${other} -> ${name}: Decision`,
+  ];
   const lostDecision = [ask, answer, `coordinator -x ${all}: Decision`];
 
   const features: ProtocolFeature[] = [];
@@ -198,8 +204,18 @@ function listFeatures(choices: CommitChoices): ProtocolFeature[] {
   add('An undecided coordinator aborts at its deadline.', 'coordinator times out: deadline', tell);
   const refusal = [giveUp, `coordinator -> ${impatient}: Prepare`, veto];
   add(`Participant ${impatient} can give up before it votes, and then answers No.`, ...refusal, tell);
-  const askAgain = [...lostDecision, 'A times out: uncertain', ...inquiry];
-  add('Sending Inquire makes up for a lost Decision.', ...askAgain);
+  for (const name of choices.participants) {
+    const timeout = `${name} times out: uncertain`;
+    add('Sending Inquire makes up for a lost Decision.', ...lostDecision, timeout, ...inquire(name));
+    if (choices.hurries)
+      add('An undecided coordinator aborts when it receives Inquire.', ...hesitate(name), ...inquire(name));
+    if (choices.cooperates) {
+      const peer = name === 'A' ? 'B' : 'A';
+      const text = 'A participant that knows the outcome, or has not voted, settles the Inquire of another.';
+      add(text, ...hesitate(name), ...inquire(name, peer));
+      add(text, ask, answer, `coordinator -> ${peer}: Decision`, timeout, ...inquire(name, peer));
+    }
+  }
 
   const restart = [`${choices.fragile} crashes`, `${choices.fragile} recovers`];
   const afterRestart = 'A restarted node finishes the transaction.';
@@ -207,25 +223,11 @@ function listFeatures(choices: CommitChoices): ProtocolFeature[] {
     add(afterRestart, ...lostDecision, ...restart, tell);
     add(afterRestart, ask, ...restart, tell);
   } else {
-    add(
-      afterRestart,
-      ...lostDecision,
-      ...restart,
-      ...inquiry.map((line) => line.replace('A', choices.fragile)),
-    );
+    add(afterRestart, ...lostDecision, ...restart, ...inquire(choices.fragile));
   }
 
-  if (choices.cooperates) {
-    const askPeer = ['A -> B: Inquire', 'B -> A: Decision'];
-    const text = 'A participant that knows the outcome, or has not voted, settles the Inquire of another.';
-    add(text, ...uncertain, ...askPeer);
-    add(text, ask, answer, 'coordinator -> B: Decision', 'A times out: uncertain', ...askPeer);
-  }
   if (choices.warns) {
     add('A participant that gives up sends No at once.', giveUp, veto);
-  }
-  if (choices.hurries) {
-    add('An undecided coordinator aborts when it receives Inquire.', ...uncertain, ...inquiry);
   }
   if (choices.resends) {
     const lostVotes = [ask, `${all} -x coordinator: Yes`, 'coordinator times out: resend'];
